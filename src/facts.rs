@@ -178,14 +178,14 @@ impl Why {
             Self::Forbidden(text) if text.is_empty() => say!("forbidden"),
             Self::Forbidden(text) => say!("forbidden: {}", text),
             Self::NotCaptured => say!("not captured in the bundle"),
-            Self::Part => say!("only a part of it was pasted"),
-            Self::Timeout => say!("no answer in time"),
-            Self::Deadline => say!("no time was left in this run"),
+            Self::Part => say!("only part of it was pasted"),
+            Self::Timeout => say!("no response in time"),
+            Self::Deadline => say!("this run ran out of time"),
             Self::Unreachable(text) => say!("unreachable: {}", text),
             Self::Failed { rc, stderr } => say!("exit status {}: {}", rc, stderr),
             Self::Malformed(text) => say!("malformed: {}", text),
-            Self::OverBudget => say!("more than this run may read"),
-            Self::NotOffered(text) => say!("not offered: {}", phrase(text)),
+            Self::OverBudget => say!("over the read limit for this run"),
+            Self::NotOffered(text) => say!("not available: {}", phrase(text)),
         }
     }
 }

@@ -66,29 +66,29 @@ macro_rules! states {
 
 states! {
     // The way to the cluster, and what it is made of.
-    Api: Cluster, "an API server that answers", [];
-    Rights: Cluster, "the right to read", [Api];
-    Admission: Thing, "a webhook that answers", [];
+    Api: Cluster, "a responsive API server", [];
+    Rights: Cluster, "read permission", [Api];
+    Admission: Thing, "a responsive webhook", [];
     Existence: Thing, "an object that exists", [];
-    Booted: Node, "a node that is done booting", [];
+    Booted: Node, "a node that has finished booting", [];
     NodeUp: Node, "a node that is up", [Booted];
-    Clock: Near, "a clock that is right", [];
+    Clock: Near, "an accurate clock", [];
     MonClock: Near, "a clock that keeps the monitors' lease valid", [];
     NodeRoom: Node, "a node with memory, disk and processes to spare", [];
-    Schedulable: Node, "a node that takes new pods", [];
+    Schedulable: Node, "a schedulable node", [];
     // The network of pods, layer by layer.
     OvnCentral: Cluster, "the OVN databases", [NodeRoom, NodeUp, Booted];
     Ovs: Node, "Open vSwitch on its node", [OvnCentral, NodeUp, Booted];
     Chassis: Node, "its node in the OVN databases", [Ovs, NodeUp, Booted];
-    Subnets: Near, "Subnets that do not clash", [];
+    Subnets: Near, "Subnets that do not conflict", [];
     KubeOvnCni: Near, "kube-ovn-cni on its node", [Subnets, Chassis, NodeUp, Booted];
-    PodNetwork: Node, "the pod network of its node", [KubeOvnCni, NodeUp, Booted];
+    PodNetwork: Node, "the pod network on its node", [KubeOvnCni, NodeUp, Booted];
     NodeReady: Node, "a node that is Ready", [PodNetwork, NodeUp];
     KubeOvnController: Cluster, "kube-ovn-controller", [OvnCentral, NodeUp, Booted];
-    ProviderNetwork: Node, "the provider network of its node", [KubeOvnCni];
-    Returned: Near, "addresses that deleted pods have released", [];
+    ProviderNetwork: Node, "the provider network on its node", [KubeOvnCni];
+    Returned: Near, "addresses released by deleted pods", [];
     Addresses: Near, "a free address", [Returned];
-    Attachment: Cluster, "the network attachments of the cluster", [];
+    Attachment: Cluster, "the cluster's network attachments", [];
     CniPlugins: Near, "CNI plugins and interfaces on its node", [PodNetwork, NodeUp, Booted];
     Image: Thing, "an image that can be pulled", [];
     PodLives: Thing, "a container that keeps running", [];
@@ -98,129 +98,129 @@ states! {
         Subnets, CniPlugins, Multus, Attachment, Addresses, ProviderNetwork, KubeOvnController, PodNetwork,
     ];
     // What a pod needs until it runs and is reached.
-    Made: Thing, "a pod that may be created", [Admission];
+    Made: Thing, "a pod that is allowed to be created", [Admission];
     Ports: Thing, "free host ports", [];
-    Claims: Thing, "a PVC that is bound", [];
+    Claims: Thing, "a bound PVC", [];
     Placed: Thing, "a node for its pod", [Schedulable, NodeRoom, NodeReady, Ports, Claims];
     PodStarts: Thing, "a pod that starts", [Made, Placed, Image, Existence, NodeUp, NodeRoom, Booted, Sandbox];
-    Attached: Thing, "its interface in the storage network", [Multus];
-    Policy: Thing, "network policies that let it through", [];
+    Attached: Thing, "its interface on the storage network", [Multus];
+    Policy: Thing, "network policies that allow its traffic", [];
     ServiceAddresses: Node, "Service addresses on its node", [Booted];
-    StorageNetwork: Cluster, "sound routes and addresses in the storage network", [];
+    StorageNetwork: Cluster, "correct routes and addresses on the storage network", [];
     PodReached: Thing, "a reachable pod", [
         PodStarts, Policy, ServiceAddresses, Attached, PodNetwork, KubeOvnCni,
     ];
-    Dns: Cluster, "the DNS of the cluster", [PodStarts, PodLives, PodReached];
+    Dns: Cluster, "cluster DNS", [PodStarts, PodLives, PodReached];
     // The monitors.
     MonStore: Thing, "an intact monitor store", [NodeRoom];
-    MonNetwork: Thing, "the network that the monitor was made for", [];
+    MonNetwork: Thing, "the network that the monitor was created for", [];
     MonAddress: Thing, "an address that the monitor can keep", [MonNetwork];
-    MonRuns: Thing, "a monitor that runs", [PodStarts, PodLives, MonStore, MonAddress, Attachment];
-    MonList: Thing, "the right list of monitors", [MonAddress];
-    MonHeard: Thing, "a monitor that the others hear", [StorageNetwork, Clock, MonClock, MonStore, MonList, PodReached];
-    InQuorum: Thing, "a monitor in the quorum", [MonRuns, MonHeard];
-    Quorum: Cluster, "the quorum of the monitors", [InQuorum, MonRuns], anywhere [MonClock];
+    MonRuns: Thing, "a running monitor", [PodStarts, PodLives, MonStore, MonAddress, Attachment];
+    MonList: Thing, "the correct list of monitors", [MonAddress];
+    MonHeard: Thing, "a monitor that the others can reach", [StorageNetwork, Clock, MonClock, MonStore, MonList, PodReached];
+    InQuorum: Thing, "a monitor in quorum", [MonRuns, MonHeard];
+    Quorum: Cluster, "monitor quorum", [InQuorum, MonRuns], anywhere [MonClock];
     // The operator, and who asks Ceph.
-    Definitions: Cluster, "the definitions of Rook's resources", [];
-    OperatorMay: Cluster, "an operator that is installed, responsible and allowed", [Definitions];
-    OperatorLives: Thing, "an operator that stays alive", [NodeUp, Booted, PodLives, OperatorMay];
-    OperatorRuns: Cluster, "an operator that runs", [OperatorLives, PodStarts];
-    OperatorReachesMons: Cluster, "an operator that reaches the monitors", [
+    Definitions: Cluster, "Rook's CRDs", [];
+    OperatorMay: Cluster, "an operator that is installed, in charge of the cluster and authorized", [Definitions];
+    OperatorLives: Thing, "an operator that keeps running", [NodeUp, Booted, PodLives, OperatorMay];
+    OperatorRuns: Cluster, "a running operator", [OperatorLives, PodStarts];
+    OperatorReachesMons: Cluster, "an operator that can reach the monitors", [
         Quorum, StorageNetwork, PodReached,
     ], anywhere [MonStore, MonList];
-    VersionKnown: Cluster, "the known version of the image", [PodStarts, PodLives], anywhere [Made];
+    VersionKnown: Cluster, "the detected version of the image", [PodStarts, PodLives], anywhere [Made];
     MonsMade: Cluster, "a full set of monitors", [
         OperatorReachesMons, OperatorRuns, OperatorMay, StorageNetwork, Image, VersionKnown,
     ], anywhere [Made, Placed, MonRuns, MonStore, MonAddress];
-    ExternalAnswers: Cluster, "an external Ceph that answers", [OperatorRuns, OperatorMay, Dns];
+    ExternalAnswers: Cluster, "a responsive external Ceph cluster", [OperatorRuns, OperatorMay, Dns];
     External: Cluster, "a connected external cluster", [ExternalAnswers];
-    CephAnswers: Cluster, "a Ceph that answers", [Rights, Quorum, OperatorReachesMons, ExternalAnswers, External];
+    CephAnswers: Cluster, "a responsive Ceph cluster", [Rights, Quorum, OperatorReachesMons, ExternalAnswers, External];
     Mgr: Cluster, "an active mgr", [PodStarts, PodLives, Quorum, OperatorRuns, MonsMade, Attachment, StorageNetwork];
     // OSDs, and the data on them.
-    Selection: Node, "disks that are selected and fit", [];
-    Disks: Node, "disks that are prepared", [Selection, PodStarts, PodLives, StorageNetwork, Quorum];
+    Selection: Node, "disks that are selected and suitable", [];
+    Disks: Node, "prepared disks", [Selection, PodStarts, PodLives, StorageNetwork, Quorum];
     OsdsMade: Cluster, "at least one OSD", [
         Quorum, MonsMade, OperatorRuns, Attachment, StorageNetwork, Mgr,
     ], anywhere [Selection, Disks, Multus, PodNetwork, MonRuns];
-    OsdThere: Near, "an OSD that is there", [Disks, NodeUp], anywhere [Claims];
+    OsdThere: Near, "an OSD that exists", [Disks, NodeUp], anywhere [Claims];
     Space: Cluster, "free space", [];
-    PoolSpace: Thing, "room in the pool", [Space];
+    PoolSpace: Thing, "free space in the pool", [Space];
     Key: Thing, "the key of an encrypted device", [Dns, Sandbox];
-    OsdMap: Thing, "an OSD that Ceph lets in", [Disks];
-    OsdRuns: Thing, "an OSD that runs", [PodStarts, PodLives, Attached, Quorum, OsdMap, Key];
-    OsdHeard: Thing, "an OSD that the others hear", [
+    OsdMap: Thing, "an OSD that Ceph accepts", [Disks];
+    OsdRuns: Thing, "a running OSD", [PodStarts, PodLives, Attached, Quorum, OsdMap, Key];
+    OsdHeard: Thing, "an OSD that the others can reach", [
         OsdRuns, Key, OsdThere, OsdMap, StorageNetwork, Quorum, PodReached,
     ];
     Heartbeats: Near, "quick heartbeats", [OsdHeard, StorageNetwork, NodeUp, Ovs];
-    Placeable: Thing, "room for every copy of a pool", [OsdsMade, OsdThere, Disks], anywhere [Claims];
+    Placeable: Thing, "room for every replica of a pool", [OsdsMade, OsdThere, Disks], anywhere [Claims];
     Data: Cluster, "data that can be read and written", [
         Placeable, OsdsMade, StorageNetwork,
     ], anywhere [OsdThere, OsdHeard];
     Requests: Thing, "requests that are served in time", [Heartbeats, StorageNetwork, Data], anywhere [OsdHeard];
-    Copies: Cluster, "every copy of the data", [Placeable, OsdsMade, Space], anywhere [OsdThere, OsdHeard, OsdMap];
+    Copies: Cluster, "every replica of the data", [Placeable, OsdsMade, Space], anywhere [OsdThere, OsdHeard, OsdMap];
     // What serves the data, and how the cluster moves on.
     Mds: Thing, "an active MDS", [PodStarts, PodLives, Quorum, Data];
-    Modules: Cluster, "the modules of the mgr", [Mgr];
+    Modules: Cluster, "the mgr modules", [Mgr];
     Certificate: Thing, "a valid certificate", [];
     // The parts of a multisite are made one after the other.
-    Realm: Thing, "a realm that is made", [OperatorRuns, OperatorReachesMons, Quorum, MonsMade, OsdsMade, Data, Dns];
-    ZoneGroup: Thing, "a zone group that is made", [Realm];
-    Zone: Thing, "a zone that is made", [ZoneGroup];
-    Service: Thing, "a gateway or mirror that serves", [
+    Realm: Thing, "a realm that has been created", [OperatorRuns, OperatorReachesMons, Quorum, MonsMade, OsdsMade, Data, Dns];
+    ZoneGroup: Thing, "a zone group that has been created", [Realm];
+    Zone: Thing, "a zone that has been created", [ZoneGroup];
+    Service: Thing, "a working gateway or mirror", [
         Certificate, PodStarts, PodLives, OperatorRuns, Quorum, MonsMade, OsdsMade, Data, Attachment,
     ];
     Files: Thing, "files that are not all changed at once", [];
-    Bucket: Thing, "a bucket that only its claim uses", [];
+    Bucket: Thing, "a bucket used only by its OBC", [];
     MdsKeepsUp: Thing, "an MDS that keeps up", [
         OsdRuns, OsdHeard, MonRuns, Mgr, Heartbeats,
     ], anywhere [Files];
-    Clean: Thing, "a Ceph without complaints", [OsdRuns, OsdHeard, MonRuns, Mgr, Heartbeats];
-    UpgradeAllowed: Cluster, "a Ceph that may be upgraded", [
+    Clean: Thing, "a Ceph cluster without warnings", [OsdRuns, OsdHeard, MonRuns, Mgr, Heartbeats];
+    UpgradeAllowed: Cluster, "a Ceph cluster that is OK to upgrade", [
         VersionKnown, OperatorRuns, Quorum, Data, Copies, Space, Modules,
     ], anywhere [Image, OsdHeard, Mds, MonStore, Placeable];
-    Ranges: Cluster, "the known ranges of the storage network", [
+    Ranges: Cluster, "the detected ranges of the storage network", [
         Attachment, Addresses, CniPlugins, Attached,
     ], anywhere [Multus];
-    Deletion: Cluster, "a deletion that ends", [OperatorRuns, OperatorMay, Definitions];
+    Deletion: Cluster, "a deletion that completes", [OperatorRuns, OperatorMay, Definitions];
     Reconciles: Cluster, "an operator that can reconcile", [
         Deletion, OperatorRuns, OperatorReachesMons, Quorum, StorageNetwork, Attachment, OperatorMay,
         VersionKnown, Dns, Ranges, UpgradeAllowed, Service, Copies, Bucket,
     ], anywhere [Multus, Admission, Key];
-    Progresses: Cluster, "an operator that goes on", [
+    Progresses: Cluster, "an operator that makes progress", [
         Reconciles, OperatorReachesMons, OperatorRuns, Quorum, StorageNetwork, OperatorMay, VersionKnown,
         UpgradeAllowed,
     ];
-    Release: Cluster, "one image for all daemons", [];
-    RolledOut: Cluster, "every daemon at the wanted version", [
+    Release: Cluster, "the same image for all daemons", [];
+    RolledOut: Cluster, "every daemon at the desired version", [
         Release, OperatorRuns, Progresses, Reconciles, UpgradeAllowed, OperatorMay, Quorum,
     ], anywhere [Image];
     // CSI, and the volumes.
-    CsiOperator: Cluster, "a CSI operator that runs", [PodStarts, PodLives];
-    CsiVersionKnown: Cluster, "the known version of the CSI image", [PodStarts, PodLives, Policy], anywhere [Made];
-    CsiConfig: Thing, "the settings of the CSI drivers", [OperatorRuns, CsiOperator], anywhere [MonList];
-    Driver: Thing, "a CSI driver that is deployed", [
+    CsiOperator: Cluster, "a running CSI operator", [PodStarts, PodLives];
+    CsiVersionKnown: Cluster, "the detected version of the CSI image", [PodStarts, PodLives, Policy], anywhere [Made];
+    CsiConfig: Thing, "the CSI driver settings", [OperatorRuns, CsiOperator], anywhere [MonList];
+    Driver: Thing, "a deployed CSI driver", [
         OperatorRuns, OperatorMay, CsiOperator, CsiVersionKnown, Made,
     ];
-    Controller: Thing, "the controller of the CSI driver", [PodStarts, PodLives, Ports];
-    NodePlugin: Near, "the CSI plugin of its node", [PodStarts, PodLives, Ports];
+    Controller: Thing, "the CSI driver's controller", [PodStarts, PodLives, Ports];
+    NodePlugin: Near, "the CSI plugin on its node", [PodStarts, PodLives, Ports];
     Addons: Thing, "CSI-Addons", [NodePlugin, Controller, NodeUp, ServiceAddresses];
     Registered: Near, "a CSI driver registered on its node", [NodePlugin, NodeUp, Driver];
-    Credentials: Thing, "the credentials of the external cluster", [];
-    Keys: Thing, "keys that exist and that Ceph takes", [Credentials, OperatorRuns, Quorum, External];
-    PoolUse: Thing, "the application of the pool", [];
-    Backend: Thing, "the pool or filesystem of the class", [PoolUse, OperatorRuns, Reconciles, MonsMade, OsdsMade];
-    Client: Node, "a node that Ceph lets in and that reaches it", [];
-    Bound: Thing, "a volume that is made", [
+    Credentials: Thing, "the external cluster's credentials", [];
+    Keys: Thing, "keys that exist and that Ceph accepts", [Credentials, OperatorRuns, Quorum, External];
+    PoolUse: Thing, "the pool's application", [];
+    Backend: Thing, "the pool or filesystem of the StorageClass", [PoolUse, OperatorRuns, Reconciles, MonsMade, OsdsMade];
+    Client: Node, "a node that Ceph accepts and that can reach it", [];
+    Bound: Thing, "a provisioned volume", [
         Controller, Driver, CsiConfig, Keys, Backend, PodLives, PodReached, Quorum, Policy, Data, Mgr, Mds, PoolSpace,
         Key, ExternalAnswers, External, Service, OperatorRuns, Reconciles,
     ];
-    Mounted: Near, "a volume that is mounted", [
+    Mounted: Near, "a mounted volume", [
         Quorum, Data, Mds, MdsKeepsUp, NodePlugin, Controller, Driver, CsiConfig, Keys, Registered, Client, NodeUp,
         ExternalAnswers, External, Policy, PoolSpace, Key, Files,
     ], anywhere [Requests];
     // What nothing rests on.
     MonSpare: Thing, "a spare monitor", [InQuorum, NodeUp], anywhere [MonRuns];
-    Advised: Thing, "what is advised", [];
+    Advised: Thing, "the recommended setup", [];
 }
 
 impl State {

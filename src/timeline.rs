@@ -172,10 +172,10 @@ pub fn story(diagnosis: &Diagnosis) -> Story {
     moments.extend(findings::moments(findings));
     let (moments, left_out) = order::ordered(moments, findings, roots);
     let unopened = Some(sources.unopened).filter(|count| *count > 0);
-    let unopened = unopened.map(|count| say!("pods and nodes that were not read, though they may say more: {}", count));
+    let unopened = unopened.map(|count| say!("pods and nodes that were not read, but may show more: {}", count));
     // Its lines do not say which cluster they are about.
     let several = facts.ceph_clusters().is_ok_and(|all| all.len() > 1);
-    let shared = several.then(|| say!("the operator serves several CephClusters: its log may tell of another one"));
+    let shared = several.then(|| say!("the operator manages several CephClusters: its log may refer to another one"));
     let blind = sources.blind(&view).iter().map(blindness).chain(unstamped).chain(unopened).chain(shared).collect();
     Story { moments, blind, left_out: left_out + undated }
 }

@@ -42,7 +42,7 @@ impl Journey {
         match self {
             Self::Deployment => say!("deployment"),
             Self::Upgrade => say!("upgrade"),
-            Self::Return => say!("nodes and daemons return"),
+            Self::Return => say!("nodes and daemons coming back"),
             Self::Recovery => say!("data recovers"),
         }
     }

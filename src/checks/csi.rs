@@ -249,14 +249,14 @@ fn maker(facts: &Facts<'_>) -> Result<Remedy, Gap> {
     let ns = &facts.cluster()?.operator_ns;
     if facts.csi_deployments()?.iter().any(|deployment| deployment.metadata.name == MANAGER) {
         let remedy = Remedy::open(say!(
-            "repair what keeps the ceph-csi-operator from deploying the driver; if it names nothing, restart it"
+            "fix what keeps the ceph-csi-operator from deploying the driver; if it reports nothing, restart it"
         ));
         return Ok(remedy.step(
             Command::disrupts(format!("kubectl -n {ns} rollout restart deployment {MANAGER}"))
                 .when("if it names no error"),
         ));
     }
-    Ok(Remedy::open(say!("restart the Rook operator: it then deploys the drivers again")).step(restart(ns)))
+    Ok(Remedy::open(say!("restart the Rook operator: it then redeploys the drivers")).step(restart(ns)))
 }
 
 /// Rook's version as (major, minor, patch).

@@ -255,7 +255,7 @@ pub(crate) fn node_by_node(remedy: Remedy, ns: &str, daemon_set: &str, change: C
 /// What to say of a change of a DaemonSet that is made with [`node_by_node`].
 pub(crate) const NODE_BY_NODE: Words = || {
     say!(
-        "its pods are then replaced node by node, and Kubernetes stops where a new pod is not Ready: look there, or undo the change with kubectl rollout undo"
+        "its pods are then replaced node by node, and Kubernetes stops wherever a new pod is not Ready: check there, or revert the change with kubectl rollout undo"
     )
 };
 

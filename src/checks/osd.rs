@@ -168,7 +168,7 @@ fn meanwhile(remedy: Remedy, cluster: &Cluster, id: i64) -> Remedy {
     remedy
         .step(
             Command::changes(ceph("add-noout"))
-                .when("if it is back within the hour, so that no data moves (rm-noout ends that)"),
+                .when("if it will be back within the hour, so that no data moves (rm-noout undoes this)"),
         )
         .step(Command::disrupts(ceph("out")).when("if it takes longer, and the other OSDs have room for its data"))
 }

@@ -36,7 +36,7 @@ pub(crate) fn namespace<'s>(facts: &Facts<'s>) -> Result<&'s str, Gap> {
         sets.iter().find(is_it).map(|set| set.metadata.namespace.as_str())
     };
     let found = [CNI, OVS, OVS_DPDK].into_iter().find_map(home);
-    found.ok_or_else(|| Gap::NotOffered("the CRDs of Kube-OVN are there, and none of its DaemonSets is".into()))
+    found.ok_or_else(|| Gap::NotOffered("the Kube-OVN CRDs exist, but none of its DaemonSets do".into()))
 }
 
 /// Which part of Kube-OVN a DaemonSet is: by the labels of its pods, as not every package selects by them.

@@ -63,10 +63,10 @@ impl<'t> Refusal<'t> {
         let account = format!("{}/{}", self.ns, self.account);
         match self.place {
             Some(place) => {
-                say!("ServiceAccount {} may not {} in {}: its roles lack that right", account, self.what(), place)
+                say!("ServiceAccount {} cannot {} in {}: its roles lack that permission", account, self.what(), place)
             }
             None => {
-                say!("ServiceAccount {} may not {} in the cluster: its roles lack that right", account, self.what())
+                say!("ServiceAccount {} cannot {} at the cluster scope: its roles lack that permission", account, self.what())
             }
         }
     }
@@ -97,11 +97,11 @@ impl<'t> Refusal<'t> {
         let remedy = match (self.manifest(cluster), named) {
             (Some(manifest), named) => of_rook(facts, cluster, manifest, named)?,
             (None, Some(named)) => Remedy::proved(say!(
-                "add this right to {}: apply the whole manifest or chart of the release that runs, not only its images, or add just this rule with the last commands. What waits for it goes on by itself",
+                "add this permission to {}: apply the full manifest or chart of the running version, not just its images, or add only this rule with the last commands. Whatever is waiting for it continues automatically",
                 named
             )),
             (None, None) => Remedy::proved(say!(
-                "apply the whole manifest or chart of the release that runs, not only its images: it holds the roles of {}. Or grant just this right with the last commands. What waits for it goes on by itself",
+                "apply the full manifest or chart of the running version, not just its images: it contains the roles for {}. Or grant only this permission with the last commands. Whatever is waiting for it continues automatically",
                 self.account
             )),
         };
@@ -172,13 +172,13 @@ fn of_rook(facts: &Facts<'_>, cluster: &Cluster, manifest: &str, role: Option<St
     let release = version.unwrap_or("<release>");
     let remedy = Remedy::proved(match role {
         Some(role) => say!(
-            "add this right to {}: apply {} of Rook {} again, which brings it (with Helm upgrade the chart to that release), or add just this rule with the last commands. What waits for it goes on by itself",
+            "add this permission to {}: reapply {} from Rook {}, which includes it (with Helm, upgrade the chart to that version), or add only this rule with the last commands. Whatever is waiting for it continues automatically",
             role,
             manifest,
             release
         ),
         None => say!(
-            "apply {} of Rook {} again, which holds the roles (with Helm upgrade the chart to that release); or grant just this right with the last commands. What waits for it goes on by itself",
+            "reapply {} from Rook {}, which contains the roles (with Helm, upgrade the chart to that version); or grant only this permission with the last commands. Whatever is waiting for it continues automatically",
             manifest,
             release
         ),

@@ -42,7 +42,7 @@ pub(crate) fn rollout(
         }
         let now: BTreeSet<&str> = images.iter().map(|(_, now, _)| now.as_str()).collect();
         let before: BTreeSet<&str> = images.iter().map(|(.., before)| before.as_str()).collect();
-        let change = say!("the new image is {}, where {} runs well on {}", listed(now), listed(before), row.node);
+        let change = say!("the new image is {}, while {} runs fine on {}", listed(now), listed(before), row.node);
         let quote = |pod: &Pod, image: &str| Evidence::field(&ObjectRef::pod(pod), "image", image);
         let evidence =
             images.iter().flat_map(|(_, now, before)| [quote(newest, now), quote(brother, before)]).collect();
@@ -63,7 +63,7 @@ pub(crate) fn rollout(
             .at(Some(since)),
     ];
     let change =
-        say!("all were recreated with the image {}, so it or what came with it is at fault (inferred)", listed(images));
+        say!("all were recreated with the image {}, so the image or a change that came with it is at fault (inferred)", listed(images));
     Ok(Some(Rollout { change, since: Some(since), evidence, images: Vec::new() }))
 }
 
@@ -89,7 +89,7 @@ impl Rollout {
     pub fn remedy(&self, set: &DaemonSet) -> Remedy {
         let (ns, name) = (&set.metadata.namespace, &set.metadata.name);
         let remedy = Remedy::proved(say!(
-            "go back to the previous image, also in the manifest, chart or GitOps repository that makes {}, or the new one comes back; the new pods then start",
+            "roll back to the previous image, also in the manifest, chart or GitOps repository that defines {}, or the new one will come back; the new pods then start",
             ObjectRef::of::<DaemonSet>(&set.metadata)
         ));
         if self.images.is_empty() {

@@ -122,23 +122,23 @@ fn human(explained: &Explained, check: &Check, lang: Lang, width: usize) -> Stri
         links.iter().map(|link| say!("{} {}, at {}", link.code, link.name, phrase(link.scope))).collect()
     };
     section(&mut page, say!("What it finds missing"), &[phrase(explained.denies)], lang);
-    section(&mut page, say!("Its finding may be explained by"), &links(&explained.explained_by), lang);
-    section(&mut page, say!("It may explain"), &links(&explained.explains), lang);
+    section(&mut page, say!("Possible causes of its finding"), &links(&explained.explained_by), lang);
+    section(&mut page, say!("Possible consequences"), &links(&explained.explains), lang);
     if explained.can_fix {
         page.blank();
         let command = format!("kubectl rookdoctor fix {}", explained.code);
-        let can = say!("The tool can fix it, where that is safe: ").told(lang);
+        let can = say!("The tool can fix it when that is safe: ").told(lang);
         page.hang(&[(Ink::Plain, &can)], Ink::Command, &command);
     }
     if let Some(address) = pages::address(check.code) {
         page.blank();
         page.hang(
-            &[(Ink::Plain, &say!("The page of this check:").told(lang)), (Ink::Plain, " ")],
+            &[(Ink::Plain, &say!("Documentation for this check:").told(lang)), (Ink::Plain, " ")],
             Ink::Plain,
             &address,
         );
     }
-    let symptom = say!("A symptom: without one of these causes its finding is shown as unexplained.");
+    let symptom = say!("A symptom: without one of these causes, its finding is shown as unexplained.");
     let about_sight = say!("Reports what could not be read: its findings make the verdict unknown, not bad.");
     for (_, note) in [(explained.symptom, symptom), (explained.about_sight, about_sight)].iter().filter(|(is, _)| *is) {
         page.blank();
@@ -161,7 +161,7 @@ fn of_ceph(page: &mut Page, code: &str, check: &Check, lang: Lang) {
         commands(&known.run, &words).iter().for_each(|command| page.line("    ", Ink::Command, command));
     }
     if owner(code).is_some() {
-        page.hang(&[], Ink::Plain, &say!("{} of Ceph is reported by {}:", code, check.code).told(lang));
+        page.hang(&[], Ink::Plain, &say!("Ceph's {} is reported by {}:", code, check.code).told(lang));
     }
     page.blank();
 }

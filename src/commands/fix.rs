@@ -279,7 +279,7 @@ fn nothing_found(session: &Session<'_>, code: &str, object: Option<&str>) -> Res
                 let why = say!("{} does not apply here: {}", code, phrase(&outcome.why())).told(lang);
                 said += &(clean(&why, clean::SENTENCE) + "\n");
             }
-            Status::Passed => said += &(say!("{} finds nothing: there is nothing to fix", code).told(lang) + "\n"),
+            Status::Passed => said += &(say!("{} found nothing: there is nothing to fix", code).told(lang) + "\n"),
         }
     }
     // A program reads a list without items.
@@ -326,16 +326,16 @@ async fn one(session: &Session<'_>, flags: &Fix, diagnosis: &Diagnosis, placed: 
         Ok(Went::Stopped(Exit::FixNotApplied))
     };
     if !holds {
-        return refused(say!("see the conditions not met"));
+        return refused(say!("see the unmet conditions"));
     }
     if flags.dry_run.is_some() {
         let failed = shown.steps.iter().any(|step| step.dry_run.as_ref().is_some_and(|said| said != preview::ACCEPTED));
         return Ok(if failed { Went::Stopped(Exit::FixNotApplied) } else { Went::Fixed });
     }
-    let Some(live) = session.opened.live() else { return refused(say!("this is a recorded cluster")) };
+    let Some(live) = session.opened.live() else { return refused(say!("this is a bundle, not a live cluster")) };
     match confirmed(session, flags.yes, plan.risk, placed).await? {
         true => {}
-        false => return refused(say!("add --yes, or answer on a terminal")),
+        false => return refused(say!("add --yes, or confirm in a terminal")),
     }
     let user = live.user().await.unwrap_or_else(|| "an unknown user".to_owned());
     let context = session.opened.context.as_deref().unwrap_or_default();
@@ -367,9 +367,9 @@ async fn shown(
                 Ok(Ok(())) => allowed[at] = Some(true),
                 Ok(Err(_)) => {
                     allowed[at] = Some(false);
-                    refusals.push(say!("you may not {}", needed[at]));
+                    refusals.push(say!("you are not allowed to {}", needed[at]));
                 }
-                Err(why) => refusals.push(say!("whether you may {} could not be asked: {}", needed[at], why.text())),
+                Err(why) => refusals.push(say!("could not check whether you are allowed to {}: {}", needed[at], why.text())),
             }
         }
         if flags.dry_run == Some(DryRun::Server) && refusals.is_empty() {
@@ -413,7 +413,7 @@ async fn confirmed(session: &Session<'_>, yes: bool, risk: Risk, placed: &Placed
     loop {
         let question = match risk {
             Risk::Irreversible => {
-                say!("This cannot be undone. Type {} to go on, anything else to stop: ", name)
+                say!("This cannot be undone. Type {} to continue, anything else to abort: ", name)
             }
             Risk::Safe | Risk::Disruptive => say!("Apply? [y]es / [n]o / [e]xplain: "),
         };

@@ -100,14 +100,14 @@ async fn prove(live: &Live, cluster: &Cluster, places: &Places, left: Duration) 
             say!("nothing could be tested from {} (Pod {}/{}): {}", asker.node, asker.ns, asker.pod, why.text())
         })
         .collect();
-    blind.extend(places.askers.is_empty().then(|| say!("no pod of a Ceph daemon or a CSI node plugin runs")));
+    blind.extend(places.askers.is_empty().then(|| say!("no Ceph daemon or CSI node plugin pod is running")));
     let seen: Vec<Option<Seen>> = answers.into_iter().map(Result::ok).collect();
     let links = links(places, &seen);
     let mut notes: Vec<_> = places
         .blind
         .iter()
         .map(|unknown| {
-            say!("Ceph did not give its addresses, so those from Kubernetes were tested: {}", unknown.why.text())
+            say!("Ceph did not report its addresses, so those from Kubernetes were tested: {}", unknown.why.text())
         })
         .collect();
     notes.extend(places.sampled.map(|nodes| say!("the test ran from only some of the {} nodes", nodes)));

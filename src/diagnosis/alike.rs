@@ -100,8 +100,8 @@ fn tell_once(findings: &mut [Placed], alike: &[usize]) {
     let others: Vec<Finding> = alike[1..].iter().map(|&at| findings[at].finding.clone()).collect();
     let it = &mut findings[alike[0]].finding;
     it.summary = match more {
-        0 => say!("{}; the same with {}", it.summary, names),
-        more => say!("{}; the same with {} and {} more", it.summary, names, more),
+        0 => say!("{}; the same for {}", it.summary, names),
+        more => say!("{}; the same for {} and {} more", it.summary, names, more),
     };
     for other in others {
         let quoted = other.evidence.into_iter().take(usize::from(it.evidence.len() < QUOTED));

@@ -74,7 +74,7 @@ pub(super) fn answer(facts: &Facts<'_>, check: &'static Check) -> (Outcome, Vec<
         }
         Err(Gap::Wanted(wanted)) => {
             let blind: Vec<_> = wanted.into_iter().map(|fact| Unknown { fact, why: Why::OverBudget }).collect();
-            let reason = say!("internal error: still wanted after {} rounds", ROUNDS);
+            let reason = say!("internal error: still requesting data after {} rounds", ROUNDS);
             (outcome(Status::Unknown, Some(reason), blind, &view), vec![])
         }
     }

@@ -17,7 +17,7 @@ pub(super) fn link(findings: &mut [Placed], analyses: &Analyses) {
                 placed.finding.has_reason || analyses.get(&placed.id).is_some_and(|it| it.best().is_specific());
             let is_open = placed.is_root() && !has_cause;
             if effect != fault && is_open && codes.iter().any(|code| code == placed.check.code) {
-                findings[effect].causes.push((fault, say!("it follows from this fault")));
+                findings[effect].causes.push((fault, say!("it is a consequence of this fault")));
                 findings[fault].consequences.push(effect);
                 findings[fault].finding.severity = findings[fault].finding.severity.max(Severity::Warning);
             }

@@ -108,7 +108,7 @@ async fn answered<T>(
             Err(Gap::Wanted(wanted)) => {
                 let left = wanted.into_iter().next();
                 let unknown = left.map(|fact| Gap::Unknown(Unknown { fact, why: Why::OverBudget }));
-                return Err(unknown.unwrap_or_else(|| Gap::NotOffered("nothing more is wanted".into())));
+                return Err(unknown.unwrap_or_else(|| Gap::NotOffered("no more data is needed".into())));
             }
             answered => return answered,
         }

@@ -14,7 +14,7 @@ pub(super) fn adapted(mut remedy: Remedy, cluster: &Cluster) -> Remedy {
     }
     let summary = if is_for_rook {
         say!(
-            "correct it where ceph-csi was installed from, in its manifests or the values of its Helm chart, or in the Ceph cluster itself; then restart the pods of the driver in {}",
+            "correct it where ceph-csi was installed from (its manifests or Helm chart values), or in the Ceph cluster itself; then restart the driver's pods in {}",
             cluster.ns
         )
     } else {

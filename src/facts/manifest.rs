@@ -157,7 +157,7 @@ mod tests {
             Why::Timeout,
             Why::Unreachable("500: Get \"https://10.0.0.1:10250\": no route to host".into()),
             Why::Malformed("EOF while parsing: line 1".into()),
-            Why::NotOffered("the user of this external cluster may not ask the mgr".into()),
+            Why::NotOffered("this external cluster's user is not allowed to query the mgr".into()),
             Why::OverBudget,
             Why::NotCaptured,
             Why::Part,

@@ -419,7 +419,7 @@ impl<'s> Facts<'s> {
         let is_it =
             |object: &&CephCluster| object.metadata.namespace == cluster.ns && object.metadata.name == cluster.name;
         let all = self.as_recorded(Self::ceph_clusters)?;
-        all.iter().find(is_it).ok_or_else(|| Gap::NotOffered("the CephCluster is gone".into()))
+        all.iter().find(is_it).ok_or_else(|| Gap::NotOffered("the CephCluster no longer exists".into()))
     }
 
     /// The tail of a container's log.

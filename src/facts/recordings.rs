@@ -34,15 +34,15 @@ pub fn of_archive(name: &str, bytes: &[u8]) -> Result<Vec<Recorded>, BundleError
 impl Recorded {
     /// What its reader must know of it, beside what it says.
     pub fn notes(&self) -> Vec<Text> {
-        let cut = self.bundle.tree().cut().map(|why| say!("Not all of the recording was read: {}", why));
+        let cut = self.bundle.tree().cut().map(|why| say!("Part of the bundle was not read: {}", why));
         let others = (!self.others.is_empty()).then(|| {
             say!(
-                "Other recordings of this cluster, older or with less in them, were not read: {}",
+                "Other bundles from this cluster, older or less complete, were not read: {}",
                 self.others.join(", ")
             )
         });
         let elsewhere = (self.bundle.format() == Some(Format::Dump) && !has_rook(self.bundle.tree()))
-            .then(|| say!("This dump holds no namespace of Rook: record it again with `kubectl cluster-info dump -A`"));
+            .then(|| say!("This dump contains no Rook namespace: capture it again with `kubectl cluster-info dump -A`"));
         cut.into_iter().chain(others).chain(elsewhere).collect()
     }
 }

@@ -279,20 +279,20 @@ impl Condition {
     pub fn text(&self) -> Text {
         let ids = |osds: &[i64]| osds.iter().map(|osd| format!("osd.{osd}")).collect::<Vec<_>>().join(", ");
         match self {
-            Self::NoMaintenance => say!("no maintenance and no deletion is going on"),
+            Self::NoMaintenance => say!("no maintenance or deletion is in progress"),
             Self::Quorum { without } if without.is_empty() => say!("the monitors have quorum"),
             Self::Quorum { without } => {
                 let mons: Vec<String> = without.iter().map(|mon| format!("mon.{mon}")).collect();
-                say!("the monitors keep their quorum without {}", mons.join(", "))
+                say!("the monitors keep quorum without {}", mons.join(", "))
             }
             Self::MonIn { mon } => say!("mon.{} is in quorum", mon),
-            Self::OkToStop { osds } => say!("Ceph says that {} may stop", ids(osds)),
+            Self::OkToStop { osds } => say!("Ceph reports that {} is OK to stop", ids(osds)),
             Self::OsdsUp { osds } if osds.is_empty() => say!("all OSDs are up"),
             Self::OsdsUp { osds } => say!("{} up", ids(osds)),
             Self::PgsClean => say!("all PGs are active and clean"),
             Self::MgrActive => say!("a mgr is active"),
-            Self::StandbyMgr => say!("a mgr stands by"),
-            Self::PoolApplication { pool, only } => say!("pool {} has no application but {}", pool, only),
+            Self::StandbyMgr => say!("a standby mgr is available"),
+            Self::PoolApplication { pool, only } => say!("pool {} has no application other than {}", pool, only),
             Self::NamespaceGone { namespace } => say!("the namespace {} does not exist", namespace),
             Self::PodWell { ns, label, node: Some(node), .. } => {
                 say!("the pod of {} in {} on {} is Ready", label, ns, node)
@@ -301,13 +301,13 @@ impl Condition {
             Self::SameRevision { ns, pod } => say!("{}/{} would come back unchanged", ns, pod),
             Self::NodeReady { node } => say!("{} is Ready", node),
             Self::StillDown { ns, pod } => say!("{}/{} is still not Ready", ns, pod),
-            Self::LeaseStale { ns, name } => say!("nobody renews the Lease {}/{}", ns, name),
+            Self::LeaseStale { ns, name } => say!("nothing is renewing the Lease {}/{}", ns, name),
             Self::MountsOutlive { node, driver, .. } => {
-                say!("no mount of {} on {} uses ceph-fuse or rbd-nbd, which end with the pod", driver, node)
+                say!("no mount of {} on {} uses ceph-fuse or rbd-nbd, which exit with the pod", driver, node)
             }
             Self::OvnLeads => say!("ovn-central has its leaders"),
             Self::BootSettled { node } => say!("{} has been up for five minutes", node),
-            Self::OperatorRuns => say!("Rook's operator runs"),
+            Self::OperatorRuns => say!("the Rook operator is running"),
             Self::PortFree { port, beside } => {
                 say!("nothing visible uses port {} on any node, except {}", port, beside)
             }
@@ -318,14 +318,14 @@ impl Condition {
                 say!("ConfigMap {}/{} has an entry for {}", ns, config, ids.join(", "))
             }
             Self::MemoryRoom { ns, label, bytes } => say!(
-                "every node with a pod of {} in {} has {} of memory that no other pod asked for",
+                "every node with a pod of {} in {} has {} of memory not requested by other pods",
                 label,
                 ns,
                 memory::shown(*bytes)
             ),
             Self::MemoryLimit { ns, label, container, limit } => {
                 say!(
-                    "container {} of every pod of {} in {} has the limit {}, and the pods are well",
+                    "container {} in every pod of {} in {} has a limit of {}, and the pods are healthy",
                     container,
                     label,
                     ns,
@@ -334,12 +334,12 @@ impl Condition {
             }
             Self::Leaked { .. } => say!("NET015 still finds the same leaked allocations"),
             Self::Passes { code, object: None } => say!("{} finds nothing", code),
-            Self::Passes { code, object: Some(object) } => say!("{} finds nothing about {}", code, object),
-            Self::HoldsNothing => say!("no OSD, pool or volume of the cluster exists"),
-            Self::TakesPods { node } => say!("{} is ready and takes pods", node),
+            Self::Passes { code, object: Some(object) } => say!("{} finds nothing for {}", code, object),
+            Self::HoldsNothing => say!("the cluster has no OSDs, pools or volumes"),
+            Self::TakesPods { node } => say!("{} is ready and schedulable", node),
             Self::PodsWell { ns, label, at_least: 1, .. } => say!("a pod of {} in {} is Ready", label, ns),
             Self::PodsWell { ns, label, at_least, .. } => say!("{} pods of {} in {} are Ready", at_least, label, ns),
-            Self::MonRejoined { mon } => say!("mon.{} is in quorum again", mon),
+            Self::MonRejoined { mon } => say!("mon.{} is back in quorum", mon),
             Self::OvnLasts { node, .. } => {
                 say!("ovs-ovn and kube-ovn-cni on {} have been Ready for {} s", node, kube::OVN_LASTS.as_secs())
             }

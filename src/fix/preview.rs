@@ -177,7 +177,7 @@ pub fn human(shown: &Shown, width: usize, lang: Lang) -> String {
         self::step(&mut page, at, step, lang);
     }
     section(&mut page, &say!("What it interrupts"), &shown.interrupts, lang);
-    section(&mut page, &say!("Before you say yes"), &shown.warnings, lang);
+    section(&mut page, &say!("Before you confirm"), &shown.warnings, lang);
     section(&mut page, &say!("Checked before each step"), &shown.guards, lang);
     section(&mut page, &say!("Conditions not met"), &shown.refusals, lang);
     section(&mut page, &say!("If it does not help"), &shown.next, lang);
@@ -240,7 +240,7 @@ pub fn owners(plan: &Plan) -> Vec<Text> {
         };
         let Some(owner) = Object::owner_outside(whole) else { continue };
         let warning = say!(
-            "{} belongs to {}, which undoes the change at the next sync: make the same change there",
+            "{} is managed by {}, which reverts the change at the next sync: make the same change there",
             object,
             owner
         );

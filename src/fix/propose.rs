@@ -34,7 +34,7 @@ pub async fn propose(
     let is_known = !placed.finding.remedy.changes.is_empty();
     let fix = if is_known { Some(known_cure::plan as Fix) } else { plans::fix(placed.check) };
     let (Some(fix), Some(cluster)) = (fix, &diagnosis.cluster) else {
-        return Proposal::Guided(say!("this needs a person's judgement"));
+        return Proposal::Guided(say!("this needs human judgment"));
     };
     let id = ClusterId::of(diagnosis);
     let (flags_left, sighted) = (history.flags_left(&id), history.sighted(&id, source.now()));

@@ -19,7 +19,7 @@ pub const READY_WITHIN: u64 = 600;
 
 /// Why a restart is no remedy for this finding, as far as the finding itself tells.
 pub fn in_vain(case: &Case<'_>) -> Option<Text> {
-    let by_hand = || say!("the cause is not in the pod, or not known: a new pod may fail as well");
+    let by_hand = || say!("the cause is outside the pod, or unknown: a new pod may also fail");
     mend_first(case).or_else(|| (case.finding.remedy.fix != FixKind::Auto).then(by_hand))
 }
 
@@ -28,7 +28,7 @@ pub fn mend_first(case: &Case<'_>) -> Option<Text> {
     let this = case.findings.iter().find(|placed| std::ptr::eq(&placed.finding, case.finding))?;
     let mut causes = this.causes.iter().filter_map(|(at, _)| case.findings.get(*at));
     let cause = causes.find(|cause| cause.finding.severity > Severity::Info)?;
-    Some(say!("{} causes this: fix that first, and this ends by itself", cause.id))
+    Some(say!("{} causes this: fix that first, and this clears on its own", cause.id))
 }
 
 /// Takes the pod of a DaemonSet away where it would come back unchanged, and waits for its successor on that node.
@@ -165,7 +165,7 @@ fn monitors(facts: &Facts<'_>, mut pods: Vec<&Pod>) -> Result<Vec<Step>, Gap> {
     let at_the_end = nothing.is_ok_and(|nothing| nothing) && !quorum.is_ok_and(|status| are_in(&status.quorum_names));
     let joined = |pod: &Pod| {
         let mon = daemon(pod).to_owned();
-        Step::wait(say!("wait until mon.{} is in quorum again", mon), Condition::MonRejoined { mon }, READY_WITHIN)
+        Step::wait(say!("wait until mon.{} is back in quorum", mon), Condition::MonRejoined { mon }, READY_WITHIN)
     };
     let mut steps = Vec::new();
     for pod in &pods {
@@ -216,7 +216,7 @@ fn mdss(facts: &Facts<'_>, mut pods: Vec<&Pod>) -> Result<Vec<Step>, Gap> {
         steps.push(if works { step.guard(serves.clone()) } else { step });
         steps.push(wait_for_successor(pod, &selector(pod)));
         steps.extend(
-            works.then(|| Step::wait(say!("wait until the filesystem {} is served", name), serves, READY_WITHIN)),
+            works.then(|| Step::wait(say!("wait until the filesystem {} is available", name), serves, READY_WITHIN)),
         );
     }
     Ok(steps)
@@ -270,7 +270,7 @@ fn osds(facts: &Facts<'_>, pods: Vec<&Pod>, mgr_is_settled: bool) -> Result<Vec<
             let may_stop = Condition::OkToStop { osds: vec![id] };
             if !steps.is_empty() || !mgr_is_settled {
                 // The PGs of the one before peer for a moment.
-                steps.push(Step::wait(say!("wait until osd.{} may stop", id), may_stop.clone(), CLEAN_WITHIN));
+                steps.push(Step::wait(say!("wait until osd.{} is OK to stop", id), may_stop.clone(), CLEAN_WITHIN));
             }
             steps.push(take(facts, pod)?.guard(may_stop));
             steps.push(wait_for_successor(pod, &selector(pod)));

@@ -66,19 +66,19 @@ pub fn runbook(id: &str, finding: &Finding, cluster: Option<&Cluster>, why_by_ha
     let steps = finding.remedy.current_steps();
     let changed = cluster.filter(|_| !steps.iter().all(Command::only_reads));
     let code = id.split('/').next().unwrap_or_default();
-    let mut before = vec![say!("read the page: kubectl rookdoctor explain {}", code)];
+    let mut before = vec![say!("read the documentation: kubectl rookdoctor explain {}", code)];
     if let Some(cluster) = changed {
-        before.push(say!("nobody else works on this cluster: kubectl -n {} get deployments -o name shows no name that ends in -maintenance", cluster.ns));
+        before.push(say!("make sure no one else is working on this cluster: kubectl -n {} get deployments -o name shows no name ending in -maintenance", cluster.ns));
         before.push(say!(
-            "see what is lost already: kubectl rookdoctor diagnose -n {} --only MON001,MON002,CEPH003 -q",
+            "check what is already lost: kubectl rookdoctor diagnose -n {} --only MON001,MON002,CEPH003 -q",
             cluster.ns
         ));
     }
-    let mut stop_when = vec![say!("a command fails, or its answer is not what is expected here")];
+    let mut stop_when = vec![say!("a command fails, or its output is not what is expected here")];
     if let Some(cluster) = changed {
-        stop_when.push(say!("more monitors leave the quorum, or more PGs become inactive"));
+        stop_when.push(say!("more monitors drop out of quorum, or more PGs become inactive"));
         stop_when.push(say!(
-            "all is done and the finding stays: kubectl rookdoctor diagnose -n {} --only {}",
+            "all steps are done and the finding remains: kubectl rookdoctor diagnose -n {} --only {}",
             cluster.ns,
             code
         ));
@@ -111,9 +111,9 @@ pub fn changes(command: &str) -> bool {
 
 fn expect(effect: Effect) -> Text {
     match effect {
-        Effect::Reads => say!("it only reads; stop if it contradicts the evidence of the finding"),
+        Effect::Reads => say!("it only reads; stop if it contradicts the finding's evidence"),
         Effect::Changes => say!("no error; if it hangs, stop and do not force it"),
-        Effect::Disrupts => say!("no error; wait until what it restarts is Ready and Ceph is no worse than before"),
+        Effect::Disrupts => say!("no error; wait until whatever it restarts is Ready and Ceph is no worse than before"),
         Effect::Destroys => say!("no error; it cannot be undone, so check the names and your backup first"),
     }
 }
@@ -139,10 +139,10 @@ pub fn human(runbook: &Runbook, width: usize, lang: Lang) -> String {
     page.hang(&[], Ink::Bold, &clean(&runbook.finding, clean::SENTENCE));
     page.hang(&[(Ink::Plain, "  ")], Ink::Plain, &clean(&runbook.summary.told(lang), clean::SENTENCE));
     if let Some(why) = &runbook.why_by_hand {
-        page.label(&say!("Why the tool does not do it").told(lang));
+        page.label(&say!("Why this is not automated").told(lang));
         said(&mut page, "", why, lang);
     }
-    page.label(&say!("Remedy, by hand").told(lang));
+    page.label(&say!("Manual fix").told(lang));
     said(&mut page, "", &runbook.remedy, lang);
     section(&mut page, &say!("First"), &runbook.before, lang);
     for (at, step) in runbook.steps.iter().enumerate() {

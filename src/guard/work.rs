@@ -114,7 +114,7 @@ impl<'w> Work<'w> {
                     self.note(id, What::Ended { how: Ended::Verified }).await?;
                     return Ok((Word::Fixed, format!("fixed and verified ({id}); still found: {}", left.join(", "))));
                 }
-                format!("still found, or not known: {}", left.join(", "))
+                format!("still found, or unknown: {}", left.join(", "))
             }
             Ended::Failed { step, why } | Ended::Refused { step, why } => format!("step {}: {why}", step + 1),
         };

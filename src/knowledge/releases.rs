@@ -140,7 +140,7 @@ impl Releases {
             (None, None) => say!("any version"),
             (Some(first), None) => say!("{} {} or later", name, short(first)),
             (None, Some(end)) => say!("{} before {}", name, short(end)),
-            (Some(first), Some(end @ [.., 0])) => say!("{} from {} to before {}", name, short(first), short(end)),
+            (Some(first), Some(end @ [.., 0])) => say!("{} {} or later, before {}", name, short(first), short(end)),
             (Some(first), Some([major, minor, patch])) => match [major, minor, patch - 1] {
                 last if last == first => say!("{} {}", name, full(first)),
                 last => say!("{} {} to {}", name, full(first), full(last)),

@@ -32,7 +32,7 @@ fn free() -> Text {
 }
 
 fn empty() -> Text {
-    say!("empty: waits for the operator's next look at this node")
+    say!("empty: waiting for the operator's next scan of this node")
 }
 
 /// Stands for all devices of a node of which nothing is known yet.
@@ -56,7 +56,7 @@ impl Verdicts {
 fn run(facts: &Facts<'_>) -> Result<Listing, Gap> {
     let cluster = facts.cluster()?;
     if cluster.external {
-        return Err(Gap::NotOffered("the devices of an external cluster are elsewhere".into()));
+        return Err(Gap::NotOffered("an external cluster's devices are managed elsewhere".into()));
     }
     let maps = facts.list::<ConfigMap>(Some(&cluster.operator_ns), Select::label("app=rook-discover")).settled();
     let told = both(facts.osd_metadata().settled(), maps);
@@ -115,14 +115,14 @@ fn by_prepare_job(verdicts: &mut Verdicts, node: &str, log: &PrepareLog<'_>) {
     for device in &log.devices {
         let verdict = match &device.verdict {
             Verdict::Ours { osd } => say!("used as {}", osd),
-            Verdict::NotListed => say!("not asked for by the CephCluster"),
+            Verdict::NotListed => say!("not requested by the CephCluster"),
             Verdict::Free => free(),
             skipped => say!("skipped: {}", device_skipped::reason(skipped)),
         };
         verdicts.tell(node, &device.name, verdict, by());
     }
     for name in &log.absent {
-        verdicts.tell(node, name, say!("named by the CephCluster, and there is no such device"), by());
+        verdicts.tell(node, name, say!("listed in the CephCluster, but there is no such device"), by());
     }
 }
 
@@ -140,7 +140,7 @@ fn by_discovery(verdicts: &mut Verdicts, map: &ConfigMap) {
     let Some(node) = map.metadata.labels.get("rook.io/node") else { return };
     let text = map.data.get("devices").map_or("", String::as_str);
     let Ok(disks) = serde_json::from_str::<Vec<Disk>>(text) else {
-        return verdicts.tell(node, ANY, say!("the list of devices cannot be read"), by());
+        return verdicts.tell(node, ANY, say!("the device list cannot be read"), by());
     };
     for disk in disks {
         let verdict = match disk {
@@ -160,7 +160,7 @@ fn by_absence(verdicts: &mut Verdicts, storage: &Storage, prepare: &[PodRow]) {
     }
     for node in &storage.nodes {
         if !verdicts.knows_node(&node.name) {
-            let verdict = say!("named by the CephCluster, and no prepare job ran there");
+            let verdict = say!("listed in the CephCluster, but no prepare job ran there");
             verdicts.tell(&node.name, ANY, verdict, say!("{}", "CephCluster"));
         }
     }

@@ -33,7 +33,7 @@ fn listing(items: Vec<Item>) -> Listing {
         let (expected, word) = match item.state {
             State::Present => (say!("any"), say!("")),
             State::Missing => (say!("any"), say!("missing")),
-            State::Surplus => (say!("any"), say!("more than asked for")),
+            State::Surplus => (say!("any"), say!("more than requested")),
             State::Unknown(unknown) => {
                 listing.blind.push(unknown);
                 (say!("?"), say!("unknown"))
@@ -265,7 +265,7 @@ fn services(cluster: &CephCluster, sight: &Sight<'_>) -> Vec<Item> {
         let expected = sight.on_host.clone().and(mons).map(Some);
         let present = sight.services.clone();
         let present = present.map(|all| all.iter().filter(|it| is_daemon(&it.metadata.name, "rook-ceph-mon-")).count());
-        items.push(Item::new(say!("Services of monitors"), expected, present));
+        items.push(Item::new(say!("monitor Services"), expected, present));
     }
     for store in sight.stores.iter().copied().flatten().filter(|store| gateways(store) > 0) {
         let name = format!("rook-ceph-rgw-{}", store.metadata.name);

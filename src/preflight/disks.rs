@@ -39,15 +39,15 @@ pub(super) fn disks(facts: &Facts<'_>, nodes: &[&str], operator_ns: &str) -> Res
     let mut notes = Vec::new();
     match results {
         Ok(results) => results.iter().for_each(|result| by_local_storage(result, &mut seen)),
-        Err(why) => notes.push(say!("the Local Storage Operator's data on disks was not seen: {}", why)),
+        Err(why) => notes.push(say!("could not read the Local Storage Operator's disk information: {}", why)),
     }
     match maps {
         Ok(maps) => maps.iter().for_each(|map| by_rook(map, &mut seen)),
-        Err(why) => notes.push(say!("an earlier Rook's data on disks was not seen: {}", why)),
+        Err(why) => notes.push(say!("could not read disk information from an earlier Rook install: {}", why)),
     }
     match volumes {
         Ok(volumes) => volumes.into_iter().for_each(|volume| by_volume(volume, &mut seen)),
-        Err(why) => notes.push(say!("whether there are free local volumes was not seen: {}", why)),
+        Err(why) => notes.push(say!("could not check for available local volumes: {}", why)),
     }
     let dark: Vec<&str> = nodes.iter().copied().filter(|node| !seen.contains_key(*node)).collect();
     notes.extend(told(&seen));
@@ -56,7 +56,7 @@ pub(super) fn disks(facts: &Facts<'_>, nodes: &[&str], operator_ns: &str) -> Res
         all if all == nodes.len() => {
             Some(say!("nothing in the cluster shows which disks are blank: run {} on each host", LSBLK))
         }
-        _ => Some(say!("nothing shows the disks of {}: run {} there", listed(dark.iter().take(TOLD)), LSBLK)),
+        _ => Some(say!("no information about the disks on {}: run {} there", listed(dark.iter().take(TOLD)), LSBLK)),
     });
     Ok(notes)
 }
@@ -77,8 +77,8 @@ fn told(seen: &BTreeMap<String, Disks>) -> Vec<Text> {
         let used: Vec<Text> = used.take(TOLD).collect();
         let nodes = listed(nodes.into_iter().take(TOLD));
         match (blank.is_empty(), used.is_empty()) {
-            (false, true) => say!("blank disks of {}: {}", nodes, listed(blank)),
-            (false, false) => say!("blank disks of {}: {}; not blank: {}", nodes, listed(blank), listed(used)),
+            (false, true) => say!("blank disks on {}: {}", nodes, listed(blank)),
+            (false, false) => say!("blank disks on {}: {}; not blank: {}", nodes, listed(blank), listed(used)),
             (true, false) => say!("no blank disk on {}: {}", nodes, listed(used)),
             (true, true) => say!("no free disk on {}", nodes),
         }
@@ -142,7 +142,7 @@ fn by_rook(map: &ConfigMap, seen: &mut BTreeMap<String, Disks>) {
             () if !disk.filesystem.is_empty() => Some(say!("{}", disk.filesystem)),
             () if !disk.mountpoint.is_empty() => Some(say!("in use")),
             () if disk.read_only => Some(say!("read-only")),
-            () if !disk.empty => Some(say!("partitions, or no disk")),
+            () if !disk.empty => Some(say!("partitioned, or not a disk")),
             () => None,
         };
         add(seen, node, &disk.name, disk.size, why);

@@ -198,7 +198,7 @@ impl Files {
             return;
         }
         if manifest.kind().is_empty() || manifest.text_at("/apiVersion").is_empty() || manifest.name().is_empty() {
-            self.left.push(say!("{} is no Kubernetes object: it has no apiVersion, kind or name", manifest.spot("")));
+            self.left.push(say!("{} is not a Kubernetes object: it has no apiVersion, kind or name", manifest.spot("")));
             return;
         }
         let is_namespaced = manifest.known().is_some_and(|kind| kind.namespaced);

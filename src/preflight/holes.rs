@@ -144,7 +144,7 @@ pub(super) fn unjudged<'c>(
     clusters: impl Iterator<Item = &'c CephCluster>,
 ) -> Vec<Text> {
     let open = holes.iter().map(|hole| hole.place.clone());
-    let open = (!holes.is_empty()).then(|| say!("not filled in, and so not judged: {}", listed(open)));
+    let open = (!holes.is_empty()).then(|| say!("not filled in, so not checked: {}", listed(open)));
     let nameless = clusters.filter_map(|cluster| {
         let image = &cluster.spec.ceph_version.image;
         let manifest = files.manifests.iter().find(|it| {
@@ -157,7 +157,7 @@ pub(super) fn unjudged<'c>(
         let is_judged = tells || runs || image.is_empty() || is_open(image);
         let spot = manifest.spot("/spec/cephVersion/image");
         (!is_judged)
-            .then(|| say!("{}: the image {} does not tell its release of Ceph, which was not judged", spot, image))
+            .then(|| say!("{}: the image {} does not show its Ceph version, so the version was not checked", spot, image))
     });
     open.into_iter().chain(nameless).collect()
 }

@@ -48,15 +48,15 @@ pub fn page(answer: &Answer, lang: Lang, look: Look) -> String {
 /// The first line of the answer.
 pub(super) fn headline(answer: &Answer) -> Text {
     match (&answer.about, answer.may()) {
-        (_, May::Unknown) => say!("cannot be known, because not everything could be seen"),
-        (About::Manifests, May::Yes) => say!("yes: no fault was found in these manifests"),
+        (_, May::Unknown) => say!("unknown, because not everything could be checked"),
+        (About::Manifests, May::Yes) => say!("yes: no problems were found in these manifests"),
         (About::Manifests, May::No) => say!("no: correct these manifests before you apply them"),
-        (About::Node(node), May::Yes) => say!("yes: node {} may go down now", node),
-        (About::Upgrade, May::Yes) => say!("yes: the upgrade may begin"),
-        (About::Upgrade, May::No) => say!("no: do not begin the upgrade yet"),
+        (About::Node(node), May::Yes) => say!("yes: node {} can be taken down now", node),
+        (About::Upgrade, May::Yes) => say!("yes: the upgrade can start"),
+        (About::Upgrade, May::No) => say!("no: do not start the upgrade yet"),
         (About::Install, May::Yes) => say!("yes: as far as the API shows, Rook can be installed"),
         (About::Install, May::No) => say!("no: the cluster is not ready for Rook"),
-        (About::Node(node), May::No) => say!("no: node {} should not go down now", node),
+        (About::Node(node), May::No) => say!("no: node {} should not be taken down now", node),
     }
 }
 

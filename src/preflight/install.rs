@@ -64,7 +64,7 @@ pub async fn ask_install(source: &dyn Source, scope: &Scope) -> Answer {
     match ask(&laid, &cluster, scope.timeout, |facts| taken(facts, &cluster)).await {
         Ok(taken) if taken.is_empty() => {}
         Ok(taken) => {
-            let summary = say!("Ceph cannot be on the host network, as its ports are taken: {}", listed(taken));
+            let summary = say!("Ceph cannot use the host network, as its ports are in use: {}", listed(taken));
             let reason = Reason::of(&host_port_conflict::CHECK, Some(&ObjectRef::cluster(&cluster)), summary);
             answer.reasons.push(Reason { severity: Severity::Info, ..reason });
         }
@@ -100,12 +100,12 @@ fn ground(facts: &Facts<'_>, cluster: &Cluster) -> Result<Answer, Gap> {
             let names: Vec<&str> = nodes.iter().map(|node| node.metadata.name.as_str()).collect();
             answer.notes.extend(disks(facts, &names, &cluster.operator_ns)?);
         }
-        Err(why) => answer.blind.push(say!("which nodes can take pods: {}", why)),
+        Err(why) => answer.blind.push(say!("which nodes are schedulable: {}", why)),
     }
     match namespace {
         Ok(Some(namespace)) if namespace.metadata.deletion_timestamp.is_some() => {
             let object = ObjectRef::of::<Namespace>(&namespace.metadata);
-            let summary = say!("the namespace {} is being deleted, and takes nothing new", cluster.ns);
+            let summary = say!("the namespace {} is being deleted and accepts no new objects", cluster.ns);
             answer.reasons.push(Reason::of(&deletion_blocked::CHECK, Some(&object), summary));
         }
         Ok(_) => {}
@@ -115,7 +115,7 @@ fn ground(facts: &Facts<'_>, cluster: &Cluster) -> Result<Answer, Gap> {
     let (is_seen, clusters) = match clusters {
         Ok(clusters) => (true, clusters),
         Err(why) => {
-            answer.blind.push(say!("whether there is a CephCluster already: {}", why));
+            answer.blind.push(say!("whether a CephCluster already exists: {}", why));
             (false, &[][..])
         }
     };
@@ -123,7 +123,7 @@ fn ground(facts: &Facts<'_>, cluster: &Cluster) -> Result<Answer, Gap> {
     if !clusters.is_empty() {
         let names = clusters.iter().map(|it| format!("{}/{}", it.metadata.namespace, it.metadata.name));
         answer.notes.push(say!(
-            "there is a CephCluster already, and another needs a namespace and disks of its own: {}",
+            "a CephCluster already exists, and another one needs its own namespace and disks: {}",
             listed(names)
         ));
     }
@@ -132,25 +132,25 @@ fn ground(facts: &Facts<'_>, cluster: &Cluster) -> Result<Answer, Gap> {
         .chain(filesystems.into_iter().flatten().map(|it| (ObjectRef::of::<Filesystem>(&it.metadata), &it.metadata)));
     let waits = |meta: &Meta| meta.deletion_timestamp.is_some() && !meta.finalizers.is_empty();
     for (object, _) in left.filter(|(_, meta)| is_free && waits(meta)) {
-        let summary = say!("{} of an earlier cluster waits for a finalizer that nobody removes", object);
+        let summary = say!("{} from an earlier cluster is stuck on a finalizer that nothing will remove", object);
         let reason = Reason::of(&deletion_blocked::CHECK, Some(&object), summary);
         answer.reasons.push(Reason { severity: Severity::Warning, ..reason });
     }
     if has_crds && is_free {
-        answer.notes.push(say!("CRDs of an earlier Rook are there: apply those of your release over them"));
+        answer.notes.push(say!("CRDs from an earlier Rook install exist: apply your version's CRDs over them"));
     }
     let drivers = drivers.unwrap_or_default().iter().filter(|it| is_free && is_ceph_driver(&it.metadata.name));
     let drivers: Vec<&str> = drivers.map(|it| it.metadata.name.as_str()).collect();
     if !drivers.is_empty() {
         answer.notes.push(say!(
-            "CSIDrivers of an earlier cluster are there, and volumes may still name them: {}",
+            "CSIDrivers from an earlier cluster exist, and volumes may still reference them: {}",
             listed(drivers)
         ));
     }
     if let Ok(has_multus) = networks {
         answer.notes.push(match has_multus {
-            true => say!("Multus is there: check your storage networks against this cluster (preflight -f)"),
-            false => say!("Multus is not there: Ceph shares the network of pods or of hosts"),
+            true => say!("Multus is installed: check your storage networks against this cluster (preflight -f)"),
+            false => say!("Multus is not installed: Ceph shares the pod network or the host network"),
         });
     }
     Ok(answer)
@@ -166,7 +166,7 @@ fn of_nodes(nodes: &[Node], cluster: &Cluster, answer: &mut Answer) {
     let open = nodes.iter().filter(is_open).count();
     if open < MONS {
         let summary = say!(
-            "{} monitors need a node each, and {} can take pods without a toleration (spec.placement)",
+            "{} monitors each need their own node, and {} can run pods without a toleration (spec.placement)",
             MONS,
             open
         );
@@ -178,7 +178,7 @@ fn of_nodes(nodes: &[Node], cluster: &Cluster, answer: &mut Answer) {
     match version_unsupported::newest_for(oldest) {
         Some((major, minor)) => {
             answer.notes.push(say!(
-                "the newest Rook known here for Kubernetes {} is {}",
+                "the newest Rook version this tool knows for Kubernetes {} is {}",
                 oldest,
                 format!("{major}.{minor}")
             ));
@@ -188,7 +188,7 @@ fn of_nodes(nodes: &[Node], cluster: &Cluster, answer: &mut Answer) {
                 .extend(version_unsupported::too_new(&format!("{major}.{minor}"), kubelets).map(|(_, text)| text));
         }
         None => {
-            let summary = say!("Kubernetes {} is too old for every Rook that is known here", oldest);
+            let summary = say!("Kubernetes {} is too old for every Rook version this tool knows", oldest);
             answer.reasons.push(Reason::of(&version_unsupported::CHECK, Some(&object), summary));
         }
     }
@@ -203,5 +203,5 @@ fn on_hosts() -> Step {
         Command::reads("ls -A /var/lib/rook 2>/dev/null").note("anything in dataDirHostPath is of an earlier cluster"),
         Command::reads(LSBLK).note("a disk for an OSD has no FSTYPE and no partitions"),
     ];
-    Step::new(say!("look at what only the hosts know, on each of them as root"), commands.map(|it| it.on("each host")))
+    Step::new(say!("check what is only visible on the hosts, as root on each of them"), commands.map(|it| it.on("each host")))
 }

@@ -62,7 +62,7 @@ fn in_git(what: Text, tool: &str) -> Step {
 /// Has a precondition, because the release may be of the user's own chart, which this command would replace.
 fn cluster_chart(release: &str, ns: &str, version: &str, image: &str) -> Command {
     Command::disrupts(rook::upgrade_cluster_chart(release, ns, version, image))
-        .when(format!("if the release {release} is of the chart rook-ceph-cluster"))
+        .when(format!("if the release {release} uses the rook-ceph-cluster chart"))
 }
 
 impl Installation<'_> {
@@ -80,7 +80,7 @@ impl Installation<'_> {
         if let Manager::Helm { release, ns } = manager(&self.object.metadata) {
             steps.push(Step::new(
                 say!(
-                    "upgrade the chart rook-ceph-cluster to {}; pin the Ceph image, or the chart changes Ceph too",
+                    "upgrade the rook-ceph-cluster chart to {}; pin the Ceph image, or the chart changes Ceph too",
                     target
                 ),
                 [cluster_chart(release, ns, target, ceph.unwrap_or("<repository>:<tag>"))],
@@ -99,13 +99,13 @@ impl Installation<'_> {
         Some(if self.operator.image_tag().is_some_and(has_chart) {
             let upgrade = Command::disrupts(ceph_csi::upgrade_drivers(ns));
             Step::new(
-                say!("upgrade the chart ceph-csi-drivers"),
+                say!("upgrade the ceph-csi-drivers chart"),
                 [upgrade, install.when("if that release does not exist")],
             )
         } else {
             Step::new(
                 say!(
-                    "install the chart ceph-csi-drivers, with your CSI settings and the driver names that your StorageClasses use"
+                    "install the ceph-csi-drivers chart, with your CSI settings and the driver names that your StorageClasses use"
                 ),
                 [install.when("when you have compared these values with yours")],
             )
@@ -154,11 +154,11 @@ impl Installation<'_> {
         if container.image == image || container.image.contains("rook/ceph") {
             return None;
         }
-        let what = say!("set the image of the toolbox to {}", image);
+        let what = say!("set the toolbox image to {}", image);
         Some(match manager(&toolbox.metadata) {
             Manager::GitOps(tool) => in_git(what, &tool),
             Manager::Helm { release, .. } => Step::new(
-                say!("{}, with toolbox.image of the Helm release {}, unless the chart has done so", what, release),
+                say!("{}, with toolbox.image in the Helm release {}, unless the chart has already done so", what, release),
                 [],
             ),
             Manager::Nobody => {

@@ -73,7 +73,7 @@ pub async fn ask(files: &Files, source: Option<&dyn Source>, scope: &Scope) -> A
     old.sort_unstable();
     old.dedup();
     if !old.is_empty() {
-        answer.notes.push(say!("already so in the cluster, and not counted: {}", old.join(", ")));
+        answer.notes.push(say!("already the case in the cluster, and not counted: {}", old.join(", ")));
     }
     let rook = with.iter().find_map(|diagnosis| diagnosis.operator_version.as_deref());
     spelling(files, source.map(|_| &kept as &dyn Source), rook, &mut answer).await;
@@ -122,7 +122,7 @@ fn sight(files: &Files, with: &[Diagnosis], has_cluster: bool, answer: &mut Answ
     }
     if !has_cluster {
         answer.notes.push(say!(
-            "not checked without a cluster: free addresses and ports, devices, and whether what the files name exists"
+            "not checked without a cluster: free addresses and ports, devices, and whether the objects that the files reference exist"
         ));
         return;
     }
@@ -138,6 +138,6 @@ fn sight(files: &Files, with: &[Diagnosis], has_cluster: bool, answer: &mut Answ
     let unnamed = unnamed.filter(|it| !networks.iter().any(|text| text.contains(it.name()))).map(name);
     let unnamed: Vec<String> = unnamed.collect();
     if !unnamed.is_empty() {
-        answer.notes.push(say!("not looked at, as no CephCluster uses it: {}", listed(unnamed)));
+        answer.notes.push(say!("not checked, as no CephCluster uses it: {}", listed(unnamed)));
     }
 }

@@ -97,7 +97,7 @@ fn state(diagnosis: &Diagnosis, node: &str, answer: &mut Answer) {
 fn lost(cluster: &Cluster, loss: &Loss, answer: &mut Answer) {
     let object = ObjectRef::cluster(cluster);
     if loss.ends_quorum {
-        let summary = say!("the monitors that are left would have no quorum: all of Ceph stops");
+        let summary = say!("the remaining monitors would have no quorum: all of Ceph stops");
         answer.reasons.push(Reason::of(&quorum_lost::CHECK, Some(&object), summary));
     }
     let stops: Vec<&str> =
@@ -106,12 +106,12 @@ fn lost(cluster: &Cluster, loss: &Loss, answer: &mut Answer) {
         let shown = listed(stops.iter().take(4));
         let summary = match (loss.is_certain, stops.len()) {
             (true, count @ ..=4) => {
-                say!("{} would be neither read nor written: {}", plural!(count, "1 volume", "{} volumes"), shown)
+                say!("{} would be unavailable for reads and writes: {}", plural!(count, "1 volume", "{} volumes"), shown)
             }
-            (true, count) => say!("{} volumes would be neither read nor written, among them {}", count, shown),
+            (true, count) => say!("{} volumes would be unavailable for reads and writes, including {}", count, shown),
             (false, count) => {
                 say!(
-                    "{} may be neither read nor written, among them {}",
+                    "{} may be unavailable for reads and writes, including {}",
                     plural!(count, "1 volume", "{} volumes"),
                     shown
                 )
@@ -121,7 +121,7 @@ fn lost(cluster: &Cluster, loss: &Loss, answer: &mut Answer) {
     }
     answer.blind.extend(loss.blind.iter().cloned());
     if loss.is_down {
-        answer.notes.push(say!("its OSDs are down already"));
+        answer.notes.push(say!("its OSDs are already down"));
     }
 }
 
@@ -161,7 +161,7 @@ fn there(facts: &Facts<'_>, node: &str) -> Result<There, Gap> {
         Err(Gap::Unknown(unknown)) if unknown.why == Why::NotCaptured => None,
         asked => asking
             .ask(asked)
-            .map_err(|why| blind.push(say!("whether Ceph lets the OSDs of the node stop: {}", why)))
+            .map_err(|why| blind.push(say!("whether Ceph considers the node's OSDs OK to stop: {}", why)))
             .ok()
             .flatten(),
     };
@@ -177,7 +177,7 @@ fn there(facts: &Facts<'_>, node: &str) -> Result<There, Gap> {
             holds.map(|budget| ObjectRef::of::<DisruptionBudget>(&budget.metadata)).collect()
         }
         (Err(why), _) | (_, Err(why)) => {
-            blind.push(say!("whether a drain would wait for a PodDisruptionBudget: {}", why));
+            blind.push(say!("whether a PodDisruptionBudget would block a drain: {}", why));
             Vec::new()
         }
     };
@@ -199,7 +199,7 @@ fn there(facts: &Facts<'_>, node: &str) -> Result<There, Gap> {
     let central = match namespace(facts).and_then(|ns| central(facts, ns)) {
         // Another network.
         Err(Gap::NotInstalled(_) | Gap::NotOffered(_)) => None,
-        read => asking.ask(read).map_err(|why| blind.push(say!("which databases of Kube-OVN run there: {}", why))).ok(),
+        read => asking.ask(read).map_err(|why| blind.push(say!("which Kube-OVN databases run there: {}", why))).ok(),
     };
     let ovn = central.filter(|pods| pods.iter().any(|pod| pod.spec.node_name == node)).map(|pods| {
         let left = pods.iter().filter(|pod| pod.spec.node_name != node && pod.is_ready()).count();
@@ -224,21 +224,21 @@ impl There {
         let is_told =
             answer.reasons.iter().any(|it| it.check.is_some_and(|(code, _)| code == pgs_unavailable::CHECK.code));
         if let Some(refusal) = self.refusal.filter(|_| !is_told && !loss.ends_quorum) {
-            let summary = say!("Ceph says that its OSDs may not stop now: {}", refusal);
+            let summary = say!("Ceph reports that its OSDs are not OK to stop now: {}", refusal);
             answer.reasons.push(Reason::of(&pgs_unavailable::CHECK, Some(&object), summary));
         }
         for budget in &self.budgets {
-            let summary = say!("a drain would wait: the PodDisruptionBudget {} allows no pod to go now", budget.name);
+            let summary = say!("a drain would block: the PodDisruptionBudget {} currently allows no disruptions", budget.name);
             let reason = Reason::of(&drain_blocked::CHECK, Some(budget), summary);
             answer.reasons.push(Reason { severity: Severity::Warning, ..reason });
         }
         for (check, name) in self.alone {
-            let summary = say!("all running daemons of {} are here: it is down until they run elsewhere", name);
+            let summary = say!("all running daemons of {} are on this node: it will be down until they run elsewhere", name);
             answer.reasons.push(Reason { severity: Severity::Info, ..Reason::of(check, Some(&here), summary) });
         }
         if let Some((left, all)) = self.ovn.filter(|(left, all)| left * 2 <= *all) {
             let summary = say!(
-                "{} of {} ovn-central pods would be left: without a leader, no pod gets a network until this one is back",
+                "{} of {} ovn-central pods would remain: without a leader, no pod gets a network until this one is back",
                 left,
                 all
             );
@@ -247,7 +247,7 @@ impl There {
         match &self.machines {
             Ok(machines) if machines.is_empty() => {}
             Ok(machines) => answer.notes.push(say!(
-                "virtual machines that run there, and move or stop with it: {}",
+                "virtual machines on the node, which migrate or stop with it: {}",
                 listed(machines.iter().take(8))
             )),
             Err(why) => answer.notes.push(say!("which virtual machines run there: {}", why)),
@@ -268,18 +268,18 @@ fn steps(cluster: &Cluster, node: &str, osds: &BTreeSet<i64>, answer: &mut Answe
     let has_osds = !cluster.external && !osds.is_empty();
     if has_osds {
         answer.before.push(Step::new(
-            say!("if it is away for more than half an hour, keep Ceph from moving its data"),
+            say!("if it will be down for more than half an hour, keep Ceph from rebalancing its data"),
             [noout("set")],
         ));
     }
     let drain = Command::disrupts(format!("kubectl drain {node} --ignore-daemonsets --delete-emptydir-data"));
-    answer.before.push(Step::new(say!("drain it, and let the drain end before it goes down"), [drain]));
+    answer.before.push(Step::new(say!("drain it, and let the drain finish before taking it down"), [drain]));
     answer.after.push(Step::new(say!("uncordon the node"), [Command::changes(format!("kubectl uncordon {node}"))]));
     if has_osds {
-        answer.after.push(Step::new(say!("take the flag back, if it was set"), [noout("unset")]));
+        answer.after.push(Step::new(say!("unset the flag, if it was set"), [noout("unset")]));
     }
     answer.after.push(Step::new(
-        say!("wait until all is well before the next node goes"),
+        say!("wait until everything is healthy before taking down the next node"),
         [Command::reads("kubectl rookdoctor --wait")],
     ));
 }

@@ -36,7 +36,7 @@ static CEPH_RELEASE: Check =
 
 /// The remedy of a file is always the same, and told once.
 fn correct() -> Remedy {
-    Remedy::proved(say!("correct the manifest before it is applied"))
+    Remedy::proved(say!("correct the manifest before applying it"))
 }
 
 /// Monitors are put on nodes of their own, and OSDs where the disks are.
@@ -60,7 +60,7 @@ fn no_network(facts: &Facts<'_>) -> Result<Answered, Gap> {
     }
     let object = ObjectRef::of::<CephCluster>(&cluster.metadata);
     let summary =
-        say!("the network provider is multus, and spec.network.selectors names no network: Rook refuses that");
+        say!("the network provider is multus, but spec.network.selectors lists no network: Rook rejects that");
     let evidence = Evidence::field(&object, "spec.network", "provider: multus, no selectors");
     Ok(Answered::judged(vec![
         Finding::critical(object, summary, correct()).detail("planned-selectors").evidence([evidence]),
@@ -75,7 +75,7 @@ fn host_local(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let findings = networks.iter().filter(is_shared).map(|network| {
         let object = network.object();
         let summary = say!(
-            "two daemons will get the same address: the {} network {} uses host-local, which hands out the same range on each of their nodes. whereabouts counts for all nodes",
+            "two daemons will get the same address: the {} network {} uses host-local, which allocates from the same range on each of their nodes. whereabouts allocates across all nodes",
             network.role,
             network.selection.full_name()
         );
@@ -110,7 +110,7 @@ fn small_range(facts: &Facts<'_>) -> Result<Answered, Gap> {
         }
         let object = network.object();
         let summary = say!(
-            "the range of the {} network {} has {} addresses, and its daemons need {} at least",
+            "the range of the {} network {} has {} addresses, but its daemons need at least {}",
             network.role,
             network.selection.full_name(),
             size,
@@ -136,7 +136,7 @@ fn host_ports(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let findings = HOST_PORTS.iter().filter_map(|&(daemon, port)| {
         let taker = takers.iter().find(|taker| taker.port == port && !taker.who.contains(&own))?;
         let summary =
-            say!("on the host network the {} needs port {}, which {} takes on its nodes", daemon, port, taker.who);
+            say!("on the host network, the {} needs port {}, which {} uses on its nodes", daemon, port, taker.who);
         let evidence = Evidence::field(&object, "spec.network", &taker.says);
         Some(
             Finding::warning(object.clone(), summary, correct()).detail(format!("planned-{port}")).evidence([evidence]),
@@ -155,7 +155,7 @@ fn devices(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let evidence = Evidence::field(&object, "spec.storage.deviceFilter", filter);
     let finding = |summary| Finding::warning(object, summary, correct()).detail("deviceFilter").evidence([evidence]);
     let Ok(pattern) = Regex::new(filter) else {
-        return Ok(Answered::judged(vec![finding(say!("deviceFilter {} is no regular expression", filter))]));
+        return Ok(Answered::judged(vec![finding(say!("deviceFilter {} is not a valid regular expression", filter))]));
     };
     let ns = &cluster.metadata.namespace;
     let logs =
@@ -166,7 +166,7 @@ fn devices(facts: &Facts<'_>) -> Result<Answered, Gap> {
         return Ok(Answered::passed().blind(logs.blind));
     }
     let names = seen.iter().take(8).cloned().collect::<Vec<_>>().join(", ");
-    let summary = say!("deviceFilter {} matches no device of any node (there are: {})", filter, names);
+    let summary = say!("deviceFilter {} matches no device on any node (found: {})", filter, names);
     Ok(Answered::judged(vec![finding(summary)]).blind(logs.blind))
 }
 
@@ -181,7 +181,7 @@ fn ceph_release(facts: &Facts<'_>) -> Result<Answered, Gap> {
     };
     let object = ObjectRef::of::<CephCluster>(&cluster.metadata);
     let least = format!("{}.{}", needed.0, needed.1);
-    let summary = say!("Rook {} refuses Ceph before {}, and the CephCluster asks for {}", rook, least, image);
+    let summary = say!("Rook {} rejects Ceph older than {}, and the CephCluster specifies {}", rook, least, image);
     let evidence = Evidence::field(&object, "spec.cephVersion.image", image);
     Ok(Answered::judged(vec![
         Finding::critical(object, summary, correct()).detail("planned-ceph").evidence([evidence]),

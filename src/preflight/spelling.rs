@@ -56,7 +56,7 @@ pub(super) async fn spelling(files: &Files, cluster: Option<&dyn Source>, rook: 
     if !later.is_empty() {
         answer
             .notes
-            .push(say!("the release of Rook is not known, and not every release knows these: {}", listed(later)));
+            .push(say!("the Rook version is unknown, and not every version supports these: {}", listed(later)));
     }
     if !unchecked.is_empty() {
         answer.notes.push(say!(
@@ -98,7 +98,7 @@ fn by_crd(strays: Vec<Stray>, known: Option<&Value>) -> Vec<Stray> {
 /// A kind that Rook does not have, and one that is like it.
 fn misspelt_kind(manifest: &Manifest) -> Option<Text> {
     let near = lookup::near(manifest.kind(), rook_fields::kinds(manifest.group())).into_iter().next()?;
-    Some(say!("{} has no kind {}: do you mean {}?", manifest.group(), manifest.kind(), near))
+    Some(say!("{} has no kind {}: did you mean {}?", manifest.group(), manifest.kind(), near))
 }
 
 fn reason(manifest: &Manifest, pointer: &str, summary: Text) -> Reason {
@@ -122,12 +122,12 @@ fn full(kind: &str, pointer: &str) -> String {
 fn summary(kind: &str, stray: &Stray, rook: Option<&str>) -> Text {
     let name = &stray.name;
     match &stray.fault {
-        Fault::Unknown(Some(near)) => say!("{} has no field {}: do you mean {}?", kind, name, near),
+        Fault::Unknown(Some(near)) => say!("{} has no field {}: did you mean {}?", kind, name, near),
         Fault::Unknown(None) => {
-            say!("{} has no field {}: the API server drops it, or refuses the manifest", kind, name)
+            say!("{} has no field {}: the API server drops it, or rejects the manifest", kind, name)
         }
         Fault::Type(wanted, is) => {
-            say!("{} of {} must be {}, and is {}", name, kind, type_name(wanted), type_name(is))
+            say!("{} of {} must be {}, but is {}", name, kind, type_name(wanted), type_name(is))
         }
         Fault::Releases(releases) => {
             let what = full(kind, &stray.pointer);
@@ -136,8 +136,8 @@ fn summary(kind: &str, stray: &Stray, rook: Option<&str>) -> Text {
                 (_, Some(gone)) if firsts.is_empty() => {
                     say!("{} was removed in Rook {}", what, gone.trim_start_matches('-'))
                 }
-                (Some(rook), _) => say!("{} came with Rook {}, and {} runs", what, listed(firsts), rook),
-                (None, _) => say!("{} came with Rook {}, and the CRD is older", what, listed(firsts)),
+                (Some(rook), _) => say!("{} was added in Rook {}, but {} is running", what, listed(firsts), rook),
+                (None, _) => say!("{} was added in Rook {}, but the CRD is older", what, listed(firsts)),
             }
         }
     }
@@ -147,11 +147,11 @@ fn summary(kind: &str, stray: &Stray, rook: Option<&str>) -> Text {
 fn type_name(name: &str) -> Text {
     match name {
         "array" => say!("a list"),
-        "object" => say!("a group of fields"),
-        "string" => say!("a text in quotes"),
+        "object" => say!("an object"),
+        "string" => say!("a quoted string"),
         "boolean" => say!("true or false"),
-        "integer" => say!("a whole number without quotes"),
-        "number" => say!("a number without quotes"),
+        "integer" => say!("an unquoted integer"),
+        "number" => say!("an unquoted number"),
         other => say!("{}", other),
     }
 }
@@ -165,7 +165,7 @@ async fn served(manifest: &Manifest, source: &dyn Source, answer: &mut Answer) -
     if let (Ok(Reading { answer: Told::Kinds(served), .. }), Some(kind)) = (&served, manifest.known())
         && !served.contains(&format!("{}/{}", kind.group, kind.plural))
     {
-        let summary = say!("the cluster does not know {}: apply its CRD first", kind.resource());
+        let summary = say!("the cluster does not recognize {}: apply its CRD first", kind.resource());
         answer.reasons.push(Reason { severity: Severity::Critical, ..reason(manifest, "/kind", summary) });
     }
     let name = format!("{plural}.{}", manifest.group());

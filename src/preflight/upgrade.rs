@@ -133,17 +133,17 @@ fn way(facts: &Facts<'_>, aim: &Aim) -> Result<Answer, Gap> {
     let daemon_sets = if aim.rook.is_some() { asking.ask(facts.daemon_sets()) } else { Ok(&[][..]) };
     asking.end()?;
     let (Ok(object), Ok(Some(operator))) = read else {
-        answer.blind.push(say!("the operator, and so the release of Rook, was not seen"));
+        answer.blind.push(say!("the operator was not seen, so the Rook version is unknown"));
         return Ok(answer);
     };
     let Some(rook) = operator.image_tag().and_then(minor) else {
-        answer.blind.push(say!("the image of the operator does not say the release of Rook"));
+        answer.blind.push(say!("the operator image does not show the Rook version"));
         return Ok(answer);
     };
     // These only complete the steps, and never speak against the upgrade.
     let whole = whole.map_err(|why| answer.notes.push(say!("whether monitoring is enabled: {}", why)));
     let toolbox = toolbox.map_err(|why| answer.notes.push(say!("whether there is a toolbox to upgrade: {}", why)));
-    let drivers = drivers.map_err(|why| answer.notes.push(say!("the names of the CSI drivers: {}", why)));
+    let drivers = drivers.map_err(|why| answer.notes.push(say!("the CSI driver names: {}", why)));
     let installed = Installation {
         cluster,
         object,
@@ -155,7 +155,7 @@ fn way(facts: &Facts<'_>, aim: &Aim) -> Result<Answer, Gap> {
     let way = Way { installed, rook, ceph: running(object).first().copied() };
     let to = aim.rook.as_deref().and_then(minor).unwrap_or(rook);
     let holders = if rook < WITHOUT_HOLDERS && WITHOUT_HOLDERS <= to { daemon_sets } else { Ok(&[][..]) };
-    let holders = holders.map_err(|why| answer.blind.push(say!("whether CSI holder pods run: {}", why)));
+    let holders = holders.map_err(|why| answer.blind.push(say!("whether CSI holder pods are running: {}", why)));
     let start = Start {
         rook,
         needs_patch: operator.image_tag().and_then(release).is_some_and(|patch| must_be_newest(patch, to)),
@@ -186,8 +186,8 @@ fn way(facts: &Facts<'_>, aim: &Aim) -> Result<Answer, Gap> {
                 let new = too_new(target, nodes.iter().map(|it| (&*it.name, &*it.version)));
                 answer.notes.extend(new.map(|(_, text)| text));
             }
-            (Err(why), _) => answer.blind.push(say!("the release of Kubernetes: {}", why)),
-            (_, None) => answer.blind.push(say!("Rook {} is not known here: see its own upgrade guide", target)),
+            (Err(why), _) => answer.blind.push(say!("the Kubernetes version: {}", why)),
+            (_, None) => answer.blind.push(say!("Rook {} is unknown to this tool: see its own upgrade guide", target)),
         }
     }
     way.to_ceph(aim, &stages, &mut answer);
@@ -200,19 +200,19 @@ fn way(facts: &Facts<'_>, aim: &Aim) -> Result<Answer, Gap> {
                 .collect();
             if !stuck.is_empty() {
                 let summary = say!(
-                    "no OSD may ever stop, as pools need every copy (size is min_size): {}",
+                    "no OSD is ever OK to stop, as pools need every replica (size equals min_size): {}",
                     listed(stuck.iter().take(6))
                 );
                 answer.reasons.push(Reason::of(&upgrade_blocked::CHECK, Some(&ObjectRef::cluster(cluster)), summary));
             }
         }
-        Err(why) if !cluster.external => answer.blind.push(say!("whether every OSD may stop: {}", why)),
+        Err(why) if !cluster.external => answer.blind.push(say!("whether every OSD is OK to stop: {}", why)),
         Err(_elsewhere) => {}
     }
     if let Ok(osds) = osds {
         let count = osds.iter().filter(|row| !row.is_replaced()).count();
         answer.notes.push(say!(
-            "the operator restarts {} in turn, each when Ceph lets it stop: if each takes a minute, {} min at most",
+            "the operator restarts {} in turn, each when Ceph reports it OK to stop: at a minute each, {} min at most",
             plural!(count, "1 OSD", "{} OSDs"),
             count
         ));
@@ -236,7 +236,7 @@ impl Way<'_> {
             all.filter(|it| it.namespace == self.installed.cluster.operator_ns && is_holder(&it.name)).collect();
         let Some(first) = holders.first() else { return false };
         let summary = say!(
-            "Rook 1.16 does not support CSI holder pods, and there are some ({}): migrate off them under Rook 1.14 or 1.15",
+            "Rook 1.16 does not support CSI holder pods, and some exist ({}): migrate off them while on Rook 1.14 or 1.15",
             listed(holders.iter().map(|it| it.name.as_str()))
         );
         answer.reasons.push(Reason::of(&holder_pods_left::CHECK, Some(&ObjectRef::of::<DaemonSet>(first)), summary));
@@ -252,15 +252,15 @@ impl Way<'_> {
             let text = match *stage {
                 Stage::Rook(version) => {
                     rook = format!("v{}.<patch>", dotted(version));
-                    say!("upgrade Rook to the newest release of {}, and wait until all is well", dotted(version))
+                    say!("upgrade Rook to the latest version of {}, and wait until everything is healthy", dotted(version))
                 }
                 Stage::Kubernetes(version) => say!("upgrade Kubernetes to {}", dotted(version)),
                 Stage::Ceph(version) => {
                     ceph = None;
-                    say!("upgrade Ceph to the newest release of {}, and wait until it is healthy", dotted(version))
+                    say!("upgrade Ceph to the latest version of {}, and wait until it is healthy", dotted(version))
                 }
                 Stage::RemoveHolders => say!(
-                    "make sure that the hosts reach the public network, set CSI_DISABLE_HOLDER_PODS to true, and remove the holder pods as NET019 then describes"
+                    "make sure that the hosts can reach the public network, set CSI_DISABLE_HOLDER_PODS to true, and remove the holder pods as NET019 then describes"
                 ),
                 Stage::RookTarget => {
                     rook = aim.rook.clone().unwrap_or_default();
@@ -269,7 +269,7 @@ impl Way<'_> {
                 }
                 Stage::CephTarget => {
                     let Some((image, to)) = aim.ceph.as_deref().zip(aim.ceph_release()) else { continue };
-                    let what = say!("upgrade Ceph to {}, once all is well", format!("{}.{}.{}", to.0, to.1, to.2));
+                    let what = say!("upgrade Ceph to {}, once everything is healthy", format!("{}.{}.{}", to.0, to.1, to.2));
                     steps.extend(self.installed.upgrade_ceph(what, image, &rook));
                     ceph = Some(image);
                     continue;
@@ -282,7 +282,7 @@ impl Way<'_> {
 
     fn to_rook(&self, target: &str, to: Version, aim: &Aim, answer: &mut Answer) {
         if to < self.rook {
-            let summary = say!("Rook cannot be downgraded, and {} runs", dotted(self.rook));
+            let summary = say!("Rook cannot be downgraded, and {} is running", dotted(self.rook));
             answer.reasons.push(self.reason(&version_unsupported::CHECK, summary));
             return;
         }
@@ -291,7 +291,7 @@ impl Way<'_> {
         let Some(((_, needed), ceph)) = needs(target).zip(self.ceph) else { return };
         if [Some(ceph), aim.ceph_release()].into_iter().flatten().all(|it| (it.0, it.1) < needed) {
             let summary = say!(
-                "Rook {} refuses Ceph before {}, and {} runs: add --to ceph=IMAGE with such a version, to plan both upgrades together",
+                "Rook {} rejects Ceph older than {}, and {} is running: add --to ceph=IMAGE with a supported version to plan both upgrades together",
                 target,
                 dotted(needed),
                 format!("{}.{}.{}", ceph.0, ceph.1, ceph.2)
@@ -307,15 +307,15 @@ impl Way<'_> {
         let reached = earlier.filter_map(|stage| if let Stage::Ceph(to) = stage { Some(to.0) } else { None }).max();
         let written = |it: Release| format!("{}.{}.{}", it.0, it.1, it.2);
         match self.ceph {
-            None => answer.blind.push(say!("the release of Ceph that runs was not seen")),
+            None => answer.blind.push(say!("the running Ceph version could not be determined")),
             Some(ceph) if target < ceph => {
                 let summary =
-                    say!("Ceph cannot be downgraded: {} runs, and {} is older", written(ceph), written(target));
+                    say!("Ceph cannot be downgraded: {} is running, and {} is older", written(ceph), written(target));
                 answer.reasons.push(self.reason(&upgrade_blocked::CHECK, summary));
             }
             Some(ceph) if target.0 > reached.unwrap_or(ceph.0) + MAJORS_AT_ONCE => {
                 let summary = say!(
-                    "Ceph upgrades by two major releases at most: go from {} to {} first",
+                    "Ceph can be upgraded by at most two major versions: go from {} to {} first",
                     written(ceph),
                     ceph.0 + MAJORS_AT_ONCE
                 );
@@ -327,10 +327,10 @@ impl Way<'_> {
         match (first_to_run(target.0), rook) {
             (Some(first), Some(rook)) if rook < first => {
                 let summary =
-                    say!("Ceph {} needs Rook {} or later, and {} would run", target.0, written(first), written(rook));
+                    say!("Ceph {} needs Rook {} or later, and {} would be running", target.0, written(first), written(rook));
                 answer.reasons.push(self.reason(&version_unsupported::CHECK, summary));
             }
-            (None, _) => answer.blind.push(say!("Ceph {} is not known here: see which Rook runs it", target.0)),
+            (None, _) => answer.blind.push(say!("Ceph {} is unknown to this tool: check which Rook version supports it", target.0)),
             _ => {}
         }
         answer

@@ -31,7 +31,7 @@ fn evidence(asker: &Asker, field: &str, excerpt: String) -> Evidence {
 }
 
 fn another_address() -> Remedy {
-    Remedy::guided(say!("give one of them another address: whoever answers last takes the other's traffic"))
+    Remedy::guided(say!("give one of them a different address: whichever replies last takes the other's traffic"))
 }
 
 /// An address that interfaces of two nodes have.
@@ -49,7 +49,7 @@ fn given_twice(told: &[Told<'_>]) -> Vec<Found> {
     let twice = owners.into_iter().filter(|(_, owners)| owners.len() > 1);
     let finding = |(address, owners): (&str, BTreeMap<&str, (&Asker, String)>)| {
         let node = owners.keys().next().copied().unwrap_or_default();
-        let summary = say!("the address {} was given to {}", address, names(owners.keys().copied()));
+        let summary = say!("the address {} was assigned to {}", address, names(owners.keys().copied()));
         let evidence = owners.values().map(|(asker, interface)| evidence(asker, interface, address.to_owned()));
         let finding = of(node, Severity::Critical, summary, another_address()).detail(address).evidence(evidence);
         (&net::address_given_twice::CHECK, finding)
@@ -107,8 +107,8 @@ fn ways_out(told: &[Told<'_>], targets: &[Target]) -> Vec<Found> {
     let finding = |(interface, askers): (&str, Vec<&Asker>)| {
         let first = askers.first()?;
         let nodes = names(askers.iter().map(|asker| asker.node.as_str()));
-        let summary = say!("pods leave the cluster by their storage interface {}, on {}", interface, nodes);
-        let remedy = Remedy::guided(say!("take the default route out of the NAD; pods lose it when they restart"));
+        let summary = say!("pod traffic leaves the cluster through the storage interface {}, on {}", interface, nodes);
+        let remedy = Remedy::guided(say!("remove the default route from the NAD; pods lose it when they restart"));
         let evidence = askers.iter().take(3).map(|asker| evidence(asker, "/proc/net/route", interface.to_owned()));
         let finding = of(&first.node, Severity::Warning, summary, remedy).detail(interface).evidence(evidence);
         Some((&net::nad_default_route::CHECK, finding))
@@ -125,7 +125,7 @@ fn nameless(told: &[Told<'_>]) -> Option<Found> {
     let (first, _) = failed.first()?;
     let nodes = names(failed.iter().map(|(asker, _)| asker.node.as_str()));
     let summary = say!("cluster DNS names do not resolve on {}", nodes);
-    let remedy = Remedy::guided(say!("look at the DNS pods, and at the way to them from these nodes"))
+    let remedy = Remedy::guided(say!("check the DNS pods, and the path to them from these nodes"))
         .step(Command::reads("kubectl -n kube-system get pods -l k8s-app=kube-dns -o wide"));
     let evidence =
         failed.iter().take(3).map(|(asker, error)| evidence(asker, "kubernetes.default.svc", (*error).to_owned()));
@@ -140,9 +140,9 @@ fn without_api(told: &[Told<'_>]) -> Option<Found> {
         .collect();
     let (first, _) = failed.first()?;
     let nodes = names(failed.iter().map(|(asker, _)| asker.node.as_str()));
-    let summary = say!("the API server does not answer at its Service address on {}", nodes);
+    let summary = say!("the API server is not responding at its Service address on {}", nodes);
     let remedy =
-        Remedy::guided(say!("look at what makes Services reachable on these nodes: kube-proxy, Cilium or Kube-OVN"))
+        Remedy::guided(say!("check what handles Service routing on these nodes: kube-proxy, Cilium or Kube-OVN"))
             .step(Command::reads("kubectl -n kube-system get pods -o wide"));
     let evidence =
         failed.iter().take(3).map(|(asker, way)| evidence(asker, "API server", format!("{}: {}", way.to, way.error)));

@@ -67,9 +67,9 @@ fn headline(answer: &Answer) -> (Ink, &'static str, Text) {
         (Some((_, finding)), _) => (Ink::Warning, "▲", finding.summary.clone()),
         _ if answer.links.is_empty() => (Ink::Unknown, "?", say!("the storage network could not be tested")),
         _ if !answer.blind.is_empty() => {
-            (Ink::Unknown, "?", say!("the storage network is well, as far as it could be tested"))
+            (Ink::Unknown, "?", say!("the storage network is healthy, as far as it could be tested"))
         }
-        _ => (Ink::Good, "✔", say!("the storage network is well")),
+        _ => (Ink::Good, "✔", say!("the storage network is healthy")),
     }
 }
 

@@ -119,14 +119,14 @@ fn summary(first: &Link, links: &[&Link]) -> Text {
     let mtu = links.iter().map(|link| link.mtu).max().unwrap_or_default();
     let worst = |of: fn(&Link) -> f64| format!("{:.1}", links.iter().map(|link| of(link)).fold(0.0, f64::max));
     match first.state() {
-        State::Silent => say!("nothing answers on the {} network, from {} to {}", network, from, to),
+        State::Silent => say!("no response on the {} network, from {} to {}", network, from, to),
         State::PortsSilent => {
             let ports: BTreeSet<u16> = links.iter().flat_map(|link| &link.fails).map(|failure| failure.port).collect();
             let ports = listed(ports.iter().take(5).map(u16::to_string));
-            say!("port {} does not answer on the {} network while others do, from {} to {}", ports, network, from, to)
+            say!("port {} does not respond on the {} network while others do, from {} to {}", ports, network, from, to)
         }
         State::LargeLost => say!(
-            "packets of {} bytes are lost on the {} network and those of {} arrive, from {} to {}",
+            "{}-byte packets are dropped on the {} network while {}-byte packets get through, from {} to {}",
             mtu,
             network,
             fits,
@@ -134,14 +134,14 @@ fn summary(first: &Link, links: &[&Link]) -> Text {
             to
         ),
         State::Lossy => {
-            say!("{} % of the packets are lost on the {} network, from {} to {}", worst(Link::loss), network, from, to)
+            say!("{}% packet loss on the {} network, from {} to {}", worst(Link::loss), network, from, to)
         }
         State::Slow => {
             let time = worst(|link| link.round_trip.unwrap_or_default());
-            say!("a round trip takes {} ms on the {} network, from {} to {}", time, network, from, to)
+            say!("round-trip time is {} ms on the {} network, from {} to {}", time, network, from, to)
         }
         State::Narrow | State::Well => say!(
-            "the interface has an MTU of {} and the {} network takes {}, from {} to {}",
+            "the interface has an MTU of {} and the {} network carries {}, from {} to {}",
             mtu,
             network,
             fits,
@@ -154,13 +154,13 @@ fn summary(first: &Link, links: &[&Link]) -> Text {
 fn remedy(check: &Check, node: &str) -> Remedy {
     Remedy::guided(match check.code {
         "NET021" => say!(
-            "set one MTU on the hosts' interfaces, the switch ports and the NADs of this network; then restart the pods, one failure domain at a time"
+            "set the same MTU on the host interfaces, the switch ports and the NADs of this network; then restart the pods, one failure domain at a time"
         ),
         "NET018" => say!(
-            "give the host an interface (with macvlan, a shim) with an address in the public network and a route to it, which survive reboots, and look for a firewall between them"
+            "give the host an interface (with macvlan, a shim) with an address in the public network and a route to it, both persistent across reboots, and check for a firewall between them"
         ),
         _ => say!(
-            "look at {} and what lies between: interface, cable, switch port, VLAN, routes, firewalls, NetworkPolicies; restart no daemon for it",
+            "check {} and everything in between: interface, cable, switch port, VLAN, routes, firewalls, NetworkPolicies; do not restart any daemon for this",
             node
         ),
     })

@@ -161,8 +161,8 @@ impl Wanted {
         let lacks = lacks.filter(|(pod, _, name)| addresses(pod, name).next().is_none());
         let finding = |(pod, network, name): (&Pod, &Network, &String)| {
             let node = &pod.spec.node_name;
-            let summary = say!("a pod on {} got no address in the {} network {}", node, network.word(), name);
-            let remedy = Remedy::guided(say!("look at Multus on this node, and at the range of the NAD")).step(
+            let summary = say!("a pod on {} got no address on the {} network {}", node, network.word(), name);
+            let remedy = Remedy::guided(say!("check Multus on this node, and the NAD's address range")).step(
                 Command::reads(format!("kubectl get pods -A -o wide --field-selector spec.nodeName={}", quoted(node))),
             );
             let evidence = Evidence::field(&ObjectRef::pod(pod), "metadata.annotations", "network-status");

@@ -116,22 +116,22 @@ pub(crate) const MOVES: &[((u32, u32), Words)] = &[
     }),
     ((1, 17), || {
         say!(
-            "Rook 1.17 deletes all but one of the undeclared S3 keys of a CephObjectStoreUser: keys that were added by hand must be declared in spec.keys"
+            "Rook 1.17 deletes all but one of the undeclared S3 keys of a CephObjectStoreUser: manually added keys must be declared in spec.keys"
         )
     }),
     ((1, 17), || {
         say!(
-            "Rook 1.17 allows ObjectBucketClaim options such as bucketPolicy only if ROOK_OBC_ALLOW_ADDITIONAL_CONFIG_FIELDS lists them, and Kafka topics default to the mechanism PLAIN"
+            "Rook 1.17 allows ObjectBucketClaim options such as bucketPolicy only if ROOK_OBC_ALLOW_ADDITIONAL_CONFIG_FIELDS lists them, and Kafka topics default to the PLAIN mechanism"
         )
     }),
     ((1, 18), || {
         say!(
-            "from Rook 1.18 on the ceph-csi-operator deploys the CSI drivers: its kinds and roles are in csi-operator.yaml, which is to be applied beside crds.yaml and common.yaml"
+            "as of Rook 1.18, the ceph-csi-operator deploys the CSI drivers: its CRDs and roles are in csi-operator.yaml, which must be applied along with crds.yaml and common.yaml"
         )
     }),
     ((1, 18), || {
         say!(
-            "with Helm, the chart rook-ceph-cluster 1.18 adds parameters to its StorageClasses, which are immutable, so the upgrade fails: delete those StorageClasses just before it (PVs are not affected), or leave controller-publish-secret-name and -namespace out of the values"
+            "with Helm, the rook-ceph-cluster 1.18 chart adds parameters to its StorageClasses, which are immutable, so the upgrade fails: delete those StorageClasses just before upgrading (PVs are not affected), or leave controller-publish-secret-name and -namespace out of the values"
         )
     }),
     ((1, 19), || {
@@ -141,12 +141,12 @@ pub(crate) const MOVES: &[((u32, u32), Words)] = &[
     }),
     ((1, 19), || {
         say!(
-            "with Helm, the chart rook-ceph-cluster 1.19 takes the Ceph image from cephImage.repository and cephImage.tag: remove cephClusterSpec.cephVersion from your values"
+            "with Helm, the rook-ceph-cluster 1.19 chart takes the Ceph image from cephImage.repository and cephImage.tag: remove cephClusterSpec.cephVersion from your values"
         )
     }),
     ((1, 20), || {
         say!(
-            "from Rook 1.20 on the Driver and OperatorConfig resources are yours, and the CSI settings of the operator are ignored: be at 1.19.5 or later first, save drivers.csi.ceph.io and operatorconfigs.csi.ceph.io, and with Helm install the chart ceph-csi-drivers after rook-ceph and before rook-ceph-cluster"
+            "as of Rook 1.20, you manage the Driver and OperatorConfig resources, and the operator's CSI settings are ignored: upgrade to 1.19.5 or later first, back up drivers.csi.ceph.io and operatorconfigs.csi.ceph.io, and with Helm, install the ceph-csi-drivers chart after rook-ceph and before rook-ceph-cluster"
         )
     }),
 ];

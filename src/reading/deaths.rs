@@ -28,20 +28,20 @@ pub(super) fn candidate(facts: &Facts<'_>, sayings: &[Saying]) -> Result<Option<
 fn died(facts: &Facts<'_>, container: &str, function: &str, path: Option<Vec<String>>) -> (Text, Remedy) {
     match path.map(|path| (path.join("."), Change { subject: Subject::CephCluster, path, value: None })) {
         Some((field, change)) => (
-            say!("it crashes in {}, where it reads {} of the CephCluster: a bug in this release", function, field),
+            say!("it crashes in {}, where it reads {} of the CephCluster: a bug in this version", function, field),
             Remedy::guided(say!(
-                "Remove {} from the CephCluster for now; set it again with a newer release that does not have this bug",
+                "Remove {} from the CephCluster for now; set it again on a newer version that does not have this bug",
                 field
             ))
             .changing(facts, vec![change]),
         ),
         None => {
             let remedy = Remedy::advice(say!(
-                "Update to the newest patch release, which may fix the bug. If it crashes there, too, its data is damaged: search the product's issues for the function's name before you recreate anything"
+                "Update to the latest patch version, which may fix the bug. If it still crashes, its data is corrupted: search the project's issues for the function name before you recreate anything"
             ));
             let update = facts.cluster().ok().and_then(|cluster| update(cluster, container));
-            let remedy = remedy.steps(update.map(|update| update.when("with that release")));
-            (say!("it crashes in {}: usually a bug in this release", function), remedy)
+            let remedy = remedy.steps(update.map(|update| update.when("with that version")));
+            (say!("it crashes in {}: usually a bug in this version", function), remedy)
         }
     }
 }

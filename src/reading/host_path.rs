@@ -42,7 +42,7 @@ pub(super) fn behind(facts: &Facts<'_>, saying: &Saying) -> Option<(Text, Remedy
         if is_init { ("initContainers", &pod.spec.init_containers) } else { ("containers", &pod.spec.containers) };
     let index = of_kind.iter().position(|it| it.name == container.name)?;
     let why = say!(
-        "its container {} looks for {}, which is the path on the node; in the container that folder is mounted at {}",
+        "its container {} looks for {}, which is the path on the node; in the container that directory is mounted at {}",
         container.name,
         folder,
         at
@@ -53,7 +53,7 @@ pub(super) fn behind(facts: &Facts<'_>, saying: &Saying) -> Option<(Text, Remedy
     );
     let object = ObjectRef { kind: kind.into(), name: name.into(), stable: None, ..ObjectRef::pod(pod) };
     let remedy = Remedy::proved(say!(
-        "mount the volume {} of {} at {}, too, or name {} in the setting that holds the path; do the same in the chart or manifest that makes it. The new pods then start by themselves",
+        "also mount the volume {} of {} at {}, or use {} in the setting that holds the path; do the same in the chart or manifest that defines it. The new pods then start on their own",
         mount.name,
         object,
         folder,

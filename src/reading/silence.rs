@@ -54,7 +54,7 @@ fn without_mons(facts: &Facts<'_>, pod: &Pod, container: &str, waited: SignedDur
     let probe = Command::reads("kubectl rookdoctor probe");
     if pod.spec.host_network || !facts.ceph_cluster()?.spec.network.provider.is_empty() {
         let cause = say!(
-            "{} cannot reach the mons: they have a quorum, but the init container {} has waited {} s for them",
+            "{} cannot reach the mons: they have quorum, but the init container {} has been waiting {} s for them",
             node,
             container,
             seconds
@@ -63,13 +63,13 @@ fn without_mons(facts: &Facts<'_>, pod: &Pod, container: &str, waited: SignedDur
         return Ok((cause, Remedy::guided(remedy).step(probe)));
     }
     let cause = say!(
-        "{} cannot reach the ClusterIPs of the mons: they have a quorum, but the init container {} has waited {} s for them",
+        "{} cannot reach the ClusterIPs of the mons: they have quorum, but the init container {} has been waiting {} s for them",
         node,
         container,
         seconds
     );
     let remedy = say!(
-        "check Service routing on {} (kube-proxy, or the CNI that replaces it), then its firewall; the pod goes on by itself",
+        "check Service routing on {} (kube-proxy, or the CNI that replaces it), then its firewall; the pod continues automatically",
         node
     );
     Ok((cause, Remedy::guided(remedy).step(probe)))
@@ -77,9 +77,9 @@ fn without_mons(facts: &Facts<'_>, pod: &Pod, container: &str, waited: SignedDur
 
 fn hanging(ns: &str, pod: &str, container: &str, silent_for: SignedDuration) -> (Text, Remedy) {
     let minutes = plural!(usize::try_from(silent_for.as_mins()).unwrap_or_default(), "1 minute", "{} minutes");
-    let cause = say!("its container {} hangs: it has said nothing for {}", container, minutes);
+    let cause = say!("its container {} is hung: it has logged nothing for {}", container, minutes);
     let remedy = Remedy::guided(say!(
-        "Delete the pod once; if it stops at the same log line again, restart the node, which frees disks and volumes that hang. What it waits for does not answer: a disk, a mapped volume, Ceph or a service of the node"
+        "Delete the pod once; if it stops at the same log line again, reboot the node, which frees hung disks and volumes. It is waiting for something that is not responding: a disk, a mapped volume, Ceph or a service on the node"
     ));
     (cause, remedy.step(Command::disrupts(format!("kubectl -n {ns} delete pod {pod}"))))
 }

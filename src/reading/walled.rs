@@ -45,13 +45,13 @@ pub(super) fn behind(facts: &Facts<'_>, saying: &Saying) -> Result<Option<(Text,
         return Ok(None);
     }
     let object = ObjectRef::of::<NetworkPolicy>(&first.metadata);
-    let why = say!("{} does not let it reach the API server ({}): no egress rule admits that", object, api);
+    let why = say!("{} blocks it from reaching the API server ({}): no egress rule allows that", object, api);
     let rule = r#"{"ports":[{"port":443,"protocol":"TCP"},{"port":6443,"protocol":"TCP"}]}"#;
     // Nothing can be appended to a list that is not there.
     let (path, value) = if first.spec.egress.is_empty() { ("", format!("[{rule}]")) } else { ("/-", rule.to_owned()) };
     let patch = format!(r#"[{{"op":"add","path":"/spec/egress{path}","value":{value}}}]"#);
     let remedy = Remedy::guided(say!(
-        "Add an egress rule for the API server (443 and 6443) to the NetworkPolicy {}, or let it govern ingress only; the pod then starts by itself",
+        "Add an egress rule for the API server (443 and 6443) to the NetworkPolicy {}, or limit the policy to ingress; the pod then starts on its own",
         first.metadata.name
     ))
     .step(Command::changes(format!("kubectl -n {ns} patch networkpolicy {} --type json -p '{patch}'", first.metadata.name)));

@@ -101,6 +101,6 @@ impl Finding {
 
     /// `since 10:34:43Z`, or `at least since`.
     pub(crate) fn began(&self, time: &Text) -> Text {
-        if self.since_is_lower_bound { say!("at least since {}", time) } else { say!("since {}", time) }
+        if self.since_is_lower_bound { say!("since at least {}", time) } else { say!("since {}", time) }
     }
 }

@@ -20,9 +20,9 @@ pub(crate) fn headline(report: &Report) -> String {
         return root.summary.clone();
     }
     let text = match (report.verdict, &report.cluster) {
-        (Verdict::Healthy, Some(_)) if is_partial(report) => say!("nothing wrong was found, but {}", asked(report)),
+        (Verdict::Healthy, Some(_)) if is_partial(report) => say!("no problems were found, but {}", asked(report)),
         (Verdict::Healthy, Some(cluster)) if ceph_warns(report) => {
-            say!("{} works: nothing that Ceph warns of needs a repair now", full_name(cluster))
+            say!("{} is working: none of Ceph's warnings needs a fix now", full_name(cluster))
         }
         (Verdict::Healthy, Some(cluster)) => say!("{} is healthy", full_name(cluster)),
         (_, None) => nothing_seen(report),
@@ -148,13 +148,13 @@ fn signs(vitals: &Vitals, report: &Report) -> [Option<Text>; 6] {
     let health = vitals.health.as_deref().unwrap_or_default();
     let seen = vitals.at.map(|at| ago(report.observed_at.as_second() - at.as_second()));
     let health = match (vitals.from, seen) {
-        (None, _) => say!("Ceph's health is not known"),
-        (Some(Witness::Operator), Some(seen)) => say!("{}, as Rook saw it {}", health, seen),
-        (Some(Witness::Operator), None) => say!("{}, as Rook saw it last", health),
+        (None, _) => say!("Ceph health is unknown"),
+        (Some(Witness::Operator), Some(seen)) => say!("{}, as seen by Rook {}", health, seen),
+        (Some(Witness::Operator), None) => say!("{}, as last seen by Rook", health),
         (Some(Witness::Ceph), _) => say!("{}", health),
     };
     [
-        vitals.silent.then(|| say!("Ceph does not answer")),
+        vitals.silent.then(|| say!("Ceph is not responding")),
         Some(health),
         vitals.mons.map(|mons| say!("mon {}/{}", mons.count, mons.of)),
         vitals.osds.map(|osds| say!("osd {}/{} up", osds.count, osds.of)),
@@ -176,5 +176,5 @@ pub(crate) fn near(report: &Report, text: &str) -> String {
 
 /// `What follows from it: 12 findings`
 pub(super) fn follows(count: usize) -> Text {
-    plural!(count, "What follows from it: 1 finding", "What follows from it: {} findings")
+    plural!(count, "Consequences: 1 finding", "Consequences: {} findings")
 }

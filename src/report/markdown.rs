@@ -80,7 +80,7 @@ fn root_cause(text: &mut String, report: &Report, root: &Finding) {
     line!(text, "");
     root.explanation().iter().for_each(|line| line!(text, "- {}", plain(&line.told(lang))));
     if root.unexplained {
-        let alone = say!("A symptom without a cause: none of the checks found what leads to it.");
+        let alone = say!("A symptom with no known cause: none of the checks found what causes it.");
         line!(text, "\n{}", alone.told(lang));
     }
     if let Some(open) = root.open_checks() {
@@ -89,7 +89,7 @@ fn root_cause(text: &mut String, report: &Report, root: &Finding) {
     line!(text, "\n{}", say!("**What to do:** {}", plain(&root.remedy.summary)).told(lang));
     if root.remedy.fix == FixKind::Auto {
         fenced(text, "sh", &headline::fix_command(report, root));
-        line!(text, "\n{}", say!("or by hand").told(lang));
+        line!(text, "\n{}", say!("or manually").told(lang));
     }
     if !root.remedy.commands.is_empty() {
         fenced(text, "sh", &root.remedy.commands.join("\n"));
@@ -98,7 +98,7 @@ fn root_cause(text: &mut String, report: &Report, root: &Finding) {
         Some(address) => format!("[{}]({address})", root.code),
         None => code(&root.page),
     };
-    line!(text, "\n{} {page}", say!("The page of this check:").told(lang));
+    line!(text, "\n{} {page}", say!("Documentation for this check:").told(lang));
     if !root.evidence.is_empty() {
         line!(text, "\n**{}**\n", say!("How we know").told(lang));
         root.evidence.iter().for_each(|evidence| line!(text, "{}", quoted(evidence)));
@@ -139,14 +139,14 @@ fn timeline(text: &mut String, report: &Report) {
         };
         let until = last.strftime("%F %TZ");
         let [what, from] = [&mark.what, &mark.from].map(|cell| plain(cell));
-        let what = if *more > 0 { say!("{} (and {} alike, until {})", what, more, until).told(lang) } else { what };
+        let what = if *more > 0 { say!("{} (and {} similar, until {})", what, more, until).told(lang) } else { what };
         let kind = plain(&label(mark, lang));
         line!(text, "| {} | {sign} | {kind} | {what} | {from} |", mark.at.strftime("%F %TZ"));
     }
     let left = lines.len() - shown.len();
     let left = [
         (left > 0).then(|| say!("lines not shown: {}", left)),
-        (timeline.left_out > 0).then(|| say!("entries left out, or without a time: {}", timeline.left_out)),
+        (timeline.left_out > 0).then(|| say!("entries omitted, or without a timestamp: {}", timeline.left_out)),
     ];
     left.iter().flatten().for_each(|left| line!(text, "\n{}", left.told(lang)));
     timeline.blind.iter().for_each(|blind| line!(text, "\n{}", say!("not seen: {}", plain(blind)).told(lang)));
@@ -212,7 +212,7 @@ fn suppressed(text: &mut String, report: &Report) {
         line!(
             text,
             "- {}",
-            say!("not read, so nothing is suppressed by it: {}: {}", plain(from), plain(message)).told(lang)
+            say!("not read, so it suppresses nothing: {}: {}", plain(from), plain(message)).told(lang)
         );
     }
 }

@@ -10,15 +10,15 @@ pub fn need(unknown: &Unknown) -> Text {
     let of_ceph = matches!(fact, Fact::Ceph { .. } | Fact::OkToStop { .. } | Fact::Socket { .. });
     match why {
         Why::Forbidden(_) => permission(fact),
-        Why::NotCaptured | Why::Part => say!("a bundle that holds: {}", fact.text()),
-        Why::Timeout if of_ceph => say!("monitors that answer, or a longer --timeout"),
+        Why::NotCaptured | Why::Part => say!("a bundle that contains: {}", fact.text()),
+        Why::Timeout if of_ceph => say!("monitors that respond, or a longer --timeout"),
         Why::Timeout | Why::Deadline => say!("a longer --timeout"),
         Why::Unreachable(_) if of_ceph => say!("a way to run ceph: a running operator, toolbox or monitor pod"),
-        Why::Unreachable(_) => say!("a cluster that answers: see what kubectl says to the same question"),
-        Why::Failed { .. } => say!("the same command run by hand in the toolbox or the operator's pod"),
-        Why::Malformed(_) => say!("a readable answer; if the cluster's answer is correct, report this"),
-        Why::OverBudget => say!("a look by hand: it is more than one run may read"),
-        Why::NotOffered(_) => say!("nothing: this layout does not offer it"),
+        Why::Unreachable(_) => say!("a cluster that responds: check what kubectl returns for the same request"),
+        Why::Failed { .. } => say!("the same command run manually in the toolbox or the operator pod"),
+        Why::Malformed(_) => say!("a readable response; if the cluster's response is valid, report this"),
+        Why::OverBudget => say!("a manual check: it exceeds the read limit for one run"),
+        Why::NotOffered(_) => say!("nothing: this layout does not provide it"),
     }
 }
 

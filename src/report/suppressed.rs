@@ -70,9 +70,9 @@ impl Suppression {
         let until = self.expires.map(minute);
         match (&self.by, until) {
             (Some(by), Some(until)) => say!("{} ({}), until {}", self.reason, by, until),
-            (Some(by), None) => say!("{} ({}), for ever", self.reason, by),
+            (Some(by), None) => say!("{} ({}), indefinitely", self.reason, by),
             (None, Some(until)) => say!("{}, until {}", self.reason, until),
-            (None, None) => say!("{}, for ever", self.reason),
+            (None, None) => say!("{}, indefinitely", self.reason),
         }
     }
 }

@@ -32,7 +32,7 @@ pub fn moments(sources: &Sources<'_>) -> (Vec<Moment>, Vec<Text>) {
             _ => continue,
         };
         if !log.lines.is_empty() && log.lines.iter().all(|line| line.at.is_none()) {
-            unstamped.push(say!("the lines of the log of {}/{}/{} have no times", ns, pod, container));
+            unstamped.push(say!("the log lines of {}/{}/{} have no timestamps", ns, pod, container));
         }
         let places = sources.places.get(&(*ns, *pod)).cloned().unwrap_or_default();
         let from = format!("log of {ns}/{pod}/{container}");

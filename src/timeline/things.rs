@@ -63,7 +63,7 @@ fn of_node_condition(object: &ObjectRef, it: &Condition) -> Option<Moment> {
     }
     let what = match (is_ready, bad) {
         (true, false) => say!("node {} became Ready", object.name),
-        (true, true) => say!("node {} became unready: {}", object.name, first_of(&it.message, &it.reason)),
+        (true, true) => say!("node {} became NotReady: {}", object.name, first_of(&it.message, &it.reason)),
         (false, _) => say!("node {} has {}: {}", object.name, it.kind, first_of(&it.message, &it.reason)),
     };
     let from = format!("{object} status.conditions[{}]", it.kind);
@@ -111,7 +111,7 @@ fn of_container(object: &ObjectRef, status: &ContainerStatus) -> Vec<Moment> {
         .filter_map(|(end, state)| Some(field(end.finished_at?, ended(name, end), state).bad(true)))
         .collect();
     let running = status.state.running.as_ref().and_then(|running| running.started_at).filter(|_| restarts > 0);
-    all.extend(running.map(|at| field(at, say!("container {} runs again, restart {}", name, restarts), "state")));
+    all.extend(running.map(|at| field(at, say!("container {} is running again, restart {}", name, restarts), "state")));
     all
 }
 
@@ -121,8 +121,8 @@ fn is_failure(end: &Terminated) -> bool {
 
 fn ended(name: &str, end: &Terminated) -> Text {
     match end.reason.as_str() {
-        "" => say!("container {} ended without a reason, exit status {}", name, end.exit_code),
-        reason => say!("container {} ended: {}, exit status {}", name, reason, end.exit_code),
+        "" => say!("container {} terminated with no reason given, exit status {}", name, end.exit_code),
+        reason => say!("container {} terminated: {}, exit status {}", name, reason, end.exit_code),
     }
 }
 
@@ -132,11 +132,11 @@ fn of_cluster(cluster: &CephCluster) -> Vec<Moment> {
         |at, kind, what, field: &str| Moment::new(at, kind, what, format!("{object} {field}")).about(object.clone());
     let mut all = Vec::new();
     if let Some(at) = cluster.metadata.creation_timestamp {
-        all.push(moment(at, MarkKind::Change, say!("the CephCluster was made"), "metadata.creationTimestamp"));
+        all.push(moment(at, MarkKind::Change, say!("the CephCluster was created"), "metadata.creationTimestamp"));
     }
     let spec = cluster.metadata.written_by(&["f:spec"]).and_then(|writer| Some((writer, writer.time?)));
     if let Some((writer, at)) = spec {
-        let what = say!("the spec of the CephCluster was written by {}", writer.manager);
+        let what = say!("the CephCluster spec was written by {}", writer.manager);
         all.push(moment(at, MarkKind::Change, what, "metadata.managedFields").may_begin());
     }
     for it in &cluster.status.conditions {
@@ -144,7 +144,7 @@ fn of_cluster(cluster: &CephCluster) -> Vec<Moment> {
         // The operator writes False where a stage failed, and keeps what is over.
         let bad =
             it.kind == "Failure" && it.status == "True" || it.status == "False" && it.kind == cluster.status.phase;
-        let what = say!("the operator says {} {}: {}", it.kind, it.status, it.message);
+        let what = say!("the operator reports {} {}: {}", it.kind, it.status, it.message);
         all.push(moment(at, MarkKind::Operator, what, &format!("status.conditions[{}]", it.kind)).bad(bad));
     }
     all.extend(health(cluster, &moment));
@@ -156,14 +156,14 @@ fn health(cluster: &CephCluster, moment: &dyn Fn(Timestamp, MarkKind, Text, &str
     let mut all = Vec::new();
     if let Ok(at) = ceph.last_changed.parse() {
         let what = match ceph.previous_health.as_str() {
-            "" => say!("Ceph's health became {}", ceph.health),
-            previous => say!("Ceph's health went from {} to {}", previous, ceph.health),
+            "" => say!("Ceph health became {}", ceph.health),
+            previous => say!("Ceph health went from {} to {}", previous, ceph.health),
         };
         let got_worse = rank(&ceph.health) > rank(&ceph.previous_health);
         all.push(moment(at, MarkKind::Health, what, "status.ceph.lastChanged").bad(got_worse));
     }
     if let Ok(at) = ceph.last_checked.parse() {
-        let what = say!("the operator looked at Ceph, so far for the last time: {}", ceph.health);
+        let what = say!("the operator's most recent check of Ceph: {}", ceph.health);
         all.push(moment(at, MarkKind::Health, what, "status.ceph.lastChecked"));
     }
     all

@@ -121,7 +121,7 @@ fn pod(known: &Parts<'_>, claim: &str) -> Link {
         ("Running", None) if pod.is_ready() => say!("Running on {}", pod.spec.node_name),
         ("Running", None) => say!("not Ready"),
         (_, Some(reason)) => say!("{}", reason),
-        _ if pod.spec.node_name.is_empty() => say!("Pending, on no node yet"),
+        _ if pod.spec.node_name.is_empty() => say!("Pending, not scheduled yet"),
         (phase, None) => say!("{}", phase),
     };
     let said = if pods.len() > 1 { say!("{}; 1 of {} pods", said, pods.len()) } else { said };
@@ -145,7 +145,7 @@ fn claim(known: &Parts<'_>, seed: &Seed<'_>) -> Option<Link> {
         Ok(Some(claim)) if claim.metadata.deletion_timestamp.is_some() => (WEAK, say!("is being deleted")),
         Ok(Some(claim)) => match claim.status.phase.as_str() {
             "Bound" => (State::Well, say!("Bound")),
-            "Pending" if waits_for_pod() => (State::Well, say!("waits for its first pod")),
+            "Pending" if waits_for_pod() => (State::Well, say!("waiting for its first pod")),
             phase => (BROKEN, say!("{}", phase)),
         },
     };
@@ -161,7 +161,7 @@ fn class(known: &Parts<'_>) -> Option<Link> {
         Ok(None) if is_made => (State::Well, say!("does not exist, and is not needed")),
         Ok(None) => (BROKEN, say!("does not exist")),
         Ok(Some(class)) if !is_ceph_driver(&class.provisioner) => {
-            (State::Well, say!("not of Ceph: {}", class.provisioner))
+            (State::Well, say!("not Ceph: {}", class.provisioner))
         }
         Ok(Some(_)) => (State::Well, say!("")),
     };
@@ -212,7 +212,7 @@ fn persistent_volume(known: &Parts<'_>) -> Link {
     match &known.volume {
         Err(why) => Link::new(Part::Volume, named, State::Unknown, why.clone()),
         Ok(Some(volume)) => Link::new(Part::Volume, &volume.metadata.name, State::Well, say!("")),
-        Ok(None) if named.is_empty() => Link::new(Part::Volume, "", claim_state(known), say!("not made yet")),
+        Ok(None) if named.is_empty() => Link::new(Part::Volume, "", claim_state(known), say!("not created yet")),
         Ok(None) => Link::new(Part::Volume, named, BROKEN, say!("does not exist")),
     }
 }
@@ -240,11 +240,11 @@ fn attachment(sight: &Sight<'_>, known: &Parts<'_>, pod: &Pod) -> Option<Link> {
     let broken = if pod.status.phase == "Running" { WEAK } else { BROKEN };
     match (here, elsewhere) {
         (Some(here), _) if here.attached => Some(link(State::Well, say!("to {}", node))),
-        (Some(_), Some(other)) => Some(link(broken, say!("not to {} yet, but to {}", node, other.node))),
-        (Some(_), None) => Some(link(broken, say!("not to {} yet", node))),
+        (Some(_), Some(other)) => Some(link(broken, say!("not attached to {} yet, but attached to {}", node, other.node))),
+        (Some(_), None) => Some(link(broken, say!("not attached to {} yet", node))),
         (None, _) if !is_needed => None,
-        (None, Some(other)) => Some(link(broken, say!("none to {}, but to {}", node, other.node))),
-        (None, None) => Some(link(broken, say!("none to {}", node))),
+        (None, Some(other)) => Some(link(broken, say!("none for {}, but attached to {}", node, other.node))),
+        (None, None) => Some(link(broken, say!("none for {}", node))),
     }
 }
 
@@ -288,7 +288,7 @@ fn node_plugin(facts: &Facts<'_>, sight: &Sight<'_>, driver: &str, pod: &Pod, as
     }
     match csi_node {
         Ok(Some(known)) if !known.spec.drivers.iter().any(|known| known.name == driver) => {
-            link(&row.name, broken, say!("the kubelet does not know it"))
+            link(&row.name, broken, say!("not registered with the kubelet"))
         }
         // The pod is well, and only what the kubelet thinks of it was not seen.
         _ => link(&row.name, State::Well, say!("")),

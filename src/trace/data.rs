@@ -63,22 +63,22 @@ fn image_link(image: &Image<'_>) -> Option<Link> {
     };
     let (state, said) = match image.mounted {
         Some(_) => (State::Well, say!("")),
-        None => (State::Unknown, say!("not mounted, so not seen")),
+        None => (State::Unknown, say!("not mounted, so not checked")),
     };
     Some(Link::new(part, name, state, said))
 }
 
 fn pool(sight: &Sight<'_>, about: &BTreeMap<String, String>) -> Link {
     let Some(name) = about.get("dataPool").or(about.get("pool")) else {
-        return Link::new(Part::Pool, "", State::Unknown, say!("the volume does not say which"));
+        return Link::new(Part::Pool, "", State::Unknown, say!("not specified in the volume"));
     };
     let (state, said) = match sight.pool(name) {
         Err(why) => (State::Unknown, why),
         Ok(None) => (BROKEN, say!("does not exist")),
         Ok(Some(pool)) if pool.erasure_code_profile.is_empty() => {
-            (State::Well, say!("{} copies, needs {}", pool.size, pool.min_size))
+            (State::Well, say!("{} replicas, needs {}", pool.size, pool.min_size))
         }
-        Ok(Some(pool)) => (State::Well, say!("{} coded parts, needs {}", pool.size, pool.min_size)),
+        Ok(Some(pool)) => (State::Well, say!("{} erasure-coded chunks, needs {}", pool.size, pool.min_size)),
     };
     Link::new(Part::Pool, name, state, said).at(Place::Pool(name.clone()))
 }
@@ -163,11 +163,11 @@ fn disks(sight: &Sight<'_>, pools: &[&Pool], data: State) -> [Link; 2] {
     of_them.sort_by_key(|osd| osd.id);
     let down: Vec<&str> = of_them.iter().filter(|osd| osd.is_down()).map(|osd| osd.name.as_str()).collect();
     let disks = if osds.is_empty() {
-        Link::new(Part::Osds, "", BROKEN, say!("none fits the pool"))
+        Link::new(Part::Osds, "", BROKEN, say!("none matches the pool"))
     } else if down.is_empty() {
         Link::new(Part::Osds, some(of_them.iter().map(|osd| osd.name.as_str())), State::Well, say!("up"))
     } else {
-        let said = say!("down, of {}", osds.len());
+        let said = say!("down, out of {}", osds.len());
         down.iter().fold(Link::new(Part::Osds, some(down.iter().copied()), broken, said), |link, osd| {
             link.at(Place::Daemon((*osd).to_owned()))
         })
@@ -190,8 +190,8 @@ fn by_pods(sight: &Sight<'_>, why: &Text) -> [Link; 2] {
         [] => Link::new(part, "", State::Unknown, why.clone()),
         bad => Link::new(part, some(bad.iter().copied()), WEAK, said),
     };
-    let disks = link(Part::Osds, &down, say!("not running, of {}", all.len()));
-    let hosts = link(Part::OsdNodes, &lost, say!("not Ready, of {}", nodes.len()));
+    let disks = link(Part::Osds, &down, say!("not running, out of {}", all.len()));
+    let hosts = link(Part::OsdNodes, &lost, say!("not Ready, out of {}", nodes.len()));
     [
         down.iter().fold(disks, |link, osd| link.at(Place::Daemon((*osd).to_owned()))),
         lost.iter().fold(hosts, |link, node| link.at(Place::node(*node))),
@@ -213,7 +213,7 @@ fn hosts(sight: &Sight<'_>, tree: &OsdTree, osds: &BTreeSet<i64>, broken: State)
     if bad.is_empty() {
         return Link::new(Part::OsdNodes, some(names), State::Well, say!("Ready"));
     }
-    let link = Link::new(Part::OsdNodes, some(bad.iter().copied()), broken, say!("not Ready, of {}", names.len()));
+    let link = Link::new(Part::OsdNodes, some(bad.iter().copied()), broken, say!("not Ready, out of {}", names.len()));
     bad.into_iter().fold(link, |link, name| link.at(Place::node(name)))
 }
 

@@ -49,7 +49,7 @@ fn told(sight: &Sight<'_>, status: &Status, health: &Health, pools: &[&Pool]) ->
     let unclean = |state: &&PgState| judged(&state.state_name) != State::Well;
     let all = &status.pgmap.pgs_by_state;
     if !status.mgrmap.available {
-        return (State::Unknown, say!("no mgr is active, and the last report is old"));
+        return (State::Unknown, say!("no mgr is active, and the last report is stale"));
     }
     if all.is_empty() {
         return (State::Unknown, say!("Ceph lists none"));
@@ -83,7 +83,7 @@ fn told(sight: &Sight<'_>, status: &Status, health: &Health, pools: &[&Pool]) ->
     if ids.len() >= count as usize {
         (State::Well, say!("all active+clean"))
     } else {
-        (State::Unknown, say!("{} of the cluster are not clean; Ceph does not say which", count))
+        (State::Unknown, say!("{} in the cluster are not clean; Ceph does not report which", count))
     }
 }
 

@@ -32,7 +32,7 @@ pub fn volumes(report: &Report, volumes: &[Volume], look: Look) -> String {
     chain(&mut page, report, first, look);
     for other in &volumes[1..] {
         if other.state() == State::Well && !look.verbose {
-            let well = say!("{} is well from the pod to the disks", other.name);
+            let well = say!("{} is healthy from the pod to the disks", other.name);
             page.hang(&[(Ink::Good, "✔ ")], Ink::Plain, &well.told(report.lang));
         } else {
             page.heading(&other.name);
@@ -48,7 +48,7 @@ pub fn volumes(report: &Report, volumes: &[Volume], look: Look) -> String {
         (None, Some(link)) => unexplained(&mut page, report, link),
         (None, None) => {
             if let Some(root) = headline::first_root(report) {
-                let text = say!("the cluster itself is not well: {}", brief::gist(&root.summary, page.room(1)));
+                let text = say!("the cluster itself is unhealthy: {}", brief::gist(&root.summary, page.room(1)));
                 page.blank();
                 page.hang(&[(Ink::Warning, "▲ ")], Ink::Plain, &text.told(report.lang));
                 last(&mut page, report, root);
@@ -61,7 +61,7 @@ pub fn volumes(report: &Report, volumes: &[Volume], look: Look) -> String {
 fn head(page: &mut Page, report: &Report, volume: &Volume, root: Option<&Finding>) {
     let (ink, mark) = mark(volume.state());
     let text = match (volume.broken(), root) {
-        (None, _) => say!("well from the pod to the disks").told(report.lang),
+        (None, _) => say!("healthy from the pod to the disks").told(report.lang),
         (Some(link), Some(root)) if link.state > State::Unknown => {
             let cause = headline::near(report, &root.summary);
             let text = if volume.works() { say!("works, but {}", cause).told(report.lang) } else { cause };
@@ -156,7 +156,7 @@ fn unexplained(page: &mut Page, report: &Report, link: &Link) {
     let Some(command) = link.describe() else { return };
     let (ink, mark) = mark(link.state);
     page.blank();
-    let text = say!("No check found why. Next: ").told(report.lang);
+    let text = say!("No check found the cause. Next: ").told(report.lang);
     page.hang_unwrapped(&[(ink, mark), (Ink::Plain, " "), (Ink::Plain, &text)], Ink::Command, &command);
 }
 
@@ -202,20 +202,20 @@ fn verdict(loss: &Loss) -> Text {
     let stops = count(&[Effect::LastCopy, Effect::Stops]);
     let weaker = (weaker > 0).then(|| plural!(weaker, "1 volume loses redundancy", "{} volumes lose redundancy"));
     let worst = match stops {
-        _ if loss.ends_quorum => return with_time(loss, say!("all volumes stop, as too few monitors are left")),
-        0 if !loss.blind.is_empty() && weaker.is_none() => return say!("what stops if it goes down is not known"),
+        _ if loss.ends_quorum => return with_time(loss, say!("all volumes stop, as too few monitors remain")),
+        0 if !loss.blind.is_empty() && weaker.is_none() => return say!("the impact if it goes down is unknown"),
         0 if !loss.blind.is_empty() => say!("no volume is known to stop"),
-        0 if weaker.is_none() => say!("no volume suffers"),
+        0 if weaker.is_none() => say!("no volume is affected"),
         0 => say!("no volume stops"),
         _ if !loss.is_certain => plural!(stops, "1 volume may stop", "{} volumes may stop"),
-        _ if last == stops => plural!(last, "1 volume loses its last copy", "{} volumes lose their last copy"),
+        _ if last == stops => plural!(last, "1 volume loses its last replica", "{} volumes lose their last replica"),
         _ => plural!(stops, "1 volume stops", "{} volumes stop"),
     };
     with_time(loss, say!("{}", clauses([worst].into_iter().chain(weaker))))
 }
 
 fn with_time(loss: &Loss, what: Text) -> Text {
-    if loss.is_down { say!("it is down already: {}", what) } else { say!("if it goes down, {}", what) }
+    if loss.is_down { say!("it is already down: {}", what) } else { say!("if it goes down, {}", what) }
 }
 
 /// Claim, pool, and the pods that have it mounted.

@@ -50,7 +50,7 @@ fn reason(unknown: &Unknown) -> Text {
         Why::Forbidden(_) => say!("not permitted"),
         Why::NotCaptured => say!("not recorded"),
         Why::Timeout | Why::Deadline | Why::Unreachable(_) | Why::Failed { .. } if is_ceph => {
-            say!("Ceph does not answer")
+            say!("Ceph is not responding")
         }
         why => why.text(),
     }

@@ -212,12 +212,12 @@ impl Leg {
         let names = waits_for.iter().take(NAMED);
         let waits = match waits_for.len().saturating_sub(NAMED) {
             _ if waits_for.is_empty() || *state == State::Done => None,
-            0 => Some(say!("waits for {}", listed(names))),
-            more => Some(say!("waits for {} and {} more", names.cloned().collect::<Vec<_>>().join(", "), more)),
+            0 => Some(say!("waiting for {}", listed(names))),
+            more => Some(say!("waiting for {} and {} more", names.cloned().collect::<Vec<_>>().join(", "), more)),
         };
         let remaining = match self.remaining {
             Some(remaining) => Some(remaining.text()),
-            None if self.stage.kind == &DATA && self.stage.left > Some(0) => Some(say!("remaining time not known")),
+            None if self.stage.kind == &DATA && self.stage.left > Some(0) => Some(say!("time remaining unknown")),
             None => None,
         };
         say!("{}", clauses([Some(said.clone()), waits, remaining].into_iter().flatten()))

@@ -29,7 +29,7 @@ fn stage(map: &PgMap) -> Stage {
         0 => say!("{} placement groups are not clean", unclean),
         _ => {
             let missing =
-                percent(map.degraded_objects, map.degraded_total).map(|part| say!("{} of copies missing", part));
+                percent(map.degraded_objects, map.degraded_total).map(|part| say!("{} of replicas missing", part));
             let misplaced = percent(map.misplaced_objects, map.misplaced_total).map(|part| say!("{} misplaced", part));
             say!("{}", listed(missing.into_iter().chain(misplaced)))
         }

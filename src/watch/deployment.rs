@@ -27,7 +27,7 @@ pub fn before(facts: &Facts<'_>) -> Result<Trip, Gap> {
     let operator = told(&OPERATOR, operator(facts, None))?;
     let said = match facts.installed(kinds::CEPH_CLUSTER)? {
         true => say!("there is none yet"),
-        false => say!("its CustomResourceDefinition is not there yet"),
+        false => say!("its CustomResourceDefinition does not exist yet"),
     };
     // Not having seen any is not the same as there being none.
     let cluster = match facts.ceph_clusters() {
@@ -112,7 +112,7 @@ pub fn operator(facts: &Facts<'_>, object: Option<&CephCluster>) -> Result<Optio
         };
         return Ok(Some(Stage::new(&OPERATOR, State::Done, said)));
     }
-    let stage = Stage::new(&OPERATOR, State::Going, say!("{} does not run", version));
+    let stage = Stage::new(&OPERATOR, State::Going, say!("{} is not running", version));
     if ns.is_none() {
         return Ok(Some(stage));
     }
@@ -148,7 +148,7 @@ fn monitors(facts: &Facts<'_>, object: &CephCluster) -> Result<Option<Stage>, Ga
     let missing = pods.into_iter().filter(|pod| !pod.is_well());
     // Without a majority Ceph cannot answer, and is not asked.
     if running * 2 <= wanted {
-        let stage = Stage::counted(&MONITORS, (running, wanted), say!("{} of {} run", running, wanted));
+        let stage = Stage::counted(&MONITORS, (running, wanted), say!("{} of {} running", running, wanted));
         return Ok(Some(stage.for_pods(facts, missing)));
     }
     let stage = match status(facts)? {
@@ -157,11 +157,11 @@ fn monitors(facts: &Facts<'_>, object: &CephCluster) -> Result<Option<Stage>, Ga
             Stage::counted(&MONITORS, (quorum, wanted), say!("{} of {} in quorum", quorum, wanted))
         }
         // The operator makes the first mgr when there is a quorum.
-        None if !mgrs.is_empty() => Stage::counted(&MONITORS, (running, wanted), say!("{} of {} run", running, wanted)),
+        None if !mgrs.is_empty() => Stage::counted(&MONITORS, (running, wanted), say!("{} of {} running", running, wanted)),
         None => Stage::new(
             &MONITORS,
             State::Going,
-            say!("{} of {} run; whether they have a quorum is not known", running, wanted),
+            say!("{} of {} running; quorum status unknown", running, wanted),
         ),
     };
     Ok(Some(stage.for_pods(facts, missing)))
@@ -174,7 +174,7 @@ fn mgr(facts: &Facts<'_>, object: &CephCluster) -> Result<Option<Stage>, Gap> {
     }
     let wanted = object.spec.mgr.count.max(1);
     let running = pods.iter().filter(|pod| pod.is_well()).count();
-    let stage = Stage::counted(&MGR, (running, wanted), say!("{} of {} run", running, wanted));
+    let stage = Stage::counted(&MGR, (running, wanted), say!("{} of {} running", running, wanted));
     Ok(Some(stage.for_pods(facts, pods.into_iter().filter(|pod| !pod.is_well()))))
 }
 
@@ -211,7 +211,7 @@ fn osds(facts: &Facts<'_>) -> Result<Option<Stage>, Gap> {
         let is_prepared = !jobs.is_empty() && prepared.iter().all(PodRow::is_done);
         return Ok(Some(match is_prepared {
             true => Stage::new(&OSDS, State::Going, say!("none yet, and all nodes are prepared")),
-            false => Stage::waiting(&OSDS, say!("after the preparation")),
+            false => Stage::waiting(&OSDS, say!("after OSD preparation")),
         }));
     }
     let nodes: BTreeSet<&str> = osds.values().filter_map(|osd| osd.node()).collect();
@@ -228,7 +228,7 @@ fn osds(facts: &Facts<'_>) -> Result<Option<Stage>, Gap> {
     let bare: Vec<&str> = prepared.difference(&nodes).copied().filter(|node| !node.is_empty()).collect();
     let said = match bare.is_empty() {
         true => say!("{} of {} up, on {} nodes", up, all, nodes.len()),
-        false => say!("{} of {} up, on {} nodes; no device was taken on {}", up, all, nodes.len(), listed(bare)),
+        false => say!("{} of {} up, on {} nodes; no device was used on {}", up, all, nodes.len(), listed(bare)),
     };
     let stage = Stage::counted(&OSDS, (up, all), said);
     Ok(Some(stage.for_pods(facts, current(pods).into_iter().filter(|pod| !pod.is_well()))))
@@ -274,7 +274,7 @@ fn csi(facts: &Facts<'_>) -> Result<Option<Stage>, Gap> {
         return Ok(Some(Stage { is_extra, ..Stage::new(&CSI, State::Going, say!("no drivers yet")) }));
     }
     let running = pods.iter().filter(|pod| pod.is_well()).count();
-    let stage = Stage::counted(&CSI, (running, pods.len()), say!("{} of {} pods run", running, pods.len()));
+    let stage = Stage::counted(&CSI, (running, pods.len()), say!("{} of {} pods running", running, pods.len()));
     Ok(Some(stage.for_pods(facts, pods.into_iter().filter(|pod| !pod.is_well()))))
 }
 
@@ -291,7 +291,7 @@ fn claim(facts: &Facts<'_>) -> Result<Option<Stage>, Gap> {
     let at_once =
         |class: &str| classes.get(class).is_some_and(|class| class.volume_binding_mode != "WaitForFirstConsumer");
     let Some(open) = ours.iter().find(|claim| at_once(&claim.storage_class)) else {
-        return Ok(Some(Stage { is_extra: true, ..Stage::waiting(&CLAIM, say!("nobody asks for a volume yet")) }));
+        return Ok(Some(Stage { is_extra: true, ..Stage::waiting(&CLAIM, say!("no volume has been requested yet")) }));
     };
     Ok(Some(Stage::new(&CLAIM, State::Going, say!("{} is {}", open.name, open.status))))
 }

@@ -39,7 +39,7 @@ pub fn trip(facts: &Facts<'_>, is_rolling: bool) -> Result<Trip, Gap> {
         // The last word of a kubelet that is gone was that all is well.
         let runs = |pod: &&PodRow| pod.is_well() && !away.contains(&pod.node.as_str());
         let running = current.iter().filter(|pod| runs(pod)).count();
-        let said = say!("{} of {} run", running, current.len());
+        let said = say!("{} of {} running", running, current.len());
         let missing = current.iter().copied().filter(|pod| !runs(pod));
         stages.push(Stage::counted(&RUNNING, (running, current.len()), said).for_pods(facts, missing));
     }

@@ -74,7 +74,7 @@ pub fn picture(course: &Course, frame: &Frame<'_>) -> String {
     page.line("", Ink::Bold, &brief(&head.join(" · "), frame.width));
     if let Some(since) = frame.lost {
         let lost =
-            say!("the API server has been away for {}: this is what was known before", duration(since, frame.now));
+            say!("the API server has been unreachable for {}: showing the last known state", duration(since, frame.now));
         page.hang_unwrapped(&[(Ink::Unknown, "? ")], Ink::Plain, &brief(&frame.told(&lost), frame.width - 2));
     }
     let stuck = course.stuck(frame.now).or(course.unfinished().next()).filter(|_| frame.cause.is_some());

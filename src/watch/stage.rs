@@ -180,7 +180,7 @@ pub fn told(kind: &'static Kind, stage: Result<Option<Stage>, Gap>) -> Result<Op
     match stage {
         Err(Gap::NotInstalled(_) | Gap::NotOffered(_)) => Ok(None),
         Err(Gap::Unknown(unknown)) => {
-            let said = say!("not known: {}: {}", unknown.fact.text(), unknown.why.text());
+            let said = say!("unknown: {}: {}", unknown.fact.text(), unknown.why.text());
             Ok(Some(Stage::new(kind, State::Unknown, said)))
         }
         stage => stage,

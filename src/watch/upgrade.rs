@@ -94,7 +94,7 @@ fn all_types(
         };
         let said = match unclean {
             Some(unclean) => say!(
-                "{} of {} on {}; the next waits for {} placement groups to be clean",
+                "{} of {} on {}; the next is waiting for {} placement groups to be clean",
                 done,
                 all.len(),
                 target,

@@ -55,9 +55,9 @@ pub fn why(report: &Report, subject: &Subject, look: Look) -> String {
 fn nothing(page: &mut Page, report: &Report, subject: &Subject) {
     let blind = count(report, CheckStatus::Unknown);
     let (ink, mark, text) = if blind == 0 && subject.is_there == Some(true) && !headline::is_partial(report) {
-        (Ink::Good, "✔", say!("nothing is known to be wrong with {}", subject.title))
+        (Ink::Good, "✔", say!("no known problems with {}", subject.title))
     } else {
-        (Ink::Unknown, "?", say!("nothing was found about {}, but not everything could be looked at", subject.title))
+        (Ink::Unknown, "?", say!("nothing was found for {}, but not everything could be checked", subject.title))
     };
     page.hang(&[(ink, mark), (Ink::Plain, " ")], Ink::Bold, &text.told(report.lang));
     signs(page, report);
@@ -65,7 +65,7 @@ fn nothing(page: &mut Page, report: &Report, subject: &Subject) {
         page.hang(&[(Ink::Unknown, "? ")], Ink::Plain, &unseen.told(report.lang));
     }
     if let Some(root) = headline::first_root(report) {
-        let text = say!("the cluster itself is not well: {}", brief::gist(&root.summary, page.room(1)));
+        let text = say!("the cluster itself is unhealthy: {}", brief::gist(&root.summary, page.room(1)));
         page.hang(&[(Ink::Warning, "▲ ")], Ink::Plain, &text.told(report.lang));
         last(page, report, root);
     }

@@ -589,7 +589,7 @@ async fn two_silent_rungs_end_the_ladder() {
     assert_eq!(server.asked("/exec").len(), 3, "toolbox, operator, mon; not the mgr, and nothing twice");
     let tried = live.ladder("rook-ceph");
     assert_eq!(tried.iter().map(|(rung, _)| rung.as_str()).collect::<Vec<_>>(), ["toolbox", "operator", "mon"]);
-    assert!(tried[0].1.contains("exit status 13") && tried[1].1.ends_with("no answer in time"), "{tried:?}");
+    assert!(tried[0].1.contains("exit status 13") && tried[1].1.ends_with("no response in time"), "{tried:?}");
 }
 
 #[tokio::test]

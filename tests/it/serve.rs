@@ -275,7 +275,7 @@ fn nothing_can_be_changed() {
         let ran = served.kubectl(&arguments);
         let said = text(&ran.stderr);
         // An unchanged object is not sent at all.
-        let fits = said.contains("this is a recorded cluster") || text(&ran.stdout).contains("(no change)");
+        let fits = said.contains("this is a bundle, not a live cluster") || text(&ran.stdout).contains("(no change)");
         assert!(fits, "kubectl {arguments}: {said}{}", text(&ran.stdout));
     }
     let can = served.kubectl("auth can-i delete pods");

@@ -8,18 +8,18 @@ use crate::shell::Command;
 
 check! {
     /// # What it looks at
-    /// The first two reads of every run: which kinds the API server serves, and the CephClusters. It speaks up
-    /// when one of them gets no answer, and says at which stage: name, connection, TLS, authentication, time.
+    /// The first two reads of every run: which kinds the API server serves, and the CephClusters. It fires when one of
+    /// them gets no response, and reports the stage: name resolution, connection, TLS, authentication, timeout.
     ///
     /// # Why it matters
-    /// Nothing else can be answered then. The report is about the way to the cluster, not about the cluster.
+    /// Nothing else can be checked in that case. The report is about the path to the cluster, not about the cluster.
     ///
     /// # Confirm by hand
     /// `kubectl get --raw /readyz`, with the same kubeconfig and context.
     ///
     /// # Fix
-    /// By stage: correct the server's address or DNS, VPN and firewall, the certificate authority, or log in
-    /// again.
+    /// Depending on the stage: fix the server's address or DNS, the VPN and firewall, or the certificate authority, or
+    /// log in again.
     ///
     /// # References
     /// Kubernetes: Tasks, "Troubleshooting kubectl".
@@ -48,7 +48,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 fn finding(first: &Unknown, all: &[Unknown]) -> Finding {
     let told = first.why.to_string();
     let (stage, fix) = stage(&told);
-    let summary = say!("API server cannot be read: {}", cause(&stage));
+    let summary = say!("cannot read from the API server: {}", cause(&stage));
     let remedy = Remedy::guided(fix).step(Command::reads(look(&told)));
     let mut evidence: Vec<Evidence> = all.iter().map(Evidence::unknown).collect();
     // Without discovery nothing else is asked, so both questions have one answer.
@@ -77,18 +77,18 @@ fn stage(text: &str) -> (Text, Text) {
         }
         Some(("kubeconfig", told)) if unusable(told).is_some() => (
             say!("the kubeconfig cannot be used: {}", unusable(told).unwrap_or_default()),
-            say!("correct what was named, such as --context, or the kubeconfig"),
+            say!("fix what the error names, such as --context, or the kubeconfig"),
         ),
         Some(("kubeconfig", _)) => (
             say!("there is no usable kubeconfig"),
-            say!("name one with --kubeconfig or KUBECONFIG, and see what kubectl says about it"),
+            say!("specify one with --kubeconfig or KUBECONFIG, and see what kubectl reports"),
         ),
         Some(("credentials plugin", _)) => {
             (say!("the credentials plugin fails"), say!("log in again with the plugin's own tool"))
         }
         Some(("API", _)) => (
-            say!("what answers there is no Kubernetes API server"),
-            say!("correct the server's address in the kubeconfig"),
+            say!("the endpoint is not a Kubernetes API server"),
+            say!("fix the server address in the kubeconfig"),
         ),
         Some(("authentication", _)) => by_words("401"),
         Some(("TLS", _)) => by_words("tls"),
@@ -108,22 +108,22 @@ fn unusable(told: &str) -> Option<&str> {
 fn by_words(text: &str) -> (Text, Text) {
     let any = |words: &[&str]| words.iter().any(|word| text.to_lowercase().contains(word));
     if any(&["dns", "no such host", "failed to lookup", "name resolution"]) {
-        (say!("its name does not resolve"), say!("correct the server's address in the kubeconfig, or DNS"))
+        (say!("its name does not resolve"), say!("fix the server address in the kubeconfig, or DNS"))
     } else if text.starts_with("401") || any(&["unauthorized", "credential", "exec plugin"]) {
-        (say!("it does not accept the credentials"), say!("log in again, or renew the client certificate or token"))
+        (say!("it rejects the credentials"), say!("log in again, or renew the client certificate or token"))
     } else if text.starts_with('5') || text.starts_with("429") {
         (
-            say!("it answers with an error"),
-            say!("look at the health of the API server and of its etcd, and at any proxy in front of it"),
+            say!("it returns an error"),
+            say!("check the health of the API server, its etcd, and any proxy in front of it"),
         )
     } else if any(&["certificate", "x509", "tls", "handshake"]) {
         (say!("TLS fails"), say!("check the certificate authority in the kubeconfig and the clocks"))
     } else if any(&["refused", "no route", "network is unreachable", "reset"]) {
-        (say!("it cannot be connected to"), say!("check that the API server runs, and VPN, firewall and proxy"))
+        (say!("the connection to it fails"), say!("check that the API server is running, and check VPN, firewall and proxy"))
     } else {
         (
-            say!("no answer in time"),
-            say!("check the load of the API server and the network, or allow more time with --timeout"),
+            say!("no response in time"),
+            say!("check the API server load and the network, or allow more time with --timeout"),
         )
     }
 }
@@ -142,13 +142,13 @@ mod tests {
                 "the kubeconfig cannot be used: there is no context prod (it has lab, old)",
             ),
             ("unreachable: invalid peer certificate: UnknownIssuer", "TLS fails"),
-            ("unreachable: 401 Unauthorized", "it does not accept the credentials"),
-            ("unreachable: tcp connect error: Connection refused (os error 111)", "it cannot be connected to"),
-            ("unreachable: 503: apiserver not ready", "it answers with an error"),
-            ("no answer in time", "no answer in time"),
+            ("unreachable: 401 Unauthorized", "it rejects the credentials"),
+            ("unreachable: tcp connect error: Connection refused (os error 111)", "the connection to it fails"),
+            ("unreachable: 503: apiserver not ready", "it returns an error"),
+            ("no response in time", "no response in time"),
             (
                 "unreachable: authentication: https://tls.example/ does not accept the credentials: 401: Unauthorized; renew the token or certificate of this user",
-                "it does not accept the credentials",
+                "it rejects the credentials",
             ),
             (
                 "unreachable: TLS: TLS with https://a/ failed: invalid peer certificate: Expired; compare it",
@@ -156,11 +156,11 @@ mod tests {
             ),
             (
                 "unreachable: connection: no connection to https://certificates.example:4010/: Connection refused; check VPN",
-                "it cannot be connected to",
+                "the connection to it fails",
             ),
             (
                 "unreachable: connection: no connection to https://a/: 503: not ready; check VPN",
-                "it answers with an error",
+                "it returns an error",
             ),
         ] {
             assert_eq!(stage(text).0.english(), expected, "{text}");

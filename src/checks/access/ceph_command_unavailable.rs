@@ -11,24 +11,24 @@ use crate::shell::Command;
 
 check! {
     /// # What it looks at
-    /// Whether `ceph status` was answered by any rung of the ladder: toolbox, operator, a monitor's pod, the
-    /// mgr's proxy. It says how the last one failed. A bundle that holds no answers of Ceph is no fault.
+    /// Whether `ceph status` succeeded through any step of the fallback chain: toolbox, operator, a monitor pod, the
+    /// mgr's proxy. It reports how the last one failed. A bundle that contains no Ceph output is not a fault.
     ///
     /// # Why it matters
-    /// What Ceph itself knows (health, placement groups, OSDs) is unknown then, and the CephCluster's status is
-    /// only as new as the operator's last success. On two rungs `timed out` means that no monitor with a quorum
-    /// answers; then no toolbox helps.
+    /// Ceph's own view (health, placement groups, OSDs) is then unknown, and the CephCluster's status is only as fresh
+    /// as the operator's last success. `timed out` on two of the steps means that no monitor with a quorum responds; no
+    /// toolbox helps in that case.
     ///
     /// # Confirm by hand
-    /// `kubectl -n <ns> exec deploy/rook-ceph-tools -- ceph status --connect-timeout 5`. By hand in the operator or the
-    /// toolbox a command of the mgr can hang where the networks are Multus's, as neither pod is in them: there Rook
-    /// itself asks in the mgr's sidecar. If every restart of monitors loses the cluster, see whether
-    /// `spec.dataDirHostPath` of the CephCluster is set at all:
-    /// `kubectl -n <ns> get cephcluster -o jsonpath='{..spec.dataDirHostPath}'`.
+    /// `kubectl -n <ns> exec deploy/rook-ceph-tools -- ceph status --connect-timeout 5`. With Multus networks, a mgr
+    /// command run by hand in the operator or the toolbox can hang, as neither pod is attached to them: Rook itself
+    /// then runs it in the mgr's sidecar. If the cluster is lost every time the monitors restart, check whether
+    /// `spec.dataDirHostPath` is set in the CephCluster at all: `kubectl -n <ns> get cephcluster -o
+    /// jsonpath='{..spec.dataDirHostPath}'`.
     ///
     /// # Fix
-    /// Repair what is found above it. If nothing is: deploy the toolbox, or allow `get` and `create` on `pods/exec`.
-    /// With `--no-exec` Ceph is not asked, and the CephCluster's own status tells its health.
+    /// Fix the findings above this one. If there are none: deploy the toolbox, or allow `get` and `create` on
+    /// `pods/exec`. With `--no-exec` Ceph is not queried, and its health comes from the CephCluster's own status.
     ///
     /// # References
     /// Rook: Troubleshooting/ceph-toolbox; Troubleshooting/ceph-common-issues, "Cluster failing to service requests".
@@ -53,9 +53,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         Ok(_) => Answered::passed(),
         Err(unknown) => match decode(&unknown.why) {
             Some(_) if is_timeout(&unknown.why) && has_quorum(facts)? => {
-                let why = say!("the command timed out, although the mons have a quorum");
+                let why = say!("the command timed out, although the mons have quorum");
                 let fix = say!(
-                    "run it again. If it still times out, check the load of the node that it ran on, and its network to the mons"
+                    "run it again. If it still times out, check the load on the node it ran on, and that node's network to the mons"
                 );
                 Answered::judged(vec![finding(cluster, severity(facts)?, &unknown, why, fix)])
             }
@@ -79,9 +79,9 @@ fn not_asked(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let object = ObjectRef::cluster(facts.cluster()?);
     let status = &facts.ceph_cluster()?.status.ceph;
     let Ok(checked) = status.last_checked.parse::<Timestamp>() else { return Ok(Answered::passed()) };
-    let summary = say!("Ceph was not asked: the operator last saw {}, {} ago", status.health, ago(facts, checked));
+    let summary = say!("Ceph was not queried: the operator last saw {}, {} ago", status.health, ago(facts, checked));
     let remedy =
-        Remedy::advice(say!("run it without --no-exec to ask Ceph itself, with the right to run commands in its pods"));
+        Remedy::advice(say!("run it without --no-exec to query Ceph directly, with permission to exec into its pods"));
     let seen = Evidence::field(&object, "status.ceph.lastChecked", &status.last_checked);
     Ok(Answered::judged(vec![Finding::new(Severity::Info, object, summary, remedy).evidence([seen])]))
 }
@@ -95,7 +95,7 @@ fn severity(facts: &Facts<'_>) -> Result<Severity, Gap> {
 }
 
 fn finding(cluster: &Cluster, severity: Severity, unknown: &Unknown, why: Text, fix: Text) -> Finding {
-    let summary = say!("Ceph cannot be asked: {}", cause(&why));
+    let summary = say!("cannot query Ceph: {}", cause(&why));
     let remedy = Remedy::advice(fix).step(Command::reads(format!(
         "kubectl -n {} exec deploy/rook-ceph-tools -- ceph status --connect-timeout 5",
         cluster.ns
@@ -113,8 +113,8 @@ pub(crate) fn refuses_key(why: &Why) -> bool {
 fn decode(why: &Why) -> Option<(Text, Text)> {
     let quorum = || {
         (
-            say!("the command timed out, as it does without a quorum of monitors"),
-            say!("bring the monitors back to a quorum; the commands answer again by themselves"),
+            say!("the command timed out, as it does when the monitors have no quorum"),
+            say!("restore monitor quorum; commands then work again automatically"),
         )
     };
     Some(match why {
@@ -122,24 +122,24 @@ fn decode(why: &Why) -> Option<(Text, Text)> {
         Why::Timeout => quorum(),
         why if is_timeout(why) => quorum(),
         why if refuses_key(why) => (
-            say!("the monitors refuse the key that it was asked with"),
+            say!("the monitors reject the key that was used"),
             say!("compare the keyring in the pod with `ceph auth get client.admin`"),
         ),
         Why::Failed { stderr, .. } if stderr.contains("conf_read_file") || stderr.contains("ObjectNotFound") => {
-            (say!("the pod has no Ceph configuration or keyring"), say!("ask from another pod: deploy the toolbox"))
+            (say!("the pod has no Ceph configuration or keyring"), say!("query from another pod: deploy the toolbox"))
         }
         Why::Failed { .. } => {
             (say!("the command failed"), say!("read the error; deploy the toolbox if no pod can run `ceph`"))
         }
         Why::Forbidden(_) => (
-            say!("running commands in pods is not permitted"),
-            say!("allow `get` and `create` on `pods/exec` in the cluster's namespace, or look with --no-exec"),
+            say!("exec into pods is not permitted"),
+            say!("allow `get` and `create` on `pods/exec` in the cluster's namespace, or run with --no-exec"),
         ),
         Why::Unreachable(_) => {
-            (say!("no pod could run the command"), say!("bring a toolbox, operator or monitor pod up"))
+            (say!("no pod could run the command"), say!("bring up a toolbox, operator or monitor pod"))
         }
         Why::Malformed(_) => {
-            (say!("the answer is not what Ceph says"), say!("ask by hand and look at what comes before the JSON"))
+            (say!("the response is not Ceph output"), say!("run it manually and check what comes before the JSON"))
         }
     })
 }

@@ -9,20 +9,20 @@ use crate::say;
 
 check! {
     /// # What it looks at
-    /// A Rook operator without any CephCluster, in all namespaces or in the one that was asked for.
+    /// A Rook operator without any CephCluster, in all namespaces or in the requested one.
     ///
     /// # Why it matters
-    /// The operator deploys nothing until a CephCluster asks for it. Where one is expected, it was created in
-    /// another cluster, was refused by the API server, or was deleted.
+    /// The operator deploys nothing until a CephCluster exists. If you expect one, it was created in another cluster,
+    /// rejected by the API server, or deleted.
     ///
     /// # Confirm by hand
     /// `kubectl get cephclusters -A`.
     ///
     /// # Fix
     /// Create the CephCluster, or look in the right namespace or context. A cluster whose namespace was deleted can be
-    /// had back as long as its disks and `dataDirHostPath` are whole, which is not observable from the API: on the host
-    /// of a monitor the files `<ns>/*.config` and `<ns>/client.admin.keyring` below it hold what the Secret
-    /// `rook-ceph-mon` and the ConfigMap `rook-ceph-mon-endpoints` must hold again before the operator starts.
+    /// recovered as long as its disks and `dataDirHostPath` are intact, which is not observable from the API: on a
+    /// monitor's host, the files `<ns>/*.config` and `<ns>/client.admin.keyring` under that path contain what must be
+    /// restored to the Secret `rook-ceph-mon` and the ConfigMap `rook-ceph-mon-endpoints` before the operator starts.
     ///
     /// # References
     /// Rook: Getting-Started/quickstart, "Create a Ceph Cluster"; CRDs/Cluster/ceph-cluster-crd.
@@ -37,7 +37,7 @@ const INSTALLING: SignedDuration = SignedDuration::from_mins(15);
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     if facts.is_without_rook() {
-        return Ok(Answered::NotApplicable("only the drivers of ceph-csi are installed, for a Ceph elsewhere"));
+        return Ok(Answered::NotApplicable("only the ceph-csi drivers are installed, for a Ceph cluster elsewhere"));
     }
     let (clusters, operators) = both(facts.ceph_clusters(), facts.operators())?;
     if !clusters.is_empty() {
@@ -51,7 +51,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     // In one namespace is not in all: only the whole list tells, and it may be refused.
     let everywhere = facts.list::<CephCluster>(None, Select::all())?;
     let summary = match everywhere.first() {
-        Some(other) => say!("there is no CephCluster in this namespace, but one in {}", other.metadata.namespace),
+        Some(other) => say!("there is no CephCluster in this namespace, but there is one in {}", other.metadata.namespace),
         None => say!("there is no CephCluster in any namespace; the operator runs in {}", ns),
     };
     let remedy = Remedy::advice(say!("create a CephCluster, or choose the namespace or context that has one"));

@@ -10,18 +10,18 @@ use crate::shell::Command;
 
 check! {
     /// # What it looks at
-    /// The reads that many checks build on (CephClusters, operators, nodes, pods, DaemonSets, events, Leases,
-    /// claims and volumes, commands in pods) for those that the API server refused with 403.
+    /// Which of the reads that many checks depend on (CephClusters, operators, nodes, pods, DaemonSets, events, Leases,
+    /// PVCs and PVs, commands in pods) the API server denied with 403.
     ///
     /// # Why it matters
-    /// What may not be read is unknown, never healthy: each refused read blinds the checks that need it.
+    /// Anything that cannot be read is unknown, never healthy: each denied read blinds the checks that need it.
     ///
     /// # Confirm by hand
     /// `kubectl auth can-i --list -n <ns>`, and `kubectl auth can-i create pods --subresource=exec -n <ns>`.
     ///
     /// # Fix
-    /// The commands that are printed make a role with just the missing rules; bind it to the user or service
-    /// account that runs the diagnosis.
+    /// The printed commands create a role with just the missing rules; bind it to the user or service account that runs
+    /// the diagnosis.
     ///
     /// # References
     /// Kubernetes: Using RBAC Authorization.

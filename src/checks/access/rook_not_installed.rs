@@ -10,12 +10,12 @@ use crate::shell::Command;
 
 check! {
     /// # What it looks at
-    /// Whether the API server serves `cephclusters.ceph.rook.io`, and whether any namespace has a Deployment of
-    /// that name, `rook-ceph-operator`: manifests and charts label it differently. Where a CephCluster exists, an absent
-    /// operator is OPR001's. Where ceph-csi was installed without Rook, its drivers are diagnosed instead.
+    /// Whether the API server serves `cephclusters.ceph.rook.io`, and whether any namespace has a Deployment named
+    /// `rook-ceph-operator`: manifests and charts label it differently. If a CephCluster exists, a missing operator is
+    /// covered by OPR001. If ceph-csi was installed without Rook, its drivers are diagnosed instead.
     ///
     /// # Why it matters
-    /// Without both there is nothing here that this tool could diagnose: most often the context is the wrong one.
+    /// With both missing there is nothing here for this tool to diagnose: most often the context is wrong.
     ///
     /// # Confirm by hand
     /// `kubectl get crd cephclusters.ceph.rook.io` and
@@ -33,7 +33,7 @@ check! {
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     if facts.is_without_rook() {
-        return Ok(Answered::NotApplicable("only the drivers of ceph-csi are installed, for a Ceph elsewhere"));
+        return Ok(Answered::NotApplicable("only the ceph-csi drivers are installed, for a Ceph cluster elsewhere"));
     }
     if !facts.installed(kinds::CEPH_CLUSTER)? {
         let summary = say!("Rook is not installed: the API server does not serve cephclusters.ceph.rook.io");
@@ -56,7 +56,7 @@ fn finding(facts: &Facts<'_>, summary: Text, excerpt: &str) -> Result<Finding, G
         say!("check that this is the right cluster; if it is, install Rook")
     } else {
         say!(
-            "ceph-csi is installed without Rook in {}: name such a namespace with -n, and no --cluster-name",
+            "ceph-csi is installed without Rook in {}: pass such a namespace with -n, and omit --cluster-name",
             listed(drivers.into_keys())
         )
     };

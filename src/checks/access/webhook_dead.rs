@@ -14,14 +14,14 @@ use crate::shell::Command;
 check! {
     /// # What it looks at
     /// `failed calling webhook "…"` at least twice in the last twenty minutes, in the events of the cluster's and the
-    /// operator's namespaces, in the operator's log, and for pods that cannot be made in all namespaces. Only a webhook with `failurePolicy: Fail` refuses a write so. Its
-    /// Service, which the message names, is then looked at: gone, or without a Ready pod behind it. One that has its
-    /// Service and a Ready pod again is not reported for that reason; nor is one that no configuration names any more,
-    /// once its last refusal is five minutes old.
+    /// operator's namespaces, in the operator's log, and, in all namespaces, for pods that cannot be created. Only a
+    /// webhook with `failurePolicy: Fail` rejects a write this way. The Service named in the message is then checked:
+    /// missing, or without a Ready pod behind it. A webhook that has its Service and a Ready pod again is not reported
+    /// for that reason; nor is one that no configuration lists any more, once its last rejection is five minutes old.
     ///
     /// # Why it matters
-    /// A policy engine that is half removed, or whose certificate ran out, stops every write that its rules cover:
-    /// no pod of Rook starts, no resource is changed, and after a restart of all nodes it can hold up itself.
+    /// A policy engine that is half removed, or whose certificate has expired, blocks every write that its rules cover:
+    /// no Rook pod starts, no resource can be changed, and after a restart of all nodes it can block itself.
     ///
     /// # Confirm by hand
     /// `kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations -o yaml | grep -B30 '<webhook>'` and
@@ -29,9 +29,9 @@ check! {
     ///
     /// # Fix
     /// Bring its pods back, or renew its certificate. Only if its namespace or Service is gone for good: save the
-    /// configuration, then delete it. Until then Rook's namespaces can be exempted by its `namespaceSelector`.
-    /// `kubectl rookdoctor fix ACC006` does that if the namespace of its Service is gone, and keeps the configuration to
-    /// bring it back.
+    /// configuration, then delete it. Until then, Rook's namespaces can be exempted with its `namespaceSelector`.
+    /// `kubectl rookdoctor fix ACC006` does that if the namespace of its Service is gone, and saves the configuration
+    /// so that it can be restored.
     ///
     /// # References
     /// Kubernetes: Dynamic Admission Control, "Failure policy" and "Avoiding operating on the kube-system namespace".
@@ -131,7 +131,7 @@ fn backend(facts: &Facts<'_>, webhook: &str, failure: &Failure<'_>) -> Result<Op
         return Ok(None);
     }
     let Some((name, ns)) = service(message) else {
-        return Ok(Some(Backend::new(say!("its URL does not answer"), say!("bring the address that is named back"))));
+        return Ok(Some(Backend::new(say!("its URL does not respond"), say!("restore the endpoint at that address"))));
     };
     let Some(service) = facts.object::<Service>(ns, name)? else {
         return absent(facts, webhook, name, ns).map(Some);
@@ -150,12 +150,12 @@ fn backend(facts: &Facts<'_>, webhook: &str, failure: &Failure<'_>) -> Result<Op
     }
     if ready {
         return Ok(Some(Backend::new(
-            say!("its Service {}/{} does not answer, though a pod of it is Ready", ns, name),
-            say!("look at what lies between the API server and its pods: NetworkPolicy, firewall, the pod's port"),
+            say!("its Service {}/{} does not respond, though one of its pods is Ready", ns, name),
+            say!("check the path from the API server to its pods: NetworkPolicy, firewall, the pod's port"),
         )));
     }
-    let why = say!("no pod of its Service {}/{} is Ready", ns, name);
-    let fix = say!("bring its pods back; if they are gone for good, save the webhook's configuration and delete it");
+    let why = say!("its Service {}/{} has no Ready pod", ns, name);
+    let fix = say!("bring its pods back; if they are gone for good, back up the webhook configuration and delete it");
     let found = configurations(facts, webhook).settled()?.unwrap_or_default();
     Ok(Some(Backend { commands: removal(&found, false), ..Backend::new(why, fix) }))
 }
@@ -175,12 +175,12 @@ fn removal(found: &[Configuration<'_>], is_gone: bool) -> Vec<Command> {
 /// program that serves it still holds the old one.
 fn certificate(message: &str, ns: &str, service: &str, pod: Option<&str>) -> Backend {
     let Some(pod) = pod.filter(|_| message.contains("certificate has expired")) else {
-        let why = say!("the certificate of its Service {}/{} is not accepted", ns, service);
-        return Backend::new(why, say!("renew its certificate and the caBundle of its configuration"));
+        let why = say!("the certificate of its Service {}/{} is rejected", ns, service);
+        return Backend::new(why, say!("renew its certificate and the caBundle in its configuration"));
     };
-    let why = say!("the certificate that its Service {}/{} shows has expired", ns, service);
+    let why = say!("the certificate served by its Service {}/{} has expired", ns, service);
     let fix = say!(
-        "restart the pod {}: it still shows its old certificate if the Secret with it was renewed in time. If the new pod shows an expired one, too, renew the certificate in the Secret first",
+        "restart pod {}: if the Secret was renewed in time, the pod is still serving its old certificate. If the new pod also serves an expired one, renew the certificate in the Secret first",
         pod
     );
     Backend { commands: vec![Command::disrupts(format!("kubectl -n {ns} delete pod {pod}"))], ..Backend::new(why, fix) }
@@ -195,7 +195,7 @@ fn absent(facts: &Facts<'_>, webhook: &str, name: &str, ns: &str) -> Result<Back
         true => say!("its Service {}/{} does not exist, nor does the namespace {}", ns, name, ns),
         false => say!("its Service {}/{} does not exist", ns, name),
     };
-    let fix = say!("install its backend again; if it is gone for good, save the webhook's configuration and delete it");
+    let fix = say!("reinstall its backend; if it is gone for good, back up the webhook configuration and delete it");
     let auto = gone && !found.is_empty() && found.iter().all(|configuration| configuration.is_served_from(ns));
     let commands = removal(&found, gone);
     Ok(Backend { why, fix, commands, auto })
@@ -203,7 +203,7 @@ fn absent(facts: &Facts<'_>, webhook: &str, name: &str, ns: &str) -> Result<Back
 
 fn finding(name: &str, failure: Failure<'_>, backend: Backend) -> Finding {
     let state = Evidence::field(&webhook_object(name), "backend", backend.why.english());
-    let summary = say!("admission webhook {} refuses writes: {}", name, backend.why);
+    let summary = say!("admission webhook {} rejects writes: {}", name, backend.why);
     let remedy = Remedy::proved(backend.fix).steps(backend.commands);
     let remedy = if backend.auto { remedy.auto() } else { remedy };
     Finding::critical(webhook_object(name), summary, remedy).since(failure.at).evidence([failure.evidence, state])

@@ -16,22 +16,22 @@ use crate::shell::{Command, quoted};
 
 check! {
     /// # What it looks at
-    /// ObjectBucketClaims that have no bucket two minutes after they were made: whether their StorageClass exists,
-    /// whether the operator answers to its provisioner (`ROOK_OBC_PROVISIONER_NAME_PREFIX`,
-    /// `ROOK_OBC_WATCH_OPERATOR_NAMESPACE`), whether there is the CephObjectStore that it names, and the operator's
-    /// last `error syncing` of the claim. Claims of other provisioners and of other clusters are left alone.
+    /// ObjectBucketClaims that have no bucket two minutes after they were created: whether their StorageClass exists,
+    /// whether the operator handles its provisioner (`ROOK_OBC_PROVISIONER_NAME_PREFIX`,
+    /// `ROOK_OBC_WATCH_OPERATOR_NAMESPACE`), whether the CephObjectStore that it names exists, and the operator's last
+    /// `error syncing` for the OBC. OBCs of other provisioners and other clusters are ignored.
     ///
     /// # Why it matters
-    /// A claim that waits makes neither Secret nor ConfigMap, and the application that mounts them does not start.
-    /// The claim itself never says why: only the operator's log does.
+    /// A pending OBC produces neither a Secret nor a ConfigMap, and the application that mounts them does not start.
+    /// The OBC itself never shows why: only the operator's log does.
     ///
     /// # Confirm by hand
     /// `kubectl get obc -A`, and `kubectl -n <operator namespace> logs deploy/rook-ceph-operator | grep 'error
     /// syncing'`.
     ///
     /// # Fix
-    /// Remove the cause; the operator tries again by itself. A StorageClass cannot be changed: make a new one with
-    /// the right provisioner and store.
+    /// Fix the cause; the operator retries automatically. A StorageClass cannot be changed: create a new one with the
+    /// right provisioner and store.
     ///
     /// # References
     /// Rook: Storage-Configuration/Object-Storage-RGW/ceph-object-bucket-claim. kube-object-storage
@@ -136,7 +136,7 @@ fn judged(waiting: &Waiting<'_>, answers: Option<&str>, stores: &[ObjectStore]) 
     if waiting.store.is_none() && !class.parameters.contains_key("endpoint") {
         let store = format!("{:?}", class.parameters.get("objectStoreName").map_or("", String::as_str));
         let remedy = say!(
-            "make the CephObjectStore {}, or recreate StorageClass {} with the name of one that exists",
+            "create CephObjectStore {}, or recreate StorageClass {} with the name of one that exists",
             store,
             name
         );
@@ -146,17 +146,17 @@ fn judged(waiting: &Waiting<'_>, answers: Option<&str>, stores: &[ObjectStore]) 
                     .when(format!("for buckets in {}", store.name)),
             )
         });
-        return (say!("StorageClass {} names the CephObjectStore {}, which does not exist", name, store), remedy);
+        return (say!("StorageClass {} references CephObjectStore {}, which does not exist", name, store), remedy);
     }
     if let Some(answers) = answers.filter(|answers| *answers != class.provisioner) {
         let remedy = Remedy::proved(say!(
-            "recreate StorageClass {} with provisioner {} (this field cannot be changed), then recreate the waiting OBCs",
+            "recreate StorageClass {} with provisioner {} (the field is immutable), then recreate the pending OBCs",
             name,
             answers
         ))
         .step(Command::changes(recreate(".provisioner", answers)).when("unless another operator serves this class"));
         return (
-            say!("the operator serves {}, but StorageClass {} names {}", answers, name, class.provisioner),
+            say!("the operator serves {}, but StorageClass {} specifies {}", answers, name, class.provisioner),
             remedy,
         );
     }
@@ -165,9 +165,9 @@ fn judged(waiting: &Waiting<'_>, answers: Option<&str>, stores: &[ObjectStore]) 
         (None, Some(store)) if store.status.phase != "Ready" => {
             say!("CephObjectStore {} is {}, not Ready", store.metadata.name, format!("{:?}", store.status.phase))
         }
-        _ => say!("the operator reports no error about it"),
+        _ => say!("the operator reports no error for it"),
     };
-    (why, Remedy::open(say!("remove the cause; the operator tries again by itself")))
+    (why, Remedy::open(say!("fix the cause; the operator retries automatically")))
 }
 
 fn finding(why: &Text, remedy: Remedy, group: &[Waiting<'_>]) -> Option<Finding> {

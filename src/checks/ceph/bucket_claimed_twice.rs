@@ -12,19 +12,19 @@ use crate::shell::Command;
 
 check! {
     /// # What it looks at
-    /// ObjectBucketClaims that name the same bucket in the same StorageClass, where the operator's log says that the
-    /// bucket refuses one of them (`AccessDenied`).
+    /// ObjectBucketClaims that name the same bucket in the same StorageClass, when the operator's log shows that one of
+    /// them is denied access to the bucket (`AccessDenied`).
     ///
     /// # Why it matters
-    /// A bucket belongs to the user of the claim that made it. The user of the other claim gets no rights: its
-    /// application is refused, and the operator tries its settings again and again.
+    /// A bucket belongs to the user of the OBC that created it. The other OBC's user gets no permissions: its
+    /// application is denied, and the operator keeps retrying its settings.
     ///
     /// # Confirm by hand
     /// `kubectl get obc -A -o custom-columns=NS:.metadata.namespace,NAME:.metadata.name,BUCKET:.spec.bucketName`
     ///
     /// # Fix
-    /// Delete the claim that nobody needs; look first that its StorageClass has `reclaimPolicy: Retain`, or that the
-    /// claim is not the one that made the bucket. Or give it a bucket of its own.
+    /// Delete the OBC that is not needed; first check that its StorageClass has `reclaimPolicy: Retain`, or that it is
+    /// not the OBC that created the bucket. Or give it its own bucket.
     ///
     /// # References
     /// Rook: Storage-Configuration/Object-Storage-RGW/ceph-object-bucket-claim; rook #16202.
@@ -73,10 +73,10 @@ fn finding(
 ) -> Result<Finding, Gap> {
     let objects = [loser, owner].map(|claim| ObjectRef::of::<BucketClaim>(&claim.metadata));
     let [refused, other] = &objects;
-    let summary = say!("{} is refused: its bucket {} already belongs to {}", refused, bucket, other);
+    let summary = say!("{} is rejected: its bucket {} already belongs to {}", refused, bucket, other);
     let (ns, name) = (&refused.namespace, &refused.name);
     let remedy = Remedy::proved(say!(
-        "Delete the OBC {}/{} if nobody needs it and the StorageClass has reclaimPolicy Retain: the bucket then stays with its owner. Or recreate the OBC with a bucketName of its own",
+        "Delete OBC {}/{} if it is not needed and the StorageClass has reclaimPolicy Retain: the bucket then stays with its owner. Or recreate the OBC with its own bucketName",
         ns,
         name
     ))

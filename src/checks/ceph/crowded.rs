@@ -27,7 +27,7 @@ pub(super) fn crowded(
     let buckets = buckets(tree, osds, domain);
     let only = buckets.first().filter(|_| buckets.len() == 1 && osds.len() >= pool.size)?;
     let summary = say!(
-        "pool {} stays undersized even with healthy OSDs: it needs {} copies, each on a different {}, but all {} OSDs for it are on {} {}",
+        "pool {} stays undersized even with healthy OSDs: it needs {} replicas, each on a different {}, but all {} of its OSDs are on {} {}",
         pool.pool_name,
         pool.size,
         domain,
@@ -38,7 +38,7 @@ pub(super) fn crowded(
     let sets = object.map(|object| object.spec.storage.storage_class_device_sets.as_slice()).unwrap_or_default();
     let spread = (!sets.is_empty()).then(|| {
         Remedy::proved(say!(
-            "spread the OSDs over the nodes: in the CephCluster give the placement and preparePlacement of device set {} a required podAntiAffinity or a topologySpreadConstraint (whenUnsatisfiable: DoNotSchedule) on kubernetes.io/hostname. Existing OSDs do not move: remove them one by one, each with its PVC, and the operator recreates them elsewhere. For a test, failureDomain osd in the resource that owns the pool is enough",
+            "spread the OSDs across nodes: in the CephCluster, give the placement and preparePlacement of device set {} a required podAntiAffinity or a topologySpreadConstraint (whenUnsatisfiable: DoNotSchedule) on kubernetes.io/hostname. Existing OSDs do not move: remove them one at a time, each with its PVC, and the operator recreates them elsewhere. For testing, failureDomain osd in the resource that owns the pool is enough",
             listed(sets.iter().map(|set| set.name.as_str()))
         ))
         .step(edit_cluster(cluster))

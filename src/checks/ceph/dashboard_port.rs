@@ -9,18 +9,19 @@ use crate::shell::Command;
 
 check! {
     /// # What it looks at
-    /// The port at which the active mgr serves the dashboard, as `ceph status` tells it, and the one that the Service
-    /// `rook-ceph-mgr-dashboard` leads to; and whether the selectors of other Services for it find the active mgr.
+    /// The port on which the active mgr serves the dashboard, according to `ceph status`, and the one that the Service
+    /// `rook-ceph-mgr-dashboard` targets; and whether the selectors of other dashboard Services match the active mgr.
     ///
     /// # Why it matters
-    /// Where they differ nobody answers at the Service, and an Ingress before it says 502 or 503. The operator makes the
-    /// Service first and sets up the mgr later: if it was broken off between the two, one of them is of before.
+    /// If they differ, nothing responds at the Service, and an Ingress in front of it returns 502 or 503. The operator
+    /// creates the Service first and configures the mgr later: if it was interrupted between the two, one of them is
+    /// stale.
     ///
     /// # Confirm by hand
     /// `ceph mgr services`, and `kubectl -n <ns> get service rook-ceph-mgr-dashboard`.
     ///
     /// # Fix
-    /// Restart the operator, which sets up the dashboard as the CephCluster says.
+    /// Restart the operator, which configures the dashboard as specified in the CephCluster.
     ///
     /// # References
     /// Rook: Storage-Configuration/Monitoring/ceph-dashboard.
@@ -67,10 +68,10 @@ fn wrong_port(facts: &Facts<'_>, service: &Service) -> Result<Option<Finding>, G
     );
     let ssl = facts.ceph_cluster()?.spec.all["dashboard"]["ssl"] == true;
     let remedy = Remedy::proved(say!(
-        "restart the operator: it sets port and ssl of the dashboard in the mgr as spec.dashboard of the CephCluster says. Or set ssl by hand, then switch the module off and on"
+        "restart the operator: it sets the dashboard port and ssl in the mgr from spec.dashboard in the CephCluster. Or set ssl manually, then disable and re-enable the module"
     ))
     .step(opr::restart(&cluster.operator_ns))
-    .step(Command::changes(ceph_command(cluster, &format!("config set mgr mgr/dashboard/ssl {ssl}"))).when("or by hand"));
+    .step(Command::changes(ceph_command(cluster, &format!("config set mgr mgr/dashboard/ssl {ssl}"))).when("or manually"));
     let evidence = [
         Evidence::ceph("status", format!("mgrmap.services.dashboard: {url}")),
         Evidence::field(&object, "spec.ports", asked),

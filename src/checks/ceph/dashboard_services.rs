@@ -34,20 +34,20 @@ pub(super) fn finding(service: &Service, model: &Service, pods: &[Pod]) -> Optio
             let wrong = selector.iter().find(|(label, value)| serving.metadata.labels.get(*label) != Some(value));
             let (label, value) = wrong?;
             say!(
-                "Service {} reaches no pod: it selects the label {}, which no mgr pod of this Rook release has",
+                "Service {} matches no pod: it selects the label {}, which no mgr pod has in this Rook version",
                 name,
                 format!("{label}={value}")
             )
         }
         [_] => return None,
         _ => say!(
-            "the Service {} reaches the dashboard only now and then: it selects every mgr, and the standby sends browsers to an address that only pods reach",
+            "Service {} reaches the dashboard only intermittently: it selects every mgr, and the standby redirects browsers to an address that only pods can reach",
             name
         ),
     };
     let patch = serde_json::json!([{"op": "replace", "path": "/spec/selector", "value": model.spec.selector}]);
     let remedy = Remedy::proved(say!(
-        "Use the selector of Service {}, which finds the active mgr. Since Rook 1.12 this is the label mgr_role=active, which follows a failover; before, it is the mgr's name in ceph_daemon_id",
+        "Use the selector of Service {}, which matches the active mgr. Since Rook 1.12 this is the label mgr_role=active, which follows a failover; before that, it is the mgr's name in ceph_daemon_id",
         &model.metadata.name
     ))
     .step(Command::changes(format!(

@@ -12,15 +12,15 @@ use crate::say;
 
 check! {
     /// # What it looks at
-    /// The pods of NFS servers (`app=rook-ceph-nfs`) and of NVMe-oF gateways (`app=rook-ceph-nvmeof`): not Ready
-    /// for longer than a start takes, or none at all for a CephNFS that is older than a quarter of an hour; and
-    /// Ceph's NVMEOF_GATEWAY_DOWN.
+    /// The pods of NFS servers (`app=rook-ceph-nfs`) and NVMe-oF gateways (`app=rook-ceph-nvmeof`): not Ready for
+    /// longer than a normal startup, or none at all for a CephNFS older than fifteen minutes; and Ceph's
+    /// NVMEOF_GATEWAY_DOWN.
     ///
     /// # Why it matters
-    /// Clients of an NFS server hang until it is back; with several active servers those of the one that is down hang
-    /// all the same. An NVMe-oF host loses the path over that gateway, and its device with the last one. That clients
-    /// can block while one of several servers (`server.active` above 1) is offline is a known limit of Rook's; another
-    /// is that keys of single exports cannot be rotated.
+    /// Clients of an NFS server hang until it is back; even with several active servers, the clients of the one that is
+    /// down hang. An NVMe-oF host loses the path through that gateway, and loses its device with the last path. It is a
+    /// known Rook limitation that clients can block while one of several servers (`server.active` above 1) is offline;
+    /// another is that the keys of individual exports cannot be rotated.
     ///
     /// # Confirm by hand
     /// `kubectl -n <ns> get pods -l 'app in (rook-ceph-nfs,rook-ceph-nvmeof)' -o wide`, and their logs. For NVMe-oF
@@ -28,7 +28,7 @@ check! {
     /// `deploy/rook-ceph.nvmeof.csi.ceph.com-ctrlplugin`.
     ///
     /// # Fix
-    /// Bring the pods back, by the reason that the finding quotes from their events and logs.
+    /// Bring the pods back, based on the reason that the finding quotes from their events and logs.
     ///
     /// # References
     /// Rook: CRDs/ceph-nfs-crd ("server.active"), Storage-Configuration/NVMe-oF. Ceph: health codes NVMEOF_*.
@@ -82,8 +82,8 @@ fn down(object: ObjectRef, service: &Serving<'_>) -> Option<Finding> {
     let name = &object.name;
     let who = if object.kind == "CephNFS" { say!("NFS server {}", name) } else { say!("NVMe-oF gateway {}", name) };
     let (severity, summary) = match service.well {
-        0 => (Severity::Critical, say!("{} does not serve: {}", who, service.how())),
-        well => (Severity::Warning, say!("{} serves with {} of {} pods: {}", who, well, service.pods, service.how())),
+        0 => (Severity::Critical, say!("{} is not serving: {}", who, service.how())),
+        well => (Severity::Warning, say!("{} is serving with {} of {} pods: {}", who, well, service.pods, service.how())),
     };
     service.finding(severity, Some(object), summary)
 }
@@ -94,14 +94,14 @@ fn absent(facts: &Facts<'_>, server: &Nfs) -> Result<Finding, Gap> {
     let deployment = format!("rook-ceph-nfs-{name}-a");
     let (remedy, replicas) = without_pod(facts, ns, &deployment)?;
     let count = Evidence::field(&object, "pods app=rook-ceph-nfs", format!("none of {}", server.spec.server.active));
-    Ok(Finding::critical(object.clone(), say!("NFS server {} does not serve: it has no pod", name), remedy)
+    Ok(Finding::critical(object.clone(), say!("NFS server {} is not serving: it has no pod", name), remedy)
         .also([ObjectRef::new(kinds::DEPLOYMENT, ns, &deployment), operator_object(facts)?])
         .evidence([count].into_iter().chain(replicas)))
 }
 
 /// Ceph misses a gateway whose pod is well, or gone.
 fn told_by_ceph(cluster: &Cluster, check: &HealthCheck) -> Finding {
-    let summary = say!("NVMe-oF gateway down for Ceph: {}", check.summary.message.trim_end_matches('.'));
-    let remedy = Remedy::advice(say!("restart the gateway that Ceph names, or make it again if its pod is gone"));
+    let summary = say!("Ceph reports an NVMe-oF gateway down: {}", check.summary.message.trim_end_matches('.'));
+    let remedy = Remedy::advice(say!("restart the gateway that Ceph reports, or recreate it if its pod is gone"));
     of_codes(cluster, Severity::Warning, &[(CODE, check)], summary, remedy).detail(CODE)
 }

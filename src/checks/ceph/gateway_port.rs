@@ -54,7 +54,7 @@ pub(super) fn explain(facts: &Facts<'_>, store: &ObjectStore, pod: &Pod, finding
             listens
         );
         let remedy = Remedy::proved(say!(
-            "set spec.gateway.port of the CephObjectStore to the port on which the gateway listens: it then becomes Ready. Clients that name the port need the new one. A newer Rook patch release may repair the mismatch"
+            "set spec.gateway.port in the CephObjectStore to the port the gateway listens on: it then becomes Ready. Clients that specify the port need the new one. A newer Rook patch version may fix the mismatch"
         ))
         .step(Command::disrupts(set("port", listens)));
         let told =
@@ -73,13 +73,13 @@ pub(super) fn explain(facts: &Facts<'_>, store: &ObjectStore, pod: &Pod, finding
     }
     let Some((field, port, free, other)) = found else { return Ok(finding) };
     let summary = say!(
-        "{}: the gateway is on the host network, where {} already has port {}, so others answer in its place",
+        "{}: the gateway is on the host network, where {} already uses port {}, so something else responds instead",
         finding.summary,
         other,
         port
     );
     let remedy = Remedy::proved(say!(
-        "give the gateway another port (spec.gateway.{} of the CephObjectStore), one that is free on its nodes, or take it off the host network; clients that name the port must follow",
+        "give the gateway another port (spec.gateway.{} in the CephObjectStore) that is free on its nodes, or move it off the host network; clients that specify the port must be updated",
         field
     ))
     .step(Command::disrupts(set(field, free.into())));

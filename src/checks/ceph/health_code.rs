@@ -14,22 +14,22 @@ use crate::state::State;
 
 check! {
     /// # What it looks at
-    /// Every code of `ceph health detail` that no other check reports: its severity, its summary and details,
-    /// what it means and what to do. Codes that this tool has never heard of are reported with Ceph's own
-    /// words; nothing is dropped. With `--no-exec` it is what the operator last wrote into the CephCluster.
+    /// Every code in `ceph health detail` that no other check reports: its severity, its summary and details, what it
+    /// means and what to do. Codes unknown to this tool are reported with Ceph's own message; nothing is dropped. With
+    /// `--no-exec` the source is what the operator last wrote to the CephCluster.
     ///
     /// # Why it matters
-    /// Ceph's judgement counts, also where it is not about Rook. HEALTH_ERR is critical, except for insecure
-    /// keys, which hold a cluster in HEALTH_ERR without any outage; HEALTH_WARN is a warning; muted codes and a
-    /// few matters of taste are information. While a cluster is in HEALTH_ERR Rook does not reconcile pools,
-    /// filesystems and object stores.
+    /// Ceph's assessment counts, even when it is not about Rook. HEALTH_ERR is critical, except for insecure keys,
+    /// which keep a cluster in HEALTH_ERR without any outage; HEALTH_WARN is a warning; muted codes and a few matters
+    /// of preference are informational. While a cluster is in HEALTH_ERR, Rook does not reconcile pools, filesystems or
+    /// object stores.
     ///
     /// # Confirm by hand
     /// `ceph health detail`.
     ///
     /// # Fix
-    /// See the remedy of the code. Where scrubs or the trimming of snapshots are late because of an option that somebody
-    /// changed, it is named. What is accepted for now can be muted for a time: `ceph health mute <code> 1d`.
+    /// See the remedy for the code. If scrubs or snapshot trimming are late because someone changed an option, the
+    /// finding names it. A code that you accept for now can be muted temporarily: `ceph health mute <code> 1d`.
     ///
     /// # References
     /// Ceph: "Health checks", "CephFS health messages".
@@ -114,7 +114,7 @@ fn finding(
             }
             cure_by(&known.cure, &known.run, &words)
         }
-        None => Remedy::advice(say!("see what Ceph's documentation says about {}", code)),
+        None => Remedy::advice(say!("see the Ceph documentation for {}", code)),
     };
     let texts = || check.details().chain([message]);
     let state = if code.starts_with("MDS_") { State::MdsKeepsUp } else { State::Clean };

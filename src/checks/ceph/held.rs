@@ -21,12 +21,12 @@ pub(crate) fn held(facts: &Facts<'_>) -> Result<Option<Text>, Gap> {
         class.is_none_or(|class| class.provisioner.contains("ceph"))
     };
     if let Some(osd) = osds.first() {
-        return Ok(Some(say!("Deployments of OSDs exist, {} among them", osd.name)));
+        return Ok(Some(say!("OSD Deployments exist, including {}", osd.name)));
     }
     if let Some(volume) = volumes.iter().find(|volume| of_ceph(&volume.storage_class)) {
         return Ok(Some(say!("PersistentVolume {} exists", volume.name)));
     }
-    Ok(pool.or(filesystem).or(store).map(|made| say!("{} was made", made)))
+    Ok(pool.or(filesystem).or(store).map(|made| say!("{} was created", made)))
 }
 
 /// The first object of this kind that Rook made in Ceph, with its pools.

@@ -14,27 +14,27 @@ use crate::shell::Command;
 
 check! {
     /// # What it looks at
-    /// The health codes AUTH_INSECURE_*: keys and tickets with the old cipher aes (Ceph 19.2.6, 20.2.4 and later), and
-    /// clients that reclaim their id the old way (global_id). For what comes next: Rook's version, `status.cephx` of
-    /// the CephCluster, and the kernels of the nodes.
+    /// The health codes AUTH_INSECURE_*: keys and tickets with the old aes cipher (Ceph 19.2.6, 20.2.4 and later), and
+    /// clients that reclaim their ID the old way (global_id). To determine the next step: the Rook version, the
+    /// CephCluster's `status.cephx`, and the nodes' kernels.
     ///
     /// # Why it matters
-    /// There is no outage, although three of the codes hold the cluster in HEALTH_ERR: nothing is broken, somebody
-    /// who records the network could break a key. But the order of the remedy matters: whoever forbids the old
-    /// cipher before the last client has a new key locks that client out, the operator and CSI among them.
+    /// There is no outage, although three of the codes keep the cluster in HEALTH_ERR: nothing is broken, but someone
+    /// who captures network traffic could crack a key. The order of the steps matters: disallowing the old cipher
+    /// before the last client has a new key locks that client out, and that includes the operator and CSI.
     ///
     /// # Confirm by hand
     /// `ceph health detail` names the entities; `kubectl -n <ns> get cephcluster <name> -o yaml`, `status.cephx`.
     ///
     /// # Fix
-    /// An upgrade that is under way first: older daemons cannot read the new keys, and the codes hold it unless they are
-    /// muted. Then daemons: `spec.security.cephx.daemon.keyRotationPolicy: KeyGeneration` with the next `keyGeneration`
-    /// (Rook 1.19.10, 1.20.6 and later). Rotating keys and tickets follow by themselves within two or three hours.
-    /// Then clients, CSI among them: kernel clients need kernel 7.0 for AES256K, 7.2 with FIPS. Only when no entity is
-    /// named any more, restrict the allowed ciphers. What has to wait can be muted, by
-    /// `spec.healthCheck.muteHealthWarning`. The old way to reclaim an id is forbidden by
-    /// `auth_allow_insecure_global_id_reclaim false`, once no client is named. The tool does none of this: clients that
-    /// are away now cannot be seen, and would be locked out.
+    /// Finish any upgrade in progress first: older daemons cannot read the new keys, and the codes block the upgrade
+    /// unless they are muted. Then the daemons: `spec.security.cephx.daemon.keyRotationPolicy: KeyGeneration` with the
+    /// next `keyGeneration` (Rook 1.19.10, 1.20.6 and later). The rotating keys and tickets follow automatically within
+    /// two or three hours. Then the clients, including CSI: kernel clients need kernel 7.0 for AES256K, 7.2 with FIPS.
+    /// Restrict the allowed ciphers only when no entity is listed any more. Anything that has to wait can be muted with
+    /// `spec.healthCheck.muteHealthWarning`. Once no client is listed, disallow the old way of reclaiming an ID with
+    /// `auth_allow_insecure_global_id_reclaim false`. The tool does none of this: clients that are currently offline
+    /// cannot be seen, and would be locked out.
     ///
     /// # References
     /// Ceph: health codes AUTH_INSECURE_*, CVE-2021-20288 (global_id). Rook: Storage-Configuration/Advanced/cephx.
@@ -72,24 +72,24 @@ fn ciphers(facts: &Facts<'_>, cluster: &Cluster, health: &Health) -> Result<Opti
     let remedy = match *next {
         "AUTH_INSECURE_SERVICE_KEY_TYPE" => rotate(facts, cluster, &codes)?,
         "AUTH_INSECURE_ROTATING_SERVICE_KEY_TYPE" | "AUTH_INSECURE_SERVICE_TICKETS" => Remedy::proved(say!(
-            "now: wait up to three hours after the daemon keys were rotated, until it clears; then rotate the client keys"
+            "now: wait for it to clear, up to three hours after the daemon keys were rotated; then rotate the client keys"
         )),
         "AUTH_INSECURE_CLIENT_KEY_TYPE" => renew_clients(facts, cluster, &codes)?,
-        _ => Remedy::proved(say!("now: restrict the allowed ciphers, as no key of the old type is left")),
+        _ => Remedy::proved(say!("now: restrict the allowed ciphers, as no keys of the old type remain")),
     };
-    let summary = say!("keys or tickets use the old cipher aes, without any outage: {}", told(&codes));
+    let summary = say!("keys or tickets use the old aes cipher, with no outage: {}", told(&codes));
     Ok(Some(of_codes(cluster, Severity::Warning, &codes, summary, remedy).detail("aes")))
 }
 
 /// The daemons' keys come first. Rook does it, if it is new enough.
 fn rotate(facts: &Facts<'_>, cluster: &Cluster, codes: &[(&str, &HealthCheck)]) -> Result<Remedy, Gap> {
     if cluster.external {
-        return Ok(Remedy::proved(say!("now: rotate the keys of the daemons, where this Ceph is managed")));
+        return Ok(Remedy::proved(say!("now: rotate the daemon keys wherever this Ceph cluster is managed")));
     }
     let object = facts.ceph_cluster()?;
     if let Some((major, minor, patch)) = running(object).into_iter().find(|release| !knows_aes256k(*release)) {
         let remedy = Remedy::proved(say!(
-            "now: mute these codes for a week, as HEALTH_ERR blocks the Ceph upgrade, and let Rook finish it. Rotate the daemon keys only when no daemon runs {} any more: that release cannot read the new keys",
+            "now: mute these codes for a week, as HEALTH_ERR blocks the Ceph upgrade, and let Rook finish it. Rotate the daemon keys only once no daemon runs {}: that version cannot read the new keys",
             format!("{major}.{minor}.{patch}")
         ));
         let held = codes.iter().filter(|(code, _)| ENDED_BY_UPGRADE.contains(code));
@@ -99,13 +99,13 @@ fn rotate(facts: &Facts<'_>, cluster: &Cluster, codes: &[(&str, &HealthCheck)]) 
     }
     if let Some((major, minor, patch)) = rook_version(facts)?.filter(|version| !knows_the_cipher(*version)) {
         return Ok(Remedy::proved(say!(
-            "now: bring Rook {} to 1.19.10, 1.20.6 or later, which can rotate the keys of the daemons to the new cipher",
+            "now: upgrade Rook {} to 1.19.10, 1.20.6 or later, which can rotate the daemon keys to the new cipher",
             format!("{major}.{minor}.{patch}")
         )));
     }
     let next = next_generation(object);
     let summary = say!(
-        "now: rotate the daemon keys, which restarts the daemons one by one. Then wait three hours, rotate the client keys, and forbid the old cipher last"
+        "now: rotate the daemon keys, which restarts the daemons one at a time. Then wait three hours, rotate the client keys, and disallow the old cipher last"
     );
     let keys = format!(
         r#""security":{{"cephx":{{"daemon":{{"keyRotationPolicy":"KeyGeneration","keyGeneration":{next}}}}}}}"#
@@ -120,11 +120,11 @@ fn renew_clients(facts: &Facts<'_>, cluster: &Cluster, codes: &[(&str, &HealthCh
     let old = nodes.iter().find(|node| minor(&node.kernel).is_some_and(|kernel| kernel < KERNEL));
     let Some(node) = old else {
         return Ok(Remedy::proved(say!(
-            "now: give new keys to the clients that are named (kernel clients only with kernel 7.0 or later); forbid the old cipher when none is named any more"
+            "now: issue new keys to the listed clients (kernel clients only on kernel 7.0 or later); disallow the old cipher once none are listed"
         )));
     };
     let summary = say!(
-        "now: give new keys to the clients that are named, but not to CSI (spec.security.cephx.csi.keyType: aes): kernel {} of {} is older than 7.0 and could not mount with them. Mute the rest until that kernel is upgraded",
+        "now: issue new keys to the listed clients, but not to CSI (spec.security.cephx.csi.keyType: aes): kernel {} on {} is older than 7.0 and could not mount with them. Mute the rest until that kernel is upgraded",
         node.kernel.split(' ').next().unwrap_or_default(),
         node.name
     );
@@ -158,13 +158,13 @@ fn global_id(cluster: &Cluster, health: &Health) -> Option<Finding> {
     let (first, _) = codes.first()?;
     let remedy = if *first == "AUTH_INSECURE_GLOBAL_ID_RECLAIM" {
         Remedy::proved(say!(
-            "upgrade the clients that are named (kernel, librbd, ceph-fuse), and forbid the old way only when none is left"
+            "upgrade the listed clients (kernel, librbd, ceph-fuse), and disallow insecure reclaim only when none are left"
         ))
     } else {
-        Remedy::proved(say!("forbid the old way: no connected client needs it. A client that is offline now and has a Ceph library from before April 2021 could not reconnect: upgrade it, or set the option back to true until then. Kernel clients never needed the old way"))
+        Remedy::proved(say!("disallow insecure reclaim: no connected client needs it. A client that is offline now and has a Ceph library from before April 2021 would fail to reconnect: upgrade it, or set the option back to true until then. Kernel clients never needed insecure reclaim"))
             .step(Command::disrupts(ceph_command(cluster, "config set mon auth_allow_insecure_global_id_reclaim false")))
     };
-    let summary = say!("clients may reclaim their id in an insecure way: {}", told(&codes));
+    let summary = say!("clients are allowed to reclaim their ID insecurely: {}", told(&codes));
     Some(of_codes(cluster, Severity::Warning, &codes, summary, remedy).detail("global-id"))
 }
 

@@ -41,9 +41,9 @@ fn finding(fs: &Filesystem, operator: ObjectRef) -> Finding {
     let object = ObjectRef::of::<Filesystem>(&fs.metadata);
     let name = &object.name;
     let remedy =
-        Remedy::advice(say!("repair what the operator says of the filesystem; it then makes the MDS by itself"));
+        Remedy::advice(say!("fix what the operator reports for the filesystem; it then creates the MDS automatically"));
     let count = Evidence::field(&object, "pods app=rook-ceph-mds", "none");
-    Finding::critical(object.clone(), say!("filesystem {} was never made: it has no MDS pod", name), remedy)
+    Finding::critical(object.clone(), say!("filesystem {} was never created: it has no MDS pod", name), remedy)
         .denies(State::Backend)
         .also([operator])
         .evidence([count])

@@ -15,26 +15,25 @@ use crate::shell::{Command, quoted};
 
 check! {
     /// # What it looks at
-    /// The health codes of filesystems (MDS_ALL_DOWN, FS_DEGRADED, FS_WITH_FAILED_MDS, MDS_DAMAGE,
-    /// MDS_UP_LESS_THAN_MAX, MDS_INSUFFICIENT_STANDBY) with the ranks of `ceph fs dump`, and the MDS pods of
-    /// every CephFilesystem. Where Ceph cannot be asked the pods alone are reported. An active MDS that is "laggy
-    /// or crashed" in `ceph status` is reported before any health code comes.
+    /// The filesystem health codes (MDS_ALL_DOWN, FS_DEGRADED, FS_WITH_FAILED_MDS, MDS_DAMAGE, MDS_UP_LESS_THAN_MAX,
+    /// MDS_INSUFFICIENT_STANDBY) with the ranks from `ceph fs dump`, and the MDS pods of every CephFilesystem. If Ceph
+    /// cannot be queried, only the pods are reported. An active MDS that is "laggy or crashed" in `ceph status` is
+    /// reported before any health code is raised.
     ///
     /// # Why it matters
-    /// Without an active MDS every access to the filesystem hangs. A rank that failed stops its part of the
-    /// tree. A missing standby stops nothing now, and makes the next failure an outage. A killed MDS shows in
-    /// Ceph only after half a minute, and without a standby only as "laggy or crashed" in the status, with no
-    /// health code at all.
+    /// Without an active MDS, all access to the filesystem hangs. A failed rank blocks its part of the tree. A missing
+    /// standby blocks nothing now, but turns the next failure into an outage. A killed MDS shows up in Ceph only after
+    /// half a minute, and without a standby only as "laggy or crashed" in the status, with no health code at all.
     ///
     /// # Confirm by hand
     /// `ceph fs status`, `ceph health detail`, `kubectl -n <ns> get pods -l app=rook-ceph-mds`.
     ///
     /// # Fix
-    /// Bring the MDS pods back. If the filesystem was failed on purpose (`ceph fs fail`), set it joinable again: `ceph
-    /// fs set <fs> joinable true`. A damaged rank needs its journal examined first; never `ceph mds repaired` before
-    /// that. Create the CephFilesystem again if it was deleted and Ceph still has the filesystem: Rook takes it up as
-    /// it is. Where MDS pods run and all are standby, more pods do not help: `ceph fs dump` tells what the monitors
-    /// hold against them, such as features of another release, or a filesystem that they are bound to.
+    /// Bring the MDS pods back. If the filesystem was failed on purpose (`ceph fs fail`), make it joinable again: `ceph
+    /// fs set <fs> joinable true`. A damaged rank needs its journal examined first; never run `ceph mds repaired`
+    /// before that. Recreate the CephFilesystem if it was deleted and Ceph still has the filesystem: Rook adopts it as
+    /// it is. If MDS pods are running and all are standby, more pods do not help: `ceph fs dump` shows why the monitors
+    /// do not use them, such as features from another version, or a filesystem that they are bound to.
     ///
     /// # References
     /// Ceph: "CephFS health messages". Rook: CRDs/CephFilesystem, `activeCount` and `activeStandby`.
@@ -98,7 +97,7 @@ fn without_standby(filesystems: &[Filesystem]) -> bool {
 
 fn by_choice(cluster: &Cluster, finding: Finding, filesystems: &[Filesystem]) -> Finding {
     let remedy = Remedy::advice(say!(
-        "if this is intended, tell Ceph to expect no standby; otherwise set activeStandby of the CephFilesystem to true. While it is false, a filesystem stops for as long as its MDS takes to restart"
+        "if this is intended, configure Ceph to expect no standby; otherwise set activeStandby to true in the CephFilesystem. While it is false, a filesystem is unavailable for as long as its MDS takes to restart"
     ));
     let remedy = filesystems.iter().fold(remedy, |remedy, fs| {
         let words = format!("fs set {} standby_count_wanted 0", quoted(&fs.metadata.name));
@@ -151,13 +150,13 @@ fn finding(
         None => say!("{}: not Ready: {}", whose, list),
     };
     let remedy = if !trouble.pods.is_empty() {
-        Remedy::advice(say!("repair what keeps the pods from being Ready; they then serve again by themselves"))
+        Remedy::advice(say!("fix what keeps the pods from becoming Ready; they then resume serving automatically"))
     } else if failed {
-        Remedy::proved(say!("let the MDS join again once the work is over"))
+        Remedy::proved(say!("let the MDS rejoin once the work is done"))
             .step(Command::changes(ceph_command(cluster, &format!("fs set {} joinable true", quoted(fs)))))
     } else {
         let laggy = trouble.laggy.iter().filter_map(|laggy| super::daemons(laggy).next()).filter(|_| !cluster.external);
-        let remedy = Remedy::guided(say!("give each rank an MDS that answers, and the filesystem a standby"));
+        let remedy = Remedy::guided(say!("give each rank a responsive MDS, and the filesystem a standby"));
         laggy.fold(remedy, |remedy, (_, mds)| {
             remedy.step(restart(ns, mds).when("if it hangs, and does not replay its journal"))
         })

@@ -33,7 +33,7 @@ pub(super) fn refused(
     let names = listed(standbys.iter().map(|mds| format!("mds.{}", mds.name)));
     let (why, remedy) = reason(cluster, entry, standbys, object);
     let summary =
-        say!("{}; {}", finding.summary, say!("{} are standby, but Ceph makes none of them active: {}", names, why));
+        say!("{}; {}", finding.summary, say!("{} are on standby, but Ceph promotes none of them to active: {}", names, why));
     let told = standbys.iter().map(|mds| format!("{} {}", mds.name, mds.state)).collect::<Vec<_>>().join(", ");
     Finding { summary, remedy, ..finding }.evidence([Evidence::ceph("fs dump", format!("standbys: {told}"))])
 }
@@ -51,16 +51,16 @@ fn reason(cluster: &Cluster, entry: &FsEntry, standbys: &[Mds], object: Option<&
     let foreign = |mds: &Mds| mds.join_fscid > 0 && mds.join_fscid != entry.id;
     let refuses_others = map.flags_state.get("refuse_standby_for_another_fs") == Some(&Value::Bool(true));
     if let Some(features) = standbys.iter().map(lacking).min_by_key(Vec::len).filter(|features| !features.is_empty()) {
-        let why = say!("the filesystem has features that they lack ({}), as an older release does", listed(features));
+        let why = say!("the filesystem has features that they lack ({}), as with an older version", listed(features));
         let remedy = Remedy::proved(say!(
-            "run the MDS with the Ceph release that served the filesystem before, or a later one: set spec.cephVersion.image of the CephCluster"
+            "run the MDS on the Ceph version that last served the filesystem, or a later one: set spec.cephVersion.image in the CephCluster"
         ));
         return (why, remedy.step(Command::disrupts(image("<image>")).when("with the image of before")));
     }
     if map.ranks.is_empty() && object.is_some_and(has_no_mds_for_new) {
-        let why = say!("Ceph 16.2.6 finds every MDS incompatible with a filesystem that is new");
+        let why = say!("Ceph 16.2.6 treats every MDS as incompatible with a new filesystem");
         let remedy = Remedy::proved(say!(
-            "set spec.cephVersion.image of the CephCluster to the mended image quay.io/ceph/ceph:v16.2.6-20210918, or to 16.2.7 or later; the operator then replaces the daemons, and an MDS becomes active by itself"
+            "set spec.cephVersion.image in the CephCluster to the fixed image quay.io/ceph/ceph:v16.2.6-20210918, or to 16.2.7 or later; the operator then replaces the daemons, and an MDS becomes active automatically"
         ));
         return (
             why,
@@ -71,24 +71,24 @@ fn reason(cluster: &Cluster, entry: &FsEntry, standbys: &[Mds], object: Option<&
     }
     if refuses_others && standbys.iter().all(foreign) {
         let why = say!("they belong to another filesystem (mds_join_fs), and this one refuses them");
-        let remedy = Remedy::proved(say!("let the filesystem take any standby again, or start MDS pods of its own"))
+        let remedy = Remedy::proved(say!("let the filesystem use any standby again, or start its own MDS pods"))
             .step(Command::changes(ceph_command(cluster, &format!("fs set {fs} refuse_standby_for_another_fs false"))));
         return (why, remedy);
     }
     let newer = standbys.iter().map(|mds| missing(&mds.compat.incompat, &map.compat.incompat)).min_by_key(Vec::len);
     if let Some(features) = newer.filter(|features| !features.is_empty()) {
-        let why = say!("they have features that the filesystem does not know yet ({})", listed(features));
+        let why = say!("they have features that the filesystem does not support yet ({})", listed(features));
         let remedy = Remedy::proved(say!(
-            "set one rank and switch standby-replay off, so that the filesystem can move to their release; the operator restores both after the update"
+            "reduce to one rank and disable standby-replay, so that the filesystem can move to their version; the operator restores both after the update"
         ))
         .step(Command::changes(ceph_command(cluster, &format!("fs set {fs} allow_standby_replay false"))))
         .step(Command::disrupts(ceph_command(cluster, &format!("fs set {fs} max_mds 1"))));
         return (why, remedy);
     }
     // More MDS pods would wait like these.
-    let remedy = Remedy::proved(say!("restart one of these MDS, so that the monitors judge it anew"));
+    let remedy = Remedy::proved(say!("restart one of these MDS daemons, so that the monitors re-evaluate it"));
     let first = standbys.iter().take(1).filter(|_| !cluster.external).map(|mds| restart(&cluster.ns, &mds.name));
-    (say!("fs dump does not say why"), remedy.steps(first))
+    (say!("fs dump does not show why"), remedy.steps(first))
 }
 
 /// The features of one set that the other lacks.

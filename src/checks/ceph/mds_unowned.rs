@@ -35,12 +35,12 @@ pub(super) fn explain(facts: &Facts<'_>, entry: &FsEntry, finding: Finding) -> R
     let names: Vec<&String> = names.collect();
     let object = ObjectRef::new(kinds::FILESYSTEM, ns, name);
     let summary = say!(
-        "filesystem {} is offline: its CephFilesystem does not exist any more, so Rook runs no MDS for it. Ceph still has the filesystem and its data",
+        "filesystem {} is offline: its CephFilesystem no longer exists, so Rook runs no MDS for it. Ceph still has the filesystem and its data",
         name
     );
     let pools = if names.is_empty() { say!("pools") } else { say!("pools ({})", listed(&names)) };
     let cure = say!(
-        "Create the CephFilesystem {} again, with the same name and {}: Rook takes the filesystem up as it is. If its manifest is lost, the command does: it names no pools, so Rook changes none",
+        "Recreate CephFilesystem {} with the same name and {}: Rook adopts the filesystem as is. If its manifest is lost, the command is enough: it lists no pools, so Rook changes none",
         name,
         pools
     );

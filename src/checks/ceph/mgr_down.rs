@@ -9,21 +9,21 @@ use crate::shell::Command;
 
 check! {
     /// # What it looks at
-    /// Whether Ceph has an active mgr (`mgrmap.available`, MGR_DOWN), and the mgr pods: none at all where the
-    /// CephCluster wants them, or none Ready.
+    /// Whether Ceph has an active mgr (`mgrmap.available`, MGR_DOWN), and the mgr pods: none at all although the
+    /// CephCluster specifies them, or none Ready.
     ///
     /// # Why it matters
-    /// I/O goes on without a mgr, but nothing is measured: the states of placement groups are the last ones it
-    /// sent, metrics stop, and every command that the mgr answers (`osd df`, `pg stat`, `crash ls`,
-    /// `fs status`) hangs. Rook deploys the mgr after the monitors and the OSDs after the mgr, so on a new
-    /// cluster nothing follows. Ceph raises MGR_DOWN only a minute after the loss.
+    /// I/O continues without a mgr, but nothing is measured: placement group states are the last ones it sent, metrics
+    /// stop, and every command that the mgr serves (`osd df`, `pg stat`, `crash ls`, `fs status`) hangs. Rook deploys
+    /// the mgr after the monitors and the OSDs after the mgr, so on a new cluster nothing further is deployed. Ceph
+    /// does not raise MGR_DOWN until a minute after the loss.
     ///
     /// # Confirm by hand
     /// `ceph mgr stat` and `kubectl -n <ns> get pods -l app=rook-ceph-mgr`.
     ///
     /// # Fix
-    /// Bring a mgr pod up, by the reason that the finding quotes from its events and log. If none was ever made, repair the
-    /// stage where the operator stands.
+    /// Bring a mgr pod up, based on the reason that the finding quotes from its events and log. If none was ever
+    /// created, fix the stage at which the operator is stuck.
     ///
     /// # References
     /// Ceph: health code MGR_DOWN. Rook: `spec.mgr.count`.
@@ -71,7 +71,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 fn summary(status: Option<&Status>, rows: &[PodRow], none_well: bool) -> Text {
     match status {
         Some(status) if status.mgrmap.available => {
-            say!("no mgr pod is Ready, though Ceph still counts a mgr as active")
+            say!("no mgr pod is Ready, though Ceph still reports an active mgr")
         }
         Some(_) if none_well && !rows.is_empty() => say!("no mgr is active: none of its {} pods is Ready", rows.len()),
         _ if none_well && rows.is_empty() => say!("no mgr was deployed: there is no mgr pod"),
@@ -82,14 +82,14 @@ fn summary(status: Option<&Status>, rows: &[PodRow], none_well: bool) -> Text {
 
 fn remedy(cluster: &Cluster, rows: &[PodRow]) -> Remedy {
     if cluster.external {
-        return Remedy::advice(say!("start a mgr where this Ceph is managed"));
+        return Remedy::advice(say!("start a mgr wherever this Ceph cluster is managed"));
     }
     let Some(row) = rows.iter().min_by_key(|row| row.is_well()) else {
         return Remedy::advice(say!(
-            "repair what holds the operator; it deploys the mgr once the monitors have a quorum"
+            "fix what is blocking the operator; it deploys the mgr once the monitors have quorum"
         ));
     };
-    let remedy = Remedy::guided(say!("bring a mgr pod up: Ceph then makes it active by itself"));
+    let remedy = Remedy::guided(say!("bring up a mgr pod: Ceph then makes it active automatically"));
     let delete = format!("kubectl -n {} delete pod {}", cluster.ns, row.name);
     if row.status == "Running" { remedy.step(Command::disrupts(delete).when("if it hangs")) } else { remedy }
 }

@@ -10,13 +10,13 @@ use crate::shell::{Command, quoted};
 
 check! {
     /// # What it looks at
-    /// The health codes MGR_MODULE_ERROR (a module of the active mgr ended with an exception) and
+    /// The health codes MGR_MODULE_ERROR (a module of the active mgr failed with an exception) and
     /// MGR_MODULE_DEPENDENCY (it cannot even be loaded), by module, and whether there is a standby mgr.
     ///
     /// # Why it matters
-    /// Data is read and written all the same, but what the module does is not done: `volumes` makes the subvolumes
-    /// of CephFS claims, `rbd_support` schedules, `pg_autoscaler` and `balancer` place, `prometheus` and `dashboard`
-    /// show. MGR_MODULE_ERROR holds the cluster in HEALTH_ERR, which stops upgrades.
+    /// Reads and writes still work, but the module's job is not done: `volumes` creates the subvolumes for CephFS PVCs,
+    /// `rbd_support` runs schedules, `pg_autoscaler` and `balancer` handle placement, `prometheus` and `dashboard`
+    /// provide monitoring. MGR_MODULE_ERROR keeps the cluster in HEALTH_ERR, which blocks upgrades.
     ///
     /// # Confirm by hand
     /// `ceph health detail`, `ceph mgr module ls`, and the log of the active mgr. On OpenShift the dashboard and
@@ -24,9 +24,10 @@ check! {
     /// the RoleBinding `rook-ceph-metrics`; not observable from here, run `oc get ns <ns> --show-labels`.
     ///
     /// # Fix
-    /// Fail over to a standby mgr, which loads the module again; if it fails there too, disable a module that nobody
-    /// needs, or upgrade. `kubectl rookdoctor fix CEPH010` fails over for a module that ended with an exception, if there
-    /// is a standby; one that cannot be loaded could not be there either. Those that are always on (`volumes`, `balancer` and the like) cannot be disabled. The module `rook` must be disabled before an upgrade to Tentacle.
+    /// Fail over to a standby mgr, which reloads the module; if it fails there too, disable the module if it is not
+    /// needed, or upgrade. `kubectl rookdoctor fix CEPH010` fails over for a module that failed with an exception, if
+    /// there is a standby; a module that cannot be loaded would not load there either. Always-on modules (`volumes`,
+    /// `balancer` and the like) cannot be disabled. The `rook` module must be disabled before an upgrade to Tentacle.
     ///
     /// # References
     /// Ceph: health codes MGR_MODULE_ERROR, MGR_MODULE_DEPENDENCY. Rook: Upgrade/ceph-upgrade.
@@ -71,17 +72,17 @@ fn finding(cluster: &Cluster, code: &str, check: &HealthCheck, has_standby: bool
     };
     let remedy = if has_standby && code == FAILED {
         let remedy = Remedy::guided(say!(
-            "fail over to the standby mgr, which loads the module again; disable a module that nobody needs"
+            "fail over to the standby mgr, which reloads the module; disable the module if it is not needed"
         ))
         .step(Command::disrupts(ceph_command(cluster, "mgr fail")));
         if cluster.external { remedy } else { remedy.auto() }
     } else if has_standby {
         Remedy::guided(say!(
-            "if its image lacks a package or a setting, use another Ceph release; disable a module that nobody needs"
+            "if its image lacks a package or a setting, use another Ceph version; disable the module if it is not needed"
         ))
     } else {
         Remedy::guided(say!(
-            "restart the only mgr at a quiet time, as no standby can take over, or disable a module that nobody needs"
+            "restart the only mgr at a quiet time, as no standby can take over, or disable the module if it is not needed"
         ))
         .step(Command::disrupts(ceph_command(cluster, "mgr fail")).when("at a quiet time"))
     };

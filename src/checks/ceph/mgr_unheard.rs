@@ -44,11 +44,11 @@ pub(super) fn explain(facts: &Facts<'_>, status: &Status, finding: Finding) -> R
     let found = pods.seen.iter().find_map(|(_, pod)| Some((*pod, missing_family(pod)?)));
     let Some((pod, family)) = found else { return Ok(finding) };
     let summary = say!(
-        "no OSD reports to the mgr, so Ceph calls all data unknown: dualStack in the CephCluster makes the mgr announce an {} address, which its pod does not have",
+        "no OSD reports to the mgr, so Ceph shows all data as unknown: dualStack in the CephCluster makes the mgr advertise an {} address, which its pod does not have",
         family
     );
     let remedy = Remedy::proved(say!(
-        "Set spec.network.dualStack of the CephCluster to false: the operator starts the mgr again with the address that it has. The data is whole. If another operator writes the CephCluster (OpenShift Data Foundation), update that one, or it sets dualStack again"
+        "Set spec.network.dualStack to false in the CephCluster: the operator restarts the mgr with the address it actually has. The data is intact. If another operator manages the CephCluster (OpenShift Data Foundation), update that one, or it will set dualStack again"
     ))
     .step(Command::disrupts(patch_cluster(facts.cluster()?, r#""network":{"dualStack":false}"#)));
     let ips = pod.status.pod_ips.iter().map(|it| it.ip.as_str()).collect::<Vec<_>>().join(", ");

@@ -15,21 +15,21 @@ pub(super) fn behind(pool: &BlockPool) -> Option<Finding> {
     let (severity, told) = match (summary.health.as_str(), summary.daemon_health.as_str()) {
         _ if !status.details.is_empty() => (
             Severity::Warning,
-            say!("the mirroring of pool {} cannot be seen: {}", name, status.details.trim_end_matches('.')),
+            say!("the mirroring status of pool {} is unavailable: {}", name, status.details.trim_end_matches('.')),
         ),
         (_, "ERROR" | "WARNING") => (
             Severity::Warning,
-            say!("pool {} is not mirrored: the health of the mirror daemon is {}", name, summary.daemon_health),
+            say!("pool {} is not mirrored: mirror daemon health is {}", name, summary.daemon_health),
         ),
-        ("ERROR", _) => (Severity::Warning, say!("images of pool {} are not mirrored: {}", name, states)),
+        ("ERROR", _) => (Severity::Warning, say!("images in pool {} are not mirrored: {}", name, states)),
         ("WARNING", _) if is_on_its_way(pool) => {
-            (Severity::Info, say!("images of pool {} are being copied to the other side: {}", name, states))
+            (Severity::Info, say!("images in pool {} are syncing to the peer: {}", name, states))
         }
-        ("WARNING", _) => (Severity::Warning, say!("images of pool {} may not be mirrored: {}", name, states)),
+        ("WARNING", _) => (Severity::Warning, say!("images in pool {} may not be mirrored: {}", name, states)),
         _ => return None,
     };
     let remedy = Remedy::advice(say!(
-        "the mirror daemon must reach the peer's monitors and OSDs, and have the bootstrap Secret that the peer issued last; an image in error needs a resync from the side that is right"
+        "the mirror daemon must be able to reach the peer's monitors and OSDs, and have the peer's latest bootstrap Secret; an image in error needs a resync from the side with the good data"
     ));
     let excerpt = format!(
         "health {}, daemon_health {}, image_health {}, states: {states}; checked {}",
@@ -58,18 +58,18 @@ pub(super) fn failing(fs: &Filesystem) -> Option<Finding> {
         peers.flat_map(|fs| &fs.peers).map(|peer| (fails(peer), peer)).filter(|(count, _)| *count > 0).collect();
     let summary = match failing.first() {
         Some((count, peer)) => say!(
-            "{} directories of filesystem {} are not copied to {}",
+            "{} directories of filesystem {} are not synced to {}",
             count,
             name,
             format!("{}/{}", peer.remote.cluster_name, peer.remote.fs_name)
         ),
         None if !status.details.is_empty() => {
-            say!("the mirroring of filesystem {} cannot be seen: {}", name, status.details.trim_end_matches('.'))
+            say!("the mirroring status of filesystem {} is unavailable: {}", name, status.details.trim_end_matches('.'))
         }
         None => return None,
     };
     let remedy = Remedy::advice(say!(
-        "the mirror daemon must reach the peer, and each mirrored directory must exist; it then tries again by itself"
+        "the mirror daemon must be able to reach the peer, and each mirrored directory must exist; it then retries automatically"
     ));
     let told = failing.iter().map(|(_, MirrorPeer { remote, stats })| {
         let (failed, recovered) = (stats.failure_count, stats.recovery_count);

@@ -9,23 +9,24 @@ use crate::say;
 
 check! {
     /// # What it looks at
-    /// The pods of the mirror daemons (`app=rook-ceph-rbd-mirror`, `app=rook-ceph-fs-mirror`), and what the operator
-    /// last saw of each mirrored CephBlockPool and CephFilesystem (`status.mirroringStatus`): the health of daemon
-    /// and images, images in `error`, directories that fail. Where nothing is mirrored the question does not arise.
-    /// That no daemon runs here is no fault by itself: in one direction only the other side needs one.
+    /// The pods of the mirror daemons (`app=rook-ceph-rbd-mirror`, `app=rook-ceph-fs-mirror`), and the status that the
+    /// operator last saw for each mirrored CephBlockPool and CephFilesystem (`status.mirroringStatus`): daemon and
+    /// image health, images in `error`, failing directories. If nothing is mirrored, the check does not apply. Having
+    /// no daemon here is not a fault in itself: with one-way mirroring only the other side needs one.
     ///
     /// # Why it matters
-    /// Data is served as before, but the copy on the other side falls behind: a failover loses what was written
-    /// since. Images that still sync, or that wait to be replayed, are on their way and only told as information.
+    /// Data is served as before, but the copy on the other side falls behind: a failover loses everything written
+    /// since. Images that are still syncing, or waiting to be replayed, are in progress and reported as informational
+    /// only.
     ///
     /// # Confirm by hand
     /// `rbd mirror pool status <pool> --verbose`, `ceph fs snapshot mirror daemon status`, and the log of the mirror
     /// daemon.
     ///
     /// # Fix
-    /// Bring the mirror daemon back. If it runs, see whether it reaches the monitors and OSDs of the peer, and
-    /// whether the bootstrap peer Secret is the one that the peer issued last. An image that split-brained needs a
-    /// resync from the side that is right, which throws the other side's changes away.
+    /// Bring the mirror daemon back. If it is running, check that it can reach the peer's monitors and OSDs, and that
+    /// the bootstrap peer Secret is the latest one that the peer issued. An image in split-brain needs a resync from
+    /// the correct side, which discards the other side's changes.
     ///
     /// # References
     /// Rook: Storage-Configuration/Block-Storage-RBD/rbd-mirroring, Shared-Filesystem-CephFS/filesystem-mirroring.
@@ -81,8 +82,8 @@ fn last_error(facts: &Facts<'_>, app: &str, rows: &[PodRow]) -> Result<Option<Ev
 fn down(app: &str, daemons: &Serving<'_>) -> Option<Finding> {
     let what = if app == RBD { say!("RBD images") } else { say!("CephFS directories") };
     let summary = match daemons.well {
-        0 => say!("no daemon mirrors {}: {}", what, daemons.how()),
-        well => say!("{} of {} daemons mirror {}: {}", well, daemons.pods, what, daemons.how()),
+        0 => say!("no daemon is mirroring {}: {}", what, daemons.how()),
+        well => say!("{} of {} daemons are mirroring {}: {}", well, daemons.pods, what, daemons.how()),
     };
     daemons.finding(Severity::Warning, None, summary)
 }

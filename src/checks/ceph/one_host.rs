@@ -43,13 +43,13 @@ pub(super) fn explain(
     let careless: Vec<&str> = careless.map(|pool| pool.pool_name.as_str()).collect();
     let Some(first) = careless.first() else { return Ok(finding) };
     let summary = say!(
-        "{}. Only {} is down, but the failure domain of {} is osd, not host, so several copies of the same data are on that host",
+        "{}. Only {} is down, but the failure domain of {} is osd, not host, so several replicas of the same data are on that host",
         finding.summary,
         *host,
         listed(careless.iter().take(3).copied())
     );
     let remedy = Remedy::proved(say!(
-        "Bring {} back first: uncordon it if drained, and check that its OSDs start; the data is then available. When all PGs are clean, set failureDomain: host and enableCrushUpdates: true for these pools, without which Rook changes no rule of a pool that exists, and let Ceph move the copies before the next node goes down. Leave min_size as it is, and give no OSD up",
+        "Bring {} back first: uncordon it if drained, and check that its OSDs start; the data is then available. When all PGs are clean, set failureDomain: host and enableCrushUpdates: true for these pools (without it Rook does not change an existing pool's rule), and let Ceph move the replicas before the next node goes down. Leave min_size as it is, and do not give up on any OSD",
         *host
     ));
     // CRUSH writes dashes for the dots of a node's name.
@@ -66,14 +66,14 @@ pub(super) fn explain(
 /// All OSDs are up, on fewer hosts than the pool needs copies.
 fn too_few(pool: &Pool, hosts: usize, finding: Finding) -> Finding {
     let summary = say!(
-        "{}. All OSDs are up, but on {} host(s), and {} keeps each copy on another host and needs {} of them",
+        "{}. All OSDs are up, but on {} host(s), and {} keeps each replica on a different host and needs {} of them",
         finding.summary,
         hosts,
         &pool.pool_name,
         pool.min_size
     );
     let remedy = Remedy::proved(say!(
-        "Add OSDs on more hosts: the pool then becomes active by itself. Where there will be only one host, set failureDomain: osd in the resource that owns the pool; its data is then lost with that host"
+        "Add OSDs on more hosts: the pool then becomes active automatically. If there will only ever be one host, set failureDomain: osd in the resource that owns the pool; losing that host then loses its data"
     ));
     Finding { summary, remedy, ..finding }
 }

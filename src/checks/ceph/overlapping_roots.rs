@@ -90,7 +90,7 @@ fn finding(cluster: &Cluster, overlap: &Overlap<'_>, uneven: Option<(&str, f64, 
     let finding = if let Some((uneven, least, most)) = uneven {
         let range = format!("{least:.0} to {most:.0}");
         let summary = say!(
-            "data lies unevenly (OSDs are {} % full), and the PG autoscaler changes nothing, as CRUSH roots overlap: {} can use all OSDs of {}, and other pools, such as {}, only those of the device class {}",
+            "data is unevenly distributed (OSDs are {} % full), and the PG autoscaler does nothing, as CRUSH roots overlap: {} can use all OSDs in {}, and other pools, such as {}, only those of device class {}",
             range,
             listed(names.clone().take(3)),
             root,
@@ -101,7 +101,7 @@ fn finding(cluster: &Cluster, overlap: &Overlap<'_>, uneven: Option<(&str, f64, 
         Finding::warning(object, summary, remedy).evidence([Evidence::ceph("osd df", format!("{whose}{range} % full"))])
     } else {
         let summary = say!(
-            "the PG autoscaler scales no pool, as CRUSH roots overlap: {} can use all OSDs of {}, and other pools only those of the device class {}",
+            "the PG autoscaler is not scaling any pool, as CRUSH roots overlap: {} can use all OSDs in {}, and other pools only those of device class {}",
             names.clone().next().unwrap_or_default(),
             root,
             class
@@ -122,7 +122,7 @@ fn finding(cluster: &Cluster, overlap: &Overlap<'_>, uneven: Option<(&str, f64, 
 fn remedy(cluster: &Cluster, overlap: &Overlap<'_>) -> Remedy {
     let Overlap { class, whole, of_class, .. } = overlap;
     let remedy = Remedy::proved(say!(
-        "give every pool a device class: for .mgr apply a CephBlockPool with spec.name .mgr and spec.deviceClass {}, for the others set deviceClass in the resource that owns them, or set the rule in Ceph. The autoscaler then raises pg_num by itself, and the data spreads",
+        "give every pool a device class: for .mgr, apply a CephBlockPool with spec.name .mgr and spec.deviceClass {}; for the others, set deviceClass in the resource that owns them, or set the rule in Ceph. The autoscaler then raises pg_num automatically, and the data rebalances",
         class
     ));
     let rule = of_class.iter().find(|(pool, _)| pool.erasure_code_profile.is_empty()).map(|(_, rule)| &rule.rule_name);

@@ -40,7 +40,7 @@ pub(super) fn explain(
 
 fn of_several(cluster: &Cluster) -> Remedy {
     Remedy::proved(say!(
-        "all OSDs are up, so see which of them the groups wait for. If it is one, mark it down: it is up again in seconds and peers anew. If there are several, repair the network between them (ports 6800 to 7568, MTU). Never mark an OSD lost or set min_size 1 instead"
+        "all OSDs are up, so check which ones the PGs are waiting for. If it is just one, mark it down: it comes back up in seconds and re-peers. If there are several, fix the network between them (ports 6800 to 7568, MTU). Never mark an OSD lost or set min_size 1 instead"
     ))
     .step(Command::reads(ceph_command(cluster, "osd blocked-by")))
     .step(Command::disrupts(ceph_command(cluster, "osd down <id>")).when("if one OSD blocks them"))
@@ -52,9 +52,9 @@ fn of_one(cluster: &Cluster, osd: i64, finding: Finding) -> Finding {
     } else {
         format!("kubectl -n {} delete pod -l ceph-osd-id={osd}", cluster.ns)
     };
-    let summary = say!("{}. All of these wait for osd.{}, which is up and does not answer", finding.summary, osd);
+    let summary = say!("{}. All of these are waiting for osd.{}, which is up but not responding", finding.summary, osd);
     let remedy = Remedy::proved(say!(
-        "restart osd.{}: the others then serve its data, and it comes back within a minute. If it hangs again, look at its disk (smartctl, dmesg on its node) and at its network. Give no OSD up for lost",
+        "restart osd.{}: the others then serve its data, and it comes back within a minute. If it hangs again, check its disk (smartctl, dmesg on its node) and its network. Do not mark any OSD lost",
         osd
     ))
     .step(Command::disrupts(restart));

@@ -9,24 +9,25 @@ use crate::shell::Command;
 
 check! {
     /// # What it looks at
-    /// The health codes about the number of placement groups (TOO_MANY_PGS, TOO_FEW_PGS, POOL_TOO_MANY_PGS and their
-    /// like) and about the target sizes that the autoscaler works with; and events of Rook's resources in which
-    /// Ceph refuses a pool because its OSDs would have too many groups (ERANGE). Where OSDs of one device class differ by more
-    /// than 20 per cent in how full they are: whether some pools take all OSDs and others those of one class.
+    /// The health codes about the number of placement groups (TOO_MANY_PGS, TOO_FEW_PGS, POOL_TOO_MANY_PGS and similar)
+    /// and about the target sizes that the autoscaler uses; and events on Rook resources in which Ceph rejects a pool
+    /// because its OSDs would have too many PGs (ERANGE). If the utilization of OSDs in one device class differs by
+    /// more than 20 percent: whether some pools use all OSDs and others only those of one class.
     ///
     /// # Why it matters
-    /// Too many groups per OSD cost memory and make every restart slow, and beyond `mon_max_pg_per_osd` Ceph makes no
-    /// more pools: then a CephBlockPool or CephFilesystem never becomes Ready. Too few spread the data unevenly, which
-    /// is a matter of taste in a small cluster. An autoscaler that is switched off is somebody's choice. Where the CRUSH roots
-    /// of pools overlap it leaves all of them as they are, and says so in the log of the mgr only. With Rook that is common:
-    /// the pool `.mgr` has no device class unless it is given one.
+    /// Too many PGs per OSD cost memory and slow down every restart, and beyond `mon_max_pg_per_osd` Ceph creates no
+    /// more pools: a CephBlockPool or CephFilesystem then never becomes Ready. Too few spread the data unevenly, which
+    /// is a matter of preference in a small cluster. A disabled autoscaler is someone's choice. If the CRUSH roots of
+    /// pools overlap, the autoscaler leaves all of them unchanged, and reports this only in the mgr log. That is common
+    /// with Rook: the `.mgr` pool has no device class unless it is given one.
     ///
     /// # Confirm by hand
     /// `ceph osd pool autoscale-status`, `ceph osd df` (column PGS), `ceph config get mon mon_max_pg_per_osd`.
     ///
     /// # Fix
-    /// Let the autoscaler set the numbers (`pg_autoscale_mode on`), remove pools that nobody uses, or add OSDs. Raise
-    /// `mon_max_pg_per_osd` only where the OSDs have the memory. Overlapping roots need one device class for every pool.
+    /// Let the autoscaler set the counts (`pg_autoscale_mode on`), remove unused pools, or add OSDs. Raise
+    /// `mon_max_pg_per_osd` only if the OSDs have enough memory. To fix overlapping roots, every pool needs a device
+    /// class.
     ///
     /// # References
     /// Ceph: health codes TOO_MANY_PGS, POOL_TOO_FEW_PGS; "Placement Groups".
@@ -74,9 +75,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 }
 
 fn finding(cluster: &Cluster, code: &str, check: &HealthCheck, severity: Severity) -> Finding {
-    let summary = say!("the number of placement groups does not fit: {}", check.summary.message);
+    let summary = say!("the placement group count is not right: {}", check.summary.message);
     let remedy =
-        Remedy::guided(say!("see which pg_num the autoscaler suggests, then let it set that, or set it by hand"))
+        Remedy::guided(say!("check which pg_num the autoscaler suggests, then let it apply that, or set it manually"))
             .step(Command::reads(ceph_command(cluster, "osd pool autoscale-status")));
     of_codes(cluster, severity, &[(code, check)], summary, remedy).detail(code)
 }
@@ -86,7 +87,7 @@ fn refused_pool(facts: &Facts<'_>, said: Said<'_>) -> Result<Finding, Gap> {
     let cluster = facts.cluster()?;
     let object = ObjectRef { kind: said.kind.to_owned(), ..ObjectRef::new(kinds::BLOCK_POOL, &cluster.ns, said.name) };
     let summary =
-        say!("Ceph refuses a pool of {} {}: its OSDs would have too many placement groups", said.kind, said.name);
+        say!("Ceph rejects a pool of {} {}: its OSDs would have too many placement groups", said.kind, said.name);
     // Ceph's own words tell more than how its command ended.
     let remedy = Remedy { is_proved: !said.words.contains("ERANGE"), ..pg_limit::remedy(cluster) };
     let finding = Finding::warning(object, summary, remedy).detail("ERANGE").since(said.since);

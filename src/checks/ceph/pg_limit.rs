@@ -55,7 +55,7 @@ pub(super) fn of_store(facts: &Facts<'_>, store: &str) -> Result<Option<Evidence
 pub(super) fn remedy(cluster: &Cluster) -> Remedy {
     let raise = ceph_command(cluster, "config set global mon_max_pg_per_osd 400");
     Remedy::proved(say!(
-        "remove pools that nobody uses, let the autoscaler lower pg_num of the others, or add OSDs; where the OSDs have the memory, raise mon_max_pg_per_osd. The operator tries again by itself"
+        "remove unused pools, let the autoscaler lower pg_num on the others, or add OSDs; if the OSDs have enough memory, raise mon_max_pg_per_osd. The operator retries automatically"
     ))
     .step(Command::reads(ceph_command(cluster, "osd pool autoscale-status")))
     .step(Command::changes(raise).when("only where the OSDs have the memory"))

@@ -13,22 +13,22 @@ use crate::shell::Command;
 
 check! {
     /// # What it looks at
-    /// The health codes PG_DAMAGED and OSD_SCRUB_ERRORS (copies of an object differ or cannot be read) and
-    /// OBJECT_UNFOUND (no OSD that is there has the newest copy), by placement group and pool.
+    /// The health codes PG_DAMAGED and OSD_SCRUB_ERRORS (replicas of an object differ or cannot be read) and
+    /// OBJECT_UNFOUND (no available OSD has the newest replica), by placement group and pool.
     ///
     /// # Why it matters
-    /// This is the data itself. A copy that differs is usually a failing disk, and `pg repair` does not ask which
-    /// copy is right: it takes the authoritative one, after which nobody can tell any more. Reads and writes of an
-    /// unfound object hang; it is mostly on an OSD that is down, and comes back with it.
+    /// The data itself is affected. An inconsistent replica usually means a failing disk, and `pg repair` does not ask
+    /// which replica is correct: it takes the authoritative one, after which there is no way to tell. Reads and writes
+    /// of an unfound object hang; it is usually on an OSD that is down, and comes back with it.
     ///
     /// # Confirm by hand
     /// `ceph health detail`; `rados list-inconsistent-obj <pg> --format=json-pretty`; `ceph pg <pg> list_unfound`.
     /// Not observable from the API: on the host of each OSD of the acting set run `dmesg` and `smartctl -a`.
     ///
     /// # Fix
-    /// Differing copies: find the OSD that reports the read error, look at its disk, then `ceph pg repair <pg>`. An
-    /// unfound object: bring back every OSD that may have it. `mark_unfound_lost` gives data up; this tool never
-    /// proposes it as a command.
+    /// Inconsistent replicas: find the OSD that reports the read error, check its disk, then run `ceph pg repair <pg>`.
+    /// An unfound object: bring back every OSD that may have it. `mark_unfound_lost` gives up on the data; this tool
+    /// never suggests it as a command.
     ///
     /// # References
     /// Ceph: health codes PG_DAMAGED, OBJECT_UNFOUND; "Repairing PG Inconsistencies", "Troubleshooting PGs".
@@ -80,13 +80,13 @@ fn inconsistent(
     let repairs = groups.iter().take(3).map(|group| ceph_command(cluster, &format!("pg repair {group}")));
     if let Some((osd, count, line)) = failing_disk(health, groups) {
         let summary = say!(
-            "the disk of osd.{} fails ({} reads had to be repaired): copies of objects in {} differ or cannot be read",
+            "the disk of osd.{} is failing ({} reads had to be repaired): object replicas in {} are inconsistent or unreadable",
             osd,
             count,
             names
         );
         let remedy = Remedy::proved(say!(
-            "replace the disk of osd.{}: take the OSD out, wait until all placement groups are active+clean and safe-to-destroy agrees, then remove it and put in a new disk. A repair helps only until the next scrub; it restores the copies for now",
+            "replace the disk of osd.{}: mark the OSD out, wait until all placement groups are active+clean and safe-to-destroy passes, then remove it and install a new disk. A repair helps only until the next scrub; it restores the replicas for now",
             osd
         ))
         .step(Command::disrupts(ceph_command(cluster, &format!("osd out osd.{osd}"))));
@@ -101,16 +101,16 @@ fn inconsistent(
     }
     let details: Vec<&str> = codes.iter().flat_map(|(_, code)| code.details()).collect();
     if let Some(bad) = bad_copy(facts, &details)? {
-        let summary = say!("only osd.{} has bad copies in {}: {}", bad.osd, names, bad.why);
+        let summary = say!("only osd.{} has bad replicas in {}: {}", bad.osd, names, bad.why);
         let remedy = Remedy::proved(say!(
-            "run ceph pg repair, which rewrites the bad copies from the good ones. Then check the disk of osd.{} (SMART, the kernel log of its host): after a read error replace it if more follow",
+            "run ceph pg repair, which rewrites the bad replicas from the good ones. Then check the disk of osd.{} (SMART, its host's kernel log): after a read error, replace it if more follow",
             bad.osd
         ));
         let remedy = remedy.steps(repairs.map(Command::changes));
         return Ok(finding(summary, remedy).at([Place::daemon("osd", bad.osd)]).evidence(bad.evidence));
     }
     let mut remedy = Remedy::proved(say!(
-        "first find the OSD with the bad copy: the list shows errors for its shard; SMART and the kernel log of its host tell more. Only if a single OSD has bad copies, run ceph pg repair with the group's id"
+        "first find the OSD with the bad replica: the list shows errors for its shard; SMART and its host's kernel log show more. Run ceph pg repair with the PG ID only if a single OSD has bad replicas"
     ));
     for group in groups.iter().take(3) {
         remedy = remedy.step(Command::reads(data_command(
@@ -120,9 +120,9 @@ fn inconsistent(
     }
     let repairs = repairs.chain(groups.is_empty().then(|| ceph_command(cluster, "pg repair <pg>")));
     let remedy = repairs.fold(remedy, |remedy, repair| {
-        remedy.step(Command::changes(repair).when("only if a single OSD has bad copies"))
+        remedy.step(Command::changes(repair).when("only if a single OSD has bad replicas"))
     });
-    Ok(finding(say!("copies of objects in {} differ or cannot be read: {}", names, told(&codes)), remedy))
+    Ok(finding(say!("object replicas in {} are inconsistent or unreadable: {}", names, told(&codes)), remedy))
 }
 
 /// An OSD whose disk has failed to read again and again, how often, and the line: `osd.4 had 14 reads repaired`. None if
@@ -153,27 +153,27 @@ fn not_found(
     let stopped = stopped(facts, &down)?;
     let remedy = if is_all_there {
         Remedy::proved(say!(
-            "put back any disk that was removed lately: every OSD of the map is up and in, so only such a disk can still have these copies. If there is none, list the objects and give them up with `ceph pg <id> mark_unfound_lost delete`: this cannot be undone. Their owner must then restore or rewrite them. (`revert`, back to an older copy, does not work for erasure-coded pools.)"
+            "put back any recently removed disk: every OSD in the map is up and in, so only such a disk can still have these replicas. If there is none, list the objects and give up on them with `ceph pg <id> mark_unfound_lost delete`: this cannot be undone. Their owner must then restore or rewrite them. (`revert`, which rolls back to an older version, does not work for erasure-coded pools.)"
         ))
     } else if !stopped.is_empty() {
         let start = stopped
             .iter()
             .map(|id| format!("kubectl -n {} scale deployment rook-ceph-osd-{id} --replicas=1", cluster.ns));
         let remedy = Remedy::proved(say!(
-            "start {} again, whose Deployment is scaled to 0: the newest copies are most likely there. Never mark objects as lost before all OSDs were tried",
+            "bring back {}, whose Deployment is scaled to 0: the newest replicas are most likely there. Never mark objects lost until all OSDs have been tried",
             listed(stopped.iter().map(|id| format!("osd.{id}")))
         ));
         remedy.steps(start.map(Command::changes))
     } else {
         Remedy::proved(say!(
-            "bring back every OSD that may have the newest copy, those that are down or were taken out lately first; never mark objects as lost before all were tried"
+            "bring back every OSD that may have the newest replica, starting with those that are down or were recently taken out; never mark objects lost until all have been tried"
         ))
     };
     let lists = groups.iter().take(3).map(|group| ceph_command(cluster, &format!("pg {group} list_unfound")));
     let remedy = remedy.steps(lists.map(Command::reads));
     let codes = raised(health, &["OBJECT_UNFOUND", "PG_DAMAGED"]);
     let (pools, names) = pools(facts, &codes, groups, blind)?;
-    let summary = say!("no available OSD has the newest copy of objects in {}: {}", names, told(&codes));
+    let summary = say!("no available OSD has the newest replica of objects in {}: {}", names, told(&codes));
     let missing = listed(down.iter().map(|id| format!("osd.{id}")));
     let summary = if down.is_empty() { summary } else { say!("{}. Down: {}", summary, missing) };
     let places = down.iter().map(|id| Place::daemon("osd", id));

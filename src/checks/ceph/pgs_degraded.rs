@@ -14,21 +14,21 @@ use crate::shell::Command;
 
 check! {
     /// # What it looks at
-    /// The health code PG_DEGRADED: placement groups with fewer copies than their pool wants, by pool, and
-    /// whether Ceph is recovering them. If not, although all OSDs are up: which OSDs are out, and whether the rule of each
-    /// pool finds room for its copies.
+    /// The health code PG_DEGRADED: placement groups with fewer replicas than their pool requires, by pool, and whether
+    /// Ceph is recovering them. If it is not, although all OSDs are up: which OSDs are out, and whether each pool's
+    /// rule can place its replicas.
     ///
     /// # Why it matters
-    /// The data can be read and written, but the next failure may make it unreachable. While groups recover,
-    /// waiting is the remedy. Groups that stay undersized without any OSD down have too few failure domains
-    /// for the size of their pool.
+    /// The data can be read and written, but the next failure may make it unavailable. While PGs are recovering, the
+    /// remedy is to wait. PGs that stay undersized with no OSD down have too few failure domains for their pool's size.
     ///
     /// # Confirm by hand
     /// `ceph -s`, `ceph pg dump_stuck undersized degraded`.
     ///
     /// # Fix
-    /// Bring the OSDs back, or wait for recovery. While a node is drained for maintenance it is information. Do nothing that
-    /// takes more OSDs down until the groups are clean. Where an option that somebody changed holds recovery up, it is named.
+    /// Bring the OSDs back, or wait for recovery. While a node is drained for maintenance this is informational. Do
+    /// nothing that takes more OSDs down until the PGs are clean. If an option that someone changed is holding up
+    /// recovery, the finding names it.
     ///
     /// # References
     /// Ceph: health code PG_DEGRADED, "Monitoring OSDs and PGs".
@@ -49,18 +49,18 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let which = pool_names(&pools);
     let recovers = status.pgmap.pgs_by_state.iter().any(|state| is_recovering(&state.state_name));
     let mut summary = if recovers {
-        say!("data of {} has fewer copies than wanted and is recovering: {}", which, code.summary.message)
+        say!("data in {} has fewer replicas than desired and is recovering: {}", which, code.summary.message)
     } else {
-        say!("data of {} has fewer copies than wanted: {}", which, code.summary.message)
+        say!("data in {} has fewer replicas than desired: {}", which, code.summary.message)
     };
     let remedy = if recovers {
-        Remedy::advice(say!("wait for recovery, and take no more OSDs down until the placement groups are clean"))
+        Remedy::advice(say!("wait for recovery, and do not take down any more OSDs until the placement groups are clean"))
     } else if status.osdmap.num_up_osds == status.osdmap.num_osds {
         let affected: Vec<&Pool> = all.iter().filter(|pool| pools.contains_key(pool.pool_name.as_str())).collect();
         let (short, remedy) = at_rest(facts, code, &affected)?;
         if let Some((pool, room)) = short {
             summary = say!(
-                "{}, because pool {} has size {}, and its CRUSH rule finds room for {}",
+                "{}, because pool {} has size {}, but its CRUSH rule can place only {}",
                 summary,
                 pool.pool_name,
                 pool.size,
@@ -70,7 +70,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         Remedy { is_proved: short.is_some(), ..remedy }
     } else {
         Remedy::advice(say!(
-            "bring the OSDs back that are down, and take no more down until the placement groups are clean"
+            "bring back the OSDs that are down, and do not take down any more until the placement groups are clean"
         ))
     };
     let severity = if is_planned(facts, status)? { Severity::Info } else { Severity::Warning };
@@ -106,17 +106,17 @@ fn at_rest<'p>(
     let is_roomy = short.is_none() && !pools.is_empty() && pools.iter().all(|pool| copies(pool).is_some());
     // `backfill_toofull` and `recovery_unfound` have health codes of their own.
     let mut idle = code.details().filter(|detail| !detail.contains("toofull") && !detail.contains("unfound"));
-    let advice = |way: Text| Remedy::advice(say!("{}. Take no OSD down until the placement groups are clean", way));
+    let advice = |way: Text| Remedy::advice(say!("{}. Do not take down any OSD until the placement groups are clean", way));
     if let Some(pg) = idle.find_map(pg_of).filter(|_| is_roomy) {
         let way = say!(
-            "all OSDs are up, and the rules have room for every copy: unset a flag that holds recovery, or let the groups peer anew"
+            "all OSDs are up, and the rules can place every replica: unset any flag that blocks recovery, or re-peer the PGs"
         );
         let repeer = Command::disrupts(ceph_command(cluster, &format!("pg repeer {pg}")));
         return Ok((None, advice(way).step(repeer.when("if no flag holds recovery"))));
     }
     if !out.is_empty() && !is_roomy {
         let way =
-            say!("all OSDs are up, but some are out ({}): take in those that are healthy", names(out.iter().copied()));
+            say!("all OSDs are up, but some are out ({}): mark the healthy ones in", names(out.iter().copied()));
         let commands = out.iter().map(|osd| ceph_command(cluster, &format!("osd in {osd}")));
         return Ok((
             None,
@@ -125,9 +125,9 @@ fn at_rest<'p>(
     }
     let remedy = advice(match short {
         Some((pool, copies)) => {
-            say!("add OSDs: the rule of pool {} finds room for {} of its {} copies", pool.pool_name, copies, pool.size)
+            say!("add OSDs: the rule of pool {} can place only {} of its {} replicas", pool.pool_name, copies, pool.size)
         }
-        None => say!("all OSDs are up: make room on those that are full, and add OSDs where a copy has no place"),
+        None => say!("all OSDs are up: free up space on the full ones, and add OSDs where a replica cannot be placed"),
     });
     let rescan = (!cluster.external).then(|| restart(&cluster.operator_ns).when("when new disks are in"));
     Ok((short, remedy.steps(rescan)))

@@ -11,23 +11,22 @@ use crate::shell::{Command, quoted};
 
 check! {
     /// # What it looks at
-    /// The health code PG_AVAILABILITY: placement groups that are inactive, down, stale, unknown or incomplete,
-    /// by pool. Groups that only peer, as they do for seconds after every change, are a warning.
+    /// The health code PG_AVAILABILITY: placement groups that are inactive, down, stale, unknown or incomplete, by
+    /// pool. PGs that are only peering, as they do for seconds after every change, are a warning.
     ///
-    /// Where groups are stuck peering although all OSDs are up, it looks for one OSD that leads them all, and for a kernel
-    /// that is known to cause this.
+    /// If PGs are stuck peering although all OSDs are up, it looks for one OSD that is the primary of all of them, and
+    /// for a kernel that is known to cause this.
     ///
     /// # Why it matters
-    /// Reads and writes to these placement groups hang, and with them every volume and file on the pool, until
-    /// enough OSDs of each group are up. Without an active mgr the states that Ceph shows are old, and the
-    /// answer is unknown.
+    /// Reads and writes to these placement groups hang, and with them every volume and file on the pool, until enough
+    /// OSDs of each PG are up. Without an active mgr the states that Ceph shows are stale, and the result is unknown.
     ///
     /// # Confirm by hand
     /// `ceph health detail`, `ceph pg dump_stuck inactive`, `ceph pg <id> query`.
     ///
     /// # Fix
-    /// Bring the OSDs back that hold the data. Never mark an OSD lost, and never lower `min_size` to 1, to get
-    /// groups active: that trades the outage for lost writes.
+    /// Bring back the OSDs that hold the data. Never mark an OSD lost, and never lower `min_size` to 1, to get PGs
+    /// active: that trades the outage for lost writes.
     ///
     /// # References
     /// Ceph: health code PG_AVAILABILITY, "Troubleshooting PGs".
@@ -53,7 +52,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             "bring back the OSDs that hold the data; never mark an OSD lost or set min_size 1 instead"
         )),
     };
-    let summary = say!("data of {} cannot be reached: {}", which, code.summary.message);
+    let summary = say!("data in {} is unavailable: {}", which, code.summary.message);
     let finding = Finding::new(toned(code, severity), ObjectRef::cluster(cluster), summary, remedy)
         .at(places(&pools))
         .evidence(code.details().take(4).map(|detail| Evidence::ceph("health detail", detail)))
@@ -79,7 +78,7 @@ fn short_of_shards<'p>(code: &HealthCheck, pools: &'p [Pool]) -> Option<&'p Pool
 fn restore_shards(cluster: &Cluster, pool: &Pool) -> Remedy {
     let min_size = |to: &str| ceph_command(cluster, &format!("osd pool set {} min_size {to}", quoted(&pool.pool_name)));
     Remedy::proved(say!(
-        "Start the OSDs that are down first. Only if they are lost for good, lower min_size of the erasure-coded pool {} until it has recovered, and never below k of its profile: one more failure in that time loses data. With fewer than k shards left, only the missing OSDs bring the data back",
+        "Start the down OSDs first. Only if they are lost for good, lower min_size on erasure-coded pool {} until it has recovered, and never below its profile's k: one more failure during that time loses data. With fewer than k shards left, only the missing OSDs can bring the data back",
         &pool.pool_name
     ))
     .step(Command::reads(ceph_command(cluster, &format!("osd erasure-code-profile get {}", quoted(&pool.erasure_code_profile)))))

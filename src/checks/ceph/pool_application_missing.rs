@@ -12,22 +12,22 @@ use crate::shell::{Command, quoted};
 
 check! {
     /// # What it looks at
-    /// The pools that POOL_APP_NOT_ENABLED names, and who uses them: CephBlockPools and rbd StorageClasses
-    /// (`rbd`), CephFilesystems and cephfs StorageClasses (`cephfs`), CephObjectStores (`rgw`).
+    /// The pools that POOL_APP_NOT_ENABLED names, and what uses them: CephBlockPools and rbd StorageClasses (`rbd`),
+    /// CephFilesystems and cephfs StorageClasses (`cephfs`), CephObjectStores (`rgw`).
     ///
     /// # Why it matters
-    /// Ceph warns until every pool with data says what it is for, and clients with narrow capabilities
-    /// (`profile rbd`, `allow rw tag cephfs`) may be refused. A pool made by hand has no application. The wrong
-    /// one is not repaired by adding the right one, so it is named only where its use proves it.
+    /// Ceph warns until every pool with data declares what it is for, and clients with restricted caps (`profile rbd`,
+    /// `allow rw tag cephfs`) may be denied. A manually created pool has no application. Adding the right application
+    /// does not undo a wrong one, so one is named only if the pool's use proves it.
     ///
     /// # Confirm by hand
     /// `ceph health detail`, `ceph osd pool application get <pool>`.
     ///
     /// # Fix
-    /// `ceph osd pool application enable <pool> <application>`; for rbd also `rbd pool init <pool>` if that was
-    /// never done. Undo: `ceph osd pool application disable <pool> <application> --yes-i-really-mean-it`.
-    /// Better still, let a CephBlockPool own the pool. `kubectl rookdoctor fix CEPH002` enables it where the use of the
-    /// pool proves just one application, and never on a pool that has one.
+    /// `ceph osd pool application enable <pool> <application>`; for rbd also `rbd pool init <pool>` if that was never
+    /// done. Undo: `ceph osd pool application disable <pool> <application> --yes-i-really-mean-it`. Better still, let a
+    /// CephBlockPool own the pool. `kubectl rookdoctor fix CEPH002` enables it if the pool's use proves exactly one
+    /// application, and never on a pool that already has one.
     ///
     /// # References
     /// Ceph: health code POOL_APP_NOT_ENABLED, "Associating a Pool with an Application".
@@ -63,11 +63,11 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 
 /// The code with no detail that could be read.
 fn unnamed(cluster: &Cluster, code: &HealthCheck, severity: Severity) -> Finding {
-    let remedy = Remedy::proved(say!("find the pools without an application, and who uses them")).step(
+    let remedy = Remedy::proved(say!("find the pools without an application, and what uses them")).step(
         Command::changes(ceph_command(cluster, "osd pool application enable <pool> <application>"))
             .when("for each of them"),
     );
-    let summary = say!("{}, and Ceph does not name them", code.summary.message);
+    let summary = say!("{}, and Ceph does not list them", code.summary.message);
     Finding::new(severity, ObjectRef::cluster(cluster), summary, remedy)
         .evidence([Evidence::ceph("health detail", &code.summary.message)])
 }
@@ -86,8 +86,8 @@ fn finding(
     let all: Vec<_> = proofs.iter().collect();
     let (summary, remedy) = match all.as_slice() {
         [] if !sees_all => (
-            say!("pool {} has no application, and not all that might use it could be read", pool),
-            Remedy::proved(say!("find out who uses the pool before an application is enabled")),
+            say!("pool {} has no application, and not everything that might use it could be read", pool),
+            Remedy::proved(say!("find out what uses the pool before enabling an application")),
         ),
         [(application, by)] => {
             let remedy = Remedy::proved(say!("enable the application {} on pool {}", application, pool))
@@ -98,8 +98,8 @@ fn finding(
             )
         }
         [] => (
-            say!("pool {} has no application, and nothing here says what it is for", pool),
-            Remedy::proved(say!("find out who uses the pool, then enable rbd, cephfs, rgw or a name of your own"))
+            say!("pool {} has no application, and nothing here shows what it is for", pool),
+            Remedy::proved(say!("find out what uses the pool, then enable rbd, cephfs, rgw or a custom name"))
                 .step(Command::changes(enable("rbd")).when("if it holds block images"))
                 .step(Command::changes(enable("<application>")).when("otherwise")),
         ),
@@ -110,7 +110,7 @@ fn finding(
                 listed(several.iter().map(|(application, _)| application))
             ),
             several.iter().fold(
-                Remedy::proved(say!("decide which application the pool belongs to; a pool should serve one")),
+                Remedy::proved(say!("decide which application the pool belongs to; a pool should serve only one")),
                 |remedy, (application, _)| {
                     remedy.step(Command::changes(enable(&quoted(application))).when("one of these"))
                 },

@@ -11,19 +11,19 @@ use crate::shell::{Command, quoted};
 
 check! {
     /// # What it looks at
-    /// The health codes POOL_FULL, POOL_NEAR_FULL, POOL_NEARFULL and POOL_BACKFILLFULL (Ceph writes one of them in
-    /// two spellings) and the reason in their details: a quota, or no space on the OSDs.
+    /// The health codes POOL_FULL, POOL_NEAR_FULL, POOL_NEARFULL and POOL_BACKFILLFULL (Ceph spells one of them in two
+    /// ways) and the reason in their details: a quota, or no space on the OSDs.
     ///
     /// # Why it matters
-    /// Writes to a full pool fail or hang, and so does everything that mounts from it. A quota is somebody's
-    /// decision and is lifted in a moment; full OSDs are not.
+    /// Writes to a full pool fail or hang, and so does everything that mounts from it. A quota is someone's decision
+    /// and can be lifted in a moment; full OSDs cannot be fixed that quickly.
     ///
     /// # Confirm by hand
     /// `ceph df detail`, `ceph osd pool get-quota <pool>`, `ceph osd df tree`.
     ///
     /// # Fix
-    /// A quota: delete data or raise it, by `quotas` of the CephBlockPool or CephFilesystem where one is set there,
-    /// since the operator writes it back. No space: OSD008.
+    /// A quota: delete data or raise the quota, through `quotas` in the CephBlockPool or CephFilesystem if it is set
+    /// there, since the operator reapplies it. No space: OSD008.
     ///
     /// # References
     /// Ceph: health codes POOL_FULL, POOL_NEAR_FULL; "Set Pool Quotas". Rook: CRDs/Block-Storage, `quotas`.
@@ -72,8 +72,8 @@ fn by_quota(cluster: &Cluster, told: &[Told<'_>]) -> Option<Finding> {
     told.first()?;
     let names = pools(told);
     let summary =
-        say!("the quota of pool {} is used up or nearly so", names.iter().copied().collect::<Vec<_>>().join(", "));
-    let remedy = Remedy::proved(say!("delete data or raise the quota: in the CephBlockPool or CephFilesystem if it is set there, else with ceph osd pool set-quota"))
+        say!("pool {} is at or near its quota", names.iter().copied().collect::<Vec<_>>().join(", "));
+    let remedy = Remedy::proved(say!("delete data or raise the quota: in the CephBlockPool or CephFilesystem if it is set there, otherwise with ceph osd pool set-quota"))
         .step(Command::reads(ceph_command(cluster, "df detail")));
     let remedy = names.iter().take(3).fold(remedy, |remedy, name| {
         remedy.step(Command::reads(ceph_command(cluster, &format!("osd pool get-quota {}", quoted(name)))))
@@ -86,10 +86,10 @@ fn no_space(cluster: &Cluster, health: &Health, told: &[Told<'_>]) -> Option<Fin
     let names = pools(told);
     let shown = names.iter().take(4).copied().collect::<Vec<_>>().join(", ");
     let summary = match names.len() {
-        0..=4 => say!("pools run out of space on their OSDs: {}", shown),
-        all => say!("pools run out of space on their OSDs: {} and {} more", shown, all - 4),
+        0..=4 => say!("pools are running out of space on their OSDs: {}", shown),
+        all => say!("pools are running out of space on their OSDs: {} and {} more", shown, all - 4),
     };
-    let remedy = Remedy::proved(say!("give the OSDs room: delete data, add OSDs, or let the balancer spread it"));
+    let remedy = Remedy::proved(say!("free up space on the OSDs: delete data, add OSDs, or let the balancer spread the data"));
     // The OSDs that are full are where the space is lacking.
     let osds = raised(health, osd_capacity::CODES).into_iter().flat_map(|(_, check)| osds_of(check));
     Some(finding(cluster, "space", summary, remedy, told).at(osds.map(|osd| Place::daemon("osd", osd))))
@@ -97,7 +97,7 @@ fn no_space(cluster: &Cluster, health: &Health, told: &[Told<'_>]) -> Option<Fin
 
 fn bare(cluster: &Cluster, code: &str, check: &HealthCheck) -> Finding {
     let summary = say!("{}: {}", code, check.summary.message);
-    let remedy = Remedy::guided(say!("see which pools are full: by quota or by space"))
+    let remedy = Remedy::guided(say!("check which pools are full: over quota or out of space"))
         .step(Command::reads(ceph_command(cluster, "df detail")));
     finding(cluster, code, summary, remedy, &[(code, check, "")])
 }

@@ -16,24 +16,24 @@ use crate::shell::{Command, quoted};
 
 check! {
     /// # What it looks at
-    /// Where placement groups are undersized or inactive, Ceph says TOO_FEW_OSDS, or the daemons run several versions:
-    /// for each pool how many copies it wants, on different buckets of which kind (the failure domain of its CRUSH
-    /// rule), and how many such buckets there are. An OSD that is up and out takes no data; one that is down counts,
-    /// as it is expected back. And whether the pool's min_size equals its size. In the first fifteen minutes of a
-    /// cluster no pool is judged, as its hosts come one after the other. A rule that takes from several roots, or has
-    /// other steps that are not worked out here, leaves the answer open.
+    /// If placement groups are undersized or inactive, Ceph reports TOO_FEW_OSDS, or the daemons run several versions:
+    /// for each pool, how many replicas it requires, across which type of bucket (the failure domain of its CRUSH
+    /// rule), and how many such buckets there are. An OSD that is up and out takes no data; one that is down counts, as
+    /// it is expected back. Also whether the pool's min_size equals its size. No pool is evaluated in a cluster's first
+    /// fifteen minutes, as its hosts join one at a time. A rule that takes from several roots, or has other steps that
+    /// are not evaluated here, leaves the result unknown.
     ///
     /// # Why it matters
-    /// A pool of three copies on two hosts is undersized for ever, however well every OSD is: no waiting helps. With
-    /// min_size equal to size the pool stops at the first OSD that does, and `ceph osd ok-to-stop` refuses every
-    /// OSD, so that an upgrade and a drain stand still. A pool of one copy is a choice for tests.
+    /// A pool with three replicas on two hosts stays undersized forever, however healthy every OSD is: waiting does not
+    /// help. With min_size equal to size, the pool stops as soon as one OSD does, and `ceph osd ok-to-stop` refuses
+    /// every OSD, so upgrades and drains stall. A single-replica pool is a choice for testing.
     ///
     /// # Confirm by hand
     /// `ceph osd pool ls detail`, `ceph osd crush rule dump`, `ceph osd tree`.
     ///
     /// # Fix
-    /// Add hosts (or zones), or give the pool fewer copies or a smaller failure domain: in the CephBlockPool,
-    /// CephFilesystem or CephObjectStore that owns it, as the operator writes its own values back.
+    /// Add hosts (or zones), or give the pool fewer replicas or a smaller failure domain: do so in the CephBlockPool,
+    /// CephFilesystem or CephObjectStore that owns it, as the operator reapplies its own values.
     ///
     /// # References
     /// Ceph: health codes PG_DEGRADED, TOO_FEW_OSDS; "CRUSH Maps". Rook: CRDs/Block-Storage, `failureDomain`.
@@ -56,7 +56,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     }
     if !cluster.external && is_being_made(facts)? {
         let few =
-            too_few(cluster, health, &say!("the OSDs are still being made"), say!("wait until all hosts have theirs"));
+            too_few(cluster, health, &say!("the OSDs are still being created"), say!("wait until all hosts have theirs"));
         return Ok(Answered::judged(few.into_iter().collect()));
     }
     let ceph = both(facts.pools(), both(facts.crush_rules(), facts.osd_tree()));
@@ -99,7 +99,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     }
     if all_fit {
         let remedy = say!(
-            "add OSDs, or set osd_pool_default_size to what this cluster has room for, in spec.cephConfig or the ConfigMap rook-config-override"
+            "add OSDs, or set osd_pool_default_size to what this cluster can place, in spec.cephConfig or the rook-config-override ConfigMap"
         );
         findings.extend(too_few(
             cluster,
@@ -225,14 +225,14 @@ fn of_other_class(cluster: &Cluster, pool: &Pool, rule: &CrushRule, other: &Othe
     let OtherClass { osds, bucket, wanted } = other;
     let classes = || osds.iter().map(|osd| format!("osd.{} ({})", osd.id, osd.device_class));
     let summary = say!(
-        "pool {} lacks a copy: its rule takes only OSDs of device class {}, but {} has none, only {}",
+        "pool {} is missing a replica: its rule uses only OSDs of device class {}, but {} has none, only {}",
         pool.pool_name,
         wanted,
         bucket,
         listed(classes())
     );
     let remedy = Remedy::proved(say!(
-        "if one of these OSDs has a disk of class {}, give the OSD that class again (Ceph guesses it when an OSD is recreated); Ceph then makes the missing copies. Otherwise add such a disk on {}, or set another deviceClass in the resource that owns the pool",
+        "if one of these OSDs has a disk of class {}, set that class on the OSD again (Ceph guesses it when an OSD is recreated); Ceph then creates the missing replicas. Otherwise add such a disk on {}, or set a different deviceClass in the resource that owns the pool",
         wanted,
         bucket
     ));
@@ -259,28 +259,28 @@ fn unplaceable(
     let (summary, remedy) = if pool.erasure_code_profile.is_empty() {
         (
             say!(
-                "pool {} stays undersized even with healthy OSDs: it needs {} copies, each on a different {}, but its rule finds room for {}",
+                "pool {} stays undersized even with healthy OSDs: it needs {} replicas, each on a different {}, but its rule can place only {}",
                 name,
                 size,
                 domain,
                 copies
             ),
             say!(
-                "add OSDs on more buckets of kind {}, or give the pool fewer copies or another failure domain in the resource that owns it",
+                "add OSDs in more buckets of type {}, or give the pool fewer replicas or a different failure domain in the resource that owns it",
                 domain
             ),
         )
     } else {
         (
             say!(
-                "pool {} is erasure coded into {} chunks, each for a different {}, but its rule finds room for {}",
+                "pool {} is erasure coded into {} chunks, each on a different {}, but its rule can place only {}",
                 name,
                 size,
                 domain,
                 copies
             ),
             say!(
-                "add OSDs on more buckets of kind {}. Or make the pool anew, as its chunks cannot be changed: with fewer dataChunks and codingChunks, or with failureDomain: osd, in the resource that owns it",
+                "add OSDs in more buckets of type {}. Or recreate the pool, as its chunks cannot be changed: with fewer dataChunks and codingChunks, or with failureDomain: osd, in the resource that owns it",
                 domain
             ),
         )
@@ -311,23 +311,23 @@ fn with_fewer_copies(facts: &Facts<'_>, pool: &Pool, copies: usize, finding: Fin
         // An owner that was not seen would write its own size back.
         None => return Ok(finding),
     };
-    let remedy = finding.remedy.clone().step(Command::disrupts(command).when(format!("if {copies} copies are enough")));
+    let remedy = finding.remedy.clone().step(Command::disrupts(command).when(format!("if {copies} replicas are enough")));
     Ok(Finding { remedy, ..finding })
 }
 
 /// The pool stops with the first OSD that does.
 fn strict(cluster: &Cluster, pool: &Pool, stops: bool) -> Finding {
     let summary = say!(
-        "pool {} serves only while all {} copies are there: its min_size equals its size, so no OSD of it is ok to stop",
+        "pool {} serves I/O only while all {} replicas are up: its min_size equals its size, so none of its OSDs is ok to stop",
         pool.pool_name,
         pool.size
     );
     let lower = ceph_command(cluster, &format!("osd pool set {} min_size {}", quoted(&pool.pool_name), pool.size - 1));
-    let remedy = Remedy::proved(say!("lower min_size by one, unless somebody wants it so"));
+    let remedy = Remedy::proved(say!("lower min_size by one, unless this is intentional"));
     let remedy = if pool.size > 2 {
         remedy.step(Command::changes(lower))
     } else {
-        remedy.step(Command::destroys(lower).when("if writes to a single copy are acceptable"))
+        remedy.step(Command::destroys(lower).when("if writes to a single replica are acceptable"))
     };
     let severity = if stops { Severity::Warning } else { Severity::Info };
     finding(cluster, pool, severity, summary, remedy, &[format!("size {}, min_size {}", pool.size, pool.min_size)])

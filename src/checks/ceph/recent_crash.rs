@@ -12,21 +12,21 @@ use crate::shell::Command;
 
 check! {
     /// # What it looks at
-    /// The health codes RECENT_CRASH and RECENT_MGR_MODULE_CRASH: crash reports of the last two weeks that nobody has
-    /// archived, by daemon, and when the newest was written. Crashes are over once the daemon is Ready in a new pod, or
-    /// its crash loop has stopped.
+    /// The health codes RECENT_CRASH and RECENT_MGR_MODULE_CRASH: unarchived crash reports from the last two weeks, by
+    /// daemon, and when the newest was written. The crashes count as over once the daemon is Ready in a new pod, or its
+    /// crash loop has stopped.
     ///
     /// # Why it matters
-    /// A crash within the last day may be happening still. An older one of a daemon that has been well since is only
-    /// a reminder, and keeps the cluster in HEALTH_WARN until somebody archives it: that is information.
+    /// A crash within the last day may still be recurring. An older crash of a daemon that has been healthy since is
+    /// only a reminder, and keeps the cluster in HEALTH_WARN until someone archives it: that is informational.
     ///
     /// # Confirm by hand
     /// `ceph crash ls-new`, `ceph crash info <id>`.
     ///
     /// # Fix
     /// Read the report (its `backtrace` and `assert_msg`), search Ceph's tracker for the assertion, then archive it.
-    /// `kubectl rookdoctor fix CEPH013` archives the reports of one daemon, if the last crash is a day old, or an hour
-    /// and the daemon is well. An archived report cannot be made new again; it stays readable for a year.
+    /// `kubectl rookdoctor fix CEPH013` archives the reports of one daemon if the last crash is a day old, or an hour
+    /// old and the daemon is healthy. A report cannot be unarchived; it stays readable for a year.
     ///
     /// # References
     /// Ceph: health code RECENT_CRASH, "Crash Module" (`mgr/crash/warn_recent_interval`, two weeks).
@@ -54,7 +54,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             daemons.entry(crash.daemon).or_default().push(crash);
         }
         let remedy = || {
-            Remedy::guided(say!("read the report and archive it once it is understood"))
+            Remedy::guided(say!("read the report and archive it once you understand it"))
                 .step(
                     Command::reads(ceph_command(cluster, "crash info <id>"))
                         .when("to read them, with an id that ceph crash ls lists"),
@@ -76,9 +76,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             let of_module = crashes.first().is_some_and(|crash| crash.module.is_some());
             let who = if of_module { say!("{} (modules)", daemon) } else { say!("{}", daemon) };
             let summary = if crashes.len() == 1 {
-                say!("{} crashed, and nobody has looked at the report", who)
+                say!("{} crashed, and the report has not been reviewed", who)
             } else {
-                say!("{} crashed {} times, and nobody has looked at the reports", who, crashes.len())
+                say!("{} crashed {} times, and the reports have not been reviewed", who, crashes.len())
             };
             let quotes = crashes.iter().rev().take(3).map(|it| Evidence::ceph("health detail", it.text).at(it.at));
             let settled = last.is_some_and(|at| facts.now().duration_since(at) > SETTLED);

@@ -15,25 +15,26 @@ use crate::shell::Command;
 
 check! {
     /// # What it looks at
-    /// CephObjectStores with a `securePort`: the kubelet's words that the TLS Secret of a gateway does not exist or
-    /// lacks a key, what a gateway that is not Ready says of its certificate, and `x509:` errors of the operator
-    /// about the store's own address, in events and in its log of the last twenty minutes. In the log of a gateway that serves:
-    /// clients that refuse its certificate. Secrets are not read, so a certificate that nobody has refused yet is not seen.
+    /// CephObjectStores with a `securePort`: kubelet messages that a gateway's TLS Secret does not exist or lacks a
+    /// key, what a gateway that is not Ready logs about its certificate, and the operator's `x509:` errors for the
+    /// store's own address, in events and in the last twenty minutes of its log. In the log of a working gateway:
+    /// clients that reject its certificate. Secrets are not read, so a certificate that nothing has rejected yet goes
+    /// unnoticed.
     ///
     /// # Why it matters
-    /// Without its Secret a gateway does not start. With a certificate that has expired, that is for another name or
-    /// of an authority that the operator does not know, the gateway runs, yet the operator makes no users and no
-    /// buckets, and clients that check certificates are refused.
+    /// Without its Secret a gateway does not start. With a certificate that has expired, is for another name, or comes
+    /// from a CA that the operator does not trust, the gateway runs, but the operator creates no users or buckets, and
+    /// clients that verify certificates cannot connect.
     ///
     /// # Confirm by hand
     /// `openssl s_client -connect <gateway>:443 -servername rook-ceph-rgw-<store>.<ns>.svc </dev/null | openssl x509
     /// -noout -dates -ext subjectAltName`.
     ///
     /// # Fix
-    /// Put the right certificate into the Secret that `spec.gateway.sslCertificateRef` names: `tls.crt` and `tls.key`
-    /// in one of type kubernetes.io/tls, else `cert` in an Opaque one. It must be valid for
-    /// `rook-ceph-rgw-<store>.<ns>.svc`; for an authority of your own name its bundle in `caBundleRef`. Restart the
-    /// gateways afterwards: they read the files at their start.
+    /// Put the right certificate in the Secret that `spec.gateway.sslCertificateRef` names: `tls.crt` and `tls.key` in
+    /// one of type kubernetes.io/tls, or `cert` in an Opaque one. It must be valid for
+    /// `rook-ceph-rgw-<store>.<ns>.svc`; for a private CA, name its bundle in `caBundleRef`. Restart the gateways
+    /// afterwards: they read the files at startup.
     ///
     /// # References
     /// Rook: CRDs/Object-Storage/ceph-object-store-crd, "Gateway Settings"; issues 8993, 14393 and 15225. Ceph:

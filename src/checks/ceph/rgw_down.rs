@@ -13,27 +13,26 @@ use crate::shell::Command;
 
 check! {
     /// # What it looks at
-    /// The RGW pods of every CephObjectStore that Rook runs gateways for: none at all, or not Ready for longer
-    /// than a start takes; what the gateway last said of its start; and the CephObjectZone that the store
-    /// names, if nothing was deployed; or whether Ceph refuses a pool of the store, as its OSDs would have too many
-    /// placement groups. A store on its way out, one that is younger than a quarter of an hour,
-    /// and one whose gateways run elsewhere (`externalRgwEndpoints`) are left alone.
+    /// The RGW pods of every CephObjectStore that Rook runs gateways for: none at all, or not Ready for longer than a
+    /// normal startup; the gateway's last startup messages; and, if nothing was deployed, the CephObjectZone that the
+    /// store names; or whether Ceph rejects one of the store's pools because its OSDs would have too many placement
+    /// groups. A store that is being deleted, is less than fifteen minutes old, or whose gateways run elsewhere
+    /// (`externalRgwEndpoints`) is ignored.
     ///
     /// # Why it matters
-    /// The gateway is the only way to objects: without one every S3 and Swift request fails, and buckets can be
-    /// neither made nor deleted. A gateway that waits for placement groups or monitors never becomes Ready, as
-    /// it reads its realm and zone from pools of Ceph first.
+    /// The gateway is the only path to objects: without one, every S3 and Swift request fails, and buckets can be
+    /// neither created nor deleted. A gateway that is waiting for placement groups or monitors never becomes Ready, as
+    /// it first reads its realm and zone from Ceph pools.
     ///
     /// # Confirm by hand
-    /// `kubectl -n <ns> get cephobjectstore,pods -l app=rook-ceph-rgw`,
-    /// `kubectl -n <ns> get endpoints rook-ceph-rgw-<store>`, and the log of container `rgw`. Whether zones of a
-    /// multisite follow each other is not observable here: `radosgw-admin sync status` in the toolbox. Ceph 19.2.6 and
-    /// 20.2.4 refuse the requests between zones without `rgw_sigv4_insecure=true` and `rgw_s3_client_max_sig_ver=2`
-    /// (tracker 79698).
+    /// `kubectl -n <ns> get cephobjectstore,pods -l app=rook-ceph-rgw`, `kubectl -n <ns> get endpoints
+    /// rook-ceph-rgw-<store>`, and the log of container `rgw`. Whether multisite zones are in sync is not observable
+    /// here: run `radosgw-admin sync status` in the toolbox. Ceph 19.2.6 and 20.2.4 reject requests between zones
+    /// without `rgw_sigv4_insecure=true` and `rgw_s3_client_max_sig_ver=2` (tracker 79698).
     ///
     /// # Fix
-    /// Bring the pods back, by the reason that the finding quotes from their events and log. If no gateway was ever deployed,
-    /// follow the operator's error about the store, and give it the zone that it names.
+    /// Bring the pods back, based on the reason that the finding quotes from their events and log. If no gateway was
+    /// ever deployed, follow up on the operator's error about the store, and provide the zone that it names.
     ///
     /// # References
     /// Rook: CRDs/Object-Storage/ceph-object-store-crd, ceph-object-multisite. Ceph: src/rgw/rgw_appmain.cc,
@@ -53,7 +52,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     });
     let stores: Vec<&ObjectStore> = stores.collect();
     if stores.is_empty() {
-        return Ok(Answered::NotApplicable("Rook runs no gateway of an object store"));
+        return Ok(Answered::NotApplicable("Rook runs no object store gateway"));
     }
     let (services, blind) = serving(facts, rows, |row| lettered(row, "rook-ceph-rgw-"))?;
     // The operator comes to object stores when monitors, mgr and OSDs are there.
@@ -74,9 +73,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 fn down(facts: &Facts<'_>, store: &ObjectStore, gateways: &Serving<'_>) -> Result<Option<Finding>, Gap> {
     let (name, how) = (&store.metadata.name, gateways.how());
     let (severity, summary) = match gateways.well {
-        0 => (Severity::Critical, say!("object store {} is not served: {}", name, how)),
+        0 => (Severity::Critical, say!("object store {} is not serving: {}", name, how)),
         well => {
-            (Severity::Warning, say!("{} of {} gateways of object store {} serve: {}", well, gateways.pods, name, how))
+            (Severity::Warning, say!("{} of {} gateways of object store {} are serving: {}", well, gateways.pods, name, how))
         }
     };
     let finding = gateways.finding(severity, Some(ObjectRef::of::<ObjectStore>(&store.metadata)), summary);
@@ -94,7 +93,7 @@ fn absent(facts: &Facts<'_>, store: &ObjectStore) -> Result<Finding, Gap> {
     let deployment = format!("rook-ceph-rgw-{name}-a");
     let finding = if let Some(refused) = pg_limit::of_store(facts, name)? {
         let summary = say!(
-            "object store {} has no gateway: Ceph refuses one of its pools, as the OSDs would have too many placement groups",
+            "object store {} has no gateway: Ceph rejects one of its pools, as the OSDs would have too many placement groups",
             name
         );
         let finding = Finding::critical(object.clone(), summary, pg_limit::remedy(facts.cluster()?));
@@ -103,7 +102,7 @@ fn absent(facts: &Facts<'_>, store: &ObjectStore) -> Result<Finding, Gap> {
         let summary =
             say!("object store {} has no gateway: its zone {} does not exist as a CephObjectZone", name, zone);
         let other = r#"--type merge -p '{"spec":{"zone":{"name":"<zone>"}}}'"#;
-        let remedy = Remedy::guided(say!("create the CephObjectZone {}, or name the right one in spec.zone", zone))
+        let remedy = Remedy::guided(say!("create CephObjectZone {}, or set the correct one in spec.zone", zone))
             .step(
                 Command::disrupts(format!("kubectl -n {ns} patch cephobjectstore {name} {other}"))
                     .when("if the name is wrong"),

@@ -38,14 +38,14 @@ pub(crate) fn explain(facts: &Facts<'_>, error: &str, finding: Finding) -> Resul
     let idle: Vec<&CrushRule> = rules.iter().filter(idle).collect();
     let cluster = facts.cluster()?;
     let summary = say!(
-        "{}, because Ceph holds at most {} CRUSH rules and has {} now, {} of which no pool uses",
+        "{}, because Ceph allows at most {} CRUSH rules and has {} now, {} of them unused by any pool",
         finding.summary.clone(),
         MOST,
         rules.len(),
         idle.len()
     );
     let remedy = Remedy::proved(say!(
-        "delete CRUSH rules that no pool uses: Rook makes one for each pool, and leaves it when the pool goes or takes another. The operator then goes on by itself"
+        "delete CRUSH rules that no pool uses: Rook creates one per pool, and leaves it behind when the pool is deleted or switches rules. The operator then continues automatically"
     ));
     let remedy = idle.iter().take(SHOWN).fold(remedy, |remedy, rule| {
         remedy.step(Command::changes(ceph_command(cluster, &format!("osd crush rule rm {}", quoted(&rule.rule_name)))))

@@ -62,14 +62,14 @@ pub(super) fn lettered<'s>(row: &'s PodRow, prefix: &str) -> Option<&'s str> {
 /// A service without any pod, which somebody may have switched off. What the operator says of it is read on.
 pub(super) fn without_pod(facts: &Facts<'_>, ns: &str, deployment: &str) -> Result<(Remedy, Option<Evidence>), Gap> {
     let scale = format!("kubectl -n {ns} scale deployment {deployment} --replicas=1");
-    let start = Remedy::guided(say!("scale the Deployment {} up again, if it was not stopped on purpose", deployment));
+    let start = Remedy::guided(say!("scale Deployment {} back up, unless it was stopped on purpose", deployment));
     let read = optional(facts.object::<Deployment>(ns, deployment))?;
     let replicas = read.flatten().map(|it| it.spec.replicas.unwrap_or(1));
     let remedy = match (read, replicas) {
         (None, _) => start.step(Command::changes(scale).when("if it is scaled to 0")),
         (_, Some(0)) => start.step(Command::changes(scale).when("if no maintenance is going on")),
         _ => Remedy::advice(say!(
-            "repair what keeps the Deployment {} from being made, or from making its pod",
+            "fix what keeps Deployment {} from being created, or from creating its pod",
             deployment
         )),
     };
@@ -88,7 +88,7 @@ impl Serving<'_> {
             [Some(Evidence::pod_row(row, &row.ns)), crashing(pod).map(|status| status_evidence(pod, status))]
         });
         let remedy =
-            Remedy::advice(say!("repair what keeps the pods from being Ready; they then serve again by themselves"));
+            Remedy::advice(say!("fix what keeps the pods from becoming Ready; they then resume serving automatically"));
         let finding = Finding::new(severity, objects.next()?, summary, remedy).also(objects).at(places.flatten());
         let since = self.down.iter().filter_map(|(_, pod)| pod.unready_since()).min();
         (!self.down.is_empty()).then(|| finding.since(since).evidence(lines.flatten()))
@@ -98,7 +98,7 @@ impl Serving<'_> {
     pub fn how(&self) -> Listed {
         let one = |(row, pod): &(&PodRow, &Pod)| match crashing(pod) {
             Some(_) => say!("{} crashes", row.name),
-            None if !row.placed => say!("{} finds no node", row.name),
+            None if !row.placed => say!("{} cannot be scheduled", row.name),
             None => say!("{} is not Ready", row.name),
         };
         listed(self.down.iter().map(one))

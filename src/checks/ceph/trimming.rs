@@ -27,10 +27,10 @@ pub(super) fn explain(facts: &Facts<'_>, health: &Health, finding: Finding) -> R
     let cluster = facts.cluster()?;
     let broken = finding.summary.clone();
     if let Some(flags) = health.checks.get("OSDMAP_FLAGS").filter(|it| it.summary.message.contains(FLAG)) {
-        let remedy = Remedy::proved(say!("unset the flag {}: the space is then freed by itself", FLAG)).step(
+        let remedy = Remedy::proved(say!("unset the {} flag: the space is then freed automatically", FLAG)).step(
             Command::changes(ceph_command(cluster, &format!("osd unset {FLAG}"))).when("when the maintenance is over"),
         );
-        let summary = say!("{}, because the flag {} forbids it", broken, FLAG);
+        let summary = say!("{}, because the {} flag blocks it", broken, FLAG);
         let flags = Evidence::ceph("health detail", &flags.summary.message);
         return Ok(Finding { summary, remedy, has_reason: true, ..finding }.evidence([flags]));
     }
@@ -38,11 +38,11 @@ pub(super) fn explain(facts: &Facts<'_>, health: &Health, finding: Finding) -> R
         return tuned::blamed(facts, CODE, broken, None, finding);
     };
     let summary = say!(
-        "{}, because trimming stands still: all PGs are clean, and none removes deleted snapshots or waits to",
+        "{}, because trimming has stalled: all PGs are clean, and none is trimming deleted snapshots or waiting to",
         broken
     );
     let remedy = Remedy::proved(say!(
-        "let the PGs with a queue peer anew (ceph pg repeer), or restart the OSDs one by one, each time with all PGs clean: they then go on trimming. Upgrade Ceph to the newest patch release, as it is a bug if they stop again"
+        "re-peer the PGs that have a queue (ceph pg repeer), or restart the OSDs one at a time, with all PGs clean each time: they then resume trimming. Upgrade Ceph to the latest patch version, as it is a bug if they stall again"
     ));
     let repeer = longest(&finding).map(|pg| ceph_command(cluster, &format!("pg repeer {pg}")));
     let remedy = remedy.steps(repeer.map(Command::disrupts));

@@ -239,12 +239,12 @@ fn told(facts: &Facts<'_>, broken: Text, found: &[Blamed<'_>], finding: Finding)
     let ways = by.iter().map(|((unlike, by), those)| {
         let options = listed(those.iter().map(|one| &one.choice.option));
         match (unlike, by) {
-            (true, By::Cluster) => say!("move {} to spec.cephConfig.global of the CephCluster, so that all daemons reckon with one value", options),
-            (true, By::Ceph) => say!("set {} for all daemons (global), so that they reckon with one value", options),
-            (true, By::File) => say!("move {} to the section [global] of the ConfigMap {}, and restart the daemons", options, OVERRIDE),
-            (false, By::Cluster) => say!("take {} out of spec.cephConfig of the CephCluster, and then out of Ceph, as Rook leaves there what it once set: the default counts again at once", options),
-            (false, By::Ceph) => say!("take {} out of Ceph's settings: the default counts again at once", options),
-            (false, By::File) => say!("take {} out of the ConfigMap {}, and restart the daemons one by one: the default then counts again", options, OVERRIDE),
+            (true, By::Cluster) => say!("move {} to spec.cephConfig.global in the CephCluster, so that all daemons use the same value", options),
+            (true, By::Ceph) => say!("set {} for all daemons (global), so that they use the same value", options),
+            (true, By::File) => say!("move {} to the [global] section of ConfigMap {}, and restart the daemons", options, OVERRIDE),
+            (false, By::Cluster) => say!("remove {} from spec.cephConfig in the CephCluster, and then from Ceph, as Rook does not unset what it once set: the default applies again immediately", options),
+            (false, By::Ceph) => say!("remove {} from the Ceph config: the default applies again immediately", options),
+            (false, By::File) => say!("remove {} from ConfigMap {}, and restart the daemons one at a time: the default then applies again", options, OVERRIDE),
         }
     });
     let mut remedy = Remedy::proved(say!("{}", clauses(ways)));
@@ -288,7 +288,7 @@ fn told(facts: &Facts<'_>, broken: Text, found: &[Blamed<'_>], finding: Finding)
     let summary = match found {
         [one] if one.other.is_some() => say!("{}, because {}", broken, one.why()),
         [one] => say!("{}, probably because {}", broken, one.why()),
-        _ => say!("{}, probably because {}. Beside that, {}", broken, found[0].why(), listed(beside)),
+        _ => say!("{}, probably because {}. In addition, {}", broken, found[0].why(), listed(beside)),
     };
     // Two values that disagree are a proof. A value that may harm is not.
     let support = if matches!(found, [one] if one.other.is_some()) { Support::Observed } else { Support::Inferred };

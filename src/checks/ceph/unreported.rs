@@ -30,13 +30,13 @@ pub(super) fn explain(
     }
     let nodes: BTreeSet<&str> = running.iter().map(|row| row.node.as_str()).collect();
     let summary = say!(
-        "{}, probably because {} on {} cannot be reached: all OSDs are up, but the mgr gets no reports of these PGs",
+        "{}, probably because {} on {} cannot be reached: all OSDs are up, but the mgr gets no reports for these PGs",
         finding.summary,
         names(primaries.iter().copied()),
         listed(nodes.iter().copied())
     );
     let remedy = Remedy::proved(say!(
-        "test the network of {}: the firewall must let ports 6800 to 7568 through, and the MTU must be the same on all links. If the network is healthy, fail the mgr over",
+        "test the network on {}: the firewall must allow ports 6800 to 7568, and the MTU must be the same on all links. If the network is healthy, fail over the mgr",
         listed(nodes.iter().copied())
     ))
     .step(Command::reads("kubectl rookdoctor probe"))

@@ -9,20 +9,20 @@ use crate::shell::Command;
 
 check! {
     /// # What it looks at
-    /// The mutes of `ceph health detail`: which codes, until when, whether they are sticky, and whether the code is
-    /// raised right now.
+    /// The mutes in `ceph health detail`: which codes, until when, whether they are sticky, and whether the code is
+    /// currently raised.
     ///
     /// # Why it matters
-    /// A muted code does not count: the cluster says HEALTH_OK, whatever is behind it. That is somebody's decision,
-    /// so it is information; but who looks for a fault should know what the colour hides. A mute that is not sticky
-    /// ends by itself when the code clears or becomes worse; Rook sets sticky ones by
+    /// A muted code does not count: the cluster reports HEALTH_OK, whatever is behind it. That is someone's decision,
+    /// so it is informational; but anyone troubleshooting should know what the status hides. A non-sticky mute ends
+    /// automatically when the code clears or gets worse; Rook sets sticky ones through
     /// `spec.healthCheck.muteHealthWarning`.
     ///
     /// # Confirm by hand
     /// `ceph health detail`, the lines with (MUTED).
     ///
     /// # Fix
-    /// `ceph health unmute <code>`, or take it out of the CephCluster if it is there.
+    /// `ceph health unmute <code>`, or remove it from the CephCluster if it is set there.
     ///
     /// # References
     /// Ceph: "Muting Health Checks". Rook: CRDs/Cluster, `healthCheck`.
@@ -38,11 +38,11 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     }
     let told: Vec<Text> = health.mutes.iter().map(|mute| told(mute, health)).collect();
     let summary = if health.mutes.iter().any(|mute| hides_an_error(mute, health)) {
-        say!("muted health codes hide what is broken now: {}", clauses(&told))
+        say!("muted health codes are hiding current problems: {}", clauses(&told))
     } else {
         say!("health codes are muted: {}", clauses(&told))
     };
-    let remedy = Remedy::advice(say!("unmute what should show again"));
+    let remedy = Remedy::advice(say!("unmute the codes that should be visible again"));
     let plain =
         |mute: &&Mute| mute.code.bytes().all(|byte| byte.is_ascii_uppercase() || byte.is_ascii_digit() || byte == b'_');
     let remedy = health.mutes.iter().filter(plain).take(4).fold(remedy, |remedy, mute| {
@@ -57,16 +57,16 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 fn told(mute: &Mute, health: &Health) -> Text {
     let how = match (mute.ttl.is_empty(), mute.sticky) {
         (true, false) => say!("without end"),
-        (true, true) => say!("without end, sticky"),
+        (true, true) => say!("no expiry, sticky"),
         (false, false) => say!("until {}", mute.ttl),
         (false, true) => say!("until {}, sticky", mute.ttl),
     };
     match health.checks.get(&mute.code) {
         Some(check) => {
             let message = &check.summary.message;
-            say!("{} ({}, raised now as {}: {})", mute.code, how, check.severity, message)
+            say!("{} ({}, currently raised as {}: {})", mute.code, how, check.severity, message)
         }
-        None => say!("{} ({}, not raised now)", mute.code, how),
+        None => say!("{} ({}, not currently raised)", mute.code, how),
     }
 }
 

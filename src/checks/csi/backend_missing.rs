@@ -18,22 +18,22 @@ const PATIENCE: SignedDuration = SignedDuration::from_mins(5);
 
 check! {
     /// # What it looks at
-    /// StorageClasses of this CephCluster that a Pending claim names: their `pool`, `dataPool` and `fsName`
-    /// against the pools and filesystems that Ceph has (`ceph osd pool ls detail`, `ceph fs dump`), and, for one
-    /// that is absent, the CephBlockPool or CephFilesystem that should have made it. Ceph is asked on this
-    /// suspicion only. Subvolume groups are not observable this way: `ceph fs subvolumegroup ls <fs>`.
+    /// StorageClasses of this CephCluster that a Pending PVC names: their `pool`, `dataPool` and `fsName` compared with
+    /// the pools and filesystems that Ceph has (`ceph osd pool ls detail`, `ceph fs dump`), and, for a missing one, the
+    /// CephBlockPool or CephFilesystem that should have created it. Ceph is queried only when this is suspected.
+    /// Subvolume groups are not observable this way: `ceph fs subvolumegroup ls <fs>`.
     ///
     /// # Why it matters
-    /// No claim of such a class can be provisioned: the events say `pool not found`, or only `rados: ret=-2`.
+    /// No PVC of such a class can be provisioned: the events show `pool not found`, or only `rados: ret=-2`.
     ///
     /// # Confirm by hand
-    /// `kubectl get storageclass <name> -o jsonpath='{.parameters}'`, `ceph osd pool ls`, `ceph fs ls`. Also
-    /// `ceph fs subvolumegroup ls <fs>`, which must name `csi` or the group that the configuration gives.
+    /// `kubectl get storageclass <name> -o jsonpath='{.parameters}'`, `ceph osd pool ls`, `ceph fs ls`. Also `ceph fs
+    /// subvolumegroup ls <fs>`, which must list `csi` or the configured group.
     ///
     /// # Fix
-    /// If the name is misspelt recreate the class, as its parameters cannot be changed. If a custom resource
-    /// asks for it, the operator has not made it: follow the phase of that resource. A CephFilesystem names its
-    /// data pools `<filesystem>-<name>`, or `<filesystem>-data0` where the pool has no name.
+    /// If the name is misspelled, recreate the class, as its parameters cannot be changed. If a custom resource defines
+    /// it, the operator has not created it: check the phase of that resource. A CephFilesystem names its data pools
+    /// `<filesystem>-<name>`, or `<filesystem>-data0` if the pool has no name.
     ///
     /// # References
     /// Rook: Storage-Configuration/Shared-Filesystem-CephFS/filesystem-storage, CRDs/Block-Storage.
@@ -135,31 +135,31 @@ fn finding(
     };
     let there = there.join(", ");
     let summary = if is_pool {
-        say!("{} names the pool {}, which does not exist in Ceph: its claims stay Pending", object, name)
+        say!("{} references pool {}, which does not exist in Ceph: its PVCs stay Pending", object, name)
     } else {
-        say!("{} names the filesystem {}, which does not exist in Ceph: its claims stay Pending", object, name)
+        say!("{} references filesystem {}, which does not exist in Ceph: its PVCs stay Pending", object, name)
     };
     let others = if fitting.is_empty() { String::new() } else { format!(" ({})", fitting.join(", ")) };
     let new_class = match filesystem {
         Some(filesystem) => say!(
-            "recreate the StorageClass with a data pool of the filesystem {}{}, as its parameters cannot be changed; or add the pool to dataPools of the CephFilesystem, which puts its own name before that of the pool",
+            "recreate the StorageClass with a data pool of filesystem {}{}, as its parameters are immutable; or add the pool to dataPools in the CephFilesystem, which prefixes the pool name with its own",
             filesystem,
             others
         ),
         None if is_pool => say!(
-            "make the pool {}, as a CephBlockPool of this name; or recreate the StorageClass with one that exists{}, as its parameters cannot be changed",
+            "create pool {} as a CephBlockPool with that name; or recreate the StorageClass with one that exists{}, as its parameters are immutable",
             name,
             others
         ),
         None => say!(
-            "make the filesystem {}, as a CephFilesystem of this name; or recreate the StorageClass with one that exists{}, as its parameters cannot be changed",
+            "create filesystem {} as a CephFilesystem with that name; or recreate the StorageClass with one that exists{}, as its parameters are immutable",
             name,
             others
         ),
     };
     let remedy = match asked {
         Some((resource, _)) => {
-            Remedy::advice(say!("repair what keeps the operator from making what {} asks for", resource))
+            Remedy::advice(say!("fix what keeps the operator from creating what {} specifies", resource))
         }
         None if fitting.is_empty() => Remedy::proved(new_class)
             .step(Command::reads(format!("kubectl get storageclass {0} -o yaml > {0}.yaml", class.metadata.name))),

@@ -36,7 +36,7 @@ pub(super) fn explain(facts: &Facts<'_>, row: &VolumeRow, said: &str, finding: F
     let (Some(ns), Some(name)) = (named("namespace"), named("name")) else { return Ok(finding) };
     let secret = format!("{ns}/{name}");
     let summary = say!(
-        "the static volume {} ({}) cannot be mounted: its Secret {} lacks the keys userID and userKey",
+        "static volume {} ({}) cannot be mounted: its Secret {} is missing the keys userID and userKey",
         row.name,
         row.claim,
         secret.clone()
@@ -45,14 +45,14 @@ pub(super) fn explain(facts: &Facts<'_>, row: &VolumeRow, said: &str, finding: F
     let remedy = if name.starts_with("rook-csi-") {
         let renamed = quoted(&format!(r"s/^  admin(ID|Key):/  user\1:/; s/^  name: .*/  name: {copy}/"));
         Remedy::proved(say!(
-            "Create a copy of the Secret, {}, with userID and userKey in place of adminID and adminKey: the operator overwrites its own. Then recreate the PersistentVolume with the copy as nodeStageSecretRef, which cannot be changed; with the reclaim policy Retain its data stays in Ceph",
+            "Create a copy of the Secret, {}, with userID and userKey instead of adminID and adminKey: the operator overwrites its own. Then recreate the PersistentVolume with the copy as nodeStageSecretRef, which is immutable; with reclaim policy Retain its data stays in Ceph",
             copy
         ))
         .step(Command::changes(format!("kubectl -n {ns} get secret {} -o yaml | sed -E {renamed} | kubectl create -f -", quoted(name))))
         .step(Command::reads(format!("kubectl get pv {0} -o yaml > {0}.yaml", row.name)))
     } else {
         let keys = r#"'{"stringData":{"userID":"<user>","userKey":"<key>"}}'"#;
-        Remedy::proved(say!("Add userID and userKey to the Secret; the kubelet tries again by itself")).step(
+        Remedy::proved(say!("Add userID and userKey to the Secret; the kubelet retries automatically")).step(
             Command::changes(format!("kubectl -n {ns} patch secret {} -p {keys}", quoted(name)))
                 .when("with the Ceph user, without client., and its key"),
         )

@@ -100,14 +100,14 @@ impl Clash<'_> {
     pub fn without_liveness(&self, ns: &str, version: Option<Version>) -> Remedy {
         let summary = match version {
             Some(version) if version >= (1, 20, 0) => say!(
-                "take `liveness` out of the Drivers and the OperatorConfig, or take the controller plugins off the host network: a Driver has one metrics port for both its plugins"
+                "remove `liveness` from the Drivers and the OperatorConfig, or move the controller plugins off the host network: a Driver has one metrics port for both its plugins"
             ),
             Some(version) if version >= (1, 18, 3) => say!(
-                "take `liveness` out of the Drivers: Rook v1.18.3 and later does not set it, so what is there was left or set by hand"
+                "remove `liveness` from the Drivers: Rook v1.18.3 and later does not set it, so it is a leftover or was set manually"
             ),
             _ => {
                 let remedy = Remedy::proved(say!(
-                    "upgrade Rook to v1.18.3 or later, which no longer sets `liveness` on the Drivers. Until then take the controller plugins off the host network (ROOK_ENFORCE_HOST_NETWORK), but only if pods reach monitors and OSDs from the pod network: this moves every other pod of Rook as well. Do not edit a Driver: Rook overwrites it"
+                    "upgrade Rook to v1.18.3 or later, which no longer sets `liveness` on the Drivers. Until then, move the controller plugins off the host network (ROOK_ENFORCE_HOST_NETWORK), but only if monitors and OSDs are reachable from the pod network: this moves every other Rook pod as well. Do not edit a Driver: Rook overwrites it"
                 ));
                 let remedy = remedy.step(upgrade(ns, "<release>").when("by Rook's upgrade guide, to v1.18.3 or later"));
                 return self.off_host_network(remedy, ns, version);
@@ -122,7 +122,7 @@ impl Clash<'_> {
     pub fn names(&self) -> Listed {
         let mut names: Vec<Text> = self.listeners.iter().map(|listener| say!("{}", listener.object())).collect();
         if names.len() == 1 {
-            names.push(say!("something that no DaemonSet and no CSI Deployment shows"));
+            names.push(say!("something not visible in any DaemonSet or CSI Deployment"));
         }
         listed(names)
     }
@@ -140,7 +140,7 @@ impl Clash<'_> {
         let least = controllers.len();
         Ok((least <= fit).then(|| {
             say!(
-                "{} pods want port {}, {} nodes can take them, and no node can take two: with controllerPlugin.replicas: 1 in the Drivers there would be only {}, which is few enough, but no standby",
+                "{} pods need port {}, {} nodes can run them, and no node can run two: with controllerPlugin.replicas: 1 in the Drivers there would be only {}, which fits but leaves no standby",
                 pods,
                 self.port,
                 fit,
@@ -198,28 +198,28 @@ impl Clash<'_> {
         let nodes = if nodes.is_empty() { listed([say!("some nodes")]) } else { listed(nodes) };
         match worst {
             Loss::Mounts => say!(
-                "port {} of the host is wanted by {}: the node plugin cannot start on {}, where no volume of {} can be mounted",
+                "host port {} is requested by {}: the node plugin cannot start on {}, where no volume of {} can be mounted",
                 port,
                 names,
                 nodes,
                 self.drivers(worst)
             ),
             Loss::Volumes => say!(
-                "port {} of the host is wanted by {}: no volume of {} can be created, deleted, resized or attached",
+                "host port {} is requested by {}: no volume of {} can be created, deleted, resized or attached",
                 port,
                 names,
                 self.drivers(worst)
             ),
-            Loss::Pods => say!("port {} of the host is wanted by {}: some of their pods cannot start", port, names),
+            Loss::Pods => say!("host port {} is requested by {}: some of their pods cannot start", port, names),
             Loss::Sidecars => say!(
-                "port {} of the host is wanted by {}: container {} cannot bind on {}; volumes still work",
+                "host port {} is requested by {}: container {} cannot bind on {}; volumes still work",
                 port,
                 names,
                 listed(self.victims().map(|(listener, _)| listener.container).collect::<BTreeSet<_>>()),
                 nodes
             ),
             Loss::Nothing => say!(
-                "port {} of the host is wanted by {}, which share {}: the one that starts second cannot bind",
+                "host port {} is requested by {}, which share {}: whichever starts second cannot bind",
                 port,
                 names,
                 nodes

@@ -53,10 +53,10 @@ fn finding(class: &str, claims: &[&Claim], count: usize, ceph: &[&str]) -> Optio
         class
     );
     let remedy = if ceph.is_empty() {
-        Remedy::proved(say!("Create the StorageClass {}: the claims are served as soon as it is there", class))
+        Remedy::proved(say!("Create StorageClass {}: the PVCs are provisioned as soon as it exists", class))
     } else {
         Remedy::proved(say!(
-            "Name a StorageClass that exists, such as {}, where the claim is defined (chart values, manifest). Then delete the waiting claim, so that it is recreated: it holds no data. If {} is the right class, install what provides it: the claims are then provisioned",
+            "Specify an existing StorageClass, such as {}, where the PVC is defined (chart values, manifest). Then delete the pending PVC so that it is recreated: it holds no data. If {} is the right class, install whatever provides it: the PVCs are then provisioned",
             listed(ceph),
             class
         ))

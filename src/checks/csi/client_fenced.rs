@@ -22,24 +22,24 @@ const REBOOTED: &str = "when the node has rebooted";
 
 check! {
     /// # What it looks at
-    /// NetworkFences in state Fenced whose addresses hold those of a node that is Ready; and FailedMount events of
-    /// the last fifteen minutes, of pods that still wait, in which Ceph refuses a node as blocklisted. On that
-    /// suspicion the blocklist of `ceph osd dump` is read for the node's address. A blocklist is never empty on a
-    /// healthy cluster: each MDS or mgr that fails over leaves an entry for an hour, with a nonce.
+    /// NetworkFences in state Fenced whose addresses include those of a Ready node; and FailedMount events from the
+    /// last fifteen minutes, for pods that are still waiting, in which Ceph rejects a node as blocklisted. When this is
+    /// suspected, the blocklist in `ceph osd dump` is searched for the node's address. The blocklist is never empty on
+    /// a healthy cluster: each MDS or mgr failover leaves an entry, with a nonce, for an hour.
     ///
     /// # Why it matters
-    /// Ceph refuses every read and write of a fenced client. Fencing is right while a lost node may still write;
-    /// left over after the node came back it keeps every volume from it. Lifting it while an old mount still
-    /// holds unwritten data of before can damage a filesystem: the node must have been rebooted since.
+    /// Ceph rejects every read and write from a fenced client. Fencing is correct while a lost node may still be
+    /// writing; left in place after the node is back, it keeps the node from using any volume. Lifting it while an old
+    /// mount still holds unwritten data can damage a filesystem: the node must have been rebooted since.
     ///
     /// # Confirm by hand
     /// `kubectl get networkfences.csiaddons.openshift.io`, `ceph osd blocklist ls`: an entry that blocks a whole
     /// node is a range, or ends in `:0/0`.
     ///
     /// # Fix
-    /// Reboot the node (or make sure that it was rebooted after the fence). Then set the NetworkFence to Unfenced,
-    /// and delete it once its result is Succeeded; remove an entry without a NetworkFence with
-    /// `ceph osd blocklist rm`. Take away the taint `node.kubernetes.io/out-of-service` as well.
+    /// Reboot the node (or make sure that it was rebooted after it was fenced). Then set the NetworkFence to Unfenced,
+    /// and delete it once its result is Succeeded; remove an entry that has no NetworkFence with `ceph osd blocklist
+    /// rm`. Remove the taint `node.kubernetes.io/out-of-service` as well.
     ///
     /// # References
     /// Rook: Storage-Configuration/Block-Storage-RBD/rbd-async-disaster-recovery-failover-failback; Rook 1.12 to
@@ -81,9 +81,9 @@ fn by_fence(fence: &NetworkFence, nodes: &[NodeRow]) -> Option<Finding> {
     let names = listed(held.iter().map(|node| &node.name));
     let object = ObjectRef::of::<NetworkFence>(&fence.metadata);
     let name = &fence.metadata.name;
-    let summary = say!("{} is Ready but still fenced by NetworkFence {}: Ceph refuses its requests", names, name);
+    let summary = say!("{} is Ready but still fenced by NetworkFence {}: Ceph rejects its requests", names, name);
     let remedy = Remedy::proved(say!(
-        "make sure that {} was rebooted after the fence was set (an old mount may hold data of before), then lift the fence, and delete it once its result is Succeeded",
+        "make sure that {} was rebooted after it was fenced (an old mount may hold stale data), then lift the fence, and delete it once its result is Succeeded",
         names
     ))
     .step(Command::changes(format!(r#"kubectl patch {FENCES} {name} --type merge -p '{{"spec":{{"fenceState":"Unfenced"}}}}'"#)).when(REBOOTED))
@@ -109,9 +109,9 @@ fn by_error(cluster: &Cluster, node: &NodeRow, events: &[&Event], dump: &OsdDump
     // `10.0.0.0:0/24` means `10.0.0.0/24`, which is also what the command takes.
     let mut ranges = dump.range_blocklist.keys().map(|entry| entry.replacen(":0/", "/", 1));
     let range = ranges.find(|range| contains(range, &node.address));
-    let summary = say!("Ceph refuses {} as blocklisted, although the node is Ready", name);
+    let summary = say!("Ceph rejects {} as blocklisted, although the node is Ready", name);
     let remedy = Remedy::proved(say!(
-        "find out who fenced {} and why. Remove its blocklist entry only if the node was rebooted since: an old mount may hold old data. If no entry covers the whole node, a reboot is enough: its clients get new identities",
+        "find out who fenced {} and why. Remove its blocklist entry only if the node has been rebooted since: an old mount may hold stale data. If no entry covers the whole node, a reboot is enough: its clients get new identities",
         name
     ));
     let lift = range.as_ref().map(|range| format!("range rm {range}")).or(single.map(|entry| format!("rm {entry}")));

@@ -15,21 +15,20 @@ use crate::shell::{Command, quoted};
 
 check! {
     /// # What it looks at
-    /// Programs that talk to Ceph themselves, without CSI: pods beside Rook that have an image of Ceph, or mount a
-    /// Secret or ConfigMap of Rook, and end again and again, and jobs of such pods that were given up. What they say of
-    /// Ceph, and what the monitors said of them meanwhile. Of their logs only lines about Ceph and about files are
-    /// read.
+    /// Programs that talk to Ceph directly, without CSI: pods alongside Rook that use a Ceph image, or mount a Rook
+    /// Secret or ConfigMap, and keep exiting, and Jobs with such pods that gave up. What they log about Ceph, and what
+    /// the monitors logged about them at the time. Only lines about Ceph and about files are read from their logs.
     ///
     /// # Why it matters
-    /// Backups and exports of images stop, mostly unnoticed, while Ceph and all volumes of CSI are well. The client
-    /// itself often cannot say why it is refused: that stands in the logs of the monitors.
+    /// Backups and image exports stop, usually unnoticed, while Ceph and all CSI volumes are healthy. The client itself
+    /// often cannot report why it is rejected: that is in the monitors' logs.
     ///
     /// # Confirm by hand
     /// `kubectl -n <ns> logs <pod>`, and `kubectl -n <rook> logs -l app=rook-ceph-mon -c mon --tail=200 | grep cephx`.
     ///
     /// # Fix
-    /// By what the monitors say: a newer image for an old client, the present key for its user, the rights that it
-    /// lacks.
+    /// Depending on what the monitors log: a newer image for an old client, the current key for its user, or the caps
+    /// that it lacks.
     ///
     /// # References
     /// Ceph: "User Management", CVE-2021-20288. Rook: Troubleshooting/ceph-toolbox, CRDs/ceph-client-crd.
@@ -164,21 +163,21 @@ fn finding(facts: &Facts<'_>, group: &[Client<'_>]) -> Result<Option<Finding>, G
             let why = meaning.message.means.text(&words);
             let remedy = cure_by(&meaning.message.cure, &meaning.message.run, &words);
             let remedy = Remedy { is_proved: true, ..remedy };
-            (say!("the monitors refuse {}, which talks to Ceph itself: {}", names, why), remedy, Some(&[][..]))
+            (say!("the monitors reject {}, which connects to Ceph directly: {}", names, why), remedy, Some(&[][..]))
         }
         None => {
             let user = entity(client.pod, &client.status.name).map_or("client.<user>".to_owned(), |it| quoted(&it));
             let ceph = |words: String| ceph_command(cluster, &words);
             let remedy = Remedy::open(say!(
-                "if the quoted line says Permission denied, give the program the key that Ceph has for its user; if Operation not permitted, give that user the rights that it lacks; if it times out, give the program the present addresses of the monitors"
+                "if the quoted line says Permission denied, give the program the key that Ceph has for its user; if Operation not permitted, give that user the missing caps; if it times out, give the program the current monitor addresses"
             ))
-            .step(Command::reads(ceph(format!("auth get {user}"))).when("for its key and rights"))
-            .step(Command::changes(ceph(format!("auth caps {user} mon '<rights>' osd '<rights>'"))).when("with all rights that it has and needs, as these replace them"));
+            .step(Command::reads(ceph(format!("auth get {user}"))).when("for its key and caps"))
+            .step(Command::changes(ceph(format!("auth caps {user} mon '<rights>' osd '<rights>'"))).when("with all the caps that it has and needs, as these replace the existing ones"));
             let endpoints = optional(facts.object::<ConfigMap>(ns, ENDPOINTS))?.flatten();
             monitors = endpoints.and_then(|map| {
                 Some(Evidence::field(&ObjectRef::of::<ConfigMap>(&map.metadata), "data.data", map.data.get("data")?))
             });
-            (say!("{} talks to Ceph itself, and fails", names), remedy, None)
+            (say!("{} connects to Ceph directly and is failing", names), remedy, None)
         }
     };
     let image = client

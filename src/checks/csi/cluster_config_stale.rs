@@ -19,27 +19,27 @@ pub(crate) use crate::products::rook::MON_ENDPOINTS as ENDPOINTS;
 
 check! {
     /// # What it looks at
-    /// The file that the drivers mount: `csi-cluster-config-json` of ConfigMap `rook-ceph-csi-config`, or
-    /// `config.json` of `ceph-csi-config` where the ceph-csi-operator deploys them. Its monitors for this
-    /// CephCluster are compared with `rook-ceph-mon-endpoints` by address (the port differs with msgr2), and the
-    /// `clusterID` of each StorageClass of these drivers with what it has an entry for.
+    /// The file that the drivers mount: `csi-cluster-config-json` in ConfigMap `rook-ceph-csi-config`, or `config.json`
+    /// in `ceph-csi-config` if the ceph-csi-operator deploys them. Its monitors for this CephCluster are compared with
+    /// `rook-ceph-mon-endpoints` by address (the port differs with msgr2), and the `clusterID` of each StorageClass of
+    /// these drivers with the file's entries.
     ///
     /// # Why it matters
-    /// CSI asks only the monitors of this file. With none that exists any more nothing is created or mounted,
-    /// while Ceph is well; what is mounted goes on working. A `clusterID` without an entry fails with `missing
-    /// configuration for cluster ID`. A monitor that is out of quorum is left out on purpose. Pods that run keep what they
-    /// mounted of a ConfigMap that is gone, so while none starts, its loss is a risk.
+    /// CSI contacts only the monitors in this file. If none of them exists any more, nothing is created or mounted,
+    /// although Ceph is healthy; existing mounts keep working. A `clusterID` without an entry fails with `missing
+    /// configuration for cluster ID`. A monitor that is out of quorum is left out on purpose. Running pods keep what
+    /// they mounted from a deleted ConfigMap, so as long as no pod starts, its loss is a risk.
     ///
     /// # Confirm by hand
     /// `kubectl -n <operator namespace> get configmap rook-ceph-csi-config ceph-csi-config -o yaml` and
     /// `kubectl -n <cluster namespace> get configmap rook-ceph-mon-endpoints -o jsonpath='{.data.data}'`
     ///
     /// # Fix
-    /// Let the operator write it again: it does so when it starts and with each change of the monitors. Do not
-    /// edit or delete the ConfigMap; the operator keeps its entries of all clusters in it. A wrong `clusterID`
-    /// is a matter of the StorageClass, which must be recreated, as its parameters cannot be changed. Only what the
-    /// operator cannot parse must be put right by hand. `kubectl rookdoctor fix CSI009` starts the operator again, with
-    /// the monitors in quorum, and holds what is written against the entries of before.
+    /// Let the operator rewrite it: it does so at startup and whenever the monitors change. Do not edit or delete the
+    /// ConfigMap; the operator keeps its entries for all clusters in it. A wrong `clusterID` is a problem in the
+    /// StorageClass, which must be recreated, as its parameters cannot be changed. Only content that the operator
+    /// cannot parse must be fixed by hand. `kubectl rookdoctor fix CSI009` restarts the operator, with the monitors in
+    /// quorum, and compares what it writes with the previous entries.
     ///
     /// # References
     /// ceph-csi internal/util/csiconfig.go; Rook: Troubleshooting/ceph-csi-common-issues; Rook 1.18 and later
@@ -162,7 +162,7 @@ pub(super) fn unusable(
     remedy: Remedy,
 ) -> Finding {
     let summary = say!(
-        "the drivers' configuration {} is unusable: a CSI pod that starts now hangs or refuses every volume",
+        "the driver configuration {} is unusable: a CSI pod that starts now hangs or rejects every volume",
         object
     );
     let evidence = [Evidence::field(&object, format!("data.{key}"), why.english())];
@@ -176,10 +176,10 @@ pub(super) fn unusable(
 fn rewrite(ns: &str, layout: &Layout, config: Option<&ConfigMap>) -> Remedy {
     let Layout { config: name, key, writer } = *layout;
     if can_be_rewritten(config, key) {
-        return restart(Remedy::guided(say!("restart {}, which then writes it again", writer)), ns, writer).auto();
+        return restart(Remedy::guided(say!("restart {}, which then rewrites it", writer)), ns, writer).auto();
     }
     let remedy = Remedy::guided(say!(
-        "correct {} by hand and keep every entry in it, then restart {}: it only adds its own entries, and stops at text that it cannot read",
+        "fix {} manually, keeping every entry, then restart {}: it only adds its own entries, and stops at text it cannot parse",
         key,
         writer
     ))
@@ -210,13 +210,13 @@ fn stale_monitors(
 ) -> Finding {
     let known = say!("{}", listed(endpoints)).english();
     let (severity, summary) = if stale.len() == own.monitors.len() {
-        let summary = say!("CSI knows no monitor of {} that exists: no volume can be created or mounted", own.id);
+        let summary = say!("CSI knows no existing monitor of {}: no volume can be created or mounted", own.id);
         (Severity::Critical, summary)
     } else {
-        (Severity::Warning, say!("CSI still asks monitors of {} that are gone: {}", own.id, listed(stale)))
+        (Severity::Warning, say!("CSI still contacts monitors of {} that no longer exist: {}", own.id, listed(stale)))
     };
     let remedy = Remedy::guided(say!(
-        "restart {}, which then writes the drivers' configuration again; do not edit or delete {}",
+        "restart {}, which then rewrites the driver configuration; do not edit or delete {}",
         writer,
         object
     ));
@@ -251,12 +251,12 @@ fn without_entry(
         let summary = say!("{} has clusterID {}, which CSI has no configuration for (known: {})", names, id, known);
         let advice = match entries {
             [only] => say!(
-                "recreate the StorageClass with clusterID {}, the only one that CSI knows: its parameters cannot be changed; if {} is right, restart the operator, which configures it",
+                "recreate the StorageClass with clusterID {}, the only one CSI knows: its parameters are immutable; if {} is correct, restart the operator, which configures it",
                 only.id,
                 id
             ),
             _ => say!(
-                "recreate the StorageClass with a known clusterID if this one is misspelt or of an earlier cluster: its parameters cannot be changed; if {} is right, restart the operator, which configures it",
+                "recreate the StorageClass with a known clusterID if this one is misspelled or from an earlier cluster: its parameters are immutable; if {} is correct, restart the operator, which configures it",
                 id
             ),
         };

@@ -13,23 +13,22 @@ use crate::say;
 
 check! {
     /// # What it looks at
-    /// The Deployments that create, delete, resize and attach volumes: `csi-*plugin-provisioner` of Rook's own
-    /// layout, `<driver>-ctrlplugin` of the ceph-csi-operator; how many of their pods are ready, on which
-    /// nodes the others are, and which containers of those are not ready; with it, who leads by the Lease of
-    /// csi-provisioner. Two minutes are left to a roll-out. Where a container ends, its log: whether the API server refuses
-    /// something to its service account.
+    /// The Deployments that create, delete, resize and attach volumes: `csi-*plugin-provisioner` in Rook's own layout,
+    /// `<driver>-ctrlplugin` with the ceph-csi-operator; how many of their pods are ready, which nodes the others are
+    /// on, and which of their containers are not ready; also the leader, according to the csi-provisioner Lease. A
+    /// rollout is allowed two minutes. If a container exits, its log: whether the API server denies its service account
+    /// something.
     ///
     /// # Why it matters
-    /// With no controller nothing is created, deleted, resized, attached or detached; what is mounted goes on
-    /// working. With one of two the driver works, without a reserve. Sidecars for CSI-Addons and metrics can
-    /// fail without touching volumes, but the pod is then not Ready.
+    /// With no controller, nothing is created, deleted, resized, attached or detached; existing mounts keep working.
+    /// With one of two, the driver works without redundancy. CSI-Addons and metrics sidecars can fail without affecting
+    /// volumes, but the pod is then not Ready.
     ///
     /// # Confirm by hand
     /// `kubectl -n <operator namespace> get deployments,pods -o wide | grep -e provisioner -e ctrlplugin`
     ///
     /// # Fix
-    /// Follow the container or the scheduling event that the evidence names; the driver takes up its work by
-    /// itself.
+    /// Investigate the container or the scheduling event that the evidence names; the driver resumes automatically.
     ///
     /// # References
     /// Rook: Troubleshooting/ceph-csi-common-issues; kubernetes-csi external-provisioner, leader election.
@@ -42,7 +41,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let ((plugins, rows), nodes) = both(both(plugins(facts), facts.csi_pods()), facts.nodes())?;
     let controllers: Vec<Plugin<'_>> = plugins.into_iter().filter(Plugin::is_controller).collect();
     if controllers.is_empty() {
-        return Ok(Answered::NotApplicable("there is no controller of a Ceph CSI driver"));
+        return Ok(Answered::NotApplicable("there is no Ceph CSI controller"));
     }
     let short = controllers.iter().filter(|controller| controller.ready < controller.wanted || controller.wanted == 0);
     let mut findings = Vec::new();
@@ -99,7 +98,7 @@ fn finding(
     let idle: BTreeSet<&str> = limping.iter().flat_map(|pod| not_ready(pod)).map(|(it, _)| it.name.as_str()).collect();
     let summary = match (well, limping.len()) {
         (0, 0) => say!(
-            "no controller of {} serves ({} of {} pods ready): no volume is created, deleted, resized or attached",
+            "no {} controller is serving ({} of {} pods ready): volumes cannot be created, deleted, resized or attached",
             driver,
             ready,
             wanted
@@ -115,7 +114,7 @@ fn finding(
     };
     let severity = if well + limping.len() == 0 { Severity::Critical } else { Severity::Warning };
     let remedy =
-        Remedy::open(say!("repair what keeps its pods from being ready; the driver works again once one of them is"));
+        Remedy::open(say!("fix what keeps its pods from becoming ready; the driver works again once one of them is"));
     // A driver that nobody serves is what a waiting claim shares with this finding.
     let unserved = (severity == Severity::Critical).then(|| driver_object(driver));
 

@@ -53,7 +53,7 @@ pub(super) fn explain(
     let object = ObjectRef::of::<Claim>(&claim.metadata);
     let other = &source.spec.storage_class_name;
     let summary = say!(
-        "{} cannot be made as a copy of {}: that one lies on the filesystem {}, and the StorageClass {} makes volumes on another one, {}",
+        "{} cannot be cloned from {}: the source is on filesystem {}, but StorageClass {} creates volumes on a different one, {}",
         object,
         source.metadata.name,
         has,
@@ -61,13 +61,13 @@ pub(super) fn explain(
         wanted
     );
     let remedy = Remedy::proved(say!(
-        "Ceph copies volumes within one filesystem only. Make the claim anew with the StorageClass of its source, {}; or make an empty volume and copy the files with a pod that mounts both (rsync)",
+        "Ceph clones volumes only within a filesystem. Recreate the PVC with the StorageClass of its source, {}; or create an empty volume and copy the files with a pod that mounts both (rsync)",
         other
     ))
     .step(Command::destroys(format!(
         "kubectl -n {ns} patch pvc {name} --type merge -p {} --dry-run=client -o yaml | kubectl replace --force -f -",
         quoted(&json!({"metadata": {"annotations": null}, "spec": {"storageClassName": other}}).to_string())
-    )).when("if the claim is still Pending, and so has no data"));
+    )).when("if the PVC is still Pending, and so has no data"));
     let told = Evidence::field(&object, "spec.dataSource", format!("{} {}", from.kind, from.name));
     Ok(Finding { summary, remedy, ..finding }.evidence([told]).lacks(Some(&[])))
 }

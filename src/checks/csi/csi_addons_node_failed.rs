@@ -15,22 +15,22 @@ use crate::shell::Command;
 
 check! {
     /// # What it looks at
-    /// The CSIAddonsNodes of the operator's namespace: those that are `Failed` or `Retrying`, with the controller's
-    /// words decoded; those that the controller never looked at; and sidecars `csi-addons` that run for minutes and
-    /// have none. Where CSI-Addons is not installed the question does not arise.
+    /// The CSIAddonsNodes in the operator's namespace: those that are `Failed` or `Retrying`, with the controller's
+    /// message decoded; those that the controller never processed; and `csi-addons` sidecars that have run for minutes
+    /// and have none. If CSI-Addons is not installed, the check does not apply.
     ///
     /// # Why it matters
-    /// Volumes are made and mounted without CSI-Addons. But reclaiming space, network fencing of a lost node,
-    /// rotation of keys and replication go through these connections; after three tries the controller deletes the
-    /// object, so that a missing one says the same as a failed one.
+    /// Volumes are created and mounted without CSI-Addons. But space reclamation, network fencing of a lost node, key
+    /// rotation and replication use these connections; after three attempts the controller deletes the object, so a
+    /// missing one means the same as a failed one.
     ///
     /// # Confirm by hand
     /// `kubectl -n <operator namespace> get csiaddonsnodes`, and the log of `csi-addons-controller-manager`.
     ///
     /// # Fix
-    /// By the words: let the controller through the NetworkPolicies to the sidecar's port, give the sidecar's
-    /// ServiceAccount the right to create TokenReviews, bring both sides to one release. Then delete the sidecar's
-    /// pod or the CSIAddonsNode: it is recreated.
+    /// Depending on the message: allow the controller through the NetworkPolicies to the sidecar's port, give the
+    /// sidecar's ServiceAccount permission to create TokenReviews, or bring both sides to the same version. Then delete
+    /// the sidecar's pod or the CSIAddonsNode: it is recreated.
     ///
     /// # References
     /// kubernetes-csi-addons: docs/csiaddonsnode.md, internal/controller/csiaddons/csiaddonsnode_controller.go,
@@ -77,11 +77,11 @@ fn failed(facts: &Facts<'_>, nodes: &[&CsiAddonsNode], plugins: &[Plugin<'_>], r
     let (first, message) = (objects.first()?, &nodes.first()?.status.message);
     let (why, remedy) = match Step::AddonsConnection.failure(message) {
         Some(failure) => (failure.why(), Remedy { is_proved: true, ..cure_of(failure, &named_by(facts, first)) }),
-        None => (say!("{}", message), Remedy::open(say!("repair what the quoted error names"))),
+        None => (say!("{}", message), Remedy::open(say!("fix the quoted error"))),
     };
     let summary = match nodes.len() {
-        1 => say!("CSI-Addons does not reach the sidecar of {}: {}", first.name, cause(&why)),
-        count => say!("CSI-Addons does not reach {} sidecars, such as that of {}: {}", count, first.name, cause(&why)),
+        1 => say!("CSI-Addons cannot reach the sidecar of {}: {}", first.name, cause(&why)),
+        count => say!("CSI-Addons cannot reach {} sidecars, including that of {}: {}", count, first.name, cause(&why)),
     };
     let pods = nodes.iter().filter_map(|node| rows.iter().find(|row| node.pod() == Some(row.name.as_str())));
     let pods = pods.filter_map(|row| Some((plugins.iter().find(|plugin| plugin.owns(row))?, row)));
@@ -99,8 +99,8 @@ fn failed(facts: &Facts<'_>, nodes: &[&CsiAddonsNode], plugins: &[Plugin<'_>], r
 /// Sidecars wait for a controller that nobody installed: CSI-Addons is switched on, and not used.
 fn ignored(nodes: &[&CsiAddonsNode]) -> Option<Finding> {
     let objects = objects(nodes);
-    let summary = say!("no controller of CSI-Addons looked at {} sidecars: nothing uses them", nodes.len());
-    let remedy = Remedy::advice(say!("install the controller of CSI-Addons, or switch the sidecars off"));
+    let summary = say!("no CSI-Addons controller has picked up {} sidecars: nothing uses them", nodes.len());
+    let remedy = Remedy::advice(say!("install the CSI-Addons controller, or disable the sidecars"));
     let evidence = Evidence::field(objects.first()?, "status.state", "none");
     Some(about(Severity::Info, &objects, summary, remedy)?.detail("ignored").evidence([evidence]))
 }
@@ -131,12 +131,12 @@ fn missing(facts: &Facts<'_>, lacking: &[(Plugin<'_>, &PodRow)]) -> Result<Optio
     let objects: Vec<ObjectRef> = lacking.iter().map(|(plugin, row)| plugin.pod_object(row)).collect();
     let names: Vec<&str> = lacking.iter().take(4).map(|(_, row)| row.name.as_str()).collect();
     let summary = say!(
-        "{} CSI-Addons sidecars have no CSIAddonsNode: {}; the controller gave them up, or they cannot write it",
+        "{} CSI-Addons sidecars have no CSIAddonsNode: {}; the controller gave up on them, or they cannot write it",
         lacking.len(),
         listed(&names)
     );
     let remedy =
-        Remedy::open(say!("repair what the sidecar complains of, then delete the pod: its sidecar registers again"))
+        Remedy::open(say!("fix the error that the sidecar reports, then delete the pod: its sidecar re-registers"))
             .step(
                 Command::disrupts(format!("kubectl -n {ns} delete pod {}", names.join(" ")))
                     .when("if it names no error that lasts"),

@@ -11,28 +11,27 @@ const SWITCH_OFF: &str = r#""CSI_ENABLE_CSIADDONS":"false""#;
 
 check! {
     /// # What it looks at
-    /// The ports that CSI pods on the host network take (declared ports, `--controller-port=`,
-    /// `--metricsport=`), on which nodes their pods meet, the scheduler's `didn't have free ports for the
-    /// requested pod ports`, and `bind: address already in use` in the log of a listener that crashes. This
-    /// check owns a clash where either side is a CSI-Addons sidecar.
+    /// The ports that CSI pods on the host network use (declared ports, `--controller-port=`, `--metricsport=`), which
+    /// nodes their pods share, the scheduler's `didn't have free ports for the requested pod ports`, and `bind: address
+    /// already in use` in the log of a crashing listener. This check covers conflicts in which either side is a
+    /// CSI-Addons sidecar.
     ///
     /// # Why it matters
-    /// With `ROOK_ENFORCE_HOST_NETWORK` and CSI-Addons the node plugin and both provisioners want port 9070 of
-    /// the same hosts. Who comes second stays Pending: a provisioner, and nothing can be created, deleted,
-    /// resized or attached; or the node plugin, and nothing can be mounted on that node. Where the ports are
-    /// not declared the sidecar crashes instead, which only CSI-Addons feels.
+    /// With `ROOK_ENFORCE_HOST_NETWORK` and CSI-Addons, the node plugin and both provisioners need port 9070 on the
+    /// same hosts. Whichever comes second stays Pending: if it is a provisioner, nothing can be created, deleted,
+    /// resized or attached; if it is the node plugin, nothing can be mounted on that node. If the ports are not
+    /// declared, the sidecar crashes instead, which affects only CSI-Addons.
     ///
     /// # Confirm by hand
     /// `kubectl -n <ns> describe pod <pending pod>`, `kubectl -n <ns> logs <pod> -c csi-addons --previous`,
     /// and on the node `ss -ltnp 'sport = :9070'`.
     ///
     /// # Fix
-    /// From Rook v1.16.5 and v1.17.0 on, `CSIADDONS_RBD_PROVISIONER_PORT` and
-    /// `CSIADDONS_CEPHFS_PROVISIONER_PORT` in `rook-ceph-operator-config` move the provisioners; their default
-    /// is still 9070, so an upgrade alone does not help. The operator reads them when it starts, so start it
-    /// again; `kubectl rookdoctor fix CSI004` does both and waits until the provisioners have moved. Older
-    /// versions do not know these keys; Rook 1.20 has given this layout up. With the
-    /// ceph-csi-operator of Rook 1.18 and later the ports are constants that differ by themselves.
+    /// From Rook v1.16.5 and v1.17.0 on, `CSIADDONS_RBD_PROVISIONER_PORT` and `CSIADDONS_CEPHFS_PROVISIONER_PORT` in
+    /// `rook-ceph-operator-config` move the provisioners to other ports; the default is still 9070, so an upgrade alone
+    /// does not help. The operator reads them at startup, so restart it; `kubectl rookdoctor fix CSI004` does both and
+    /// waits until the provisioners have moved. Older versions do not support these keys; Rook 1.20 dropped this
+    /// layout. With the ceph-csi-operator in Rook 1.18 and later, the ports are constants that already differ.
     ///
     /// # References
     /// rook issue 15432 and pull request 15433; `findCSIChange` in Rook's pkg/operator/ceph/csi/predicate.go (what
@@ -65,12 +64,12 @@ fn remedy(facts: &Facts<'_>, clash: &Clash<'_>, found: &Clashes<'_>) -> Result<R
     let switch_off = configure(ns, SWITCH_OFF);
     Ok(match version {
         Some(version) if version >= (1, 20, 0) => Remedy::proved(say!(
-            "remove this layout's Deployments and DaemonSets once the ceph-csi-operator serves their drivers: from v1.20 on Rook neither manages them nor reads the CSI keys of rook-ceph-operator-config"
+            "remove this layout's Deployments and DaemonSets once the ceph-csi-operator serves their drivers: as of v1.20, Rook neither manages them nor reads the CSI keys in rook-ceph-operator-config"
         ))
         .step(remove_classic(ns, clash).when("when the new plugins are Ready")),
         Some(version) if knows_ports(version) && clash.ends_without_provisioners() => roll_out(
             Remedy::proved(say!(
-                "give the provisioners' CSI-Addons ports of their own, {} and {}, which no template on the host network takes; their default is 9070 in every version. The operator rolls it out within a minute",
+                "give the provisioners their own CSI-Addons ports, {} and {}, which no template on the host network uses; the default is 9070 in every version. The operator rolls it out within a minute",
                 rbd,
                 cephfs
             ))
@@ -80,7 +79,7 @@ fn remedy(facts: &Facts<'_>, clash: &Clash<'_>, found: &Clashes<'_>) -> Result<R
         .auto(),
         Some(version) if knows_ports(version) => roll_out(
             Remedy::proved(say!(
-                "give the other side another port, or move all CSI-Addons sidecars (CSIADDONS_PORT, then the provisioners with their own keys), which replaces the node plugins as well; {} and {} are free. Moving only the provisioners does not help. The operator rolls it out within a minute",
+                "move the other listener to another port, or move all CSI-Addons sidecars (CSIADDONS_PORT, then the provisioners with their own keys), which also replaces the node plugins; {} and {} are free. Moving only the provisioners does not help. The operator rolls it out within a minute",
                 rbd,
                 cephfs
             ))
@@ -88,7 +87,7 @@ fn remedy(facts: &Facts<'_>, clash: &Clash<'_>, found: &Clashes<'_>) -> Result<R
             ns,
         ),
         Some((major, minor, patch)) => Remedy::proved(say!(
-            "upgrade Rook to v1.16.5, v1.17.0 or later: {} does not know CSIADDONS_RBD_PROVISIONER_PORT and CSIADDONS_CEPHFS_PROVISIONER_PORT. Then set them to free ports, {} and {} (second command), as their default is still 9070. Until then switch CSI-Addons off if nobody needs it (first command)",
+            "upgrade Rook to v1.16.5, v1.17.0 or later: {} does not support CSIADDONS_RBD_PROVISIONER_PORT and CSIADDONS_CEPHFS_PROVISIONER_PORT. Then set them to free ports, {} and {} (second command), as they still default to 9070. Until then, disable CSI-Addons if it is not needed (first command)",
             format!("v{major}.{minor}.{patch}"),
             rbd,
             cephfs
@@ -96,7 +95,7 @@ fn remedy(facts: &Facts<'_>, clash: &Clash<'_>, found: &Clashes<'_>) -> Result<R
         .step(switch_off)
         .step(set_ports_again.when("after the upgrade")),
         None => roll_out(Remedy::proved(say!(
-            "with Rook v1.16.5, v1.17.0 or later set CSIADDONS_RBD_PROVISIONER_PORT and CSIADDONS_CEPHFS_PROVISIONER_PORT to free ports, {} and {}; with an older one upgrade first, or switch CSI-Addons off (CSI_ENABLE_CSIADDONS) until then",
+            "on Rook v1.16.5, v1.17.0 or later, set CSIADDONS_RBD_PROVISIONER_PORT and CSIADDONS_CEPHFS_PROVISIONER_PORT to free ports, {} and {}; on an older version, upgrade first, or disable CSI-Addons (CSI_ENABLE_CSIADDONS) until then",
             rbd,
             cephfs
         ))
@@ -137,20 +136,20 @@ pub(crate) fn port_key(plugin: &Plugin<'_>) -> Option<&'static str> {
 fn of_csi_operator(ns: &str, clash: &Clash<'_>, version: Option<Version>) -> Remedy {
     if version.is_some_and(|version| version < (1, 18, 0)) {
         return Remedy::proved(say!(
-            "upgrade Rook to 1.18 or later: its ceph-csi-operator gives each CSI-Addons sidecar its own port, the installed one uses 9070 for all. Until then switch CSI-Addons off if nobody needs it"
+            "upgrade Rook to 1.18 or later: its ceph-csi-operator gives each CSI-Addons sidecar its own port, while the installed one uses 9070 for all. Until then, disable CSI-Addons if it is not needed"
         ))
         .step(configure(ns, SWITCH_OFF));
     }
     let remedy = if clash.is_foreign() {
         clash.edit_strangers(Remedy::proved(say!(
-            "free port {} on the nodes: the ceph-csi-operator has no setting for it; move the other listener, or take the controller plugins off the host network (controllerPlugin.hostNetwork: false) if Ceph is reachable from the pod network",
+            "free up port {} on the nodes: the ceph-csi-operator has no setting for it; move the other listener, or move the controller plugins off the host network (controllerPlugin.hostNetwork: false) if Ceph is reachable from the pod network",
             clash.port
         )))
     } else if clash.has_metrics() {
         return clash.without_liveness(ns, version);
     } else {
         Remedy::proved(say!(
-            "take the controller plugins off the host network (controllerPlugin.hostNetwork: false) if Ceph is reachable from the pod network, or keep them on other nodes than what else wants port {}: the ports of CSI-Addons are constants of the ceph-csi-operator",
+            "move the controller plugins off the host network (controllerPlugin.hostNetwork: false) if Ceph is reachable from the pod network, or keep them off the nodes where something else needs port {}: the CSI-Addons ports are hardcoded in the ceph-csi-operator",
             clash.port
         ))
     };

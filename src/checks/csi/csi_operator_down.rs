@@ -12,22 +12,22 @@ use crate::shell::Command;
 
 check! {
     /// # What it looks at
-    /// The Deployment `ceph-csi-controller-manager` of the ceph-csi-operator in the operator's namespace: scaled
-    /// to 0, or without a Ready pod for more than two minutes, with the last end of its container; and
-    /// ClientProfiles with `status.phase` Failed.
+    /// The ceph-csi-operator's Deployment `ceph-csi-controller-manager` in the operator's namespace: scaled to 0, or
+    /// without a Ready pod for more than two minutes, with its container's last termination; and ClientProfiles with
+    /// `status.phase` Failed.
     ///
     /// # Why it matters
-    /// The drivers that run go on. But no change of Driver, CephConnection or ClientProfile takes effect:
-    /// monitors that move are not followed, and a new cluster gets no configuration. Its memory limit of 128Mi
-    /// is too small for some clusters: it is then killed again and again (OOMKilled).
+    /// Running drivers keep working. But no change to a Driver, CephConnection or ClientProfile takes effect: monitor
+    /// moves are not picked up, and a new cluster gets no configuration. Its memory limit of 128Mi is too small for
+    /// some clusters: it is then killed repeatedly (OOMKilled).
     ///
     /// # Confirm by hand
     /// `kubectl -n <operator namespace> get deployment ceph-csi-controller-manager`,
     /// `kubectl -n <operator namespace> get clientprofiles.csi.ceph.io -o yaml`
     ///
     /// # Fix
-    /// Follow the end of its container; raise the memory limit of container `manager` if it was OOMKilled. For a
-    /// failed ClientProfile follow its message.
+    /// Check why its container terminated; raise the memory limit of container `manager` if it was OOMKilled. For a
+    /// failed ClientProfile, see its message.
     ///
     /// # References
     /// ceph-csi-operator: deploy/all-in-one/install.yaml (limits), api/v1 ClientProfile status.
@@ -65,7 +65,7 @@ fn down(facts: &Facts<'_>, manager: &Deployment, rows: &[&PodRow]) -> Result<Opt
     let object = ObjectRef::of::<Deployment>(&manager.metadata);
     if is_off {
         let summary = say!("the ceph-csi-operator is scaled to 0: changes to drivers and monitors do not reach CSI");
-        let remedy = Remedy::proved(say!("ask who scaled it down, and scale it up"))
+        let remedy = Remedy::proved(say!("find out who scaled it down, and scale it back up"))
             .step(Command::changes(format!("kubectl -n {ns} scale deployment {MANAGER} --replicas=1")));
         let evidence = Evidence::field(&object, "spec.replicas", "0");
         return Ok(Some(Finding::warning(object, summary, remedy).evidence([evidence])));
@@ -75,15 +75,15 @@ fn down(facts: &Facts<'_>, manager: &Deployment, rows: &[&PodRow]) -> Result<Opt
     let ended = |pod: &Pod| Some(status_evidence(pod, pod.statuses().find(|it| it.terminated().is_some())?));
     let ends: Vec<Evidence> = opened.seen.iter().filter_map(|(_, pod)| ended(pod)).collect();
     let remedy = if ends.iter().any(|end| end.excerpt.contains("OOMKilled")) {
-        Remedy::proved(say!("raise the memory limit of container manager: it is killed at its limit again and again"))
+        Remedy::proved(say!("raise the memory limit of the manager container: it is repeatedly killed at its limit"))
             .step(Command::disrupts(format!(
                 "kubectl -n {ns} set resources deployment {MANAGER} -c manager --limits=memory=512Mi"
             )))
     } else {
-        Remedy::open(say!("repair what keeps its pod from being Ready; running drivers continue to work"))
+        Remedy::open(say!("fix what keeps its pod from becoming Ready; running drivers continue to work"))
     };
     let summary = say!(
-        "the ceph-csi-operator has no Ready pod for more than {} minutes: changes to drivers and monitors do not reach CSI",
+        "the ceph-csi-operator has had no Ready pod for more than {} minutes: changes to drivers and monitors do not reach CSI",
         PATIENCE.as_mins()
     );
     let pods = rows.iter().map(|row| ObjectRef::pod_row(row, ns, format!("{MANAGER}@{}", row.node)));
@@ -101,8 +101,8 @@ fn failed(profile: &ClientProfile) -> Finding {
     let object = ObjectRef::of::<ClientProfile>(&profile.metadata);
     let name = &object.name;
     let summary =
-        say!("the ClientProfile {} failed: its volumes keep the configuration from before, or have none", name);
-    let remedy = Remedy::open(say!("correct what its status message names; the ceph-csi-operator then tries again"));
+        say!("ClientProfile {} failed: its volumes keep their previous configuration, or have none", name);
+    let remedy = Remedy::open(say!("fix what its status message reports; the ceph-csi-operator then retries"));
     let evidence = Evidence::field(&object, "status.message", &profile.status.message);
     Finding::warning(object, summary, remedy).evidence([evidence])
 }

@@ -53,9 +53,9 @@ fn shut_out(facts: &Facts<'_>, at: &Use<'_>) -> Result<Option<Reason>, Gap> {
         return Ok(None);
     }
     let (ns, pod) = (&at.pod.metadata.namespace, &at.pod.metadata.name);
-    let why = say!("Ceph has shut out the client of {} (blocklist), so every access to the mounted volume fails", name);
+    let why = say!("Ceph has blocklisted the client on {}, so all access to the mounted volume fails", name);
     let remedy = Remedy::proved(say!(
-        "Move the pods with Ceph volumes away from {}, or reboot it. Its volumes share one client, which stays shut out as long as one of them is mounted, also when the entry has run out. No data in Ceph is harmed. See then why it was shut out: mostly the node did not answer for some minutes, or another one took its volume over",
+        "Move the pods with Ceph volumes off {}, or reboot it. Its volumes share one client, which stays locked out as long as any of them is mounted, even after the entry expires. No data in Ceph is damaged. Then find out why it was blocklisted: usually the node was unresponsive for a few minutes, or another node took over its volume",
         name
     ))
     .step(Command::changes(format!("kubectl cordon {name}")))
@@ -116,20 +116,20 @@ fn ended(facts: &Facts<'_>, said: &str, at: &Use<'_>) -> Result<Option<Reason>, 
         let place = place.unwrap_or_else(|| say!("the resources of its workload"));
         (
             say!(
-                "its mount was served by {} in pod {} of the CSI plugin, which was killed for its memory",
+                "its mount was served by {} in CSI plugin pod {}, which was OOMKilled",
                 program,
                 name
             ),
             say!(
-                "Delete the pods that use the volume: new ones mount it anew. Raise the memory limit of the plugin, as every mount takes memory there: {}. Better let the kernel mount, with new volumes of a StorageClass without mounter",
+                "Delete the pods that use the volume: new ones remount it. Raise the plugin's memory limit, as every mount uses memory there: {}. Better still, use kernel mounts, with new volumes from a StorageClass without mounter",
                 place
             ),
         )
     } else {
         (
-            say!("its mount was served by {} in the pod of the CSI plugin, which was started anew since", program),
+            say!("its mount was served by {} in the CSI plugin pod, which has since restarted", program),
             say!(
-                "Delete the pods that use the volume: new ones mount it anew. So that it does not come again, let the kernel mount, with new volumes of a StorageClass without mounter. Until then each new pod of the plugin ends such mounts"
+                "Delete the pods that use the volume: new ones remount it. To prevent a recurrence, use kernel mounts, with new volumes from a StorageClass without mounter. Until then, each new plugin pod breaks such mounts"
             ),
         )
     };

@@ -21,24 +21,24 @@ const CURRENT: SignedDuration = SignedDuration::from_mins(20);
 
 check! {
     /// # What it looks at
-    /// For each StorageClass of this operator's own drivers (`<operator namespace>.rbd.csi.ceph.com` and
-    /// `.cephfs.`): the Deployment of the controller, the DaemonSet of the node plugin, in either layout, and
-    /// the CSIDriver; and FailedCreate events of these workloads about a ServiceAccount that does not exist. Where the
-    /// ceph-csi-operator deploys the drivers also whether it takes the CSIDriver for its own, and what its log says.
+    /// For each StorageClass of this operator's own drivers (`<operator namespace>.rbd.csi.ceph.com` and `.cephfs.`):
+    /// the controller Deployment and the node plugin DaemonSet, in either layout, and the CSIDriver; and FailedCreate
+    /// events on these workloads about a ServiceAccount that does not exist. If the ceph-csi-operator deploys the
+    /// drivers, also whether it treats the CSIDriver as its own, and what it logs.
     ///
     /// # Why it matters
-    /// Without the controller nothing is created, deleted, resized or attached; without the node plugin nothing
-    /// is mounted. What is mounted already goes on working.
+    /// Without the controller nothing is created, deleted, resized or attached; without the node plugin nothing is
+    /// mounted. Existing mounts keep working.
     ///
     /// # Confirm by hand
     /// `kubectl -n <operator namespace> get deployments,daemonsets,serviceaccounts | grep -i csi`, and
     /// `kubectl get csidrivers`; with the ceph-csi-operator also `kubectl get drivers.csi.ceph.io -A`.
     ///
     /// # Fix
-    /// Up to Rook 1.19 the operator deploys the drivers: look at `ROOK_CSI_ENABLE_RBD`, `ROOK_CSI_ENABLE_CEPHFS`
-    /// and `ROOK_CSI_DISABLE_DRIVER`, then restart it. From 1.20 the Driver resources are the administrator's:
-    /// apply `csi-operator.yaml` and `operator.yaml` again, or the Helm chart `ceph-csi-drivers`. Missing ServiceAccounts come with
-    /// `common.yaml` (classic) or `csi-operator.yaml`.
+    /// Up to Rook 1.19 the operator deploys the drivers: check `ROOK_CSI_ENABLE_RBD`, `ROOK_CSI_ENABLE_CEPHFS` and
+    /// `ROOK_CSI_DISABLE_DRIVER`, then restart it. From 1.20 the administrator manages the Driver resources: reapply
+    /// `csi-operator.yaml` and `operator.yaml`, or the Helm chart `ceph-csi-drivers`. Missing ServiceAccounts are
+    /// defined in `common.yaml` (classic) or `csi-operator.yaml`.
     ///
     /// # References
     /// Rook: Storage-Configuration/Ceph-CSI/ceph-csi-drivers; upgrade guide of Rook 1.20 (classic CSI removed).
@@ -111,11 +111,11 @@ fn absent(
     let off = switches.into_iter().find(|(key, is, _)| of_admin.is_none() && value(key) == *is);
     let remedy = match (off, of_admin) {
         (Some((key, is, wanted)), _) => {
-            Remedy::guided(say!("change the operator's setting {} from {} if these volumes are needed", key, is))
+            Remedy::guided(say!("change the operator setting {} from {} if these volumes are needed", key, is))
                 .step(configure(ns, &format!("\"{key}\":\"{wanted}\"")))
         }
         (None, Some((major, minor, patch))) => Remedy::guided(say!(
-            "apply csi-operator.yaml and operator.yaml of the release again, or the Helm chart ceph-csi-drivers: from Rook 1.20 on the administrator makes the Driver resources"
+            "reapply this version's csi-operator.yaml and operator.yaml, or the ceph-csi-drivers Helm chart: as of Rook 1.20, the administrator creates the Driver resources"
         ))
         .step(Command::disrupts(install_drivers(ns, &format!("v{major}.{minor}.{patch}"))).when("with Helm, if that chart is not installed, and with driver names that begin with the operator's namespace"))
         .step(Command::disrupts("kubectl apply -f csi-operator.yaml -f operator.yaml").when("without Helm, with your own copies")),
@@ -124,8 +124,8 @@ fn absent(
     let complaint = owner(facts)?.map_or(Ok(None), |owner| owner.complaint(facts, driver))?;
     let (why, said) = complaint.unzip();
     let summary = match why {
-        Some(why) => say!("there is {} of {}, so its volumes cannot be used: {}", missing, driver, cause(&why)),
-        None => say!("there is {} of {}: its volumes cannot be used", missing, driver),
+        Some(why) => say!("there is {} for {}, so its volumes cannot be used: {}", missing, driver, cause(&why)),
+        None => say!("there is {} for {}: its volumes cannot be used", missing, driver),
     };
     let object = driver_object(driver);
     let workloads = Evidence {
@@ -148,7 +148,7 @@ fn absent(
 fn unregistered(facts: &Facts<'_>, driver: &str) -> Result<Finding, Gap> {
     let object = driver_object(driver);
     let summary =
-        say!("the object {} is missing: Kubernetes attaches and mounts with defaults that may not fit", object);
+        say!("the object {} is missing: Kubernetes attaches and mounts with defaults that may be wrong", object);
     let evidence = Evidence::field(&object, "metadata", "no such CSIDriver, though the driver is deployed");
     Ok(Finding::warning(object, summary, maker(facts)?).evidence([evidence]))
 }
@@ -169,9 +169,9 @@ fn without_account(facts: &Facts<'_>, plugin: &Plugin<'_>, events: &[Event]) -> 
     let ns = &plugin.metadata.namespace;
     let source = if plugin.is_of_csi_operator() { "csi-operator.yaml" } else { "common.yaml" };
     let summary =
-        say!("the pods of {} cannot be made: ServiceAccount {}/{} does not exist", plugin.object(), ns, account);
+        say!("the pods of {} cannot be created: ServiceAccount {}/{} does not exist", plugin.object(), ns, account);
     let remedy = Remedy::advice(say!(
-        "apply {} of the installed Rook release again, or upgrade its Helm release; the pods then follow by themselves",
+        "reapply {} from the installed Rook version, or upgrade its Helm release; the pods are then created automatically",
         source
     ));
     let finding = Finding::critical(plugin.object(), summary, remedy)

@@ -11,23 +11,23 @@ use crate::say;
 
 check! {
     /// # What it looks at
-    /// The drivers that StorageClasses and VolumeAttachments name, and the `--drivername` of the DaemonSets of
-    /// all namespaces. A driver that the operator should deploy and does not is the affair of CSI001.
+    /// The drivers that StorageClasses and VolumeAttachments name, and the `--drivername` of the DaemonSets in all
+    /// namespaces. A driver that the operator should deploy but does not is covered by CSI001.
     ///
     /// # Why it matters
-    /// The name of a driver starts with the namespace of the operator that deploys it (or, up to Rook 1.19, with
-    /// `CSI_DRIVER_NAME_PREFIX`), not with that of the CephCluster. Nobody works on a claim whose StorageClass
-    /// names another: it stays Pending without any error. A volume keeps the name in its PersistentVolume for
-    /// ever, so moving the operator to another namespace strands the volumes that exist.
+    /// A driver's name starts with the namespace of the operator that deploys it (or, up to Rook 1.19, with
+    /// `CSI_DRIVER_NAME_PREFIX`), not with that of the CephCluster. Nothing handles a PVC whose StorageClass names a
+    /// different driver: it stays Pending without any error. A volume keeps the name in its PersistentVolume forever,
+    /// so moving the operator to another namespace strands existing volumes.
     ///
     /// # Confirm by hand
     /// `kubectl get storageclass,csidriver` and
     /// `kubectl get pv -o custom-columns=NAME:.metadata.name,DRIVER:.spec.csi.driver`
     ///
     /// # Fix
-    /// For a new class: recreate it with the name that is served, as its provisioner cannot be changed. Where
-    /// volumes exist under the old name: serve that name again, with the operator in its old namespace or with
-    /// `CSI_DRIVER_NAME_PREFIX`; from Rook 1.20 with a Driver resource of that name.
+    /// For a new class: recreate it with the name that is served, as its provisioner cannot be changed. If volumes
+    /// exist under the old name: serve that name again, with the operator in its old namespace or with
+    /// `CSI_DRIVER_NAME_PREFIX`; from Rook 1.20, with a Driver resource of that name.
     ///
     /// # References
     /// Rook: Storage-Configuration/Block-Storage-RBD/block-storage, "provisioner"; Helm chart value
@@ -80,20 +80,20 @@ fn finding(driver: &str, users: &Users<'_>, drivers: &BTreeSet<&str>) -> Finding
     let classes = class_objects(users.classes.iter().copied());
     let named = listed(&classes);
     let summary = match (classes.is_empty(), users.attachments.len()) {
-        (true, attached) => say!("{} attached volumes are of {}, which nobody serves", attached, driver),
-        (false, 0) => say!("{} names the driver {}, which nobody serves", named, driver),
+        (true, attached) => say!("{} attached volumes use {}, which nothing serves", attached, driver),
+        (false, 0) => say!("{} references driver {}, which nothing serves", named, driver),
         (false, attached) => {
-            say!("{} and {} attached volumes name the driver {}, which nobody serves", named, attached, driver)
+            say!("{} and {} attached volumes reference driver {}, which nothing serves", named, attached, driver)
         }
     };
     let remedy = if users.attachments.is_empty() {
         Remedy::guided(say!(
-            "recreate the StorageClass with a provisioner that is served ({}): it cannot be changed",
+            "recreate the StorageClass with a deployed provisioner ({}): the field is immutable",
             served
         ))
     } else {
         Remedy::guided(say!(
-            "deploy {} again (operator namespace, CSI_DRIVER_NAME_PREFIX, or a Driver resource of that name): volumes cannot change their driver, and without it these cannot be detached or mounted elsewhere",
+            "redeploy {} (operator namespace, CSI_DRIVER_NAME_PREFIX, or a Driver resource with that name): volumes cannot change their driver, and without it these cannot be detached or mounted elsewhere",
             driver
         ))
     };

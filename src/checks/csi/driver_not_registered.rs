@@ -16,27 +16,27 @@ use crate::shell::Command;
 
 check! {
     /// # What it looks at
-    /// FailedMount and FailedAttachVolume events of the last fifteen minutes that say that a node does not know
-    /// a Ceph CSI driver; then the CSINode of that node, which must lack it still, and the node plugin's pod
-    /// there. A pod that is not Ready is the affair of CSI003. Where no pod is, the node's taints and labels against
-    /// what the DaemonSet brings; where the kubelet never asked the registrar, the directory in which the plugin offers
-    /// its socket against the kubelet's own. CSINodes are read on this suspicion only.
+    /// FailedMount and FailedAttachVolume events from the last fifteen minutes reporting that a Ceph CSI driver is not
+    /// registered on a node; then that node's CSINode, which must still lack it, and the node plugin pod there. A pod
+    /// that is not Ready is covered by CSI003. If there is no pod, the node's taints and labels are compared with the
+    /// DaemonSet's spec; if the kubelet never called the registrar, the directory of the plugin's socket is compared
+    /// with the kubelet's own. CSINodes are read only when this is suspected.
     ///
     /// # Why it matters
-    /// No volume of this driver can be mounted on that node, although its node plugin says Ready. The kubelet
-    /// learns of a driver through a socket in its own directory: where that directory is elsewhere (k0s,
-    /// MicroK8s, RKE) it looks in vain, and a registrar that lost its connection may not come back.
+    /// No volume of this driver can be mounted on that node, although its node plugin is Ready. The kubelet discovers a
+    /// driver through a socket in its own directory: if that directory is elsewhere (k0s, MicroK8s, RKE) it finds
+    /// nothing, and a registrar that lost its connection may not recover.
     ///
     /// # Confirm by hand
     /// `kubectl get csinode <node> -o jsonpath='{.spec.drivers[*].name}'`, and the log of container
     /// `driver-registrar` of the node plugin's pod there.
     ///
     /// # Fix
-    /// Restart the node plugin's pod on that node: it registers again. Where ceph-fuse or rbd-nbd is used its
-    /// mounts live in that pod and end with it: drain the node first. `kubectl rookdoctor fix CSI006` restarts it
-    /// only where PersistentVolumes, StorageClasses and the node's kernel prove that there is no such mount. If no node knows the driver, compare
-    /// `ROOK_CSI_KUBELET_DIR_PATH` (`nodePlugin.kubeletDirPath` of the Driver) with the kubelet's `--root-dir`;
-    /// on the host `ls <kubelet directory>/plugins_registry` shows the sockets.
+    /// Restart the node plugin pod on that node: it re-registers. If ceph-fuse or rbd-nbd is used, its mounts live in
+    /// that pod and die with it: drain the node first. `kubectl rookdoctor fix CSI006` restarts it only if the
+    /// PersistentVolumes, StorageClasses and the node's kernel prove that there is no such mount. If the driver is not
+    /// registered on any node, compare `ROOK_CSI_KUBELET_DIR_PATH` (`nodePlugin.kubeletDirPath` in the Driver) with the
+    /// kubelet's `--root-dir`; on the host, `ls <kubelet directory>/plugins_registry` shows the sockets.
     ///
     /// # References
     /// rook issues 4183 and 8791; ceph-csi issues 710 and 1218.
@@ -142,14 +142,14 @@ fn elsewhere(
     let change = KUBELET_DIRECTORY.change(facts, &drivers.iter().copied().collect::<Vec<_>>(), &directory.into())?;
     let offered = offered(&first.plugin.template.spec).unwrap_or_default();
     let summary = say!(
-        "the kubelet's directory is {}, but {} registers the driver in {}: {} cannot find the driver, and nothing can be mounted there",
+        "the kubelet directory is {}, but {} registers the driver in {}: {} cannot find the driver, and nothing can be mounted there",
         directory,
         first.plugin.object(),
         offered,
         listed(nodes.iter().copied())
     );
     let remedy = Remedy::proved(say!(
-        "set {} to {}: the node plugins are then replaced and register by themselves. Restarting them without it changes nothing",
+        "set {} to {}: the node plugins are then replaced and register automatically. Restarting them without this change has no effect",
         change.place,
         directory
     ));
@@ -175,21 +175,21 @@ fn finding(suspect: &Suspect<'_>, lives_in_pod: bool, reason: Option<Reason>) ->
     let (summary, remedy, seen) = match (row, reason) {
         (Some(row), _) => {
             let summary = say!(
-                "{} does not know {}, although its node plugin is Ready: nothing can be mounted there",
+                "{} has not registered {}, although its node plugin is Ready: nothing can be mounted there",
                 node,
                 driver
             );
             let restart = format!("kubectl -n {ns} delete pod {}", row.name);
             let remedy = if lives_in_pod {
                 Remedy::proved(say!(
-                    "drain {}, then restart its node plugin: a StorageClass mounts with rbd-nbd or ceph-fuse, whose mounts live in that pod and end with it",
+                    "drain {}, then restart its node plugin: a StorageClass mounts with rbd-nbd or ceph-fuse, whose mounts live in that pod and die with it",
                     node
                 ))
                 .step(Command::disrupts(format!("kubectl drain {node} --ignore-daemonsets --delete-emptydir-data && {restart}")))
                 .step(Command::changes(format!("kubectl uncordon {node}")).when("when its new pod is Ready"))
             } else {
                 Remedy::proved(say!(
-                    "see whether ceph-fuse or rbd-nbd runs in the node plugin of {} on {}: if so, drain the node first, as their mounts end with the pod. Then restart the pod, which registers again. If that does not help, compare the kubelet's --root-dir with the path that the registrar uses",
+                    "check whether ceph-fuse or rbd-nbd is running in the {} node plugin on {}: if so, drain the node first, as their mounts die with the pod. Then restart the pod, which re-registers. If that does not help, compare the kubelet's --root-dir with the path that the registrar uses",
                     driver,
                     node
                 ))
@@ -201,13 +201,13 @@ fn finding(suspect: &Suspect<'_>, lives_in_pod: bool, reason: Option<Reason>) ->
         }
         (None, Some(Reason { words, remedy, evidence })) => {
             let summary =
-                say!("{} has no CSI node plugin of {}, so nothing can be mounted there: {}", node, driver, words);
+                say!("{} has no CSI node plugin for {}, so nothing can be mounted there: {}", node, driver, words);
             (summary, remedy, evidence)
         }
         (None, None) => (
-            say!("{} does not know {}: no pod of its node plugin runs there", node, driver),
+            say!("{} has not registered {}: none of its node plugin pods runs there", node, driver),
             Remedy::proved(say!(
-                "let the node plugin run on {}: give it the tolerations and the node affinity that this node asks for (CSI_PLUGIN_TOLERATIONS, or nodePlugin.tolerations of the Driver), or keep pods with such volumes away",
+                "let the node plugin run on {}: give it the tolerations and node affinity that this node requires (CSI_PLUGIN_TOLERATIONS, or nodePlugin.tolerations in the Driver), or keep pods with such volumes off the node",
                 node
             )),
             Vec::new(),

@@ -64,7 +64,7 @@ impl Cause {
     /// is a remark, and what is read elsewhere may know better.
     pub fn remedy(self, cluster: &Cluster, driver: &str, node: Option<&str>) -> Remedy {
         let remedy =
-            Remedy::guided(self.failure().map_or_else(|| say!("repair what the quoted error names"), Failure::cure));
+            Remedy::guided(self.failure().map_or_else(|| say!("fix the quoted error"), Failure::cure));
         let operator = restart(&cluster.operator_ns);
         let plugin = |node| restart_plugin(cluster, driver, node);
         let later = |when: &str, command: Option<Command>| remedy.clone().steps(command.map(|it| it.when(when)));
@@ -89,7 +89,7 @@ impl Cause {
             _ if cluster.without_rook => remedy,
             Self::Secret | Self::Denied if cluster.external => import_again(remedy, &cluster.ns, None),
             Self::Secret | Self::Denied => remedy.step(operator.when("if the StorageClass names Rook's Secrets")),
-            Self::Configuration => remedy.step(operator.when("if the clusterID is right")),
+            Self::Configuration => remedy.step(operator.when("if the clusterID is correct")),
             _ => remedy,
         }
     }

@@ -36,10 +36,10 @@ fn too_large(facts: &Facts<'_>, said: &str, at: &Use<'_>) -> Result<Reason, Gap>
     let name = at.volume.and_then(|volume| volume.spec.csi.volume_attributes.get("fsName"));
     let mut maps = optional(facts.fs_dump())?.into_iter().flat_map(|dump| &dump.filesystems).map(|entry| &entry.mdsmap);
     let Some(map) = maps.find(|map| name.is_none_or(|name| map.fs_name == *name) && map.max_file_size > 0) else {
-        let why = say!("CephFS allows no larger file: max_file_size, 1 TiB if nobody has changed it");
+        let why = say!("CephFS does not allow a larger file: max_file_size, 1 TiB by default");
         let raise = format!("fs set {} max_file_size <bytes>", name.map_or("<filesystem>".to_owned(), |it| quoted(it)));
         let remedy = Remedy::proved(say!(
-            "Raise max_file_size of the filesystem with \"ceph fs set\": no data is changed. Or use a block volume (RBD) for such large files"
+            "Raise the filesystem's max_file_size with \"ceph fs set\": no data is changed. Or use a block volume (RBD) for files this large"
         ));
         return Ok(Reason::new(
             why,
@@ -49,9 +49,9 @@ fn too_large(facts: &Facts<'_>, said: &str, at: &Use<'_>) -> Result<Reason, Gap>
     };
     let (fs, limit) = (&map.fs_name, map.max_file_size);
     let wanted = enough(limit, said);
-    let why = say!("CephFS allows no file larger than {} in filesystem {} (max_file_size)", in_tebibytes(limit), fs);
+    let why = say!("CephFS does not allow files larger than {} in filesystem {} (max_file_size)", in_tebibytes(limit), fs);
     let remedy = Remedy::proved(say!(
-        "Raise max_file_size of the filesystem, to {} for example: no data is changed, and files that are there stay as they are. Or use a block volume (RBD) for such large files",
+        "Raise the filesystem's max_file_size, for example to {}: no data is changed, and existing files stay as they are. Or use a block volume (RBD) for files this large",
         in_tebibytes(wanted)
     ))
     .step(Command::changes(ceph_command(cluster, &format!("fs set {} max_file_size {wanted}", quoted(fs)))));
@@ -82,19 +82,19 @@ fn no_entry_left(facts: &Facts<'_>, deletes: bool) -> Result<Option<Reason>, Gap
     let cluster = facts.cluster()?;
     let Some(health) = optional(facts.ceph_health())? else { return Ok(None) };
     if let Some(code) = FULL.iter().find(|code| health.checks.contains_key(**code)) {
-        let cure = say!("Free space or add OSDs: a larger claim does not help, as it is the pool that is full");
+        let cure = say!("Free up space or add OSDs: a larger PVC does not help, as it is the pool that is full");
         let remedy = Remedy::proved(cure);
         let evidence = vec![Evidence::ceph("health detail", code)];
-        let reason = Reason::new(say!("the pool of the filesystem is full, not the claim"), remedy, evidence);
+        let reason = Reason::new(say!("the filesystem's pool is full, not the PVC"), remedy, evidence);
         return Ok(Some(Reason { lacks: Some(&[State::PoolSpace]), ..reason }));
     }
     let more = ceph_command(cluster, "config set mds mds_bal_fragment_size_max 200000");
     if !deletes {
         let why = say!(
-            "one of its folders has more entries than CephFS allows (mds_bal_fragment_size_max); a full claim is told as an exceeded quota"
+            "one of its directories has more entries than CephFS allows (mds_bal_fragment_size_max); a full PVC is reported as quota exceeded"
         );
         let remedy = Remedy::proved(say!(
-            "Spread the files over several folders, or delete some. Until then raise mds_bal_fragment_size_max by small steps: very large folders are a burden for MDS and OSDs"
+            "Spread the files across several directories, or delete some. Until then, raise mds_bal_fragment_size_max in small steps: very large directories strain the MDS and OSDs"
         ))
         .step(Command::changes(more));
         return Ok(Some(Reason::new(why, remedy, Vec::new())));
@@ -102,15 +102,15 @@ fn no_entry_left(facts: &Facts<'_>, deletes: bool) -> Result<Option<Reason>, Gap
     let releases = facts.ceph_cluster().settled()?.map(running).unwrap_or_default();
     let old = releases.into_iter().find(|release| *release < SPLITS_STRAYS);
     let why = say!(
-        "CephFS first moves what is deleted to its stray folders, and these are full (mds_bal_fragment_size_max), so nothing can be deleted though there is space"
+        "CephFS first moves deleted files to its stray directories, and these are full (mds_bal_fragment_size_max), so nothing can be deleted even though there is space"
     );
     let cure = match old {
         Some((major, minor, patch)) => say!(
-            "Raise mds_bal_fragment_size_max by small steps, and delete the files in smaller parts. Delete old snapshots: what they still hold stays in the stray folders. Upgrade Ceph from {} to 16 or later, which splits these folders",
+            "Raise mds_bal_fragment_size_max in small steps, and delete the files in smaller batches. Delete old snapshots: what they still hold stays in the stray directories. Upgrade Ceph from {} to 16 or later, which fragments these directories",
             format!("{major}.{minor}.{patch}")
         ),
         None => say!(
-            "Raise mds_bal_fragment_size_max by small steps, and delete the files in smaller parts. Delete old snapshots: what they still hold stays in the stray folders"
+            "Raise mds_bal_fragment_size_max in small steps, and delete the files in smaller batches. Delete old snapshots: what they still hold stays in the stray directories"
         ),
     };
     Ok(Some(Reason::new(why, Remedy::proved(cure).step(Command::changes(more)), Vec::new())))
@@ -118,9 +118,9 @@ fn no_entry_left(facts: &Facts<'_>, deletes: bool) -> Result<Option<Reason>, Gap
 
 fn snapshots(cluster: &Cluster) -> Reason {
     let why =
-        say!("the folder has as many snapshots as CephFS allows (mds_max_snaps_per_dir, 100 if nobody has changed it)");
+        say!("the directory has reached the CephFS snapshot limit (mds_max_snaps_per_dir, 100 by default)");
     let remedy = Remedy::proved(say!(
-        "Delete snapshots that nobody needs (rmdir in the folder .snap), and keep fewer. If more are wanted, raise mds_max_snaps_per_dir by small steps"
+        "Delete unneeded snapshots (rmdir in the .snap directory), and keep fewer. If you need more, raise mds_max_snaps_per_dir in small steps"
     ))
     .step(Command::changes(ceph_command(cluster, "config set mds mds_max_snaps_per_dir 150")).when("if more than 100 are wanted"));
     Reason::new(why, remedy, Vec::new())

@@ -9,28 +9,28 @@ use crate::shell::Command;
 
 check! {
     /// # What it looks at
-    /// The same ports as CSI004: those that CSI pods on the host network take, by template and by node, and, where
-    /// the cluster is on the host network, those of its monitors (3300, 6789), mgr (9283, 8443) and object
-    /// gateways, against each other and against DaemonSets of all namespaces. This check owns every clash that has
-    /// no CSI-Addons sidecar in it: metrics of `liveness-prometheus` (9080, 9081, 9090, 9091), or a stranger.
-    /// `diagnose --only CSI005 -v` prints the map of ports. Listeners outside of Kubernetes are seen by nobody here.
+    /// The same ports as CSI004: those that CSI pods on the host network use, by template and by node, and, if the
+    /// cluster is on the host network, those of its monitors (3300, 6789), mgr (9283, 8443) and object gateways,
+    /// compared with each other and with DaemonSets in all namespaces. This check covers every conflict that involves
+    /// no CSI-Addons sidecar: `liveness-prometheus` metrics (9080, 9081, 9090, 9091), or an unrelated workload.
+    /// `diagnose --only CSI005 -v` prints the port map. Listeners outside Kubernetes are not visible here.
     ///
     /// # Why it matters
-    /// Metrics ports stand only in arguments, so the scheduler does not see them: the second listener of a
-    /// node crash-loops, its pod is never Ready, and a roll-out of the driver hangs. Volumes go on working,
-    /// unless the port is declared; then a pod stays Pending and its work is not done.
+    /// Metrics ports appear only in arguments, so the scheduler does not see them: the second listener on a node
+    /// crash-loops, its pod is never Ready, and a rollout of the driver hangs. Volumes keep working, unless the port is
+    /// declared; then a pod stays Pending and its work is not done.
     ///
     /// # Confirm by hand
-    /// `kubectl -n <ns> logs <pod> -c liveness-prometheus --previous` says `bind: address already in use`; on
-    /// the node `ss -ltnp 'sport = :9081'` names who has the port.
+    /// `kubectl -n <ns> logs <pod> -c liveness-prometheus --previous` shows `bind: address already in use`; on the
+    /// node, `ss -ltnp 'sport = :9081'` shows which process holds the port.
     ///
     /// # Fix
-    /// A Driver of the ceph-csi-operator has one metrics port for its node plugin and its controller plugin.
-    /// Rook 1.18.2 put both on the host network, Rook 1.18.3 stopped setting `liveness`: upgrade. From 1.20 on
-    /// the Drivers are the administrator's: take `liveness` out of them. In the classic layout switch
-    /// `CSI_ENABLE_LIVENESS` off, or, where a stranger has the port, give the metrics another one
-    /// (`CSI_RBD_LIVENESS_METRICS_PORT`, `CSI_CEPHFS_LIVENESS_METRICS_PORT`). All of that replaces node plugins, so the
-    /// tool leaves it to you.
+    /// A ceph-csi-operator Driver has one metrics port for both its node plugin and its controller plugin. Rook 1.18.2
+    /// put both on the host network, and Rook 1.18.3 stopped setting `liveness`: upgrade. From 1.20 on, the
+    /// administrator manages the Drivers: remove `liveness` from them. In the classic layout, turn
+    /// `CSI_ENABLE_LIVENESS` off, or, if an unrelated workload holds the port, give the metrics another one
+    /// (`CSI_RBD_LIVENESS_METRICS_PORT`, `CSI_CEPHFS_LIVENESS_METRICS_PORT`). All of these replace the node plugins, so
+    /// the tool leaves it to you.
     ///
     /// # References
     /// rook issue 16473 and commit 46c7d2cc; ceph-csi-operator issue 319.
@@ -57,7 +57,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 fn without_rook(clash: &Clash<'_>, found: &Clashes<'_>) -> Remedy {
     let port = free(&found.taken).next().unwrap_or_default();
     let remedy = Remedy::proved(say!(
-        "move the driver's metrics from port {} to another, such as {}, which no pod template on the host network uses: set httpMetrics.containerPort below nodeplugin or provisioner in its Helm values, or --metricsport in the manifests. Or find who else holds port {} (`ss -ltnp` on the node names the process), and free it",
+        "move the driver's metrics from port {} to another, such as {}, which no pod template on the host network uses: set httpMetrics.containerPort under nodeplugin or provisioner in its Helm values, or --metricsport in the manifests. Or find what else is using port {} (`ss -ltnp` on the node shows the process), and free it",
         clash.port,
         port,
         clash.port
@@ -80,7 +80,7 @@ fn remedy(ns: &str, clash: &Clash<'_>, found: &Clashes<'_>, version: Option<Vers
     }
     if clash.is_foreign() {
         let remedy = Remedy::proved(say!(
-            "find who holds port {} (`ss -ltnp` on the node names the process), and give one side another port",
+            "find what is using port {} (`ss -ltnp` on the node shows the process), and move one of the two to another port",
             clash.port
         ));
         let remedy = clash.edit_strangers(on_host(clash, remedy));
@@ -94,7 +94,7 @@ fn remedy(ns: &str, clash: &Clash<'_>, found: &Clashes<'_>, version: Option<Vers
         return clash.without_liveness(ns, version);
     }
     Remedy::proved(say!(
-        "switch the liveness metrics off: in this layout a driver's node plugin and provisioner use the same port, so they cannot share a host"
+        "disable the liveness metrics: in this layout a driver's node plugin and provisioner use the same port, so they cannot share a host"
     ))
     .step(configure(ns, r#""CSI_ENABLE_LIVENESS":"false""#))
 }
@@ -113,7 +113,7 @@ fn other_metrics_port(ns: &str, clash: &Clash<'_>, found: &Clashes<'_>, version:
     };
     let port = free(&found.taken).next()?;
     let remedy = Remedy::proved(say!(
-        "find who holds port {} (`ss -ltnp` on the node names the process), and give one side another port: the metrics of {} can have {}, which no template on the host network takes. Rook then replaces its pods node by node; what ceph-fuse or rbd-nbd mounted there must be mounted again, so choose the time",
+        "find what is using port {} (`ss -ltnp` on the node shows the process), and move one of the two to another port: the metrics of {} can use {}, which no template on the host network uses. Rook then replaces its pods node by node; ceph-fuse or rbd-nbd mounts there must be remounted, so pick a suitable time",
         clash.port,
         plugin.driver(),
         port

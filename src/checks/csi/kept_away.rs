@@ -44,7 +44,7 @@ pub(super) fn reason(facts: &Facts<'_>, plugin: &Plugin<'_>, node: &Node) -> Res
             let change = TOLERATIONS.change(facts, &[plugin.driver()], &wanted)?;
             let written: Vec<String> = taints.iter().map(|taint| taint.to_string()).collect();
             let remedy = Remedy::proved(say!(
-                "let the node plugin tolerate the taint: set {}. Its pod then starts on {}, and the waiting pods get their volumes. Or remove the taint if nobody needs it, or keep pods with Ceph volumes away from this node",
+                "let the node plugin tolerate the taint: set {}. Its pod then starts on {}, and the waiting pods get their volumes. Or remove the taint if it is not needed, or keep pods with Ceph volumes off this node",
                 change.place,
                 name
             ));
@@ -66,7 +66,7 @@ pub(super) fn reason(facts: &Facts<'_>, plugin: &Plugin<'_>, node: &Node) -> Res
         Some(Barred::Labels(asked)) => Some(Reason {
             words: say!("{} needs the node label {}, which is missing", plugin.object(), asked),
             remedy: Remedy::proved(say!(
-                "give {} that label, if pods with volumes of Ceph belong there, or widen `CSI_PLUGIN_NODE_AFFINITY` (`nodePlugin.affinity` of the Driver from Rook 1.20); else keep such pods away from it",
+                "give {} that label if pods with Ceph volumes belong there, or widen `CSI_PLUGIN_NODE_AFFINITY` (`nodePlugin.affinity` in the Driver as of Rook 1.20); otherwise keep such pods off it",
                 name
             )),
             evidence: vec![Evidence::field(&plugin.object(), "node affinity", asked)],

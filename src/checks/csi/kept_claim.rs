@@ -75,12 +75,12 @@ pub(super) fn findings(
 fn deleted_volume(row: &VolumeRow, since: Timestamp) -> Finding {
     let object = ObjectRef::new(kinds::PERSISTENT_VOLUME, "", &row.name);
     let summary = say!(
-        "{} was deleted while claim {} uses it: it goes when the claim does, with its data if the reclaim policy is Delete",
+        "{} was deleted while in use by PVC {}: it is removed when the PVC is, along with its data if the reclaim policy is Delete",
         object,
         row.claim
     );
     let remedy = Remedy::proved(say!(
-        "Set its reclaim policy to Retain now: the data then stays in Ceph. A deletion cannot be taken back. So save the manifests of volume and claim, and create both again with the same volumeHandle when the application can stop"
+        "Set its reclaim policy to Retain now: the data then stays in Ceph. A deletion cannot be undone, so save the PV and PVC manifests, and recreate both with the same volumeHandle when the application can be stopped"
     ))
     .step(retain(&row.name))
     .step(Command::reads(format!("kubectl get persistentvolume {} -o yaml > {}.yaml", row.name, row.name)));
@@ -104,33 +104,33 @@ fn finding(facts: &Facts<'_>, claim: &Claim, volume: &VolumeRow, keepers: &Keepe
     let (summary, remedy) = if is_kept_by(BY_PODS) && running.is_empty() && !ended.is_empty() {
         let names: Vec<&str> = ended.iter().map(|pod| pod.metadata.name.as_str()).collect();
         let summary =
-            say!("{} was deleted and does not go: pods that have ended still refer to it ({})", object, named(ended));
+            say!("{} is stuck in Terminating: finished pods still reference it ({})", object, named(ended));
         let remedy = Remedy::proved(say!(
-            "Delete these pods, or the jobs that made them: the claim then goes, and with it its data. If anybody still needs that, set the reclaim policy of its volume to Retain before (the first command). With ttlSecondsAfterFinished in their specification jobs take their pods away by themselves"
+            "Delete these pods, or the jobs that created them: the PVC is then removed, along with its data. If anyone still needs the data, first set the reclaim policy of its volume to Retain (the first command). With ttlSecondsAfterFinished in their spec, jobs clean up their pods automatically"
         ))
         .step(retain)
         .step(Command::disrupts(format!("kubectl -n {ns} delete pod {}", names.join(" "))));
         (summary, remedy)
     } else if is_kept_by(BY_PODS) && is_in_use {
         let summary =
-            say!("{} was deleted while pods use it ({}): its data goes when they end", object, named(running));
+            say!("{} was deleted while in use by pods ({}): its data is deleted when they exit", object, named(running));
         let remedy = Remedy::proved(say!(
-            "Set the reclaim policy of its volume to Retain now: the data then outlives the claim. A deletion cannot be taken back. So end these pods when it suits, take claimRef out of the volume, and create the claim again with volumeName set to it"
+            "Set the reclaim policy of its volume to Retain now: the data then outlives the PVC. A deletion cannot be undone, so stop these pods when convenient, remove claimRef from the volume, and recreate the PVC with volumeName set to it"
         ))
         .step(retain)
         .step(Command::reads(format!("kubectl -n {ns} get persistentvolumeclaim {name} -o yaml > {name}.yaml")));
         (summary, remedy)
     } else if is_kept_by(BY_SNAPSHOTS) {
-        let summary = say!("{} was deleted and does not go: a snapshot of it was begun and is not ready", object);
+        let summary = say!("{} is stuck in Terminating: a snapshot of it was started and is not ready", object);
         let cure =
-            say!("repair what keeps the snapshot from being made; if nobody needs it, delete the VolumeSnapshot");
+            say!("fix what keeps the snapshot from being created; if it is not needed, delete the VolumeSnapshot");
         (summary, Remedy::open(cure))
     } else {
         return None;
     };
     let (severity, summary) = match waiting.as_slice() {
         [] => (Severity::Warning, summary),
-        _ => (Severity::Critical, say!("{}. Until it is gone and made again {} cannot start", summary, named(waiting))),
+        _ => (Severity::Critical, say!("{}. Until it is gone and recreated, {} cannot start", summary, named(waiting))),
     };
     let lacks = remedy.is_proved.then_some(&[][..]);
     let finalizers = Evidence::field(&object, "metadata.finalizers", meta.finalizers.join(", "));

@@ -47,12 +47,12 @@ pub(super) fn explain(
     let (ns, name) = (&pod.metadata.namespace, &pod.metadata.name);
     let object = ObjectRef::pod(pod);
     let summary = say!(
-        "{}: most likely {} holds it, which mounts the folders of the host without mountPropagation and so keeps a copy of the volume's mount",
+        "{}: most likely it is held by {}, which mounts host directories without mountPropagation and so keeps a copy of the volume's mount",
         finding.summary,
         object
     );
     let remedy = Remedy::proved(say!(
-        "Delete that pod: the volume is free at once, and attached to the other node by itself. Set mountPropagation: HostToContainer for that mount in its workload, or it happens again"
+        "Delete that pod: the volume is released immediately and attached to the other node automatically. Set mountPropagation: HostToContainer for that mount in its workload, or it will happen again"
     ))
     .step(Command::disrupts(format!("kubectl -n {ns} delete pod {name}")));
     let remedy = match pod.workload() {

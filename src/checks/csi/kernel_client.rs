@@ -71,12 +71,12 @@ fn feature(facts: &Facts<'_>, pools: &BTreeSet<&str>) -> Result<Option<Feature>,
     let cluster = facts.cluster()?;
     if let Some(evidence) = read_elsewhere(dump) {
         let remedy = Remedy::proved(say!(
-            "Set the balancer back to the mode upmap and remove the mappings: no data moves, and the pods then get their volumes by themselves. If the release does not know the last command yet, remove them one by one with \"ceph osd rm-pg-upmap-primary\" and the number of the placement group"
+            "Set the balancer back to upmap mode and remove the mappings: no data moves, and the pods then get their volumes automatically. If this version does not have the last command yet, remove them one at a time with \"ceph osd rm-pg-upmap-primary\" and the placement group ID"
         ))
         .step(Command::changes(ceph_command(cluster, "balancer mode upmap")))
         .step(Command::disrupts(ceph_command(cluster, "osd rm-pg-upmap-primary-all")));
         let why = say!(
-            "the read balancer of Ceph made {} pg-upmap-primary mappings, which the Ceph client of the Linux kernel does not know: it waits for the wrong OSDs",
+            "the Ceph read balancer created {} pg-upmap-primary mappings, which the Linux kernel's Ceph client does not support: it waits for the wrong OSDs",
             dump.pg_upmap_primaries.len()
         );
         return Ok(Some(Feature { why, remedy, evidence }));
@@ -84,12 +84,12 @@ fn feature(facts: &Facts<'_>, pools: &BTreeSet<&str>) -> Result<Option<Feature>,
     let Some((pool, rule)) = by_msr(all, rules, pools) else { return Ok(None) };
     let (name, rule_name) = (&pool.pool_name, &rule.rule_name);
     let remedy = Remedy::proved(say!(
-        "Give pool {} a CRUSH rule without MSR steps, for a coded pool one of a profile without crush-osds-per-failure-domain: its data then moves. Or mount without the kernel: a StorageClass with mounter fuse (CephFS) or rbd-nbd (RBD)",
+        "Give pool {} a CRUSH rule without MSR steps (for an erasure-coded pool, one from a profile without crush-osds-per-failure-domain): its data then moves. Or avoid the kernel client: use a StorageClass with mounter fuse (CephFS) or rbd-nbd (RBD)",
         name
     ))
     .step(Command::disrupts(ceph_command(cluster, &format!("osd pool set {} crush_rule <rule>", crate::shell::quoted(name)))).when("with such a rule, if data may move now"));
     let why = say!(
-        "pool {} has the CRUSH rule {} of the kind MSR, which the Ceph client of the Linux kernel does not know",
+        "pool {} uses CRUSH rule {} of type MSR, which the Linux kernel's Ceph client does not support",
         name,
         rule_name
     );

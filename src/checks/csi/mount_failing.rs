@@ -17,17 +17,17 @@ use crate::say;
 
 check! {
     /// # What it looks at
-    /// FailedMount and FailedAttachVolume events of the last fifteen minutes about volumes of Ceph CSI, of pods that
-    /// still wait for them. Their words are decoded; pods of one node that fail for one reason share a finding. A
-    /// `Multi-Attach error` is CSI012's. Where the kernel gets no answer from a Ceph that serves: what Ceph's maps hold
-    /// that no kernel knows (mappings of the read balancer, CRUSH rules of the kind MSR). Where a volume names
-    /// addresses of gateways or monitors: whether anything still has them.
-    /// A static volume, which no StorageClass tells of, is opened to see its driver and the name of its Secret.
+    /// FailedMount and FailedAttachVolume events from the last fifteen minutes about Ceph CSI volumes, for pods that
+    /// are still waiting for them. Their messages are decoded; pods on one node that fail for the same reason share a
+    /// finding. A `Multi-Attach error` is covered by CSI012. If the kernel gets no response although Ceph is serving:
+    /// features in Ceph's maps that no kernel supports (read balancer mappings, MSR CRUSH rules). If a volume names
+    /// gateway or monitor addresses: whether anything still has them. A static volume, which no StorageClass describes,
+    /// is read to get its driver and the name of its Secret.
     ///
     /// # Why it matters
-    /// The pod does not start. Failures on one node only point to that node: its plugin, its network, its
-    /// kernel. Failures everywhere point to Ceph, its keys or its configuration. `operation with the given
-    /// Volume ID already exists` and `DeadlineExceeded` are never the cause, only its consequence.
+    /// The pod does not start. Failures on only one node point to that node: its plugin, its network, its kernel.
+    /// Failures everywhere point to Ceph, its keys or its configuration. `operation with the given Volume ID already
+    /// exists` and `DeadlineExceeded` are never the cause, only a consequence.
     ///
     /// # Confirm by hand
     /// `kubectl -n <ns> describe pod <name>`, then the log of the node plugin's container `csi-rbdplugin` or
@@ -36,7 +36,7 @@ check! {
     /// `kubectl get volumeattachments` and the log of the controller's container `csi-attacher`.
     ///
     /// # Fix
-    /// Remove the cause; the kubelet tries again by itself.
+    /// Fix the cause; the kubelet retries automatically.
     ///
     /// # References
     /// Rook: Troubleshooting/ceph-csi-common-issues; ceph-csi internal/util/idlocker.go.

@@ -24,13 +24,13 @@ pub(super) fn explain(facts: &Facts<'_>, rows: &[&VolumeRow], said: &str, findin
     let Some(option) = options.iter().find(|option| is_unknown || *option == "ro") else { return Ok(finding) };
     let (name, class) = (&volume.metadata.name, &row.storage_class);
     let why = if is_unknown {
-        say!("mount does not know one of its mountOptions: {}", options.join(", "))
+        say!("mount does not recognize one of its mountOptions: {}", options.join(", "))
     } else {
-        say!("its mountOptions have {}, but the first mount writes to the volume", option)
+        say!("its mountOptions include {}, but the first mount writes to the volume", option)
     };
     let summary = say!("volume {} ({}) cannot be mounted: {}", name, row.claim, why);
     let remedy = Remedy::proved(say!(
-        "Take the option out of spec.mountOptions of the PersistentVolume; the kubelet tries again by itself. Recreate the StorageClass {} without it, as its fields cannot be changed: no volume is affected. If a pod must only read, set readOnly: true in its volumeMounts",
+        "Remove the option from spec.mountOptions in the PersistentVolume; the kubelet retries automatically. Recreate StorageClass {} without it, as its fields are immutable: no volume is affected. If a pod must only read, set readOnly: true in its volumeMounts",
         class
     ))
     .step(Command::changes(format!("kubectl edit persistentvolume {name}")))

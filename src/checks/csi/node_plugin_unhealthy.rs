@@ -11,23 +11,22 @@ use crate::say;
 
 check! {
     /// # What it looks at
-    /// The pods of the node plugins' DaemonSets (`csi-rbdplugin`, `csi-cephfsplugin`, or
-    /// `<driver>-nodeplugin` of the ceph-csi-operator) that are not ready on a node that is; also of drivers that were
-    /// installed beside Rook, from the charts or manifests of ceph-csi. Two minutes are left to a restart. A node that is
-    /// lost itself is not counted here. Where a container ends, its log: whether the API server refuses something to its
-    /// service account.
+    /// Pods of the node plugin DaemonSets (`csi-rbdplugin`, `csi-cephfsplugin`, or the ceph-csi-operator's
+    /// `<driver>-nodeplugin`) that are not ready on a Ready node; this includes drivers installed alongside Rook from
+    /// the ceph-csi charts or manifests. A restart is allowed two minutes. A node that is itself lost is not counted
+    /// here. If a container exits, its log: whether the API server denies its service account something.
     ///
     /// # Why it matters
-    /// The node plugin mounts. Without it no pod with a volume of this driver starts or ends on that node;
-    /// what the kernel has mounted goes on working.
+    /// The node plugin mounts volumes. Without it, no pod with a volume of this driver starts or terminates on that
+    /// node; existing kernel mounts keep working.
     ///
     /// # Confirm by hand
     /// `kubectl -n <operator namespace> get pods -o wide --field-selector spec.nodeName=<node>`, and
     /// `kubectl get csinode <node> -o yaml`: the driver must be in `spec.drivers`.
     ///
     /// # Fix
-    /// Follow the container or the scheduling event that the evidence names. Deleting the pod lets the
-    /// DaemonSet recreate it; mounts of ceph-fuse or rbd-nbd live inside it and end with it.
+    /// Investigate the container or the scheduling event that the evidence names. If you delete the pod, the DaemonSet
+    /// recreates it; ceph-fuse and rbd-nbd mounts live inside it and die with it.
     ///
     /// # References
     /// Rook: Troubleshooting/ceph-csi-common-issues, "Node plugin".
@@ -41,7 +40,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         both(both(plugins(facts), facts.csi_pods()), both(facts.nodes(), beside_rook(facts)))?;
     let node_plugins: Vec<Plugin<'_>> = plugins.into_iter().filter(|plugin| !plugin.is_controller()).collect();
     if node_plugins.is_empty() && others.seen.is_empty() && others.blind.is_empty() {
-        return Ok(Answered::NotApplicable("there is no node plugin of a Ceph CSI driver"));
+        return Ok(Answered::NotApplicable("there is no Ceph CSI node plugin"));
     }
 
     let own = rows.iter().filter_map(|row| Some((*node_plugins.iter().find(|plugin| plugin.owns(row))?, row)));
@@ -75,20 +74,20 @@ fn finding(plugin: &Plugin<'_>, row: &PodRow, pod: &Pod) -> Finding {
     let idle = not_ready(pod);
     let names = listed(idle.iter().map(|(container, _)| &container.name));
     let mounts = !idle.is_empty() && idle.iter().all(|(container, _)| is_auxiliary(&container.name));
-    let place = if node.is_empty() { say!("a node that its pod does not name") } else { say!("{}", node) };
+    let place = if node.is_empty() { say!("a node that its pod does not specify") } else { say!("{}", node) };
     let (severity, summary) = if mounts {
         let name = &plugin.metadata.name;
         (Severity::Warning, say!("container {} of {} is not ready on {}; mounts still work", names, name, place))
     } else {
         let summary = say!(
-            "the node plugin of {} is not ready on {}: no volume can be mounted or unmounted there",
+            "the {} node plugin is not ready on {}: no volume can be mounted or unmounted there",
             plugin.driver(),
             place
         );
         (Severity::Critical, summary)
     };
     let remedy =
-        Remedy::open(say!("repair what keeps the pod from being ready; the driver registers itself once it is"));
+        Remedy::open(say!("fix what keeps the pod from becoming ready; the driver registers itself once it is"));
     let object = plugin.pod_object(&PodRow { node: node.to_owned(), ..row.clone() });
     Finding::new(severity, object, summary, remedy)
         .at([Place::node(node)])

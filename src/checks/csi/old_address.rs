@@ -43,8 +43,8 @@ impl Kind {
                 say!("the NVMe-oF gateway"),
                 say!("listeners that have only the hostname of each gateway, and no address"),
             ),
-            Self::Nfs => (say!("the NFS server"), say!("the name of the Service of the NFS server as server")),
-            Self::Monitors => (say!("the monitors"), say!("clusterID in place of monitors")),
+            Self::Nfs => (say!("the NFS server"), say!("the name of the NFS server's Service as server")),
+            Self::Monitors => (say!("the monitors"), say!("clusterID instead of monitors")),
         }
     }
 
@@ -99,20 +99,20 @@ pub(super) fn explain(facts: &Facts<'_>, rows: &[&VolumeRow], finding: Finding) 
         let ns = &facts.cluster()?.ns;
         let server = ObjectRef::new(kinds::NFS, ns, server);
         let summary = say!(
-            "volume {} ({}) cannot be mounted: {}, which serves it, does not exist any more",
+            "volume {} ({}) cannot be mounted: {}, which serves it, no longer exists",
             name,
             row.claim,
             server
         );
         let remedy = Remedy::proved(say!(
-            "Create {} again with the same name: clients then find it as before. The data lies in Ceph and not in it",
+            "Recreate {} with the same name: clients then find it as before. The data is stored in Ceph, not in it",
             server
         ));
         return Ok(Finding { summary, remedy, ..finding }.also([server]).evidence([told]).lacks(Some(&[])));
     }
     let (who, instead) = kind.words();
     let summary = say!(
-        "volume {} ({}) cannot be mounted: it names {}, an old address of {}, now at {}",
+        "volume {} ({}) cannot be mounted: it points to {}, an old address of {}, now at {}",
         name,
         row.claim,
         listed(&named),
@@ -120,7 +120,7 @@ pub(super) fn explain(facts: &Facts<'_>, rows: &[&VolumeRow], finding: Finding) 
         listed(&present)
     );
     let remedy = Remedy::proved(say!(
-        "Recreate the StorageClass {} with {}: its fields cannot be changed, and no volume is affected. This volume keeps the old address. Set its reclaim policy to Retain, save its manifest and that of its claim, delete both objects, and create them again with the new address and the same volumeHandle: its data stays untouched",
+        "Recreate StorageClass {} with {}: its fields are immutable, and no volume is affected. This volume keeps the old address. Set its reclaim policy to Retain, save its manifest and its PVC's, delete both objects, and recreate them with the new address and the same volumeHandle: its data stays untouched",
         class,
         instead
     ))

@@ -31,7 +31,7 @@ pub(super) fn findings(facts: &Facts<'_>, claims: &[ClaimRow], blind: &mut Vec<U
 fn finding(operator_ns: &str, class: &StorageClass, first: &ClaimRow, count: usize) -> Finding {
     let name = &class.metadata.name;
     let summary = say!(
-        "claims stay Pending (PersistentVolumeClaim {}, {} in all): their StorageClass {} names the FlexVolume driver {}, which Rook replaced with CSI",
+        "PVCs stay Pending (PersistentVolumeClaim {}, {} in total): their StorageClass {} uses the FlexVolume driver {}, which Rook replaced with CSI",
         first.name,
         count,
         name,
@@ -39,7 +39,7 @@ fn finding(operator_ns: &str, class: &StorageClass, first: &ClaimRow, count: usi
     );
     let driver = format!("{operator_ns}.rbd.csi.ceph.com");
     let remedy = Remedy::proved(say!(
-        "delete the StorageClass and make it anew for the CSI driver {}, with clusterID, pool and secrets as in csi/rbd/storageclass.yaml of the installed Rook release; the claims that wait are then served. No volume that exists is touched by this",
+        "delete the StorageClass and recreate it for CSI driver {}, with clusterID, pool and secrets as in csi/rbd/storageclass.yaml of the installed Rook version; the pending PVCs are then provisioned. Existing volumes are not affected",
         driver
     ))
     .step(Command::changes(format!("kubectl get storageclass {0} -o yaml > {0}.yaml && kubectl delete storageclass {0}", quoted(name))));

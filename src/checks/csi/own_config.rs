@@ -49,7 +49,7 @@ fn mounted<'s>(plugin: &Plugin<'s>) -> Option<&'s str> {
 fn remedy(object: &ObjectRef) -> Remedy {
     let (ns, name) = (&object.namespace, &object.name);
     Remedy::proved(say!(
-        "write {} of {}: a list with one entry for each Ceph cluster, its fsid as clusterID and the addresses of its monitors, such as 192.0.2.1:6789, as monitors. With Helm they are csiConfig in the values of the chart. Running pods read it by themselves within minutes",
+        "write {} in {}: a list with one entry per Ceph cluster, with its fsid as clusterID and its monitor addresses, such as 192.0.2.1:6789, as monitors. With Helm, this is csiConfig in the chart values. Running pods pick it up automatically within minutes",
         KEY,
         object
     ))
@@ -74,7 +74,7 @@ fn of_classes<'c>(
             }
             Some(entry) if entry.monitors.iter().any(|monitor| !is_left_open(monitor)) => return None,
             Some(entry) => {
-                let summary = say!("{} names no monitor of the Ceph cluster {}, which {} asks for", object, id, names);
+                let summary = say!("{} lists no monitor for Ceph cluster {}, which {} references", object, id, names);
                 (summary, format!("monitors: {:?}", entry.monitors))
             }
         };

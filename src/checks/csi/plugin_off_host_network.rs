@@ -8,19 +8,20 @@ use crate::shell::Command;
 
 check! {
     /// # What it looks at
-    /// The DaemonSets of the node plugins of RBD and CephFS: whether their pods are on the network of their node.
+    /// The RBD and CephFS node plugin DaemonSets: whether their pods are on the host network.
     ///
     /// # Why it matters
-    /// A mount by the kernel keeps the network in which it was made. If that is the network of the plugin's pod, it ends
-    /// with the pod: every upgrade or restart of the plugin then leaves all mounts of the node hanging, and only a reboot
-    /// gets rid of them.
+    /// A kernel mount stays in the network in which it was created. If that is the plugin pod's network, it disappears
+    /// with the pod: every upgrade or restart of the plugin then leaves all mounts on the node hanging, and only a
+    /// reboot clears them.
     ///
     /// # Confirm by hand
     /// `kubectl -n <operator namespace> get daemonsets -o custom-columns=NAME:.metadata.name,HOST:.spec.template.spec.hostNetwork`.
     ///
     /// # Fix
-    /// Set `CSI_ENABLE_HOST_NETWORK` to true (with the ceph-csi-operator `hostNetwork` of the Driver's `nodePlugin`), and choose the
-    /// time: the change replaces the plugin pods once more. Nodes whose volumes hang need a drain and a reboot.
+    /// Set `CSI_ENABLE_HOST_NETWORK` to true (with the ceph-csi-operator, `hostNetwork` in the Driver's `nodePlugin`),
+    /// and plan the timing: the change replaces the plugin pods once more. Nodes with hung volumes need a drain and a
+    /// reboot.
     ///
     /// # References
     /// Rook: Storage-Configuration/Ceph-CSI/ceph-csi-drivers, issue 8085.
@@ -36,11 +37,11 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let Some(first) = off.first() else { return Ok(Answered::passed()) };
     let ns = &first.metadata.namespace;
     let summary = say!(
-        "the pods of {} are not on the host network: whenever they are replaced, all volumes that are mounted on their node hang until it reboots",
+        "the pods of {} are not on the host network: whenever they are replaced, all volumes mounted on their node hang until it reboots",
         listed(off.iter().map(|plugin| plugin.metadata.name.as_str()))
     );
     let remedy = Remedy::proved(say!(
-        "put them on the host network at a quiet time, as this replaces the pods once more; then drain and reboot, one by one, the nodes where volumes hang"
+        "move them to the host network at a quiet time, as this replaces the pods once more; then drain and reboot the nodes with hung volumes, one at a time"
     ));
     let remedy = if first.is_of_csi_operator() {
         remedy.step(Command::disrupts(format!("kubectl -n {ns} edit drivers.csi.ceph.io")))

@@ -38,11 +38,11 @@ pub(super) fn explain(facts: &Facts<'_>, group: &[Waiting<'_>], finding: Finding
     let cluster = facts.cluster()?;
     let named = pools.iter().map(|(pool, tag)| say!("{} ({}={})", pool.pool_name, tag, filesystem));
     let summary = say!(
-        "Ceph refuses new volumes of CephFS {}: the CSI user may only use pools with a tag, which is missing from {}",
+        "Ceph rejects new volumes on CephFS {}: the CSI user may only use pools with a tag that is missing from {}",
         filesystem,
         listed(named)
     );
-    let remedy = Remedy::proved(say!("set the missing tags; waiting claims then go on by themselves"));
+    let remedy = Remedy::proved(say!("set the missing tags; pending PVCs then proceed automatically"));
     let remedy = pools.iter().fold(remedy, |remedy, (pool, tag)| {
         let words =
             format!("osd pool application set {} {CEPHFS} {tag} {}", quoted(&pool.pool_name), quoted(filesystem));

@@ -16,23 +16,24 @@ use crate::say;
 
 check! {
     /// # What it looks at
-    /// PersistentVolumeClaims that are Pending for more than two minutes and whose StorageClass belongs to a
-    /// Ceph CSI driver, and their events. A claim of a class with `WaitForFirstConsumer` counts only once the
-    /// scheduler has chosen a node for it. Classes of the FlexVolume driver, which CSI replaced, count as well, and those that do not exist.
+    /// PersistentVolumeClaims that have been Pending for more than two minutes and whose StorageClass belongs to a Ceph
+    /// CSI driver, and their events. A PVC of a class with `WaitForFirstConsumer` counts only once the scheduler has
+    /// chosen a node for it. Classes of the FlexVolume driver, which CSI replaced, also count, as do classes that do
+    /// not exist.
     ///
     /// # Why it matters
-    /// A pod that needs the claim does not start. The events name the cause in CSI's own words; `operation with
-    /// the given Volume ID already exists` and `DeadlineExceeded` only say that an earlier try still hangs.
-    /// `ExternalProvisioning` alone, without any error, says that nobody works on the claim.
+    /// A pod that needs the PVC does not start. The events give the cause in CSI's own message; `operation with the
+    /// given Volume ID already exists` and `DeadlineExceeded` only mean that an earlier attempt is still hanging.
+    /// `ExternalProvisioning` alone, without any error, means that nothing is handling the PVC.
     ///
     /// # Confirm by hand
-    /// `kubectl -n <ns> describe pvc <name>`, then the log of container csi-provisioner of the leading controller pod.
-    /// The way from that pod to the monitors is not observable from the API: in its container csi-rbdplugin or
-    /// csi-cephfsplugin `curl -s --max-time 5 <mon address>:3300` must print `ceph v2`. Last of all run the `rbd ls` of
-    /// the plugin's log there, with the user's key in a file (`--keyfile`), not among the arguments.
+    /// `kubectl -n <ns> describe pvc <name>`, then the log of container csi-provisioner in the leader controller pod.
+    /// The path from that pod to the monitors is not observable from the API: in its csi-rbdplugin or csi-cephfsplugin
+    /// container, `curl -s --max-time 5 <mon address>:3300` must print `ceph v2`. Finally, run the `rbd ls` from the
+    /// plugin's log there, with the user's key in a file (`--keyfile`), not on the command line.
     ///
     /// # Fix
-    /// Remove the cause; the provisioner tries again by itself, so the claim need not be recreated.
+    /// Fix the cause; the provisioner retries automatically, so the PVC does not need to be recreated.
     ///
     /// # References
     /// Rook: Troubleshooting/ceph-csi-common-issues; ceph-csi internal/util/idlocker.go.
@@ -135,12 +136,12 @@ fn finding(
         )
     } else {
         let remedy = Remedy::advice(say!(
-            "bring the controller of {} back to Ready; if it is, and csi-provisioner logs nothing of the claim, restart it, so that another one takes the lead",
+            "get the {} controller Ready again; if it is Ready and csi-provisioner logs nothing about the PVC, restart it so that another one becomes leader",
             driver
         ));
         let restart = restart_plugin(cluster, driver, None);
         let remedy = remedy.steps(restart.map(|restart| restart.when("if it is Ready and silent")));
-        (say!("nobody provisions {} of {}: Pending, and no error was reported", names, driver), remedy)
+        (say!("nothing is provisioning {} of {}: Pending, with no error reported", names, driver), remedy)
     };
     let finding = about(Severity::Warning, &objects, summary, remedy)?
         .also([driver_object(driver)])
@@ -156,7 +157,7 @@ fn finding(
 fn refused(facts: &Facts<'_>, driver: &str, group: &[Waiting<'_>], finding: Finding) -> Result<Finding, Gap> {
     let newest = group.iter().flat_map(|waiting| failures(waiting.events)).max_by_key(|event| event.last_seen());
     let Some(refusal) = newest.and_then(|event| refusal(&event.message)) else { return Ok(finding) };
-    let summary = say!("claims of {} cannot be provisioned: {}", driver, refusal.words());
+    let summary = say!("PVCs of {} cannot be provisioned: {}", driver, refusal.words());
     let remedy = refusal.remedy(facts)?;
     Ok(Finding { summary, remedy, ..finding })
 }

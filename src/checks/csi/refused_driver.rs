@@ -64,11 +64,11 @@ impl Owner<'_> {
         let Some((first, rest)) = drivers.split_first() else { return Ok(None) };
         let ns = self.ns;
         let summary = say!(
-            "the ceph-csi-operator does not deploy {}: a CSIDriver of that name exists and does not belong to this operator (left from an earlier installation, or somebody else's); nothing can be provisioned or mounted",
+            "the ceph-csi-operator does not deploy {}: a CSIDriver with that name exists and is not owned by this operator (left over from an earlier installation, or someone else's); nothing can be provisioned or mounted",
             listed(drivers.iter().copied())
         );
         let remedy = Remedy::proved(say!(
-            "delete the old CSIDriver objects and restart the ceph-csi-operator: it recreates them, and then the controllers and node plugins. No volume hangs on these objects"
+            "delete the old CSIDriver objects and restart the ceph-csi-operator: it recreates them, and then the controllers and node plugins. No volume depends on these objects"
         ))
         .step(Command::changes(format!("kubectl delete csidriver {}", drivers.join(" "))))
         .step(Command::disrupts(format!("kubectl -n {ns} rollout restart deployment {MANAGER}")));
@@ -95,7 +95,7 @@ impl Owner<'_> {
         let Some((row, log)) = self.log(facts)? else { return Ok(None) };
         let found = said(log, driver).find_map(|line| Some((line, error_of(&line.text)?)));
         Ok(found.map(|(line, error)| {
-            (say!("the ceph-csi-operator says: {}", error), Evidence::log(&row.ns, &row.name, "manager", line))
+            (say!("the ceph-csi-operator reports: {}", error), Evidence::log(&row.ns, &row.name, "manager", line))
         }))
     }
 }

@@ -13,23 +13,22 @@ use crate::shell::{Command, quoted};
 
 check! {
     /// # What it looks at
-    /// ProvisioningFailed and FailedMount events of the last fifteen minutes, of claims that are Pending and of
-    /// pods that wait, in which the provisioner or the kubelet says that the Secret a StorageClass names does not
-    /// exist (that of a namespace that does not exist does not either) or has not the keys that CSI wants.
-    /// Secrets themselves are never read.
+    /// ProvisioningFailed and FailedMount events from the last fifteen minutes, for Pending PVCs and waiting pods, in
+    /// which the provisioner or the kubelet reports that the Secret named by a StorageClass does not exist (which
+    /// includes one in a nonexistent namespace) or lacks the keys that CSI expects. Secrets themselves are never read.
     ///
     /// # Why it matters
-    /// CSI has no key of its own: it logs in to Ceph with the Secret that the class names for each step. Rook
-    /// makes `rook-csi-*` in the namespace of the CephCluster once Ceph answers; an external cluster gets them
-    /// from the import script, with names that carry the pool or cluster where restricted users were asked for.
+    /// CSI has no key of its own: it authenticates to Ceph with the Secret that the class names for each step. Rook
+    /// creates `rook-csi-*` in the CephCluster's namespace once Ceph responds; an external cluster gets them from the
+    /// import script, with names that include the pool or cluster if restricted users were requested.
     ///
     /// # Confirm by hand
     /// `kubectl get storageclass <name> -o jsonpath='{.parameters}'`, `kubectl -n <namespace> get secrets`
     ///
     /// # Fix
-    /// Where the class names a wrong Secret or namespace recreate it: its parameters cannot be changed, and
-    /// volumes keep the names they were made with. Where the Secret is gone let the operator recreate it, or
-    /// run the import script again.
+    /// If the class names the wrong Secret or namespace, recreate it: its parameters cannot be changed, and volumes
+    /// keep the names they were created with. If the Secret is gone, let the operator recreate it, or rerun the import
+    /// script.
     ///
     /// # References
     /// ceph-csi internal/util/credentials.go; Rook: Storage-Configuration/Block-Storage-RBD/block-storage; from
@@ -151,16 +150,16 @@ fn finding(
         stable: None,
     };
     let summary = match flaw {
-        Flaw::Absent => say!("{} names {}, which does not exist ({} objects wait)", first, object, claims.len()),
+        Flaw::Absent => say!("{} references {}, which does not exist ({} objects waiting)", first, object, claims.len()),
         Flaw::Keys => {
             let [id, key] = wanted(group);
-            say!("{} lacks the keys {} and {} that CSI wants ({} objects wait)", object, id, key, claims.len())
+            say!("{} is missing the keys {} and {} that CSI requires ({} objects waiting)", object, id, key, claims.len())
         }
     };
     let is_rooks = name.starts_with("rook-csi-");
     let remedy = if is_rooks && ns != home && flaw == Flaw::Absent {
         let remedy = Remedy::proved(say!(
-            "use the Secret {} in {}, where the CephCluster is, not in {}: recreate the StorageClass with {} in every `csi.storage.k8s.io/*-secret-namespace`, as its parameters cannot be changed (if a Helm chart or GitOps makes it, change it there, too); the waiting claims are then provisioned",
+            "use Secret {} in {}, where the CephCluster is, not in {}: recreate the StorageClass with {} in every `csi.storage.k8s.io/*-secret-namespace`, as its parameters are immutable (if a Helm chart or GitOps creates it, change it there too); the pending PVCs are then provisioned",
             name,
             home,
             ns,
@@ -172,12 +171,12 @@ fn finding(
         classes.fold(remedy, |remedy, class| remedy.step(made_anew(&class.name, ns, home)))
     } else if external {
         let remedy = Remedy::proved(say!(
-            "run the import script again with the variables that the provider printed for the installed Rook release; restricted users have Secrets named after pool and cluster, and the class must name those"
+            "rerun the import script with the variables that the provider printed for the installed Rook version; restricted users have Secrets named after the pool and cluster, and the StorageClass must reference those"
         ));
         import_again(remedy, home, Some(group.first()?.class))
     } else if is_rooks {
         Remedy::proved(say!(
-            "restart the Rook operator: it then recreates {}, unless the CephCluster says skipUserCreation",
+            "restart the Rook operator: it then recreates {}, unless the CephCluster sets skipUserCreation",
             name
         ))
         .step(restart(&cluster.operator_ns))
@@ -191,7 +190,7 @@ fn finding(
         };
         let write = format!("kubectl -n {} {write}", quoted(namespace));
         Remedy::proved(say!(
-            "make {} with the keys of a Ceph user for CSI, or recreate the StorageClass with a Secret that exists",
+            "create {} with the keys of a Ceph user for CSI, or recreate the StorageClass with an existing Secret",
             object
         ))
         .step(Command::changes(write).when("with the Ceph user, without client., and its key"))

@@ -62,7 +62,7 @@ impl Setting {
     /// The way to this value for the Rook that runs.
     pub fn change(&self, facts: &Facts<'_>, drivers: &[&str], wanted: &Value) -> Result<Change, Gap> {
         if facts.is_without_rook() {
-            let place = say!("`{}` in the values of the chart of ceph-csi, or the same in its manifests", self.own);
+            let place = say!("`{}` in the ceph-csi chart values, or the equivalent in its manifests", self.own);
             return Ok(Change { place, commands: Vec::new() });
         }
         let ns = &facts.cluster()?.operator_ns;
@@ -73,7 +73,7 @@ impl Setting {
             let command = |driver: &&str| {
                 Command::disrupts(format!("kubectl -n {ns} patch drivers.csi.ceph.io {driver} --type merge -p {patch}"))
             };
-            let place = say!("`{}` of the Driver", self.field);
+            let place = say!("`{}` in the Driver", self.field);
             return Ok(Change { place, commands: drivers.iter().map(command).collect() });
         }
         let map = map.unwrap_or_default();
@@ -89,9 +89,9 @@ impl Setting {
         let by_helm = |map: &ConfigMap| map.metadata.annotations.contains_key("meta.helm.sh/release-name");
         let place = match map {
             Some(map) if by_helm(map) => {
-                say!("`{}` in {} (and `{}` of its Helm chart, which writes it again)", key, OPERATOR_CONFIG, self.chart)
+                say!("`{}` in {} (and `{}` in its Helm chart, which rewrites it)", key, OPERATOR_CONFIG, self.chart)
             }
-            _ => say!("`{}` in the ConfigMap {}", key, OPERATOR_CONFIG),
+            _ => say!("`{}` in ConfigMap {}", key, OPERATOR_CONFIG),
         };
         let command =
             Command::disrupts(format!("kubectl -n {ns} patch configmap {OPERATOR_CONFIG} --type merge -p {patch}"));

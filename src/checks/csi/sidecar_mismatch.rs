@@ -10,20 +10,20 @@ use crate::say;
 
 check! {
     /// # What it looks at
-    /// Containers of the CSI controllers and node plugins that end with status 1 or 2 again and again, and whether
-    /// their end or their log says that an argument is not known (`flag provided but not defined`, `unknown flag`).
+    /// Containers of the CSI controllers and node plugins that repeatedly exit with status 1 or 2, and whether their
+    /// termination message or log reports an unknown argument (`flag provided but not defined`, `unknown flag`).
     ///
     /// # Why it matters
-    /// The arguments come from Rook or the ceph-csi-operator, the image from whoever set it: an image that is older
-    /// or newer than its release (a pinned `ROOK_CSI_*_IMAGE`, an ImageSet, a mirror) meets arguments that it does
-    /// not have. It never starts, and the pod is never Ready.
+    /// The arguments come from Rook or the ceph-csi-operator, the image from whoever set it: an image that is older or
+    /// newer than that version expects (a pinned `ROOK_CSI_*_IMAGE`, an ImageSet, a mirror) gets arguments that it does
+    /// not support. It never starts, and the pod is never Ready.
     ///
     /// # Confirm by hand
     /// `kubectl -n <operator namespace> logs <pod> -c <container>`, first line.
     ///
     /// # Fix
-    /// Take the override of the image away, or set the version that this release of Rook was made for; the operator
-    /// rolls the pods out by itself.
+    /// Remove the image override, or set the version that this Rook version was built for; the operator rolls out the
+    /// pods automatically.
     ///
     /// # References
     /// rook issues 15219 and 15234 (csi-snapshotter v8.2.0 with Rook v1.16). Go's flag package, spf13/pflag.
@@ -92,14 +92,14 @@ fn finding(facts: &Facts<'_>, flag: &str, pods: &[Unaware<'_>]) -> Result<Option
     let stops = !is_auxiliary(container) && (!plugin.is_controller() || plugin.ready == 0);
     let severity = if stops { Severity::Critical } else { Severity::Warning };
     let summary = say!(
-        "container {} of {} does not know its argument --{}: image {} and arguments are of different versions",
+        "container {} of {} does not recognize its argument --{}: image {} and the arguments are from different versions",
         container,
         object,
         flag,
         image
     );
     let remedy = Remedy::guided(say!(
-        "take away what overrides the image of {} (ROOK_CSI_*_IMAGE in rook-ceph-operator-config, the ImageSet of the Driver, a mirror), or set the version that this release of Rook was made for",
+        "remove whatever overrides the {} image (ROOK_CSI_*_IMAGE in rook-ceph-operator-config, the Driver's ImageSet, a mirror), or set the image version that this Rook version was built for",
         container
     ));
     let config = optional(facts.object::<ConfigMap>(ns, OPERATOR_CONFIG))?.flatten();

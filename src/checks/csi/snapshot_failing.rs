@@ -12,17 +12,17 @@ use crate::say;
 
 check! {
     /// # What it looks at
-    /// VolumeSnapshots of Ceph volumes that are not ready and carry an error in their status.
+    /// VolumeSnapshots of Ceph volumes that are not ready and have an error in their status.
     ///
     /// # Why it matters
-    /// Backups that are made by snapshots stop, mostly unnoticed: the volumes themselves go on working.
+    /// Snapshot-based backups stop, usually unnoticed: the volumes themselves keep working.
     ///
     /// # Confirm by hand
     /// `kubectl get volumesnapshots -A`, `kubectl -n <ns> describe volumesnapshot <name>`, and the log of container
     /// csi-snapshotter of the driver's controller.
     ///
     /// # Fix
-    /// Remove the cause that the error names; the snapshot controller tries again by itself.
+    /// Fix the cause that the error names; the snapshot controller retries automatically.
     ///
     /// # References
     /// Kubernetes CSI: "Snapshot and Restore Feature". ceph-csi: docs/capabilities.md.
@@ -85,13 +85,13 @@ fn finding(cluster: &Cluster, driver: &str, cause: Cause, group: &[&VolumeSnapsh
 
     let (why, remedy) = if error.is_empty() {
         let cure = say!(
-            "bring csi-snapshotter in the driver's controller and the snapshot-controller to run; if both do, restart them"
+            "get csi-snapshotter in the driver's controller and the snapshot-controller running; if both already are, restart them"
         );
         (say!("no error was reported"), Remedy::open(cure))
     } else {
         (cause.told(error), cause.remedy(cluster, driver, None))
     };
-    let summary = say!("no snapshot can be taken of {}: {}", name_some(&objects, 0), lang::cause(&why));
+    let summary = say!("cannot take a snapshot of {}: {}", name_some(&objects, 0), lang::cause(&why));
     let errors = group.iter().zip(&objects).take(3);
     let errors = errors.map(|(snapshot, object)| match snapshot.error() {
         "" => Evidence::field(object, "status.readyToUse", "false, without an error"),

@@ -15,27 +15,27 @@ use crate::shell::Command;
 
 check! {
     /// # What it looks at
-    /// Whether the CRDs of snapshots (`snapshot.storage.k8s.io`) are installed where a CSI controller runs
-    /// `csi-snapshotter`, whether that container crashes over their absence, and claims that wait for a
-    /// VolumeSnapshot which nobody has looked at, as well as VolumeSnapshots without any status. VolumeSnapshots that
-    /// wait for a driver whose controller runs without that container. That the CRDs are absent and nobody asks for
-    /// snapshots is information.
+    /// Whether the snapshot CRDs (`snapshot.storage.k8s.io`) are installed when a CSI controller runs
+    /// `csi-snapshotter`, whether that container crashes because they are missing, and PVCs waiting for a
+    /// VolumeSnapshot that nothing has processed, as well as VolumeSnapshots without any status. VolumeSnapshots
+    /// waiting for a driver whose controller runs without that container. Missing CRDs are informational if nothing
+    /// requests snapshots.
     ///
     /// # Why it matters
-    /// Rook ships the sidecar only. CRDs and snapshot controller belong to the Kubernetes cluster and are the same
-    /// for all drivers: without the CRDs no snapshot can be asked for, and without the controller a VolumeSnapshot
-    /// stays as it was made, with no status, no event and no error. The sidecar is missing where the driver does not
-    /// ask for it: the chart `ceph-csi-drivers` leaves `snapshotPolicy` at `none`.
+    /// Rook ships only the sidecar. The CRDs and the snapshot controller belong to the Kubernetes cluster and are
+    /// shared by all drivers: without the CRDs no snapshot can be requested, and without the controller a
+    /// VolumeSnapshot stays as it was created, with no status, no event and no error. The sidecar is missing if the
+    /// driver does not request it: the `ceph-csi-drivers` chart leaves `snapshotPolicy` at `none`.
     ///
     /// # Confirm by hand
     /// `kubectl api-resources --api-group=snapshot.storage.k8s.io`, `kubectl get pods -A | grep snapshot-controller`,
     /// `kubectl get volumesnapshots -A`.
     ///
     /// # Fix
-    /// Install the CRDs and the controller of the kubernetes-csi external-snapshotter, in the release that fits the
-    /// sidecar's; on a distribution that brings them, switch them on. Where the sidecar is missing, set `snapshotPolicy`
-    /// of the Driver to `volumeSnapshot`, or without the ceph-csi-operator `CSI_ENABLE_RBD_SNAPSHOTTER` (or `CEPHFS`) to
-    /// `true`. The VolumeSnapshots that wait are then served.
+    /// Install the CRDs and the controller from the kubernetes-csi external-snapshotter, in the version that matches
+    /// the sidecar's; on a distribution that ships them, enable them. If the sidecar is missing, set the Driver's
+    /// `snapshotPolicy` to `volumeSnapshot`, or, without the ceph-csi-operator, set `CSI_ENABLE_RBD_SNAPSHOTTER` (or
+    /// `CEPHFS`) to `true`. The waiting VolumeSnapshots are then processed.
     ///
     /// # References
     /// kubernetes-csi external-snapshotter, README "Usage" and issue 460. Rook:
@@ -61,7 +61,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let unserved = snapshots_unserved::findings(facts, if is_installed { &without } else { &[] });
     let mut findings = known(unserved.settled()?, &mut blind).unwrap_or_default();
     if controllers.is_empty() && blind.is_empty() && findings.is_empty() {
-        return Ok(Answered::NotApplicable("no CSI controller makes snapshots"));
+        return Ok(Answered::NotApplicable("no CSI controller takes snapshots"));
     }
     let asked: Vec<&Event> = current(facts, events).filter(|event| snapshot(&event.message).is_some()).collect();
     if is_installed {
@@ -86,7 +86,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 /// `parts` are folders of the external-snapshotter, which is taken in the release of the sidecar.
 fn install(controllers: &[Plugin<'_>], parts: &[&str]) -> Remedy {
     let remedy = Remedy::proved(say!(
-        "install the CRDs and the snapshot controller of the external-snapshotter, in the release that fits the sidecar; Rook does not ship them"
+        "install the external-snapshotter CRDs and snapshot controller, in the version that matches the sidecar; Rook does not ship them"
     ));
     let sidecar = controllers.iter().find_map(|it| it.container(SIDECAR));
     let release = sidecar.and_then(|it| version(&it.image));
@@ -115,10 +115,10 @@ fn absent(controllers: &[Plugin<'_>], crashes: &[(&Pod, Evidence)], asked: &[&Ev
         Finding::warning(first, summary, remedy)
     } else if let Some(event) = asked.first() {
         let claim = &event.involved_object.name;
-        let summary = say!("the snapshot CRDs are not installed, but claim {} needs a snapshot", claim);
+        let summary = say!("the snapshot CRDs are not installed, but PVC {} needs a snapshot", claim);
         Finding::warning(first, summary, remedy)
     } else {
-        Finding::info(first, say!("no snapshots can be made: their CRDs are not installed"), remedy)
+        Finding::info(first, say!("snapshots cannot be created: their CRDs are not installed"), remedy)
     };
     finding
         .also(objects)
@@ -145,7 +145,7 @@ fn not_looked_at(facts: &Facts<'_>, event: &Event, remedy: &Remedy) -> Result<Op
     let untouched = named.iter().find(|it| is_untouched(it) && !is_young(facts, it.metadata.creation_timestamp));
     Ok(untouched.map(|snapshot| {
         let object = ObjectRef::of::<VolumeSnapshot>(&snapshot.metadata);
-        let summary = say!("no snapshot controller looked at VolumeSnapshot {}: none runs in this cluster", name);
+        let summary = say!("no snapshot controller has picked up VolumeSnapshot {}: none is running in this cluster", name);
         Finding::warning(object.clone(), summary, remedy.clone())
             .at([claim(event)])
             .since(snapshot.metadata.creation_timestamp)
@@ -161,7 +161,7 @@ fn nobody_looks(facts: &Facts<'_>, remedy: Remedy) -> Result<Option<Finding>, Ga
     let left = || all.iter().filter(|it| is_untouched(it) && older(facts, made(it), UNSEEN) && made(it) > last_served);
     let mut objects: Vec<ObjectRef> = left().map(|it| ObjectRef::of::<VolumeSnapshot>(&it.metadata)).collect();
     let names = name_some(&objects, 0);
-    let summary = say!("no snapshot controller runs in this cluster: {} wait, and nobody has looked at them", names);
+    let summary = say!("no snapshot controller is running in this cluster: {} are waiting, and nothing has picked them up", names);
     objects.truncate(OPEN_AT_MOST + 1);
     let status = objects.iter().take(3).map(|object| Evidence::field(object, "status", "none"));
     let finding = about(Severity::Warning, &objects, summary, remedy);

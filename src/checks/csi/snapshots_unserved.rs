@@ -38,14 +38,14 @@ fn finding(controller: &Plugin<'_>, waiting: &[&VolumeSnapshot]) -> Option<Findi
     let first = waiting.first()?;
     let (driver, ns) = (controller.driver(), &controller.metadata.namespace);
     let summary = say!(
-        "the controller of {} runs without csi-snapshotter: {} VolumeSnapshots wait for it, {} among them",
+        "the {} controller is running without csi-snapshotter: {} VolumeSnapshots are waiting for it, including {}",
         driver,
         waiting.len(),
         first.metadata.name
     );
     let remedy = if controller.is_of_csi_operator() {
         Remedy::proved(say!(
-            "set snapshotPolicy of Driver {} to volumeSnapshot; where the chart ceph-csi-drivers made it, in the values of the chart",
+            "set snapshotPolicy in Driver {} to volumeSnapshot; if the ceph-csi-drivers chart created it, do so in the chart values",
             driver
         ))
         .step(patch_driver(ns, driver, r#""snapshotPolicy":"volumeSnapshot""#))
@@ -53,7 +53,7 @@ fn finding(controller: &Plugin<'_>, waiting: &[&VolumeSnapshot]) -> Option<Findi
         let key = if controller.is_of_family("cephfs") { "CEPHFS" } else { "RBD" };
         let key = format!("CSI_ENABLE_{key}_SNAPSHOTTER");
         Remedy::proved(say!(
-            "set {} to true in the ConfigMap rook-ceph-operator-config (or in the values of the chart)",
+            "set {} to true in the rook-ceph-operator-config ConfigMap (or in the chart values)",
             key
         ))
         .step(configure(ns, &format!(r#""{key}":"true""#)))

@@ -16,22 +16,22 @@ const PATIENCE: SignedDuration = SignedDuration::from_mins(30);
 
 check! {
     /// # What it looks at
-    /// Workloads of one Ceph CSI driver in both layouts (Rook's own `csi-rbdplugin` beside `<driver>-nodeplugin`
-    /// of the ceph-csi-operator) in the operator's namespace, and DaemonSets of several namespaces that all serve
-    /// the same driver name. Half an hour is left to a migration. A left-over ConfigMap is no second layout.
+    /// Workloads of one Ceph CSI driver in both layouts (Rook's own `csi-rbdplugin` alongside the ceph-csi-operator's
+    /// `<driver>-nodeplugin`) in the operator's namespace, and DaemonSets in several namespaces that all serve the same
+    /// driver name. A migration is allowed half an hour. A leftover ConfigMap is not a second layout.
     ///
     /// # Why it matters
-    /// Both register one driver name with the kubelet at one socket and take it from each other; both
-    /// controllers listen, and on the host network they want the same ports. Which of them answers changes with
-    /// every restart, with the images and settings of that one.
+    /// Both register the same driver name with the kubelet on the same socket and take it from each other; both
+    /// controllers listen, and on the host network they need the same ports. Which one responds, and so whose images
+    /// and settings apply, changes with every restart.
     ///
     /// # Confirm by hand
     /// `kubectl get daemonsets,deployments -A | grep -e csi-rbdplugin -e csi-cephfsplugin -e csi.ceph.com`
     ///
     /// # Fix
-    /// Keep what the operator is configured for and delete the workloads of the other layout. Mounts of the
-    /// kernel stay; mounts of ceph-fuse and rbd-nbd live in the node plugin's pod and end with it, so drain the
-    /// node first where they are used.
+    /// Keep the layout that the operator is configured for and delete the workloads of the other. Kernel mounts
+    /// survive; ceph-fuse and rbd-nbd mounts live in the node plugin pod and die with it, so drain the node first if
+    /// they are used.
     ///
     /// # References
     /// Rook: Storage-Configuration/Ceph-CSI/ceph-csi-drivers; rook issue 5629 (two Rooks on one host network);
@@ -76,10 +76,10 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 fn layouts(old: &[&Plugin<'_>], new: &[&Plugin<'_>]) -> Option<Finding> {
     let first = old.first()?;
     let names = |plugins: &[&Plugin<'_>]| listed(plugins.iter().map(|plugin| plugin.object()));
-    let summary = say!("{} runs in two layouts: {} beside {}", first.driver(), names(old), names(new));
+    let summary = say!("{} runs in two layouts: {} alongside {}", first.driver(), names(old), names(new));
     let ns = &first.metadata.namespace;
     let remedy = Remedy::proved(say!(
-        "if ROOK_USE_CSI_OPERATOR is true, or Rook is 1.20 or later, delete the workloads of the classic layout, one by one; drain a node first where ceph-fuse or rbd-nbd mounts live in its node plugin"
+        "if ROOK_USE_CSI_OPERATOR is true, or Rook is 1.20 or later, delete the classic layout's workloads one at a time; drain a node first if its node plugin holds ceph-fuse or rbd-nbd mounts"
     ));
     let remedy = old.iter().fold(remedy, |remedy, plugin| {
         let delete = format!("kubectl -n {ns} delete {} {}", plugin.kind.kind.to_lowercase(), plugin.metadata.name);
@@ -102,9 +102,9 @@ fn namespaces(driver: &str, metas: &[&Meta]) -> Option<Finding> {
     let objects: Vec<ObjectRef> =
         metas.iter().map(|meta| ObjectRef::new(kinds::DAEMON_SET, &meta.namespace, &meta.name)).collect();
 
-    let summary = say!("{} is served by node plugins of several namespaces: {}", driver, listed(&objects));
+    let summary = say!("{} is served by node plugins in several namespaces: {}", driver, listed(&objects));
     let remedy = Remedy::proved(say!(
-        "keep the node plugins of one operator, or give the other operator's drivers a name of their own (its namespace, or CSI_DRIVER_NAME_PREFIX)"
+        "keep one operator's node plugins, or give the other operator's drivers their own name (its namespace, or CSI_DRIVER_NAME_PREFIX)"
     ));
     let finding = about(Severity::Warning, &objects, summary, remedy)?.also([driver_object(driver)]);
     Some(finding.evidence(objects.iter().map(|object| Evidence::field(object, "--drivername", driver))))

@@ -15,13 +15,13 @@ pub(super) fn finding(held: &Held<'_>, pod: &Pod, event: &Event, user: Option<&&
     let name = &pod.metadata.name;
     let summary = match user {
         Some(user) => say!(
-            "pod {} waits for {}, which is ReadWriteOnce and used on {} by pod {}",
+            "pod {} is waiting for {}, which is ReadWriteOnce and in use on {} by pod {}",
             name,
             claim,
             node,
             &user.metadata.name
         ),
-        None => say!("pod {} waits for {}, which another pod on {} uses", name, claim, node),
+        None => say!("pod {} is waiting for {}, which another pod on {} is using", name, claim, node),
     };
     held.finding(event, summary, remedy(&claim, node, pod, user.copied()))
 }
@@ -40,7 +40,7 @@ pub(super) fn explain(facts: &Facts<'_>, pod: &Pod, rows: &[&VolumeRow], finding
     let (claim, node) = (format!("{ns}/{claim}"), &user.spec.node_name);
     let (name, other) = (&pod.metadata.name, &user.metadata.name);
     let summary =
-        say!("pod {} waits for {}, which is ReadWriteOnce and used on {} by pod {}", name, claim, node, other);
+        say!("pod {} is waiting for {}, which is ReadWriteOnce and in use on {} by pod {}", name, claim, node, other);
     let evidence = Evidence::field(&ObjectRef::pod(user), "spec.volumes", format!("{claim} on {node}"));
     Ok(Finding { summary, remedy: remedy(&claim, node, pod, Some(user)), ..finding }
         .evidence([evidence])
@@ -50,7 +50,7 @@ pub(super) fn explain(facts: &Facts<'_>, pod: &Pod, rows: &[&VolumeRow], finding
 fn remedy(claim: &str, node: &str, pod: &Pod, user: Option<&Pod>) -> Remedy {
     let Some((user, (kind, owner))) = user.and_then(|user| Some((user, user.workload()?))) else {
         return Remedy::proved(say!(
-            "end the pod that uses {} on {}; if a Deployment makes both, give it the strategy Recreate, as the access mode allows one node at a time",
+            "stop the pod that uses {} on {}; if one Deployment creates both, set its strategy to Recreate, as the access mode allows one node at a time",
             claim,
             node
         ));
@@ -58,7 +58,7 @@ fn remedy(claim: &str, node: &str, pod: &Pod, user: Option<&Pod>) -> Remedy {
     let ns = &user.metadata.namespace;
     if pod.workload() != Some((kind, owner)) {
         let remedy = Remedy::proved(say!(
-            "Run {} and the waiting pod, which is of another workload, on one node (podAffinity in the waiting one), or move the data to a ReadWriteMany claim of a StorageClass for CephFS. Until then the waiting pod gets the volume when the other one has ended",
+            "Run {} and the waiting pod, which belongs to another workload, on the same node (podAffinity in the waiting one), or move the data to a ReadWriteMany PVC from a CephFS StorageClass. Until then, the waiting pod gets the volume once the other one exits",
             format!("{kind} {owner}")
         ));
         let there = serde_json::json!({"nodeSelector": {"kubernetes.io/hostname": node}}).to_string();
@@ -76,14 +76,14 @@ fn remedy(claim: &str, node: &str, pod: &Pod, user: Option<&Pod>) -> Remedy {
     }
     if kind != "Deployment" {
         return Remedy::proved(say!(
-            "run a single replica of {}, or give each replica its own claim: one volume is for one pod. All replicas can use one ReadWriteMany claim of a StorageClass for CephFS",
+            "run a single replica of {}, or give each replica its own PVC: one volume is for one pod. All replicas can share one ReadWriteMany PVC from a CephFS StorageClass",
             format!("{kind} {owner}")
         ))
         .step(Command::disrupts(format!("kubectl -n {ns} edit {} {owner}", kind.to_lowercase())));
     }
     let patch = quoted(r#"{"spec":{"strategy":{"type":"Recreate","rollingUpdate":null}}}"#);
     Remedy::proved(say!(
-        "Give the Deployment {} the strategy Recreate: it then ends the old pod before the new one starts. With RollingUpdate the old one stays until the new one is ready, and each waits for the other. Keep it at one replica",
+        "Set the strategy of Deployment {} to Recreate: it then stops the old pod before the new one starts. With RollingUpdate the old one stays until the new one is ready, and each waits for the other. Keep it at one replica",
         owner
     ))
     .step(Command::disrupts(format!("kubectl -n {ns} patch deployment {owner} -p {patch}")))

@@ -52,9 +52,9 @@ impl Fault {
         let (why, remedy) = match self {
             Self::ReadOnly if at.is_told_to_read() => {
                 let remedy = at.edited(say!(
-                    "Take readOnly out of the volumeMounts and volumes of the pod template, if the application is to write there"
+                    "Remove readOnly from the pod template's volumeMounts and volumes, if the application should write there"
                 ));
-                return Some(Reason::new(say!("the pod itself asks for the volume read-only"), remedy, Vec::new()));
+                return Some(Reason::new(say!("the pod itself requests the volume read-only"), remedy, Vec::new()));
             }
             Self::Wide | Self::Unsupported if family(at.driver_name()) != Some("cephfs") => return None,
             Self::Full => at.full(why, cure),
@@ -91,9 +91,9 @@ impl Use<'_> {
     fn denied(&self, why: Text, cure: Text) -> (Text, Remedy) {
         if self.user() == Some(0) {
             return (
-                say!("even root may not use the files: SELinux, or a mount by another user, keeps it from them"),
+                say!("even root cannot access the files: SELinux, or a mount by another user, blocks it"),
                 self.edited(say!(
-                    "Look for denials of SELinux on the node. If two pods share the volume, give both the same seLinuxOptions"
+                    "Look for SELinux denials on the node. If two pods share the volume, give both the same seLinuxOptions"
                 )),
             );
         }
@@ -104,18 +104,18 @@ impl Use<'_> {
         match (self.without_group(), &self.policy) {
             (Some(why), Some(Change { place, commands })) => {
                 let remedy = Remedy::proved(say!(
-                    "Set {} to File, so that the driver applies fsGroup to all volumes. Then delete the pod: its volume is mounted anew",
+                    "Set {} to File, so that the driver applies fsGroup to all volumes. Then delete the pod: its volume is remounted",
                     place.clone()
                 ));
                 (
-                    say!("its user may not write there: fsGroup {} of the pod is not applied, because {}", group, why),
+                    say!("its user cannot write there: the pod's fsGroup {} is not applied, because {}", group, why),
                     remedy.steps(commands.iter().cloned()),
                 )
             }
             _ => (
-                say!("probably the files belong to another user, who alone may use them"),
+                say!("the files probably belong to another user, and only that user can access them"),
                 self.edited(say!(
-                    "Give the files to the user of the pod once, with an init container that runs chown -R as root, or let the pod run as the user who owns them (runAsUser)"
+                    "Change the files' owner to the pod's user once, with an init container that runs chown -R as root, or run the pod as the user that owns them (runAsUser)"
                 )),
             ),
         }
@@ -126,14 +126,14 @@ impl Use<'_> {
         let (driver, volume) = (self.driver?, self.volume?);
         let name = &driver.metadata.name;
         match driver.spec.fs_group_policy.as_str() {
-            "None" => Some(say!("the CSIDriver {} has fsGroupPolicy None", name)),
+            "None" => Some(say!("CSIDriver {} has fsGroupPolicy None", name)),
             "File" => None,
             _ if self.claim.spec.access_modes.iter().any(|mode| mode != "ReadWriteOnce") => Some(say!(
-                "several pods may write to the volume, and the fsGroupPolicy of the CSIDriver {} leaves such volumes out",
+                "several pods may write to the volume, and the fsGroupPolicy of CSIDriver {} excludes such volumes",
                 name
             )),
             _ if volume.spec.csi.fs_type.is_empty() => Some(say!(
-                "the volume names no type of file system, and the fsGroupPolicy of the CSIDriver {} leaves such volumes out",
+                "the volume specifies no filesystem type, and the fsGroupPolicy of CSIDriver {} excludes such volumes",
                 name
             )),
             _ => None,
@@ -158,9 +158,9 @@ impl Use<'_> {
         let (asked, has) = self.sizes();
         if self.is_to_grow() {
             return (
-                say!("its volume is full: it has {}, and was not yet made larger to the {} that are asked for", has, asked),
+                say!("its volume is full: it has {}, and has not yet been expanded to the requested {}", has, asked),
                 self.remounted(say!(
-                    "Repair what keeps the claim from growing. If only its file system is left to grow, that happens when a new pod mounts the volume: delete the pod"
+                    "Fix what keeps the PVC from expanding. If only the filesystem resize is pending, that happens when a new pod mounts the volume: delete the pod"
                 )),
             );
         }
@@ -172,7 +172,7 @@ impl Use<'_> {
             }
             None => remedy.step(Command::changes(format!("kubectl -n {ns} edit pvc {name}"))),
         };
-        (if has.is_empty() { why } else { say!("its volume of {} is full", has) }, remedy)
+        (if has.is_empty() { why } else { say!("its {} volume is full", has) }, remedy)
     }
 
     /// The template of a Job cannot be changed.

@@ -9,21 +9,22 @@ use crate::shell::{Command, quoted};
 
 check! {
     /// # What it looks at
-    /// Pods with volumes of Ceph that wait although the volume is mounted, because every file in it is changed first: the
-    /// kubelet gives all files to the pod's `fsGroup`, or the container runtime gives them its SELinux label.
+    /// Pods with Ceph volumes that wait although the volume is mounted, because every file in it is changed first: the
+    /// kubelet changes the ownership of all files to the pod's `fsGroup`, or the container runtime applies its SELinux
+    /// label to them.
     ///
     /// # Why it matters
-    /// With millions of files, mostly on CephFS, this takes hours, starts anew with each pod, and floods the MDS. Nothing
-    /// else is broken.
+    /// With millions of files, usually on CephFS, this takes hours, starts over with each pod, and floods the MDS.
+    /// Nothing else is broken.
     ///
     /// # Confirm by hand
     /// `kubectl -n <ns> describe pod <pod>`: events `VolumePermissionChangeInProgress`, or `Currently at stage container volume
     /// configuration`.
     ///
     /// # Fix
-    /// Owner: `fsGroupChangePolicy: OnRootMismatch` in the pod template, which looks at the top folder alone. Label: mount the
-    /// volume with it (`seLinuxMount` of the CSIDriver, from Kubernetes 1.33 on also for volumes of many pods), or let the
-    /// runtime skip it.
+    /// Ownership: set `fsGroupChangePolicy: OnRootMismatch` in the pod template, which checks only the top directory.
+    /// Label: mount the volume with it (`seLinuxMount` in the CSIDriver, from Kubernetes 1.33 on also for volumes
+    /// shared by many pods), or have the runtime skip it.
     ///
     /// # References
     /// Kubernetes: "Configure volume permission and ownership change policy for Pods", "Efficient SELinux volume relabeling";
@@ -81,11 +82,11 @@ fn finding(pods: &[(&Pod, &Event)]) -> Option<Finding> {
     let names = name_some(&objects, 0);
     let (summary, remedy) = if event.reason == OWNERS {
         let remedy = Remedy::proved(say!(
-            "set fsGroupChangePolicy to OnRootMismatch in the securityContext of the pod template: then only the top folder is looked at"
+            "set fsGroupChangePolicy to OnRootMismatch in the pod template's securityContext: then only the top-level directory is checked"
         ));
         (
             say!(
-                "{} waits while the kubelet changes the owner of every file in its volume to the fsGroup of the pod",
+                "{} is waiting while the kubelet changes ownership of every file in its volume to the pod's fsGroup",
                 names
             ),
             remedy.steps(patch_template(pod, ON_ROOT_MISMATCH)),
@@ -93,12 +94,12 @@ fn finding(pods: &[(&Pod, &Event)]) -> Option<Finding> {
     } else {
         const WHEN: &str = "with seLinuxMount in the CSIDriver, the feature gate SELinuxMount, and a level in the pod's seLinuxOptions";
         let remedy = Remedy::proved(say!(
-            "let the whole volume be mounted with one label: set seLinuxMount to true in the CSIDriver and seLinuxChangePolicy to MountOption in the pod (Kubernetes 1.33 or later), or mount it with the option context=... of the StorageClass. With CRI-O a RuntimeClass with the annotation io.kubernetes.cri-o.TrySkipVolumeSELinuxLabel skips files that are labelled already"
+            "mount the whole volume with one label: set seLinuxMount to true in the CSIDriver and seLinuxChangePolicy to MountOption in the pod (Kubernetes 1.33 or later), or mount it with the context=... option in the StorageClass. With CRI-O, a RuntimeClass with the annotation io.kubernetes.cri-o.TrySkipVolumeSELinuxLabel skips files that are already labeled"
         ));
         let patch = patch_template(pod, r#"{"securityContext":{"seLinuxChangePolicy":"MountOption"}}"#);
         (
             say!(
-                "{} does not start: the container runtime gives every file in its volume an SELinux label, and does not finish in time",
+                "{} does not start: the container runtime relabels every file in its volume for SELinux, and does not finish in time",
                 names
             ),
             remedy.steps(patch.map(|patch| patch.when(WHEN))),

@@ -14,26 +14,26 @@ const RESIZED: &str = "resized";
 
 check! {
     /// # What it looks at
-    /// VolumeFailedDelete and VolumeResizeFailed events of the last fifteen minutes, of volumes of Ceph CSI that are
-    /// still there unbound (Released or Failed), and of claims whose capacity is still not what they ask for; the
-    /// kubelet tells such events of the pod that uses the volume. Claims that were deleted more than a quarter of an
-    /// hour ago and are still there, with the pods that refer to them. Failing snapshots tell their reason in the
-    /// status of the VolumeSnapshot; a clone that fails is a claim that stays Pending, which CSI010 reports.
+    /// VolumeFailedDelete and VolumeResizeFailed events from the last fifteen minutes, for Ceph CSI volumes that still
+    /// exist unbound (Released or Failed), and for PVCs whose capacity is still not what they request; the kubelet
+    /// reports such events on the pod that uses the volume. PVCs that were deleted more than fifteen minutes ago and
+    /// still exist, with the pods that reference them. Failing snapshots report their reason in the VolumeSnapshot's
+    /// status; a failing clone is a PVC that stays Pending, which CSI010 reports.
     ///
     /// # Why it matters
-    /// A volume that cannot be deleted goes on taking space in the pool, without any claim that shows it. A claim
-    /// that cannot grow fills up. Neither stops a pod that runs.
+    /// A volume that cannot be deleted keeps using space in the pool, with no PVC to show it. A PVC that cannot be
+    /// expanded fills up. Neither stops a running pod.
     ///
     /// # Confirm by hand
     /// `kubectl describe pv <name>`, `kubectl -n <ns> describe pvc <name>`, and `rbd status <pool>/<image>`, which
-    /// names the clients that hold an image. Whether limits of a VolumeAttributesClass hold (Kubernetes 1.34 and later)
-    /// is not observable from the API: the log of the node plugin, `grep -i qos`, and on the host
-    /// `cat /sys/fs/cgroup/cgroup.controllers`, which must name `io`.
+    /// lists the clients that hold an image. Whether the limits of a VolumeAttributesClass are enforced (Kubernetes
+    /// 1.34 and later) is not observable from the API: check the node plugin's log with `grep -i qos`, and on the host
+    /// `cat /sys/fs/cgroup/cgroup.controllers`, which must list `io`.
     ///
     /// # Fix
-    /// Remove the cause; the driver tries again by itself. A claim in deletion waits for every pod that refers to it,
-    /// also for those that have ended: delete these. Do not take finalizers away: the image would stay in the pool with
-    /// nothing that knows of it.
+    /// Fix the cause; the driver retries automatically. A Terminating PVC waits for every pod that references it,
+    /// including those that have finished: delete those. Do not remove finalizers: the image would stay in the pool
+    /// with nothing tracking it.
     ///
     /// # References
     /// Rook: Troubleshooting/ceph-csi-common-issues; ceph-csi internal/rbd/controllerserver.go.

@@ -18,25 +18,26 @@ const LOST: SignedDuration = SignedDuration::from_mins(5);
 
 check! {
     /// # What it looks at
-    /// VolumeAttachments of Ceph drivers to nodes that are gone, or NotReady for more than five minutes, for
-    /// claims that one node at a time may use; and pods that wait for a volume which is attached to another node, by
-    /// `Multi-Attach error` events, which come only once, or by those that the kubelet repeats: is there a pod on the other
-    /// node that uses the volume, or does the node not let it go?
+    /// VolumeAttachments of Ceph drivers on nodes that are gone, or NotReady for more than five minutes, for PVCs that
+    /// only one node at a time may use; and pods waiting for a volume that is attached to another node, based on
+    /// `Multi-Attach error` events, which are emitted only once, or on those that the kubelet repeats: is a pod on the
+    /// other node using the volume, or is the node not releasing it?
     ///
     /// # Why it matters
-    /// A volume with ReadWriteOnce stays attached to a lost node for ever: Kubernetes cannot know that the
-    /// node has stopped writing. A StatefulSet does not even replace its pod, which stays Terminating.
+    /// A ReadWriteOnce volume stays attached to a lost node forever: Kubernetes cannot know that the node has stopped
+    /// writing. A StatefulSet does not even replace its pod, which stays Terminating.
     ///
     /// # Confirm by hand
-    /// `kubectl get volumeattachments | grep <node>`, `kubectl get pods -A -o wide | grep Terminating`. After a forced
-    /// delete of the pod the volume is free in eight to ten minutes. `ceph osd blocklist add <address of the node> 86400`
-    /// cuts off a node that cannot be proved off, for a day: without the seconds the entry expires after an hour.
+    /// `kubectl get volumeattachments | grep <node>`, `kubectl get pods -A -o wide | grep Terminating`. After the pod
+    /// is force-deleted, the volume is free in eight to ten minutes. `ceph osd blocklist add <address of the node>
+    /// 86400` cuts off, for a day, a node that cannot be confirmed to be powered off: without the seconds, the entry
+    /// expires after an hour.
     ///
     /// # Fix
-    /// Bring the node back, or prove that it is powered off and taint it
-    /// `node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`: its pods are then removed and its volumes
-    /// detached. With the node still running that taint lets two nodes write to one
-    /// volume. Where both pods live it is the workload that asks twice: `Recreate`, or a second claim.
+    /// Bring the node back, or confirm that it is powered off and taint it with
+    /// `node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`: its pods are then removed and its volumes detached.
+    /// If the node is still running, that taint lets two nodes write to one volume. If both pods are alive, the
+    /// workload itself requests the volume twice: use `Recreate`, or a second PVC.
     ///
     /// # References
     /// Kubernetes: Non-graceful node shutdown; Rook: Storage-Configuration/Block-Storage-RBD, RBD async fencing.
@@ -163,7 +164,7 @@ fn on_lost_node(node: &str, is_gone: bool, since: Option<Timestamp>, held: &[Hel
     let names = listed(&claims);
     let waiting = held.iter().any(|held| held.waits.is_some());
     let severity = if waiting { Severity::Critical } else { Severity::Warning };
-    let summary = say!("{} stays attached to {}, which is lost: no other node can use it", names, node);
+    let summary = say!("{} is still attached to {}, which is lost: no other node can use it", names, node);
     let remedy = if is_gone { of_gone_node(node, held) } else { of_dark_node(node) };
     (!held.is_empty()).then(|| {
         Finding::new(severity, ObjectRef::node(node), summary, remedy)
@@ -180,7 +181,7 @@ fn on_lost_node(node: &str, is_gone: bool, since: Option<Timestamp>, held: &[Hel
 /// The taint is only tried out: applied to a node that still runs it lets two nodes write to one volume.
 fn of_dark_node(node: &str) -> Remedy {
     Remedy::proved(say!(
-        "bring {} back; only if it is proven to be powered off, and stays so, taint it out-of-service (the command without --dry-run=server): its pods are then removed and its volumes detached; take the taint away before it boots again",
+        "bring {} back; only if it is confirmed to be powered off, and stays off, taint it out-of-service (the command without --dry-run=server): its pods are then removed and its volumes detached; remove the taint before it boots again",
         node
     ))
     .step(Command::reads(format!(
@@ -191,7 +192,7 @@ fn of_dark_node(node: &str) -> Remedy {
 /// A node that does not exist cannot be tainted. The controller detaches its volumes after some minutes.
 fn of_gone_node(node: &str, held: &[Held<'_>]) -> Remedy {
     let remedy = Remedy::proved(say!(
-        "wait up to ten minutes: the node object of {} is gone, so Kubernetes detaches its volumes by itself. If one stays, prove that the machine is powered off, then delete that VolumeAttachment: while the machine runs, two nodes could write to one volume",
+        "wait up to ten minutes: the Node object for {} is gone, so Kubernetes detaches its volumes automatically. If one stays attached, confirm that the machine is powered off, then delete that VolumeAttachment: while the machine is running, two nodes could write to one volume",
         node
     ));
     held.iter().take(4).fold(remedy, |remedy, held| {
@@ -204,13 +205,13 @@ fn of_gone_node(node: &str, held: &[Held<'_>]) -> Remedy {
 fn not_let_go(held: &Held<'_>, event: &Event) -> Finding {
     let node = &held.attachment.node;
     let summary = say!(
-        "pod {} waits for {}, which stays attached to {}, though no pod there uses it",
+        "pod {} is waiting for {}, which is still attached to {}, though no pod there uses it",
         event.involved_object.name,
         held.name(),
         node
     );
     let remedy = Remedy::proved(say!(
-        "end what still holds the volume on {}, a mount or a process there: the volume is then detached. Delete no VolumeAttachment while the volume may still be mounted",
+        "stop whatever still holds the volume on {}, a mount or a process there: the volume is then detached. Do not delete a VolumeAttachment while the volume may still be mounted",
         node
     ))
     .step(Command::reads(format!("grep -l {} /proc/*/mountinfo", held.attachment.volume)).on(node).note("the processes that still have it mounted"));

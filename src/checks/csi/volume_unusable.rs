@@ -17,23 +17,23 @@ use crate::say;
 
 check! {
     /// # What it looks at
-    /// Applications with a volume of Ceph that end again and again, that cannot be started or do not answer, jobs that
-    /// were given up, and what they and the kubelet say of files on it: `Permission denied`, `Read-only file system`,
-    /// `No space left on device`, a folder that is not empty. Only such lines of their logs are read. Where the mount
-    /// is dead: whether the node is on Ceph's blocklist, and whether the program that served the mount (ceph-fuse) has
-    /// ended with the pod of the CSI plugin; so it is looked for wherever a StorageClass has `mounter: fuse`. Where a
-    /// limit is met: that of the filesystem.
+    /// Applications with a Ceph volume that keep exiting, cannot be started or do not respond, Jobs that gave up, and
+    /// what they and the kubelet report about files on it: `Permission denied`, `Read-only file system`, `No space left
+    /// on device`, a directory that is not empty. Only such lines are read from their logs. If the mount is dead:
+    /// whether the node is on Ceph's blocklist, and whether the process that served the mount (ceph-fuse) exited with
+    /// the CSI plugin pod; this is therefore checked wherever a StorageClass has `mounter: fuse`. If a limit is hit:
+    /// the filesystem's limit.
     ///
     /// # Why it matters
-    /// The volume is made and mounted, and every pod of Rook is well, so it looks like a fault of the application. Mostly one
-    /// field of its pod is missing.
+    /// The volume is created and mounted, and every Rook pod is healthy, so it looks like an application fault. Usually
+    /// one field is missing from its pod spec.
     ///
     /// # Confirm by hand
     /// `kubectl -n <ns> logs <pod> --previous`.
     ///
     /// # Fix
-    /// By what is said: `fsGroup` or `fsGroupChangePolicy` in the securityContext of the pod, `subPath` in its
-    /// volumeMounts, a larger claim, a higher limit of CephFS, or a new pod where the mount is dead.
+    /// Depending on the error: `fsGroup` or `fsGroupChangePolicy` in the pod's securityContext, `subPath` in its
+    /// volumeMounts, a larger PVC, a higher CephFS limit, or a new pod if the mount is dead.
     ///
     /// # References
     /// Kubernetes: "Configure a Security Context for a Pod or Container", "Using subPath". Rook:

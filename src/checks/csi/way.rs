@@ -57,12 +57,12 @@ pub(super) fn of_mounts(facts: &Facts<'_>, cause: Cause, node: &str, finding: Fi
     };
     let kernel = row.kernel.split(' ').next().unwrap_or_default();
     let summary = say!(
-        "Ceph volumes cannot be mounted on {}: Cilium replaces the addresses of the monitors' Services, and kernels before 5.8 (here {}) then refuse their answers",
+        "Ceph volumes cannot be mounted on {}: Cilium translates the monitors' Service addresses, and kernels before 5.8 (here {}) then reject their replies",
         node,
         kernel
     );
     let remedy = Remedy::proved(say!(
-        "Install kernel 5.8 or later on the nodes. Until then let kube-proxy serve the hosts: switch off Cilium's socket load balancing (Helm: socketLB.enabled=false and kubeProxyReplacement=false) and run kube-proxy"
+        "Install kernel 5.8 or later on the nodes. Until then, let kube-proxy serve the hosts: disable Cilium's socket load balancing (Helm: socketLB.enabled=false and kubeProxyReplacement=false) and run kube-proxy"
     ))
     .step(Command::disrupts("helm -n kube-system upgrade cilium cilium/cilium --version <installed> --reuse-values --set socketLB.enabled=false,kubeProxyReplacement=false").when("when kube-proxy runs on all nodes"));
     let map = ObjectRef::of::<ConfigMap>(&config.metadata);
@@ -101,11 +101,11 @@ pub(super) fn of_claims(
     }
     let names = listed(finding.objects.iter().filter(|object| object.kind == "PersistentVolumeClaim").take(3));
     let summary = say!(
-        "{} cannot be provisioned: the monitors of the external cluster answer, but the OSDs most likely cannot be reached from here",
+        "{} cannot be provisioned: the external cluster's monitors respond, but the OSDs are most likely unreachable from here",
         names
     );
     let remedy = Remedy::proved(say!(
-        "Open the ports 6800 to 7568 of the Ceph hosts {} for the nodes of this cluster, in every firewall between them: OSDs, MDS and mgr listen there, monitors on 3300 and 6789. If they are open, look for an MTU that differs on the way. Then restart the pods of the driver's controller",
+        "Open ports 6800 to 7568 on the Ceph hosts {} to this cluster's nodes, in every firewall between them: OSDs, MDS and mgr listen there, monitors on 3300 and 6789. If they are open, look for an MTU mismatch along the path. Then restart the driver's controller pods",
         listed(&hosts)
     ));
     let tries = hosts
@@ -138,13 +138,13 @@ fn off_host_network(facts: &Facts<'_>, driver: &str, finding: &Finding) -> Resul
     let Some(controller) = off.filter(|controller| controller.is_of_csi_operator()) else { return Ok(None) };
     let name = &controller.metadata.name;
     let summary = say!(
-        "claims of {} cannot be provisioned: its controller {} most likely cannot reach Ceph, as it runs in the pod network, though {} asks for the host network",
+        "PVCs of {} cannot be provisioned: its controller {} most likely cannot reach Ceph, as it runs on the pod network, though {} requests the host network",
         driver,
         name,
         SETTING
     );
     let remedy = Remedy::proved(say!(
-        "Put the controller on the host network: hostNetwork: true in spec.controllerPlugin of the Driver {}. Rook 1.19.0 does not pass {} on to the ceph-csi-operator; upgrade it to 1.19.1 or later. The claims are then served by themselves",
+        "Put the controller on the host network: hostNetwork: true in spec.controllerPlugin of Driver {}. Rook 1.19.0 does not pass {} on to the ceph-csi-operator; upgrade it to 1.19.1 or later. The PVCs are then provisioned automatically",
         driver,
         SETTING
     ))

@@ -15,25 +15,24 @@ use crate::shell::{Command, quoted};
 
 check! {
     /// # What it looks at
-    /// Of an external cluster: whether Ceph refuses the operator's user, in the answer of `ceph status` and in
-    /// `status.ceph.details.error` alike; and ProvisioningFailed events of the last fifteen minutes, of claims
-    /// that are Pending, in which Ceph refuses CSI's user (`rados: ret=-13`, `ret=-1`). No Secret is read. A wrong
-    /// `fsid` in Secret `rook-ceph-mon` looks like a refused key and is only seen by comparing it.
+    /// For an external cluster: whether Ceph rejects the operator's user, in the output of `ceph status` and in
+    /// `status.ceph.details.error` alike; and ProvisioningFailed events from the last fifteen minutes, for Pending
+    /// PVCs, in which Ceph rejects the CSI user (`rados: ret=-13`, `ret=-1`). No Secret is read. A wrong `fsid` in
+    /// Secret `rook-ceph-mon` looks like a rejected key and can only be found by comparing it.
     ///
     /// # Why it matters
-    /// The keys are copies. They grow stale when the provider rotates them, recreates its cluster, or when an
-    /// upgrade of Rook asks for capabilities that its users have not: the provider must then run the script
-    /// with `--upgrade`. With Rook 1.18.0 and 1.18.1 a second run of the import wrote the key of the CephFS user
-    /// into the Secrets of RBD.
+    /// The keys are copies. They go stale when the provider rotates them or recreates its cluster, or when a Rook
+    /// upgrade requires caps that its users do not have: the provider must then run the script with `--upgrade`. With
+    /// Rook 1.18.0 and 1.18.1, a second run of the import wrote the CephFS user's key into the RBD Secrets.
     ///
     /// # Confirm by hand
-    /// At the provider `ceph auth ls | grep -A4 -e client.healthchecker -e client.csi`, and compare with
-    /// `kubectl -n <ns> get secret rook-csi-rbd-node -o jsonpath='{.data.userID}' | base64 -d`.
+    /// On the provider, run `ceph auth ls | grep -A4 -e client.healthchecker -e client.csi`, and compare with `kubectl
+    /// -n <ns> get secret rook-csi-rbd-node -o jsonpath='{.data.userID}' | base64 -d`.
     ///
     /// # Fix
-    /// At the provider run `create-external-cluster-resources.py` of the installed Rook release again, with the
-    /// same flags (ConfigMap `external-cluster-user-command`) and `--upgrade`: that adds capabilities. A key that has
-    /// changed must be written into its Secret.
+    /// On the provider, rerun `create-external-cluster-resources.py` from the installed Rook version, with the same
+    /// flags (ConfigMap `external-cluster-user-command`) and `--upgrade`: that adds caps. A key that has changed must
+    /// be written to its Secret.
     ///
     /// # References
     /// Rook: CRDs/Cluster/external-cluster, Upgrade; rook release notes 1.18.2 (import script).
@@ -80,10 +79,10 @@ fn renew(remedy: Remedy, ns: &str, secret: &str, field: &str) -> Remedy {
 fn operator_refused(cluster: &CephCluster, error: &str, refusal: Evidence) -> Finding {
     let object = ObjectRef::of::<CephCluster>(&cluster.metadata);
     let summary = say!(
-        "the provider's Ceph refuses the user of the operator (client.healthchecker): its key, name or fsid is wrong"
+        "the provider's Ceph rejects the operator's user (client.healthchecker): its key, name or fsid is wrong"
     );
     let remedy = Remedy::proved(say!(
-        "at the provider run create-external-cluster-resources.py of the installed Rook release again with the same flags and --upgrade, which adds capabilities. If the key has changed, write it into Secret {}/rook-ceph-mon, which an import leaves as it is, and restart the operator",
+        "on the provider, rerun create-external-cluster-resources.py from the installed Rook version with the same flags plus --upgrade, which adds caps. If the key has changed, write it to Secret {}/rook-ceph-mon, which an import leaves unchanged, and restart the operator",
         cluster.metadata.namespace
     ));
     let evidence = Evidence::field(&object, "status.ceph.details.error", error);
@@ -96,19 +95,19 @@ fn csi_refused(class: &StorageClass, event: &Event, version: Option<Version>) ->
     let is_rbd = class.provisioner.ends_with("rbd.csi.ceph.com");
     let has_bug = is_rbd && matches!(version, Some((1, 18, 0 | 1)));
     let summary = say!(
-        "the provider's Ceph refuses the CSI user in Secret {}/{}, which StorageClass {} names",
+        "the provider's Ceph rejects the CSI user in Secret {}/{}, which StorageClass {} references",
         ns,
         secret,
         class.metadata.name
     );
     let remedy = if has_bug {
         let remedy = Remedy::proved(say!(
-            "upgrade Rook to 1.18.3 or later and import again: the import script of 1.18.0 and 1.18.1 writes the key of the CephFS user into the Secrets of RBD when it runs a second time"
+            "upgrade Rook to 1.18.3 or later and re-import: the import script in 1.18.0 and 1.18.1 writes the CephFS user's key to the RBD Secrets when it runs a second time"
         ));
         import_again(remedy, &quoted(ns), Some(class))
     } else {
         let remedy = Remedy::guided(say!(
-            "after an upgrade of Rook run create-external-cluster-resources.py at the provider again with --upgrade, which adds capabilities; after a key rotation or with a new cluster write the user's present key into the Secret (adminKey in those of old CephFS drivers)"
+            "after a Rook upgrade, rerun create-external-cluster-resources.py on the provider with --upgrade, which adds caps; after a key rotation or with a new cluster, write the user's current key to the Secret (adminKey in the Secrets of old CephFS drivers)"
         ));
         renew(remedy, ns, secret, "userKey")
     };

@@ -16,23 +16,23 @@ use crate::shell::{Command, quoted};
 
 check! {
     /// # What it looks at
-    /// The addresses in `data` of ConfigMap `rook-ceph-mon-endpoints` in the namespace of an external CephCluster
-    /// against the monmap that the provider's Ceph reports (`ceph quorum_status`), by host; and whether the
-    /// operator follows the monitors (`healthCheck.daemonHealth.mon.disabled`).
+    /// The addresses in `data` of ConfigMap `rook-ceph-mon-endpoints` in an external CephCluster's namespace, compared
+    /// by host with the monmap that the provider's Ceph reports (`ceph quorum_status`); and whether the operator tracks
+    /// the monitors (`healthCheck.daemonHealth.mon.disabled`).
     ///
     /// # Why it matters
-    /// Operator and CSI know the provider only by these addresses. The operator adds and drops monitors by
-    /// itself as long as one of the listed answers; if all of them are replaced at once it can find none, and
-    /// everything ends though Ceph is well. A node that was removed from a Proxmox VE cluster is a typical way.
+    /// The operator and CSI know the provider only by these addresses. The operator adds and drops monitors
+    /// automatically as long as one of those listed responds; if all of them are replaced at once it cannot find any,
+    /// and everything stops although Ceph is healthy. Removing a node from a Proxmox VE cluster is a typical trigger.
     ///
     /// # Confirm by hand
-    /// `kubectl -n <ns> get configmap rook-ceph-mon-endpoints -o jsonpath='{.data.data}'` and, at the provider,
-    /// `ceph mon dump`.
+    /// `kubectl -n <ns> get configmap rook-ceph-mon-endpoints -o jsonpath='{.data.data}'` and, on the provider, `ceph
+    /// mon dump`.
     ///
     /// # Fix
-    /// Let the operator follow the monitors (it looks every 45 seconds), or restart it. Only if none of the
-    /// listed monitors exists any more, write the new ones into `data`, as `name=address:port`, and restart the
-    /// operator; it then writes the configuration of CSI.
+    /// Let the operator track the monitors (it checks every 45 seconds), or restart it. Only if none of the listed
+    /// monitors exists any more, write the new ones into `data`, as `name=address:port`, and restart the operator; it
+    /// then writes the CSI configuration.
     ///
     /// # References
     /// Rook: CRDs/Cluster/external-cluster; pkg/operator/ceph/cluster/mon/health.go (external monitors).
@@ -76,12 +76,12 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     };
     let operator_ns = &facts.cluster()?.operator_ns;
     let remedy = if all {
-        Remedy::guided(say!("write the provider's present monitors into the ConfigMap, which an import leaves as it is, and restart the operator: it cannot find new monitors when it knows none of them"))
+        Remedy::guided(say!("write the provider's current monitors to the ConfigMap, which an import leaves unchanged, and restart the operator: it cannot discover new monitors when it knows none of them"))
             .step(Command::changes(format!("kubectl -n {ns} patch configmap {ENDPOINTS} --type merge -p {}", present(&quorum.monmap, data))))
             .step(restart(operator_ns))
     } else if unwatched {
         Remedy::guided(say!(
-            "enable the health check of the monitors in the CephCluster, so that the operator follows the monitors"
+            "enable the monitor health check in the CephCluster, so that the operator tracks the monitors"
         ))
         .step(Command::changes(patch_cluster(
             facts.cluster()?,
@@ -89,7 +89,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         )))
     } else {
         Remedy::guided(say!(
-            "restart the operator if it does not drop the monitors that left the quorum within minutes"
+            "restart the operator if, within minutes, it does not drop the monitors that left quorum"
         ))
         .step(restart(operator_ns))
     };

@@ -14,22 +14,21 @@ const PATIENCE: SignedDuration = SignedDuration::from_mins(5);
 
 check! {
     /// # What it looks at
-    /// The phase of a CephCluster with `spec.external.enable`, for how long it has not been `Connected`, the
-    /// ConfigMap `rook-ceph-mon-endpoints` in its namespace, and the operator's words while it waits. The
-    /// Secret `rook-ceph-mon` is never read.
+    /// The phase of a CephCluster with `spec.external.enable`, how long it has not been `Connected`, the ConfigMap
+    /// `rook-ceph-mon-endpoints` in its namespace, and what the operator logs while it waits. The Secret
+    /// `rook-ceph-mon` is never read.
     ///
     /// # Why it matters
-    /// Until the operator finds Secret and ConfigMap in the namespace of the CephCluster it neither connects
-    /// nor configures CSI. It asks again every minute and says no more than that. `Connected` is the healthy
-    /// end: an external cluster never becomes `Ready`.
+    /// Until the operator finds the Secret and ConfigMap in the CephCluster's namespace, it neither connects nor
+    /// configures CSI. It retries every minute and reports nothing more. `Connected` is the healthy final phase: an
+    /// external cluster never becomes `Ready`.
     ///
     /// # Confirm by hand
     /// `kubectl -n <ns> get cephcluster,configmap/rook-ceph-mon-endpoints,secret/rook-ceph-mon`
     ///
     /// # Fix
-    /// Run the import again in the namespace of the CephCluster: the variables that
-    /// `create-external-cluster-resources.py` printed at the provider, then `import-external-cluster.sh`; and
-    /// apply `common-external.yaml` there.
+    /// Rerun the import in the CephCluster's namespace: the variables that `create-external-cluster-resources.py`
+    /// printed on the provider, then `import-external-cluster.sh`; and apply `common-external.yaml` there.
     ///
     /// # References
     /// Rook: CRDs/Cluster/external-cluster; rook issue 7202.
@@ -66,13 +65,13 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let summary = if missing {
         say!("the external cluster is not connected (phase {}): ConfigMap {} is missing in {}", phase, ENDPOINTS, ns)
     } else {
-        say!("the external cluster is not connected: its phase has long been {}, not Connected", phase)
+        say!("the external cluster is not connected: its phase has been {} for a long time, not Connected", phase)
     };
     let said: Vec<Evidence> = said.collect();
     // What the operator says of the provider is worth more than the usual reason.
     let remedy = if said.is_empty() { Remedy::guided } else { Remedy::open };
     let remedy = remedy(say!(
-        "import the connection into {}: Secret rook-ceph-mon and ConfigMap {} must both be there; run the import script again with NAMESPACE={}, and apply common-external.yaml",
+        "import the connection into {}: Secret rook-ceph-mon and ConfigMap {} must both exist; rerun the import script with NAMESPACE={}, and apply common-external.yaml",
         ns,
         ENDPOINTS,
         ns

@@ -10,22 +10,22 @@ use crate::shell::Command;
 
 check! {
     /// # What it looks at
-    /// Whether the Ceph of an external cluster answers `ceph status`; and, if that cannot be asked here, the
-    /// error that the operator left in `status.ceph.details`.
+    /// Whether an external Ceph cluster responds to `ceph status`; and, if that cannot be run from here, the error that
+    /// the operator left in `status.ceph.details`.
     ///
     /// # Why it matters
-    /// Phase `Connected` only proves that the connection was configured once. Where monitors (3300, 6789) or
-    /// OSDs (6800-7568) are out of reach of the operator and of the CSI pods, volumes hang and claims stay
-    /// Pending while the phase looks well.
+    /// Phase `Connected` only proves that the connection was configured once. If the operator and the CSI pods cannot
+    /// reach the monitors (3300, 6789) or OSDs (6800-7568), volumes hang and PVCs stay Pending while the phase looks
+    /// healthy.
     ///
     /// # Confirm by hand
     /// `kubectl -n <ns> get cephcluster -o jsonpath='{.items[*].status.ceph}'`, and from a node
     /// `nc -vz <monitor> 3300` for each address in `rook-ceph-mon-endpoints`.
     ///
     /// # Fix
-    /// Look at the provider first (`ceph -s` there). If it is well, open the way: firewall, routes to Ceph's
-    /// public network, and, where pods are not routed to it, CSI on the host network. If all monitors got new
-    /// addresses, import the endpoints again.
+    /// Check the provider first (`ceph -s` there). If it is healthy, open the network path: firewall, routes to Ceph's
+    /// public network, and, if pods have no route to it, CSI on the host network. If all monitors got new addresses,
+    /// reimport the endpoints.
     ///
     /// # References
     /// Rook: CRDs/Cluster/external-cluster; rook issues 11783 and 11347.
@@ -46,12 +46,12 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 
     let summary = match cluster.status.phase.as_str() {
         "Connected" => say!(
-            "the Ceph of the external cluster does not answer, though its phase is Connected: no volume operation can succeed"
+            "the external Ceph cluster is not responding, though its phase is Connected: no volume operation can succeed"
         ),
-        _ => say!("the Ceph of the external cluster does not answer: no volume operation can succeed"),
+        _ => say!("the external Ceph cluster is not responding: no volume operation can succeed"),
     };
     let remedy = Remedy::guided(say!(
-        "check the provider first (`ceph -s` on a monitor's host); if it is healthy, allow traffic from operator and CSI pods to the monitors (3300, 6789) and OSDs (6800-7568)"
+        "check the provider first (`ceph -s` on a monitor host); if it is healthy, allow traffic from the operator and CSI pods to the monitors (3300, 6789) and OSDs (6800-7568)"
     ))
     .step(Command::changes("firewall-cmd --permanent --add-service=ceph-mon --add-service=ceph && firewall-cmd --reload").on("each host of the provider").when("if firewalld closes them"))
     .step(Command::changes("pvesh create /cluster/firewall/rules --type in --action ACCEPT --macro Ceph --source <network of the nodes> --enable 1").on_external_ceph().when("with the firewall of Proxmox VE"));
@@ -72,12 +72,12 @@ fn at_unusual_ports(facts: &Facts<'_>, finding: Finding) -> Result<Finding, Gap>
     let unusual = data.split(',').filter_map(port).find(|port| ![3300, 6789].contains(port));
     let Some(port) = unusual else { return Ok(finding) };
     let summary = say!(
-        "{}. Its monitors listen on port {} instead of the default ports, and Rook looks for them on port 3300, too",
+        "{}. Its monitors listen on port {} instead of the default ports, and Rook also looks for them on port 3300",
         finding.summary,
         port
     );
     let remedy = Remedy::proved(say!(
-        "let the monitors of the provider listen on the default ports 3300 and 6789, or forward 3300 to their msgr2 port on each of their hosts. Then run create-external-cluster-resources.py there again, and import what it prints"
+        "have the provider's monitors listen on the default ports 3300 and 6789, or forward 3300 to their msgr2 port on each of their hosts. Then rerun create-external-cluster-resources.py there, and import its output"
     ));
     Ok(Finding { summary, remedy: super::import_again(remedy, ns, None), ..finding })
 }

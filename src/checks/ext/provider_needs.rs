@@ -11,26 +11,27 @@ use crate::shell::Command;
 
 check! {
     /// # What it looks at
-    /// What the Ceph of an external cluster needs where it runs, a Proxmox VE among others: quorum, equal clocks, low
-    /// latency, separate networks, an order of starting and of removing nodes. Each need is *observed* (from
+    /// What an external Ceph cluster needs where it runs, such as on Proxmox VE: quorum, synchronized clocks, low
+    /// latency, separate networks, an order for starting and for removing nodes. Each requirement is *observed* (from
     /// `ceph health detail`, `quorum_status`, `time-sync-status` and `osd dump`), *hinted*, or *not observable from
-    /// here*, with what to run on a host there. Beyond that list, which is information: monitors that are out of
-    /// quorum, and one or two monitors for three hosts or more. Clocks, slow heartbeats, flags and lost OSDs have
-    /// checks of their own.
+    /// here*, with what to run on a host there. Beyond that list, which is informational: monitors that are out of
+    /// quorum, and only one or two monitors for three or more hosts. Clocks, slow heartbeats, flags and lost OSDs have
+    /// their own checks.
     ///
     /// # Why it matters
-    /// Nothing here can be better than the provider. Proxmox VE has a second quorum, corosync's, that Ceph knows
-    /// nothing of: without it `/etc/pve` is read-only and no guest starts. It bears less than 5 ms of latency, so
-    /// storage traffic on its network can take whole hosts down.
+    /// Nothing here can be healthier than the provider. Proxmox VE has a second quorum, corosync's, which Ceph knows
+    /// nothing about: without it `/etc/pve` is read-only and no guest starts. It needs latency below 5 ms, so storage
+    /// traffic on its network can take whole hosts down.
     ///
     /// # Confirm by hand
     /// On a host of the provider: `pvecm status`, `corosync-cfgtool -s`, `chronyc tracking`, `ceph -s`.
     ///
     /// # Fix
-    /// Never `pvecm expected 1` while the other side may live: both then write. Remove a node in this order: guests
-    /// away, OSDs out and `active+clean`, its OSDs, monitor and mgr destroyed, power off, `pvecm delnode`; it must never
-    /// boot again as it is. A node that was only cut off still has the keys and reaches the storage. Cold start:
-    /// network and time, corosync's quorum, monitors, mgr, OSDs, PGs active, MDS, and only then what uses them.
+    /// Never run `pvecm expected 1` while the other side may be alive: both would then write. Remove a node in this
+    /// order: move the guests off, OSDs out and `active+clean`, destroy its OSDs, monitor and mgr, power off, `pvecm
+    /// delnode`; it must never boot again as it is. A node that was only cut off still has the keys and can reach the
+    /// storage. Cold start: network and time, corosync quorum, monitors, mgr, OSDs, PGs active, MDS, and only then
+    /// their consumers.
     ///
     /// # References
     /// Proxmox VE: administration guide, "Cluster Manager" and "Deploy Hyper-Converged Ceph Cluster"; Rook:
@@ -78,12 +79,12 @@ fn needs(cluster: &Cluster, health: &Health, quorum: &QuorumStatus, sync: &TimeS
     ];
     let count = |how: &str| all.iter().filter(|(_, (known, _))| *known == how).count();
     let summary = say!(
-        "the provider's own needs: {} observed, {} hinted, {} to be seen on its hosts only",
+        "the provider's own requirements: {} observed, {} hinted, {} visible only on its hosts",
         count(OBSERVED),
         count(HINTED),
         count(THERE)
     );
-    let remedy = Remedy::advice(say!("run these on a host of the provider if it is Proxmox VE; a removed node must never boot again as it was, and a node that is only cut off keeps its keys and its way to the storage"))
+    let remedy = Remedy::advice(say!("run these on a provider host if it is Proxmox VE; a removed node must never boot again as it was, and a node that is merely cut off keeps its keys and its path to the storage"))
         .step(Command::reads("pvecm status").on_external_ceph())
         .step(Command::reads("corosync-cfgtool -s").on_external_ceph())
         .step(Command::reads("chronyc tracking").on_external_ceph());
@@ -106,7 +107,7 @@ fn monitors(quorum: &QuorumStatus) -> Text {
     let (inside, total) = (quorum.quorum_names.len(), quorum.monmap.mons.len());
     let spare = inside.saturating_sub(majority(total));
     let names = quorum.quorum_names.join(", ");
-    say!("{} of {} monitors are in ({}); {} more may be lost", inside, total, names, spare)
+    say!("{} of {} monitors are in quorum ({}); {} more can be lost", inside, total, names, spare)
 }
 
 fn clocks(sync: &TimeSync) -> String {
@@ -170,9 +171,9 @@ fn out_of_quorum(cluster: &Cluster, quorum: &QuorumStatus, down: &HealthCheck) -
         [] => say!("a monitor"),
         outside => say!("{}", list(outside.iter().copied())),
     };
-    let summary = say!("{} of the provider is out of quorum: {}", who, monitors(quorum));
+    let summary = say!("{} on the provider is out of quorum: {}", who, monitors(quorum));
     let remedy = Remedy::proved(say!(
-        "bring the host of that monitor back; if it was removed for good, take the monitor out at the provider while the others have quorum"
+        "bring that monitor's host back; if it was removed for good, remove the monitor on the provider while the others have quorum"
     ));
     let remedy = outside.iter().map(|id| crate::shell::quoted(id)).fold(remedy, |remedy, id| {
         remedy
@@ -201,8 +202,8 @@ fn too_few(cluster: &Cluster, quorum: &QuorumStatus, hosts: usize) -> Option<Fin
         return None;
     }
     let summary =
-        say!("the provider has {} monitor(s) for {} hosts with OSDs: the loss of one stops the storage", mons, hosts);
-    let remedy = Remedy::advice(say!("let the provider run three monitors, on three hosts"))
+        say!("the provider has {} monitor(s) for {} hosts with OSDs: losing one takes the storage down", mons, hosts);
+    let remedy = Remedy::advice(say!("run three monitors on the provider, on three hosts"))
         .step(Command::changes("pveceph mon create").on("a host without a monitor").when("with Proxmox VE"))
         .step(Command::changes("ceph orch apply mon 3").on_external_ceph().when("with cephadm"));
     let names = quorum.monmap.mons.iter().map(|mon| mon.name.as_str()).collect::<Vec<_>>().join(", ");

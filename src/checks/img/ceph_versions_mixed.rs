@@ -13,21 +13,21 @@ use crate::say;
 
 check! {
     /// # What it looks at
-    /// `ceph versions` and the health code DAEMON_OLD_VERSION: more than one version, while the operator rolls
-    /// nothing out. The Deployments say which daemons differ from the CephCluster's image. Of an external
-    /// cluster only the health code counts, which Ceph raises after seven days.
+    /// `ceph versions` and the health code DAEMON_OLD_VERSION: more than one version while the operator is not rolling
+    /// anything out. The Deployments show which daemons differ from the CephCluster's image. For an external cluster
+    /// only the health code counts, which Ceph raises after seven days.
     ///
     /// # Why it matters
-    /// Mixed versions are meant to last for the hours of an upgrade. With two old versions Ceph goes to
-    /// HEALTH_ERR, and Rook then reconciles no pool, filesystem or object store. Ceph itself warns only after
-    /// seven days.
+    /// Mixed versions are meant to last only for the hours that an upgrade takes. With two old versions Ceph goes to
+    /// HEALTH_ERR, and Rook then reconciles no pool, filesystem or object store. Ceph itself warns only after seven
+    /// days.
     ///
     /// # Confirm by hand
     /// `ceph versions`; `kubectl -n <ns> get deployments -l rook_cluster=<ns> -L ceph-version -o wide`.
     ///
     /// # Fix
-    /// Remove what keeps the daemons back: the label `ceph.rook.io/do-not-reconcile`, an image edited by hand,
-    /// OSDs that are not ok to stop. The operator then finishes the upgrade. Do not silence the code with
+    /// Remove what is holding the daemons back: the label `ceph.rook.io/do-not-reconcile`, a hand-edited image, OSDs
+    /// that are not ok to stop. The operator then finishes the upgrade. Do not silence the code with
     /// `skipUpgradeChecks`.
     ///
     /// # References
@@ -61,12 +61,12 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let summary = if rolls {
         say!("daemons run {} while the operator upgrades them", counts(versions))
     } else {
-        say!("daemons run {} and no upgrade is going on", counts(versions))
+        say!("daemons run {} and no upgrade is in progress", counts(versions))
     };
     let summary = say!("{}", clauses([summary].into_iter().chain(who)));
     let deployment = |other: &Other<'_>| ObjectRef::new(kinds::DEPLOYMENT, &cluster.ns, other.deployment);
     let remedy = Remedy::guided(say!(
-        "remove what keeps these daemons back (a do-not-reconcile label, an image edited by hand, OSDs that are not ok to stop), one at a time with clean placement groups between them"
+        "remove what is holding these daemons back (a do-not-reconcile label, a manually edited image, OSDs that are not ok to stop), one at a time with clean placement groups in between"
     ))
     .step(restart(&cluster.operator_ns).when("when nothing keeps them back"));
     let places = behind.iter().map(|other| Place::daemon(other.kind, other.id));
@@ -115,5 +115,5 @@ fn named(old: Option<&HealthCheck>) -> BTreeSet<String> {
 fn who(behind: &[Other<'_>], named: &BTreeSet<String>) -> Option<Text> {
     let mut names: BTreeSet<String> = behind.iter().map(|other| format!("{}.{}", other.kind, other.id)).collect();
     names.extend(named.iter().cloned());
-    (!names.is_empty()).then(|| say!("{} stay behind", some_of(names, 8)))
+    (!names.is_empty()).then(|| say!("{} are lagging behind", some_of(names, 8)))
 }

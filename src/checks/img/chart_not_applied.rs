@@ -11,19 +11,19 @@ use crate::shell::Command;
 
 check! {
     /// # What it looks at
-    /// Events of the HelmReleases by which Flux installs Rook and its clusters: whether the newest says that an install or an
-    /// upgrade failed.
+    /// Events on the HelmReleases through which Flux installs Rook and its clusters: whether the newest reports a
+    /// failed install or upgrade.
     ///
     /// # Why it matters
-    /// The cluster goes on with the values of before, and looks well. What was changed since, be it a cure, has no effect, and
-    /// after an upgrade the operator and the charts beside it may be of different releases.
+    /// The cluster keeps running with the previous values, and looks healthy. Anything changed since, even a fix, has
+    /// no effect, and after an upgrade the operator and its companion charts may be at different versions.
     ///
     /// # Confirm by hand
     /// `kubectl get helmreleases -A`, `helm -n <ns> history <release>`.
     ///
     /// # Fix
-    /// Repair what the message names, in the values of the chart; Flux then tries again, or is told to with
-    /// `flux reconcile helmrelease <name> --reset`.
+    /// Fix what the message names, in the chart values; Flux then retries, or can be made to with `flux reconcile
+    /// helmrelease <name> --reset`.
     ///
     /// # References
     /// Flux: HelmRelease, "Configuring failure handling".
@@ -71,8 +71,8 @@ fn finding(event: &Event) -> Finding {
         name: name.clone(),
         stable: None,
     };
-    let summary = say!("the chart of the HelmRelease {} is not applied: none of its new values has an effect", name);
-    let remedy = Remedy::guided(say!("repair what the message names, in the values of the HelmRelease {}", name)).step(
+    let summary = say!("the chart of HelmRelease {} is not applied: none of its new values are in effect", name);
+    let remedy = Remedy::guided(say!("fix what the message reports, in the values of HelmRelease {}", name)).step(
         Command::disrupts(format!("flux -n {ns} reconcile helmrelease {name} --reset"))
             .when("then, if Flux has given up"),
     );

@@ -13,22 +13,22 @@ use crate::shell::Command;
 
 check! {
     /// # What it looks at
-    /// Daemons whose Deployment has another image than `spec.cephVersion.image`, where somebody other than the
-    /// operator wrote that image (managedFields); and fields such as `imageOverrides` in what was applied to
-    /// the CephCluster, which the server dropped.
+    /// Daemons whose Deployment has an image other than `spec.cephVersion.image`, set by someone other than the
+    /// operator (managedFields); and fields such as `imageOverrides` that were applied to the CephCluster and dropped
+    /// by the server.
     ///
     /// # Why it matters
-    /// Rook has one image for every Ceph daemon and no field for an image per daemon (issues 14965 and 15849
-    /// were closed). An image edited by hand is put back at the next reconcile, or stays for ever under the
-    /// label `ceph.rook.io/do-not-reconcile`, where upgrades pass it by. A dropped field does nothing at all.
+    /// Rook uses one image for all Ceph daemons and has no field for a per-daemon image (issues 14965 and 15849 were
+    /// closed). A hand-edited image is reverted at the next reconcile, or stays forever under the label
+    /// `ceph.rook.io/do-not-reconcile`, where upgrades skip it. A dropped field does nothing at all.
     ///
     /// # Confirm by hand
     /// `kubectl -n <ns> get deployments -l rook_cluster=<ns> -o wide` and
     /// `kubectl -n <ns> get deployment <name> -o yaml --show-managed-fields`.
     ///
     /// # Fix
-    /// Ask why the other image was needed and whether the CephCluster's has it. Then take the label away, and
-    /// the operator puts its image back. A custom build for all daemons belongs into `spec.cephVersion.image`.
+    /// Ask why the other image was needed and whether the CephCluster's image covers that. Then remove the label, and
+    /// the operator restores its image. A custom build for all daemons belongs in `spec.cephVersion.image`.
     ///
     /// # References
     /// Rook issues 14965 and 15849; CRDs/Cluster, "Ceph container images".
@@ -42,7 +42,7 @@ const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let cluster = facts.cluster()?;
     if cluster.external {
-        return Ok(Answered::NotApplicable("the daemons of an external cluster live elsewhere"));
+        return Ok(Answered::NotApplicable("an external cluster's daemons run elsewhere"));
     }
     let (object, rows) = both(facts.ceph_cluster(), facts.daemon_deployments())?;
     let others = rarest_first(others(rows, object));
@@ -77,7 +77,7 @@ fn finding(cluster: &CephCluster, other: &Other<'_>, by: &ManagedFields) -> Find
     let wanted = &cluster.spec.ceph_version.image;
     let object = ObjectRef::new(kinds::DEPLOYMENT, ns, other.deployment);
     let summary = say!(
-        "{}.{} runs the image {}, set by hand ({}), instead of the cluster's {}",
+        "{}.{} runs image {}, set manually ({}), instead of the cluster's {}",
         other.kind,
         other.id,
         other.image,
@@ -85,7 +85,7 @@ fn finding(cluster: &CephCluster, other: &Other<'_>, by: &ManagedFields) -> Find
         wanted
     );
     let remedy = Remedy::proved(say!(
-        "ask what it was for and whether {} has that; then remove the label: the operator restores the cluster's image",
+        "find out what it was for and whether {} includes that; then remove the label: the operator restores the cluster's image",
         wanted
     ))
     .step(Command::changes(format!(
@@ -141,9 +141,9 @@ fn collect(path: &str, value: &Value, found: &mut Vec<String>) {
 fn pruned(cluster: &CephCluster, fields: &[String]) -> Finding {
     let object = ObjectRef::of::<CephCluster>(&cluster.metadata);
     let list = fields.join(", ");
-    let summary = say!("{} was applied to the CephCluster and dropped: Rook has no image per daemon", list);
+    let summary = say!("{} was applied to the CephCluster and dropped: Rook has no per-daemon image", list);
     let remedy = Remedy::proved(say!(
-        "take {} out of the manifest; one image for all daemons belongs into spec.cephVersion.image",
+        "remove {} from the manifest; the one image for all daemons belongs in spec.cephVersion.image",
         list
     ));
     let line = Evidence::field(&object, format!("metadata.annotations[{LAST_APPLIED}]"), &list);

@@ -16,23 +16,25 @@ use crate::shell::{Command, quoted};
 
 check! {
     /// # What it looks at
-    /// The releases that the daemons run, where a release has a known fault that costs data or OSDs, and whether
-    /// the feature with the fault is in use. 20.2.0 with read affinity and CephFS (what the CSI drivers are configured
-    /// with counts, as Rook from 1.18.9 and 1.19 on takes the setting back by itself). 20.2.0 with a pool that has
-    /// `ec_optimizations`. 20.2.2 to 20.2.4 with the mgr module `rook`. 19.2.0 to 19.2.3 with an erasure coded pool that allows overwrites.
+    /// The versions that the daemons run, if a version has a known bug that loses data or OSDs, and whether the
+    /// affected feature is in use. 20.2.0 with read affinity and CephFS (the CSI drivers' configuration is what counts,
+    /// as Rook from 1.18.9 and 1.19 on reverts the setting automatically). 20.2.0 with a pool that has
+    /// `ec_optimizations`. 20.2.2 to 20.2.4 with the mgr module `rook`. 19.2.0 to 19.2.3 with an erasure-coded pool
+    /// that allows overwrites.
     ///
     /// # Why it matters
-    /// With the first, what a CephFS client wrote may not reach the disk. With the second, OSDs crash in
-    /// several failure domains at once. With the third, the mgr leaks memory or crashes. With the last, OSDs that were made under such a release (their
-    /// elastic shared blobs) may damage their own metadata, which no fsck shows, and crash at a later write.
+    /// With the first, a CephFS client's writes may not reach the disk. With the second, OSDs crash in several failure
+    /// domains at once. With the third, the mgr leaks memory or crashes. With the last, OSDs that were created under
+    /// such a version (their elastic shared blobs) may corrupt their own metadata, which no fsck detects, and crash on
+    /// a later write.
     ///
     /// # Confirm by hand
     /// `ceph versions`; `ceph osd pool ls detail`; `kubectl -n <operator-ns> get cephconnections.csi.ceph.io -o yaml` or
     /// the ConfigMap `rook-ceph-csi-config`.
     ///
     /// # Fix
-    /// Upgrade within the same major release: to 20.2.2 or later, to 19.2.4 or later. Until then switch the feature off.
-    /// An upgrade repairs nothing that is damaged already.
+    /// Upgrade within the same major version: to 20.2.2 or later, or to 19.2.4 or later. Until then, turn the feature
+    /// off. An upgrade does not repair existing damage.
     ///
     /// # References
     /// Rook issue 16839; Ceph trackers 73997 (read affinity), 71642 (optimized erasure coding), 70390 (shared blobs).
@@ -142,8 +144,8 @@ struct Affinity {
 }
 
 fn lost_writes(of: &Cluster, cluster: &CephCluster, evidence: Evidence) -> Finding {
-    let summary = say!("Ceph 20.2.0 with read affinity loses data that CephFS clients write (rook issue 16839)");
-    let remedy = Remedy::advice(say!("switch read affinity off now, then upgrade Ceph to 20.2.2 or later and restart the pods that mount CephFS; read affinity may come back after that"))
+    let summary = say!("Ceph 20.2.0 with read affinity loses data written by CephFS clients (rook issue 16839)");
+    let remedy = Remedy::advice(say!("disable read affinity now, then upgrade Ceph to 20.2.2 or later and restart the pods that mount CephFS; read affinity can be re-enabled after that"))
         .step(Command::disrupts(patch_cluster(of, r#""csi":{"readAffinity":{"enabled":false}}"#)));
     finding(cluster, Severity::Critical, (summary, remedy), "read-affinity").evidence([evidence])
 }
@@ -151,10 +153,10 @@ fn lost_writes(of: &Cluster, cluster: &CephCluster, evidence: Evidence) -> Findi
 fn module_rook(of: &Cluster, cluster: &CephCluster, release: Release) -> Finding {
     let version = dotted(release);
     let summary = match release.2 {
-        2 => say!("the mgr of Ceph {} leaks memory while its module rook is on, until it is killed", version),
-        _ => say!("the module rook crashes the mgr of Ceph {}", version),
+        2 => say!("the mgr in Ceph {} leaks memory while its rook module is enabled, until it is killed", version),
+        _ => say!("the rook module crashes the mgr in Ceph {}", version),
     };
-    let remedy = Remedy::guided(say!("switch the module rook off, in the CephCluster (spec.mgr.modules, enabled: false) and in Ceph; Rook 1.19.10, 1.20.6 and later do so by themselves; nothing but the orchestrator commands of Ceph needs it"))
+    let remedy = Remedy::guided(say!("disable the rook module, in the CephCluster (spec.mgr.modules, enabled: false) and in Ceph; Rook 1.19.10, 1.20.6 and later do this automatically; only Ceph's orchestrator commands need it"))
         .step(Command::changes(format!("kubectl -n {} edit cephcluster {}", cluster.metadata.namespace, cluster.metadata.name)))
         .step(Command::changes(ceph_command(of, "mgr module disable rook")));
     let modules = Evidence::ceph("status", "mgrmap.modules: rook");
@@ -165,22 +167,22 @@ fn crashing(of: &Cluster, cluster: &CephCluster, pools: &[&Pool]) -> Finding {
     let summary =
         say!("Ceph 20.2.0 crashes OSDs of erasure coded pools with ec_optimizations: {} (tracker 71642)", names(pools));
     let remedy = Remedy::advice(say!(
-        "upgrade Ceph to 20.2.2 or later before more is written to these pools; the flag cannot be taken back"
+        "upgrade Ceph to 20.2.2 or later before writing more to these pools; the flag cannot be unset"
     ))
     .step(
         Command::disrupts(patch_cluster(of, r#""cephVersion":{"image":"quay.io/ceph/ceph:v20.2.2"}"#))
-            .when("while Ceph is healthy, with this release or a later one"),
+            .when("while Ceph is healthy, with this version or a later one"),
     );
     finding(cluster, Severity::Warning, (summary, remedy), "ec-optimizations").evidence(flags(pools))
 }
 
 fn shared_blobs(of: &Cluster, cluster: &CephCluster, release: Release, pools: &[&Pool]) -> Finding {
     let summary = say!(
-        "OSDs made under Ceph {} may damage their own metadata, with overwrites in erasure coded pools ({}; tracker 70390)",
+        "OSDs created on Ceph {} may corrupt their own metadata, with overwrites in erasure-coded pools ({}; tracker 70390)",
         dotted(release),
         names(pools)
     );
-    let remedy = Remedy::advice(say!("upgrade Ceph to 19.2.4 or later. Until then switch elastic shared blobs off before you create an OSD. After the upgrade recreate the OSDs made under 19.2.0 to 19.2.3, one failure domain at a time"))
+    let remedy = Remedy::advice(say!("upgrade Ceph to 19.2.4 or later. Until then, disable elastic shared blobs before you create an OSD. After the upgrade, recreate the OSDs created on 19.2.0 to 19.2.3, one failure domain at a time"))
         .step(Command::changes(ceph_command(of, "config set osd bluestore_elastic_shared_blobs false")));
     finding(cluster, Severity::Warning, (summary, remedy), "elastic-shared-blobs").evidence(flags(pools))
 }

@@ -13,21 +13,21 @@ use crate::shell::Command;
 
 check! {
     /// # What it looks at
-    /// The tag of `spec.cephVersion.image`: one that moves with each release (`latest`, `v19`, `v19.2`, or none) and
-    /// no digest beside it. Then, and where daemons run several versions though all Deployments have that one image,
-    /// the digests (`imageID`) of some running daemons, one of each node, up to sixteen.
+    /// The tag of `spec.cephVersion.image`: one that moves with each release (`latest`, `v19`, `v19.2`, or none),
+    /// without a digest. In that case, and if daemons run several versions although all Deployments have that same
+    /// image, the digests (`imageID`) of some running daemons, one per node, up to sixteen.
     ///
     /// # Why it matters
-    /// Rook sees no change when the registry moves a tag, and each node pulls it on a day of its own. Daemons of one
-    /// cluster then run different builds, a restart upgrades a daemon with none of Rook's checks before it, and
-    /// nothing in the specification says so.
+    /// Rook sees no change when the registry moves a tag, and each node pulls it on a different day. Daemons in one
+    /// cluster then run different builds, a restart upgrades a daemon without any of Rook's pre-upgrade checks, and
+    /// nothing in the spec shows it.
     ///
     /// # Confirm by hand
     /// `kubectl -n <ns> get pods -l rook_cluster=<ns> -o jsonpath='{range .items[*]}{.status.containerStatuses[0].imageID}{"\n"}{end}' | sort | uniq -c`.
     ///
     /// # Fix
-    /// Set a full release in `spec.cephVersion.image` (`v19.2.3`, or one with its build date), not an older one than
-    /// what runs. The operator then brings all daemons to it, with its checks.
+    /// Set a full version in `spec.cephVersion.image` (`v19.2.3`, or one with its build date), no older than what is
+    /// running. The operator then moves all daemons to it, with its checks.
     ///
     /// # References
     /// Rook: Upgrade/ceph-upgrade, "Ceph images".
@@ -40,7 +40,7 @@ const SAMPLE: usize = 16;
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     if facts.cluster()?.external {
-        return Ok(Answered::NotApplicable("the daemons of an external cluster live elsewhere"));
+        return Ok(Answered::NotApplicable("an external cluster's daemons run elsewhere"));
     }
     let (cluster, rows) = both(facts.ceph_cluster(), facts.daemon_deployments())?;
     let image = &cluster.spec.ceph_version.image;
@@ -103,20 +103,20 @@ fn finding(cluster: &CephCluster, severity: Severity, builds: &BTreeMap<&str, Ve
     let runs = list(running(cluster).into_iter().map(dotted));
     let summary = match (builds.len(), severity) {
         (0 | 1, _) => {
-            say!("the image {} moves with each release: the next restart on a new node may upgrade Ceph", image)
+            say!("image {} is a floating tag that moves with each release: the next restart on a new node may upgrade Ceph", image)
         }
         (count, Severity::Info) => {
-            say!("{} stands for {} builds, all of {} (or for nodes of several architectures)", image, count, runs)
+            say!("{} resolves to {} builds, all of {} (or the nodes have different architectures)", image, count, runs)
         }
-        (count, _) => say!("{} stands for {} builds: daemons run {} under one image", image, count, runs),
+        (count, _) => say!("{} resolves to {} builds: daemons run {} under one image", image, count, runs),
     };
     let (ns, name) = (&cluster.metadata.namespace, &cluster.metadata.name);
     let remedy = Remedy::advice(match running(cluster).last() {
         Some(newest) => say!(
-            "set a full release in spec.cephVersion.image (v{} or later); the operator then brings every daemon to it",
+            "pin a full version in spec.cephVersion.image (v{} or later); the operator then moves every daemon to it",
             dotted(*newest)
         ),
-        None => say!("set a full release in spec.cephVersion.image; the operator then brings every daemon to it"),
+        None => say!("pin a full version in spec.cephVersion.image; the operator then moves every daemon to it"),
     })
     .step(Command::changes(format!("kubectl -n {ns} edit cephcluster {name}")));
     let pods = builds.iter().map(|(digest, pods)| {

@@ -7,18 +7,19 @@ use crate::say;
 
 check! {
     /// # What it looks at
-    /// Faults of releases that no message tells of: whether the release that runs has the fault, and the configuration is
-    /// such that it shows. Those that only sometimes do harm are looked for when another check has found their effects. They
-    /// are listed under `faults` in `src/knowledge`.
+    /// Version-specific bugs that no message reveals: whether the running version has the bug, and the configuration
+    /// triggers it. Those that only sometimes do harm are checked when another check has found their effects. They are
+    /// listed under `faults` in `src/knowledge`.
     ///
     /// # Why it matters
-    /// Every pod runs, no log has an error, and something is not done or done again and again. Nobody finds that by looking.
+    /// Every pod is running, no log has an error, and yet something is not done, or is done over and over. Nobody would
+    /// spot that by looking.
     ///
     /// # Confirm by hand
-    /// The finding names the fields that decide, and the source tells of the fault.
+    /// The finding names the deciding fields, and the source describes the bug.
     ///
     /// # Fix
-    /// Upgrade to the release that mends it, or take the way around it that the finding names.
+    /// Upgrade to the version that fixes it, or use the workaround that the finding names.
     ///
     /// # References
     /// The release notes of Rook, Ceph and ceph-csi.

@@ -15,23 +15,24 @@ use crate::say;
 
 check! {
     /// # What it looks at
-    /// Deployments of the CephCluster whose label `rook-version` is not the operator's version, an hour and more after
-    /// the operator started and while it rolls nothing out. The version is the tag of the operator's image; where the
-    /// tag is not a release of Rook, or a reconcile is over and no monitor has it, it is what the monitors' Deployments
-    /// say, which the operator writes first. Jobs are left out: those that are done keep the version of their day.
+    /// Deployments of the CephCluster whose `rook-version` label is not the operator's version, an hour or more after
+    /// the operator started and while it is not rolling anything out. The version is the tag of the operator's image;
+    /// if the tag is not a Rook version, or a reconcile has finished and no monitor has it, the version is taken from
+    /// the monitors' Deployments, which the operator writes first. Jobs are excluded: completed ones keep the version
+    /// that created them.
     ///
     /// # Why it matters
-    /// The operator wrote these Deployments with its last version and has not come to them since: fixes of their
-    /// pods' specification have not arrived, and the next upgrade of Rook skips a version for them. Something
-    /// holds the reconcile, or a resource of their own does not reconcile.
+    /// The operator wrote these Deployments under its previous version and has not reached them since: fixes to their
+    /// pod spec have not been applied, and the next Rook upgrade skips a version for them. Something is blocking the
+    /// reconcile, or their own resource is not reconciling.
     ///
     /// # Confirm by hand
     /// `kubectl -n <ns> get deployments -l rook_cluster=<ns> -L rook-version` and
     /// `kubectl -n <operator-ns> get deploy rook-ceph-operator -o wide`.
     ///
     /// # Fix
-    /// Remove what keeps the operator from them: a failing reconcile of the CephCluster or of the CephFilesystem or
-    /// CephObjectStore that they belong to, HEALTH_ERR, the label `ceph.rook.io/do-not-reconcile`.
+    /// Remove what keeps the operator from reaching them: a failing reconcile of the CephCluster or of the
+    /// CephFilesystem or CephObjectStore that they belong to, HEALTH_ERR, the label `ceph.rook.io/do-not-reconcile`.
     ///
     /// # References
     /// Rook: Upgrade/rook-upgrade, "Wait for the upgrade to complete"; pkg/operator/ceph/controller/label.go.
@@ -47,7 +48,7 @@ pub(crate) const LABEL: &str = "rook-version";
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let cluster = facts.cluster()?;
     if cluster.external {
-        return Ok(Answered::NotApplicable("the daemons of an external cluster live elsewhere"));
+        return Ok(Answered::NotApplicable("an external cluster's daemons run elsewhere"));
     }
     let ((object, operator), mons) = both(both(facts.ceph_cluster(), operator(facts)), facts.mon_deployments())?;
     let tag = operator.and_then(Deployment::image_tag);
@@ -111,7 +112,7 @@ fn finding(cluster: &Cluster, expected: &str, behind: &[&DeploymentRow], since: 
         None => say!("the operator is Rook {} and has not updated {}", expected, names),
     };
     let remedy = Remedy::guided(say!(
-        "find what blocks their update: a reconcile that fails, HEALTH_ERR, or the label do-not-reconcile; the operator then updates them"
+        "find what is blocking their update: a failing reconcile, HEALTH_ERR, or the do-not-reconcile label; the operator then updates them"
     ))
     .step(restart(&cluster.operator_ns).when("if none of these blocks it, for a new reconcile of all"));
     Finding::new(severity, ObjectRef::cluster(cluster), summary, remedy).also(objects)

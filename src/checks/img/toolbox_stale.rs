@@ -10,23 +10,23 @@ use crate::shell::{Command, quoted};
 
 check! {
     /// # What it looks at
-    /// The image of the toolbox (Deployment `rook-ceph-tools` in the CephCluster's namespace) against the
-    /// CephCluster's, and its release against that of the daemons. Nothing is said while an upgrade goes on, nor of a
-    /// toolbox that is scaled to 0 or made from Rook's own image.
+    /// The toolbox image (Deployment `rook-ceph-tools` in the CephCluster's namespace) compared with the CephCluster's,
+    /// and its version with that of the daemons. Nothing is reported during an upgrade, or for a toolbox that is scaled
+    /// to 0 or uses Rook's own image.
     ///
     /// # Why it matters
-    /// Rook does not manage the toolbox: an upgrade of Ceph leaves it behind. A `ceph` that is a major release older
-    /// than its cluster does not know newer commands and fields, and cannot log in at all where the keys are of a
-    /// newer type (aes256k). Within one major release it is only untidy.
+    /// Rook does not manage the toolbox: a Ceph upgrade leaves it behind. A `ceph` that is one major version older than
+    /// its cluster does not support newer commands and fields, and cannot authenticate at all if the keys are of a
+    /// newer type (aes256k). Within one major version it is only untidy.
     ///
     /// # Confirm by hand
-    /// `kubectl -n <ns> get deploy rook-ceph-tools -o wide`, and in it `ceph --version` against `ceph versions`. What
-    /// the toolbox job does is in `kubectl -n <ns> logs -l job-name=rook-ceph-toolbox-job`. After a rotation of the
-    /// admin key a toolbox has the old one until it is restarted.
+    /// `kubectl -n <ns> get deploy rook-ceph-tools -o wide`, and in it compare `ceph --version` with `ceph versions`.
+    /// To see what the toolbox job does, run `kubectl -n <ns> logs -l job-name=rook-ceph-toolbox-job`. After the admin
+    /// key is rotated, a toolbox keeps the old one until it is restarted.
     ///
     /// # Fix
-    /// Set the toolbox's image to the CephCluster's, where the toolbox is written (manifest or chart values).
-    /// `kubectl rookdoctor fix IMG006` sets it in the cluster and waits for the new pod. Undo: the old image.
+    /// Set the toolbox's image to the CephCluster's, wherever the toolbox is defined (manifest or chart values).
+    /// `kubectl rookdoctor fix IMG006` sets it in the cluster and waits for the new pod. Undo: set the old image.
     ///
     /// # References
     /// Rook: Troubleshooting/ceph-toolbox; Upgrade/ceph-upgrade.
@@ -82,12 +82,12 @@ fn finding(cluster: &CephCluster, toolbox: &Deployment, used: &str, is_old: bool
     let severity = if is_old { Severity::Warning } else { Severity::Info };
     let runs = list(running(cluster).into_iter().map(dotted));
     let summary = if is_old {
-        say!("the toolbox has {}, a major release older than the cluster's {}", used, runs)
+        say!("the toolbox runs {}, a major version older than the cluster's {}", used, runs)
     } else {
-        say!("the toolbox has {} and the cluster {}", used, wanted)
+        say!("the toolbox runs {} and the cluster runs {}", used, wanted)
     };
     let remedy = Remedy::advice(say!(
-        "give the toolbox the image of the cluster, in the manifest or chart values that it comes from"
+        "set the toolbox to the cluster's image, in the manifest or chart values it comes from"
     ));
     let (ns, name) = (&object.namespace, &object.name);
     let remedy = if wanted.is_empty() {

@@ -23,9 +23,9 @@ pub(super) fn explain(facts: &Facts<'_>, status: &Status, finding: Finding) -> R
         return Ok(finding);
     }
     let names = listed(single.iter().take(4).map(|pool| pool.pool_name.as_str()));
-    let summary = say!("{}, because there is only one copy of the data in {}", finding.summary, names);
+    let summary = say!("{}, because there is only one replica of the data in {}", finding.summary, names);
     let remedy = Remedy::proved(say!(
-        "give these pools three copies: replicated.size in the resource that owns them, or by command where none does, as for .mgr. When the copies are made, the update goes on by itself"
+        "give these pools three replicas: replicated.size in the resource that owns them, or by command if none does, as for .mgr. Once the replicas are created, the update continues automatically"
     ));
     let commands = single.iter().map(|pool| format!("osd pool set {} size 3", quoted(&pool.pool_name)));
     let cluster = facts.cluster()?;

@@ -20,24 +20,24 @@ use crate::shell::Command;
 
 check! {
     /// # What it looks at
-    /// What holds an upgrade of Ceph, or another update of the OSDs. Before the first daemon: a reconcile that failed
-    /// at a gate (HEALTH_ERR, a release that Rook does not support, an image whose version is not known, monitors
-    /// without quorum), for a quarter of an hour. Amid the OSDs: no OSD was updated in half an hour, and the
-    /// operator's log says that they are not ok to stop, or that placement groups are not healthy. While data is
-    /// being recovered that is only mentioned: the next OSD waits for it by design.
+    /// What is blocking a Ceph upgrade, or another update of the OSDs. Before the first daemon: a reconcile that has
+    /// been failing at a gate (HEALTH_ERR, a version that Rook does not support, an image whose version is unknown,
+    /// monitors without quorum) for fifteen minutes. Partway through the OSDs: no OSD was updated in half an hour, and
+    /// the operator logs that they are not ok to stop, or that placement groups are not healthy. While data is being
+    /// recovered this is informational only: the next OSD waits for recovery by design.
     ///
     /// # Why it matters
-    /// The operator tries again for ever and says so in its log alone. Until the gate opens the cluster runs two
-    /// versions, or the old one, and changes of the CephCluster wait.
+    /// The operator retries forever and reports this only in its log. Until the gate opens, the cluster runs two
+    /// versions, or the old one, and changes to the CephCluster wait.
     ///
     /// # Confirm by hand
     /// `kubectl -n <ns> get cephcluster -o yaml` (conditions), the operator's log for `refusing to upgrade` and
     /// `not ok-to-stop`; `ceph osd ok-to-stop <id>`.
     ///
     /// # Fix
-    /// Repair what the gate names: the health error, the OSDs that are down, a pool whose size is its min_size. Do not
-    /// force it with `skipUpgradeChecks`: the gate is there because the next stop of a daemon would stop I/O. An error that
-    /// only the upgrade ends (insecure keys of daemons, old versions) is muted instead, which Rook heeds.
+    /// Fix what the gate names: the health error, the OSDs that are down, a pool whose size equals its min_size. Do not
+    /// force it with `skipUpgradeChecks`: the gate is there because stopping the next daemon would stop I/O. An error
+    /// that only the upgrade clears (insecure daemon keys, old versions) should be muted instead, which Rook honors.
     ///
     /// # References
     /// Rook: Upgrade/ceph-upgrade; pkg/operator/ceph/cluster/version.go and osd/update.go. Ceph: `osd ok-to-stop`.
@@ -135,10 +135,10 @@ fn refused<'s>(facts: &Facts<'s>, cluster: &'s CephCluster, events: &'s [Event])
     };
     let summary = say!("upgrade to {} has been blocked for {}: {}", image, age, cause(&means));
     let remedy = if held_by.is_empty() {
-        Remedy::proved(say!("{}; the operator tries again by itself", gate.cure()))
+        Remedy::proved(say!("{}; the operator retries automatically", gate.cure()))
     } else {
         let remedy = Remedy::proved(say!(
-            "mute these codes for a week, as they mean no harm to data: the upgrade then goes on by itself within a quarter of an hour. Rotate keys only after every daemon runs {}, as older ones cannot read the new kind",
+            "mute these codes for a week, as they pose no risk to data: the upgrade then continues automatically within fifteen minutes. Rotate keys only after every daemon runs {}, as older ones cannot read the new key type",
             image
         ));
         let of = facts.cluster()?;
@@ -224,15 +224,15 @@ fn waiting(cluster: &Cluster, severity: Severity, osds: &BTreeSet<u32>, old: usi
     let are_all = osds.len() == names.len();
     let names = names.join(", ");
     let summary = match (severity, names.as_str()) {
-        (Severity::Info, _) => say!("the update of the OSDs waits for the recovery of data"),
+        (Severity::Info, _) => say!("the OSD update is waiting for data recovery"),
         (_, "") => say!("the OSD update has been stuck for {}: placement groups are not healthy", age),
         (_, names) if are_all => say!("the OSD update has been stuck for {}: Ceph does not let {} stop", age, names),
         (_, names) => say!("the OSD update has been stuck for {}: Ceph does not let {} and others stop", age, names),
     };
-    let behind = (old > 0).then(|| say!("{} OSDs still have another image", old));
+    let behind = (old > 0).then(|| say!("{} OSDs still have a different image", old));
     let summary = say!("{}", clauses([summary].into_iter().chain(behind)));
     let remedy = Remedy::proved(say!(
-        "see which placement groups would become inactive, and repair their OSDs; a pool whose size is its min_size never lets one stop, and needs another copy first"
+        "check which placement groups would become inactive, and fix their OSDs; a pool whose size equals its min_size never lets one stop, and needs another replica first"
     ));
     let remedy = match osds.first() {
         Some(id) => remedy.step(Command::reads(ceph_command(cluster, &format!("osd ok-to-stop {id}")))),

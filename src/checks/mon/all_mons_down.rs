@@ -9,20 +9,20 @@ use crate::shell::Command;
 
 check! {
     /// # What it looks at
-    /// Whether any monitor runs at all in a cluster that existed before: pods `app=rook-ceph-mon` that are Running
-    /// on a node that is Ready. A cluster that is only being made, or being deleted, is not judged here.
+    /// Whether any monitor at all is running in an established cluster: pods with `app=rook-ceph-mon` that are Running
+    /// on a Ready node. A cluster that is still being created, or is being deleted, is not evaluated here.
     ///
     /// # Why it matters
-    /// Everything waits for the monitors: no daemon starts, no client gets a map, and the operator cannot act. What
-    /// the status of the CephCluster says is from before.
+    /// Everything waits for the monitors: no daemon starts, no client gets a map, and the operator cannot act. The
+    /// CephCluster's status is stale.
     ///
     /// # Confirm by hand
     /// `kubectl -n <ns> get pods -l app=rook-ceph-mon -o wide` and `kubectl get nodes`.
     ///
     /// # Fix
-    /// In this order: nodes and their clocks, the pod network, the monitors' pods, then wait for the quorum. mgr, OSDs,
-    /// PGs, MDS and consumers follow by themselves. Nothing is lost yet: neither restore the quorum by hand nor delete
-    /// a monitor, its Deployment or its data. Afterwards look for flags and mounts that were left.
+    /// In this order: nodes and their clocks, the pod network, the monitor pods, then wait for quorum. mgr, OSDs, PGs,
+    /// MDS and consumers follow automatically. Nothing is lost yet: do not restore the quorum by hand, and do not
+    /// delete a monitor, its Deployment or its data. Afterwards, check for leftover flags and mounts.
     ///
     /// # References
     /// Rook: Troubleshooting/disaster-recovery; Ceph: rados/troubleshooting/troubleshooting-mon.
@@ -58,9 +58,9 @@ fn finding(facts: &Facts<'_>, cluster: &CephCluster, mons: &[Mon<'_>]) -> Result
     let ids = mons.iter().map(|mon| mon.id);
     let names = if mons.is_empty() { say!("no monitor has a pod") } else { say!("{}", list(ids.clone())) };
     let object = ObjectRef::of::<CephCluster>(&cluster.metadata);
-    let summary = say!("no monitor runs ({})", names);
+    let summary = say!("no monitor is running ({})", names);
     let remedy = Remedy::guided(say!(
-        "recover in this order: nodes and clocks, pod network, monitor pods (if scaled to 0 by hand, scale them to 1, the operator last). Then wait for the quorum; mgr, OSDs, PGs, MDS and consumers follow by themselves. Nothing is lost yet: do not restore the quorum by hand and delete no monitor, Deployment or data"
+        "recover in this order: nodes and clocks, pod network, monitor pods (if manually scaled to 0, scale them to 1, the operator last). Then wait for quorum; mgr, OSDs, PGs, MDS and consumers recover on their own. Nothing is lost yet: do not restore quorum manually, and do not delete any monitor, Deployment or data"
     ));
     let start = format!("kubectl -n {ns} scale deployment -l app=rook-ceph-mon --replicas=1");
     let remedy = if mons.is_empty() {

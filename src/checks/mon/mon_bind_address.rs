@@ -17,21 +17,23 @@ use crate::shell::Command;
 
 check! {
     /// # What it looks at
-    /// Monitors that do not run and cannot bind their address, or that run where Ceph never answered the operator: the address of the pod against `spec.network.ipFamily` and
-    /// `dualStack` and against `--public-addr` and `--public-bind-addr` of the monitor (an IPv6 address needs brackets before a
-    /// port, an IPv4 address has none), and `unable to bind` at the end of its log.
+    /// Monitors that are not running and cannot bind their address, or that are running although Ceph never responded
+    /// to the operator: the pod's address compared with `spec.network.ipFamily` and `dualStack` and with the monitor's
+    /// `--public-addr` and `--public-bind-addr` (an IPv6 address needs brackets before a port, an IPv4 address has
+    /// none), and `unable to bind` at the end of its log.
     ///
     /// # Why it matters
-    /// Such a monitor ends at each start. The families are the same on every node, so all monitors end alike.
+    /// Such a monitor exits at every start. The IP families are the same on every node, so all monitors fail the same
+    /// way.
     ///
     /// # Confirm by hand
     /// `kubectl -n <ns> get pod <pod> -o jsonpath='{.status.podIPs} {.spec.containers[0].args}'` and
     /// `kubectl -n <ns> logs <pod> -c mon --previous`.
     ///
     /// # Fix
-    /// Say in the CephCluster which family the pods' first address has (`ipFamily: IPv6` on an IPv6 cluster), or `dualStack: true`
-    /// where they have both. A port behind an address without brackets is a fault of Rook up to early 1.14
-    /// with `requireMsgr2`. If the port is taken, stop who holds it on that node.
+    /// In the CephCluster, specify the family of the pods' first address (`ipFamily: IPv6` on an IPv6 cluster), or
+    /// `dualStack: true` if they have both. A port after an address without brackets is a bug in Rook up to early 1.14
+    /// with `requireMsgr2`. If the port is in use, stop the process that holds it on that node.
     ///
     /// # References
     /// Rook: CRDs/Cluster/network-providers, "IPFamily"; issues 7522, 11858, pull request 14248.
@@ -102,17 +104,17 @@ fn misfit(pod: &Pod, network: &Network) -> Option<Text> {
     let six = ip.contains(':');
     let with_port = public.strip_prefix(ip).is_some_and(|rest| rest == ":3300" || rest == ":6789");
     if six && (bind.starts_with("$(ROOK_POD_IP):") || with_port) {
-        return Some(say!("the port stands behind an IPv6 address without brackets"));
+        return Some(say!("the port follows an IPv6 address without brackets"));
     }
     if !six && bind.starts_with("[$(ROOK_POD_IP)]") {
-        return Some(say!("an IPv4 address stands in the brackets of IPv6"));
+        return Some(say!("an IPv4 address is enclosed in IPv6 brackets"));
     }
     let wants_six = network.ip_family == "IPv6";
     if network.dual_stack || wants_six == six {
         return None;
     }
     let (wanted, has) = if wants_six { ("IPv6", "IPv4") } else { ("IPv4", "IPv6") };
-    Some(say!("the CephCluster is set to {} and the first address of the pods is {}", wanted, has))
+    Some(say!("the CephCluster is set to {} but the pods' first address is {}", wanted, has))
 }
 
 /// The port that a monitor is known by and the one that it listens at, where it says at its start that they differ: `at
@@ -129,7 +131,7 @@ fn other_port(line: &LogLine) -> Option<(&LogLine, (&str, &str))> {
 
 fn update(cluster: &Cluster) -> Remedy {
     Remedy::proved(say!(
-        "update the operator to 1.0.1 or later, or go back to 0.9.3: after an upgrade from 0.9, Rook 1.0.0 forgets on the host network to let the monitors listen at the port that the others know (--public-bind-addr). Delete no monitor"
+        "upgrade the operator to 1.0.1 or later, or roll back to 0.9.3: after an upgrade from 0.9, on the host network, Rook 1.0.0 fails to make the monitors listen on the port that the others know (--public-bind-addr). Do not delete any monitor"
     ))
     .step(upgrade(&cluster.operator_ns, "v1.0.6").when("unless Helm or a mirror gives the image"))
 }
@@ -139,7 +141,7 @@ fn way_out(cluster: &Cluster, network: &Network, pod: &Pod) -> Remedy {
     let is_six = pod.status.pod_ip.contains(':');
     let family = if is_six { "IPv6" } else { "IPv4" };
     let remedy = Remedy::proved(say!(
-        "set spec.network.ipFamily of the CephCluster to {}, the family of the pods' first address, or dualStack to true if they have both. Rook up to early 1.14 writes no brackets if `requireMsgr2` asks for a port: upgrade it. Delete no monitor",
+        "set spec.network.ipFamily in the CephCluster to {}, the family of the pods' first address, or dualStack to true if they have both. Rook up to early 1.14 omits the brackets if `requireMsgr2` requires a port: upgrade it. Do not delete any monitor",
         family
     ));
     let fits = network.dual_stack || (network.ip_family == "IPv6") == is_six;

@@ -11,26 +11,26 @@ use crate::shell::Command;
 
 check! {
     /// # What it looks at
-    /// How many monitors the CephCluster wants (`spec.mon.count`) and has, and on which nodes they are: an even
-    /// number, a single one, fewer than wanted, or so many on one node that its loss costs the quorum. A cluster with
-    /// fewer than three nodes for pods is a test cluster: there it is only mentioned.
+    /// How many monitors the CephCluster specifies (`spec.mon.count`) and has, and which nodes they are on: an even
+    /// number, a single one, fewer than specified, or so many on one node that losing it loses quorum. A cluster with
+    /// fewer than three nodes for pods is a test cluster: there this is informational only.
     ///
     /// # Why it matters
-    /// A quorum needs more than half. One monitor is a single point of failure; two stop when one stops; four bear no
-    /// more than three; two of three on one node stop with that node.
+    /// A quorum needs more than half. One monitor is a single point of failure; two stop when one stops; four tolerate
+    /// no more failures than three; two of three on one node go down with that node.
     ///
     /// # Confirm by hand
-    /// `kubectl -n <ns> get pods -l app=rook-ceph-mon -o wide` and `spec.mon` of the CephCluster. Of two nodes with a
-    /// floating monitor (`app=rook-ceph-floating-mon`, ConfigMap `drbd-configure`) the DRBD below it is not observable
-    /// from the API: on both hosts `lsmod | grep drbd`, `drbdadm status r0` and `nc -zv <peer> 7794`; before the
-    /// monitor starts the roles must be Secondary on both.
+    /// `kubectl -n <ns> get pods -l app=rook-ceph-mon -o wide` and `spec.mon` in the CephCluster. For two nodes with a
+    /// floating monitor (`app=rook-ceph-floating-mon`, ConfigMap `drbd-configure`), the underlying DRBD is not
+    /// observable from the API: on both hosts run `lsmod | grep drbd`, `drbdadm status r0` and `nc -zv <peer> 7794`;
+    /// before the monitor starts, the role must be Secondary on both.
     ///
     /// # Fix
-    /// Three monitors (five on many nodes) on as many nodes, and `allowMultiplePerNode: false`; Rook adds and
-    /// moves them by itself, one at a time, while the quorum holds.
+    /// Three monitors (five with many nodes) on as many nodes, and `allowMultiplePerNode: false`; Rook adds and moves
+    /// them automatically, one at a time, while the quorum holds.
     ///
     /// # References
-    /// Rook: CRDs/Cluster/ceph-cluster-crd, "Mon Settings"; cluster-test.yaml wants one by design.
+    /// Rook: CRDs/Cluster/ceph-cluster-crd, "Mon Settings"; cluster-test.yaml specifies one by design.
     "MON008" "mon-count-unsafe" Mon,
     needs: [Discovery, CephClusters, MonPods, Nodes],
     breaks: MonSpare,
@@ -70,21 +70,21 @@ fn serving(nodes: &[NodeRow], mons: &[Mon<'_>]) -> usize {
 
 fn number(cluster: &Cluster, wanted: usize, severity: Severity) -> Option<Finding> {
     let (risk, severity) = match wanted {
-        1 => (say!("a single monitor: its loss stops the cluster"), severity),
-        2 => (say!("two monitors: the loss of either stops the cluster"), severity),
-        even if even % 2 == 0 => (say!("one monitor fewer tolerates as many losses"), Severity::Info),
+        1 => (say!("a single monitor: losing it takes the cluster down"), severity),
+        2 => (say!("two monitors: losing either takes the cluster down"), severity),
+        even if even % 2 == 0 => (say!("one fewer monitor tolerates just as many failures"), Severity::Info),
         _ => return None,
     };
-    let summary = say!("the CephCluster wants {} monitor(s): {}", wanted, risk);
+    let summary = say!("the CephCluster requests {} monitor(s): {}", wanted, risk);
     let count = if wanted < 3 { 3 } else { wanted - 1 };
     let remedy = spread(severity, [Command::changes(patch_cluster(cluster, &format!(r#""mon":{{"count":{count}}}"#)))]);
     Some(finding(cluster, "count", summary, severity, remedy, ("spec.mon.count", wanted)))
 }
 
 fn missing(cluster: &Cluster, nodes: &[NodeRow], has: usize, wanted: usize, severity: Severity) -> Finding {
-    let summary = say!("the cluster has {} monitors where {} are wanted", has, wanted);
+    let summary = say!("the cluster has {} monitors instead of the desired {}", has, wanted);
     let remedy = Remedy::advice(say!(
-        "give the missing monitor a node: one that is Ready, not cordoned, allowed by spec.placement and without a monitor. Rook then adds it by itself while the others are in quorum"
+        "give the missing monitor a node that is Ready, not cordoned, allowed by spec.placement and has no monitor yet. Rook then adds it automatically while the others are in quorum"
     ));
     let cordoned = nodes.iter().filter(|node| node.is_cordoned()).take(3);
     let remedy = cordoned.fold(remedy, |remedy, node| {
@@ -99,7 +99,7 @@ fn missing(cluster: &Cluster, nodes: &[NodeRow], has: usize, wanted: usize, seve
 fn together(cluster: &Cluster, allow: bool, node: &str, ids: &[&str], total: usize, severity: Severity) -> Finding {
     let names = list(ids.iter().copied());
     let summary =
-        say!("{} of {} monitors ({}) are on node {}: its loss costs the quorum", ids.len(), total, names, node);
+        say!("{} of {} monitors ({}) are on node {}: losing it breaks quorum", ids.len(), total, names, node);
     let forbid = allow.then(|| patch_cluster(cluster, r#""mon":{"allowMultiplePerNode":false}"#));
     let remedy = spread(severity, forbid.map(Command::changes).into_iter().chain([opr::restart(&cluster.operator_ns)]));
     finding(cluster, node, summary, severity, remedy, ("spec.mon.allowMultiplePerNode", allow))
@@ -109,7 +109,7 @@ fn together(cluster: &Cluster, allow: bool, node: &str, ids: &[&str], total: usi
 /// What is only mentioned may lack the nodes for its cure.
 fn spread(severity: Severity, commands: impl IntoIterator<Item = Command>) -> Remedy {
     let remedy = Remedy::guided(say!(
-        "run three monitors (five on many nodes) on as many nodes, with allowMultiplePerNode false; Rook adds and moves them one at a time while the quorum holds"
+        "run three monitors (five if you have many nodes) on as many nodes, with allowMultiplePerNode false; Rook adds and moves them one at a time while quorum holds"
     ));
     remedy.steps(commands.into_iter().map(|command| match severity {
         Severity::Info => command.when("if there is a node for each monitor"),

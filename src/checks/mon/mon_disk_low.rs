@@ -10,23 +10,24 @@ use crate::shell::Command;
 
 check! {
     /// # What it looks at
-    /// The disk under a monitor's store: Ceph's `MON_DISK_LOW` (at most 30 % free), `MON_DISK_CRIT` (at most 5 %) and
-    /// `MON_DISK_BIG` (a store of more than 15 GiB), by monitor; and monitors that ended since there was no space left.
+    /// The disk that holds a monitor's store: Ceph's `MON_DISK_LOW` (at most 30% free), `MON_DISK_CRIT` (at most 5%)
+    /// and `MON_DISK_BIG` (a store of more than 15 GiB), by monitor; and monitors that exited because there was no
+    /// space left.
     ///
-    /// Where Ceph warns although more than 30 % are free, it looks for who has changed `mon_data_avail_warn`.
+    /// If Ceph warns although more than 30% is free, it looks for who changed `mon_data_avail_warn`.
     ///
     /// # Why it matters
-    /// A monitor shuts itself down at 5 %, and does not start again below it. Monitors on one kind of disk fill at the
-    /// same time: with the second of three the quorum is gone. The store grows while placement groups are not clean,
-    /// as every map since then is kept.
+    /// A monitor shuts itself down at 5%, and does not start again below that. Monitors on the same kind of disk fill
+    /// up at the same time: when the second of three does, quorum is lost. The store grows while placement groups are
+    /// not clean, as every map since then is kept.
     ///
     /// # Confirm by hand
     /// `ceph health detail`, and `kubectl -n <ns> exec deploy/rook-ceph-mon-<id> -c mon -- df -h /var/lib/ceph/mon`.
     ///
     /// # Fix
-    /// Free space on the filesystem of `dataDirHostPath` (images that nobody uses, old logs and crash dumps), or enlarge the
-    /// monitor's volume; never delete anything in its `store.db`. Against a large store: get the placement groups
-    /// clean, then compact one monitor after the other.
+    /// Free up space on the filesystem of `dataDirHostPath` (unused images, old logs and crash dumps), or expand the
+    /// monitor's volume; never delete anything in its `store.db`. For a large store: get the placement groups clean,
+    /// then compact the monitors one at a time.
     ///
     /// # References
     /// Ceph: "Health checks", MON_DISK_LOW, MON_DISK_CRIT, MON_DISK_BIG; options mon_data_avail_crit, mon_data_size_warn.
@@ -48,7 +49,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let (ended, health) = both(failed_with(facts, FULL), facts.ceph_health().settled())?;
     let mons = mons(facts)?;
     let ends = ended.seen.into_iter().map(|(failed, words)| {
-        let summary = say!("mon.{} does not run: its disk is full on node {}", failed.mon.id, failed.mon.pod.node);
+        let summary = say!("mon.{} is not running: its disk is full on node {}", failed.mon.id, failed.mon.pod.node);
         runs_full(cluster, failed.mon.id, Some(&failed.mon), Severity::Critical, summary)
             .evidence([words, Evidence::pod_row(failed.mon.pod, &cluster.ns)])
     });
@@ -68,20 +69,20 @@ fn reported(cluster: &Cluster, mons: &[Mon<'_>], code: &str, severity: Severity,
     let named: Vec<(&str, &str)> = check.details().filter_map(|detail| Some((id(detail)?, detail))).collect();
     if named.is_empty() {
         let summary = say!("{}: {}", code, check.summary.message);
-        let remedy = Remedy::advice(say!("free space on the filesystems of the monitors"));
+        let remedy = Remedy::advice(say!("free up space on the monitors' filesystems"));
         return vec![Finding::new(severity, ObjectRef::cluster(cluster), summary, remedy).detail(code)];
     }
     let finding = |(id, detail): (&str, &str)| {
         let mon = mons.iter().find(|mon| mon.id == id);
         let quoted = Evidence::ceph("health detail", format!("{code}: {detail}"));
         if code == BIG {
-            let summary = say!("the store of a monitor is large: {}", detail);
-            let remedy = Remedy::proved(say!("get the placement groups clean (until then every map is kept), then compact the stores one after the other"))
+            let summary = say!("a monitor's store is large: {}", detail);
+            let remedy = Remedy::proved(say!("get the placement groups clean (until then every map is kept), then compact the stores one at a time"))
                 .step(Command::changes(ceph_command(cluster, &format!("tell mon.{id} compact"))).when("when all placement groups are clean"));
             let finding = Finding::new(severity, deployment(&cluster.ns, id), summary, remedy);
             return finding.detail(code).at(places(id, mon.and_then(|mon| mon.node))).evidence([quoted]);
         }
-        let summary = say!("the disk under the store of a monitor runs full: {}", detail);
+        let summary = say!("the disk holding a monitor's store is filling up: {}", detail);
         runs_full(cluster, id, mon, severity, summary).detail(code).evidence([quoted])
     };
     named.into_iter().map(finding).collect()
@@ -94,7 +95,7 @@ fn by_threshold(facts: &Facts<'_>, finding: Finding) -> Result<Finding, Gap> {
         |evidence: &Evidence| evidence.excerpt.split_once(" has ")?.1.strip_suffix("% avail")?.parse::<u32>().ok();
     match finding.evidence.iter().find_map(free) {
         Some(free) if free > DEFAULT && finding.detail.as_deref() == Some(LOW) => {
-            tuned::blamed(facts, LOW, say!("Ceph warns of the disk of a monitor that has room"), None, finding)
+            tuned::blamed(facts, LOW, say!("Ceph warns about a monitor disk that has enough space"), None, finding)
         }
         _ => Ok(finding),
     }
@@ -112,7 +113,7 @@ fn runs_full(cluster: &Cluster, id: &str, mon: Option<&Mon<'_>>, severity: Sever
         None => say!("dataDirHostPath"),
     };
     let remedy = Remedy::proved(say!(
-        "free space on the filesystem of {} (unused images, old logs, crash dumps, but not the monitor's store.db), or enlarge the volume of mon.{}. If there is room enough, lower mon_data_avail_warn (30 %); a monitor stops at 5 % free",
+        "free up space on the filesystem of {} (unused images, old logs, crash dumps, but not the monitor's store.db), or expand the volume of mon.{}. If there is enough space, lower mon_data_avail_warn (30 %); a monitor shuts down at 5 % free",
         place,
         id
     ));

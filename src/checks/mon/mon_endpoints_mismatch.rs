@@ -18,26 +18,27 @@ use crate::shell::{Command, quoted};
 
 check! {
     /// # What it looks at
-    /// Four lists of the monitors that must agree: `data` of ConfigMap `rook-ceph-mon-endpoints`, Ceph's monmap, the
-    /// Services `rook-ceph-mon-<id>` (not on the host network, nor with exported Services), and `maxMonId`, which must not be below
-    /// the highest letter in use; and two monitors with one address. Letters with gaps are what a failover leaves. For
-    /// twenty minutes after a monitor was added, and in a cluster without its first quorum, lists may differ.
+    /// Four lists of monitors that must agree: `data` in ConfigMap `rook-ceph-mon-endpoints`, Ceph's monmap, the
+    /// Services `rook-ceph-mon-<id>` (not on the host network, nor with exported Services), and `maxMonId`, which must
+    /// not be below the highest letter in use; and two monitors with the same address. Gaps in the letters are left by
+    /// failovers. The lists may differ for twenty minutes after a monitor is added, and in a cluster that has not yet
+    /// formed its first quorum.
     ///
     /// # Why it matters
-    /// The monmap holds addresses, not names: a Service that was deleted and recreated has another address, at which no
-    /// daemon looks. Operator, new daemons and CSI take theirs from the ConfigMap; Rook removes and replaces monitors
-    /// by it. With a `maxMonId` too low the next failover takes the name of a monitor that exists. A monitor from
-    /// outside that `mon.externalMonIDs` of the CephCluster does not name counts as unknown, and Rook removes it from
-    /// the quorum.
+    /// The monmap holds addresses, not names: a Service that was deleted and recreated has a different address, which
+    /// no daemon uses. The operator, new daemons and CSI take their addresses from the ConfigMap; Rook removes and
+    /// replaces monitors based on it. If `maxMonId` is too low, the next failover reuses the name of an existing
+    /// monitor. An external monitor that is not listed in the CephCluster's `mon.externalMonIDs` counts as unknown, and
+    /// Rook removes it from the quorum.
     ///
     /// # Confirm by hand
     /// `kubectl -n <ns> get configmap rook-ceph-mon-endpoints -o yaml`, `kubectl -n <ns> get svc -l app=rook-ceph-mon` and
     /// `ceph mon dump`.
     ///
     /// # Fix
-    /// The monmap is right as long as it has a quorum. Make a lost Service again with the address of the monmap in
-    /// `spec.clusterIP`, or fail that monitor over; correct the ConfigMap by the monmap with the operator stopped, and start
-    /// the operator again. Never change the monmap by the ConfigMap.
+    /// The monmap is authoritative as long as it has a quorum. Recreate a lost Service with the monmap's address in
+    /// `spec.clusterIP`, or fail that monitor over; with the operator stopped, correct the ConfigMap to match the
+    /// monmap, then start the operator again. Never change the monmap to match the ConfigMap.
     ///
     /// # References
     /// Rook: Troubleshooting/disaster-recovery; pkg/operator/ceph/cluster/mon/mon.go and health.go.
@@ -114,14 +115,14 @@ fn elsewhere<'c>(cluster: &'c CephCluster, map: &'c ConfigMap) -> BTreeSet<&'c s
 
 fn remedy() -> Remedy {
     Remedy::proved(say!(
-        "with a quorum the monmap is right: scale the operator to 0, keep a copy of the ConfigMap, correct it by the monmap, and start the operator again. If a listed monitor is not needed, let the operator remove it. Never change the monmap by the ConfigMap"
+        "with quorum, the monmap is authoritative: scale the operator to 0, back up the ConfigMap, fix it to match the monmap, and start the operator again. If a listed monitor is not needed, let the operator remove it. Never change the monmap to match the ConfigMap"
     ))
 }
 
 fn gone<'i>(ns: &str, ids: impl Iterator<Item = &'i str> + Clone) -> Finding {
     let object = ObjectRef::new(kinds::CONFIG_MAP, ns, ENDPOINTS);
-    let summary = say!("the ConfigMap {} does not exist, though monitors do ({})", ENDPOINTS, list(ids.clone()));
-    let remedy = Remedy::proved(say!("restore the ConfigMap from a backup, or write data, mapping and maxMonId by the monmap; do not restart the operator before that"))
+    let summary = say!("ConfigMap {} does not exist, though monitors do ({})", ENDPOINTS, list(ids.clone()));
+    let remedy = Remedy::proved(say!("restore the ConfigMap from a backup, or rebuild data, mapping and maxMonId from the monmap; do not restart the operator before that"))
         .step(Command::changes(format!("kubectl -n {ns} create -f <backup of the ConfigMap>")).when("if a backup lists these monitors"));
     let evidence = Evidence::field(&object, "metadata", "not found");
     Finding::warning(object, summary, remedy).at(ids.map(daemon)).evidence([evidence])
@@ -132,7 +133,7 @@ fn twice(facts: &Facts<'_>, object: &ObjectRef, text: &str, listed: &[(&str, &st
     let by_address = grouped(listed.iter().map(|(id, address)| (*address, *id)));
     let Some((address, ids)) = by_address.into_iter().find(|(_, ids)| ids.len() > 1) else { return Ok(None) };
     let summary = say!(
-        "{} are listed with the same address, {}, and programs of Ceph end when they read such a list",
+        "{} are listed with the same address, {}, and Ceph programs abort when they read such a list",
         list(ids.iter().copied()),
         address
     );
@@ -152,7 +153,7 @@ fn twice(facts: &Facts<'_>, object: &ObjectRef, text: &str, listed: &[(&str, &st
 fn without(cluster: &Cluster, surplus: &str, text: &str) -> Remedy {
     let left = text.split(',').filter(|mon| mon.trim().split_once('=').is_none_or(|(id, _)| id != surplus));
     let remedy = Remedy::proved(say!(
-        "stop the operator, remove mon.{}, which does not run, from the ConfigMap {}, and start the operator again; it deletes what is left of that monitor",
+        "stop the operator, remove mon.{}, which is not running, from ConfigMap {}, and start the operator again; it deletes what is left of that monitor",
         surplus,
         ENDPOINTS
     ));
@@ -197,7 +198,7 @@ fn differing(
         return None;
     }
     let map: Vec<String> = monmap.iter().map(|mon| format!("{}={}", mon.name, addresses(mon))).collect();
-    let summary = say!("the ConfigMap {} and the monmap disagree: {}", ENDPOINTS, crate::lang::listed(what));
+    let summary = say!("ConfigMap {} and the monmap disagree: {}", ENDPOINTS, crate::lang::listed(what));
     let remedy = by_monmap(text, listed, monmap).into_iter().fold(remedy(), |remedy, list| {
         let whens = ["with a quorum", "then", "then, with mapping and maxMonId covering these monitors", "then"];
         remedy.steps(rewrite(cluster, "data", &list).into_iter().zip(whens).map(|(step, when)| step.when(when)))
@@ -250,7 +251,7 @@ fn without_service(ns: &str, id: &str, address: &str, services: &[Service]) -> O
         }
     };
     let remedy = Remedy::proved(say!(
-        "make Service {} with the address of the monmap again (spec.clusterIP {}, ports 3300 and 6789 as those of the other monitors), as long as nobody else took it; otherwise let Rook fail mon.{} over while the others hold the quorum",
+        "recreate Service {} with the address from the monmap (spec.clusterIP {}, ports 3300 and 6789 as for the other monitors), as long as nothing else has taken it; otherwise let Rook fail over mon.{} while the others hold quorum",
         name,
         host(address),
         id

@@ -13,22 +13,23 @@ use crate::shell::Command;
 
 check! {
     /// # What it looks at
-    /// Whether Rook would replace a lost monitor: `healthCheck.daemonHealth.mon` of the CephCluster (disabled, or a timeout of
-    /// 0), `ROOK_MON_OUT_TIMEOUT` of the operator, which goes before it, and, while a monitor is out of quorum, what the
-    /// operator's log of the last half hour says of a failover that finds no place.
+    /// Whether Rook would replace a lost monitor: `healthCheck.daemonHealth.mon` in the CephCluster (disabled, or a
+    /// timeout of 0), the operator's `ROOK_MON_OUT_TIMEOUT`, which takes precedence, and, while a monitor is out of
+    /// quorum, what the operator logged in the last half hour about a failover that cannot be placed.
     ///
     /// # Why it matters
-    /// Rook makes a new monitor when one is out of quorum for ten minutes. With that off, or with no node that may take it, the
-    /// cluster stays with one monitor less until somebody looks, and the next loss stops it. As long as all are in
-    /// quorum it is somebody's choice, and only mentioned.
+    /// Rook creates a new monitor when one has been out of quorum for ten minutes. With that disabled, or with no
+    /// eligible node, the cluster stays one monitor short until someone notices, and the next loss stops it. As long as
+    /// all are in quorum this is someone's choice, and informational only.
     ///
     /// # Confirm by hand
     /// `kubectl -n <ns> get cephcluster <name> -o jsonpath='{.spec.healthCheck.daemonHealth.mon}'` and, in the operator's log, `health
     /// timeout is 0, mon will never fail over` or `unsuccessful, cleaning up replacement mon`.
     ///
     /// # Fix
-    /// Bring the monitor back; or switch the failover on again (the default is `timeout: 10m`) and see that a node without
-    /// a monitor is free for it. `cannot reduce mon quorum size from 2 to 1` is no fault: ask for three monitors instead.
+    /// Bring the monitor back; or re-enable failover (the default is `timeout: 10m`) and make sure that a node without
+    /// a monitor is available for it. `cannot reduce mon quorum size from 2 to 1` is not a fault: specify three
+    /// monitors instead.
     ///
     /// # References
     /// Rook: Storage-Configuration/Advanced/ceph-mon-health; pkg/operator/ceph/cluster/mon/health.go.
@@ -99,17 +100,17 @@ fn off(facts: &Facts<'_>, cluster: &CephCluster) -> Result<Option<(Text, Evidenc
     let operator = operator(facts)?;
     if mon.disabled {
         let said = Evidence::field(&object, "spec.healthCheck.daemonHealth.mon.disabled", true);
-        return Ok(Some((say!("the health check of the monitors is disabled"), said)));
+        return Ok(Some((say!("the monitor health check is disabled"), said)));
     }
     let containers = operator.into_iter().flat_map(|it| &it.spec.template.spec.containers);
     let variable = containers.flat_map(|it| &it.env).find(|it| it.name == VARIABLE && !it.value.is_empty());
     if let Some((operator, variable)) = operator.zip(variable) {
         let object = ObjectRef::of::<crate::objects::kube::Deployment>(&operator.metadata);
         let said = Evidence::field(&object, format!("env {VARIABLE}"), &variable.value);
-        return Ok(is_zero(&variable.value).then(|| (say!("{} of the operator is 0", VARIABLE), said)));
+        return Ok(is_zero(&variable.value).then(|| (say!("the operator's {} is 0", VARIABLE), said)));
     }
     let said = Evidence::field(&object, "spec.healthCheck.daemonHealth.mon.timeout", &mon.timeout);
-    Ok(is_zero(&mon.timeout).then(|| (say!("the timeout of the monitors is 0"), said)))
+    Ok(is_zero(&mon.timeout).then(|| (say!("the monitor timeout is 0"), said)))
 }
 
 /// `0`, `0s`, `0h0m`: a duration that Go takes for nothing.
@@ -119,10 +120,10 @@ fn is_zero(duration: &str) -> bool {
 
 fn switched_off(cluster: &Cluster, what: &Text, said: Evidence, out: &[&str]) -> Finding {
     let (severity, summary) = if out.is_empty() {
-        (Severity::Info, say!("Rook replaces no lost monitor: {}", what))
+        (Severity::Info, say!("Rook does not replace lost monitors: {}", what))
     } else {
         let names = list(out.iter().copied());
-        (Severity::Warning, say!("Rook will not replace {}, out of quorum: {}", names, what))
+        (Severity::Warning, say!("Rook will not replace {} (out of quorum): {}", names, what))
     };
     let switch_on = if said.field.ends_with(VARIABLE) {
         format!("kubectl -n {} set env deployment/{OPERATOR} {VARIABLE}-", cluster.operator_ns)
@@ -140,9 +141,9 @@ fn blocked(cluster: &Cluster, pod: &PodRow, line: &LogLine, out: &[&str]) -> Fin
     let object = ObjectRef::cluster(cluster);
     let quoted = Evidence::log(&pod.ns, &pod.name, OPERATOR, line);
     if out.is_empty() {
-        let summary = say!("one monitor is wanted and two are there: Rook does not go back from two to one");
+        let summary = say!("one monitor is requested but two exist: Rook does not scale down from two to one");
         let remedy = Remedy::advice(say!(
-            "ask for three monitors (or two again): with two the loss of either stops the cluster"
+            "request three monitors (or two again): with two, losing either takes the cluster down"
         ))
         .step(
             Command::changes(patch_cluster(cluster, r#""mon":{"count":3}"#))
@@ -152,9 +153,9 @@ fn blocked(cluster: &Cluster, pod: &PodRow, line: &LogLine, out: &[&str]) -> Fin
     }
     let names = list(out.iter().copied());
     let summary =
-        say!("Rook cannot replace {} (out of quorum): the new monitor finds no node or does not start", names);
+        say!("Rook cannot replace {} (out of quorum): the new monitor cannot be scheduled or does not start", names);
     let remedy = Remedy::advice(say!(
-        "bring {} back, or give Rook a node without a monitor that its placement allows (uncordoned, without taints, with room); allowMultiplePerNode only trades one risk for another",
+        "bring {} back, or give Rook a node that has no monitor and that its placement allows (uncordoned, untainted, with spare capacity); allowMultiplePerNode only trades one risk for another",
         names
     ));
     let state = Evidence::ceph("status", format!("out of quorum: {names}"));

@@ -11,21 +11,22 @@ use crate::shell::Command;
 
 check! {
     /// # What it looks at
-    /// Monitors that run and do not see each other: Ceph's `MON_NETSPLIT` (Ceph 20, election strategy `connectivity`); a monitor
-    /// that is out of a quorum that holds, while its own socket answers `probing` or `electing`; and, without a
-    /// quorum, enough monitors for one whose sockets all answer so. Two minutes after a start nothing is judged.
+    /// Monitors that are running but cannot see each other: Ceph's `MON_NETSPLIT` (Ceph 20, election strategy
+    /// `connectivity`); a monitor that is outside an existing quorum while its own socket reports `probing` or
+    /// `electing`; and, without a quorum, enough monitors to form one whose sockets all report those states. Nothing is
+    /// evaluated for two minutes after a start.
     ///
     /// # Why it matters
-    /// `probing` means that nobody answers at the addresses of the monmap, `electing` that votes get lost on the way.
-    /// Restarts do not help then, and new monitors meet the same network.
+    /// `probing` means that nothing responds at the addresses in the monmap, `electing` that votes are lost in transit.
+    /// Restarts do not help, and new monitors hit the same network problem.
     ///
     /// # Confirm by hand
     /// In the pod of each monitor `ceph --admin-daemon /run/ceph/ceph-mon.<id>.asok mon_status`, and from one to the addresses of the
     /// others `curl -s --max-time 5 <address>:3300`, which must print `ceph v2`.
     ///
     /// # Fix
-    /// Repair what lies between these nodes: the pod network, the Service proxy, NetworkPolicies and firewalls on 3300
-    /// and 6789, the MTU, routes of the storage network, clocks that differ by seconds. Delete no monitor.
+    /// Fix the path between these nodes: the pod network, the Service proxy, NetworkPolicies and firewalls on 3300 and
+    /// 6789, the MTU, storage network routes, clocks that differ by seconds. Do not delete any monitor.
     ///
     /// # References
     /// Ceph: "Health checks", MON_NETSPLIT; rados/troubleshooting/troubleshooting-mon, states of a monitor.
@@ -109,7 +110,7 @@ fn is_apart(lost: &Lost<'_>, settled: usize) -> bool {
 
 fn remedy(whom: &Text) -> Remedy {
     Remedy::advice(say!(
-        "repair the network between {}: pod network, Service proxy, NetworkPolicies and firewalls on ports 3300 and 6789, MTU, routes of the storage network, clocks; do not restart or delete monitors for it. From one monitor's pod try port 3300 of another: if its pod address answers and its Service address does not, the Service proxy of that node is at fault; if neither does, a policy, a firewall or the pod network; if both do, the MTU or the clocks",
+        "fix the network between {}: pod network, Service proxy, NetworkPolicies and firewalls on ports 3300 and 6789, MTU, storage network routes, clocks; do not restart or delete monitors for this. From one monitor's pod, try port 3300 on another: if its pod address responds and its Service address does not, that node's Service proxy is at fault; if neither does, a policy, a firewall or the pod network; if both do, the MTU or the clocks",
         whom
     ))
 }
@@ -119,7 +120,7 @@ fn reported(cluster: &Cluster, mons: &[Mon<'_>], check: &HealthCheck) -> Finding
     let details: Vec<&str> = check.details().collect();
     let named: Vec<&Mon<'_>> = mons.iter().filter(|mon| details.iter().any(|detail| names(detail, mon.id))).collect();
     let message = if details.is_empty() { clauses([check.summary.message.as_str()]) } else { clauses(&details) };
-    let summary = say!("the quorum holds, but monitors do not see each other: {}", message);
+    let summary = say!("quorum holds, but monitors cannot see each other: {}", message);
     let whom = match named.as_slice() {
         [] => say!("these places"),
         named => say!("{}", list(named.iter().map(|mon| mon.id))),
@@ -137,7 +138,7 @@ fn names(detail: &str, id: &str) -> bool {
 
 fn nobody_sees(cluster: &Cluster, settled: &[&Mon<'_>], lost: &Lost<'_>) -> Finding {
     let summary = say!(
-        "{} of {} monitors run and answer, and none reaches enough others ({})",
+        "{} of {} monitors are running and responding, but none can reach enough others ({})",
         lost.answered.len(),
         lost.map.len(),
         lost.states()
@@ -150,7 +151,7 @@ fn nobody_sees(cluster: &Cluster, settled: &[&Mon<'_>], lost: &Lost<'_>) -> Find
 }
 
 fn out_of_reach(cluster: &Cluster, mon: &Mon<'_>, status: &MonStatus) -> Finding {
-    let summary = say!("mon.{} runs and does not reach the quorum ({})", mon.id, status.state);
+    let summary = say!("mon.{} is running but cannot reach the quorum ({})", mon.id, status.state);
     let whom = say!("mon.{} and the others", mon.id);
     Finding::warning(deployment(&cluster.ns, mon.id), summary, remedy(&whom)).at(places(mon.id, mon.node)).evidence([
         Evidence::socket(&format!("mon.{}", mon.id), state(status)),

@@ -14,24 +14,26 @@ use crate::shell::{Command, quoted};
 
 check! {
     /// # What it looks at
-    /// Whether the monitors are on the network that the CephCluster asks for: `hostNetwork` of their Deployments against
-    /// `spec.network` (and `ROOK_ENFORCE_HOST_NETWORK`), a monitor on the pod network that tells clients the address of a
-    /// node, and one on the host network that ends since its address is not on its node: that of its Service, if the setting
-    /// was switched on a cluster that runs.
+    /// Whether the monitors are on the network that the CephCluster specifies: `hostNetwork` in their Deployments
+    /// compared with `spec.network` (and `ROOK_ENFORCE_HOST_NETWORK`), a monitor on the pod network that advertises a
+    /// node's address to clients, and one on the host network that exits because its address is not on its node: that
+    /// is its Service's address, if the setting was changed on a running cluster.
     ///
     /// # Why it matters
-    /// The address of a monitor is its identity in the monmap and does not change with the setting: a monitor keeps its
-    /// network until it is failed over. Until then clients that reach only the new network find no monitor, and a
-    /// monitor that was moved with its old address serves nobody.
+    /// A monitor's address is its identity in the monmap and does not change with the setting: a monitor keeps its
+    /// network until it is failed over. Until then, clients that can reach only the new network find no monitor, and a
+    /// monitor that was moved with its old address serves no one.
     ///
     /// # Confirm by hand
-    /// `kubectl -n <ns> get deploy -l app=rook-ceph-mon -o custom-columns=NAME:.metadata.name,HOST:.spec.template.spec.hostNetwork`
-    /// against `spec.network` of the CephCluster, and `ceph mon dump`.
+    /// `kubectl -n <ns> get deploy -l app=rook-ceph-mon -o
+    /// custom-columns=NAME:.metadata.name,HOST:.spec.template.spec.hostNetwork` compared with `spec.network` in the
+    /// CephCluster, and `ceph mon dump`.
     ///
     /// # Fix
-    /// Let Rook fail the monitors over one by one: recent versions do it by themselves while all are in quorum. Otherwise scale
-    /// one monitor's Deployment to 0, wait until its successor is in quorum, and take the next. If one cannot start any more,
-    /// give the setting or the node's address back first. Never change the monmap of a cluster that has a quorum.
+    /// Let Rook fail the monitors over one by one: recent versions do so automatically while all are in quorum.
+    /// Otherwise scale one monitor's Deployment to 0, wait until its replacement is in quorum, and move on to the next.
+    /// If one can no longer start, first restore the setting or the node's address. Never change the monmap of a
+    /// cluster that has a quorum.
     ///
     /// # References
     /// Rook: CRDs/Cluster/network-providers; Storage-Configuration/Advanced/ceph-mon-health; issue 6206.
@@ -84,7 +86,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             findings.push(finding.evidence([words]));
             continue;
         }
-        let what = say!("no address of node {} any more", failed.mon.pod.node);
+        let what = say!("no longer an address of node {}", failed.mon.pod.node);
         let back = Command::changes(format!("ip address add {}/<prefix> dev <interface>", quoted(public)))
             .on(&failed.mon.pod.node)
             .when("if the address is free and the others can still reach it");
@@ -113,12 +115,12 @@ fn left_behind(cluster: &CephCluster, host: bool, ids: &[&str], under_way: bool)
     let object = ObjectRef::of::<CephCluster>(&cluster.metadata);
     let severity = if under_way { Severity::Info } else { Severity::Warning };
     let summary = if host {
-        say!("the CephCluster wants the host network, and {} are still on the pod network", names)
+        say!("the CephCluster specifies the host network, but {} are still on the pod network", names)
     } else {
-        say!("the CephCluster wants the pod network, and {} are still on the host network", names)
+        say!("the CephCluster specifies the pod network, but {} are still on the host network", names)
     };
     let remedy = Remedy::proved(say!(
-        "let Rook fail these monitors over one by one: recent versions do so by themselves while all are in quorum; otherwise scale the Deployment of one to 0, wait until its successor is in quorum (ten minutes and a free node), and take the next; or take the setting back"
+        "let Rook fail over these monitors one at a time: recent versions do this automatically while all are in quorum; otherwise scale one monitor's Deployment to 0, wait until its replacement is in quorum (takes ten minutes and a free node), and move on to the next; or revert the setting"
     ));
     let remedy = ids.iter().fold(remedy, |remedy, id| {
         let stop = format!("kubectl -n {ns} scale deployment rook-ceph-mon-{id} --replicas=0");
@@ -141,7 +143,7 @@ fn left_behind(cluster: &CephCluster, host: bool, ids: &[&str], under_way: bool)
 fn cut_off(cluster: &CephCluster, id: &str, address: &str, what: &Text, back: Command) -> Finding {
     let ns = &cluster.metadata.namespace;
     let summary = say!("the address of mon.{} ({}) is {}", id, address, what);
-    let remedy = Remedy::proved(say!("restore the earlier network setting or the node's earlier address, so that mon.{} serves again. Then change the network by failing the monitors over one at a time, while the others hold the quorum. Without a quorum, try the old address before you touch the monmap", id))
+    let remedy = Remedy::proved(say!("restore the previous network setting or the node's previous address, so that mon.{} serves again. Then change the network by failing over the monitors one at a time, while the others hold quorum. Without quorum, try the old address before you touch the monmap", id))
         .step(back);
     Finding::warning(deployment(ns, id), summary, remedy).at([daemon(id)])
 }

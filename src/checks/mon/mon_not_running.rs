@@ -11,25 +11,25 @@ use crate::shell::Command;
 
 check! {
     /// # What it looks at
-    /// Monitors whose pod has a node and does not run: the reason from the container statuses, the end of the run
-    /// before, its log and the events of its pod; and monitors scaled to 0 with no maintenance Deployment in their place, unless Rook
-    /// has done that for a failover. A pod
-    /// younger than two minutes that has not failed yet is only starting. A pod without a node is MON006; the data of
-    /// an earlier cluster is MON005, a full disk MON009, an address that cannot be bound MON011.
+    /// Monitors whose pod is scheduled but not running: the reason from the container statuses, the last termination,
+    /// the log and the pod's events; and monitors scaled to 0 with no maintenance Deployment in their place, unless
+    /// Rook did that for a failover. A pod less than two minutes old that has not failed yet is just starting. An
+    /// unscheduled pod is MON006; data from an earlier cluster is MON005, a full disk MON009, an address that cannot be
+    /// bound MON011.
     ///
     /// # Why it matters
-    /// Each monitor that does not run brings the quorum closer to its loss, and Rook replaces it only after ten
-    /// minutes and only if another node is free.
+    /// Each monitor that is not running brings the cluster closer to losing quorum, and Rook replaces it only after ten
+    /// minutes and only if another node is available.
     ///
     /// # Confirm by hand
-    /// `kubectl -n <ns> describe pod -l app=rook-ceph-mon,mon=<id>` and
-    /// `kubectl -n <ns> logs -l app=rook-ceph-mon,mon=<id> -c mon --previous`. More words come with
-    /// `set-ceph-debug-level 10` in the toolbox (`default` takes it back), and
-    /// `ceph config set mon.<id> log_to_file true` keeps them on the host, in `<dataDirHostPath>/<ns>/log`.
+    /// `kubectl -n <ns> describe pod -l app=rook-ceph-mon,mon=<id>` and `kubectl -n <ns> logs -l
+    /// app=rook-ceph-mon,mon=<id> -c mon --previous`. For more verbose logs, run `set-ceph-debug-level 10` in the
+    /// toolbox (`default` reverts it); `ceph config set mon.<id> log_to_file true` keeps them on the host, in
+    /// `<dataDirHostPath>/<ns>/log`.
     ///
     /// # Fix
-    /// By the reason: the node's network for a sandbox that cannot be made; the disk for an error of its store. While
-    /// the others hold the quorum a broken store is best left to Rook's failover.
+    /// Depending on the reason: the node's network if the sandbox cannot be created; the disk for a store error. While
+    /// the others hold the quorum, a broken store is best left to Rook's failover.
     ///
     /// # References
     /// Rook: Troubleshooting/ceph-common-issues; Ceph: rados/troubleshooting/troubleshooting-mon.
@@ -65,12 +65,12 @@ fn finding(facts: &Facts<'_>, ns: &str, failed: &Failed<'_>) -> Result<Finding, 
         (None, _) => say!("{}", mon.pod.status),
     };
     let summary = match mon.pod.node.as_str() {
-        "" => say!("mon.{} does not run: {}", mon.id, reason),
-        node => say!("mon.{} does not run on {}: {}", mon.id, node, reason),
+        "" => say!("mon.{} is not running: {}", mon.id, reason),
+        node => say!("mon.{} is not running on {}: {}", mon.id, node, reason),
     };
     let unknown = || {
         say!(
-            "repair what keeps its pod from running; leave its data alone. If its store is damaged and the others hold the quorum, leave that to Rook's failover"
+            "fix what keeps its pod from running; leave its data alone. If its store is damaged and the others hold quorum, leave that to Rook's failover"
         )
     };
     let remedy = Remedy::open(meaning.map_or_else(unknown, Failure::cure)).step(

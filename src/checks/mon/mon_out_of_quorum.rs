@@ -13,20 +13,20 @@ use crate::shell::Command;
 
 check! {
     /// # What it looks at
-    /// The quorum holds, and monitors of the monmap are not in it: `ceph status` and `ceph quorum_status`, or the
-    /// socket of a monitor that is a member. The operator's log tells how long until Rook replaces one: ten minutes
-    /// out of quorum, twice as long while its pod has no node, never with `timeout: "0"`. One that was started
-    /// less than two minutes ago is only mentioned.
+    /// There is a quorum, but some monitors in the monmap are not in it: `ceph status` and `ceph quorum_status`, or the
+    /// socket of a monitor that is a member. The operator's log shows how long until Rook replaces one: ten minutes out
+    /// of quorum, twice as long while its pod is unscheduled, never with `timeout: "0"`. One that started less than two
+    /// minutes ago is informational only.
     ///
     /// # Why it matters
-    /// The cluster serves with fewer monitors than it was built for: one or two more, and everything stops.
+    /// The cluster is serving with fewer monitors than it was designed for: lose one or two more, and everything stops.
     ///
     /// # Confirm by hand
-    /// `ceph quorum_status` (`quorum_names` against `monmap.mons`) and `ceph health detail` (`MON_DOWN`).
+    /// `ceph quorum_status` (compare `quorum_names` with `monmap.mons`) and `ceph health detail` (`MON_DOWN`).
     ///
     /// # Fix
-    /// Bring its pod or its node back; it rejoins by itself. If that takes longer than the timer, Rook makes a new
-    /// monitor elsewhere, which needs a free node. Do not delete a monitor by hand meanwhile.
+    /// Bring its pod or its node back; it rejoins automatically. If that takes longer than the timeout, Rook creates a
+    /// new monitor elsewhere, which needs a free node. Do not delete a monitor by hand in the meantime.
     ///
     /// # References
     /// Rook: Storage-Configuration/Advanced/ceph-mon-health; pkg/operator/ceph/cluster/mon/health.go.
@@ -65,8 +65,8 @@ fn finding(facts: &Facts<'_>, id: &str, inside: &[&str], total: usize, mons: &[M
     let node = node_of(id, mons, &assigned);
     let spare = inside.len().saturating_sub(majority(total));
     let risk = match spare {
-        0 => say!("the loss of one more stops the cluster"),
-        spare => say!("{} more may be lost", spare),
+        0 => say!("losing one more takes the cluster down"),
+        spare => say!("{} more can be lost", spare),
     };
     let summary = say!(
         "mon.{} is out of quorum; {} of {} are in ({}): {}",
@@ -77,7 +77,7 @@ fn finding(facts: &Facts<'_>, id: &str, inside: &[&str], total: usize, mons: &[M
         cause(&risk)
     );
     let remedy = Remedy::advice(say!(
-        "bring the pod of mon.{} (or its node) back: it rejoins by itself. After its timeout Rook makes a new monitor instead, which needs a free node; delete no monitor by hand",
+        "bring the mon.{} pod (or its node) back: it rejoins automatically. After its timeout Rook creates a new monitor instead, which needs a free node; do not delete any monitor manually",
         id
     ));
     let probe = mon.map_or(Ok(None), |mon| probes::failed(facts, ns, &mon.pod.name, probes::LIVENESS))?;
@@ -90,7 +90,7 @@ fn finding(facts: &Facts<'_>, id: &str, inside: &[&str], total: usize, mons: &[M
                 total
             ),
             Remedy::proved(say!(
-                "it rejoins by itself when it has started. See why it did not answer in time: mostly the disk below its data or the CPU of its node is too slow for a moment. If that happens again and again, let the probe wait longer: timeoutSeconds 10 and failureThreshold 6 in spec.healthCheck.livenessProbe.mon.probe of the CephCluster"
+                "it rejoins automatically once it has started. Find out why it did not respond in time: usually its data disk or its node's CPU is briefly too slow. If this keeps happening, let the probe wait longer: timeoutSeconds 10 and failureThreshold 6 in spec.healthCheck.livenessProbe.mon.probe in the CephCluster"
             ))
             .step(Command::changes(patch_cluster(facts.cluster()?, PATIENT)).when("if it happens again and again, once all are in quorum")),
         ),

@@ -15,24 +15,26 @@ use crate::shell::{Command, quoted};
 
 check! {
     /// # What it looks at
-    /// Monitors whose data directory belongs to another Ceph cluster: one that ends with `The keyring does not match
-    /// the existing keyring` or `cluster_uuid file exists with value`, and one that runs outside the quorum and tells on its admin
-    /// socket a monmap with another fsid than the `--fsid` that Rook starts it with. In a new cluster that does not answer: one that
-    /// knows another key of `client.admin` than the operator uses.
+    /// Monitors whose data directory belongs to another Ceph cluster: one that exits with `The keyring does not match
+    /// the existing keyring` or `cluster_uuid file exists with value`, and one that runs outside the quorum and whose
+    /// admin socket reports a monmap with a different fsid from the `--fsid` that Rook starts it with. In a new cluster
+    /// that does not respond: one that has a different `client.admin` key from the one the operator uses.
     ///
     /// # Why it matters
-    /// The first start of a monitor leaves a directory that is not empty as it is. After a cluster was deleted and
-    /// recreated the monitors so look for the members of the old one: they never join, and a new cluster gets no further. If the
-    /// directory is the right one, the Secret `rook-ceph-mon` is wrong, and deleting data would destroy the cluster.
+    /// On its first start, a monitor leaves a non-empty directory as it is. So after a cluster is deleted and
+    /// recreated, the monitors look for the members of the old one: they never join, and the new cluster gets no
+    /// further. If the directory is the right one, the Secret `rook-ceph-mon` is wrong, and deleting data would destroy
+    /// the cluster.
     ///
     /// # Confirm by hand
-    /// `kubectl -n <ns> exec <pod> -c mon -- ceph --admin-daemon /run/ceph/ceph-mon.<id>.asok mon_status`:
-    /// `monmap.fsid` against `--fsid` in the arguments of the pod.
+    /// `kubectl -n <ns> exec <pod> -c mon -- ceph --admin-daemon /run/ceph/ceph-mon.<id>.asok mon_status`: compare
+    /// `monmap.fsid` with `--fsid` in the pod's arguments.
     ///
     /// # Fix
-    /// Find out first which cluster is wanted. If the old one: restore its Secret `rook-ceph-mon` and ConfigMap
-    /// `rook-ceph-mon-endpoints`, and delete nothing. Only if nobody needs the old one any more: delete the CephCluster,
-    /// clean `dataDirHostPath` (and the OSDs' disks) on every node as the guide says, and create it again.
+    /// First find out which cluster is wanted. If the old one: restore its Secret `rook-ceph-mon` and ConfigMap
+    /// `rook-ceph-mon-endpoints`, and delete nothing. Only if nobody needs the old one any more: delete the
+    /// CephCluster, clean `dataDirHostPath` (and the OSDs' disks) on every node as the guide describes, and recreate
+    /// it.
     ///
     /// # References
     /// Rook: Troubleshooting/ceph-common-issues, "Failing mon pod"; Storage-Configuration/ceph-teardown; Ceph: ceph_mon.cc.
@@ -101,11 +103,11 @@ fn finding(cluster: &CephCluster, mon: &Mon<'_>, pod: &Pod, evidence: Evidence) 
     let path = path.filter_map(|volume| volume.host_path.as_ref()).map(|path| path.path.as_str()).next();
     let place = match path {
         Some(path) => say!("{} on node {}", path, mon.pod.node),
-        None => say!("its volume (on node {} now)", mon.pod.node),
+        None => say!("its volume (currently on node {})", mon.pod.node),
     };
-    let summary = say!("mon.{} finds the data of another cluster in {}", mon.id, place);
+    let summary = say!("mon.{} finds another cluster's data in {}", mon.id, place);
     let remedy = Remedy::proved(say!(
-        "first find out which cluster is needed. If it is the one of this data, restore its Secret rook-ceph-mon and ConfigMap rook-ceph-mon-endpoints and delete nothing. Only if nobody needs the earlier cluster, delete the CephCluster, clean dataDirHostPath on every node by the teardown guide and create the CephCluster again. Deleting {} destroys the cluster that it belongs to; to start this monitor afresh it is enough to move the data aside, which can be undone",
+        "first find out which cluster you need. If it is the one this data belongs to, restore its Secret rook-ceph-mon and ConfigMap rook-ceph-mon-endpoints and delete nothing. Only if nobody needs the earlier cluster, delete the CephCluster, clean dataDirHostPath on every node following the teardown guide, and recreate the CephCluster. Deleting {} destroys the cluster it belongs to; to start this monitor fresh, it is enough to move the data aside, which can be undone",
         place
     ));
     let remedy = path.into_iter().fold(remedy, |remedy, path| {

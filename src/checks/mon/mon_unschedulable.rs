@@ -20,21 +20,21 @@ use crate::shell::Command;
 
 check! {
     /// # What it looks at
-    /// Pods of monitors, and of the canaries by which Rook looks for a place, that have no node for more than a
-    /// minute, in the scheduler's own words: the condition PodScheduled. Their node selector names the node of a monitor
-    /// on a host path; one on a volume may go anywhere that has no other monitor.
+    /// Monitor pods, and the canary pods that Rook uses to find a node for them, that have been unscheduled for more
+    /// than a minute, with the scheduler's own message from the PodScheduled condition. For a monitor on a host path,
+    /// the node selector names its node; one on a volume may go anywhere that has no other monitor.
     ///
     /// # Why it matters
-    /// Such a monitor is out of the quorum, and the failover that Rook begins after twenty minutes meets the same
-    /// obstacle: it looks for a node for a canary with the same rules.
+    /// Such a monitor is out of quorum, and the failover that Rook starts after twenty minutes hits the same obstacle:
+    /// it schedules a canary under the same rules.
     ///
     /// # Confirm by hand
     /// `kubectl -n <ns> describe pod -l app=rook-ceph-mon,mon=<id>`, event FailedScheduling; `kubectl get nodes`.
     ///
     /// # Fix
-    /// Give it the node back: uncordon it when no maintenance goes on, bring it up, take its taint away. Only if the
-    /// node is gone for good, delete its Node object; Rook then fails the monitor over to a free node, of which there must
-    /// be one. `allowMultiplePerNode` trades one fault for a worse one.
+    /// Make its node available again: uncordon it if no maintenance is in progress, bring it up, remove its taint. Only
+    /// if the node is gone for good, delete its Node object; Rook then fails the monitor over to a free node, so there
+    /// must be one. `allowMultiplePerNode` trades one fault for a worse one.
     ///
     /// # References
     /// Rook: Storage-Configuration/Advanced/ceph-mon-health, "Failing over a Monitor"; mon/health.go.
@@ -92,7 +92,7 @@ fn finding(
     let gone = bound.filter(|bound| !nodes.is_empty() && nodes.iter().all(|node| node.name != **bound));
     let (why, remedy) = match (gone, tainted) {
         (Some(node), _) => (
-            say!("its node {} no longer exists in Kubernetes, and it is bound to that name", node),
+            say!("its node {} no longer exists in Kubernetes, and it is pinned to that name", node),
             without_node(ns, mon, node),
         ),
         (None, Some(tainted)) => (tainted.cause.clone(), tainted.remedy.clone()),
@@ -100,9 +100,9 @@ fn finding(
     };
     let object = deployment(ns, id);
     let summary = if is_canary {
-        say!("the canary of mon.{} finds no node: {}", mon, lang::cause(&why))
+        say!("the canary for mon.{} cannot be scheduled: {}", mon, lang::cause(&why))
     } else {
-        say!("mon.{} finds no node: {}", mon, lang::cause(&why))
+        say!("mon.{} cannot be scheduled: {}", mon, lang::cause(&why))
     };
     let scheduled = Evidence::field(&object, "pod status.conditions[PodScheduled]", words);
     let places = [daemon(mon)].into_iter().chain(blocked.iter().map(|node| Place::node(node.name.as_str())));
@@ -130,7 +130,7 @@ fn why(words: &str, bound: Option<&str>, blocked: &[&NodeRow]) -> Text {
     let reasons = blocked.iter().map(state);
     let reasons = reasons.chain(Step::MonPlacement.failures().filter(|it| it.is_in(words)).map(Failure::why));
     let bound = bound.filter(|_| blocked.is_empty());
-    let mut reasons: Vec<Text> = reasons.chain(bound.map(|bound| say!("it is bound to {}", bound))).collect();
+    let mut reasons: Vec<Text> = reasons.chain(bound.map(|bound| say!("it is pinned to {}", bound))).collect();
     reasons.sort_by_key(Text::english);
     reasons.dedup();
     if reasons.is_empty() { say!("{}", words) } else { say!("{}", listed(reasons)) }
@@ -140,7 +140,7 @@ fn why(words: &str, bound: Option<&str>, blocked: &[&NodeRow]) -> Text {
 fn without_node(ns: &str, mon: &str, node: &str) -> Remedy {
     let selector = r#"{"spec":{"template":{"spec":{"nodeSelector":{"kubernetes.io/hostname":"<node>"}}}}}"#;
     Remedy::proved(say!(
-        "bring {} back under that name, if its disk exists: the monitor starts there with its data. If a node of another name has that data now (dataDirHostPath), stop the operator, set the nodeSelector of the Deployment, and the node of mon.{} in mapping of the ConfigMap rook-ceph-mon-endpoints, to it, and start the operator again. If the data is lost, Rook makes a new monitor as long as the others hold the quorum",
+        "bring {} back under that name, if its disk still exists: the monitor starts there with its data. If a node with a different name now has that data (dataDirHostPath), stop the operator, point both the Deployment's nodeSelector and the mon.{} entry under mapping in the rook-ceph-mon-endpoints ConfigMap to that node, and start the operator again. If the data is lost, Rook creates a new monitor as long as the others hold quorum",
         node,
         mon
     ))
@@ -152,17 +152,17 @@ fn remedy(words: &str, blocked: &[&NodeRow]) -> Remedy {
 
     if !cordoned.is_empty() {
         let names = cordoned.join(" ");
-        return Remedy::proved(say!("ask whoever cordoned {} whether maintenance goes on; if not, uncordon it: the scheduler places the monitor within seconds (do not delete the monitor and do not set allowMultiplePerNode)", names))
+        return Remedy::proved(say!("ask whoever cordoned {} whether maintenance is in progress; if not, uncordon it: the scheduler places the monitor within seconds (do not delete the monitor and do not set allowMultiplePerNode)", names))
             .step(Command::changes(format!("kubectl uncordon {names}")));
     }
     if let Some(node) = blocked.first() {
         return Remedy::proved(say!(
-            "bring {} back: its monitor returns with its data. Only if that node is gone for good and can run no process any more, delete its Node object: Rook fails the monitor over to a free node while the others hold the quorum",
+            "bring {} back: its monitor returns with its data. Only if that node is gone for good and can no longer run any process, delete its Node object: Rook fails the monitor over to a free node while the others hold quorum",
             node.name
         ));
     }
     let cure = Step::MonPlacement.failure(words).map(Failure::cure);
     Remedy::advice(
-        cure.unwrap_or_else(|| say!("provide a node that fits, by the scheduler's message; delete no monitor")),
+        cure.unwrap_or_else(|| say!("provide a suitable node, based on the scheduler's message; do not delete any monitor")),
     )
 }

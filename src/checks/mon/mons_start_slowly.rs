@@ -10,21 +10,22 @@ use crate::say;
 
 check! {
     /// # What it looks at
-    /// A new cluster (no quorum was ever reported, no mgr was deployed) whose monitors' Deployments were made more
-    /// than five minutes apart, or that stands at fewer monitors than it wants, or at none, for a quarter of an hour.
+    /// A new cluster (no quorum was ever reported, no mgr was deployed) whose monitor Deployments were created more
+    /// than five minutes apart, or that has been stuck at fewer monitors than specified, or at none, for fifteen
+    /// minutes.
     ///
     /// # Why it matters
-    /// Rook starts a monitor and asks it for its quorum, sixty times; each question that gets no answer costs its
-    /// timeout, so some twenty minutes pass, the reconcile fails, and the next try adds one more monitor. Nothing is
-    /// deployed after the monitors, though all pods are Running.
+    /// Rook starts a monitor and queries its quorum status, sixty times; each unanswered query runs to its timeout, so
+    /// about twenty minutes pass, the reconcile fails, and the next attempt adds one more monitor. Nothing is deployed
+    /// after the monitors, although all pods are Running.
     ///
     /// # Confirm by hand
     /// `kubectl -n <ns> get deploy -l app=rook-ceph-mon --sort-by=.metadata.creationTimestamp` and, in the operator's
-    /// log, `mons running` and `exec timeout` in turn.
+    /// log, alternating `mons running` and `exec timeout`.
     ///
     /// # Fix
-    /// It is a symptom: the operator cannot reach the monitors. Look at routes and gateways of the storage
-    /// network's NAD, at the pod network and at NetworkPolicies; more monitors or more time do not help.
+    /// This is a symptom: the operator cannot reach the monitors. Check the routes and gateways in the storage
+    /// network's NAD, the pod network and NetworkPolicies; more monitors or more time do not help.
     ///
     /// # References
     /// Rook: Troubleshooting/ceph-common-issues, "Only mons are created"; pkg/operator/ceph/cluster/mon/mon.go.
@@ -65,8 +66,8 @@ fn none_made(facts: &Facts<'_>, cluster: &CephCluster, wanted: usize) -> Finding
     let since = cluster.metadata.creation_timestamp;
     let object = ObjectRef::of::<CephCluster>(&cluster.metadata);
     let age = since.map(|since| ago(facts, since)).unwrap_or_default();
-    let summary = say!("the operator has made none of the {} monitors in {}, and nothing after them", wanted, age);
-    let remedy = Remedy::advice(say!("repair what the operator stops at; it then goes on by itself"));
+    let summary = say!("the operator has created none of the {} monitors after {}, and nothing that follows them", wanted, age);
+    let remedy = Remedy::advice(say!("fix what the operator is stuck on; it then continues automatically"));
     let evidence = Evidence::field(&object, "Deployments app=rook-ceph-mon", "none");
     Finding::warning(object, summary, remedy).since(since).evidence([evidence])
 }
@@ -88,9 +89,9 @@ fn finding(
         say!("none for {}", newest.unwrap_or_default())
     };
     let summary =
-        say!("{} of {} monitors of a new cluster came up ({}), and nothing after them", mons.len(), wanted, apart);
+        say!("{} of {} monitors of a new cluster came up ({}), and nothing that follows them", mons.len(), wanted, apart);
     let remedy = Remedy::advice(say!(
-        "check the network between operator and monitors (routes and gateway of the storage network's NAD, pod network, NetworkPolicies): the operator gets no answer from any monitor; more time does not help"
+        "check the network between the operator and the monitors (routes and gateway of the storage network's NAD, pod network, NetworkPolicies): the operator gets no response from any monitor; waiting longer does not help"
     ));
     let made = |&(at, id): &(Timestamp, &str)| {
         Evidence::field(&super::deployment(ns, id), "metadata.creationTimestamp", at).at(Some(at))

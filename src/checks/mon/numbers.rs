@@ -23,18 +23,18 @@ pub(super) fn too_low(
     let next = listed.iter().map(|(id, _)| *id).find(|id| index(id) == Some(max + 1));
     let summary = match next {
         Some(next) => say!(
-            "maxMonId is {}, but mon.{} is number {}: Rook calls the next monitor mon.{}, which exists already, so the new one can never be made",
+            "maxMonId is {}, but mon.{} is number {}: Rook names the next monitor mon.{}, which already exists, so the new one can never be created",
             max,
             id,
             highest,
             next
         ),
         None => {
-            say!("maxMonId is {}, but mon.{} is number {}: the next failover takes a name in use", max, id, highest)
+            say!("maxMonId is {}, but mon.{} is number {}: the next failover picks a name already in use", max, id, highest)
         }
     };
     let remedy = Remedy::proved(say!(
-        "scale the operator to 0, as it writes its own number back, and then set maxMonId from {} to {}; the monitors that run are not touched",
+        "scale the operator to 0, as it writes its own value back, then change maxMonId from {} to {}; running monitors are not affected",
         max,
         highest
     ));

@@ -9,14 +9,14 @@ use crate::say;
 
 check! {
     /// # What it looks at
-    /// Whether more than half of the monitors in the monmap form a quorum: `ceph status` answers only with one.
-    /// If it does not answer, each running monitor is asked on its admin socket (`mon_status`), which needs no
-    /// quorum; pods and nodes tell which of the others cannot answer. Exec that is forbidden proves nothing: with no
-    /// socket answered the question stays open.
+    /// Whether more than half of the monitors in the monmap form a quorum: `ceph status` responds only if they do. If
+    /// it does not respond, each running monitor is queried on its admin socket (`mon_status`), which needs no quorum;
+    /// pod and node status show which of the others cannot respond. A forbidden exec proves nothing: if no socket
+    /// responded, the result is unknown.
     ///
     /// # Why it matters
-    /// Without a quorum every Ceph command hangs, no client gets a map, and I/O stops. Rook cannot fail a monitor
-    /// over either, as that is itself a change of the monmap.
+    /// Without a quorum every Ceph command hangs, no client gets a map, and I/O stops. Rook cannot fail a monitor over
+    /// either, as that is itself a change to the monmap.
     ///
     /// # Confirm by hand
     /// `kubectl -n <ns> get pods -l app=rook-ceph-mon -o wide`, then in each running one
@@ -24,11 +24,11 @@ check! {
     /// `quorum`, and `monmap.mons` for how many count.
     ///
     /// # Fix
-    /// Bring the missing monitors back with their data; the quorum then forms by itself and nothing is lost. Only if
-    /// they are lost for good, and after each of their nodes is proved to be powered off, is
-    /// `kubectl rook-ceph mons restore-quorum <survivor>` right: it makes one monitor the only one and destroys
-    /// what the others hold. Behind a partition the missing side may hold the majority and serve; two old monitors
-    /// that boot again form the old quorum.
+    /// Bring the missing monitors back with their data; the quorum then forms on its own and nothing is lost. Use
+    /// `kubectl rook-ceph mons restore-quorum <survivor>` only if they are lost for good, and only after each of their
+    /// nodes is confirmed to be powered off: it makes one monitor the only one and destroys what the others hold.
+    /// Across a network partition, the missing side may hold the majority and be serving; two old monitors that boot
+    /// again form the old quorum.
     ///
     /// # References
     /// Rook: Troubleshooting/disaster-recovery, "Restoring Mon Quorum"; Ceph: rados/troubleshooting-mon.
@@ -59,7 +59,7 @@ fn finding(facts: &Facts<'_>, lost: &Lost<'_>) -> Result<Finding, Gap> {
         missing => say!("{}", list(missing.iter().copied())),
     };
     let summary = say!(
-        "no quorum: {} of {} monitors answer ({}), {} are needed; missing: {}",
+        "no quorum: {} of {} monitors respond ({}), {} are needed; missing: {}",
         lost.answered.len(),
         lost.map.len(),
         lost.states(),
@@ -90,20 +90,20 @@ fn remedy(lost: &Lost<'_>, nodes: &[(&str, &str)]) -> Remedy {
             missing => say!("{}", list(missing.iter().copied())),
         };
         return Remedy::advice(say!(
-            "bring {} back and look again in two minutes: as soon as {} monitors reach each other the quorum forms by itself, then mgr, OSDs, PGs, MDS and consumers follow; no monitor is lost, so do not restore the quorum by hand, delete a monitor or change the monmap",
+            "bring {} back and check again in two minutes: as soon as {} monitors can reach each other, quorum forms on its own, then mgr, OSDs, PGs, MDS and consumers follow; no monitor is lost, so do not restore quorum manually, delete a monitor or change the monmap",
             whom,
             needed
         ));
     }
     let names = far.iter().copied().collect::<BTreeSet<_>>().into_iter().collect::<Vec<_>>().join(" ");
     let serving = if far.len() >= needed {
-        say!("the side out of reach holds the majority of the monitors: they may be in quorum and serve over there")
+        say!("the unreachable side has the majority of the monitors: they may be in quorum and serving there")
     } else {
-        say!("monitors out of reach are not proved dead")
+        say!("unreachable monitors are not confirmed dead")
     };
     let survivor = lost.answered.first().map_or("", |status| status.name.as_str());
     Remedy::advice(say!(
-        "first bring {} back (power, console): the monitors return with their disks and nothing is lost; {}. Only if that is impossible for good: check that {} is powered off and never let it boot again with its old data directory, back up mon.{}'s data directory, and only then run `kubectl rook-ceph mons restore-quorum {}`, which destroys what the other monitors hold. Never do both",
+        "first bring {} back (power, console): the monitors return with their disks and nothing is lost; {}. Only if that is permanently impossible: check that {} is powered off and never let it boot again with its old data directory, back up mon.{}'s data directory, and only then run `kubectl rook-ceph mons restore-quorum {}`, which destroys the other monitors' data. Never do both",
         names,
         serving,
         names,

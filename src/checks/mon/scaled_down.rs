@@ -29,19 +29,19 @@ pub(super) fn finding(facts: &Facts<'_>, it: &Deployment, all: &[Deployment]) ->
     let scale_up = Command::changes(format!("kubectl -n {} scale deploy {} --replicas=1", meta.namespace, meta.name));
     let finding = match both(failover(facts, id, all), crash(facts, &meta.name))? {
         (Some(sign), _) => {
-            let summary = say!("Rook is failing over mon.{}, and has scaled it to 0 for that", id);
+            let summary = say!("Rook is failing over mon.{}, and has scaled it to 0 to do so", id);
             let remedy = Remedy::advice(say!("wait for the new mon; do not scale this one up"));
             Finding::info(object, summary, remedy).evidence([sign])
         }
         (None, Some(event)) => {
             let remedy = Remedy::proved(say!(
-                "wait: its pod was crashing before, and Rook replaces a mon that is out of quorum for ten minutes, if a node is free for it"
+                "wait: its pod was crashing earlier, and Rook replaces a mon that has been out of quorum for ten minutes, if a node is free for it"
             ));
             let remedy = remedy.step(scale_up.when("only if the cause of its crashes is fixed"));
             Finding::warning(object, summary, remedy).evidence([Evidence::event(event)])
         }
         (None, None) => {
-            let remedy = Remedy::proved(say!("if no maintenance or restore of quorum is going on, scale it up"));
+            let remedy = Remedy::proved(say!("if no maintenance or quorum restore is in progress, scale it up"));
             Finding::warning(object, summary, remedy.step(scale_up))
         }
     };

@@ -39,14 +39,14 @@ pub(super) fn switched(
         (ENFORCE, holder, configure(operator_ns, &format!("\"{ENFORCE}\":\"false\"")))
     };
     let summary = say!(
-        "the host network was switched on for a running cluster (`{}` of {}): mon.{} restarted on it and cannot bind {}, its Service address, which the monmap lists",
+        "the host network was enabled on a running cluster (`{}` of {}): mon.{} restarted on it and cannot bind to {}, its Service address, which the monmap lists",
         setting,
         holder,
         mon.id,
         address
     );
     let remedy = Remedy::proved(say!(
-        "remove the network setting `{}` and restart the operator: it puts mon.{} back on the pod network, where its data and its address are good. Restart no other monitor before that. If you still want the host network, fail the monitors over one after another, once all are in quorum",
+        "remove the network setting `{}` and restart the operator: it moves mon.{} back to the pod network, where its data and address are valid. Do not restart any other monitor before that. If you still want the host network, fail over the monitors one at a time, once all are in quorum",
         setting,
         mon.id
     ))

@@ -15,21 +15,21 @@ use crate::shell::Command;
 
 check! {
     /// # What it looks at
-    /// Addresses in Ceph's maps that two daemons of a Multus network have (OSDs, MDS), and whether two running pods have
-    /// them by their `network-status`. Networks with `host-local` are NET012's.
+    /// Addresses in Ceph's maps that two daemons on a Multus network share (OSDs, MDS), and whether two running pods
+    /// have them according to their `network-status`. Networks with `host-local` are covered by NET012.
     ///
     /// # Why it matters
-    /// The two take each other's traffic in turn: OSDs are marked down and say that they were wrongly so, and the one
-    /// that started last mostly wins.
+    /// The two take turns receiving each other's traffic: OSDs are marked down and report that they were wrongly marked
+    /// down, and the one that started last usually wins.
     ///
     /// # Confirm by hand
-    /// `kubectl -n <ns> get pods -o yaml | grep -A3 net1`, and the lines of the address in
-    /// `kubectl get ippools.whereabouts.cni.cncf.io -A -o yaml`.
+    /// `kubectl -n <ns> get pods -o yaml | grep -A3 net1`, and the lines for the address in `kubectl get
+    /// ippools.whereabouts.cni.cncf.io -A -o yaml`.
     ///
     /// # Fix
-    /// Delete the pod that is easier to miss (an MDS or RGW before an OSD): it gets another address. Then upgrade
-    /// whereabouts: its ip-reconciler before 0.6 frees addresses of pods that are just starting; until then suspend
-    /// the CronJob `ip-reconciler`.
+    /// Delete the less critical pod (an MDS or RGW before an OSD): it gets another address. Then upgrade whereabouts:
+    /// before 0.6, its ip-reconciler frees the addresses of pods that are just starting; until then, suspend the
+    /// CronJob `ip-reconciler`.
     ///
     /// # References
     /// whereabouts, issue 207 and pull request 246; Rook: CRDs/Cluster/network-providers, "IPAM".
@@ -111,7 +111,7 @@ fn finding(network: &StorageNetwork<'_>, address: IpAddr, pods: &[&Pod]) -> Find
     );
     let is_osd = |pod: &&&Pod| pod.metadata.name.starts_with("rook-ceph-osd-");
     let remedy = Remedy::proved(say!(
-        "delete one of the pods, so that it gets another address (an OSD only if no other of them can go). Then upgrade whereabouts: its ip-reconciler before 0.6 frees addresses of pods that are just starting. Until then suspend the CronJob ip-reconciler"
+        "delete one of the pods so that it gets a new address (an OSD only if none of the others can be deleted). Then upgrade whereabouts: before 0.6, its ip-reconciler frees the addresses of pods that are still starting. Until then, suspend the ip-reconciler CronJob"
     )).steps(pods.iter().find(|pod| !is_osd(pod)).or(pods.last()).map(|pod| delete(pod)));
     let suspend = r#"kubectl -n kube-system patch cronjob ip-reconciler -p '{"spec":{"suspend":true}}'"#;
     let remedy = remedy.step(Command::changes(suspend).when("with whereabouts before 0.6, until it is upgraded"));

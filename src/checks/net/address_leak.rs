@@ -18,24 +18,24 @@ use crate::{plural, say};
 
 check! {
     /// # What it looks at
-    /// The IPPools of whereabouts behind the cluster's storage networks: allocations whose pod no longer exists.
-    /// Each is told only if all nodes are Ready, since a lost node runs its pods on, and if neither a pod's
+    /// The whereabouts IPPools behind the cluster's storage networks: allocations whose pod no longer exists. Each is
+    /// reported only if all nodes are Ready, since a lost node keeps running its pods, and if neither a pod's
     /// network-status nor Ceph's own maps (OSDs, monitors, MDS) still have the address.
     ///
     /// # Why it matters
-    /// A node that goes down without a clean stop never releases the addresses of its pods. whereabouts looks for
-    /// such leaks once a day, at 04:30. With a small range the pods that come back find no free address until
-    /// then. While addresses are left it is information.
+    /// A node that goes down without a clean shutdown never releases its pods' addresses. whereabouts looks for such
+    /// leaks once a day, at 04:30. With a small range, the pods that come back find no free address until then. While
+    /// free addresses remain, this is informational.
     ///
     /// # Confirm by hand
     /// `kubectl get ippools.whereabouts.cni.cncf.io -A -o yaml`, and for each `podref` `kubectl get pod`.
     ///
     /// # Fix
-    /// Look twice, ten minutes apart: a pod that is just being deleted releases its address by itself. Then take
-    /// away the allocation, with a test that it is still the same one, and the reservation of the address with it.
-    /// `kubectl rookdoctor fix NET015` remembers what it sees; asked again ten minutes later, it releases what it still
-    /// finds. Or let whereabouts do it: from 0.9.4 on by the Deployment `whereabouts-reconciler`, which an upgrade has to
-    /// install; up to 0.9.3 at the times of `cron-expression` in its ConfigMap `whereabouts-config`.
+    /// Check twice, ten minutes apart: a pod that is being deleted releases its address on its own. Then remove the
+    /// allocation, with a test that it is still the same one, along with the address's reservation. `kubectl rookdoctor
+    /// fix NET015` records what it sees; run again ten minutes later, it releases what it still finds. Or let
+    /// whereabouts do it: from 0.9.4 on, through the Deployment `whereabouts-reconciler`, which an upgrade has to
+    /// install; up to 0.9.3, on the `cron-expression` schedule in its ConfigMap `whereabouts-config`.
     ///
     /// # References
     /// whereabouts: ip-control-loop, doc/crds/reconciler-deployment.yaml, issues 176 and 207; objects IPPool and OverlappingRangeIPReservation.
@@ -83,7 +83,7 @@ pub(crate) fn leaks<'n>(facts: &Facts<'n>, networks: &'n [StorageNetwork<'n>]) -
 fn look<'n>(facts: &Facts<'n>, networks: &'n [StorageNetwork<'n>]) -> Result<Looked<'n>, Gap> {
     let books = books(facts, networks)?;
     if books.is_empty() {
-        return Ok(Err(Answered::NotApplicable("whereabouts gives no address of the cluster's storage networks")));
+        return Ok(Err(Answered::NotApplicable("whereabouts assigns no addresses on the cluster's storage networks")));
     }
     let rows = daemon_rows(facts)?;
     let mut suspects: Vec<Vec<Given<'n>>> = books.iter().map(|book| book.named().collect()).collect();
@@ -104,7 +104,7 @@ fn look<'n>(facts: &Facts<'n>, networks: &'n [StorageNetwork<'n>]) -> Result<Loo
     let nodes = facts.nodes()?;
     if !nodes.iter().all(|node| node.is_ready()) {
         return Ok(Err(Answered::NotApplicable(
-            "a node is not Ready: pods that are gone from the API may run on there",
+            "a node is not Ready: pods that are gone from the API may still be running there",
         )));
     }
     let hosts: BTreeSet<&str> = nodes.iter().map(|node| node.address.as_str()).collect();
@@ -172,14 +172,14 @@ fn in_pods(facts: &Facts<'_>, rows: &[&PodRow]) -> Result<(BTreeSet<IpAddr>, Vec
 fn finding_of(book: &Book<'_>, leaks: &[Given<'_>], reservations: &[Reservation]) -> Finding {
     let severity = if book.is_full() { Severity::Warning } else { Severity::Info };
     let summary = say!(
-        "the {} network {} still keeps {} for pods that no longer exist, {} first",
+        "the {} network {} still holds {} for pods that no longer exist, starting with {}",
         book.network.role,
         book.network.name(),
         plural!(leaks.len(), "1 address", "{} addresses"),
         leaks.first().map_or("", |leak| leak.pod)
     );
     let mut remedy = Remedy::guided(say!(
-        "look again in ten minutes: what is still found then, with the same id and podref, is leaked. Remove each such allocation together with its reservation. If a patch fails, the allocation has changed: leave the reservation, too. whereabouts does the same: from 0.9.4 on by the Deployment {}, which an upgrade has to install ({}), before that at the times of cron-expression in its ConfigMap {}",
+        "check again in ten minutes: anything still listed with the same id and podref is leaked. Remove each such allocation together with its reservation. If a patch fails, the allocation has changed: leave the reservation too. whereabouts does the same: as of 0.9.4 through Deployment {}, which an upgrade must install ({}); before that, on the cron-expression schedule in its ConfigMap {}",
         RECONCILER,
         RECONCILER_MANIFEST,
         CONFIG

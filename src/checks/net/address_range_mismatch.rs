@@ -15,25 +15,26 @@ use crate::shell::Command;
 
 check! {
     /// # What it looks at
-    /// `spec.network.addressRanges` of the CephCluster, which becomes Ceph's `public_network` and
-    /// `cluster_network`, against the ranges of the NADs and against the addresses that the OSDs have. And the
-    /// canary job with which the operator finds these ranges itself where they are not given.
+    /// The CephCluster's `spec.network.addressRanges`, which becomes Ceph's `public_network` and `cluster_network`,
+    /// compared with the NADs' ranges and with the OSDs' actual addresses. Also the canary job that the operator uses
+    /// to detect these ranges if they are not specified.
     ///
     /// # Why it matters
-    /// A daemon takes its address from the ranges that Ceph knows. With none there it does not start
-    /// (`unable to find any IPv4 address in networks`); what runs stays well until its next restart. While the canary
-    /// job fails no reconcile gets past it: nothing is created and no change takes effect. Monitors, mgr and object
-    /// gateways are on Service addresses and not in the NAD: that is Rook's design, not a mismatch. On the host network
-    /// daemons take any of the host's networks where `addressRanges` names none; `ceph osd dump` shows which.
+    /// A daemon picks its address from the ranges configured in Ceph. With no address in them it does not start
+    /// (`unable to find any IPv4 address in networks`); running daemons stay healthy until their next restart. While
+    /// the canary job fails, no reconcile gets past it: nothing is created and no change takes effect. Monitors, mgr
+    /// and object gateways are on Service addresses and not in the NAD: that is Rook's design, not a mismatch. On the
+    /// host network, daemons pick any of the host's networks if `addressRanges` names none; `ceph osd dump` shows
+    /// which.
     ///
     /// # Confirm by hand
-    /// `ceph config dump | grep _network`, `ceph osd dump | grep ^osd`, and the NAD's `ipam`. Each node must reach each
-    /// OSD's address: that is NET018's.
+    /// `ceph config dump | grep _network`, `ceph osd dump | grep ^osd`, and the NAD's `ipam`. Each node must be able to
+    /// reach each OSD's address: that is covered by NET018.
     ///
     /// # Fix
-    /// Make addressRanges hold the NAD's subnets, or leave it out so that Rook finds them; then restart daemons
-    /// with other addresses one failure domain at a time. If the canary job fails, its pod says why: an image, a
-    /// node, a network that gives no address.
+    /// Make addressRanges include the NAD's subnets, or omit it so that Rook detects them; then restart daemons that
+    /// have other addresses, one failure domain at a time. If the canary job fails, its pod shows why: an image, a
+    /// node, a network that assigns no address.
     ///
     /// # References
     /// Rook: CRDs/Cluster/network-providers, "Ceph public and cluster networks", pkg/operator/ceph/controller/network.go.
@@ -112,14 +113,14 @@ fn mismatch(
     subnet: IpNet,
 ) -> Finding {
     let summary = say!(
-        "addressRanges.{} ({}) does not hold the addresses that {} gives (of {}): daemons find no address of theirs when they start",
+        "addressRanges.{} ({}) does not include the addresses that {} assigns (from {}): daemons find no matching address at startup",
         role,
         list(ranges),
         network.name(),
         subnet
     );
     let cure =
-        say!("write {} into addressRanges.{}, or leave that out so that Rook finds the range itself", subnet, role);
+        say!("set {} in addressRanges.{}, or omit that field so that Rook detects the range itself", subnet, role);
     let finding = finding(cluster, role, ranges, summary, cure).detail(role);
     finding.at([network.place()]).evidence([network.config("ipam", subnet)])
 }
@@ -128,13 +129,13 @@ fn mismatch(
 fn not_taken(cluster: &CephCluster, role: &str, ranges: &[IpNet], outside: &[(&Osd, &str)]) -> Finding {
     let named = some_of(outside.iter().map(|(osd, address)| format!("osd.{} {address}", osd.osd)), 5);
     let summary = match outside.len() {
-        1 => say!("1 OSD runs with an address outside of addressRanges.{} ({}): {}", role, list(ranges), named),
+        1 => say!("1 OSD is running with an address outside addressRanges.{} ({}): {}", role, list(ranges), named),
         count => {
-            say!("{} OSDs run with an address outside of addressRanges.{} ({}): {}", count, role, list(ranges), named)
+            say!("{} OSDs are running with an address outside addressRanges.{} ({}): {}", count, role, list(ranges), named)
         }
     };
     let cure = say!(
-        "see that the range is the one of the network that the nodes or the NAD have; if it is, restart these OSDs one failure domain at a time, each after ceph osd ok-to-stop"
+        "check that the range matches the network of the nodes or the NAD; if it does, restart these OSDs one failure domain at a time, each after ceph osd ok-to-stop"
     );
     let map = outside.iter().map(|(osd, address)| Evidence::ceph("osd dump", format!("osd.{} up {address}", osd.osd)));
     finding(cluster, role, ranges, summary, cure)
@@ -154,18 +155,18 @@ fn canary(cluster: &CephCluster, networks: &[StorageNetwork<'_>], error: Evidenc
     let role = network.map_or("storage", |network| network.role);
     let summary = match network {
         Some(_) => say!(
-            "the operator cannot find the range of the {} network, and every reconcile stops there: {}",
+            "the operator cannot detect the range of the {} network, and every reconcile stops there: {}",
             role,
             reason
         ),
         None => say!(
-            "the operator cannot find the range of the storage network, and every reconcile stops there: {}",
+            "the operator cannot detect the range of the storage network, and every reconcile stops there: {}",
             reason
         ),
     };
     let object = ObjectRef::of::<CephCluster>(&cluster.metadata);
     let remedy = Remedy::advice(say!(
-        "repair what keeps the pod of the canary job from ending; the operator will try again. If the network works, set addressRanges.{}: then no job is needed",
+        "fix what keeps the canary job's pod from completing; the operator will retry. If the network works, set addressRanges.{}: then no job is needed",
         role
     ));
     let finding = Finding::warning(object, summary, remedy).detail("canary").at(network.map(StorageNetwork::place));

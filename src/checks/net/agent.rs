@@ -100,11 +100,11 @@ pub(crate) fn by_its_owner(pod: &Pod) -> Remedy {
     let (kind, owner) = pod.workload().unwrap_or(("Pod", &pod.metadata.name));
     let edit = format!("kubectl -n {} edit {} {owner}", pod.metadata.namespace, kind.to_lowercase());
     Remedy::guided(say!(
-        "correct the image or the configuration of {} {}: it keeps this pod from starting, and a new one would fail the same way",
+        "fix the image or configuration of {} {}: it keeps this pod from starting, and a new one would fail the same way",
         kind,
         owner
     ))
-    .step(Command::disrupts(edit).when("unless a chart or an operator makes it"))
+    .step(Command::disrupts(edit).when("unless a chart or an operator manages it"))
 }
 
 /// Whether a container of every pod of a DaemonSet crashes, on several nodes: no node has that fault of its own.
@@ -118,7 +118,7 @@ pub(crate) fn undone(finding: Finding, pod: &Pod) -> Finding {
     let owner = pod.metadata.controller().map_or("", |owner| owner.name.as_str());
     let undo = format!("kubectl -n {} rollout undo daemonset {owner}", pod.metadata.namespace);
     let remedy = Remedy::guided(say!(
-        "delete no pod, as they fail alike on every node: repair once what all pods share (image and manifest of one release, an argument, a right, a setting of the hosts); if it began with a change of the DaemonSet, undo that"
+        "do not delete pods, as they fail the same way on every node: fix what they all share, once (image and manifest from the same version, an argument, a permission, a host setting); if it began with a DaemonSet change, roll that back"
     ));
     Finding { remedy: remedy.step(Command::disrupts(undo)), ..finding }
 }

@@ -14,25 +14,25 @@ use crate::shell::Command;
 
 check! {
     /// # What it looks at
-    /// Running pods of Ceph daemons that asked for a network (annotation `k8s.v1.cni.cncf.io/networks`) and
-    /// have no such interface in `k8s.v1.cni.cncf.io/network-status`. OSDs that run well are left out: without
-    /// the interface they find no address in Ceph's networks and do not start. Then the monitors, mgr, MDS and RGW
-    /// that never asked, though the CephCluster names a public network.
+    /// Running Ceph daemon pods that requested a network (annotation `k8s.v1.cni.cncf.io/networks`) and have no such
+    /// interface in `k8s.v1.cni.cncf.io/network-status`. Healthy OSDs are excluded: without the interface they would
+    /// find no address in Ceph's networks and would not start. Also the monitors, mgr, MDS and RGW that never requested
+    /// one, although the CephCluster names a public network.
     ///
     /// # Why it matters
-    /// The pod was made while Multus was not in charge on its node, after a reboot or before the plugin was
-    /// installed. The kubelet does not make its sandbox again, so it stays without its network until it is
-    /// deleted. A daemon that never asked has a Deployment from before Multus was chosen; it announces its address
-    /// of the pod network, which clients on the storage network may not reach, and a restart changes nothing.
+    /// The pod was created while Multus was not active on its node, after a reboot or before the plugin was installed.
+    /// The kubelet does not recreate its sandbox, so it stays without its network until it is deleted. A daemon that
+    /// never requested the network has a Deployment that predates the switch to Multus; it advertises its pod network
+    /// address, which clients on the storage network may not be able to reach, and a restart changes nothing.
     ///
     /// # Confirm by hand
     /// `kubectl -n rook-ceph get pod <pod> -o jsonpath='{.metadata.annotations}'`; in the pod, `ip addr`.
     ///
     /// # Fix
-    /// See that Multus is Ready on the node, then delete the pod; one at a time, monitors first and OSDs last.
-    /// `fix` does so, and refuses while NET012 stands on one of the pod's networks: with host-local each restart
-    /// takes the next address of the node, which a pod of another node may have. Where the Deployment is old,
-    /// restart the operator, which writes it again.
+    /// Make sure that Multus is Ready on the node, then delete the pod; one at a time, monitors first and OSDs last.
+    /// `fix` does so, and refuses while NET012 is reported for one of the pod's networks: with host-local, each restart
+    /// takes the node's next address, which a pod on another node may have. If the Deployment is outdated, restart the
+    /// operator, which rewrites it.
     ///
     /// # References
     /// multus-cni #1387, #1312.
@@ -81,7 +81,7 @@ fn finding(cluster: &Cluster, pod: &Pod, lacking: &[Selection], shared: &[Select
     let (name, node) = (&pod.metadata.name, &pod.spec.node_name);
     let severity = if pod.is_ready() { Severity::Warning } else { Severity::Critical };
     let summary = say!(
-        "pod {} on {} asked for {} and runs without it: it started while Multus was not active there",
+        "pod {} on {} requested {} but is running without it: it started while Multus was not active there",
         name,
         node,
         list(lacking.iter().map(Selection::full_name))
@@ -89,7 +89,7 @@ fn finding(cluster: &Cluster, pod: &Pod, lacking: &[Selection], shared: &[Select
     // A new pod gets a new address in each of its networks.
     let may_double = wanted_networks(pod).unwrap_or_default().iter().any(|network| shared.contains(network));
     let cure = say!(
-        "see that Multus is Ready on {}, then delete the pod; one at a time: a monitor only while the others hold the quorum, an OSD only when ceph osd ok-to-stop agrees",
+        "make sure Multus is Ready on {}, then delete the pod; one at a time: a monitor only while the others hold quorum, an OSD only when ceph osd ok-to-stop passes",
         node
     );
     let restart = match daemon_place(pod).as_ref().and_then(|place| place.as_daemon("osd")) {
@@ -101,7 +101,7 @@ fn finding(cluster: &Cluster, pod: &Pod, lacking: &[Selection], shared: &[Select
         None => delete(pod),
     };
     let remedy = if may_double {
-        Remedy::proved(say!("fix NET012 first, as the new pod may take an address that another has; then {}", cure))
+        Remedy::proved(say!("fix NET012 first, as the new pod may get an address that is already in use; then {}", cure))
             .step(restart.when("when NET012 is fixed"))
     } else {
         Remedy::proved(cure).step(restart).auto()

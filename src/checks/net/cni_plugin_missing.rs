@@ -6,20 +6,20 @@ use crate::say;
 
 check! {
     /// # What it looks at
-    /// Pods that hang because the container runtime or Multus found no binary of a CNI plugin on the node
-    /// (`failed to find plugin … in path`), by node. The plugin of Multus itself is the matter of NET002.
+    /// Pods that are stuck because the container runtime or Multus could not find a CNI plugin binary on the node
+    /// (`failed to find plugin … in path`), by node. The Multus plugin itself is covered by NET002.
     ///
     /// # Why it matters
-    /// Multus calls the plugin that the NAD names, and ships none but its own. Minimal installations (k3s,
-    /// Talos, some images of kubeadm) come without macvlan and ipvlan, a new node may lack what the others have,
-    /// and some runtimes look in a directory of their own.
+    /// Multus calls the plugin that the NAD names, and ships only its own. Minimal installations (k3s, Talos, some
+    /// kubeadm images) come without macvlan and ipvlan, a new node may lack what the others have, and some runtimes
+    /// look in their own directory.
     ///
     /// # Confirm by hand
     /// On the node `ls <path of the message>`; the same on a good node.
     ///
     /// # Fix
-    /// Install the reference plugins of the release that the other nodes have into that directory; `whereabouts`
-    /// and the plugin of the cluster's own network come with their DaemonSets, whose pod on the node has to run.
+    /// Install the reference plugins into that directory, in the same version as on the other nodes; `whereabouts` and
+    /// the plugin for the cluster's own network come with their DaemonSets, whose pod must be running on the node.
     ///
     /// # References
     /// containernetworking/cni: pkg/invoke; containernetworking/plugins: releases. Multus: docs/quickstart.
@@ -39,7 +39,7 @@ fn finding(cluster: &Cluster, failure: &Failure<'_>) -> Finding {
     let plugin = named.map_or_else(|| say!("of the network"), |plugin| say!("{}", plugin));
     let summary = say!("{} has no CNI plugin {}: {} cannot start there", node, plugin, failure.victims(cluster));
     let remedy = Remedy::advice(say!(
-        "install the plugin on {} into the directory of the message, of the release that the other nodes have; if a DaemonSet brings it, delete its pod there to have it copy the binary again",
+        "install the plugin on {} in the directory from the message, in the same version as on the other nodes; if a DaemonSet installs it, delete its pod there so that it copies the binary again",
         node
     ));
     failure.finding(cluster, failure.object(), summary, remedy).detail(named.unwrap_or("of the network"))

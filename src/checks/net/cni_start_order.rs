@@ -15,24 +15,25 @@ use crate::say;
 
 check! {
     /// # What it looks at
-    /// Whether Multus waits for the default network: sandboxes that fail, and Multus daemons that end, with `still
-    /// waiting for readinessindicatorfile`; and thin ones that end with `cannot find valid master CNI config`. And whether it has such an indicator at all, and one that means anything:
-    /// a file that outlives a reboot, such as a CNI configuration in `/etc/cni/net.d`, says only that the default
-    /// network was installed once.
+    /// Whether Multus is waiting for the default network: sandboxes that fail, and Multus daemons that exit, with
+    /// `still waiting for readinessindicatorfile`; and thin ones that exit with `cannot find valid master CNI config`.
+    /// Also whether it has such an indicator at all, and a meaningful one: a file that survives a reboot, such as a CNI
+    /// configuration in `/etc/cni/net.d`, shows only that the default network was installed at some point.
     ///
     /// # Why it matters
-    /// After a boot the configuration of Multus is there before the default CNI serves. With an indicator Multus holds
-    /// the pods back; if the file never comes, because the default CNI is broken or writes another one, no pod of the
-    /// node starts. Without one all pods of the node try and fail until the default CNI serves, which heals by itself
-    /// but is the burst in which Multus runs out of memory. Upstream's manifests set none: that alone is information.
+    /// After a boot, the Multus configuration is in place before the default CNI is ready. With an indicator, Multus
+    /// holds the pods back; if the file never appears, because the default CNI is broken or writes a different one, no
+    /// pod on the node starts. Without one, all pods on the node retry and fail until the default CNI is ready, which
+    /// resolves on its own but is the burst in which Multus runs out of memory. The upstream manifests set none: that
+    /// alone is informational.
     ///
     /// # Confirm by hand
     /// `kubectl -n kube-system get configmap multus-daemon-config -o yaml` (thick) or the arguments of the DaemonSet
     /// (thin), and on the node `ls` of the file.
     ///
     /// # Fix
-    /// Repair the default CNI of that node. If it is well, name a file that it makes when it serves and that a boot
-    /// removes, below `/run`.
+    /// Fix the default CNI on that node. If it is healthy, specify a file under `/run` that it creates when it is ready
+    /// and that a reboot removes.
     ///
     /// # References
     /// multus-cni docs/thick-plugin and docs/how-to-use, `readinessindicatorfile`; kube-ovn #4845, multus-cni #1221.
@@ -49,7 +50,7 @@ const NO_CONFIG: &str = "cannot find valid master CNI config in ";
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let (daemon_sets, pods) = both(multus_daemon_sets(facts), multus_pods(facts))?;
     if daemon_sets.is_empty() {
-        return Ok(Answered::NotApplicable("there is no DaemonSet of Multus"));
+        return Ok(Answered::NotApplicable("there is no Multus DaemonSet"));
     }
     let indicators = facts.each(daemon_sets, |facts, daemon_set| unordered(facts, daemon_set));
     let ((down, failures), indicators) = both(both(down(facts, pods.iter().copied()), failures(facts)), indicators)?;
@@ -91,17 +92,17 @@ fn waits(pods: &[&PodRow], node: &str, evidence: Vec<Evidence>) -> Finding {
     let (severity, summary, fix) = match folder {
         Some(folder) => (
             Severity::Warning,
-            say!("thin Multus on {} ends: the default CNI has no configuration in {}", node, folder),
+            say!("thin Multus on {} exits: the default CNI has no configuration in {}", node, folder),
             say!(
-                "repair the default CNI of {}; if its pods are well there, it writes its configuration elsewhere: give Multus that folder as --multus-autoconfig-dir",
+                "fix the default CNI on {}; if its pods are healthy there, it writes its configuration elsewhere: pass that directory to Multus as --multus-autoconfig-dir",
                 node
             ),
         ),
         None => (
             Severity::Critical,
-            say!("no pod on {} starts: Multus there waits for the default network, and {} is absent", node, path),
+            say!("no pod on {} can start: Multus there is waiting for the default network, and {} is missing", node, path),
             say!(
-                "repair the default CNI of {}; if its pods are well there, it writes another file: compare the readiness indicator of Multus with what the CNI makes on the node",
+                "fix the default CNI on {}; if its pods are healthy there, it writes a different file: compare the Multus readiness indicator with what the CNI creates on the node",
                 node
             ),
         ),
@@ -139,7 +140,7 @@ fn unordered(facts: &Facts<'_>, daemon_set: &DaemonSet) -> Result<Option<Finding
     let Some(map) = facts.object::<ConfigMap>(&object.namespace, name)? else { return Ok(None) };
     let Some(text) = map.data.values().find(|text| text.to_lowercase().contains("readinessindicator")) else {
         let summary =
-            say!("Multus has no readiness indicator: after a boot pods fail to start until the default network is up");
+            say!("Multus has no readiness indicator: after a boot, pods fail to start until the default network is up");
         let seen = Evidence::field(&ObjectRef::of::<ConfigMap>(&map.metadata), "data", "no readinessindicatorfile");
         return Ok(Some(hint(object, summary, seen)));
     };
@@ -149,7 +150,7 @@ fn unordered(facts: &Facts<'_>, daemon_set: &DaemonSet) -> Result<Option<Finding
 
 fn outliving(object: ObjectRef, file: &str) -> Option<Finding> {
     let summary =
-        say!("the readiness indicator of Multus, {}, outlives a reboot, so it does not hold pods back after one", file);
+        say!("the Multus readiness indicator, {}, survives a reboot, so it does not hold pods back after one", file);
     let seen = Evidence::field(&object, "readiness indicator", file);
     (!ends_with_the_boot(file)).then(|| hint(object, summary, seen))
 }
@@ -162,7 +163,7 @@ fn ends_with_the_boot(file: &str) -> bool {
 
 fn hint(object: ObjectRef, summary: Text, evidence: Evidence) -> Finding {
     let remedy = Remedy::advice(say!(
-        "optional: name a file below /run that the default CNI makes when it serves (Kube-OVN: its socket kube-ovn-daemon.sock), as Multus sees it"
+        "optional: specify a file under /run that the default CNI creates once it is serving (Kube-OVN: its socket kube-ovn-daemon.sock), using the path as Multus sees it"
     ));
     Finding::info(object, summary, remedy).detail("indicator").evidence([evidence])
 }

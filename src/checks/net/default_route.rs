@@ -41,19 +41,19 @@ pub(crate) fn repair(facts: &Facts<'_>, network: &StorageNetwork<'_>) -> Result<
     let (held, (outside, rows)) = both(held(facts).settled(), others)?;
     let mut reasons = Vec::new();
     let unseen = |unknown: &Unknown| {
-        say!("it cannot be seen whether this is safe ({}: {})", unknown.fact.text(), unknown.why.text())
+        say!("whether this is safe cannot be determined ({}: {})", unknown.fact.text(), unknown.why.text())
     };
     match held {
         Ok(None) => {}
         Ok(Some(seen)) => reasons.push(say!(
-            "the cluster holds data ({}), so hosts or clients may use that route today: find out who does before it goes",
+            "the cluster holds data ({}), so hosts or clients may be using that route today: find out which ones before removing it",
             seen
         )),
         Err(unknown) => reasons.push(unseen(&unknown)),
     }
     match rows {
         Ok(rows) if nad_host_local_shared::is_shared(network, &rows) => reasons.push(say!(
-            "fix NET012 on {} before any restart: each pod that restarts takes the next address of its node, and two pods get the same one",
+            "fix NET012 on {} before any restart: each restarted pod takes its node's next address, and two pods get the same one",
             network.name()
         )),
         Ok(_) => {}
@@ -67,14 +67,14 @@ pub(crate) fn repair(facts: &Facts<'_>, network: &StorageNetwork<'_>) -> Result<
         let within = subnets(network);
         let within = if within.is_empty() { say!("it") } else { say!("{}", list(&within)) };
         reasons.push(say!(
-            "hosts outside the network ({}) may reach its daemons by that route: the commands replace it with routes to them, which are not needed if every host that mounts volumes has an address in {}",
+            "hosts outside the network ({}) may reach its daemons over that route: the commands replace it with routes to them, which are not needed if every host that mounts volumes has an address in {}",
             list(&instead),
             within
         ));
     }
     let config = repaired(&nad.spec.config, &instead);
     if config.is_none() {
-        reasons.push(say!("the configuration cannot be changed by a command"));
+        reasons.push(say!("the configuration cannot be changed with a command"));
     }
     Ok(Repair { config, instead, reasons })
 }

@@ -56,14 +56,14 @@ fn finding(policy: &NetworkPolicy, service: &Service, asked: u16, listens: u16, 
     let object = ObjectRef::of::<NetworkPolicy>(&policy.metadata);
     let (ns, name) = (&policy.metadata.namespace, &policy.metadata.name);
     let summary = say!(
-        "the NetworkPolicy {} keeps its pods from the object store: it allows port {} of the Service {}, but it must allow the port of the gateway's pod, {}",
+        "NetworkPolicy {} blocks its pods from the object store: it allows port {} of Service {}, but it must allow the gateway pod's port, {}",
         format!("{ns}/{name}"),
         asked,
         &service.metadata.name,
         listens
     );
     let remedy = Remedy::proved(say!(
-        "Allow port {} in the egress rule that leads to the gateway; applications go on to ask the Service at port {}",
+        "Allow port {} in the egress rule for the gateway; applications keep connecting to the Service on port {}",
         listens,
         asked
     ))

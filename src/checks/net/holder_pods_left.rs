@@ -9,20 +9,21 @@ use crate::shell::Command;
 
 check! {
     /// # What it looks at
-    /// DaemonSets `csi-*plugin-holder-<cluster>` beside a Rook that no longer wants them: 1.16 and later, by the tag of
-    /// the operator's image; or 1.14 and 1.15 with `CSI_DISABLE_HOLDER_PODS: "true"`, where the migration is under way.
+    /// DaemonSets `csi-*plugin-holder-<cluster>` alongside a Rook version that no longer uses them: 1.16 and later,
+    /// going by the operator's image tag; or 1.14 and 1.15 with `CSI_DISABLE_HOLDER_PODS: "true"`, where the migration
+    /// is in progress.
     ///
     /// # Why it matters
-    /// Holder pods kept a network namespace on the public network for the mounts of their node. Nothing makes or
-    /// updates them any more, new mounts go over the host's network, and mounts of before the migration still hang
-    /// on them: when such a pod ends, their I/O ends with it.
+    /// Holder pods kept a network namespace on the public network for their node's mounts. Nothing creates or updates
+    /// them any more, new mounts use the host network, and mounts from before the migration still depend on them: when
+    /// such a pod terminates, their I/O stops.
     ///
     /// # Confirm by hand
     /// `kubectl -n <operator-ns> get daemonset | grep plugin-holder`.
     ///
     /// # Fix
-    /// First see that every node reaches the OSDs on the public network. Then node by node: drain, delete the holder
-    /// pods there, uncordon. Delete the DaemonSets last.
+    /// First make sure that every node can reach the OSDs on the public network. Then, node by node: drain, delete the
+    /// holder pods there, uncordon. Delete the DaemonSets last.
     ///
     /// # References
     /// Rook v1.15: CRDs/Cluster/network-providers, "Disabling Holder Pods"; rook #13055, #14819.
@@ -70,13 +71,13 @@ fn finding(holders: &[&DaemonSet], operator: &Deployment, tag: &str, severity: S
     let pods: i64 = holders.iter().map(|it| i64::from(it.status.current_number_scheduled)).sum();
     let ns = &operator.metadata.namespace;
     let summary = say!(
-        "{} holder pods are left of {}, which Rook {} does not use any more: mounts from before the migration need them",
+        "{} holder pods are left over from {}, which Rook {} no longer uses: mounts from before the migration need them",
         pods,
         listed(&names),
         tag
     );
     let remedy = Remedy::guided(say!(
-        "do not delete them yet: mounts that still use them would lose their I/O. See that every node pings the OSDs' public addresses, then drain node by node, delete the holder pods of the drained node and uncordon it. At the end delete the DaemonSets {}",
+        "do not delete them yet: mounts that still use them would lose I/O. Check that every node can ping the OSDs' public addresses, then, node by node, drain it, delete its holder pods and uncordon it. Finally, delete the DaemonSets {}",
         listed(&names)
     ));
     let remedy = holders.iter().fold(remedy, |remedy, it| {

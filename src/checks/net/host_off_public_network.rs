@@ -19,24 +19,25 @@ use crate::shell::Command;
 
 check! {
     /// # What it looks at
-    /// Nodes where mounts of Ceph volumes hang although Ceph serves and the node plugin is well, while the public
-    /// network is a NAD and the node plugins use the host's network. A warning if the NAD's configuration has neither
-    /// the node's address in its subnets nor any route, so that the OSDs' answers do not leave by it; else only a hint:
-    /// what addresses and routes the host has cannot be seen from the API.
+    /// Nodes where Ceph volume mounts hang although Ceph is serving and the node plugin is healthy, while the public
+    /// network is a NAD and the node plugins use the host network. A warning if the NAD's configuration has neither the
+    /// node's address in its subnets nor any route, so that the OSDs' replies do not leave through it; otherwise only a
+    /// hint: the host's addresses and routes cannot be seen from the API.
     ///
     /// # Why it matters
-    /// Mounts are made in the host's network, not in a pod with the NAD. The monitors answer there, at their Service
-    /// addresses, but OSDs and MDS listen in the NAD. A host without an address and a route in that network waits for
-    /// ever, and a host under macvlan does not reach its own pods without a shim. Shims set by hand are gone after a boot.
+    /// Volumes are mounted from the host network, not from a pod with the NAD. The monitors are reachable there, at
+    /// their Service addresses, but OSDs and MDS listen on the NAD. A host without an address and a route in that
+    /// network waits forever, and with macvlan a host cannot reach its own pods without a shim. Shims set up by hand
+    /// are gone after a reboot.
     ///
     /// # Confirm by hand
-    /// On the node `ip addr`, `ip route get <public address of an OSD>` and `ping` to it (`ceph osd dump` names it), or
-    /// `rook multus validation run --host-check-only` in the operator's pod. That test needs a ServiceAccount that may
-    /// use the host network (on OpenShift that of Rook's example multus-validation-test-openshift.yaml).
+    /// On the node, `ip addr`, `ip route get <public address of an OSD>` and `ping` to it (`ceph osd dump` shows it),
+    /// or `rook multus validation run --host-check-only` in the operator pod. That test needs a ServiceAccount that may
+    /// use the host network (on OpenShift, the one from Rook's example multus-validation-test-openshift.yaml).
     ///
     /// # Fix
-    /// Give every node an address on an interface in the public network and a route to the pods' range, lasting over
-    /// boots, and the NAD a route back to the nodes' range.
+    /// Give every node an address on an interface in the public network and a route to the pods' range, persistent
+    /// across reboots, and give the NAD a route back to the nodes' range.
     ///
     /// # References
     /// Rook: CRDs/Cluster/network-providers, "Multus Prerequisites"; rook #17639.
@@ -53,7 +54,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     };
     let on_host: Vec<_> = plugins.iter().filter(|it| it.is_node_plugin() && it.template.spec.host_network).collect();
     if on_host.is_empty() {
-        return Ok(Answered::NotApplicable("no node plugin of CSI is on the host network"));
+        return Ok(Answered::NotApplicable("no CSI node plugin is on the host network"));
     }
     let mounts = failing_mounts(facts)?;
     let mut hanging: BTreeMap<&str, Vec<&Failing<'_>>> = BTreeMap::new();
@@ -103,7 +104,7 @@ fn finding(public: &StorageNetwork<'_>, nad: &NetworkAttachment, node: &NodeRow,
     let name = &node.name;
     let (severity, summary) = if no_way {
         let summary = say!(
-            "mounts on {} hang though Ceph serves: the public network {} has no route to the node's address {}, and CSI mounts in the host's network",
+            "mounts on {} hang though Ceph is serving: the public network {} has no route to the node's address {}, and CSI mounts from the host network",
             name,
             public.name(),
             node.address
@@ -111,7 +112,7 @@ fn finding(public: &StorageNetwork<'_>, nad: &NetworkAttachment, node: &NodeRow,
         (Severity::Warning, summary)
     } else {
         let summary = say!(
-            "mounts on {} hang though Ceph serves: CSI mounts in the host's network, so see whether the host has an address and a route in the public network {}",
+            "mounts on {} hang though Ceph is serving: CSI mounts from the host network, so check whether the host has an address and a route in the public network {}",
             name,
             public.name()
         );
@@ -120,7 +121,7 @@ fn finding(public: &StorageNetwork<'_>, nad: &NetworkAttachment, node: &NodeRow,
     let subnets = list(public.ipam().subnets().first());
     let range = if subnets.is_empty() { "<range of the pods>" } else { &subnets };
     let remedy = Remedy::proved(say!(
-        "see on {} whether it has a route into the public network. If not, give the host an interface (with macvlan a shim) with an address and a permanent route to the pods' range, and the NAD a route to the hosts' range. Then restart the OSDs, one failure domain at a time: they take the new route",
+        "check whether {} has a route to the public network. If not, give the host an interface (a shim, with macvlan) with an address and a persistent route to the pod range, and give the NAD a route to the host range. Then restart the OSDs, one failure domain at a time: they pick up the new route",
         name
     ))
     .step(Command::reads(format!("kubectl debug node/{name} -it --profile=sysadmin --image=busybox -- ip route")))

@@ -17,12 +17,12 @@ pub(super) fn explain(facts: &Facts<'_>, finding: Finding) -> Result<Finding, Ga
         return Ok(finding);
     }
     let summary = say!(
-        "{}: Cilium renames the CNI configuration of Multus, as its setting cni-exclusive is true",
+        "{}: Cilium renames the Multus CNI configuration, as its cni-exclusive setting is true",
         finding.summary
     );
     let Remedy { summary: way, steps, .. } = finding.remedy.clone();
     let remedy = Remedy::proved(say!(
-        "set cni.exclusive: false in the Helm values of Cilium, restart its agents and then Multus, which writes its configuration again. After that {}",
+        "set cni.exclusive: false in Cilium's Helm values, restart its agents and then Multus, which rewrites its configuration. After that, {}",
         way
     ))
     .step(Command::changes(r#"kubectl -n kube-system patch configmap cilium-config --type merge -p '{"data":{"cni-exclusive":"false"}}'"#))

@@ -17,21 +17,23 @@ use crate::say;
 
 check! {
     /// # What it looks at
-    /// While heartbeats are slow or requests hang: the MTU that OSD pods of different nodes have on one
-    /// network, as network-status tells it (plugins of CNI 1.1 and later). And at all times NADs with different `mtu`
-    /// over the same interface and the same addresses as a storage network. Public and cluster network may differ.
+    /// While heartbeats are slow or requests hang: the MTU that OSD pods on different nodes have on the same network,
+    /// as reported in network-status (plugins for CNI 1.1 and later). And at all times, NADs with a different `mtu` on
+    /// the same interface and the same addresses as a storage network. The public and cluster networks may differ.
     ///
     /// # Why it matters
-    /// Small packets pass everywhere, so pings are fine and monitors content; full ones are dropped where the MTU is
-    /// smaller. Ceph pads its heartbeats to 2000 bytes to notice: they slow down or fail, peering stops halfway, and
-    /// OSDs are reported down while they run. Pods keep the MTU that they started with, so an edited NAD makes two kinds.
+    /// Small packets get through everywhere, so pings and monitors are fine; full-size ones are dropped where the MTU
+    /// is smaller. Ceph pads its heartbeats to 2000 bytes to detect this: they slow down or fail, peering stops
+    /// halfway, and OSDs are reported down while they are running. Pods keep the MTU that they started with, so editing
+    /// a NAD leaves a mix of both.
     ///
     /// # Confirm by hand
     /// In two OSD pods `ip link show net1`, and between two hosts `ping -M do -s 8972 <storage address>` for 9000. The
     /// MTU of switches and of the hosts' own interfaces cannot be seen from the API.
     ///
     /// # Fix
-    /// One MTU along the network: hosts, switch ports, NAD; then restart the pods that have the other, by failure domain.
+    /// Use one MTU across the network: hosts, switch ports, NAD; then restart the pods that have the other, by failure
+    /// domain.
     ///
     /// # References
     /// Ceph: `osd_heartbeat_min_size`, health codes OSD_SLOW_PING_TIME_*; containernetworking/plugins: macvlan, `mtu`.
@@ -100,14 +102,14 @@ fn apart(network: &StorageNetwork<'_>, sizes: &Sizes<'_>) -> Finding {
     };
     let others = wrong().map(|(mtu, pod)| say!("{} on {} has {}", pod.stable_name(), pod.spec.node_name, mtu));
     let summary = say!(
-        "the MTU differs along the {} network {}: {}, the others {}",
+        "the MTU is inconsistent across the {} network {}: {}, the others {}",
         network.role,
         network.name(),
         listed(others),
         right
     );
     let mut remedy = Remedy::proved(say!(
-        "set one MTU along the network: on the hosts' interface, the switch and the NAD; then delete the pods that have another, one failure domain at a time and only when ceph osd ok-to-stop agrees"
+        "set the same MTU across the network: on the host interfaces, the switch and the NAD; then delete the pods that have a different one, one failure domain at a time and only when ceph osd ok-to-stop passes"
     ));
     for (_, pod) in wrong().take(4) {
         remedy = remedy.step(delete(pod).when("when ceph osd ok-to-stop agrees and the one before is back"));
@@ -144,7 +146,7 @@ fn beside(network: &StorageNetwork<'_>, attachments: &[NetworkAttachment], sever
         list(others.iter().map(|(other, mtu)| format!("{} ({mtu})", other.full_name())))
     );
     let remedy = Remedy::proved(say!(
-        "give the NADs of one network one MTU, that of the hosts' interface and the switch; pods take it when they restart"
+        "give all NADs on one network the same MTU as the host interfaces and the switch; pods pick it up when they restart"
     ));
     let edits = others.iter().map(|(other, _)| edit_nad(&other.metadata.namespace, &other.metadata.name));
     let all = [(nad, ours)].into_iter().chain(others.iter().copied());

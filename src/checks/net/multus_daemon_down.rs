@@ -12,24 +12,24 @@ use crate::say;
 
 check! {
     /// # What it looks at
-    /// The Multus pods whose main container crashes, is out of memory or stays not Ready, and nodes where the
-    /// shim says that the daemon's socket is missing. Where it crashes, whether its pods were replaced and what they
-    /// have that those which run have not; where it was evicted, of what the node was short.
+    /// Multus pods whose main container crashes, runs out of memory or stays not Ready, and nodes where the shim
+    /// reports that the daemon's socket is missing. If it crashes, whether its pods were replaced and how they differ
+    /// from the running ones; if it was evicted, which resource the node was low on.
     ///
     /// # Why it matters
-    /// Thick Multus serves every pod of its node through `/run/multus/multus.sock`. While the daemon is down
-    /// no pod there starts or stops; those that run go on running. After a reboot all pods ask at once, and
-    /// the limit of 50Mi that the upstream manifest sets may be too small for that. Thin Multus is only a plugin
-    /// on disk: while its pod is down pods go on to start, until the token that it keeps fresh ends.
+    /// Thick Multus serves every pod on its node through `/run/multus/multus.sock`. While the daemon is down, no pod
+    /// there starts or stops; running pods keep running. After a reboot all pods call it at once, and the 50Mi limit in
+    /// the upstream manifest may be too small for that. Thin Multus is only a plugin on disk: while its pod is down,
+    /// pods continue to start, until the token that it refreshes expires.
     ///
     /// # Confirm by hand
     /// `kubectl -n kube-system get pods -l name=multus -o wide`, and
     /// `kubectl get events -A --field-selector reason=FailedCreatePodSandBox`.
     ///
     /// # Fix
-    /// Delete the Multus pod of that node; `kubectl rookdoctor fix NET003` does it and waits for the new one. If it
-    /// was out of memory a new pod fares no better: raise the limit of the DaemonSet to 256Mi or more, with
-    /// maxUnavailable 1, so that its pods are replaced node by node and no further than to the first that fails.
+    /// Delete the Multus pod on that node; `kubectl rookdoctor fix NET003` does so and waits for the new one. If it ran
+    /// out of memory, a new pod will do no better: raise the DaemonSet's limit to 256Mi or more, with maxUnavailable 1,
+    /// so that its pods are replaced node by node and the rollout stops at the first that fails.
     ///
     /// # References
     /// multus-cni #1346, #1349, #1383, #1416 (memory), #1331, #1361 (socket).
@@ -70,19 +70,19 @@ fn stopped(pod: &Pod, is_missed: bool) -> Finding {
     let remedy = match killed(pod) {
         Some(status) => more_memory(pod, &status.name),
         None if fails_anew(pod) => by_its_owner(pod),
-        None => Remedy::guided(say!("delete the Multus pod on {}; pods of that node then start by themselves", node))
+        None => Remedy::guided(say!("delete the Multus pod on {}; pods on that node then start automatically", node))
             .step(delete(pod))
             .auto(),
     };
     if is_thin(pod) && !is_missed {
         let summary = say!(
-            "the thin Multus on {} {}: pods still get their networks by the plugin on disk, until its token expires",
+            "thin Multus on {} {}: pods still get their networks from the plugin on disk, until its token expires",
             node,
             how
         );
         return agent::finding(Severity::Warning, pod, summary, remedy);
     }
-    let summary = say!("the Multus daemon on {} {}: no pod of that node gets a network", node, how);
+    let summary = say!("the Multus daemon on {} {}: no pod on that node gets a network", node, how);
     agent::finding(Severity::Critical, pod, summary, remedy)
 }
 
@@ -94,7 +94,7 @@ fn is_thin(pod: &Pod) -> bool {
 
 fn not_reached(Failure { node, error, .. }: &Failure<'_>) -> (Text, Text) {
     (
-        say!("pods on {} do not reach the Multus daemon: {}", node, error),
-        say!("delete the Multus pod on {}; if the socket is still missing, compare socketDir of shim and daemon", node),
+        say!("pods on {} cannot reach the Multus daemon: {}", node, error),
+        say!("delete the Multus pod on {}; if the socket is still missing, compare the shim's socketDir with the daemon's", node),
     )
 }

@@ -23,17 +23,17 @@ pub(super) fn evicted(pod: &Pod) -> Option<Finding> {
     let short = message.split_once("low on resource: ").and_then(|(_, rest)| rest.split(['.', ' ']).next());
     let short = short.filter(|text| !text.is_empty()).unwrap_or("memory");
     let summary = say!(
-        "the Multus daemon on {} was evicted, as the node was low on {}: its socket is gone, and no pod of that node gets a network",
+        "the Multus daemon on {} was evicted, as the node was low on {}: its socket is gone, and no pod on that node gets a network",
         node,
         short
     );
     let is_protected = pod.spec.priority_class_name.starts_with("system-");
     let remedy = if is_protected {
-        Remedy::proved(say!("free {} on {}, then delete the evicted pod: its DaemonSet recreates it, and the pods that wait start by themselves", short, node))
+        Remedy::proved(say!("free up {} on {}, then delete the evicted pod: its DaemonSet recreates it, and the waiting pods start automatically", short, node))
             .step(delete(pod))
     } else {
         let remedy = Remedy::proved(say!(
-            "free {} on {}, then delete the evicted pod: its DaemonSet recreates it, and the pods that wait start by themselves. It is among the first to be evicted, as it has no priority and may use more than it requests: give it `priorityClassName: system-node-critical`, as other daemons of a node have",
+            "free up {} on {}, then delete the evicted pod: its DaemonSet recreates it, and the waiting pods start automatically. It is among the first to be evicted, as it has no priority and may use more than it requests: give it `priorityClassName: system-node-critical`, like other node daemons",
             short,
             node
         ))
@@ -73,7 +73,7 @@ fn one(facts: &Facts<'_>, set: &DaemonSet, down: &[&Pod], rows: &[&PodRow]) -> R
     let Some(status) = crashing(first) else { return Ok(None) };
     let silent = is_silent(facts, first, &status.name)?;
     let pods = plural!(down.len(), "1 node", "{} nodes");
-    let how = if silent { say!("exits at once and logs nothing") } else { say!("crashes") };
+    let how = if silent { say!("exits immediately and logs nothing") } else { say!("crashes") };
     let summary = say!(
         "the Multus daemon {} on {} since its pods were replaced: {}; no pod there gets a network",
         how,

@@ -13,24 +13,24 @@ use crate::shell::Command;
 
 check! {
     /// # What it looks at
-    /// The init containers of the Multus pods, node by node: one that ends with an error again and again, and
-    /// why, by its termination message or its log.
+    /// The init containers of the Multus pods, node by node: one that repeatedly exits with an error, and why, from its
+    /// termination message or its log.
     ///
     /// # Why it matters
-    /// The init container puts the plugin on the node's disk. While it fails the daemon does not start, and no
-    /// pod of that node gets a network. After a reboot this is a deadlock: the kubelet calls the shim for
-    /// every pod, the running shim keeps its file busy, `cp` cannot replace it (`Text file busy`), and the
-    /// daemon that the shim waits for never comes.
+    /// The init container installs the plugin on the node's disk. While it fails, the daemon does not start, and no pod
+    /// on that node gets a network. After a reboot this is a deadlock: the kubelet calls the shim for every pod, the
+    /// running shim keeps its file busy, `cp` cannot replace it (`Text file busy`), and the daemon that the shim is
+    /// waiting for never starts.
     ///
     /// # Confirm by hand
     /// `kubectl -n kube-system logs <multus pod> -c install-multus-binary --previous`.
     ///
     /// # Fix
-    /// For `Text file busy`: remove the file on the host and delete the Multus pod there. For good, move the
-    /// DaemonSet to Multus v4.2.3 or later, whose init container writes a temporary file and renames it. Where the
-    /// image, the arguments or the directory are wrong, change the DaemonSet with maxUnavailable 1: its pods are
-    /// replaced node by node, and no further than to the first that is not Ready. Where the reason is another,
-    /// `kubectl rookdoctor fix NET002` recreates the pod, which skips its back-off.
+    /// For `Text file busy`: remove the file on the host and delete the Multus pod there. For a permanent fix, move the
+    /// DaemonSet to Multus v4.2.3 or later, whose init container writes a temporary file and renames it. If the image,
+    /// the arguments or the directory are wrong, change the DaemonSet with maxUnavailable 1: its pods are replaced node
+    /// by node, and the rollout stops at the first that is not Ready. For any other reason, `kubectl rookdoctor fix
+    /// NET002` recreates the pod, which skips its back-off.
     ///
     /// # References
     /// multus-cni #1221, #1213 (fixed in the manifest of v4.2.3), #1103 (image without `cp`); kube-ovn #4470, #4845.
@@ -64,7 +64,7 @@ fn finding(pod: &Pod, status: &ContainerStatus, words: Option<Evidence>) -> Find
     let text = if message.is_empty() { words.as_ref().map_or("", |words| words.excerpt.as_str()) } else { message };
     let node = &pod.spec.node_name;
     let reason = text.lines().next().map_or_else(|| say!("it left no message"), |line| say!("{}", line));
-    let summary = say!("the Multus pod on {} crashes in its init container {}: {}", node, status.name, cause(&reason));
+    let summary = say!("the Multus pod on {} is crashing in its init container {}: {}", node, status.name, cause(&reason));
     agent::finding(Severity::Critical, pod, summary, remedy(pod, text)).evidence(words)
 }
 
@@ -80,7 +80,7 @@ fn remedy(pod: &Pod, text: &str) -> Remedy {
     }
     let Some(known) = Step::MultusStart.failure(text) else {
         let remedy = Remedy::guided(say!(
-            "repair what ends the init container; if it names nothing, the container runtime's log on {} does. Then delete the pod to skip its back-off",
+            "fix what makes the init container exit; if it logs no cause, the container runtime log on {} does. Then delete the pod to skip its back-off",
             node
         ))
         .step(delete(pod));

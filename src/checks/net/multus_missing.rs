@@ -13,13 +13,13 @@ use crate::shell::Command;
 
 check! {
     /// # What it looks at
-    /// Where the CephCluster's network provider is `multus`: the NetworkAttachmentDefinition CRD, a DaemonSet
-    /// of Multus (by its shape, as every distribution names it differently), and a pod of it on every node
-    /// that carries Ceph daemons.
+    /// If the CephCluster's network provider is `multus`: the NetworkAttachmentDefinition CRD, a Multus DaemonSet
+    /// (recognized by its shape, as every distribution names it differently), and one of its pods on every node that
+    /// runs Ceph daemons.
     ///
     /// # Why it matters
-    /// Without Multus nobody reads the annotation that asks for the storage network. Pods start with the pod
-    /// network only, and OSDs and MDS then find no address in Ceph's public network and do not start.
+    /// Without Multus, nothing reads the annotation that requests the storage network. Pods start with the pod network
+    /// only, and OSDs and MDS then find no address in Ceph's public network and do not start.
     ///
     /// # Confirm by hand
     /// `kubectl get crd network-attachment-definitions.k8s.cni.cncf.io` and
@@ -44,7 +44,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let cluster = ObjectRef::cluster(facts.cluster()?);
     let provider = Evidence::field(&cluster, "spec.network.provider", "multus");
     if !facts.installed(kinds::NETWORK_ATTACHMENT)? {
-        let summary = say!("the cluster's networks are NetworkAttachmentDefinitions, and their CRD is not installed");
+        let summary = say!("the cluster's networks are NetworkAttachmentDefinitions, but their CRD is not installed");
         return Ok(Answered::judged(vec![Finding::critical(cluster, summary, install()).evidence([provider])]));
     }
     let (daemon_sets, daemons) = both(multus_daemon_sets(facts), daemon_rows(facts))?;
@@ -88,7 +88,7 @@ fn without_daemon_set(
     if let Some(unknown) = opened.blind.into_iter().next() {
         return Err(Gap::Unknown(unknown));
     }
-    let summary = say!("the cluster's networks need Multus, and no DaemonSet of it exists in any namespace");
+    let summary = say!("the cluster's networks need Multus, but there is no Multus DaemonSet in any namespace");
     let nodes = daemons.iter().map(|row| Place::node(&row.node));
     Ok(Answered::judged(vec![Finding::critical(cluster, summary, install()).at(nodes).evidence([provider])]))
 }
@@ -98,12 +98,12 @@ fn uncovered(node: &str, daemons: &[&PodRow], set: &DaemonSet) -> Finding {
     let selector = set.spec.template.spec.node_selector.iter().map(|(key, value)| format!("{key}={value}"));
     let severity = if daemons.iter().all(|row| row.is_well()) { Severity::Warning } else { Severity::Critical };
     let remedy = Remedy::guided(say!(
-        "let the DaemonSet run on node {}: see its tolerations and node selector against the node's taints and labels; then delete the pods that started without their interface, one by one",
+        "let the DaemonSet run on node {}: compare its tolerations and node selector with the node's taints and labels; then delete the pods that started without their interface, one at a time",
         node
     ))
     .step(Command::disrupts(format!("kubectl -n {} edit daemonset {}", daemon_set.namespace, daemon_set.name)).when("to add a toleration or widen its selector"));
     let summary = say!(
-        "node {} carries Ceph daemons ({}) and has no Multus pod",
+        "node {} runs Ceph daemons ({}) but has no Multus pod",
         node,
         list(daemons.iter().map(|row| &row.name))
     );
@@ -116,7 +116,7 @@ fn uncovered(node: &str, daemons: &[&PodRow], set: &DaemonSet) -> Finding {
 
 fn install() -> Remedy {
     let remedy = Remedy::guided(say!(
-        "install Multus, with a fixed image tag and more memory than the manifest of its release sets; then restart the Ceph pods that started without it, monitors one by one"
+        "install Multus, with a pinned image tag and more memory than its release manifest sets; then restart the Ceph pods that started without it, monitors one at a time"
     ));
     remedy.steps(multus::install().map(Command::disrupts))
 }

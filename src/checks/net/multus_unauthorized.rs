@@ -8,21 +8,22 @@ use crate::say;
 
 check! {
     /// # What it looks at
-    /// Sandboxes that fail because the API server refuses the token of Multus: `error getting pod: Unauthorized` or
-    /// `error waiting for pod: Unauthorized`, said after the Multus pod of that node was made.
+    /// Sandboxes that fail because the API server rejects the Multus token: `error getting pod: Unauthorized` or `error
+    /// waiting for pod: Unauthorized`, reported after that node's Multus pod was created.
     ///
     /// # Why it matters
-    /// Multus asks the API server for every pod that it serves, by a kubeconfig with a token that ends. Thin Multus
-    /// wrote that token once, when its pod started, until it learnt to watch it; a new signing key or a clock that is
-    /// far off ends it early. From then on no pod of the node starts or stops; those that run go on running.
+    /// Multus queries the API server for every pod that it serves, using a kubeconfig with a token that expires. Thin
+    /// Multus used to write that token only once, when its pod started, until later versions began to watch it; a new
+    /// signing key or a clock that is far off invalidates it early. From then on no pod on the node starts or stops;
+    /// running pods keep running.
     ///
     /// # Confirm by hand
     /// `kubectl get events -A --field-selector reason=FailedCreatePodSandBox`; on the node `timedatectl`, and the
     /// age of `/etc/cni/net.d/multus.d/multus.kubeconfig`.
     ///
     /// # Fix
-    /// Delete the Multus pod of that node: the new one writes a new token. `kubectl rookdoctor fix NET004` does it
-    /// and waits. If it comes back, upgrade Multus to a release that renews it.
+    /// Delete the Multus pod on that node: the new one writes a new token. `kubectl rookdoctor fix NET004` does so and
+    /// waits. If the problem recurs, upgrade Multus to a version that renews the token.
     ///
     /// # References
     /// multus-cni #852, #1094; kubespray #12002.
@@ -52,9 +53,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 
 fn finding(pod: &Pod, failure: &Failure<'_>) -> Finding {
     let node = &failure.node;
-    let summary = say!("the API server refuses the token of Multus on {}: no pod of that node gets a network", node);
+    let summary = say!("the API server rejects the Multus token on {}: no pod on that node gets a network", node);
     let remedy = Remedy::guided(say!(
-        "delete the Multus pod on {}, which makes a new token; pods of that node then start by themselves. If it comes back, compare the clock of the node, and upgrade Multus to a release that renews the token",
+        "delete the Multus pod on {}, which generates a new token; pods on that node then start automatically. If it recurs, check the node's clock, and upgrade Multus to a version that renews the token",
         node
     ))
     .step(delete(pod))

@@ -11,18 +11,16 @@ use crate::say;
 
 check! {
     /// # What it looks at
-    /// The routes of the NetworkAttachmentDefinitions that `spec.network.selectors` of the CephCluster names:
-    /// `0.0.0.0/0`, `::/0`, or the halves that together make one (`0.0.0.0/1` with `128.0.0.0/1`). What the
-    /// whole chain of plugins leaves in a pod counts: `sbr` takes the routes into a table of their own,
-    /// `route-override` takes some away or adds some, and a route with a `table` or a `priority` of its own
-    /// gives way to that of `eth0`.
+    /// The routes of the NetworkAttachmentDefinitions named in the CephCluster's `spec.network.selectors`: `0.0.0.0/0`,
+    /// `::/0`, or the halves that together form one (`0.0.0.0/1` with `128.0.0.0/1`). What counts is the result of the
+    /// whole plugin chain in a pod: `sbr` moves the routes to a separate table, `route-override` removes or adds some,
+    /// and a route with its own `table` or `priority` yields to that of `eth0`.
     ///
     /// # Why it matters
-    /// CNI installs the route inside every Ceph pod. Answers to the operator and everything to Service
-    /// addresses, the monitors' own among them, then leave through the storage interface and are lost. On a
-    /// new cluster the monitors come up one by one, some twenty minutes apart, and neither mgr nor OSD
-    /// follows. Critical while daemons cannot reach each other; with quorum and OSDs up it is a risk that the
-    /// next restart may meet.
+    /// CNI installs the route inside every Ceph pod. Replies to the operator and all traffic to Service addresses,
+    /// including the monitors' own, then leave through the storage interface and are lost. On a new cluster the
+    /// monitors come up one by one, about twenty minutes apart, and no mgr or OSD follows. Critical while daemons
+    /// cannot reach each other; with quorum and OSDs up, it is a risk that may strike at the next restart.
     ///
     /// # Confirm by hand
     /// `kubectl -n <ns> get net-attach-def <name> -o jsonpath='{.spec.config}'`, and inside a Ceph pod
@@ -30,9 +28,9 @@ check! {
     ///
     /// # Fix
     /// Remove the default route from the NAD and keep only specific routes, such as one to the hosts' storage
-    /// addresses; then restart the pods that carry the interface, monitors one by one, before mgr and OSDs.
-    /// `fix` does so while no OSD, pool or volume exists, NET012 finds nothing about the NAD, and no host that
-    /// mounts volumes lies outside of its subnets; else it prints the changed configuration and the restarts.
+    /// addresses; then restart the pods that have the interface, monitors one by one, before mgr and OSDs. `fix` does
+    /// so if no OSD, pool or volume exists, NET012 reports nothing about the NAD, and no host that mounts volumes is
+    /// outside its subnets; otherwise it prints the changed configuration and the restarts.
     ///
     /// # References
     /// Rook: CRDs/Cluster/network-providers, "Multus Configuration"; CNI specification, `routes` of a result.
@@ -65,7 +63,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let cluster = facts.cluster()?;
     let findings = repairs.seen.iter().map(|((network, routes), repair)| {
         let summary = say!(
-            "take the routes {} out of the NAD (and its gateway, if no other route needs it){}; then restart the pods that carry the interface: monitors one by one, each back in quorum before the next, then mgr, MDS and gateways, at last OSDs by failure domain",
+            "remove the routes {} from the NAD (and its gateway, if no other route needs it){}; then restart the pods that have the interface: monitors one at a time, each back in quorum before the next, then mgr, MDS and gateways, and finally OSDs by failure domain",
             list(routes.iter().map(|route| &route.dst)),
             before_restarts(network, repair, &rows)
         );
@@ -89,7 +87,7 @@ pub(crate) fn severity(facts: &Facts<'_>) -> Result<Severity, Gap> {
 
 fn finding(network: &StorageNetwork<'_>, routes: &[Route], severity: Severity, remedy: Remedy) -> Finding {
     let summary = say!(
-        "the {} network {} gives every Ceph pod a default route ({}) into the storage network",
+        "the {} network {} gives every Ceph pod a default route ({}) via the storage network",
         network.role,
         network.name(),
         list(routes.iter().map(|route| &route.dst))
@@ -136,7 +134,7 @@ pub(crate) fn remedy(
 pub(crate) fn before_restarts(network: &StorageNetwork<'_>, repair: &Repair, rows: &[&PodRow]) -> Text {
     let routes = (!repair.instead.is_empty()).then(|| {
         say!(
-            " and put routes to {} in their place, unless every host that mounts volumes has an address in the network",
+            " and replace them with routes to {}, unless every host that mounts volumes has an address in the network",
             list(&repair.instead)
         )
     });

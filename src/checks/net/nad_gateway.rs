@@ -11,24 +11,24 @@ use crate::say;
 
 check! {
     /// # What it looks at
-    /// Gateways in the NetworkAttachmentDefinitions that the CephCluster names: `isDefaultGateway` of a bridge,
-    /// which gives every pod a default route over it, a gateway that is not in the network's own subnet, and one that
-    /// whereabouts hands out to a pod, since its range holds it.
+    /// Gateways in the NetworkAttachmentDefinitions that the CephCluster names: `isDefaultGateway` on a bridge, which
+    /// gives every pod a default route through it, a gateway that is not in the network's own subnet, and one that
+    /// whereabouts assigns to a pod because it is within its range.
     ///
     /// # Why it matters
-    /// A bare gateway does nothing by itself. `isDefaultGateway` does what a default route in the NAD does
-    /// (NET007): answers to the operator and to Services leave by the storage network and are lost. A gateway
-    /// out of the subnet cannot be reached, so the first route that uses it keeps pods from starting. The
-    /// gateway of a default route that is written out belongs to NET007.
+    /// A bare gateway does nothing by itself. `isDefaultGateway` has the same effect as a default route in the NAD
+    /// (NET007): replies to the operator and to Services leave through the storage network and are lost. A gateway
+    /// outside the subnet is unreachable, so the first route that uses it keeps pods from starting. The gateway of an
+    /// explicit default route is covered by NET007.
     ///
     /// # Confirm by hand
     /// `kubectl -n <ns> get net-attach-def <name> -o jsonpath='{.spec.config}'`, and inside a Ceph pod
     /// `ip route`.
     ///
     /// # Fix
-    /// Take the gateway out (a bridge that is the default gateway stays a plain one, with its address); a storage
-    /// network needs specific routes at most. Then restart the pods that carry the interface, monitors one by one.
-    /// `fix` does so for `isDefaultGateway`, under the conditions of NET007.
+    /// Remove the gateway (a bridge that is the default gateway remains a plain gateway, with its address); a storage
+    /// network needs specific routes at most. Then restart the pods that have the interface, monitors one by one. `fix`
+    /// does so for `isDefaultGateway`, under the same conditions as NET007.
     ///
     /// # References
     /// containernetworking/plugins: bridge, host-local; Rook: CRDs/Cluster/network-providers.
@@ -67,7 +67,7 @@ fn default_gateway(facts: &Facts<'_>, network: &StorageNetwork<'_>) -> Result<Fi
     let summary =
         say!("the {} network {} makes its bridge the default gateway of every Ceph pod", network.role, network.name());
     let text = say!(
-        "make isDefaultGateway of the NAD a plain isGateway{}; then restart the pods that carry the interface: monitors one by one, each back in quorum before the next, then mgr, MDS and gateways, at last OSDs by failure domain",
+        "change isDefaultGateway in the NAD to plain isGateway{}; then restart the pods that have the interface: monitors one at a time, each back in quorum before the next, then mgr, MDS and gateways, and finally OSDs by failure domain",
         nad_default_route::before_restarts(network, &repair, &rows)
     );
     let remedy = nad_default_route::remedy(facts.cluster()?, network, text, &repair, &rows);
@@ -76,9 +76,9 @@ fn default_gateway(facts: &Facts<'_>, network: &StorageNetwork<'_>) -> Result<Fi
 
 fn out_of_subnet(network: &StorageNetwork<'_>, gateway: &str, subnets: &str) -> Finding {
     let (role, name) = (network.role, network.name());
-    let summary = say!("the {} network {} has the gateway {} out of its subnet {}", role, name, gateway, subnets);
+    let summary = say!("the {} network {} has its gateway {} outside its subnet {}", role, name, gateway, subnets);
     let remedy = Remedy::proved(say!(
-        "take the gateway out of the NAD, or write the right one; pods that run have no route by it, so none needs to restart for that"
+        "remove the gateway from the NAD, or set the correct one; running pods have no route through it, so none needs a restart for this"
     ));
     finding(network, Severity::Warning, summary, network.changed(remedy, None), "ipam gateway", gateway)
 }
@@ -98,13 +98,13 @@ fn given(network: &StorageNetwork<'_>, gateway: &str, books: &[Book<'_>]) -> Fin
     let severity = if owner.is_some() { Severity::Warning } else { Severity::Info };
     let summary = match owner {
         Some(pod) => {
-            say!("the {} network {} has given the address of its gateway, {}, to pod {}", role, name, gateway, pod)
+            say!("the {} network {} has assigned its gateway address, {}, to pod {}", role, name, gateway, pod)
         }
-        None => say!("the {} network {} may give the address of its gateway, {}, to a pod", role, name, gateway),
+        None => say!("the {} network {} may assign its gateway address, {}, to a pod", role, name, gateway),
     };
     let length = if gateway.contains(':') { 128 } else { 32 };
     let remedy = Remedy::proved(say!(
-        "exclude it in the ipam of the NAD (\"exclude\": [\"{}\"]), or take the gateway out if there is no router; a pod that has it gets another address when it is made again",
+        "exclude it in the NAD's ipam (\"exclude\": [\"{}\"]), or remove the gateway if there is no router; a pod that has it gets a new address when it is recreated",
         format!("{gateway}/{length}")
     ));
     finding(network, severity, summary, network.changed(remedy, None), "ipam gateway in range", gateway)

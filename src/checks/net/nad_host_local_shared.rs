@@ -14,20 +14,20 @@ use crate::say;
 
 check! {
     /// # What it looks at
-    /// Storage networks whose addresses come from `host-local` while Ceph daemons run on several nodes, and
-    /// the addresses that the daemons got: one that two pods have.
+    /// Storage networks whose addresses come from `host-local` while Ceph daemons run on several nodes, and the
+    /// addresses that the daemons got: any that two pods share.
     ///
     /// # Why it matters
-    /// host-local keeps its book in files of each node, so every node hands out the same range from the same
-    /// start. Two daemons with one address take each other's traffic in turn: OSDs are marked down and say
-    /// that they were wrongly so, heartbeats are slow. Until that happens it is a risk that each new pod takes.
+    /// host-local tracks allocations in files on each node, so every node hands out the same range from the same start.
+    /// Two daemons with the same address take turns receiving each other's traffic: OSDs are marked down and report
+    /// that they were wrongly marked down, and heartbeats are slow. Until that happens, it is a risk with each new pod.
     ///
     /// # Confirm by hand
-    /// `kubectl -n rook-ceph get pods -o yaml | grep -A3 net1`, or `ceph osd dump`: two OSDs with one address.
+    /// `kubectl -n rook-ceph get pods -o yaml | grep -A3 net1`, or `ceph osd dump`: two OSDs with the same address.
     ///
     /// # Fix
-    /// At once, if two share an address: delete one of the pods, so that it gets the next address. For good:
-    /// change the NAD to whereabouts with a range above what is in use, then restart the daemons one failure
+    /// Right away, if two pods share an address: delete one of them, so that it gets the next address. For a permanent
+    /// fix: switch the NAD to whereabouts with a range above what is in use, then restart the daemons one failure
     /// domain at a time.
     ///
     /// # References
@@ -79,19 +79,19 @@ fn finding(network: &StorageNetwork<'_>, nodes: usize, doubles: &Doubles<'_>, os
     let (full, ipam) = (network.name(), network.config("ipam.type", "host-local"));
     let Some((address, pods)) = doubles.first_key_value() else {
         let summary = say!(
-            "the {} network {} uses host-local on {} nodes: each node gives out the same range, so two pods will get the same address",
+            "the {} network {} uses host-local on {} nodes: each node allocates from the same range, so two pods will get the same address",
             network.role,
             full,
             nodes
         );
         let remedy = Remedy::proved(say!(
-            "change the ipam of the NAD to whereabouts, with a range above the addresses in use; daemons take it when they restart"
+            "change the NAD's ipam to whereabouts, with a range above the addresses in use; daemons pick it up when they restart"
         ));
         return network.finding(Severity::Warning, summary, network.changed(remedy, None)).evidence([ipam]);
     };
     let who = |pod: &&Pod| say!("{} on {}", pod.metadata.name, pod.spec.node_name);
     let summary = say!(
-        "the address {} of the {} network {} belongs to {} pods ({}), as host-local knows only its own node",
+        "address {} in the {} network {} is assigned to {} pods ({}), as host-local knows only its own node",
         address,
         network.role,
         full,
@@ -101,7 +101,7 @@ fn finding(network: &StorageNetwork<'_>, nodes: usize, doubles: &Doubles<'_>, os
     let of = |pod: &Pod| osds.iter().find(|osd| daemon_place(pod) == Some(Place::daemon("osd", osd.osd)));
     let down = pods.iter().find(|pod| of(pod).is_some_and(|osd| osd.up == 0)).or(pods.last());
     let remedy = Remedy::proved(say!(
-        "delete the pod whose daemon is down (of an OSD after ceph osd ok-to-stop), so that it gets another address; then change the ipam of the NAD to whereabouts with a range above the addresses in use, and restart the daemons one failure domain at a time"
+        "delete the pod whose daemon is down (for an OSD, after ceph osd ok-to-stop), so that it gets a new address; then change the NAD's ipam to whereabouts with a range above the addresses in use, and restart the daemons one failure domain at a time"
     )).steps(down.map(|pod| delete(pod)));
     let all = || doubles.iter().flat_map(|(address, pods)| pods.iter().map(move |pod| (address.to_string(), *pod)));
     let status =

@@ -8,20 +8,20 @@ use crate::say;
 
 check! {
     /// # What it looks at
-    /// The `spec.config` of the NetworkAttachmentDefinitions that the CephCluster names: JSON at all, a plugin
-    /// with a type, a mode that the plugin knows, and an address for every daemon, each its own. With Rook before
-    /// v1.12.4 also whether it finds the subnet: it looked only for a top-level `ipam`, not into a list of `plugins`.
+    /// The `spec.config` of the NetworkAttachmentDefinitions that the CephCluster names: valid JSON, a plugin with a
+    /// type, a mode that the plugin supports, and a unique address for every daemon. With Rook before v1.12.4, also
+    /// whether it finds the subnet: it looked only for a top-level `ipam`, not inside a list of `plugins`.
     ///
     /// # Why it matters
-    /// The API server takes any text here; only the plugin on the node looks at it. A configuration that it
-    /// refuses keeps every daemon of the network in ContainerCreating; one without addresses gives an
-    /// interface that Ceph cannot use, and the operator's canary job finds no network.
+    /// The API server accepts any text here; only the plugin on the node parses it. A configuration that it rejects
+    /// keeps every daemon on the network in ContainerCreating; one without addresses yields an interface that Ceph
+    /// cannot use, and the operator's canary job finds no network.
     ///
     /// # Confirm by hand
     /// `kubectl -n <ns> get net-attach-def <name> -o jsonpath='{.spec.config}' | jq .`
     ///
     /// # Fix
-    /// Correct the text; pods that hang try again by themselves, running ones keep their interface.
+    /// Fix the configuration; stuck pods retry automatically, and running ones keep their interface.
     ///
     /// # References
     /// CNI specification, "Network configuration format"; plugins macvlan, ipvlan, host-local, whereabouts.
@@ -54,8 +54,8 @@ fn fault(attachment: &NetworkAttachment) -> Option<Fault> {
             Some((say!("it is not a CNI configuration ({})", error), say!("Write spec.config as valid JSON")))
         }
         Ok([]) => Some((
-            say!("its list of plugins is empty"),
-            say!("Write the plugin that makes the interface, such as macvlan, into plugins of spec.config"),
+            say!("its plugin list is empty"),
+            say!("Add the plugin that creates the interface, such as macvlan, to plugins in spec.config"),
         )),
         Ok([first, ..]) => plugin_fault(first),
     }
@@ -71,7 +71,7 @@ fn plugin_fault(plugin: &Plugin) -> Option<Fault> {
     if kind.is_empty() {
         return Some((
             say!("its first plugin has no type"),
-            say!("Write the type of the plugin into spec.config, such as macvlan"),
+            say!("Set the plugin type in spec.config, such as macvlan"),
         ));
     }
     if let Some(fault) = mode_fault(kind, mode) {
@@ -89,17 +89,17 @@ fn plugin_fault(plugin: &Plugin) -> Option<Fault> {
         }
         "" if is_ovn_kubernetes && without_subnets => Some((
             say!("{} has no subnets, so daemons get an interface without an address", kind),
-            say!("Write the range of the storage network into subnets of spec.config"),
+            say!("Add the storage network range to subnets in spec.config"),
         )),
         "static" if fixed.is_empty() => {
-            Some((say!("the ipam static has no addresses, so daemons get none"), with_ipam()))
+            Some((say!("the static ipam has no addresses, so daemons get none"), with_ipam()))
         }
         "static" => {
-            Some((say!("the ipam static gives every daemon the same address, {}", fixed.join(", ")), with_ipam()))
+            Some((say!("the static ipam gives every daemon the same address, {}", fixed.join(", ")), with_ipam()))
         }
         "host-local" | "whereabouts" if ipam.subnets().is_empty() && !ipam.is_masked() => Some((
-            say!("the ipam {} has no subnet that can be read", ipam.kind),
-            say!("Write the range of the ipam as a subnet in spec.config, such as 192.168.20.0/24"),
+            say!("the {} ipam has no subnet that can be parsed", ipam.kind),
+            say!("Set the ipam range as a subnet in spec.config, such as 192.168.20.0/24"),
         )),
         _ => None,
     }
@@ -117,17 +117,17 @@ fn mode_fault(kind: &str, mode: &str) -> Option<Fault> {
     if mode.is_empty() || modes.contains(&mode) {
         return None;
     }
-    let what = say!("{} knows no mode {}, only {}", kind, format!("{mode:?}"), modes.join(", "));
+    let what = say!("{} has no mode {}, only {}", kind, format!("{mode:?}"), modes.join(", "));
     let usual = modes.first()?;
     let cure = match of_other.contains(&mode) {
-        true => say!("Write mode {} into spec.config, or type {}, which has the mode {}", usual, other, mode),
-        false => say!("Write mode {} into spec.config", usual),
+        true => say!("Set mode {} in spec.config, or type {}, which supports mode {}", usual, other, mode),
+        false => say!("Set mode {} in spec.config", usual),
     };
     Some((what, cure))
 }
 
 fn finding(network: &StorageNetwork<'_>, (what, cure): Fault) -> Finding {
-    let remedy = network.changed(Remedy::guided(say!("{}; pods that hang try again by themselves", cure)), None);
+    let remedy = network.changed(Remedy::guided(say!("{}; stuck pods retry automatically", cure)), None);
     let summary = say!("the {} network {} cannot be used: {}", network.role, network.name(), what);
     network.finding(Severity::Critical, summary, remedy).evidence([network.quoted()])
 }

@@ -9,19 +9,19 @@ use crate::shell::Command;
 
 check! {
     /// # What it looks at
-    /// Pods that hang because macvlan, ipvlan or vlan did not find the interface that the
+    /// Pods that are stuck because macvlan, ipvlan or vlan did not find the interface that the
     /// NetworkAttachmentDefinition names as `master` (`failed to lookup master … Link not found`), by node.
     ///
     /// # Why it matters
-    /// A NAD has one `master` for all nodes. Where a node calls the card otherwise, or has no link of that name
-    /// since a boot or a new card, no pod that wants the network starts there.
+    /// A NAD has one `master` for all nodes. If the interface has a different name on a node, or there is no link of
+    /// that name after a reboot or a NIC change, no pod that requests the network starts there.
     ///
     /// # Confirm by hand
     /// On the node `ip link show <master>`; on a good node the same, to compare.
     ///
     /// # Fix
-    /// Give the link the same name on every node (a `.link` file of systemd, or netplan's `set-name`), or bring
-    /// up the bond or VLAN that is missing. If every node calls it otherwise, correct `master` in the NAD.
+    /// Give the link the same name on every node (a systemd `.link` file, or netplan's `set-name`), or bring up the
+    /// missing bond or VLAN. If no node uses that name, correct `master` in the NAD.
     ///
     /// # References
     /// containernetworking/plugins: macvlan, ipvlan, vlan. Rook: CRDs/Cluster/network-providers, "Prerequisites".
@@ -36,9 +36,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 
 fn finding(cluster: &Cluster, failure: &Failure<'_>, network: Option<&NetworkAttachment>) -> Finding {
     let named = quoted_after(&failure.error, "failed to lookup master ");
-    let (node, master) = (failure.node_name(), named.map_or_else(|| say!("of that name"), |it| say!("{}", it)));
+    let (node, master) = (failure.node_name(), named.map_or_else(|| say!("with that name"), |it| say!("{}", it)));
     let summary = say!(
-        "{} has no interface {}, which {} gives as its master: {} cannot start there",
+        "{} has no interface {}, which {} specifies as its master: {} cannot start there",
         node,
         master,
         network.map_or_else(|| say!("the network"), |nad| say!("the NAD {}", nad.full_name())),
@@ -46,7 +46,7 @@ fn finding(cluster: &Cluster, failure: &Failure<'_>, network: Option<&NetworkAtt
     );
     let link = named.map_or_else(|| "<master>".to_owned(), crate::shell::quoted);
     let remedy = Remedy::proved(say!(
-        "give {} a link of the name {} (by netplan, udev or a bond), as the other nodes have it; if none has, correct master in the NAD",
+        "give {} an interface named {} (with netplan, udev or a bond), as on the other nodes; if no node has it, fix master in the NAD",
         node,
         master
     ))
@@ -54,5 +54,5 @@ fn finding(cluster: &Cluster, failure: &Failure<'_>, network: Option<&NetworkAtt
     .step(Command::changes(format!("ip link property add dev <interface> altname {link}")).on(node.english()).when("if it shows the card under another name, until the next boot"));
     let edit = network.map(|nad| edit_nad(&nad.metadata.namespace, &nad.metadata.name));
     let remedy = remedy.steps(edit.map(|edit| edit.when("if no node has that name")));
-    failure.finding(cluster, failure.object(), summary, remedy).detail(named.unwrap_or("of that name"))
+    failure.finding(cluster, failure.object(), summary, remedy).detail(named.unwrap_or("with that name"))
 }

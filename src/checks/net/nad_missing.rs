@@ -14,16 +14,16 @@ use crate::shell::Command;
 
 check! {
     /// # What it looks at
-    /// The NetworkAttachmentDefinitions that `spec.network.selectors` of the CephCluster names, and those that
-    /// Multus did not find for pods that hang.
+    /// The NetworkAttachmentDefinitions named in the CephCluster's `spec.network.selectors`, and those that Multus did
+    /// not find for stuck pods.
     ///
     /// # Why it matters
-    /// A pod whose network does not exist never gets a sandbox. With the cluster's own networks that is every
-    /// daemon; the operator waits for its canary job and goes no further.
+    /// A pod whose network does not exist never gets a sandbox. For the cluster's own networks that means every daemon;
+    /// the operator waits for its canary job and gets no further.
     ///
     /// # Confirm by hand
-    /// `kubectl get net-attach-def -A`, against `kubectl -n <ns> get cephcluster <name> -o
-    /// jsonpath='{.spec.network.selectors}'`. A name without a namespace means the CephCluster's own.
+    /// `kubectl get net-attach-def -A`, compared with `kubectl -n <ns> get cephcluster <name> -o
+    /// jsonpath='{.spec.network.selectors}'`. A name without a namespace refers to the CephCluster's own.
     ///
     /// # Fix
     /// Create the NAD, or correct the selector. A running cluster's networks are not changed by a selector:
@@ -87,9 +87,9 @@ fn selector(cluster: &CephCluster, role: &str, text: &str, attachments: &[Networ
 
 fn unreadable(cluster: &CephCluster, role: &str, error: Text) -> Finding {
     let (ns, name) = (&cluster.metadata.namespace, &cluster.metadata.name);
-    let remedy = Remedy::guided(say!("write the selector as <namespace>/<name> of one NAD"))
+    let remedy = Remedy::guided(say!("write the selector as <namespace>/<name> of a single NAD"))
         .step(Command::changes(format!("kubectl -n {ns} edit cephcluster {name}")));
-    let summary = say!("the selector of the cluster's {} network cannot be read: {}", role, error);
+    let summary = say!("the selector for the cluster's {} network cannot be parsed: {}", role, error);
     Finding::critical(ObjectRef::of::<CephCluster>(&cluster.metadata), summary, remedy).detail(role)
 }
 
@@ -97,12 +97,12 @@ fn missing(severity: Severity, selection: &Selection, who: Text, attachments: &[
     let full = selection.full_name();
     let near = nearest(selection, attachments);
     let remedy = match &near {
-        Some(near) => Remedy::guided(say!("create the NAD {}, or name {}, which exists", full, near)),
-        None => Remedy::guided(say!("create the NAD {}, or name one that exists", full)),
+        Some(near) => Remedy::guided(say!("create NAD {}, or reference {}, which exists", full, near)),
+        None => Remedy::guided(say!("create NAD {}, or reference one that exists", full)),
     };
     let summary = match &near {
-        Some(near) => say!("{} asks for the NAD {}, which does not exist; {} does", who, full, near),
-        None => say!("{} asks for the NAD {}, which does not exist", who, full),
+        Some(near) => say!("{} requests NAD {}, which does not exist; {} does", who, full, near),
+        None => say!("{} requests NAD {}, which does not exist", who, full),
     };
     let object = ObjectRef::new(kinds::NETWORK_ATTACHMENT, &selection.ns, &selection.name);
     let names = some_of(attachments.iter().map(NetworkAttachment::full_name), 8).english();

@@ -7,14 +7,14 @@ use crate::say;
 
 check! {
     /// # What it looks at
-    /// The public and the cluster network of the CephCluster, where they are two NADs: whether both can hand out
-    /// the same address and neither knows what the other gave. One NAD for both is fine, and so is one pool of
-    /// whereabouts, which never gives an address twice as long as `enable_overlapping_ranges` and `network_name`
-    /// let its pools know of each other.
+    /// The CephCluster's public and cluster networks, if they are two NADs: whether both can hand out the same address
+    /// without either knowing what the other assigned. One NAD for both is fine, and so is one whereabouts pool, which
+    /// never assigns an address twice as long as `enable_overlapping_ranges` and `network_name` make its pools aware of
+    /// each other.
     ///
     /// # Why it matters
-    /// Two daemons with one address take each other's traffic, and an OSD with both interfaces in one subnet
-    /// answers on the wrong one: OSDs are marked down and say that they were wrongly so.
+    /// Two daemons with the same address receive each other's traffic, and an OSD with both interfaces in one subnet
+    /// replies on the wrong one: OSDs are marked down and report that they were wrongly marked down.
     ///
     /// # Confirm by hand
     /// `kubectl -n <ns> get net-attach-def -o yaml`: the ranges in `ipam` of both.
@@ -34,10 +34,10 @@ check! {
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let networks = storage_networks(facts)?;
     let [public, cluster] = networks.as_slice() else {
-        return Ok(Answered::NotApplicable("the cluster has no public and cluster network in two NADs"));
+        return Ok(Answered::NotApplicable("the cluster does not use two NADs for its public and cluster networks"));
     };
     let (Some(one), Some(two)) = (public.attachment, cluster.attachment) else {
-        return Ok(Answered::NotApplicable("a NAD of the storage networks does not exist"));
+        return Ok(Answered::NotApplicable("a storage network NAD does not exist"));
     };
     if are_one(one, two) {
         return Ok(Answered::passed());
@@ -65,7 +65,7 @@ fn are_one(a: &NetworkAttachment, b: &NetworkAttachment) -> bool {
 fn finding(public: &StorageNetwork<'_>, cluster: &StorageNetwork<'_>, (a, b): (&Span, &Span)) -> Finding {
     let written = |span: &Span| say!("{} to {} in {}", span.first, span.last, span.subnet);
     let summary = say!(
-        "the public network {} ({}) and the cluster network {} ({}) give the same addresses, and neither knows what the other gave",
+        "the public network {} ({}) and the cluster network {} ({}) assign the same addresses, and neither knows what the other has assigned",
         public.name(),
         written(a),
         cluster.name(),

@@ -13,15 +13,15 @@ use crate::say;
 
 check! {
     /// # What it looks at
-    /// The ranges of the cluster's storage networks against what is recorded of the cluster's own: the Service
-    /// range that the API server or kubeadm was given, the addresses of Services, the default network's Subnets
-    /// of Kube-OVN, the pod ranges of nodes whose pods really live in them, addresses of pods, and addresses of
-    /// nodes. A node may lie in the subnet of a storage network, as long as it is outside of what is handed out.
+    /// The ranges of the cluster's storage networks, compared with what is recorded about the cluster's own: the
+    /// Service range configured for the API server or kubeadm, Service addresses, the Kube-OVN Subnets of the default
+    /// network, the pod ranges of nodes whose pods actually use them, pod addresses, and node addresses. A node may be
+    /// in a storage network's subnet, as long as it is outside the allocation range.
     ///
     /// # Why it matters
-    /// The subnet of a NAD becomes a route over the storage interface inside every Ceph pod. If pods or Services
-    /// live in it as well, packets for them take that interface: monitors' Service addresses and the API server
-    /// are out of reach. An address that a node has and a pod gets is on the network twice.
+    /// A NAD's subnet becomes a route through the storage interface inside every Ceph pod. If pods or Services are in
+    /// it as well, packets for them take that interface: the monitors' Service addresses and the API server become
+    /// unreachable. A node's address that is also assigned to a pod is a duplicate on the network.
     ///
     /// # Confirm by hand
     /// `kubectl cluster-info dump | grep -m1 service-cluster-ip-range`, `kubectl get pods,nodes -A -o wide`, and
@@ -45,7 +45,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let networks = multus_networks(facts)?;
     let ranged: Vec<_> = networks.iter().map(|network| (network, network.ipam().spans())).collect();
     if ranged.iter().all(|(_, spans)| spans.is_empty()) {
-        return Ok(Answered::NotApplicable("the NADs name no range: their addresses come from elsewhere"));
+        return Ok(Answered::NotApplicable("the NADs specify no range: their addresses come from elsewhere"));
     }
     let (nodes, (rows, operators)) = both(facts.nodes(), both(daemon_rows(facts), facts.operator_pods()))?;
     // A pod on the host network has the node's address.
@@ -77,13 +77,13 @@ fn routed(network: &StorageNetwork<'_>, met: &[&Own], severity: Severity) -> Fin
         count => say!("{} and {} more", listed(what), count - 1),
     };
     let summary = say!(
-        "the {} network {} overlaps the cluster's own network: {} lies in the subnet that Ceph pods reach over the storage interface",
+        "the {} network {} overlaps the cluster's own network: {} is in the subnet that Ceph pods reach over the storage interface",
         network.role,
         network.name(),
         what
     );
     finding(network, severity, summary, Remedy::proved(say!(
-        "give the NAD a subnet that neither pods, Services nor nodes use, then restart the daemons one failure domain at a time, monitors first"
+        "give the NAD a subnet that is not used by pods, Services or nodes, then restart the daemons one failure domain at a time, monitors first"
     ))).evidence(met.iter().take(4).map(|own| own.evidence.clone()))
 }
 
@@ -91,13 +91,13 @@ fn routed(network: &StorageNetwork<'_>, met: &[&Own], severity: Severity) -> Fin
 fn given_away(network: &StorageNetwork<'_>, taken: &[&NodeRow]) -> Finding {
     let all = taken.iter().map(|node| say!("{} of {}", node.address, node.name));
     let summary = say!(
-        "the {} network {} may give a daemon an address that a node has: {}",
+        "the {} network {} may assign a node's address to a daemon: {}",
         network.role,
         network.name(),
         listed(all)
     );
     let remedy = Remedy::proved(say!(
-        "exclude the nodes' addresses from the range of the NAD (exclude, or its start and end); daemons that already have one of them get another by a restart"
+        "exclude the node addresses from the NAD's range (exclude, or its start and end); daemons that already have one of them get a new one when restarted"
     ));
     let seen =
         taken.iter().map(|node| Evidence::field(&ObjectRef::node(&node.name), "status.addresses", &node.address));

@@ -12,23 +12,23 @@ use crate::{plural, say};
 
 check! {
     /// # What it looks at
-    /// Pods that hang because host-local or whereabouts has no free address, in the plugin's own words, and for whom
-    /// whereabouts keeps the addresses of that range: pods that are gone, or the very pods that hang; and the
-    /// IPPools of whereabouts behind the cluster's storage networks, against the ranges that their NADs give. A
-    /// Subnet of Kube-OVN that is used up is the matter of OVN008.
+    /// Pods that are stuck because host-local or whereabouts has no free address, with the plugin's own message, and
+    /// which pods whereabouts is holding that range's addresses for: pods that are gone, or the stuck pods themselves;
+    /// and the whereabouts IPPools behind the cluster's storage networks, compared with the ranges in their NADs. An
+    /// exhausted Kube-OVN Subnet is covered by OVN008.
     ///
     /// # Why it matters
-    /// Every Ceph daemon takes an address of the public network, every OSD one more of the cluster network, and
-    /// the operator's canary job one for each reconcile. Without a free one a daemon that restarts stays away, and
-    /// the reconcile stops. whereabouts counts for the whole cluster, host-local on each node for itself.
+    /// Every Ceph daemon takes an address on the public network, every OSD another on the cluster network, and the
+    /// operator's canary job one for each reconcile. Without a free one, a daemon that restarts stays down, and the
+    /// reconcile stops. whereabouts allocates cluster-wide, host-local on each node separately.
     ///
     /// # Confirm by hand
-    /// `kubectl get ippools.whereabouts.cni.cncf.io -A -o yaml` against `range`, `range_start` and `range_end` of
-    /// the NAD; for host-local, the files below `/var/lib/cni/networks/<network>` on the node.
+    /// `kubectl get ippools.whereabouts.cni.cncf.io -A -o yaml` compared with `range`, `range_start` and `range_end` in
+    /// the NAD; for host-local, the files under `/var/lib/cni/networks/<network>` on the node.
     ///
     /// # Fix
-    /// Free what belongs to pods that are gone (NET015), or widen the range within its subnet: running daemons
-    /// keep their addresses. For host-local, delete on the node the files of containers that no longer exist.
+    /// Release the addresses of pods that are gone (NET015), or widen the range within its subnet: running daemons keep
+    /// their addresses. For host-local, delete the files on the node for containers that no longer exist.
     ///
     /// # References
     /// whereabouts: README, "Core Parameters"; containernetworking/plugins: host-local. Rook:
@@ -98,7 +98,7 @@ fn failing(
         match idle {
             Some(Idle { size, holders, commands, evidence }) => {
                 let summary = say!(
-                    "the range of {} ({}) has no free address: whereabouts still keeps {}, which it never released; {} cannot start",
+                    "the range of {} ({}) has no free addresses: whereabouts still holds {}, which it never released; {} cannot start",
                     full,
                     plural!(size, "1 address", "{} addresses"),
                     holders,
@@ -110,7 +110,7 @@ fn failing(
                 Finding { evidence: evidence.into_iter().chain(finding.evidence).collect(), ..finding }
             }
             None => {
-                let summary = say!("the range of {} has no free address: {} cannot start", full, victims);
+                let summary = say!("the range of {} has no free addresses: {} cannot start", full, victims);
                 failure.finding(cluster, object, summary, widen(network))
             }
         }
@@ -123,11 +123,11 @@ fn failing(
 /// host-local counts on each node for itself.
 fn on_a_node(cluster: &Cluster, failure: &Failure<'_>, network: Option<&NetworkAttachment>) -> Finding {
     let node = failure.node_name();
-    let named = network.map_or_else(|| say!("the network of host-local"), |nad| say!("{}", nad.full_name()));
+    let named = network.map_or_else(|| say!("the host-local network"), |nad| say!("{}", nad.full_name()));
     let summary =
-        say!("{} has no free address left on {}: {} cannot start there", named, node, failure.victims(cluster));
+        say!("{} has no free addresses left on {}: {} cannot start there", named, node, failure.victims(cluster));
     let remedy = Remedy::advice(say!(
-        "compare the files below /var/lib/cni/networks on {} with the pods that run there, delete those of containers that are gone, or give the network a larger range",
+        "compare the files under /var/lib/cni/networks on {} with the pods running there, and delete those for containers that are gone, or give the network a larger range",
         node
     ));
     let kept = network.map_or_else(|| "host-local".to_owned(), NetworkAttachment::full_name);
@@ -137,7 +137,7 @@ fn on_a_node(cluster: &Cluster, failure: &Failure<'_>, network: Option<&NetworkA
 /// Nothing hangs yet.
 fn full_pool(book: &Book<'_>) -> Finding {
     let summary = say!(
-        "the {} network {} has no free address: all {} are given out, and the next new pod cannot start",
+        "the {} network {} has no free addresses: all {} are allocated, and the next new pod cannot start",
         book.network.role,
         book.network.name(),
         book.span.size()
@@ -155,13 +155,13 @@ fn needed(facts: &Facts<'_>, network: &StorageNetwork<'_>) -> Result<Evidence, G
 /// The way out where addresses are kept for nobody.
 fn release() -> Remedy {
     Remedy::proved(say!(
-        "remove these allocations from the IPPool, with the reservations of their addresses: the waiting pods then start by themselves. If a patch fails, the allocation has changed: leave its reservation, too. Each node that goes down without a clean stop leaves such allocations, so give the range some spare addresses as well (`range_end` of the NAD)"
+        "remove these allocations from the IPPool, along with their address reservations: the waiting pods then start automatically. If a patch fails, the allocation has changed: leave its reservation too. Every unclean node shutdown leaves such allocations behind, so also give the range some spare addresses (`range_end` in the NAD)"
     ))
 }
 
 fn widen(network: Option<&NetworkAttachment>) -> Remedy {
     let words = say!(
-        "free the allocations of pods that are gone, or widen the range of the NAD within its subnet; pods that hang try again by themselves, and running ones keep their addresses"
+        "free the allocations of pods that are gone, or widen the NAD's range within its subnet; stuck pods retry automatically, and running ones keep their addresses"
     );
     match network {
         Some(nad) => change_nad(Remedy::proved(words), &nad.metadata.namespace, &nad.metadata.name, None),

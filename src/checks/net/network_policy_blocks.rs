@@ -18,25 +18,27 @@ use crate::shell::Command;
 
 check! {
     /// # What it looks at
-    /// NetworkPolicies in the namespaces of the cluster and of the operator that select Rook's pods and admit none of
-    /// the peers that these need: everybody to the monitors (3300 or 6789), OSDs and mgr among each other (6800-7568),
-    /// unless the public network is a NAD, which no policy governs. Judged as the API defines it, from the labels of the
-    /// pods as they run. In all namespaces: rules for the way to an object store that name the port of its Service, not
-    /// that of its pod. Pods on the host network are beyond any policy, and policies of other kinds (of Calico, of
-    /// Cilium, for the administrator) are not looked at.
+    /// NetworkPolicies in the cluster's and the operator's namespaces that select Rook pods and allow none of the peers
+    /// that they need: everything to the monitors (3300 or 6789), and OSDs and mgr to each other (6800-7568), unless
+    /// the public network is a NAD, which no policy governs. Evaluated as the API defines it, from the labels of the
+    /// running pods. In all namespaces: rules for traffic to an object store that name its Service port rather than its
+    /// pod port. Pods on the host network are not subject to any policy, and other kinds of policy (Calico, Cilium,
+    /// admin policies) are not checked.
     ///
     /// # Why it matters
-    /// A policy that denies everything is applied to a namespace within a second, and Rook ships none that admits its
-    /// own daemons. Connections that are open may live on, so the fault shows at the next restart. It is critical where
-    /// what the policy forbids is seen not to work, and else information: a CNI without policies (flannel) ignores them.
+    /// A deny-all policy takes a second to apply to a namespace, and Rook ships none that allows its own daemons.
+    /// Established connections may survive, so the fault shows at the next restart. It is critical if the traffic that
+    /// the policy denies is seen to fail, and otherwise informational: a CNI without policy support (flannel) ignores
+    /// them.
     ///
     /// # Confirm by hand
-    /// `kubectl -n <ns> describe networkpolicy`, and from the operator's pod
-    /// `curl -s --max-time 5 <mon service address>:3300`, which must print `ceph v2`. A firewall between nodes is not
-    /// observable from the API: from each node ask a monitor of another for 3300 and 6789 in that way.
+    /// `kubectl -n <ns> describe networkpolicy`, and from the operator pod `curl -s --max-time 5 <mon service
+    /// address>:3300`, which must print `ceph v2`. A firewall between nodes is not observable from the API: from each
+    /// node, test 3300 and 6789 on another node's monitor in the same way.
     ///
     /// # Fix
-    /// Admit the peers. Policies add up: one more that admits the traffic is enough, and the one that denies can stay.
+    /// Allow the peers. Policies are additive: one more that allows the traffic is enough, and the one that denies can
+    /// stay.
     ///
     /// # References
     /// Kubernetes: "Network Policies"; Ceph: network configuration reference, "IP tables"; Rook: ceph-common-issues.
@@ -84,7 +86,7 @@ fn among_rook(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let more = operators.iter().filter(|policy| policy.metadata.namespace != cluster.ns);
     let policies: Vec<&NetworkPolicy> = ours.iter().chain(more).collect();
     if network.is_host() {
-        return Ok(Answered::NotApplicable("no policy governs the host network, where the daemons are"));
+        return Ok(Answered::NotApplicable("no policy applies to the host network, where the daemons run"));
     }
     if policies.is_empty() {
         return Ok(Answered::passed());
@@ -143,18 +145,18 @@ fn finding(facts: &Facts<'_>, severity: Severity, group: &[&Blocked<'_>]) -> Res
     let (names, legs) = (list(guilty.keys()), listed(legs));
     let objects: Vec<ObjectRef> = guilty.values().map(|it| ObjectRef::of::<NetworkPolicy>(&it.metadata)).collect();
     let summary = if severity == Severity::Critical && group.iter().all(|it| it.is_half) {
-        say!("the NetworkPolicy {} does not allow port 3300 of the monitors, and so keeps {}", names, legs)
+        say!("NetworkPolicy {} does not allow monitor port 3300, and so isolates {}", names, legs)
     } else if severity == Severity::Critical {
-        say!("the NetworkPolicy {} keeps {}", names, legs)
+        say!("NetworkPolicy {} isolates {}", names, legs)
     } else {
         say!(
-            "the NetworkPolicy {} should keep {}, but does not: the CNI ignores policies, or the connections are older than the policy",
+            "NetworkPolicy {} should isolate {}, but does not: the CNI ignores policies, or the connections predate the policy",
             names,
             legs
         )
     };
     let remedy = Remedy::guided(say!(
-        "allow the pods of the cluster's and the operator's namespace to reach the monitors (3300, 6789), mgr and OSDs (6800-7568), also in egress rules if there are any; policies add up, so one more that allows this is enough"
+        "allow pods in the cluster and operator namespaces to reach the monitors (3300, 6789), mgr and OSDs (6800-7568), in egress rules too if there are any; policies are additive, so one more that allows this is enough"
     )).steps(objects.iter().map(|it| Command::changes( format!("kubectl -n {} edit networkpolicy {}", it.namespace, it.name))));
     let evidence = group.iter().flat_map(|it| it.policies.iter().map(move |policy| evidence(it, policy)));
     let mut finding = Finding::new(severity, objects[0].clone(), summary, remedy)

@@ -27,12 +27,12 @@ pub(super) fn never_attached(
     let names =
         list(daemons.iter().filter_map(|place| if let Place::Daemon(name) = place { Some(name) } else { None }));
     let summary = say!(
-        "{} runs on the pod network and not on the storage network {}: its Deployment is from before Multus was chosen",
+        "{} runs on the pod network, not on the storage network {}: its Deployment predates the switch to Multus",
         names,
         public.name()
     );
     let remedy = Remedy::guided(say!(
-        "restart the operator, which then writes these Deployments again with the network; a restart of the daemons alone changes nothing"
+        "restart the operator, which then rewrites these Deployments with the network; restarting only the daemons changes nothing"
     ))
     .step(restart(&cluster.operator_ns));
     // The operator comes to one daemon after the other.

@@ -17,16 +17,18 @@ use crate::shell::Command;
 
 check! {
     /// # What it looks at
-    /// Nodes on which monitors or OSDs run that the others do not hear. What the CNI plugin believes of such a node is held
-    /// against the node and its neighbours: the address at which others look for it (Calico and Flannel write it into an
-    /// annotation), and the range of its pods (Cilium keeps it in a CiliumNode).
+    /// Nodes running monitors or OSDs that the others cannot reach. The CNI plugin's view of such a node is compared
+    /// with the node and its neighbors: the address that others use for it (Calico and Flannel write it to an
+    /// annotation), and its pod range (Cilium keeps it in a CiliumNode).
     ///
     /// # Why it matters
-    /// All pods of the node are Running, and nobody reaches them. It looks like broken monitors and OSDs, and restarts do not help.
+    /// All pods on the node are Running, and nothing can reach them. It looks like broken monitors and OSDs, and
+    /// restarts do not help.
     ///
     /// # Confirm by hand
-    /// `kubectl get nodes -o wide` beside `kubectl get nodes -o yaml | grep -e projectcalico.org/IPv4Address -e flannel.alpha.coreos.com/public-ip`,
-    /// and `kubectl get ciliumnodes -o custom-columns=NODE:.metadata.name,RANGES:.spec.ipam`.
+    /// `kubectl get nodes -o wide` compared with `kubectl get nodes -o yaml | grep -e projectcalico.org/IPv4Address -e
+    /// flannel.alpha.coreos.com/public-ip`, and `kubectl get ciliumnodes -o
+    /// custom-columns=NODE:.metadata.name,RANGES:.spec.ipam`.
     ///
     /// # Fix
     /// Tell the CNI plugin which interface or address is the node's, or let Cilium give one of the two nodes another range.
@@ -118,7 +120,7 @@ impl Stray<'_> {
         let own = self.node.status.addresses.iter().find(|own| own.kind == "InternalIP");
         let own = own.map_or("", |own| own.address.as_str());
         let summary = say!(
-            "nobody reaches the pods on {}: {} took {} for the address of the node, which is {}",
+            "the pods on {} are unreachable: {} picked {} as the node's address, but it is {}",
             name,
             self.plugin,
             self.address,
@@ -141,13 +143,13 @@ fn by_calico(node: &str, daemon_sets: &[DaemonSet]) -> Remedy {
     if ns == "calico-system" {
         let change = r#"{"spec":{"calicoNetwork":{"nodeAddressAutodetectionV4":{"firstFound":null,"kubernetes":"NodeInternalIP"}}}}"#;
         return Remedy::proved(say!(
-            "let Calico take the address that Kubernetes knows: kubernetes: NodeInternalIP in spec.calicoNetwork.nodeAddressAutodetectionV4 of its Installation. Its pods start anew, and the daemons of Ceph come back by themselves. The wrong address is that of another interface of {}, mostly a bridge for containers or virtual machines",
+            "make Calico use the address that Kubernetes knows: kubernetes: NodeInternalIP in spec.calicoNetwork.nodeAddressAutodetectionV4 of its Installation. Its pods restart, and the Ceph daemons recover on their own. The wrong address belongs to another interface on {}, usually a bridge for containers or virtual machines",
             node
         ))
         .step(Command::disrupts(format!("kubectl patch installation default --type merge -p '{change}'")));
     }
     Remedy::proved(say!(
-        "let Calico take the address that Kubernetes knows: IP_AUTODETECTION_METHOD=kubernetes-internal-ip in the DaemonSet calico-node. Its pods start anew, and the daemons of Ceph come back by themselves. The wrong address is that of another interface of {}, mostly a bridge for containers or virtual machines",
+        "make Calico use the address that Kubernetes knows: IP_AUTODETECTION_METHOD=kubernetes-internal-ip in the calico-node DaemonSet. Its pods restart, and the Ceph daemons recover on their own. The wrong address belongs to another interface on {}, usually a bridge for containers or virtual machines",
         node
     ))
     .step(Command::disrupts(format!("kubectl -n {ns} set env daemonset/calico-node IP_AUTODETECTION_METHOD=kubernetes-internal-ip")))
@@ -156,14 +158,14 @@ fn by_calico(node: &str, daemon_sets: &[DaemonSet]) -> Remedy {
 fn by_flannel(node: &str, own: &str, daemon_sets: &[DaemonSet]) -> Remedy {
     match daemon_sets.iter().find(|set| set.metadata.name.starts_with("kube-flannel")) {
         Some(set) => Remedy::proved(say!(
-            "name the right interface to Flannel: --iface in the arguments of the DaemonSet {}, or --iface-regex with what only the right addresses have in common ({} is that of {}). Its pods start anew, and the daemons of Ceph come back by themselves",
+            "point Flannel to the right interface: --iface in the arguments of DaemonSet {}, or --iface-regex with a pattern that matches only the right addresses ({} is the address of {}). Its pods restart, and the Ceph daemons recover on their own",
             set.metadata.name,
             own,
             node
         ))
         .step(Command::disrupts(format!("kubectl -n {} edit daemonset {}", set.metadata.namespace, set.metadata.name))),
         None => Remedy::proved(say!(
-            "name the interface that has {} to Flannel: flannel-iface in /etc/rancher/k3s/config.yaml on {}. Restart K3s there; the daemons of Ceph come back by themselves",
+            "point Flannel to the interface that has {}: flannel-iface in /etc/rancher/k3s/config.yaml on {}. Restart K3s there; the Ceph daemons recover on their own",
             own,
             node
         ))
@@ -196,13 +198,13 @@ fn one_range(one: &CiliumNode, other: &CiliumNode, range: IpNet, unheard: &Unhea
     };
     let (older, newer) = (&older.metadata, &newer.metadata);
     let summary = say!(
-        "{} has got the pod range {} from Cilium, which {} has already, so what is sent to the pods of one node goes to the other",
+        "{} got pod range {} from Cilium, which {} already has, so traffic for one node's pods goes to the other",
         newer.name,
         range,
         older.name
     );
     let remedy = Remedy::proved(say!(
-        "restart cilium-operator: it gives {} another range. Then delete the pods on {} that are on the pod network, so that they get addresses from it; those of {} are reached again by themselves",
+        "restart cilium-operator: it assigns {} a different range. Then delete the pods on {} that are on the pod network, so that they get addresses from it; those on {} become reachable again on their own",
         newer.name,
         newer.name,
         older.name

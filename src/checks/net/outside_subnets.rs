@@ -48,12 +48,12 @@ pub(super) fn findings(
 fn finding(node: &str, pods: &[Addressed<'_>]) -> Finding {
     let addresses: BTreeSet<String> = pods.iter().take(3).map(|(_, address)| address.to_string()).collect();
     let summary = say!(
-        "pods on node {} have addresses that no Subnet of Kube-OVN holds ({}), so nothing reaches them: another CNI configuration was taken there",
+        "pods on node {} have addresses outside every Kube-OVN Subnet ({}), so they are unreachable: a different CNI configuration was used there",
         node,
         listed(&addresses)
     );
     let cure = say!(
-        "move the configurations of other tools, such as Podman or CRI-O, away from /etc/cni/net.d on {}, and restart the Multus pod there, which takes the first file by name when it starts. Then delete the pods of that node that are on the pod network, CoreDNS among them; they come back with right addresses",
+        "move the configurations of other tools, such as Podman or CRI-O, out of /etc/cni/net.d on {}, and restart the Multus pod there, which uses the first file by name at startup. Then delete that node's pods that are on the pod network, including CoreDNS; they come back with correct addresses",
         node
     );
     let restart =

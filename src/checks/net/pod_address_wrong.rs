@@ -18,23 +18,23 @@ use crate::shell::Command;
 
 check! {
     /// # What it looks at
-    /// The addresses of Rook's pods on the pod network: whether two that run have the same one, whether with Kube-OVN they lie
-    /// in one of its Subnets, and else in the `podCIDR` of their node. The last is asked where volumes are refused or a pod is
-    /// not well, and judged only where the pods of most other nodes do lie in theirs: some CNI plugins give out addresses in
-    /// their own way.
+    /// The addresses of Rook's pods on the pod network: whether two running pods have the same one, and whether they
+    /// are in one of the Subnets with Kube-OVN, or otherwise in their node's `podCIDR`. The latter is checked if
+    /// volumes are refused or a pod is unhealthy, and evaluated only if the pods on most other nodes are in theirs:
+    /// some CNI plugins assign addresses in their own way.
     ///
     /// # Why it matters
-    /// Nobody finds the way to such a pod, and it gets no answers: a monitor or OSD is not heard, and a CSI controller hangs on
-    /// every volume, though all pods are Running and Ceph is well.
+    /// Nothing has a route to such a pod, and it gets no replies: a monitor or OSD is unreachable, and a CSI controller
+    /// hangs on every volume, although all pods are Running and Ceph is healthy.
     ///
     /// # Confirm by hand
     /// `kubectl get pods -A -o wide --sort-by=.status.podIP`, and
     /// `kubectl get nodes -o custom-columns=NODE:.metadata.name,RANGE:.spec.podCIDR`.
     ///
     /// # Fix
-    /// Of the files in `/etc/cni/net.d` the runtime takes the first by name. On a new node that may be the default of containerd
-    /// (`10-containerd-net.conflist`), CRI-O or Podman instead of that of the cluster's CNI plugin. Move it away, and delete the
-    /// pods of that node that are on the pod network: they come back with right addresses.
+    /// The runtime uses the first file in `/etc/cni/net.d` by name. On a new node that may be the default from
+    /// containerd (`10-containerd-net.conflist`), CRI-O or Podman instead of the one from the cluster's CNI plugin.
+    /// Move it away, and delete that node's pods that are on the pod network: they come back with correct addresses.
     ///
     /// # References
     /// Flannel, issue 1437; containerd: script/setup/install-cni.
@@ -154,13 +154,13 @@ fn out_of_range(node: &Node, pods: &[Addressed<'_>], nodes: &[Node]) -> Finding 
     let object = ObjectRef::of::<Node>(&node.metadata);
     let names = listed(pods.iter().map(|(row, _)| row.name.as_str()));
     let summary = say!(
-        "pods on node {} have addresses outside its podCIDR {}, so nothing reaches them, and they reach nothing: {}",
+        "pods on node {} have addresses outside its podCIDR {}, so they are unreachable and cannot reach anything: {}",
         name,
         listed(&node.spec.pod_cidrs),
         names
     );
     let cure = say!(
-        "leave only the configuration of the cluster's CNI plugin in /etc/cni/net.d on {}: the first file by name counts, and here that is another one, mostly the default of the container runtime (10-containerd-net.conflist, 100-crio-bridge.conflist). Then delete the pods on that node that are on the pod network; they come back with right addresses",
+        "leave only the cluster's CNI plugin configuration in /etc/cni/net.d on {}: the first file by name wins, and here that is a different one, usually the container runtime's default (10-containerd-net.conflist, 100-crio-bridge.conflist). Then delete that node's pods that are on the pod network; they come back with correct addresses",
         name
     );
     let owner = |address: &IpAddr| nodes.iter().find(|other| ranges(other).iter().any(|range| range.contains(address)));
@@ -184,7 +184,7 @@ fn given_twice(address: IpAddr, one: &PodRow, other: &PodRow) -> Finding {
         other.node
     );
     let remedy = Remedy::guided(say!(
-        "delete one of the pods, so that it gets another address (an OSD or monitor only if the others can spare it). Then see why the CNI plugin gave it twice: on both nodes /etc/cni/net.d must hold the same configuration, and nothing may have emptied the plugin's list of addresses"
+        "delete one of the pods so that it gets a new address (an OSD or monitor only if the others can do without it). Then find out why the CNI plugin assigned it twice: /etc/cni/net.d must have the same configuration on both nodes, and the plugin's address list must not have been cleared"
     ))
     .step(Command::disrupts(format!("kubectl -n {} delete pod {}", one.ns, one.name)))
     .step(Command::reads("ls /etc/cni/net.d").on(format!("{} and {}", one.node, other.node)));

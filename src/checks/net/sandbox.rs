@@ -68,7 +68,7 @@ impl Failure<'_> {
     /// `3 pods (1 of Rook)`
     pub fn victims(&self, cluster: &Cluster) -> Text {
         let (pods, rooks) = (self.events.len(), self.of_rook(cluster));
-        if pods == 1 { say!("1 pod ({} of Rook)", rooks) } else { say!("{} pods ({} of Rook)", pods, rooks) }
+        if pods == 1 { say!("1 pod ({} from Rook)", rooks) } else { say!("{} pods ({} from Rook)", pods, rooks) }
     }
 
     /// The newest events.

@@ -10,20 +10,20 @@ use crate::say;
 
 check! {
     /// # What it looks at
-    /// The events FailedCreatePodSandBox of the last minutes whose pod still has no sandbox, grouped by node
-    /// and by the innermost error: kubelet, runtime, Multus and its shim each wrap what the last plugin said.
+    /// FailedCreatePodSandBox events from the last few minutes whose pod still has no sandbox, grouped by node and by
+    /// the innermost error: the kubelet, the runtime, Multus and its shim each wrap the last plugin's error.
     ///
     /// # Why it matters
-    /// A pod without a sandbox does not start, and waits in ContainerCreating with an error of several lines
-    /// of which only the end counts. One group is one fault, however many pods show it.
+    /// A pod without a sandbox does not start, and waits in ContainerCreating with a multi-line error of which only the
+    /// end matters. One group is one fault, however many pods show it.
     ///
     /// # Confirm by hand
     /// `kubectl get events -A --field-selector reason=FailedCreatePodSandBox --sort-by=.lastTimestamp`.
     ///
     /// # Fix
-    /// The finding usually hangs below the check that owns its error. Alone, the quoted words of the plugin
-    /// say where to look. A range that is used up (NET009), an interface that the node lacks (NET013) and a
-    /// plugin that it lacks (NET014) are not told here once more.
+    /// The finding is usually nested under the check that covers its error. If it stands alone, the quoted plugin error
+    /// shows where to look. An exhausted range (NET009), an interface missing from the node (NET013) and a missing
+    /// plugin (NET014) are not reported again here.
     ///
     /// # References
     /// Multus: docs/troubleshooting; containernetworking/plugins; Kube-OVN: FAQ.
@@ -62,7 +62,7 @@ fn finding(cluster: &Cluster, failure: &Failure<'_>) -> Option<Finding> {
     let known = Step::Sandbox.failure(&failure.error);
     let advice = match known {
         Some(known) => say!("{}: {}", known.why(), known.cure()),
-        None => say!("repair on {} what the plugin's error names", node),
+        None => say!("on {}, fix what the plugin's error reports", node),
     };
     let network = missing_nad(&newest.message).map(|(ns, name)| Place::Network(format!("{ns}/{name}")));
     let network = network.or_else(|| without_address(&newest.message).map(ovn::network));

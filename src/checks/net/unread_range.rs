@@ -57,14 +57,14 @@ fn place(config: &str) -> Option<Place> {
 fn finding(operator: &Deployment, network: &StorageNetwork<'_>, place: Place) -> Finding {
     let version = operator.image_tag().unwrap_or_default();
     let summary = say!(
-        "Rook {} finds no subnet in the {} network {}: it looks for a top-level `ipam` of host-local, static or whereabouts, and here the subnet stands {}; so it stops before the mgr and the OSDs",
+        "Rook {} finds no subnet in the {} network {}: it looks for a top-level `ipam` of type host-local, static or whereabouts, but here the subnet is set {}; so it stops before the mgr and the OSDs",
         version,
         network.role,
         network.name(),
-        if place == Place::Plugins { say!("in its list of `plugins`") } else { say!("in another form") }
+        if place == Place::Plugins { say!("in its `plugins` list") } else { say!("in another form") }
     );
     let remedy = Remedy::proved(say!(
-        "upgrade Rook to v1.12.4 or later, one minor release after the other, which asks a pod for the subnet (and takes `spec.network.addressRanges` where that fails); or write {} as one plain plugin with its `ipam` at the top level, without further plugins such as `sbr`: running pods keep their interface, and the operator goes on by itself",
+        "upgrade Rook, one minor version at a time, to v1.12.4 or later, which gets the subnet from a pod (and accepts `spec.network.addressRanges` where that fails); or rewrite {} as a single plain plugin with a top-level `ipam`, without additional plugins such as `sbr`: running pods keep their interface, and the operator continues automatically",
         network.name()
     ));
     let remedy = network.changed(remedy, network.attachment.and_then(|it| plain(&it.spec.config)).as_deref());

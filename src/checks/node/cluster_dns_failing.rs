@@ -9,21 +9,21 @@ use crate::shell::Command;
 
 check! {
     /// # What it looks at
-    /// The pods of the cluster's DNS: CoreDNS or kube-dns in kube-system (`k8s-app=kube-dns` or `coredns`), or
-    /// OpenShift's `dns-default`. None Ready on a node that is Ready is critical, and so is a Deployment without
-    /// any pod; some not Ready is information. Without DNS the operator's log is searched for `no such host`.
+    /// The cluster DNS pods: CoreDNS or kube-dns in kube-system (`k8s-app=kube-dns` or `coredns`), or OpenShift's
+    /// `dns-default`. None Ready on a Ready node is critical, and so is a Deployment without any pod; some not Ready is
+    /// informational. If DNS is down, the operator's log is searched for `no such host`.
     ///
     /// # Why it matters
-    /// Rook's operator and the CSI drivers find the API server, the object store and webhooks by name. The
-    /// daemons themselves reach the monitors by address and go on. As long as one DNS pod serves, names resolve,
-    /// so a dead replica is a victim to explain other faults by, not a fault to repair first.
+    /// The Rook operator and the CSI drivers find the API server, the object store and webhooks by name. The daemons
+    /// themselves reach the monitors by address and keep working. As long as one DNS pod is serving, names resolve, so
+    /// a dead replica is a victim that helps explain other faults, not a fault to fix first.
     ///
     /// # Confirm by hand
     /// `kubectl -n kube-system get pods -l k8s-app=kube-dns -o wide`, and in any pod
     /// `getent hosts kubernetes.default.svc`.
     ///
     /// # Fix
-    /// Repair what keeps the DNS pods from running: most often the network of their nodes.
+    /// Fix what keeps the DNS pods from running: most often their nodes' network.
     ///
     /// # References
     /// Kubernetes: Administer a cluster, "Debugging DNS Resolution".
@@ -68,8 +68,8 @@ fn nobody(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let (meta, object) = (&idle.metadata, ObjectRef::of::<Deployment>(&idle.metadata));
     let replicas = idle.spec.replicas.unwrap_or(1);
     let summary =
-        say!("DNS has no pod (Deployment {} asks for {}): no name resolves in the cluster", meta.name, replicas);
-    let fix = Remedy::guided(say!("ask who scaled it down, and scale it up"))
+        say!("DNS has no pods (Deployment {} requests {}): names do not resolve in the cluster", meta.name, replicas);
+    let fix = Remedy::guided(say!("find out who scaled it down, and scale it back up"))
         .step(Command::changes(format!("kubectl -n {} scale deploy {} --replicas=2", meta.namespace, meta.name)));
     let evidence = Evidence::field(&object, "spec.replicas", replicas);
     Ok(Answered::judged(vec![Finding::critical(object, summary, fix).evidence([evidence])]))
@@ -82,8 +82,8 @@ fn unresolved(facts: &Facts<'_>) -> Result<Option<Evidence>, Gap> {
 }
 
 fn one_down(row: &PodRow, serving: usize) -> Finding {
-    let summary = say!("DNS pod {} on {} is not Ready; {} others serve", row.name, row.node, serving);
-    let remedy = Remedy::advice(say!("repair what keeps pods on {} from running; names still resolve", row.node));
+    let summary = say!("DNS pod {} on {} is not Ready; {} others are serving", row.name, row.node, serving);
+    let remedy = Remedy::advice(say!("fix what keeps pods on {} from running; names still resolve", row.node));
     Finding::info(object(row), summary, remedy).at(node(row)).evidence([Evidence::pod_row(row, &row.ns)])
 }
 
@@ -91,9 +91,9 @@ fn all_down(down: &[&PodRow], label: &str) -> Finding {
     let mut objects = down.iter().map(|row| object(row));
     let first = objects.next().unwrap_or_else(|| ObjectRef::new(kinds::SERVICE, "kube-system", "kube-dns"));
     let ns = down.first().map_or("kube-system", |row| row.ns.as_str());
-    let summary = say!("no DNS pod is Ready: no name resolves in the cluster");
+    let summary = say!("no DNS pod is Ready: names do not resolve in the cluster");
     let remedy =
-        Remedy::open(say!("repair what keeps the DNS pods from running; most often it is the network of their nodes"))
+        Remedy::open(say!("fix what keeps the DNS pods from running; most often it is their nodes' network"))
             .step(
                 Command::disrupts(format!("kubectl -n {ns} delete pods -l '{label}'"))
                     .when("when the network of their nodes is repaired, or these are cordoned"),

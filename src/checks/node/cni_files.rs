@@ -32,22 +32,22 @@ pub(super) fn despite_agent(facts: &Facts<'_>, node: &NodeRow, finding: Finding)
             if let Ok(pod) = facts.pod(&row.ns, &row.name).settled()? {
                 evidence.extend(last_words(facts, pod, multus::container(pod), &["[error]"])?);
             }
-            (row, say!("the file 00-multus.conf of Multus"))
+            (row, say!("the Multus file 00-multus.conf"))
         }
         None => (*agent, say!("the configuration that it writes")),
     };
     let summary = say!(
-        "network plugin of node {} is not ready although {} runs there, so no pod can start; probably {} is missing, empty or broken",
+        "network plugin on node {} is not ready although {} is running there, so no pod can start; {} is probably missing, empty or corrupt",
         node.name,
         agent.name,
         file
     );
     let remedy = Remedy::proved(say!(
-        "delete the pod {}: the new one writes the file again, and the node gets Ready by itself. If it does not, see whether the container runtime reads another folder than the pod writes to, or a broken file there comes first by name",
+        "delete pod {}: the new one rewrites the file, and the node becomes Ready on its own. If it does not, check whether the container runtime reads a different directory than the pod writes to, or a corrupt file there sorts first by name",
         writer.name
     ))
     .step(Command::disrupts(format!("kubectl -n {} delete pod {}", writer.ns, writer.name)))
     .step(Command::reads("ls -l /etc/cni/net.d").on(&node.name))
-    .step(restart_runtime(node).when("if the files are right and the node stays NotReady"));
+    .step(restart_runtime(node).when("if the files are correct and the node stays NotReady"));
     Ok(Finding { summary, remedy, ..finding }.inferred().evidence(evidence))
 }

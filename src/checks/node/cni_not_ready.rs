@@ -13,22 +13,22 @@ use crate::shell::Command;
 check! {
     /// # What it looks at
     /// Nodes that are not Ready because their network plugin is not (`NetworkPluginNotReady`, `cni plugin not
-    /// initialized`), nodes whose condition NetworkUnavailable (written after their boot) keeps a Rook pod away,
-    /// and, on nodes that are Ready, the pods of the CNI's own DaemonSet: calico-node, cilium,
-    /// kube-flannel-ds, canal, weave-net, antrea-agent. Kube-OVN has checks of its own.
+    /// initialized`), nodes whose NetworkUnavailable condition (set after they booted) keeps a Rook pod off them, and,
+    /// on Ready nodes, the pods of the CNI's own DaemonSet: calico-node, cilium, kube-flannel-ds, canal, weave-net,
+    /// antrea-agent. Kube-OVN has its own checks.
     ///
     /// # Why it matters
-    /// Calico and Cilium leave a node Ready while their agent is down: pods that run go on, no new pod gets a
+    /// Calico and Cilium leave a node Ready while their agent is down: running pods keep working, but no new pod gets a
     /// network. Monitors and OSDs that restart there then hang in ContainerCreating.
     ///
     /// # Confirm by hand
     /// `kubectl describe node <node>` and the log of the agent's pod on that node.
     ///
     /// # Fix
-    /// Repair the agent; after a boot give it two minutes.
+    /// Fix the agent; after a reboot, give it two minutes.
     ///
-    /// If the agent runs and the node stays NotReady, delete the pod that writes the first file in `/etc/cni/net.d`: that of
-    /// Multus, or else the agent's.
+    /// If the agent is running and the node stays NotReady, delete the pod that writes the first file in
+    /// `/etc/cni/net.d`: the Multus pod, or otherwise the agent's.
     ///
     /// # References
     /// Kubernetes: Concepts, Extending Kubernetes, "Network Plugins".
@@ -118,9 +118,9 @@ fn refusing<'s>(facts: &Facts<'s>, nodes: &'s [NodeRow], found: &[Finding]) -> R
 
 fn unavailable(row: &NodeRow, said: &Condition, agent: Option<&DaemonSet>) -> Finding {
     let object = ObjectRef::node(&row.name);
-    let summary = say!("node {} is Ready, but its network is not set up: it takes no pods", row.name);
+    let summary = say!("node {} is Ready, but its network is not set up: it accepts no pods", row.name);
     let remedy = Remedy::guided(say!(
-        "look at what sets up the network of {}: the CNI's agent there, or the cloud's route controller",
+        "check what sets up the network on {}: the CNI agent there, or the cloud route controller",
         row.name
     ));
     let remedy = agent.iter().fold(remedy, |remedy, set| {
@@ -145,8 +145,8 @@ pub(super) fn is_of_network(ready: &Condition) -> bool {
 fn plugin_not_ready(row: &NodeRow, node: &Node) -> Option<Finding> {
     let ready = condition(&node.status.conditions, "Ready").filter(|ready| is_of_network(ready))?;
     let object = ObjectRef::node(&row.name);
-    let summary = say!("network plugin of node {} is not ready: no pod can start there", row.name);
-    let remedy = Remedy::guided(say!("get the CNI's agent running on {}: it writes /etc/cni/net.d of the host. If that folder is empty and no agent is installed, install one", row.name)).step(Command::reads("ls -l /etc/cni/net.d").on(&row.name));
+    let summary = say!("network plugin on node {} is not ready: no pod can start there", row.name);
+    let remedy = Remedy::guided(say!("get the CNI agent running on {}: it writes to /etc/cni/net.d on the host. If that directory is empty and no agent is installed, install one", row.name)).step(Command::reads("ls -l /etc/cni/net.d").on(&row.name));
     let evidence = Evidence::field(&object, "status.conditions[Ready]", &ready.message).at(ready.last_transition_time);
     let finding = Finding::new(Severity::Critical, object, summary, remedy).at([Place::node(&row.name)]);
     Some(finding.since(ready.last_transition_time).evidence([evidence]))
@@ -163,7 +163,7 @@ fn agent_down(set: &DaemonSet, row: &PodRow, pod: &Pod, now: Timestamp) -> Optio
     let (ns, name) = (&set.metadata.namespace, &set.metadata.name);
     let object = ObjectRef::pod(pod);
     let summary = say!("{} on node {} is not Ready: pods that start there get no network", name, row.node);
-    let remedy = Remedy::open(say!("repair what keeps {} from getting Ready", row.name));
+    let remedy = Remedy::open(say!("fix what keeps {} from becoming Ready", row.name));
     // One that crashes is started again anyway.
     let remedy = match row.status.ends_with("CrashLoopBackOff") {
         true => remedy.step(

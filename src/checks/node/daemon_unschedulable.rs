@@ -20,26 +20,27 @@ const PREPARE: &str = "rook-ceph-osd-prepare-";
 
 check! {
     /// # What it looks at
-    /// Rook's pods that no node was found for, and the scheduler's own words for it: taints, affinity, node
-    /// selector, resources, volumes, ports, and a node that no longer exists. Monitors are MON006's, and CSI pods that lack a free host port are
-    /// CSI004's or CSI005's; of these it is silent. Pods that wait for the claim of a device set hang below OSD012.
+    /// Rook pods that cannot be scheduled, with the scheduler's own message: taints, affinity, node selector,
+    /// resources, volumes, ports, and a node that no longer exists. Monitors are covered by MON006, and CSI pods that
+    /// lack a free host port by CSI004 or CSI005; they are not reported here. Pods waiting for a device set's PVC are
+    /// nested under OSD012.
     ///
     /// # Why it matters
-    /// A pod that is Pending for a minute will not start by itself: the words say what would have to change, and
-    /// each node that was refused is counted once. An update can block itself: the new pod wants the place (node, port, room)
-    /// of the old one, which stays until the new one is Ready.
+    /// A pod that has been Pending for a minute will not start on its own: the message shows what would have to change,
+    /// and each rejected node is counted once. An update can block itself: the new pod needs the place (node, port,
+    /// capacity) of the old one, which stays until the new one is Ready.
     ///
     /// # Confirm by hand
     /// `kubectl -n <ns> describe pod <pod>`, the event FailedScheduling.
     ///
     /// # Fix
-    /// By reason: bring the node back or uncordon it, add a toleration or a label by the CephCluster's
-    /// `placement`, free or add memory and CPU, bind the claim. Where the old pod of the same Deployment is in the way, scale its
-    /// ReplicaSet down, and let the Deployment replace its pods by the strategy Recreate. The ceph-csi-operator does so for the
-    /// controllers of CSI since 0.4.1.
+    /// Depending on the reason: bring the node back or uncordon it, add a toleration or a label according to the
+    /// CephCluster's `placement`, free or add memory and CPU, bind the PVC. If the old pod of the same Deployment is in
+    /// the way, scale its ReplicaSet down, and have the Deployment replace its pods with the Recreate strategy. The
+    /// ceph-csi-operator has done so for the CSI controllers since 0.4.1.
     ///
-    /// If the node of an OSD is gone and new nodes without OSDs have joined, look for its disk there first, and point the
-    /// OSD's `nodeSelector` to the node that has it.
+    /// If an OSD's node is gone and new nodes without OSDs have joined, look for its disk there first, and point the
+    /// OSD's `nodeSelector` at the node that has it.
     ///
     /// # References
     /// Kubernetes: Scheduling, "Assigning Pods to Nodes" and "Taints and Tolerations"; Rook: CRDs/Cluster,
@@ -158,14 +159,14 @@ fn reason(pod: &Pod, words: &str, nodes: &[NodeRow]) -> Reason {
     let Some(host) = bound_to(pod) else { return decode(words, true) };
     let (why, fix) = match node_of(host, nodes) {
         None => (
-            say!("it is bound to {}, and no node has that name", host),
+            say!("it is pinned to {}, but no node has that name", host),
             say!(
-                "bring that node back under its name; only if it is gone for good, replace the daemon by Rook's procedure"
+                "bring that node back under the same name; only if it is gone for good, replace the daemon following Rook's procedure"
             ),
         ),
         Some(node) if !node.is_ready() => (say!("its node {} is not Ready", node.name), say!("bring the node back")),
         Some(node) if node.is_cordoned() => {
-            (say!("its node {} is cordoned", node.name), say!("uncordon the node, if no maintenance is going on"))
+            (say!("its node {} is cordoned", node.name), say!("uncordon the node if no maintenance is in progress"))
         }
         Some(_) => return decode(words, false),
     };

@@ -17,19 +17,19 @@ use crate::shell::Command;
 
 check! {
     /// # What it looks at
-    /// Rook's own pods that wait for a PersistentVolumeClaim: monitors, OSDs and prepare jobs whose disks come from the
-    /// storage of a cloud or another provider. What counts are the errors at attaching, mounting or mapping the volume.
-    /// Volumes of Ceph itself are CSI011's.
+    /// Rook's own pods that are waiting for a PersistentVolumeClaim: monitors, OSDs and prepare jobs whose disks come
+    /// from a cloud or other storage provider. What counts are errors in attaching, mounting or mapping the volume.
+    /// Ceph's own volumes are covered by CSI011.
     ///
     /// # Why it matters
-    /// The pod waits without an end, and the operator waits for the pod: it only says that it has not finished.
+    /// The pod waits indefinitely, and the operator waits for the pod: it only reports that it has not finished.
     ///
     /// # Confirm by hand
     /// `kubectl -n <ns> describe pod <pod>`: FailedMount, FailedAttachVolume, FailedMapVolume.
     ///
     /// # Fix
-    /// Repair what the error names, at the provider of the volume. An OSD needs a driver that offers raw block volumes
-    /// (`volumeMode: Block`). The kubelet tries again by itself.
+    /// Fix what the error names, at the volume's provider. An OSD needs a driver that offers raw block volumes
+    /// (`volumeMode: Block`). The kubelet retries automatically.
     ///
     /// # References
     /// Rook: CRDs/Cluster/pvc-cluster. Kubernetes: "Raw Block Volume Support".
@@ -124,17 +124,17 @@ fn finding(group: &[Waiting<'_>], class: Option<&StorageClass>) -> Option<Findin
     let names = listed(group.iter().take(4).map(|it| it.row.name.as_str()));
     let name = &first.claim.spec.storage_class_name;
     let summary =
-        say!("the volumes of StorageClass {} cannot be used by {}: {}", name, names, cause(&why(first.event)));
+        say!("volumes of StorageClass {} cannot be used by {}: {}", name, names, cause(&why(first.event)));
     // Volumes that somebody made by hand may name a class that does not exist.
     let provider = class.map_or_else(|| format!("StorageClass {name}"), |class| class.provisioner.clone());
     let remedy = if first.event.reason == "FailedMapVolume" {
         say!(
-            "repair what the error names, in the storage below: {} must offer raw block volumes (volumeMode: Block). Upgrade it to a release that does, or use another StorageClass for these claims",
+            "fix the reported error in the underlying storage: {} must support raw block volumes (volumeMode: Block). Upgrade it to a version that does, or use another StorageClass for these PVCs",
             provider
         )
     } else {
         say!(
-            "repair what the error names, in the storage below: the volume comes from {}, not from Ceph. The kubelet then tries again by itself",
+            "fix the reported error in the underlying storage: the volume comes from {}, not from Ceph. The kubelet then retries automatically",
             provider
         )
     };

@@ -16,21 +16,21 @@ use crate::shell::Command;
 
 check! {
     /// # What it looks at
-    /// Cordoned nodes: since when, whether a Pending Rook pod would fit there, and whether a
-    /// PodDisruptionBudget holds up a drain, for an hour or more: then all that is left of Rook's pods on the node
-    /// is what the budget covers. A budget that keeps OSDs on a node whose other OSDs were evicted
-    /// already makes the drain wait for itself. Beside them the taint `node.kubernetes.io/out-of-service` on a node that is Ready
-    /// again and that a Pending pod is refused by.
+    /// Cordoned nodes: since when, whether a Pending Rook pod would fit there, and whether a PodDisruptionBudget has
+    /// been blocking a drain for an hour or more: in that case the only Rook pods left on the node are those that the
+    /// budget covers. A budget that keeps OSDs on a node whose other OSDs were already evicted deadlocks the drain.
+    /// Also the taint `node.kubernetes.io/out-of-service` on a node that is Ready again and that rejects a Pending pod.
     ///
     /// # Why it matters
-    /// A cordon alone harms nothing, and for half an hour it is taken for maintenance that goes on. It does harm when a monitor, an OSD or a provisioner finds no other node: then
-    /// the operator's failover runs into the same wall. A drain that waits for Rook's budget of OSDs goes on
-    /// once the placement groups are clean; it must not be forced.
+    /// A cordon alone is harmless, and for half an hour it is assumed to be ongoing maintenance. It does harm when a
+    /// monitor, an OSD or a provisioner finds no other node: the operator's failover then hits the same wall. A drain
+    /// that is waiting for Rook's OSD disruption budget continues once the placement groups are clean; it must not be
+    /// forced.
     ///
     /// # Confirm by hand
     /// `kubectl get nodes`, `kubectl describe node <node>`, `kubectl -n <ns> get poddisruptionbudgets`. A reboot
     /// without a drain can hang on Ceph mounts that lack `_netdev`, which is not observable from the API: the host's
-    /// console says `libceph: connect … error -101`. Drain first, uncordon afterwards.
+    /// console shows `libceph: connect … error -101`. Drain first, uncordon afterwards.
     ///
     /// # Fix
     /// Ask whoever cordoned the node; if no maintenance is going on, `kubectl uncordon <node>`.
@@ -128,13 +128,13 @@ fn in_a_circle(
     let object = ObjectRef::node(&row.name);
     let since = node.and_then(cordoned_at);
     let summary = say!(
-        "the drain of node {} is deadlocked: {} can run only there, and until then the PodDisruptionBudget {} keeps its other OSDs there",
+        "the drain of node {} is deadlocked: {} can run only there, and until it does, PodDisruptionBudget {} keeps the node's other OSDs there",
         row.name,
         names,
         name
     );
     let remedy = Remedy::proved(say!(
-        "uncordon {}, wait until its OSDs are up and all placement groups are active+clean, and drain it again, one node at a time; or, if every other node's OSDs are up, delete that budget, which Rook makes again when it is needed",
+        "uncordon {}, wait until its OSDs are up and all placement groups are active+clean, and drain it again, one node at a time; or, if every other node's OSDs are up, delete that PDB, which Rook recreates when needed",
         row.name
     ))
     .step(Command::changes(format!("kubectl uncordon {}", row.name)))
@@ -177,12 +177,12 @@ fn trimming(
     }
     let object = ObjectRef::node(&row.name);
     let summary = say!(
-        "node {} cannot be drained: all OSDs are up and all data is whole, but Rook keeps the PodDisruptionBudget {} closed while old snapshots are trimmed",
+        "node {} cannot be drained: all OSDs are up and all data is intact, but Rook keeps PodDisruptionBudget {} blocking while old snapshots are trimmed",
         row.name,
         name
     );
     let remedy = Remedy::proved(say!(
-        "upgrade Rook to 1.18.8 or later, which takes placement groups in snaptrim for healthy; until then set spec.disruptionManagement.pgHealthyRegex of the CephCluster in that way. Or wait until the trimming is over. Do not force the drain"
+        "upgrade Rook to 1.18.8 or later, which treats placement groups in snaptrim as healthy; until then, set spec.disruptionManagement.pgHealthyRegex in the CephCluster to do the same. Or wait until trimming finishes. Do not force the drain"
     ))
     .step(Command::changes(patch_cluster(cluster, TRIMMING_IS_HEALTHY)));
     let closed = Evidence::field(&ObjectRef::of::<DisruptionBudget>(&budget.metadata), "status.disruptionsAllowed", 0);
@@ -229,14 +229,14 @@ fn cordoned(
         let name = &budget.metadata.name;
         let long = since.is_some_and(|since| now.duration_since(since) >= STUCK);
         let severity = if long { Severity::Warning } else { Severity::Info };
-        let summary = say!("drain of node {} waits for the PodDisruptionBudget {}", row.name, name);
-        let remedy = Remedy::proved(say!("make Ceph healthy and the drain goes on by itself: the budget allows the next pod once the other monitors are in quorum and all placement groups are active+clean; do not force the drain and do not delete the budget"))
+        let summary = say!("drain of node {} is waiting on PodDisruptionBudget {}", row.name, name);
+        let remedy = Remedy::proved(say!("get Ceph healthy and the drain continues automatically: the PDB allows the next eviction once the other monitors are in quorum and all placement groups are active+clean; do not force the drain and do not delete the PDB"))
             .step(Command::changes(format!("kubectl uncordon {}", row.name)).when("if Ceph needs this node to get healthy, stop the drain, then"));
         return Finding::new(severity, object, summary, remedy).at(at).since(since).evidence(said);
     }
     if held.is_empty() {
-        let summary = say!("node {} is cordoned; it keeps no Rook pod from running", row.name);
-        let remedy = Remedy::advice(say!("uncordon it after the maintenance"))
+        let summary = say!("node {} is cordoned; this does not block any Rook pod", row.name);
+        let remedy = Remedy::advice(say!("uncordon it after maintenance"))
             .step(Command::changes(format!("kubectl uncordon {}", row.name)));
         return Finding::info(object, summary, remedy).at(at).since(since).evidence(said);
     }
@@ -245,10 +245,10 @@ fn cordoned(
     let summary = say!("node {} is cordoned, and there is no other node for {}", row.name, listed(names));
     let hangs = since.is_some_and(|since| now.duration_since(since) >= patience);
     if let (true, Some(budget), Some(_)) = (hangs, waiting.first(), left.first()) {
-        let summary = say!("{}; its drain waits for the PodDisruptionBudget {}", summary, budget.metadata.name);
+        let summary = say!("{}; its drain is waiting on PodDisruptionBudget {}", summary, budget.metadata.name);
         return Finding::warning(object, summary, by_hand(row, budget, left)).at(at).since(since).evidence(said);
     }
-    let remedy = Remedy::proved(say!("ask whoever cordoned {}; if no maintenance is going on, uncordon it", row.name))
+    let remedy = Remedy::proved(say!("ask whoever cordoned {}; if no maintenance is in progress, uncordon it", row.name))
         .step(Command::changes(format!("kubectl uncordon {}", row.name)));
     Finding::warning(object, summary, remedy).at(at).since(since).evidence(said)
 }
@@ -257,14 +257,14 @@ fn cordoned(
 /// them clean.
 fn by_hand(row: &NodeRow, budget: &DisruptionBudget, left: &[&PodRow]) -> Remedy {
     let remedy = Remedy::proved(say!(
-        "uncordon {} if no maintenance is going on. Otherwise delete the OSD pods that are left there by hand, when Ceph says that they may stop (ceph osd ok-to-stop): the drain does not go on by itself, as Rook opens the budget {} only while placement groups are not clean",
+        "uncordon {} if no maintenance is in progress. Otherwise manually delete the remaining OSD pods there, once Ceph reports that they can be stopped (ceph osd ok-to-stop): the drain will not continue on its own, as Rook relaxes PDB {} only while placement groups are not clean",
         row.name,
         budget.metadata.name
     ))
     .step(Command::changes(format!("kubectl uncordon {}", row.name)));
     let delete = left.iter().map(|pod| format!("kubectl -n {} delete pod {}", pod.ns, pod.name));
     delete.fold(remedy, |remedy, delete| {
-        remedy.step(Command::disrupts(delete).when("instead, if Ceph says that it may stop"))
+        remedy.step(Command::disrupts(delete).when("instead, if Ceph reports that it is OK to stop"))
     })
 }
 
@@ -283,8 +283,8 @@ fn name_of(row: &PodRow) -> Text {
 fn out_of_service(node: &Node, held: &[Pending<'_>]) -> Finding {
     let object = ObjectRef::of::<Node>(&node.metadata);
     let name = &node.metadata.name;
-    let summary = say!("node {} still has the taint out-of-service: nothing may run there", name);
-    let remedy = Remedy::proved(say!("take the taint off once {} is well again and its volumes are detached", name))
+    let summary = say!("node {} still has the out-of-service taint: nothing can run there", name);
+    let remedy = Remedy::proved(say!("remove the taint once {} is healthy again and its volumes are detached", name))
         .step(Command::changes(format!("kubectl taint nodes {name} {OUT_OF_SERVICE}-")));
     let taint = Evidence::field(&object, "spec.taints", OUT_OF_SERVICE);
     Finding::warning(object, summary, remedy)

@@ -33,7 +33,7 @@ fn moved(row: &PodRow, id: u32, host: &str, nodes: &[&str]) -> Remedy {
     let node = if let [node] = nodes { node } else { "<node>" };
     let patch = serde_json::json!({"spec": {"template": {"spec": {"nodeSelector": {"kubernetes.io/hostname": node}}}}});
     Remedy::proved(say!(
-        "new nodes without OSDs have joined ({}), and one of them may have the disks of {}. If so, set the nodeSelector of each of its OSDs to that node, and change the name in spec.storage.nodes of the CephCluster if it is listed there: the OSDs start with their data. If not, bring {} back under the same name. Remove no OSD and clean no disk before you know where the disks are",
+        "new nodes without OSDs have joined ({}), and one of them may have the disks of {}. If so, set the nodeSelector of each of its OSDs to that node, and change the name in spec.storage.nodes in the CephCluster if it is listed there: the OSDs start with their data. If not, bring {} back under the same name. Do not remove any OSD or wipe any disk until you know where the disks are",
         listed(nodes),
         host,
         host
@@ -51,7 +51,7 @@ pub(super) fn osd_without_node(
 ) -> Result<Option<(Text, Remedy)>, Gap> {
     let Some(id) = row.daemon_id("rook-ceph-osd-").and_then(|id| id.parse::<u32>().ok()) else { return Ok(None) };
     let summary = say!(
-        "osd.{} cannot start: its node {} no longer exists in Kubernetes, and its pod is bound to that name",
+        "osd.{} cannot start: its node {} no longer exists in Kubernetes, and its pod is pinned to that name",
         id,
         host
     );
@@ -61,7 +61,7 @@ pub(super) fn osd_without_node(
         return Ok(Some((summary, moved(row, id, host, &nodes))));
     }
     let remedy = Remedy::proved(say!(
-        "bring the node {} back under the same name, if its disks exist: register its kubelet again, and osd.{} starts with its data. Only if the machine is gone for good, take the OSD out, wait until `ceph osd safe-to-destroy` agrees, and then purge osd.{} by Rook's procedure: while a placement group is inactive, that disk may hold its last copy. Until then Rook updates no OSD",
+        "bring node {} back under the same name, if its disks still exist: re-register its kubelet, and osd.{} starts with its data. Only if the machine is gone for good, mark the OSD out, wait until `ceph osd safe-to-destroy` passes, and then purge osd.{} following Rook's procedure: while a placement group is inactive, that disk may hold its last replica. Until then, Rook does not update any OSD",
         host,
         id,
         id

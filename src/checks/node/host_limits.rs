@@ -11,22 +11,22 @@ use crate::say;
 
 check! {
     /// # What it looks at
-    /// The logs of Ceph daemons that crash or restarted within two days, and of OSD prepare jobs that failed, for what
-    /// they say when the host refuses them something: `io_setup(2) failed with EAGAIN` (fs.aio-max-nr),
-    /// `Too many open files` (open files), `pthread_create failed` (threads and process ids). That containerd runs with
-    /// LimitNOFILE=infinity, with which monitors burn a CPU for minutes at each start, no log says: on the host run
-    /// `systemctl show containerd -p LimitNOFILE`.
+    /// The logs of Ceph daemons that are crashing or restarted in the last two days, and of failed OSD prepare jobs,
+    /// for the errors that they log when they hit a host limit: `io_setup(2) failed with EAGAIN` (fs.aio-max-nr), `Too
+    /// many open files` (open files), `pthread_create failed` (threads and process IDs). No log shows whether
+    /// containerd runs with LimitNOFILE=infinity, which makes monitors burn a CPU for minutes at each start: on the
+    /// host, run `systemctl show containerd -p LimitNOFILE`.
     ///
     /// # Why it matters
-    /// Such a limit is met when a node has many OSDs: the last ones never start, while those before run well, so it
-    /// looks like a fault of the disk.
+    /// Such a limit is hit when a node has many OSDs: the last ones never start, while the earlier ones run fine, so it
+    /// looks like a disk fault.
     ///
     /// # Confirm by hand
     /// On the host `sysctl fs.aio-nr fs.aio-max-nr fs.file-nr kernel.pid_max`, and
     /// `systemctl show containerd -p LimitNOFILE -p TasksMax`.
     ///
     /// # Fix
-    /// Raise the limit on that host, for ever (`/etc/sysctl.d`, or a drop-in for containerd), then restart the pod.
+    /// Raise the limit on that host permanently (`/etc/sysctl.d`, or a drop-in for containerd), then restart the pod.
     ///
     /// # References
     /// Rook: Troubleshooting/ceph-common-issues, "OSD prepare job fails due to low aio-max-nr setting" and "The cluster
@@ -96,7 +96,7 @@ fn finding(node: &str, told: Vec<Told<'_>>) -> Option<Finding> {
     let limit = told.first()?.limit;
     let object = ObjectRef::node(node);
     let pods: Vec<&str> = told.iter().map(|told| told.row.name.as_str()).collect();
-    let summary = say!("the host {} has no more {}: {} failed", node, limit.why(), pods.join(", "));
+    let summary = say!("host {} has run out of {}: {} failed", node, limit.why(), pods.join(", "));
     let remedy = Remedy { is_proved: true, ..cure_of(limit, &[("node".to_owned(), node.to_owned())].into()) };
     let severity = if told.iter().all(|told| told.row.is_well()) { Severity::Warning } else { Severity::Critical };
     let since = told.iter().filter_map(|told| told.evidence.at).min();

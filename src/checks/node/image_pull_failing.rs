@@ -14,21 +14,20 @@ use crate::shell::Command;
 
 check! {
     /// # What it looks at
-    /// Rook's pods, its version jobs among them, in ErrImagePull, ImagePullBackOff, InvalidImageName or
-    /// ErrImageNeverPull; the kubelet's message, and the pod's Failed events where the message only says that
-    /// it backs off.
+    /// Rook pods, including its version jobs, in ErrImagePull, ImagePullBackOff, InvalidImageName or ErrImageNeverPull;
+    /// the kubelet's message, and the pod's Failed events if the message only reports a back-off.
     ///
     /// # Why it matters
-    /// A tag that does not exist, a registry out of reach, missing credentials and an image for another
-    /// processor look alike in `kubectl get pods` and need different hands. A Rook version pasted as a Ceph
-    /// version (`ceph/ceph:v1.20.4`) is the classic one.
+    /// A nonexistent tag, an unreachable registry, missing credentials and an image for another architecture look alike
+    /// in `kubectl get pods` and need different fixes. A Rook version pasted as a Ceph version (`ceph/ceph:v1.20.4`) is
+    /// the classic case.
     ///
     /// # Confirm by hand
     /// `kubectl -n <ns> describe pod <pod>`; on the node `crictl pull <image>`.
     ///
     /// # Fix
-    /// Correct the image where it is set (`spec.cephVersion.image`, the operator's ConfigMap), the registry or
-    /// its credentials. Do not edit the Deployment: Rook writes it again.
+    /// Correct the image where it is set (`spec.cephVersion.image`, the operator's ConfigMap), the registry or its
+    /// credentials. Do not edit the Deployment: Rook overwrites it.
     ///
     /// # References
     /// Kubernetes: Concepts, Images; Rook: Upgrade/ceph-upgrade, "Ceph images".
@@ -97,7 +96,7 @@ fn finding(facts: &Facts<'_>, image: &str, stuck: &[Stuck<'_>]) -> Result<Findin
     let decoded = evidence.iter().find_map(|said| Step::ImagePull.failure(&said.excerpt));
     let (why, fix) = decoded
         .map(|failure| (failure.why(), failure.cure()))
-        .unwrap_or_else(|| (say!("the kubelet does not say why"), say!("pull it by hand on the node to see why")));
+        .unwrap_or_else(|| (say!("the kubelet does not report why"), say!("pull it manually on the node to see why")));
     let mut objects = stuck.iter().map(|stuck| ObjectRef::pod(stuck.pod));
     let first = objects.next().unwrap_or_else(|| ObjectRef::node(""));
     let summary = say!("image {} cannot be pulled: {}", image, cause(&why));

@@ -8,26 +8,26 @@ use crate::shell::Command;
 
 check! {
     /// # What it looks at
-    /// The kernels of the nodes against what the CephCluster asks of kernel clients: msgr2 (`requireMsgr2`,
-    /// encryption or compression of connections) needs Linux 5.11. One that is older than 4.7 mounts the wrong
-    /// filesystem where there are several CephFilesystems. Where a kernel is older than 4.17, CephFS does not keep
-    /// quotas, which is mentioned as information. Kernels of Red Hat's builds carry newer parts under
-    /// an old number, so of these it is information only.
+    /// The nodes' kernels compared with what the CephCluster requires of kernel clients: msgr2 (`requireMsgr2`,
+    /// connection encryption or compression) needs Linux 5.11. A kernel older than 4.7 mounts the wrong filesystem if
+    /// there are several CephFilesystems. On a kernel older than 4.17, CephFS does not enforce quotas, which is
+    /// informational. Red Hat kernels backport newer code under an old version number, so for them this is
+    /// informational only.
     ///
     /// # Why it matters
-    /// With msgr2 alone the monitors listen on port 3300 only, and an older kernel client, which speaks the first
+    /// With msgr2 alone, the monitors listen only on port 3300, and an older kernel client, which speaks the original
     /// protocol, cannot mount or map anything: mounts hang on that node and work on others.
     ///
     /// # Confirm by hand
-    /// `kubectl get nodes -o wide`, and on the node `dmesg | grep libceph`. Before 5.6 a node with OSDs of its own can
-    /// hang when XFS on RBD writes back; that is not observable from the API: on the host `dmesg` says
-    /// `INFO: task kworker… blocked for more than 120 seconds`, and ext4 (`csi.storage.k8s.io/fstype` of the
-    /// StorageClass) avoids it. In the pod `rook-direct-mount` an old kernel also refuses `rbd map` for images
-    /// with `fast-diff`, `deep-flatten` or `object-map`: `rbd feature disable <pool>/<image> <features>`.
+    /// `kubectl get nodes -o wide`, and on the node `dmesg | grep libceph`. Before 5.6, a node that hosts OSDs can hang
+    /// during writeback of XFS on RBD; that is not observable from the API: on the host `dmesg` shows `INFO: task
+    /// kworker… blocked for more than 120 seconds`, and ext4 (`csi.storage.k8s.io/fstype` in the StorageClass) avoids
+    /// it. In the `rook-direct-mount` pod, an old kernel also refuses `rbd map` for images with `fast-diff`,
+    /// `deep-flatten` or `object-map`: `rbd feature disable <pool>/<image> <features>`.
     ///
     /// # Fix
-    /// Bring the node to a newer kernel, or keep pods with Ceph volumes off it; or switch `requireMsgr2`, encryption
-    /// and compression off in the CephCluster.
+    /// Upgrade the node's kernel, or keep pods with Ceph volumes off it; or turn off `requireMsgr2`, encryption and
+    /// compression in the CephCluster.
     ///
     /// # References
     /// Rook: CRDs/Cluster/network-providers, "Ceph networking"; CRDs/Cluster/ceph-cluster-crd, `network.connections`;
@@ -72,30 +72,30 @@ fn finding(node: &NodeRow, asks: Option<&'static str>, several: bool) -> Option<
         Some(setting) => (
             if patched { Severity::Info } else { Severity::Warning },
             say!(
-                "kernel {} of {} is older than 5.11, which kernel clients need for network.connections.{}",
+                "kernel {} on {} is older than 5.11, which kernel clients need for network.connections.{}",
                 name,
                 node.name,
                 setting
             ),
-            say!("bring the node to Linux 5.11 or later, or keep pods with Ceph volumes off it"),
+            say!("upgrade the node to Linux 5.11 or later, or keep pods with Ceph volumes off it"),
         ),
         None if several && kernel < SEVERAL_FILESYSTEMS => (
             if patched { Severity::Info } else { Severity::Warning },
             say!(
-                "kernel {} of {} is older than 4.7 and mounts the wrong one of several CephFilesystems",
+                "kernel {} on {} is older than 4.7 and mounts the wrong CephFilesystem when there are several",
                 name,
                 node.name
             ),
-            say!("bring the node to Linux 4.7 or later, or keep pods with CephFS volumes off it"),
+            say!("upgrade the node to Linux 4.7 or later, or keep pods with CephFS volumes off it"),
         ),
         None if kernel < QUOTAS && !patched => (
             Severity::Info,
             say!(
-                "kernel {} of {} is older than 4.17 and ignores CephFS quotas: volumes can outgrow their size",
+                "kernel {} on {} is older than 4.17 and ignores CephFS quotas: volumes can exceed their size",
                 name,
                 node.name
             ),
-            say!("bring the node to Linux 4.17 or later if CephFS volumes are used there"),
+            say!("upgrade the node to Linux 4.17 or later if CephFS volumes are used there"),
         ),
         None => return None,
     };

@@ -37,8 +37,8 @@ pub(super) fn unmet(facts: &Facts<'_>, pod: &Pod) -> Result<Option<(Reason, Opti
     let lacking: Vec<&Requirement> = term.match_expressions.iter().filter(|expression| !is_met(expression)).collect();
     if !lacking.is_empty() {
         let reason = Reason {
-            why: say!("no node has the label that it asks for: {}", listed(lacking.iter().map(|it| it.query()))),
-            fix: say!("label the nodes that are meant, or correct the rule"),
+            why: say!("no node has the label it requires: {}", listed(lacking.iter().map(|it| it.query()))),
+            fix: say!("label the intended nodes, or fix the rule"),
             field: "affinity",
         };
         return Ok(Some((reason, labelling(&lacking))));
@@ -47,11 +47,11 @@ pub(super) fn unmet(facts: &Facts<'_>, pod: &Pod) -> Result<Option<(Reason, Opti
     let rules = listed(term.match_expressions.iter().map(Requirement::query));
     let fix = if of_device_set {
         say!(
-            "set spec.storage.onlyApplyOSDPlacement to true in the CephCluster: else Rook merges spec.placement.all into the placement of each device set. Or move the rule from placement.all to mon, mgr and the others that it is meant for"
+            "set spec.storage.onlyApplyOSDPlacement to true in the CephCluster: otherwise Rook merges spec.placement.all into each device set's placement. Or move the rule from placement.all to mon, mgr and the others it is meant for"
         )
     } else {
         say!(
-            "give one node all these labels, or take a rule out: Rook merges spec.placement.all into the placement of each daemon"
+            "give one node all these labels, or remove a rule: Rook merges spec.placement.all into each daemon's placement"
         )
     };
     let reason = Reason {

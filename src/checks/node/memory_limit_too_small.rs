@@ -18,24 +18,24 @@ use crate::shell::{Command, quoted};
 
 check! {
     /// # What it looks at
-    /// Containers of Rook's pods and of Multus whose last end was OOMKilled, and limits in the CephCluster's
-    /// `resources` below what a daemon needs to work at all: mon 1 GiB, mgr 512 MiB, OSD 2 GiB, prepare job
-    /// 50 MiB. The 50 MiB that Multus comes with are mentioned as information.
+    /// Containers of Rook pods and of Multus whose last termination was OOMKilled, and limits in the CephCluster's
+    /// `resources` below what a daemon needs to work at all: mon 1 GiB, mgr 512 MiB, OSD 2 GiB, prepare job 50 MiB. The
+    /// 50 MiB that Multus ships with is reported as informational.
     ///
     /// # Why it matters
-    /// A daemon that is killed for memory starts again, fills its caches again and is killed again. OSDs derive
-    /// `osd_memory_target` from their limit; below 2 GiB they are killed in recovery, when they are needed most.
-    /// Multus is killed in the burst of sandboxes after a boot.
+    /// A daemon that is OOM-killed restarts, refills its caches and is killed again. OSDs derive `osd_memory_target`
+    /// from their limit; below 2 GiB they are killed during recovery, when they are needed most. Multus is killed in
+    /// the burst of sandboxes after a boot.
     ///
     /// # Confirm by hand
     /// `kubectl -n <ns> get pod <pod> -o jsonpath='{.status.containerStatuses[*].lastState}'`.
     ///
     /// # Fix
-    /// Raise the limit in the resource that Rook makes the pods from: `spec.resources.<daemon>` of the CephCluster,
-    /// `spec.metadataServer.resources` of a CephFilesystem, `spec.gateway.resources` of a CephObjectStore; in a
-    /// Deployment it would not last. `kubectl rookdoctor fix NODE009` doubles the limit of a mgr, an MDS, an exporter
-    /// or the prepare jobs that was proven too small, where every host has room for it. A new limit of the OSDs
-    /// restarts every one of them. Multus has its limit in its DaemonSet.
+    /// Raise the limit in the resource that Rook creates the pods from: `spec.resources.<daemon>` in the CephCluster,
+    /// `spec.metadataServer.resources` in a CephFilesystem, `spec.gateway.resources` in a CephObjectStore; a change in
+    /// a Deployment would not last. `kubectl rookdoctor fix NODE009` doubles a limit that has proved too small for a
+    /// mgr, an MDS, an exporter or the prepare jobs, if every host has room for it. Changing the OSDs' limit restarts
+    /// every one of them. The Multus limit is in its DaemonSet.
     ///
     /// # References
     /// Rook: CRDs/Cluster/ceph-cluster-crd, "Resource Requirements/Limits"; multus-cni issues 1346 and 1383.
@@ -169,7 +169,7 @@ fn oom(killed: &[Killed<'_>], setting: impl Fn(&Pod, &str) -> Option<Setting>) -
     let summary = match others.len() {
         0 => say!("container {} of pod {} was OOMKilled (limit {})", name, pod_name, limit_said),
         more => say!(
-            "container {} of pod {} and {} more of its kind were OOMKilled (limit {})",
+            "container {} of pod {} and {} more like it were OOMKilled (limit {})",
             name,
             pod_name,
             more,
@@ -181,7 +181,7 @@ fn oom(killed: &[Killed<'_>], setting: impl Fn(&Pod, &str) -> Option<Setting>) -
     } else {
         let by_hand = || {
             Remedy::guided(say!(
-                "raise its memory limit (for a Ceph daemon, in the CephCluster's resources); if it has none, the node lacks memory"
+                "raise its memory limit (for a Ceph daemon, in the CephCluster's resources); if it has none, the node is low on memory"
             ))
         };
         let raised = bytes(&limit).map(|limit| raised(&container.name, limit));
@@ -261,14 +261,14 @@ impl Setting {
         let object = ObjectRef::new(self.kind, &self.ns, &self.name);
         let remedy = if self.path.iter().any(|key| key.starts_with("osd")) {
             Remedy::guided(say!(
-                "raise {} in {}, to {} for example, if every host has room for it: Rook then restarts all these OSDs, one by one",
+                "raise {} in {}, for example to {}, if every host has room for it: Rook then restarts all these OSDs, one at a time",
                 self.field(),
                 object,
                 limit
             ))
         } else {
             Remedy::guided(say!(
-                "raise {} in {}, to {} for example, if its hosts have room for it: Rook then restarts these daemons, one by one",
+                "raise {} in {}, for example to {}, if its hosts have room for it: Rook then restarts these daemons, one at a time",
                 self.field(),
                 object,
                 limit
@@ -290,7 +290,7 @@ impl Setting {
     fn or_less_cache(&self, remedy: Remedy) -> Remedy {
         const QUARTER: &str = r#"{"spec":{"metadataServer":{"cacheMemoryLimitFactor":0.25}}}"#;
         let summary = say!(
-            "{}. Rook gives the cache of an MDS half of the limit; if that is large already, lower its share with cacheMemoryLimitFactor instead (Rook 1.18.5 and later)",
+            "{}. Rook gives half of the limit to the MDS cache; if the limit is already large, lower that share with cacheMemoryLimitFactor instead (Rook 1.18.5 and later)",
             remedy.summary
         );
         let patch = format!("kubectl -n {} patch cephfilesystem {} --type merge -p '{QUARTER}'", self.ns, self.name);
@@ -341,7 +341,7 @@ fn too_small(cluster: &CephCluster) -> impl Iterator<Item = Finding> {
         let patch =
             serde_json::json!({"spec": {"resources": {daemon: {"limits": {"memory": format!("{minimum}Mi")}}}}});
         let remedy = Remedy::guided(say!(
-            "raise spec.resources.{}.limits.memory; Rook then restarts these daemons one by one",
+            "raise spec.resources.{}.limits.memory; Rook then restarts these daemons one at a time",
             daemon
         ))
         .step(Command::disrupts(format!(
@@ -363,11 +363,11 @@ fn small_default(set: &DaemonSet) -> Option<Finding> {
     let object = ObjectRef::of::<DaemonSet>(&set.metadata);
     let (ns, name) = (&set.metadata.namespace, &set.metadata.name);
     let summary = say!(
-        "memory limit of DaemonSet {} is Multus' default of {}, which a burst of pods after a boot can exceed",
+        "memory limit of DaemonSet {} is the Multus default of {}, which a burst of pods after a boot can exceed",
         name,
         limit
     );
-    let remedy = Remedy::advice(say!("raise it in advance: 256Mi or more"))
+    let remedy = Remedy::advice(say!("raise it proactively: 256Mi or more"))
         .step(Command::disrupts(format!("kubectl -n {ns} edit daemonset {name}")));
     let evidence = Evidence::field(&object, "spec.template.spec.containers[].resources.limits.memory", &limit);
     Some(Finding::info(object, summary, remedy).evidence([evidence]))

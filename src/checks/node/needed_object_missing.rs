@@ -16,22 +16,22 @@ use crate::shell::{Command, quoted};
 
 check! {
     /// # What it looks at
-    /// Rook's pods that have waited for two minutes without a container that runs, and what the scheduler, the kubelet
-    /// and the container statuses say is not found: a ConfigMap, a Secret, a claim. Secrets are never read; these words
-    /// tell that one is missing. The drivers' configuration is CSI009's, the keys of encrypted OSDs are OSD016's, and
-    /// the certificates of gateways are CEPH019's.
+    /// Rook pods that have waited for two minutes without a running container, and what the scheduler, the kubelet and
+    /// the container statuses report as not found: a ConfigMap, a Secret, a PVC. Secrets are never read; these messages
+    /// show that one is missing. The drivers' configuration is covered by CSI009, the keys of encrypted OSDs by OSD016,
+    /// and gateway certificates by CEPH019.
     ///
     /// # Why it matters
-    /// A pod waits for ever for an object that it names. Pods that run go on without it, so what somebody deleted is
-    /// often missed only at the next restart, on node after node.
+    /// A pod waits forever for an object that it references. Running pods keep working without it, so a deleted object
+    /// is often noticed only at the next restart, on node after node.
     ///
     /// # Confirm by hand
-    /// `kubectl -n <ns> describe pod <pod>`: the events at its end; then `kubectl -n <ns> get configmaps,secrets,pvc`.
+    /// `kubectl -n <ns> describe pod <pod>`: the events at the end; then `kubectl -n <ns> get configmaps,secrets,pvc`.
     ///
     /// # Fix
-    /// The operator recreates what it made when it starts, but for two objects that tell it which cluster it has:
-    /// the Secret `rook-ceph-mon` and the ConfigMap `rook-ceph-mon-endpoints`. Without them it may begin a new cluster,
-    /// so the operator is stopped first, and they are restored.
+    /// The operator recreates its own objects at startup, except for two that identify its cluster: the Secret
+    /// `rook-ceph-mon` and the ConfigMap `rook-ceph-mon-endpoints`. Without them it may start a new cluster, so stop
+    /// the operator first, then restore them.
     ///
     /// # References
     /// Kubernetes: Concepts, Configuration, "ConfigMaps" and "Secrets". Rook: Troubleshooting/disaster-recovery.
@@ -124,7 +124,7 @@ fn is_there(facts: &Facts<'_>, object: &ObjectRef) -> Result<bool, Gap> {
 fn made_again(object: &ObjectRef) -> Remedy {
     let (ns, name) = (&object.namespace, quoted(&object.name));
     let remedy = Remedy::guided(say!(
-        "create {} again, or correct the name that the pods use for it; the pods then go on by themselves",
+        "recreate {}, or fix the name that the pods reference; the pods then continue automatically",
         object
     ))
     .step(Command::changes(format!("kubectl -n {ns} apply -f <file>")).when("from its manifest or a backup"));
@@ -145,8 +145,8 @@ fn finding(facts: &Facts<'_>, object: &ObjectRef, waiting: &[Waiting<'_>]) -> Re
     }
     let names = listed(waiting.iter().take(6).map(|it| it.pod.stable_name()));
     let summary = match waiting.len() {
-        1 => say!("{} does not exist, and a pod waits for it: {}", object, names),
-        count => say!("{} does not exist, and {} pods wait for it: {}", object, count, names),
+        1 => say!("{} does not exist, and a pod is waiting for it: {}", object, names),
+        count => say!("{} does not exist, and {} pods are waiting for it: {}", object, count, names),
     };
     let remedy = match cure_for_missing(facts, object)? {
         Some(known) => known,

@@ -12,24 +12,24 @@ use crate::state::State;
 
 check! {
     /// # What it looks at
-    /// `ceph time-sync-status`, where the leader of the monitors compares its clock with the others', the health
-    /// code MON_CLOCK_SKEW (muted, it is only mentioned), and the Leases in kube-node-lease, which each kubelet renews with its own clock: against this run's clock and
-    /// against the majority of nodes.
+    /// `ceph time-sync-status`, in which the leader monitor compares its clock with the others', the health code
+    /// MON_CLOCK_SKEW (informational only if muted), and the Leases in kube-node-lease, which each kubelet renews using
+    /// its own clock: compared with this run's clock and with the majority of nodes.
     ///
     /// # Why it matters
-    /// Ceph warns above 0.05 s (`mon_clock_drift_allowed`). Near the lease of 5 s monitors lose their elections
-    /// and the quorum flaps; far beyond, cephx tickets and certificates are judged expired or not yet valid. The
-    /// leader's own row is always 0: when all others are off alike, it is the leader's clock that is wrong. A
-    /// skew that is no larger than the latency beside it speaks of the network. On a new cluster monitors that cannot keep
-    /// a quorum hold the operator: no mgr and no OSD is made.
+    /// Ceph warns above 0.05 s (`mon_clock_drift_allowed`). As the skew nears the 5 s lease, monitors lose their
+    /// elections and the quorum flaps; far beyond that, cephx tickets and certificates are treated as expired or not
+    /// yet valid. The leader's own row is always 0: if all the others are off by the same amount, it is the leader's
+    /// clock that is wrong. A skew no larger than the latency shown next to it points to the network. On a new cluster,
+    /// monitors that cannot keep a quorum block the operator: no mgr or OSD is created.
     ///
     /// # Confirm by hand
     /// `ceph time-sync-status`, `kubectl -n kube-node-lease get leases -o custom-columns=NODE:.metadata.name,
     /// RENEWED:.spec.renewTime`, and `chronyc tracking` on the node.
     ///
     /// # Fix
-    /// Repair the time source on that node and step its clock. The warning goes within 30 s, a new one takes up
-    /// to five minutes. Do not raise `mon_clock_drift_allowed`.
+    /// Fix the time source on that node and step its clock. The warning clears within 30 s; a new one takes up to five
+    /// minutes to appear. Do not raise `mon_clock_drift_allowed`.
     ///
     /// # References
     /// Ceph: rados/configuration/mon-config-ref, "Clock"; rados/operations/health-checks, MON_CLOCK_SKEW;
@@ -94,7 +94,7 @@ fn of_mons(facts: &Facts<'_>, told: &Told<'_>, offsets: &BTreeMap<String, f64>) 
     let seen = |mon: &str| wrong.iter().any(|wrong| wrong.mon == mon || wrong.proof.iter().any(|(it, _)| *it == mon));
     let details = raised.into_iter().flat_map(|code| code.details()).filter_map(|text| Some((text, said_of(text)?)));
     let more = details.filter(|(_, (mon, _))| !seen(mon)).map(|(text, (mon, skew))| {
-        let summary = say!("clock of {} is {} s off, as Ceph says", host_of(told, mon), format!("{skew:.2}"));
+        let summary = say!("clock on {} is off by {} s, according to Ceph", host_of(told, mon), format!("{skew:.2}"));
         let said = Evidence::ceph("health detail", format!("MON_CLOCK_SKEW: {text}"));
         placed(facts, told, mon, summary, severity(skew, muted)).evidence([said])
     });
@@ -113,15 +113,15 @@ fn mon_finding(
     let amount = if wrong.skew > 0.0 { say!("{} s fast", amount) } else { say!("{} s slow", amount) };
     let summary = if wrong.latency >= wrong.skew.abs() / 2.0 {
         say!(
-            "clock of {} seems {}, but the latency to it is {} s: look at the network between the monitors first",
+            "clock on {} appears {}, but the latency to it is {} s: check the network between the monitors first",
             host,
             amount,
             wrong.latency
         )
     } else if wrong.is_leader {
-        say!("clock of {} is {}: all other monitors differ from this leader alike", host, amount)
+        say!("clock on {} is {}: all other monitors differ from this leader by the same amount", host, amount)
     } else {
-        say!("clock of {} is {}", host, amount)
+        say!("clock on {} is {}", host, amount)
     };
     let evidence = wrong.proof.iter().map(|(mon, row)| {
         Evidence::ceph("time-sync-status", format!("mon.{mon}: skew {:.4} s, latency {:.4} s", row.skew, row.latency))
@@ -168,8 +168,8 @@ fn placed(facts: &Facts<'_>, told: &Told<'_>, mon: &str, summary: Text, severity
 fn node_finding(node: &str, offset: f64) -> Finding {
     let seconds = offset.abs().round();
     let summary = match offset > 0.0 {
-        true => say!("clock of node {} is about {} s ahead of the other nodes", node, seconds),
-        false => say!("clock of node {} is about {} s behind the other nodes", node, seconds),
+        true => say!("clock on node {} is about {} s ahead of the other nodes", node, seconds),
+        false => say!("clock on node {} is about {} s behind the other nodes", node, seconds),
     };
     Finding::warning(ObjectRef::node(node), summary, remedy(say!("node {}", node), node))
         .at([Place::node(node)])
@@ -184,7 +184,7 @@ fn lease_evidence(node: &str, offset: f64) -> Evidence {
 
 fn remedy(host: Text, node: &str) -> Remedy {
     Remedy::proved(say!(
-        "repair the time source of {} and step its clock: run the commands on that host; the warning goes within 30 s; do not raise mon_clock_drift_allowed",
+        "fix the time source on {} and step its clock: run the commands on that host; the warning clears within 30 s; do not raise mon_clock_drift_allowed",
         host
     ))
     .step(Command::changes("chronyc makestep").on(node))

@@ -16,21 +16,21 @@ use crate::state::State;
 
 check! {
     /// # What it looks at
-    /// The Ready condition of every node, since when it is not True, and which Ceph daemons the node carries.
+    /// The Ready condition of every node, how long it has not been True, and which Ceph daemons the node hosts.
     ///
     /// # Why it matters
-    /// With `Unknown` the node is off, cut off, or its kubelet is dead; with `False` the kubelet lives and says
-    /// what it lacks. Monitors and OSDs on host paths are bound to their node and come back only with it. Two
-    /// monitors on one lost node can cost the quorum. A node that is only cut off may still run its daemons,
-    /// so nothing may be rebuilt in its place before it is proved to be off.
+    /// With `Unknown` the node is off, cut off, or its kubelet is dead; with `False` the kubelet is alive and reports
+    /// what is missing. Monitors and OSDs on host paths are tied to their node and come back only with it. Two monitors
+    /// on one lost node can cost the quorum. A node that is only cut off may still be running its daemons, so nothing
+    /// may be rebuilt in its place until it is confirmed to be off.
     ///
     /// # Confirm by hand
     /// `kubectl describe node <node>`, then the console of the machine: `systemctl status kubelet`,
     /// `journalctl -u kubelet`.
     ///
     /// # Fix
-    /// Bring the node back: power, network, kubelet. Only if it is lost for good: prove it is off, then replace
-    /// its daemons one after the other by Rook's own procedures.
+    /// Bring the node back: power, network, kubelet. Only if it is lost for good: confirm that it is off, then replace
+    /// its daemons one at a time using Rook's own procedures.
     ///
     /// # References
     /// Kubernetes: Architecture, Nodes, "Node status"; Rook:
@@ -76,7 +76,7 @@ fn with_cgroups(finding: Finding, row: &NodeRow) -> Finding {
     let (major, minor) = NEEDS_CGROUP_V2;
     let remedy = Remedy {
         summary: say!(
-            "if its kubelet was upgraded just now, look at the cgroups of the host first: from Kubernetes {} on it does not start with cgroup v1 (stat -fc %T /sys/fs/cgroup says tmpfs, not cgroup2fs); boot the host with cgroup v2, or set failCgroupV1 to false in the kubelet's configuration for now. Otherwise: {}",
+            "if its kubelet was just upgraded, check the host's cgroups first: as of Kubernetes {} it does not start with cgroup v1 (stat -fc %T /sys/fs/cgroup prints tmpfs, not cgroup2fs); boot the host with cgroup v2, or set failCgroupV1 to false in the kubelet configuration for now. Otherwise: {}",
             format!("{major}.{minor}"),
             finding.remedy.summary
         ),
@@ -109,7 +109,7 @@ pub(super) fn restart_runtime(row: &NodeRow) -> Command {
 fn remedy(row: &NodeRow, ready: Option<&Condition>, is_fenced: bool) -> Remedy {
     let (name, unit) = (&row.name, unit(row));
     let remedy = Remedy::proved(say!(
-        "bring {} back (power, network, kubelet); replace its daemons only once it is proved to be off for good",
+        "bring {} back (power, network, kubelet); replace its daemons only once it is confirmed to be off for good",
         name
     ));
     let restart = Command::disrupts(format!("systemctl restart {unit}")).on(name);
@@ -138,7 +138,7 @@ fn finding(row: &NodeRow, ready: Option<&Condition>, is_fenced: bool, daemons: B
         .collect();
     let summary = match carried.is_empty() {
         true => say!("node {} is not Ready", row.name),
-        false => say!("node {} is not Ready; it carried {}", row.name, carried.join(", ")),
+        false => say!("node {} is not Ready; it was running {}", row.name, carried.join(", ")),
     };
     let severity = if carried.is_empty() { Severity::Warning } else { Severity::Critical };
     let remedy = remedy(row, ready, is_fenced);

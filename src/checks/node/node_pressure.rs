@@ -14,21 +14,21 @@ use crate::shell::Command;
 
 check! {
     /// # What it looks at
-    /// The conditions MemoryPressure, DiskPressure and PIDPressure of the nodes that an event
-    /// `EvictionThresholdMet` of the last hour names (the kubelet repeats it as long as it lasts), or from which a
-    /// pod of Rook was evicted; and those evictions.
+    /// The MemoryPressure, DiskPressure and PIDPressure conditions of nodes that have an `EvictionThresholdMet` event
+    /// from the last hour (the kubelet repeats it as long as the pressure lasts), or from which a Rook pod was evicted;
+    /// and those evictions.
     ///
     /// # Why it matters
-    /// A node under pressure takes no new pods and puts out those that it has, Ceph's among them, in the order of
-    /// their priority and use. Under disk pressure it also deletes images, which must then be pulled again. Rook's own
-    /// priority classes keep its daemons to the last only where the CephCluster sets them.
+    /// A node under pressure accepts no new pods and evicts those that it has, including Ceph's, in order of priority
+    /// and usage. Under disk pressure it also deletes images, which must then be pulled again. Rook's own priority
+    /// classes keep its daemons until last only if the CephCluster sets them.
     ///
     /// # Confirm by hand
     /// `kubectl describe node <node>`, its conditions and events; on the host `df -h /var /var/lib/kubelet
     /// /var/lib/containerd`, `df -i` and `free -m`.
     ///
     /// # Fix
-    /// Free what is short on that node: old logs, unused images, a pod without limits. The data of a monitor below
+    /// Free up what that node is short of: old logs, unused images, a pod without limits. A monitor's data under
     /// `dataDirHostPath` often shares the full disk; nothing in it may be deleted by hand.
     ///
     /// # References
@@ -93,14 +93,14 @@ impl Eater<'_> {
         let (ns, pod) = (&self.event.involved_object.namespace, &self.event.involved_object.name);
         let workload = pod.rsplit_once('-').map_or(pod.as_str(), |(workload, _)| workload);
         let summary = say!(
-            "{}: container {} of {} had written {} GiB into its own file system when it was evicted",
+            "{}: container {} of {} had written {} GiB to its own filesystem when it was evicted",
             finding.summary,
             self.container,
             pod,
             format!("{:.0}", self.bytes / GIB)
         );
         let remedy = Remedy::proved(say!(
-            "delete the pods of {} on the nodes that fill up: this deletes their files. Then stop the growth: switch the workload off if nobody needs it (rook-discover: ROOK_ENABLE_DISCOVERY_DAEMON=false), let it write to a volume, or give it a limit for ephemeral-storage",
+            "delete the pods of {} on the nodes that are filling up: this deletes their files. Then stop the growth: disable the workload if it is not needed (rook-discover: ROOK_ENABLE_DISCOVERY_DAEMON=false), have it write to a volume, or give it an ephemeral-storage limit",
             workload
         ))
         .step(Command::disrupts(format!("kubectl -n {ns} delete pod {pod}")));
@@ -116,14 +116,14 @@ fn finding(name: &str, node: &Node, evicted: &[&PodRow], carries: bool) -> Optio
     let short = listed(known.iter().map(|pressure| pressure.why()));
     let (severity, summary) = match (pressures.is_empty(), evicted.len()) {
         (true, 0) => return None,
-        (true, count) => (Severity::Info, say!("node {} evicted {} pods of Rook, and is well again", name, count)),
-        (false, 0) if carries => (Severity::Warning, say!("node {} is short of {} and takes no new pods", name, short)),
-        (false, 0) => (Severity::Info, say!("node {} is short of {}; no pod of Rook runs there", name, short)),
+        (true, count) => (Severity::Info, say!("node {} evicted {} Rook pods, and is healthy again", name, count)),
+        (false, 0) if carries => (Severity::Warning, say!("node {} is low on {} and accepts no new pods", name, short)),
+        (false, 0) => (Severity::Info, say!("node {} is low on {}; no Rook pod runs there", name, short)),
         (false, count) => {
-            (Severity::Critical, say!("node {} is short of {} and has evicted {} pods of Rook", name, short, count))
+            (Severity::Critical, say!("node {} is low on {} and has evicted {} Rook pods", name, short, count))
         }
     };
-    let fix = known.first().map_or_else(|| say!("delete what is left of the evicted pods"), |pressure| pressure.cure());
+    let fix = known.first().map_or_else(|| say!("delete the leftover evicted pods"), |pressure| pressure.cure());
     let words = [("node".to_owned(), name.to_owned())].into();
     let relief = known.iter().flat_map(|pressure| steps(&pressure.run, &words));
     let mut remedy = Remedy::proved(fix).steps(relief);

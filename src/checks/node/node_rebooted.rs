@@ -11,22 +11,22 @@ use crate::say;
 
 check! {
     /// # What it looks at
-    /// Which nodes booted within the last day. `Rebooted` events live an hour; what lasts is the end of the
-    /// containers of host-network pods: exit code 255, reason `Unknown`, one time for all of them.
+    /// Which nodes booted within the last day. `Rebooted` events are kept for an hour; what lasts is the termination
+    /// state of containers in host-network pods: exit code 255, reason `Unknown`, and the same time for all of them.
     ///
     /// # Why it matters
-    /// A boot is context for much of what else is seen: restarts, networks that came up in the wrong order,
-    /// mounts that hang. When every node booted at once (a power cut) and the monitors have no quorum yet, the
-    /// cold start itself is the cause, for about ten minutes: mons come first, then mgr, OSDs, placement groups,
-    /// MDS, and consumers last. `status.ceph.health` of the CephCluster is then from before the cut.
+    /// A reboot is context for many other symptoms: restarts, networks that came up in the wrong order, hung mounts.
+    /// When every node booted at once (a power outage) and the monitors have no quorum yet, the cold start itself is
+    /// the cause, for about ten minutes: mons come first, then mgr, OSDs, placement groups, MDS, and consumers last.
+    /// The CephCluster's `status.ceph.health` then predates the outage.
     ///
     /// # Confirm by hand
     /// `kubectl get events -A --field-selector reason=Rebooted`, `kubectl get node <node> -o
     /// jsonpath='{.status.nodeInfo.bootID}'`, and `uptime -s` on the node.
     ///
     /// # Fix
-    /// None. During a cold start wait and look again in two minutes. Do not restore the quorum, delete monitors
-    /// or change the monmap: no monitor is lost.
+    /// None. During a cold start, wait and check again in two minutes. Do not restore the quorum, delete monitors or
+    /// change the monmap: no monitor is lost.
     ///
     /// # References
     /// Kubernetes: kubelet, event `Rebooted`; Rook: Troubleshooting/ceph-common-issues, "Monitors are the only
@@ -84,7 +84,7 @@ fn cold_start(boots: &BTreeMap<String, Boot>) -> Finding {
     let summary =
         say!("every node has just booted ({}) and the monitors have no quorum yet: a cold start", names.join(", "));
     let remedy = Remedy::advice(say!(
-        "wait and look again in two minutes: the monitors form the quorum as soon as their nodes' network is up, then mgr, OSDs and MDS follow; do not restore the quorum by hand, delete monitors or change the monmap"
+        "wait and check again in two minutes: the monitors form quorum as soon as their nodes' network is up, then mgr, OSDs and MDS follow; do not restore quorum manually, delete monitors or change the monmap"
     ));
     // What is said of one boot knows less, and lacks the warning.
     let remedy = Remedy { is_proved: true, ..remedy };
@@ -97,7 +97,7 @@ fn cold_start(boots: &BTreeMap<String, Boot>) -> Finding {
 
 fn rebooted(node: &str, boot: &Boot) -> Finding {
     let summary = say!("node {} booted at {}", node, boot.at.strftime("%F %TZ"));
-    let remedy = Remedy::advice(say!("no action needed; if pods on {} hang, look at what the boot left behind", node));
+    let remedy = Remedy::advice(say!("no action needed; if pods on {} hang, check what the boot left behind", node));
     Finding::info(ObjectRef::node(node), summary, remedy)
         .at([Place::node(node)])
         .since(Some(boot.at))

@@ -44,18 +44,18 @@ pub(super) fn held(facts: &Facts<'_>, row: &PodRow, pod: &Pod, words: &str) -> R
     let is_csi = name.ends_with("provisioner") || name.ends_with("ctrlplugin");
     let meanwhile = match (opened.seen.len(), is_csi) {
         (1, true) => {
-            say!("until it is Ready, no volume is created, deleted, resized or attached; mounted volumes keep working")
+            say!("until it is Ready, volumes cannot be created, deleted, resized or attached; mounted volumes keep working")
         }
-        (1, false) => say!("until it is Ready, no pod does its work"),
-        _ => say!("the other pods do the work meanwhile"),
+        (1, false) => say!("until it is Ready, no pod is doing its work"),
+        _ => say!("the other pods handle the work in the meantime"),
     };
     let why = say!(
-        "the old pod {} takes its place on {}, and the update keeps it until the new pod is Ready",
+        "the old pod {} occupies its slot on {}, and the rollout keeps it until the new pod is Ready",
         old.name,
         old.node
     );
     let fix = say!(
-        "scale the old ReplicaSet down, so that the new pod takes the place; {}. For the next update, set the Deployment's strategy to Recreate, or its maxUnavailable to 1",
+        "scale down the old ReplicaSet so that the new pod can take the slot; {}. For the next update, set the Deployment's strategy to Recreate, or its maxUnavailable to 1",
         meanwhile
     );
     let scale = |left: usize| {

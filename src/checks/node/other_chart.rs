@@ -29,7 +29,7 @@ pub(super) fn explain(facts: &Facts<'_>, finding: Finding) -> Result<Finding, Ga
     let Some((tag, chart)) = differing(operator) else { return Ok(finding) };
     let object = ObjectRef::of::<Deployment>(&operator.metadata);
     let summary = say!(
-        "{}: the operator runs the image {}, but the chart {} that installed it has only the service accounts of its own release",
+        "{}: the operator runs image {}, but the chart {} that installed it has only the service accounts for its own version",
         finding.summary,
         tag,
         chart
@@ -37,7 +37,7 @@ pub(super) fn explain(facts: &Facts<'_>, finding: Finding) -> Result<Finding, Ga
     let (ns, name) = (&object.namespace, operator.metadata.annotations.get("meta.helm.sh/release-name"));
     let name = name.map_or("rook-ceph", String::as_str);
     let remedy = Remedy::proved(say!(
-        "Use image and chart of the same release: remove image.tag from the chart's values, or set it to {}, and upgrade the Helm release. Or install the chart of the image's release. The pods then appear by themselves",
+        "Use the same version for image and chart: remove image.tag from the chart values, or set it to {}, and upgrade the Helm release. Or install the chart that matches the image version. The pods then appear automatically",
         chart
     ))
     .step(Command::disrupts(format!("helm -n {ns} upgrade {name} rook-release/rook-ceph --version {chart} --reuse-values --set image.tag={chart}")));

@@ -9,17 +9,17 @@ use crate::say;
 
 check! {
     /// # What it looks at
-    /// Every pod of Rook whose containers fail for more than five minutes and that no other check follows: jobs for keys,
-    /// removals and replacements, the exporter, the discovery of devices, the crash collector.
+    /// Every Rook pod whose containers have been failing for more than five minutes and that no other check covers:
+    /// jobs for keys, removals and replacements, the exporter, device discovery, the crash collector.
     ///
     /// # Why it matters
-    /// Something was asked for and does not happen, though nothing else complains of it.
+    /// Something was requested and is not happening, although nothing else complains about it.
     ///
     /// # Confirm by hand
     /// `kubectl -n <ns> describe pod <pod>`, and `kubectl -n <ns> logs <pod> --previous`.
     ///
     /// # Fix
-    /// By what its status, events and log say.
+    /// Depends on what its status, events and log show.
     ///
     /// # References
     /// Kubernetes: "Debug Pods". Rook: Troubleshooting/ceph-common-issues.
@@ -70,10 +70,10 @@ fn is_forgotten(row: &PodRow) -> bool {
 fn finding(rows: Vec<&PodRow>) -> Option<Finding> {
     let first = rows.first()?;
     let summary = match rows.len() {
-        1 => say!("{} fails: {}", first.name, first.status),
-        count => say!("{} and {} pods like it fail: {}", first.name, count - 1, first.status),
+        1 => say!("{} is failing: {}", first.name, first.status),
+        count => say!("{} and {} similar pods are failing: {}", first.name, count - 1, first.status),
     };
-    let remedy = Remedy::open(say!("repair what is quoted of it; the pod then starts by itself"));
+    let remedy = Remedy::open(say!("fix the quoted error; the pod then starts automatically"));
     let nodes = rows.iter().filter(|row| !row.node.is_empty()).map(|row| Place::node(&row.node));
     let objects = rows.iter().map(|row| ObjectRef::new(kinds::POD, &row.ns, &row.name));
     Some(

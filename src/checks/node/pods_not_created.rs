@@ -15,24 +15,24 @@ use crate::say;
 
 check! {
     /// # What it looks at
-    /// Events `FailedCreate` of the last twenty minutes on Rook's ReplicaSets, DaemonSets and jobs, in the namespaces
-    /// of the cluster and of the operator, where the owner still has fewer pods than it wants.
+    /// `FailedCreate` events from the last twenty minutes on Rook's ReplicaSets, DaemonSets and Jobs, in the cluster's
+    /// and the operator's namespaces, whose owner still has fewer pods than desired.
     ///
     /// # Why it matters
-    /// There is no pod to look at: nothing is Pending, nothing crashes, no log is written. The Deployment just stays
-    /// at 0 of 1. The API server refused the pod, and only an event on its owner, kept for an hour, says why.
+    /// There is no pod to look at: nothing is Pending, nothing crashes, no log is written. The Deployment just stays at
+    /// 0 of 1. The API server rejected the pod, and only an event on its owner, kept for an hour, shows why.
     ///
     /// # Confirm by hand
     /// `kubectl -n <ns> get events --field-selector reason=FailedCreate --sort-by=.lastTimestamp`.
     ///
     /// # Fix
-    /// By reason: let the namespace run privileged pods (Pod Security, SCC), raise the quota, create the
-    /// ServiceAccount or PriorityClass, repair or exempt the namespace from the webhook or policy. The controller
-    /// tries again by itself, within a quarter of an hour.
+    /// Depending on the reason: allow privileged pods in the namespace (Pod Security, SCC), raise the quota, create the
+    /// ServiceAccount or PriorityClass, fix the webhook or policy or exempt the namespace from it. The controller
+    /// retries automatically, within fifteen minutes.
     ///
     /// # References
-    /// Kubernetes: Security, "Pod Security Admission"; Policies, "Resource Quotas". Rook: Getting-Started/ceph-openshift;
-    /// issues 17644 and 18040, on absent ServiceAccounts of CSI.
+    /// Kubernetes: Security, "Pod Security Admission"; Policies, "Resource Quotas". Rook:
+    /// Getting-Started/ceph-openshift; issues 17644 and 18040, on missing CSI ServiceAccounts.
     "NODE013" "pods-not-created" Node,
     needs: [Operators, ClusterEvents, OperatorEvents, Objects],
     breaks: Made,
@@ -113,11 +113,11 @@ fn finding(facts: &Facts<'_>, refused: &[Refused<'_>]) -> Option<Finding> {
     let (first, others) = refused.split_first()?;
     let Refused { event, owner, have, want } = first;
     let failure = Step::PodCreation.failure(&event.message);
-    let why = failure.map_or_else(|| say!("the API server refuses its pods"), |failure| failure.why());
+    let why = failure.map_or_else(|| say!("the API server rejects its pods"), |failure| failure.why());
     let summary = match others.len() {
         0 => say!("{} {} has {} of {} pods: {}", owner.kind, owner.name, have, want, lang::cause(&why)),
         1 => say!(
-            "{} {} has {} of {} pods, and 1 more lacks pods: {}",
+            "{} {} has {} of {} pods, and 1 more is missing pods: {}",
             owner.kind,
             owner.name,
             have,
@@ -126,7 +126,7 @@ fn finding(facts: &Facts<'_>, refused: &[Refused<'_>]) -> Option<Finding> {
         ),
         more => {
             say!(
-                "{} {} has {} of {} pods, and {} more lack pods: {}",
+                "{} {} has {} of {} pods, and {} more are missing pods: {}",
                 owner.kind,
                 owner.name,
                 have,
@@ -137,7 +137,7 @@ fn finding(facts: &Facts<'_>, refused: &[Refused<'_>]) -> Option<Finding> {
         }
     };
     let remedy = failure
-        .map_or_else(|| Remedy::guided(say!("repair what the event names")), |it| cure_of(it, &named_by(facts, owner)));
+        .map_or_else(|| Remedy::guided(say!("fix what the event reports")), |it| cure_of(it, &named_by(facts, owner)));
     let outage = refused.iter().any(Refused::is_outage);
     let severity = if outage { Severity::Critical } else { Severity::Warning };
     let finding = Finding::new(severity, owner.clone(), summary, remedy)

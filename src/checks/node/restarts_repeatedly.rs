@@ -16,22 +16,23 @@ use crate::shell::Command;
 
 check! {
     /// # What it looks at
-    /// Containers of Rook's pods that are Ready now and restart again and again: five times or more, the last run shorter
-    /// than two hours and ended less than two hours ago. Those that were killed for memory are NODE009's.
+    /// Containers of Rook pods that are Ready now but keep restarting: five times or more, with a last run that lasted
+    /// less than two hours and ended less than two hours ago. Those that were OOM-killed are covered by NODE009.
     ///
     /// # Why it matters
-    /// Between two restarts everything looks well, also to Ceph. Clients of an MDS or a gateway lose their connection each
-    /// time, and a monitor or an OSD that restarts makes the others work.
+    /// Between restarts everything looks healthy, even to Ceph. Clients of an MDS or a gateway lose their connection
+    /// each time, and a restarting monitor or OSD creates work for the others.
     ///
     /// # Confirm by hand
     /// `kubectl -n <ns> describe pod <pod>`: `Last State`, and events `Unhealthy` and `Killing`;
     /// `kubectl -n <ns> logs <pod> -c <container> --previous`.
     ///
     /// # Fix
-    /// If the kubelet kills it because its liveness probe fails, give the daemon what it lacks (CPU, a node with less load),
-    /// or switch the probe off: `spec.healthCheck.livenessProbe` of the CephCluster, `spec.metadataServer.livenessProbe` of
-    /// a CephFilesystem. Where all containers of a pod end at once (137) and it has no memory requests, the host kills such
-    /// pods first when its memory runs short: give the daemons requests. Otherwise the log of the run before says why it ended.
+    /// If the kubelet kills it because its liveness probe fails, give the daemon what it lacks (CPU, a node with less
+    /// load), or disable the probe: `spec.healthCheck.livenessProbe` in the CephCluster,
+    /// `spec.metadataServer.livenessProbe` in a CephFilesystem. If all containers of a pod exit at once (137) and it
+    /// has no memory requests, the host kills such pods first when it runs low on memory: set requests for the daemons.
+    /// Otherwise the previous run's log shows why it exited.
     ///
     /// # References
     /// Kubernetes: Concepts, "Liveness, Readiness, and Startup Probes". Rook: CRDs/Cluster/ceph-cluster-crd, "Health settings"; pull request 15424.
@@ -116,22 +117,22 @@ impl<'s> Restless<'s> {
 
     fn remedy(&self, cluster: &Cluster) -> Remedy {
         if self.probe.is_none() {
-            return Remedy::guided(say!("repair what ended its last run, as far as its quoted last words tell"));
+            return Remedy::guided(say!("fix what caused its last exit, going by its last log lines as quoted"));
         }
         let Some((kind, name, path)) = self.switch(cluster) else {
             return Remedy::guided(say!(
-                "raise its CPU limit or lower its node's load, so that it answers in time; or raise timeoutSeconds of the probe"
+                "raise its CPU limit or reduce its node's load, so that it responds in time; or raise the probe's timeoutSeconds"
             ));
         };
         let setting = format!("spec.{}.disabled", path.join("."));
         let remedy = if kind == "cephfilesystem" {
             Remedy::proved(say!(
-                "switch the probe off with {}: it asks the monitors, and fails when they are slow or refuse its key, as they do before Rook 1.17; Ceph itself replaces an MDS that does not answer",
+                "disable the probe with {}: it queries the monitors, and fails when they are slow or reject its key, as they do before Rook 1.17; Ceph itself replaces an unresponsive MDS",
                 setting
             ))
         } else {
             Remedy::guided(say!(
-                "raise its CPU limit or lower its node's load, so that it answers in time; if it is healthy, switch the probe off with {}",
+                "raise its CPU limit or reduce its node's load, so that it responds in time; if it is healthy, disable the probe with {}",
                 setting
             ))
         };
@@ -157,13 +158,13 @@ fn finding(cluster: &Cluster, alike: &[Restless<'_>]) -> Option<Finding> {
     let pods = listed(alike.iter().take(NAMED).map(|it| it.row.name.as_str()));
     let summary = match first.probe {
         Some(_) => say!(
-            "{} restarts again and again ({} times) in {}: the kubelet kills it, as its liveness probe fails",
+            "{} keeps restarting ({} times) in {}: the kubelet kills it, as its liveness probe fails",
             name,
             times,
             pods
         ),
         None => {
-            say!("{} restarts again and again ({} times) in {}: exit status {}", name, times, pods, first.end.exit_code)
+            say!("{} keeps restarting ({} times) in {}: exit status {}", name, times, pods, first.end.exit_code)
         }
     };
     Some(

@@ -31,8 +31,8 @@ pub(super) fn decode(words: &str, any_node: bool) -> Reason {
         Some(failure) => Reason { why: failure.why(), fix: failure.cure(), field: &failure.setting },
         None => {
             let (why, fix) = (
-                say!("the scheduler finds no node"),
-                say!("give the pod a node that has what the scheduler misses, as quoted"),
+                say!("the scheduler finds no suitable node"),
+                say!("give the pod a node that meets the requirements in the quoted scheduler message"),
             );
             Reason { why, fix, field: "" }
         }

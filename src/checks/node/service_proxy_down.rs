@@ -11,20 +11,21 @@ use crate::shell::Command;
 
 check! {
     /// # What it looks at
-    /// The pods of kube-proxy on nodes that are Ready: one that is not Ready for more than two minutes, where pods
-    /// of Rook run. Where Cilium does its work NODE007 looks at Cilium; Kube-OVN has checks of its own.
+    /// The kube-proxy pods on Ready nodes: one that has not been Ready for more than two minutes, on a node that runs
+    /// Rook pods. If Cilium replaces it, NODE007 checks Cilium; Kube-OVN has its own checks.
     ///
     /// # Why it matters
-    /// kube-proxy makes Service addresses reachable from its node. Its rules outlive it, but after a boot there are
-    /// none, and a Service that is new or whose pod moved is not followed: the operator, CSI and clients on that node
-    /// then reach no monitor by its Service address, while pods and nodes look well and pod addresses answer.
+    /// kube-proxy makes Service addresses reachable from its node. Its rules outlive it, but after a reboot there are
+    /// none, and a Service that is new or whose pod moved is not picked up: the operator, CSI and clients on that node
+    /// then cannot reach any monitor at its Service address, while pods and nodes look healthy and pod addresses
+    /// respond.
     ///
     /// # Confirm by hand
     /// `kubectl -n kube-system logs <kube-proxy pod>`, and from a pod on that node
     /// `curl -s --max-time 5 <mon service address>:3300`, which must print `ceph v2`.
     ///
     /// # Fix
-    /// Repair what its log names (kernel modules, its ConfigMap, conntrack limits) and let it start again.
+    /// Fix what its log names (kernel modules, its ConfigMap, conntrack limits) and let it restart.
     ///
     /// # References
     /// Kubernetes: Virtual IPs and Service Proxies; Debug Services, "Is kube-proxy working?".
@@ -66,12 +67,12 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 fn finding(row: &PodRow, pod: &Pod, served: usize) -> Finding {
     let object = ObjectRef::pod(pod);
     let summary = say!(
-        "kube-proxy is not Ready on {}: it does not update Service addresses, such as those of the monitors, for {} pods of Rook there",
+        "kube-proxy is not Ready on {}: it is not updating Service addresses, such as the monitors', for {} Rook pods there",
         row.node,
         served
     );
     let remedy =
-        Remedy::open(say!("repair what keeps it from getting Ready, then delete the pod so that it starts again"))
+        Remedy::open(say!("fix what keeps it from becoming Ready, then delete the pod so that it restarts"))
             .step(Command::disrupts(format!("kubectl -n {} delete pod {}", row.ns, row.name)));
     Finding::warning(object, summary, remedy)
         .at([Place::node(&row.node)])

@@ -60,7 +60,7 @@ pub(super) fn found<'s>(
 fn finding(cluster: &Cluster, node: &str, pods: &[(&PodRow, &Pod)]) -> Option<Finding> {
     let times = pods.iter().flat_map(|(_, pod)| pod.statuses()).map(|status| status.restart_count).max()?;
     let summary = say!(
-        "pods of {} are killed as a whole again and again ({} times, exit status {}): when the node runs short of memory, those without memory requests go first, as {}",
+        "entire pods on {} keep getting killed ({} times, exit status {}): when the node runs low on memory, those without memory requests go first, such as {}",
         node,
         times,
         KILLED,
@@ -68,7 +68,7 @@ fn finding(cluster: &Cluster, node: &str, pods: &[(&PodRow, &Pod)]) -> Option<Fi
     );
     let (ns, name) = (&cluster.ns, &cluster.name);
     let remedy = Remedy::proved(say!(
-        "give the daemons requests and limits of memory in spec.resources of the CephCluster (mon, mgr and osd). The out-of-memory handler of the host, as Talos and systemd have one, then ends others first. Limit or move what fills the memory of {}",
+        "set memory requests and limits for the daemons in spec.resources in the CephCluster (mon, mgr and osd). The host's OOM handler (Talos and systemd each have one) then kills others first. Limit or move whatever is using up the memory on {}",
         node
     ))
     .step(Command::reads("kubectl top pods -A --sort-by=memory"))

@@ -50,7 +50,7 @@ pub(crate) fn on_bound_node(facts: &Facts<'_>, pod: &Pod, message: &str) -> Resu
     let Some(taint) = taints.find(is_custom) else { return Ok(None) };
     let cluster = facts.cluster()?;
     let remedy = Remedy::proved(say!(
-        "remove the taint if it is a leftover; otherwise add a toleration for it to spec.placement of the CephCluster"
+        "remove the taint if it is a leftover; otherwise add a toleration for it to spec.placement in the CephCluster"
     ))
     .step(
         Command::changes(format!("kubectl taint node {host} {}", quoted(&format!("{taint}-"))))

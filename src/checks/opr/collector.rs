@@ -39,7 +39,7 @@ pub(super) fn standstill(facts: &Facts<'_>) -> Result<Option<Standstill>, Gap> {
         None => {
             let error = line.text.rsplit_once("failed to list ").map_or(line.text.as_str(), |(_, error)| error);
             let remedy = Remedy::proved(say!(
-                "bring back what serves this kind, so that it can be listed; if nobody needs it, delete its APIService or CustomResourceDefinition"
+                "restore whatever serves this kind, so that it can be listed; if it is not needed, delete its APIService or CustomResourceDefinition"
             ))
             .step(Command::reads("kubectl get apiservices | grep False"));
             Standstill { why: say!("it cannot list {}", error), remedy, evidence }
@@ -79,9 +79,9 @@ fn conversion(
     let definition = definitions.iter().find(|it| it.spec.group == group && it.spec.names.kind == kind);
     let crd = definition.map_or_else(|| format!("{}.{group}", kind.to_lowercase()), |it| it.metadata.name.clone());
     let served = service(text).map_or_else(String::new, |(name, ns)| format!("{ns}/{name}"));
-    let why = say!("it cannot list {}, whose conversion webhook {} does not answer", crd, served);
+    let why = say!("it cannot list {}, whose conversion webhook {} is not responding", crd, served);
     let remedy = Remedy::proved(say!(
-        "bring the conversion webhook {} back. If it is gone for good, delete the CustomResourceDefinition {} with its objects if nobody needs them; otherwise remove the webhook from it with the last command, which leaves the objects as they are. The deletion then ends by itself; removing the finalizer by hand helps only until the next reconcile",
+        "restore the conversion webhook {}. If it is gone for good, delete CustomResourceDefinition {} and its objects if they are not needed; otherwise remove the webhook from it with the last command, which leaves the objects unchanged. The deletion then completes on its own; removing the finalizer manually helps only until the next reconcile",
         served,
         crd
     ))

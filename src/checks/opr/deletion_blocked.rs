@@ -15,29 +15,29 @@ use crate::state::State;
 
 check! {
     /// # What it looks at
-    /// A CephCluster that has a deletionTimestamp for ten minutes, with its condition DeletionIsBlocked and its
-    /// finalizers; and pools, filesystems and object stores that are being deleted while the operator's events say
-    /// that they `will not be deleted until all dependents are removed`. And an object that the operator says it cannot
-    /// delete, with its finalizer and whoever has to take that off: the garbage collector of Kubernetes, for one, stands
-    /// still while one kind cannot be listed. And whether the definition of the CephCluster itself is in deletion.
+    /// A CephCluster that has had a deletionTimestamp for ten minutes, with its DeletionIsBlocked condition and its
+    /// finalizers; and pools, filesystems and object stores that are being deleted while the operator's events report
+    /// that they `will not be deleted until all dependents are removed`. Also an object that the operator reports it
+    /// cannot delete, with its finalizer and what has to remove it: the Kubernetes garbage collector, for example,
+    /// stalls while any one kind cannot be listed. And whether the CephCluster CRD itself is being deleted.
     ///
     /// # Why it matters
-    /// A resource in deletion is not reconciled any more: no monitor of a CephCluster fails over, and no change
-    /// is taken. A deletion cannot be taken back: once the dependents are gone, Rook removes the daemons. If it
-    /// was a mistake, the block is what still protects the data.
+    /// A resource that is being deleted is no longer reconciled: no monitor of a CephCluster fails over, and no change
+    /// is applied. A deletion cannot be undone: once the dependents are gone, Rook removes the daemons. If it was a
+    /// mistake, the block is what still protects the data.
     ///
     /// # Confirm by hand
     /// `kubectl -n <ns> get cephcluster -o jsonpath='{..status.conditions}'` and
     /// `kubectl -n <ns> get cephblockpool,cephfilesystem,cephobjectstore,cephclient`.
     ///
     /// # Fix
-    /// If it was meant: delete the dependents that are named, after the volumes and buckets in them. If it was a
-    /// mistake: touch nothing, and follow Rook's steps to restore resources after a deletion. Taking finalizers off by
-    /// hand loses the cluster's Secrets and Services with their owner. `rook.io/force-deletion=true` on a
-    /// CephBlockPool, CephBlockPoolRadosNamespace or CephFilesystemSubVolumeGroup makes Rook destroy what is in it when
-    /// it is deleted. A namespace that stays Terminating after its CephCluster is gone waits for the finalizer
-    /// `ceph.rook.io/disaster-protection` of ConfigMap `rook-ceph-mon-endpoints` and Secret `rook-ceph-mon`: they hold
-    /// what a restore needs, so the finalizer goes only once nobody wants the cluster back.
+    /// If it was intended: delete the listed dependents, after the volumes and buckets in them. If it was a mistake:
+    /// touch nothing, and follow Rook's steps to restore resources after a deletion. Removing finalizers by hand
+    /// deletes the cluster's Secrets and Services along with their owner. `rook.io/force-deletion=true` on a
+    /// CephBlockPool, CephBlockPoolRadosNamespace or CephFilesystemSubVolumeGroup makes Rook destroy its contents when
+    /// it is deleted. A namespace that stays Terminating after its CephCluster is gone is waiting for the finalizer
+    /// `ceph.rook.io/disaster-protection` on ConfigMap `rook-ceph-mon-endpoints` and Secret `rook-ceph-mon`: they hold
+    /// what a restore needs, so remove the finalizer only once nobody wants the cluster back.
     ///
     /// # References
     /// Rook: Troubleshooting/disaster-recovery, "Restoring CRDs After Deletion"; Storage-Configuration/ceph-teardown;
@@ -113,7 +113,7 @@ fn cluster_finding(facts: &Facts<'_>, cluster: &CephCluster, said: Option<Said<'
         (None, None) => {
             let left = meta.finalizers.join(", ");
             let evidence = Evidence::field(&object, "metadata.finalizers", &left);
-            (say!("its finalizers are left ({}), and the operator does not say why", left), evidence)
+            (say!("its finalizers remain ({}), and the operator does not report why", left), evidence)
         }
     };
     Some(finding(facts, object, meta, why, evidence))
@@ -129,11 +129,11 @@ fn definition_leaves(facts: &Facts<'_>, cluster: &CephCluster) -> Result<Option<
     let Some(since) = definition.metadata.deletion_timestamp else { return Ok(None) };
     let (ns, age) = (&cluster.metadata.namespace, ago(facts, since));
     let summary = say!(
-        "Rook's CustomResourceDefinitions have been in deletion for {}, and with them the CephCluster and every other resource of Rook; data and daemons are still intact",
+        "Rook's CustomResourceDefinitions have been terminating for {}, and with them the CephCluster and every other Rook resource; data and daemons are still intact",
         age
     );
     let remedy = Remedy::proved(say!(
-        "delete nothing that the deletion waits for: that would destroy the data. Restore the resources with `kubectl rook-ceph restore-deleted` (plugin rook-ceph), or by Rook's disaster recovery guide, \"Restoring CRDs After Deletion\": stop the operator, save the resources, remove their finalizers, apply the CRDs and the resources again. With Helm, first set crds.enabled=true in the operator's chart, which deleted the CRDs"
+        "do not delete anything that the deletion is waiting for: that would destroy the data. Restore the resources with `kubectl rook-ceph restore-deleted` (rook-ceph plugin), or follow Rook's disaster recovery guide, \"Restoring CRDs After Deletion\": stop the operator, back up the resources, remove their finalizers, and reapply the CRDs and the resources. With Helm, first set crds.enabled=true in the operator chart, which deleted the CRDs"
     ))
     .step(Command::disrupts(format!("kubectl rook-ceph -n {ns} restore-deleted cephclusters")));
     let object = ObjectRef::of::<Definition>(&definition.metadata);
@@ -144,7 +144,7 @@ fn definition_leaves(facts: &Facts<'_>, cluster: &CephCluster) -> Result<Option<
 /// `CephBlockPool: [rbd], CephFilesystem: [cephfs]`, as the operator lists them.
 fn dependents(message: &str) -> Text {
     let listed = message.split_once(BLOCKED).map_or("", |(_, rest)| rest.trim_start_matches([':', ' ']));
-    if listed.is_empty() { say!("it waits for its dependents") } else { say!("it waits for {}", listed) }
+    if listed.is_empty() { say!("it is waiting for its dependents") } else { say!("it is waiting for {}", listed) }
 }
 
 fn finding(facts: &Facts<'_>, object: ObjectRef, meta: &Meta, why: Text, evidence: Evidence) -> Finding {
@@ -154,8 +154,8 @@ fn finding(facts: &Facts<'_>, object: ObjectRef, meta: &Meta, why: Text, evidenc
     let home = facts.cluster().map_or(ns, |cluster| &cluster.operator_ns);
     let restore =
         format!("kubectl rook-ceph --operator-namespace {home} -n {ns} restore-deleted {kind}s {}", object.name);
-    let summary = say!("{} {} has been in deletion for {}: {}", object.kind, object.name, age, cause(&why));
-    let remedy = Remedy::proved(say!("if the deletion was meant, delete what it waits for (volumes and buckets first: this destroys data); if it was a mistake, touch nothing and follow Rook's \"Restoring CRDs After Deletion\""))
+    let summary = say!("{} {} has been terminating for {}: {}", object.kind, object.name, age, cause(&why));
+    let remedy = Remedy::proved(say!("if the deletion was intended, delete what it is waiting for (volumes and buckets first: this destroys data); if it was a mistake, touch nothing and follow Rook's \"Restoring CRDs After Deletion\""))
         .step(Command::disrupts(restore).when("if it was a mistake, with the plugin rook-ceph"));
     let stamp =
         Evidence::field(&object, "metadata.deletionTimestamp", since.map_or_else(String::new, |at| at.to_string()));

@@ -15,23 +15,23 @@ use crate::state::State;
 check! {
     /// # What it looks at
     /// The pod of the job `rook-ceph-detect-version`, and of `rook-ceph-csi-detect-version`, if it is older than three
-    /// minutes and not done: no node takes it, its image is not pulled, it has no sandbox, its container fails, or it
-    /// runs and delivers nothing. And the ConfigMap of that name, if it is stuck in deletion while the CephCluster
-    /// stands at `Detecting Ceph version`.
+    /// minutes and has not completed: it cannot be scheduled, its image is not pulled, it has no sandbox, its container
+    /// fails, or it runs and returns nothing. Also the ConfigMap of that name, if it is stuck in deletion while the
+    /// CephCluster is at `Detecting Ceph version`.
     ///
     /// # Why it matters
-    /// It is the first step of every reconcile of the CephCluster. Until the job has written what `ceph --version`
-    /// says in the image, no change is taken, no upgrade begins, and in a new cluster nothing at all is made. The
-    /// operator waits fifteen minutes for it, then starts again. Without the answer of the second job Rook deploys no CSI
-    /// driver, so no volume can be made or mounted.
+    /// It is the first step of every CephCluster reconcile. Until the job has written the output of `ceph --version`
+    /// from the image, no change is applied, no upgrade begins, and in a new cluster nothing at all is created. The
+    /// operator waits fifteen minutes for it, then starts over. Without the second job's result Rook deploys no CSI
+    /// driver, so no volume can be created or mounted.
     ///
     /// # Confirm by hand
     /// `kubectl -n <ns> describe pod -l app=rook-ceph-detect-version` and
     /// `kubectl -n <ns> logs job/rook-ceph-detect-version`.
     ///
     /// # Fix
-    /// Repair the reason: the image's name or registry, the placement of the monitors (the job has the same), the
-    /// network of its node. Then delete the job; the operator makes a new one.
+    /// Fix the cause: the image name or registry, the monitors' placement (the job uses the same), its node's network.
+    /// Then delete the job; the operator creates a new one.
     ///
     /// # References
     /// Rook: pkg/operator/ceph/controller/version.go and pkg/operator/k8sutil/cmdreporter;
@@ -85,14 +85,14 @@ fn finding(facts: &Facts<'_>, job: &str, pod: &Pod) -> Finding {
     let age = since.map_or_else(String::new, |at| ago(facts, at));
     let summary = if job == CSI_JOB {
         say!(
-            "Rook deploys no CSI driver: the job that asks the CSI image for its version is not done after {}: {}",
+            "Rook is not deploying any CSI driver: the job that detects the CSI image version has not finished after {}: {}",
             age,
             cause(&why)
         )
     } else {
-        say!("the job that asks the image for its Ceph version is not done after {}: {}", age, cause(&why))
+        say!("the job that detects the image's Ceph version has not finished after {}: {}", age, cause(&why))
     };
-    let remedy = Remedy::open(say!("repair the reason; then delete the job, and the operator makes a new one"))
+    let remedy = Remedy::open(say!("fix the cause; then delete the job, and the operator creates a new one"))
         .step(Command::changes(format!("kubectl -n {ns} delete job {job}")));
     let node = Some(&pod.spec.node_name).filter(|node| !node.is_empty()).map(Place::node);
     Finding::warning(ObjectRef::new(kinds::JOB, ns, job), summary, remedy)
@@ -106,25 +106,25 @@ fn finding(facts: &Facts<'_>, job: &str, pod: &Pod) -> Finding {
 fn reason(pod: &Pod) -> (Text, Evidence) {
     let object = ObjectRef::pod(pod);
     if let Some(words) = unschedulable(pod) {
-        return (say!("no node takes it"), Evidence::field(&object, "status.conditions[PodScheduled]", &words.message));
+        return (say!("it cannot be scheduled"), Evidence::field(&object, "status.conditions[PodScheduled]", &words.message));
     }
     for status in pod.statuses() {
         let waiting = status.state.waiting.as_ref();
         if let Some(waiting) = waiting.filter(|it| it.reason.contains("Image") || it.reason.contains("Pull")) {
             let excerpt = format!("{}: {}", waiting.reason, waiting.message);
-            return (say!("its image is not pulled"), Evidence::field(&object, "state.waiting", excerpt));
+            return (say!("its image has not been pulled"), Evidence::field(&object, "state.waiting", excerpt));
         }
         if let Some(end) = status.terminated().filter(|end| end.exit_code != 0) {
             let excerpt = format!("exit code {}, {} {}", end.exit_code, end.reason, end.message);
             let field = format!("last state of container {}", status.name);
-            return (say!("its container fails"), Evidence::field(&object, field, excerpt.trim_end()));
+            return (say!("its container is failing"), Evidence::field(&object, field, excerpt.trim_end()));
         }
     }
     if pod.has_sandbox() {
         let excerpt = format!("{}, with its sandbox up", pod.status.phase);
-        return (say!("it runs and delivers nothing"), Evidence::field(&object, "status.phase", excerpt));
+        return (say!("it is running but returns no result"), Evidence::field(&object, "status.phase", excerpt));
     }
-    (say!("it has no sandbox: the network of its node"), Evidence::field(&object, "status.phase", &pod.status.phase))
+    (say!("it has no sandbox: a network problem on its node"), Evidence::field(&object, "status.phase", &pod.status.phase))
 }
 
 /// The operator deletes the answer of the time before and waits until it is gone.
@@ -132,8 +132,8 @@ fn undeleted(facts: &Facts<'_>, map: &ConfigMap) -> Finding {
     let object = ObjectRef::of::<ConfigMap>(&map.metadata);
     let since = map.metadata.deletion_timestamp;
     let age = since.map_or_else(String::new, |at| ago(facts, at));
-    let summary = say!("the operator waits for the deletion of ConfigMap {}, which has taken {}", JOB, age);
-    let remedy = Remedy::guided(say!("bring back the controller of the quoted finalizer, or take the finalizer away: the ConfigMap only holds the answer of an earlier job"))
+    let summary = say!("the operator is waiting for the deletion of ConfigMap {}, which has taken {}", JOB, age);
+    let remedy = Remedy::guided(say!("restore the controller for the quoted finalizer, or remove the finalizer: the ConfigMap only holds the result of an earlier job"))
         .step(Command::changes(format!(r#"kubectl -n {} patch configmap {JOB} --type json -p '[{{"op":"remove","path":"/metadata/finalizers"}}]'"#, map.metadata.namespace)).when("if that controller is gone"));
     let evidence = Evidence::field(&object, "metadata.finalizers", map.metadata.finalizers.join(", ")).at(since);
     Finding::warning(object, summary, remedy).since(since).evidence([evidence])

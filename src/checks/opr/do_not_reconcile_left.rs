@@ -13,26 +13,27 @@ use crate::state::State;
 
 check! {
     /// # What it looks at
-    /// The label `ceph.rook.io/do-not-reconcile` on Deployments of daemons and on the CephCluster itself, where no
-    /// maintenance gives a reason for it: neither a `*-maintenance` Deployment, nor zero replicas, nor the
-    /// replacement of an OSD that Rook does itself (annotations `osd.rook.io/replace*`). The presence of the
-    /// label counts, not its value; managedFields say who set it and when. In the first hour it is only mentioned. Also
-    /// `spec.cleanupPolicy.confirmation` of a CephCluster that nobody deletes.
+    /// The label `ceph.rook.io/do-not-reconcile` on daemon Deployments and on the CephCluster itself, when no
+    /// maintenance explains it: neither a `*-maintenance` Deployment, nor zero replicas, nor an OSD replacement that
+    /// Rook performs itself (annotations `osd.rook.io/replace*`). The presence of the label counts, not its value;
+    /// managedFields show who set it and when. In the first hour it is informational only. Also
+    /// `spec.cleanupPolicy.confirmation` on a CephCluster that is not being deleted.
     ///
     /// # Why it matters
-    /// The operator leaves such a Deployment alone: it misses every upgrade and every change of settings. On one
-    /// monitor it stops the health check of all monitors, so none fails over. On the CephCluster (Rook 1.18.9, 1.19
-    /// and later) it stops the whole reconcile. So does a confirmed cleanup policy: the operator waits for the cluster to be
-    /// deleted, to wipe its disks then. It is left where a cluster was torn down and made again from the same values.
+    /// The operator leaves such a Deployment alone: it misses every upgrade and every settings change. On one monitor,
+    /// the label stops the health check of all monitors, so none fails over. On the CephCluster (Rook 1.18.9, 1.19 and
+    /// later) it stops the whole reconcile. So does a confirmed cleanup policy: the operator waits for the cluster to
+    /// be deleted so that it can wipe its disks. This gets left behind when a cluster is torn down and recreated from
+    /// the same values.
     ///
     /// # Confirm by hand
     /// `kubectl -n <ns> get deploy,cephcluster -l ceph.rook.io/do-not-reconcile --show-managed-fields -o yaml`.
     ///
     /// # Fix
-    /// Ask why it was set. Then take it away, one daemon at a time with clean PGs between them; the operator
-    /// brings the Deployment up to date. A hand-edited image is put back to the CephCluster's by that.
-    /// `kubectl rookdoctor fix OPR006` takes it away where the image is the CephCluster's and nothing newer runs; for
-    /// the CephCluster itself only where no change of its spec waits. Undo: the label with its old value.
+    /// Ask why it was set. Then remove it, one daemon at a time with clean PGs in between; the operator brings the
+    /// Deployment up to date. That also reverts a hand-edited image to the CephCluster's. `kubectl rookdoctor fix
+    /// OPR006` removes it if the image is the CephCluster's and nothing newer is running; for the CephCluster itself,
+    /// only if no change to its spec is pending. Undo: restore the label with its old value.
     ///
     /// # References
     /// Rook: Troubleshooting/ceph-common-issues and the kubectl plugin's `maintenance`; rook pull request 16874. Pages
@@ -77,7 +78,7 @@ fn on_deployment(facts: &Facts<'_>, deployment: &Deployment, cluster: &CephClust
     let used = image_of(deployment);
     let differs = !image.is_empty() && used != image;
     let summary = say!(
-        "the operator ignores {} ({} {}), though no maintenance is going on: {}",
+        "the operator ignores {} ({} {}), though no maintenance is in progress: {}",
         meta.name,
         DO_NOT_RECONCILE,
         set_by(facts, meta),
@@ -85,13 +86,13 @@ fn on_deployment(facts: &Facts<'_>, deployment: &Deployment, cluster: &CephClust
     );
     let remedy = if differs {
         say!(
-            "ask why it runs {} and whether {} solves that too; then remove the label, one daemon at a time with clean PGs in between; the operator then updates it to the CephCluster's image",
+            "find out why it runs {} and whether {} also solves that; then remove the label, one daemon at a time with clean PGs in between; the operator then updates it to the CephCluster's image",
             used,
             image
         )
     } else {
         say!(
-            "take the label away, one daemon at a time with clean PGs between them; the operator then updates it to the CephCluster's image"
+            "remove the label, one daemon at a time with clean PGs in between; the operator then updates it to the CephCluster's image"
         )
     };
     let remedy = Remedy::proved(remedy).step(Command::changes(format!(
@@ -125,7 +126,7 @@ pub(crate) fn waits(cluster: &CephCluster) -> Option<Text> {
     let (wanted, found) = (&cluster.spec.ceph_version.image, &cluster.status.version.image);
     if wanted != found {
         return Some(say!(
-            "the CephCluster asks for {} and has {}: the operator will go on to change the version",
+            "the CephCluster requests {} but runs {}: the operator will proceed with the version change",
             wanted,
             found
         ));
@@ -134,11 +135,11 @@ pub(crate) fn waits(cluster: &CephCluster) -> Option<Text> {
     match observed {
         Some(observed) if observed >= wanted => None,
         Some(observed) => Some(say!(
-            "the CephCluster is at generation {} and the operator last took {}: all changes in between will take effect at once",
+            "the CephCluster is at generation {} and the operator last observed {}: all changes in between will take effect at once",
             wanted,
             observed
         )),
-        None => Some(say!("which generation of the CephCluster the operator last took is not known: changes may wait")),
+        None => Some(say!("the CephCluster generation that the operator last observed is unknown: changes may be pending")),
     }
 }
 
@@ -147,12 +148,12 @@ fn on_cluster(facts: &Facts<'_>, cluster: &CephCluster) -> Option<Finding> {
     meta.labels.get(DO_NOT_RECONCILE)?;
     let object = ObjectRef::of::<CephCluster>(meta);
     let summary = say!(
-        "the operator does not reconcile the CephCluster {} ({} {}): no change of its spec takes effect, from Rook 1.18.9 on",
+        "the operator is not reconciling CephCluster {} ({} {}): as of Rook 1.18.9, no change to its spec takes effect",
         meta.name,
         DO_NOT_RECONCILE,
         set_by(facts, meta)
     );
-    let remedy = Remedy::proved(say!("ask why it was set, then take the label away")).step(Command::changes(format!(
+    let remedy = Remedy::proved(say!("find out why it was set, then remove the label")).step(Command::changes(format!(
         "kubectl -n {} label cephcluster {} {DO_NOT_RECONCILE}-",
         meta.namespace, meta.name
     )));
@@ -174,12 +175,12 @@ fn to_be_wiped(cluster: &CephCluster) -> Option<Finding> {
     }
     let object = ObjectRef::of::<CephCluster>(meta);
     let summary = say!(
-        "the operator does no work for the CephCluster {}: its cleanupPolicy is confirmed, so Rook only waits for it to be deleted, and would then wipe its disks",
+        "the operator is not managing CephCluster {}: its cleanupPolicy is confirmed, so Rook is only waiting for it to be deleted, and would then wipe its disks",
         meta.name
     );
     let patch = r#"{"spec":{"cleanupPolicy":{"confirmation":""}}}"#;
     let remedy = Remedy::proved(say!(
-        "Remove spec.cleanupPolicy.confirmation, also from the values or manifest that the CephCluster comes from; the operator then goes on. Do not delete the CephCluster while it is set: that destroys all data"
+        "Remove spec.cleanupPolicy.confirmation, including from the values or manifest that the CephCluster comes from; the operator then resumes. Do not delete the CephCluster while it is set: that destroys all data"
     ))
     .step(Command::changes(format!("kubectl -n {} patch cephcluster {} --type merge -p '{patch}'", meta.namespace, meta.name)));
     let writer = meta.written_by(&["f:spec", "f:cleanupPolicy", "f:confirmation"]);
@@ -207,7 +208,7 @@ fn set_by(facts: &Facts<'_>, meta: &Meta) -> Text {
     match writer(meta).map(|writer| (&writer.manager, writer.time)) {
         Some((who, Some(at))) => say!("set by {} {} ago", who, ago(facts, at)),
         Some((who, None)) => say!("set by {}", who),
-        None => say!("set by someone unknown"),
+        None => say!("set by an unknown user"),
     }
 }
 

@@ -13,21 +13,20 @@ use crate::say;
 
 check! {
     /// # What it looks at
-    /// Errors that the operator's log repeats: the same one four times or more within its last hours, the last of them
-    /// not older than half an hour, and the first older than 90 seconds. Once its retries have stopped, it is over. And
-    /// modules of the mgr that it could not set up, of which it says so once. Errors about a resource that OPR004 names,
-    /// those that say that Ceph is silent, and the
-    /// usual ones of a healthy cluster do not count.
+    /// Errors that repeat in the operator's log: the same one four times or more within the last few hours, the latest
+    /// no older than half an hour, and the first older than 90 seconds. Once the retries have stopped, it counts as
+    /// over. Also mgr modules that it could not configure, which it logs only once. Errors about a resource that OPR004
+    /// names, errors that mean Ceph is not responding, and the usual errors of a healthy cluster do not count.
     ///
     /// # Why it matters
-    /// Much of what the operator does has no resource whose status would tell: a claim of a bucket that should go away, a
-    /// zone that is never made. It tries again for ever, and says so in its log alone.
+    /// Much of what the operator does has no resource whose status would show a failure: an OBC that should go away, a
+    /// zone that is never created. It retries forever, and reports this only in its log.
     ///
     /// # Confirm by hand
     /// `kubectl -n <operator-ns> logs deploy/rook-ceph-operator --since=1h | grep -E ' E \| |^E'`.
     ///
     /// # Fix
-    /// Repair what the end of the error names; the operator tries again by itself.
+    /// Fix what the end of the error names; the operator retries automatically.
     ///
     /// # References
     /// Rook: Troubleshooting/common-issues, "Operator Log"; pkg/operator/ceph/controller.
@@ -88,7 +87,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         times,
         innermost(&knowledge::first_complaints(&last.text))
     );
-    let remedy = Remedy::open(say!("repair what the end of the error names; the operator tries again by itself"));
+    let remedy = Remedy::open(say!("fix what the end of the error reports; the operator retries automatically"));
     let quoted = rows.iter().take(3).filter_map(|row| row.last());
     let finding = Finding::warning(operator_object(facts)?, summary, remedy)
         .since(rows.first().and_then(|row| row.first()).and_then(|line| line.at))

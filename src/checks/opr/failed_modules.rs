@@ -31,12 +31,12 @@ pub(super) fn findings(facts: &Facts<'_>, pod: &PodRow, log: &Log) -> Result<Vec
     let finding = |(module, line): (&str, &LogLine)| {
         let why = innermost(&line.text);
         let summary = say!(
-            "the operator could not set up the mgr module {}, and does not try again by itself: {}",
+            "the operator could not set up mgr module {}, and does not retry on its own: {}",
             module,
             cause(&why)
         );
         let remedy = Remedy::guided(say!(
-            "repair what the error names. If it only took too long, restart the operator: it then sets up the module {} again",
+            "fix the reported error. If it only timed out, restart the operator: it then sets up module {} again",
             module
         ))
         .step(Command::disrupts(format!("kubectl -n {ns} rollout restart deployment {OPERATOR}")));

@@ -6,16 +6,16 @@ use crate::shell::Command;
 
 check! {
     /// # What it looks at
-    /// The event with which a guard tells that a fix of its did not help. Kubernetes keeps events for an hour.
+    /// The event with which a guard reports that one of its fixes did not help. Kubernetes keeps events for an hour.
     ///
     /// # Why it matters
-    /// The guard makes no other fix while that fault is there, and never tries the same again.
+    /// The guard applies no other fix while that fault persists, and never retries the same one.
     ///
     /// # Confirm by hand
     /// `kubectl rookdoctor fix history`, and `kubectl -n <ns> get events --field-selector reason=RookdoctorGuardStopped`.
     ///
     /// # Fix
-    /// Mend the fault that it names by hand; the guard then goes on with others.
+    /// Manually fix the fault that it names; the guard then continues with the others.
     ///
     /// # References
     /// This manual: "Guard".
@@ -32,9 +32,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let told = facts.cluster_events()?.iter().filter(|event| event.reason == STOPPED);
     let Some(last) = told.max_by_key(|event| event.last_seen()) else { return Ok(Answered::passed()) };
     let about = last.message.split(':').next().unwrap_or_default().to_owned();
-    let remedy = Remedy::proved(say!("mend {} by hand; the guard then goes on with others", about))
+    let remedy = Remedy::proved(say!("fix {} manually; the guard then continues with the others", about))
         .step(Command::reads("kubectl rookdoctor fix history"));
-    let summary = say!("the guard stopped: its fix of {} did not help", about);
+    let summary = say!("the guard stopped: its fix for {} did not help", about);
     let finding = Finding::info(ObjectRef::cluster(cluster), summary, remedy).since(last.first_seen());
     Ok(Answered::judged(vec![finding.evidence([Evidence::event(last)])]))
 }

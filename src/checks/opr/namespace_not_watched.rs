@@ -11,22 +11,23 @@ use crate::shell::Command;
 
 check! {
     /// # What it looks at
-    /// Whether any operator looks after the namespace of the CephCluster. One with the setting
-    /// ROOK_CURRENT_NAMESPACE_ONLY = "true" (in the ConfigMap `rook-ceph-operator-config`, which goes before the
-    /// environment; also Rook's default where neither sets it) sees only its own namespace. A cluster whose
-    /// `status.ceph.lastChecked` is minutes old is looked after by somebody, and nothing is reported.
+    /// Whether any operator watches the CephCluster's namespace. One with the setting ROOK_CURRENT_NAMESPACE_ONLY =
+    /// "true" (in the ConfigMap `rook-ceph-operator-config`, which takes precedence over the environment; also Rook's
+    /// default if neither sets it) sees only its own namespace. A cluster whose `status.ceph.lastChecked` is only
+    /// minutes old is being managed by some operator, and nothing is reported.
     ///
     /// # Why it matters
-    /// Nothing happens and nothing says so: the CephCluster has no events and no new status, and the operator is
-    /// healthy. Its log does not name the namespace even once.
+    /// Nothing happens and nothing reports it: the CephCluster has no events and no new status, and the operator is
+    /// healthy. Its log never even mentions the namespace.
     ///
     /// # Confirm by hand
     /// `kubectl -n <operator-ns> get cm rook-ceph-operator-config -o yaml` and
     /// `kubectl -n <operator-ns> set env deploy/rook-ceph-operator --list`, for ROOK_CURRENT_NAMESPACE_ONLY.
     ///
     /// # Fix
-    /// Set it to "false" and give the operator its rights in the cluster's namespace (`common-second-cluster.yaml`,
-    /// or the chart rook-ceph-cluster), or create the CephCluster in the operator's namespace.
+    /// Set it to "false" and give the operator its permissions in the cluster's namespace
+    /// (`common-second-cluster.yaml`, or the rook-ceph-cluster chart), or create the CephCluster in the operator's
+    /// namespace.
     ///
     /// # References
     /// Rook: deploy/examples/operator.yaml; pkg/operator/ceph/operator.go (`namespaceToWatch`);
@@ -61,9 +62,9 @@ fn finding(cluster: &CephCluster, operators: &[Deployment]) -> Finding {
     let object = ObjectRef::of::<CephCluster>(&cluster.metadata);
     let homes: Vec<&str> = operators.iter().map(|operator| operator.metadata.namespace.as_str()).collect();
     let ns = &cluster.metadata.namespace;
-    let summary = say!("no operator watches the namespace {}: those in {} watch only their own", ns, homes.join(", "));
+    let summary = say!("no operator watches namespace {}: those in {} watch only their own", ns, homes.join(", "));
     let mut remedy = Remedy::guided(say!(
-        "let one operator watch all namespaces, and give it its rights in {} (common-second-cluster.yaml); or create the CephCluster in the operator's namespace",
+        "have one operator watch all namespaces, and grant it permissions in {} (common-second-cluster.yaml); or create the CephCluster in the operator's namespace",
         ns
     ));
     if let Some(home) = homes.first() {

@@ -13,26 +13,26 @@ use crate::shell::Command;
 
 check! {
     /// # What it looks at
-    /// Whether the operator gets answers from the monitors while their pods run: the pseudo code `error` in
-    /// `status.ceph.details` of the CephCluster, which Rook writes when `ceph status` fails, and in the last ten
-    /// minutes of the operator's log its failing commands (`failed to get mon quorum status`, `monclient(hunting)`,
+    /// Whether the operator gets responses from the monitors while their pods are running: the pseudo health code
+    /// `error` in the CephCluster's `status.ceph.details`, which Rook writes when `ceph status` fails, and failing
+    /// commands in the last ten minutes of the operator's log (`failed to get mon quorum status`, `monclient(hunting)`,
     /// `exec timeout waiting for process ceph to return` between two `mons running`), with no success after them.
     ///
     /// # Why it matters
-    /// An operator that cannot ask Ceph deploys nothing, fails no monitor over, and stays in one step for twenty
-    /// minutes before it starts again. `error` is not a code of Ceph's, and its text often blames authentication
-    /// where the truth is a timeout. `RADOS permission denied` is the exception: monitors answer and refuse the key,
-    /// as they do when `spec.security.cephx.allowedCiphers` is only `aes256k` and a daemon's key is of the type aes.
+    /// An operator that cannot query Ceph deploys nothing, fails over no monitor, and stays in one step for twenty
+    /// minutes before it starts over. `error` is not a Ceph health code, and its text often blames authentication when
+    /// the real cause is a timeout. `RADOS permission denied` is the exception: the monitors respond and reject the
+    /// key, as they do when `spec.security.cephx.allowedCiphers` is only `aes256k` and a daemon's key is of type aes.
     ///
     /// # Confirm by hand
     /// `kubectl -n <operator-ns> exec deploy/rook-ceph-operator -- curl -s --max-time 5 <mon service address>:3300`
     /// must print `ceph v2`.
     ///
     /// # Fix
-    /// With a quorum lost, that is the thing to repair. With a quorum, the path from the operator's node to the
-    /// monitors' addresses is broken: the pod network, a NetworkPolicy, the Service proxy or a default route in a
-    /// storage network. With a key that is refused: allow both ciphers again, with `daemon.keyType: aes` until the
-    /// monitors run with `--mon-auth-emergency-allowed-ciphers` and the operator goes on, then take `keyType` back.
+    /// If quorum is lost, fix that. With a quorum, the path from the operator's node to the monitors' addresses is
+    /// broken: the pod network, a NetworkPolicy, the Service proxy or a default route in a storage network. If a key is
+    /// rejected: allow both ciphers again, with `daemon.keyType: aes` until the monitors run with
+    /// `--mon-auth-emergency-allowed-ciphers` and the operator continues, then revert `keyType`.
     ///
     /// # References
     /// Rook: Troubleshooting/ceph-common-issues, "Operator fails to reach mons"; pkg/operator/ceph/cluster/cephstatus.go;
@@ -97,8 +97,8 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 fn finding(facts: &Facts<'_>, running: &[&str]) -> Result<Finding, Gap> {
     let object = operator_object(facts)?;
     let names = list(running.iter().copied());
-    let summary = say!("the operator cannot reach the monitors, though pods of them run ({})", names);
-    let remedy = Remedy::guided(say!("if the quorum is lost, repair that first. Otherwise ask a monitor's address from the operator's pod: it must answer `ceph v2`. If not, check pod network, NetworkPolicy, Service proxy and routes of the storage network")).step(Command::reads(format!("kubectl -n {} exec deploy/{OPERATOR} -- curl -s -m 3 --output - telnet://<address>:3300", object.namespace)).when("with the address of a monitor"));
+    let summary = say!("the operator cannot reach the monitors, though monitor pods are running ({})", names);
+    let remedy = Remedy::guided(say!("if quorum is lost, fix that first. Otherwise connect to a monitor's address from the operator pod: it must respond with `ceph v2`. If not, check the pod network, NetworkPolicy, Service proxy and storage network routes")).step(Command::reads(format!("kubectl -n {} exec deploy/{OPERATOR} -- curl -s -m 3 --output - telnet://<address>:3300", object.namespace)).when("with the address of a monitor"));
     // Where the pod runs is only for the link to a node's fault.
     let node = operator_pod(facts).settled()?.unwrap_or(None).map(|pod| pod.node.as_str());
     let node = node.filter(|node| !node.is_empty());
@@ -117,8 +117,8 @@ fn refused(object: ObjectRef, cluster: &CephCluster) -> Finding {
             r#"kubectl -n {ns} patch cephcluster {name} --type merge -p '{{"spec":{{"security":{{"cephx":{{{cephx}}}}}}}}}'"#
         )
     };
-    let summary = say!("the monitors answer the operator and refuse its key");
-    let remedy = Remedy::proved(say!("if allowedCiphers of the CephCluster leaves out aes, allow aes and aes256k again with daemon.keyType aes; once every monitor runs with --mon-auth-emergency-allowed-ciphers take keyType back"))
+    let summary = say!("the monitors respond to the operator but reject its key");
+    let remedy = Remedy::proved(say!("if allowedCiphers in the CephCluster omits aes, allow aes and aes256k again with daemon.keyType aes; once every monitor runs with --mon-auth-emergency-allowed-ciphers, unset keyType"))
         .step(Command::disrupts(patch(r#""allowedCiphers":["aes","aes256k"],"daemon":{"keyType":"aes"}"#)).when("if allowedCiphers leaves out aes"))
         .step(Command::disrupts(patch(r#""daemon":{"keyType":null}"#)).when("when every monitor runs with that flag"));
     let own = ObjectRef::of::<CephCluster>(&cluster.metadata);

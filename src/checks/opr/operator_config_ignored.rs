@@ -9,21 +9,21 @@ use crate::shell::{Command, quoted};
 check! {
     /// # What it looks at
     /// Settings that have no effect. The ConfigMap `rook-ceph-operator-config` in the cluster's namespace, while the
-    /// operator, which lives in another, reads only the one in its own. As information: variables of the operator's
-    /// Deployment that the ConfigMap overrides with another value, the settings of CSI that Rook 1.20 does not
-    /// read any more, and a ConfigMap that is absent.
+    /// operator runs in another and reads only the one in its own. Informational: variables in the operator's
+    /// Deployment that the ConfigMap overrides with a different value, CSI settings that Rook 1.20 no longer reads, and
+    /// a missing ConfigMap.
     ///
     /// # Why it matters
-    /// Nothing complains about a setting that nobody reads. The drivers stay off, the tolerations stay away, and the
-    /// fault is looked for where the setting is.
+    /// Nothing complains about a setting that is never read. The drivers stay off, the tolerations are not applied, and
+    /// people look for the fault where the setting is.
     ///
     /// # Confirm by hand
-    /// `kubectl get cm -A --field-selector metadata.name=rook-ceph-operator-config`, and in the operator's log the
-    /// lines of `op-k8sutil`, which say each value and whether it is of the ConfigMap, the environment or the default.
+    /// `kubectl get cm -A --field-selector metadata.name=rook-ceph-operator-config`, and the `op-k8sutil` lines in the
+    /// operator's log, which show each value and whether it comes from the ConfigMap, the environment or the default.
     ///
     /// # Fix
-    /// Move the settings into the ConfigMap in the operator's namespace, and nowhere else. From Rook 1.20 CSI is
-    /// set by the resources OperatorConfig and Driver of the ceph-csi-operator.
+    /// Move the settings into the ConfigMap in the operator's namespace, and nowhere else. From Rook 1.20, CSI is
+    /// configured through the ceph-csi-operator's OperatorConfig and Driver resources.
     ///
     /// # References
     /// Rook: Troubleshooting/ceph-common-issues, "Operator environment variables are ignored"; Upgrade/rook-upgrade for
@@ -70,8 +70,8 @@ fn misplaced(map: &ConfigMap, home: &str) -> Finding {
 fn absent(home: &str) -> Finding {
     let object = ObjectRef::new(kinds::CONFIG_MAP, home, OPERATOR_CONFIG);
     let summary =
-        say!("the ConfigMap {} is absent: only the operator's environment and defaults count", OPERATOR_CONFIG);
-    let remedy = Remedy::advice(say!("create it, even if empty, so that settings have their place"))
+        say!("ConfigMap {} is missing: only the operator's environment and defaults apply", OPERATOR_CONFIG);
+    let remedy = Remedy::advice(say!("create it, even if empty, so that there is a place for settings"))
         .step(Command::changes(format!("kubectl -n {home} create cm {OPERATOR_CONFIG}")));
     let evidence = Evidence::field(&object, "metadata", "no such ConfigMap");
     Finding::info(object, summary, remedy).detail("absent").evidence([evidence])
@@ -91,7 +91,7 @@ fn overridden(map: &ConfigMap, operator: &Deployment) -> Option<Finding> {
     let unset: Vec<String> =
         lost.iter().filter_map(|it| Some(quoted(&format!("{}-", it.split_once('=')?.0)))).collect();
     let object = ObjectRef::of::<Deployment>(&operator.metadata);
-    let summary = say!("the ConfigMap overrides {} variables of the operator's Deployment: {}", lost.len(), first);
+    let summary = say!("the ConfigMap overrides {} variables in the operator's Deployment: {}", lost.len(), first);
     let remedy = Remedy::advice(say!("keep each setting in the ConfigMap only")).step(
         Command::disrupts(format!(
             "kubectl -n {} set env deploy/{OPERATOR} {}",
@@ -114,7 +114,7 @@ fn retired(map: &ConfigMap, operator: &Deployment) -> Option<Finding> {
     let object = ObjectRef::of::<ConfigMap>(&map.metadata);
     let summary = say!("{} leftover CSI settings have had no effect since Rook 1.20: {} and others", keys.len(), first);
     let remedy =
-        Remedy::advice(say!("see that OperatorConfig and Drivers of csi.ceph.io say the same, then delete these keys"));
+        Remedy::advice(say!("check that the csi.ceph.io OperatorConfig and Drivers have the same settings, then delete these keys"));
     let listed = keys.iter().take(12).copied().collect::<Vec<_>>().join(", ");
     let evidence = Evidence::field(&object, "data", listed);
     Some(Finding::info(object, summary, remedy).detail("retired").evidence([evidence]))

@@ -15,21 +15,21 @@ use crate::state::State;
 
 check! {
     /// # What it looks at
-    /// The container of the operator's pod: in CrashLoopBackOff, or ended with an error within the last hour after
-    /// three or more restarts, or after a panic. The log of the container before tells its last words. An end by a
-    /// boot of its node (exit code 255, reason `Unknown`) is not a crash.
+    /// The operator pod's container: in CrashLoopBackOff, or exited with an error within the last hour after three or
+    /// more restarts, or after a panic. The last log lines come from the previous container. A termination caused by a
+    /// node reboot (exit code 255, reason `Unknown`) is not a crash.
     ///
     /// # Why it matters
-    /// Each start begins every reconcile at its first step and forgets how long a monitor has been out, so an
-    /// operator that dies every few minutes never fails a monitor over, though it looks Running in between.
+    /// Each start begins every reconcile from its first step and forgets how long a monitor has been out, so an
+    /// operator that dies every few minutes never fails over a monitor, although it shows as Running in between.
     ///
     /// # Confirm by hand
     /// `kubectl -n <operator-ns> logs deploy/rook-ceph-operator --previous --tail=50` and
     /// `kubectl -n <operator-ns> get pod -l app=rook-ceph-operator -o jsonpath='{..lastState}'`.
     ///
     /// # Fix
-    /// By its last words: more memory, the CRDs and rights of its version, the way to the API server. A panic is a
-    /// fault of Rook's: look for its first lines among Rook's issues, and use the newest patch release.
+    /// Depending on its last log lines: more memory, the CRDs and permissions for its version, the path to the API
+    /// server. A panic is a Rook bug: search Rook's issues for its first lines, and use the latest patch release.
     ///
     /// # References
     /// Rook: Troubleshooting/common-issues, "Troubleshooting Techniques"; Upgrade/rook-upgrade on CRDs and common
@@ -96,18 +96,18 @@ fn finding(
     let (why, remedy, lacks) = if killed {
         let raise = format!("kubectl -n {ns} set resources deployment {OPERATOR} -c {OPERATOR} --limits=memory=1Gi");
         (
-            say!("it is OOMKilled"),
-            Remedy::guided(say!("give it more memory, or no limit"))
+            say!("it was OOMKilled"),
+            Remedy::guided(say!("give it more memory, or remove the limit"))
                 .step(Command::disrupts(raise).when("if its limit is lower")),
             Some(&[State::PodLives][..]),
         )
     } else if let Some(failure) = words.and_then(|line| Step::OperatorStart.failure(&line.text)) {
         (failure.why(), cure_of(failure, &named_by(facts, &object)), failure.lacks.as_deref())
     } else {
-        let why = words.map_or_else(|| say!("its last words are not known"), |line| say!("{}", innermost(&line.text)));
-        (why, Remedy::guided(say!("repair what its last log lines name")), None)
+        let why = words.map_or_else(|| say!("its last log lines are unavailable"), |line| say!("{}", innermost(&line.text)));
+        (why, Remedy::guided(say!("fix what its last log lines report")), None)
     };
-    let summary = say!("the operator crashes ({} restarts): {}", status.restart_count, cause(&why));
+    let summary = say!("the operator is crashing ({} restarts): {}", status.restart_count, cause(&why));
     let excerpt = match end {
         Some(end) => format!("exit code {}, reason {}, {} restarts", end.exit_code, end.reason, status.restart_count),
         None => format!("{}, {} restarts", status.waiting_reason(), status.restart_count),

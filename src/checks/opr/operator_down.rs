@@ -12,13 +12,13 @@ use crate::shell::{Command, quoted};
 
 check! {
     /// # What it looks at
-    /// The Deployment `rook-ceph-operator` in the operator's namespace: absent, scaled to 0 (its managedFields say
-    /// by whom and when), or without a Ready pod for more than two minutes.
+    /// The Deployment `rook-ceph-operator` in the operator's namespace: missing, scaled to 0 (its managedFields show by
+    /// whom and when), or without a Ready pod for more than two minutes.
     ///
     /// # Why it matters
-    /// Ceph serves without the operator, but nothing heals: no monitor fails over, no OSD is replaced, no change
-    /// of a custom resource takes effect, and `status` of every resource is old news. Zero replicas is also the normal
-    /// middle of a restore of quorum, of the removal of an OSD and of planned maintenance.
+    /// Ceph keeps serving without the operator, but nothing heals: no monitor fails over, no OSD is replaced, no change
+    /// to a custom resource takes effect, and the `status` of every resource is stale. Zero replicas is also normal in
+    /// the middle of a quorum restore, an OSD removal or planned maintenance.
     ///
     /// # Confirm by hand
     /// `kubectl -n <operator-ns> get deploy rook-ceph-operator` and
@@ -26,8 +26,7 @@ check! {
     ///
     /// # Fix
     /// Ask whoever scaled it down whether the work is done, then scale it to 1; the tool does not do that, as only they
-    /// know. A pod that is not Ready is told by
-    /// its status, events and the log of the container before.
+    /// know. For a pod that is not Ready, see its status, its events and the previous container's log.
     ///
     /// # References
     /// Rook: Troubleshooting/common-issues; kubectl-rook-ceph: `mons restore-quorum` and `maintenance` scale it to 0.
@@ -60,7 +59,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let ns = &operator.metadata.namespace;
     let summary = say!("the operator has had no Ready pod for {}", since.map_or(String::new(), |at| ago(facts, at)));
     let remedy = Remedy::open(say!(
-        "repair what keeps its pod from getting Ready; until then nothing in the cluster heals or changes"
+        "fix what keeps its pod from becoming Ready; until then nothing in the cluster heals or changes"
     ));
     let conditions = available.map(|it| Evidence::field(&object, "status.conditions[Available]", &it.message));
     let finding = Finding::warning(object, summary, remedy)
@@ -77,10 +76,10 @@ fn absent(facts: &Facts<'_>, object: ObjectRef) -> Result<Finding, Gap> {
         mons.iter().find_map(|mon| mon.metadata.labels.get(LABEL)).map_or("<release>".to_owned(), |it| quoted(it));
     let chart = format!("rook-ceph rook-ceph --repo https://charts.rook.io/release --version {release}");
     let evidence = Evidence::field(&object, "metadata", "no such Deployment");
-    let summary = say!("the namespace {} has no Deployment {}", object.namespace, OPERATOR);
-    let remedy = Remedy::guided(say!("install the operator again in the version that the cluster had (`rook-version` on the daemons' Deployments); the custom resources and the data are untouched"))
+    let summary = say!("namespace {} has no Deployment {}", object.namespace, OPERATOR);
+    let remedy = Remedy::guided(say!("reinstall the operator at the version the cluster had (`rook-version` on the daemons' Deployments); the custom resources and the data are untouched"))
         .step(Command::disrupts(format!("helm -n {} upgrade --install {chart} -f values.yaml", object.namespace)).when("with Helm, and your values"))
-        .step(Command::disrupts("kubectl apply -f common.yaml -f operator.yaml").when(format!("without Helm, with your manifests of {release}")));
+        .step(Command::disrupts("kubectl apply -f common.yaml -f operator.yaml").when(format!("without Helm, with your manifests for {release}")));
     Ok(Finding::warning(object, summary, remedy).evidence([evidence]))
 }
 
@@ -88,7 +87,7 @@ fn scaled_down(facts: &Facts<'_>, scaled: ScaledToZero<'_>, object: ObjectRef) -
     let summary = scaled.attributed(facts, say!("the operator is scaled to 0"));
     let ns = &object.namespace;
     let remedy = Remedy::guided(say!(
-        "ask first whether a restore of quorum, the removal of an OSD or planned maintenance is going on; if not, scale it up. A daemon that is scaled to 0 or replaced by a *-maintenance Deployment is a sign of such work"
+        "first ask whether a quorum restore, an OSD removal or planned maintenance is in progress; if not, scale it up. A daemon that is scaled to 0 or replaced by a *-maintenance Deployment is a sign of such work"
     ));
     let (stopped, scale) = (stopped(facts)?, format!("kubectl -n {ns} scale deploy {OPERATOR} --replicas=1"));
     // An operator that runs again starts these daemons, whatever is being done to their data.

@@ -12,21 +12,22 @@ use crate::shell::Command;
 
 check! {
     /// # What it looks at
-    /// The operator's log of the last twenty minutes: `is forbidden: User "system:serviceaccount:… cannot …`, which
-    /// names the right that its service account lacks, and `no matches for kind "…"` or `the server could not find
-    /// the requested resource` for Rook's own kinds, which names a CRD that is absent or old.
+    /// The last twenty minutes of the operator's log: `is forbidden: User "system:serviceaccount:… cannot …`, which
+    /// names the permission that its service account lacks, and `no matches for kind "…"` or `the server could not find
+    /// the requested resource` for Rook's own kinds, which points to a missing or outdated CRD.
     ///
     /// # Why it matters
-    /// An upgrade of the operator's image alone leaves the CRDs and roles of the version before. The operator then
-    /// fails at the first thing that is new, or does not start its controllers at all.
+    /// Upgrading only the operator's image leaves the previous version's CRDs and roles in place. The operator then
+    /// fails on the first thing that is new, or does not start its controllers at all.
     ///
     /// # Confirm by hand
     /// `kubectl -n <operator-ns> logs deploy/rook-ceph-operator --tail=500 | grep -e forbidden -e 'no matches'`.
     ///
     /// # Fix
-    /// Apply `crds.yaml`, `common.yaml` and, from Rook 1.18 on, `csi-operator.yaml` of exactly the operator's version; with
-    /// Helm upgrade the chart to that version, and from Rook 1.20 on the chart `ceph-csi-drivers` as well. For a cluster in a namespace of its own also `common-second-cluster.yaml`. No
-    /// restart is needed for rights; controllers of new kinds start with the operator.
+    /// Apply `crds.yaml`, `common.yaml` and, from Rook 1.18 on, `csi-operator.yaml` for exactly the operator's version;
+    /// with Helm, upgrade the chart to that version, and from Rook 1.20 on the `ceph-csi-drivers` chart as well. For a
+    /// cluster in its own namespace, also apply `common-second-cluster.yaml`. Permissions need no restart; controllers
+    /// for new kinds start when the operator does.
     ///
     /// # References
     /// Rook: Upgrade/rook-upgrade, "Update common resources and CRDs"; Helm-Charts/operator-chart.
@@ -71,8 +72,8 @@ fn newest<'l>(facts: &Facts<'_>, log: &'l Log, says: impl Fn(&str) -> Option<Tex
 fn refused(text: &str, ours: impl Fn(&str) -> bool) -> Option<Text> {
     let refusal = refusal(text).filter(|refusal| refusal.place.is_none_or(ours))?;
     Some(match refusal.place {
-        Some(ns) => say!("the operator's service account may not {} in {}", refusal.what(), ns),
-        None => say!("the operator's service account may not {} at the cluster scope", refusal.what()),
+        Some(ns) => say!("the operator's service account cannot {} in {}", refusal.what(), ns),
+        None => say!("the operator's service account cannot {} at the cluster scope", refusal.what()),
     })
 }
 
@@ -98,11 +99,11 @@ fn monitoring(cluster: &Cluster, operator: Option<&Deployment>) -> Remedy {
     let version = operator.and_then(Deployment::image_tag).unwrap_or("<the operator's version>");
     let remedy = match operator.and_then(helm_release) {
         Some(release) => Remedy::proved(say!(
-            "set monitoring.enabled=true in the values of the operator's own chart, or switch monitoring off in the CephCluster: it asks for monitoring, and only this value gives the operator the rights for it"
+            "set monitoring.enabled=true in the operator chart's own values, or disable monitoring in the CephCluster: it requests monitoring, and only this value gives the operator the permissions for it"
         ))
         .step(Command::disrupts(format!("{} --set monitoring.enabled=true", rook::upgrade_chart(release, operator_ns, version)))),
         None => Remedy::proved(say!(
-            "apply monitoring/rbac.yaml of the operator's release, or switch monitoring off in the CephCluster: it asks for monitoring, and only that file holds the rights for it"
+            "apply monitoring/rbac.yaml for the operator's version, or disable monitoring in the CephCluster: it requests monitoring, and only that file has the permissions for it"
         ))
         .step(Command::changes(rook::apply_file(rook::MONITORING_RBAC, version, ns, operator_ns))),
     };
@@ -128,14 +129,14 @@ fn remedy(ns: &str, operator_ns: &str, operator: Option<&Deployment>) -> Remedy 
         return remedy
             .step(
                 Command::disrupts(ceph_csi::upgrade_drivers(operator_ns))
-                    .when("if the release ceph-csi-drivers exists"),
+                    .when("if the Helm release ceph-csi-drivers exists"),
             )
             .step(
                 Command::disrupts(ceph_csi::install_drivers(operator_ns, version))
                     .when("if it does not, with the driver names that your StorageClasses use"),
             );
     }
-    let remedy = Remedy::proved(say!("apply the CRDs and common resources of {}, the operator's version", version));
+    let remedy = Remedy::proved(say!("apply the CRDs and common resources for {}, the operator's version", version));
     remedy.steps(rook::apply(version, ns, operator_ns).into_iter().map(Command::changes))
 }
 

@@ -14,21 +14,21 @@ use crate::state::State;
 
 check! {
     /// # What it looks at
-    /// Reconciles of Rook's custom resources that failed in the last hour, by the events `ReconcileFailed` and the
-    /// operator's log, with no `ReconcileSucceeded` of the same resource after them, and the condition
-    /// Progressing=False that a failed reconcile of the CephCluster leaves. A conflict (`the object has been modified`) is tried again at once and is not a fault.
+    /// Reconciles of Rook's custom resources that failed in the last hour, according to `ReconcileFailed` events and
+    /// the operator's log, with no later `ReconcileSucceeded` for the same resource, and the Progressing=False
+    /// condition that a failed CephCluster reconcile leaves. A conflict (`the object has been modified`) is retried
+    /// immediately and is not a fault.
     ///
     /// # Why it matters
-    /// A reconcile that fails is tried again from its first step, for ever: what comes after the failing step is
-    /// never done, and changes of the resource take no effect.
+    /// A failed reconcile is retried from its first step, forever: whatever comes after the failing step is never done,
+    /// and changes to the resource have no effect.
     ///
     /// # Confirm by hand
     /// `kubectl -n <ns> get events --field-selector reason=ReconcileFailed` and the last lines with
     /// ` E | ` in the operator's log.
     ///
     /// # Fix
-    /// The innermost error, at the end of the text, names the step and its reason. Repair that; the next try
-    /// comes by itself.
+    /// The innermost error, at the end of the text, names the step and the reason. Fix that; the retry is automatic.
     ///
     /// # References
     /// Rook: pkg/operator/ceph/reporting (reasons of events), Troubleshooting/common-issues.
@@ -115,8 +115,8 @@ fn told(object: ObjectRef, error: &str) -> Finding {
     // The error itself says more than a generic reading of it.
     let meaning =
         failure.filter(|it| !it.weak).map_or_else(|| say!("{}", innermost(&first_complaints(error))), Failure::why);
-    let cure = failure.map_or_else(|| say!("repair what the end of the error names"), Failure::cure);
+    let cure = failure.map_or_else(|| say!("fix what the end of the error reports"), Failure::cure);
     let summary = say!("the operator cannot reconcile {} {}: {}", object.kind, object.name, cause(&meaning));
-    let remedy = Remedy::open(say!("{}; the operator tries again by itself", cure));
+    let remedy = Remedy::open(say!("{}; the operator retries automatically", cure));
     Finding::warning(object, summary, remedy)
 }

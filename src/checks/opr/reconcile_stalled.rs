@@ -16,23 +16,24 @@ use crate::shell::Command;
 
 check! {
     /// # What it looks at
-    /// Four signs that the operator stands still. There is a second CephCluster in the namespace, and Rook works on neither. The CephCluster is Progressing at one stage for an hour and the
-    /// operator's log shows no step forward in its last half hour (an OSD number that moves is a step: 2,000 OSDs take
-    /// hours; a line that repeats is none). Its spec was changed more than half an hour ago, `observedGeneration` is behind, and nothing is in
-    /// progress. Or `status.ceph.lastChecked`, renewed every minute, is older than a quarter of an hour.
+    /// Four signs that the operator is stalled. There is a second CephCluster in the namespace, and Rook reconciles
+    /// neither. The CephCluster has been Progressing at one stage for an hour and the last half hour of the operator's
+    /// log shows no progress (a changing OSD number is progress: 2,000 OSDs take hours; a repeating line is not). Its
+    /// spec was changed more than half an hour ago, `observedGeneration` is behind, and nothing is in progress. Or
+    /// `status.ceph.lastChecked`, updated every minute, is more than fifteen minutes old.
     ///
     /// # Why it matters
-    /// An operator that runs and does nothing looks healthy to Kubernetes: changes wait, and nobody fails over a
-    /// monitor or replaces an OSD.
+    /// An operator that is running but doing nothing looks healthy to Kubernetes: changes wait, and nothing fails over
+    /// a monitor or replaces an OSD.
     ///
     /// # Confirm by hand
-    /// `kubectl -n <ns> get cephcluster -o yaml`, twice with a minute between, and the operator's log with
-    /// `--tail=20 -f`: the same stage, and no new line but retries.
+    /// `kubectl -n <ns> get cephcluster -o yaml`, twice, a minute apart, and the operator's log with `--tail=20 -f`:
+    /// the same stage, and no new lines except retries.
     ///
     /// # Fix
-    /// Repair what the last lines of the log wait for. If they name nothing, restart the operator, but not while
-    /// the quorum is lost: a new operator only waits again, and forgets its failover timers. `kubectl rookdoctor fix
-    /// OPR005` does that, after it has told which blank disks the new operator would take.
+    /// Fix what the last log lines are waiting for. If they name nothing, restart the operator, but not while quorum is
+    /// lost: a new operator just waits again, and forgets its failover timers. `kubectl rookdoctor fix OPR005` does
+    /// that, after reporting which blank disks the new operator would take.
     ///
     /// # References
     /// Rook: CephCluster `status` (phase, message, observedGeneration, ceph.lastChecked), pkg/operator/ceph/controller.
@@ -85,9 +86,9 @@ fn crowded(facts: &Facts<'_>, cluster: &CephCluster, object: &ObjectRef) -> Resu
     }
     let names = listed(here.iter().map(|it| &it.metadata.name));
     let summary =
-        say!("the namespace {} holds {} CephClusters ({}), so Rook works on none of them", ns, here.len(), names);
+        say!("namespace {} has {} CephClusters ({}), so Rook reconciles none of them", ns, here.len(), names);
     let remedy = Remedy::proved(say!(
-        "delete the surplus CephCluster, the one without daemons of its own: the Secret rook-ceph-mon names the other as its owner. A second cluster needs a namespace of its own"
+        "delete the extra CephCluster, the one with no daemons of its own: the rook-ceph-mon Secret lists the other as its owner. A second cluster needs its own namespace"
     ))
     .step(Command::reads(format!("kubectl -n {ns} get secret rook-ceph-mon -o jsonpath='{{.metadata.ownerReferences}}'")));
     let made = here.iter().map(|it| {
@@ -117,7 +118,7 @@ fn stuck(facts: &Facts<'_>, cluster: &CephCluster, object: &ObjectRef) -> Result
     let for_jobs = silent && stage.message.contains("OSD") && have_ended(facts.prepare_jobs()?);
     let summary = if for_jobs {
         say!(
-            "the operator waits for OSD prepare jobs that have all ended: it has been stuck at \"{}\" for {}",
+            "the operator is waiting for OSD prepare jobs that have all finished: it has been stuck at \"{}\" for {}",
             stage.message,
             age
         )
@@ -127,7 +128,7 @@ fn stuck(facts: &Facts<'_>, cluster: &CephCluster, object: &ObjectRef) -> Result
     let mut finding = finding(facts, object, summary)?.since(Some(since));
     if for_jobs {
         finding.remedy.summary = say!(
-            "restart the operator (not while the quorum is lost): it missed the end of the jobs, and does not look again"
+            "restart the operator (not while quorum is lost): it missed the jobs finishing, and does not check again"
         );
     }
     let evidence = Evidence::field(object, "status.conditions[Progressing]", &stage.message).at(Some(since));
@@ -179,7 +180,7 @@ fn behind(facts: &Facts<'_>, cluster: &CephCluster, object: &ObjectRef) -> Resul
         return Ok(None);
     }
     let summary =
-        say!("generation {} of the CephCluster is not reconciled: the operator stands at {}", wanted, observed);
+        say!("generation {} of the CephCluster is not reconciled: the operator is still at {}", wanted, observed);
     let evidence = Evidence::field(object, "status.observedGeneration", observed).at(changed);
     Ok(Some(finding(facts, object, summary)?.since(changed).evidence([evidence]).evidence(last_line(facts)?)))
 }
@@ -194,7 +195,7 @@ fn unseen(facts: &Facts<'_>, cluster: &CephCluster, object: &ObjectRef) -> Resul
         return Ok(None);
     }
     let summary = say!(
-        "the operator last looked at Ceph {} ago: the status of its resources is out of date",
+        "the operator last checked Ceph {} ago: the status of its resources is out of date",
         ago(facts, checked)
     );
     let evidence = Evidence::field(object, "status.ceph.lastChecked", text).at(Some(checked));
@@ -209,7 +210,7 @@ fn interval(timer: &HealthTimer) -> Option<SignedDuration> {
 fn finding(facts: &Facts<'_>, object: &ObjectRef, summary: crate::check::Text) -> Result<Finding, Gap> {
     let ns = &facts.cluster()?.operator_ns;
     let remedy = Remedy::guided(say!(
-        "repair what its quoted last words wait for; if they name nothing and the quorum holds, restart the operator (not while the quorum is lost)"
+        "fix what its last log lines, as quoted, show it waiting for; if they show nothing and quorum holds, restart the operator (not while quorum is lost)"
     ));
     // Without a quorum a new operator only waits again, and forgets its timers.
     let holds = facts.ceph_status().settled()?.is_ok_and(|status| !status.quorum_names.is_empty());

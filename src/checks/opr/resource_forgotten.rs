@@ -15,23 +15,23 @@ use crate::say;
 
 check! {
     /// # What it looks at
-    /// Resources of Rook that are not Ready, and to which the operator does not come back: its log tells that it looked
-    /// at them while it was still starting, or that its last word, the phase Ready, was not written because somebody else had
-    /// changed the resource. Only the kinds of which the log says so are read.
+    /// Rook resources that are not Ready and that the operator does not revisit: its log shows that it saw them while
+    /// it was still starting, or that its final update, the Ready phase, was not written because something else had
+    /// changed the resource. Only the kinds for which the log shows this are read.
     ///
     /// # Why it matters
-    /// Nothing fails, and nothing happens: there is no mirror daemon, or a deployment tool waits for ever for a resource that
-    /// is there.
+    /// Nothing fails, and nothing happens: there is no mirror daemon, or a deployment tool waits forever for a resource
+    /// that already exists.
     ///
     /// # Confirm by hand
-    /// `kubectl -n <ns> get cephrbdmirrors,cephfilesystemmirrors,cephblockpoolradosnamespaces,cephclients`, twice with some minutes between.
+    /// `kubectl -n <ns> get cephrbdmirrors,cephfilesystemmirrors,cephblockpoolradosnamespaces,cephclients`, twice, a
+    /// few minutes apart.
     ///
     /// # Fix
-    /// Restart the operator: it looks at every resource anew.
-    /// `kubectl rookdoctor fix OPR016` does that.
+    /// Restart the operator: it reconciles every resource again. `kubectl rookdoctor fix OPR016` does that.
     ///
     /// # References
-    /// Rook: pull request 12247 (mirror daemons, mended in 1.11.7), issue 16641 (RADOS namespaces, mended in 1.18.8).
+    /// Rook: pull request 12247 (mirror daemons, fixed in 1.11.7), issue 16641 (RADOS namespaces, fixed in 1.18.8).
     "OPR016" "resource-forgotten" Opr,
     needs: [Discovery, OperatorPods, Logs, Objects],
     breaks: Reconciles,
@@ -43,9 +43,9 @@ const PATIENCE: SignedDuration = SignedDuration::from_mins(15);
 /// What the last words of a controller mean.
 const LAST_WORDS: &[(&str, Words)] = &[
     ("skipping reconcile since operator is still initializing", || {
-        say!("it was still starting when it looked at it, and did not come back")
+        say!("it was still initializing when it saw the resource, and never retried")
     }),
-    (CONFLICT, || say!("its last word, Ready, was not written, as somebody else had just changed the resource")),
+    (CONFLICT, || say!("its final status, Ready, was not written, as something else had just modified the resource")),
 ];
 
 /// How the resources of a controller are read.
@@ -118,12 +118,12 @@ fn is_meant(line: &LogLine, object: &ObjectRef) -> bool {
 fn finding(facts: &Facts<'_>, waiting: Waiting<'_>, means: &Words) -> Finding {
     let ObjectRef { kind, name, .. } = &waiting.object;
     let summary = match waiting.phase {
-        "" => say!("the operator does nothing about {} {}: {}", kind, name, means()),
+        "" => say!("the operator is not acting on {} {}: {}", kind, name, means()),
         phase => say!("{} {} stays {}, though the operator is done with it: {}", kind, name, phase, means()),
     };
     let ns = facts.cluster().map_or("", |cluster| cluster.operator_ns.as_str());
     let remedy = Remedy::proved(say!(
-        "restart the operator, which then looks at every resource again. The newest patch release of Rook comes back by itself"
+        "restart the operator, which then reconciles every resource again. The latest Rook patch version retries automatically"
     ))
     .step(restart(ns))
     .auto();

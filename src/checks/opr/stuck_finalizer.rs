@@ -30,7 +30,7 @@ pub(super) fn stuck(facts: &Facts<'_>, cluster: &CephCluster) -> Result<Option<F
     let finding = match collected.then(|| standstill(facts)).transpose()?.flatten() {
         Some(Standstill { why, remedy, evidence }) => {
             let summary = say!(
-                "{} has been in deletion for {}: only the garbage collector of Kubernetes removes its finalizer {}, and that is stuck: {}. So the operator cannot reconcile",
+                "{} has been terminating for {}: only the Kubernetes garbage collector removes its finalizer {}, and the collector is stuck: {}. So the operator cannot reconcile",
                 object,
                 age,
                 finalizer,
@@ -40,26 +40,26 @@ pub(super) fn stuck(facts: &Facts<'_>, cluster: &CephCluster) -> Result<Option<F
         }
         None if collected => {
             let summary = say!(
-                "{} has been in deletion for {}: only the garbage collector of Kubernetes removes its finalizer {}, and that is stuck (inferred). So the operator cannot reconcile",
+                "{} has been terminating for {}: only the Kubernetes garbage collector removes its finalizer {}, and the collector is stuck (inferred). So the operator cannot reconcile",
                 object,
                 age,
                 finalizer
             );
             let remedy = Remedy::proved(say!(
-                "find the kind that cannot be listed: a CustomResourceDefinition whose conversion webhook is gone, or an APIService without its Service. One such kind stops the garbage collector for the whole cluster. Removing the finalizer by hand helps only until the next reconcile"
+                "find the kind that cannot be listed: a CustomResourceDefinition whose conversion webhook is gone, or an APIService without its Service. One such kind stops the garbage collector for the whole cluster. Removing the finalizer manually helps only until the next reconcile"
             ))
             .step(Command::reads("kubectl get apiservices | grep False"));
             Finding::warning(object, summary, remedy).inferred().evidence(suspects(facts)?)
         }
         None => {
             let summary = say!(
-                "{} has been in deletion for {}: whoever set its finalizer {} has not removed it, so the operator cannot reconcile",
+                "{} has been terminating for {}: whatever set its finalizer {} has not removed it, so the operator cannot reconcile",
                 object,
                 age,
                 finalizer
             );
             let remedy = Remedy::proved(say!(
-                "bring back the controller that owns the finalizer {}: the deletion then goes on. Only if it is gone for good, remove the finalizer by hand",
+                "restore the controller that owns finalizer {}: the deletion then proceeds. Only if it is gone for good, remove the finalizer manually",
                 finalizer
             ))
             .step(Command::changes(format!(r#"kubectl -n {} patch {} {} --type json -p '[{{"op":"remove","path":"/metadata/finalizers/0"}}]'"#, meta.namespace, kind.plural, meta.name)).when("if it is gone for good"));

@@ -8,14 +8,14 @@ use crate::shell::Command;
 
 check! {
     /// # What it looks at
-    /// All Deployments `rook-ceph-operator` that are not scaled to 0 and that look after the CephCluster's
-    /// namespace: an operator does so for its own, and for all others unless its setting
-    /// ROOK_CURRENT_NAMESPACE_ONLY (ConfigMap `rook-ceph-operator-config` before the environment) is "true". More
-    /// than one of them, or one with several replicas, is reported.
+    /// All `rook-ceph-operator` Deployments that are not scaled to 0 and that watch the CephCluster's namespace: an
+    /// operator watches its own, and all others unless its ROOK_CURRENT_NAMESPACE_ONLY setting (ConfigMap
+    /// `rook-ceph-operator-config` overrides the environment) is "true". More than one of them, or one with several
+    /// replicas, is reported.
     ///
     /// # Why it matters
-    /// Rook elects no leader among operators. Two of them fail over the same monitor twice, undo each other's
-    /// Deployments when their versions differ, and each believes that the other's changes are somebody's mistake.
+    /// Rook has no leader election among operators. Two of them fail over the same monitor twice, revert each other's
+    /// Deployments when their versions differ, and each treats the other's changes as someone's mistake.
     ///
     /// # Confirm by hand
     /// `kubectl get deploy -A --field-selector metadata.name=rook-ceph-operator` and
@@ -58,7 +58,7 @@ fn finding(watching: &[&Deployment], ns: &str, copies: i64) -> Option<Finding> {
     let mut objects = watching.iter().map(|operator| ObjectRef::of::<Deployment>(&operator.metadata));
     let first = objects.next()?;
     let homes: Vec<&str> = watching.iter().map(|operator| operator.metadata.namespace.as_str()).collect();
-    let summary = say!("{} operators manage the CephCluster in {} at once (from {})", copies, ns, homes.join(", "));
+    let summary = say!("{} operators are managing the CephCluster in {} at the same time (from {})", copies, ns, homes.join(", "));
     let mut remedy = Remedy::proved(say!(
         "decide which one to keep, check that it has the cluster's Rook version, and stop the others or limit them to their own namespace"
     ));

@@ -7,23 +7,23 @@ use crate::say;
 
 check! {
     /// # What it looks at
-    /// The version of Rook (the tag of the operator's image, 1.12 to 1.20) against the oldest Kubernetes (of the
-    /// nodes' kubelets) and the oldest Ceph (`status.version` of the CephCluster) that its release notes support.
+    /// The Rook version (the operator's image tag, 1.12 to 1.20) compared with the oldest Kubernetes (from the nodes'
+    /// kubelets) and the oldest Ceph (the CephCluster's `status.version`) that its release notes support.
     ///
     /// From Rook 1.13 on, also the newest Kubernetes that the last patch release of that version supports. For a newer
     /// Kubernetes, upgrade Rook.
     ///
     /// # Why it matters
-    /// It is information: such a cluster works until it does not, and nobody tests it. An upgrade of Rook alone is
-    /// how one gets there; the operator itself refuses a Ceph that is too old, and then changes nothing any more.
+    /// This is informational: such a cluster works until it does not, and nobody tests it. It results from upgrading
+    /// only Rook; the operator itself rejects a Ceph that is too old, and then makes no further changes.
     ///
     /// # Confirm by hand
     /// `kubectl get nodes`, `kubectl -n <operator-ns> get deploy rook-ceph-operator -o wide` and
     /// `kubectl -n <ns> get cephcluster -o jsonpath='{..status.version}'`.
     ///
     /// # Fix
-    /// Bring Kubernetes or Ceph to what this release of Rook supports, one minor version after the other, before the
-    /// next upgrade of Rook.
+    /// Bring Kubernetes or Ceph to a version that this Rook version supports, one minor version at a time, before the
+    /// next Rook upgrade.
     ///
     /// # References
     /// Rook: release notes of v1.12.0 to v1.20.0, "Breaking Changes"; Getting-Started/Prerequisites, "Kubernetes Version";
@@ -69,7 +69,7 @@ pub(crate) fn too_new<'n>(
     let (_, newest) = NEWEST_KUBERNETES.iter().find(|(of, _)| *of == release)?;
     let node = nodes.into_iter().find(|(_, version)| minor(version).is_some_and(|version| version > *newest))?;
     let newest = format!("{}.{}", newest.0, newest.1);
-    Some((node, say!("Rook {} supports Kubernetes up to {}; {} runs here", rook, newest, node.1)))
+    Some((node, say!("Rook {} supports Kubernetes up to {}; this cluster runs {}", rook, newest, node.1)))
 }
 
 /// The oldest Kubernetes and Ceph that this release of Rook supports; none if the release is not known.
@@ -106,7 +106,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     }
     if let Some(((node, version), summary)) = too_new(rook, nodes.iter().map(|it| (&*it.name, &*it.version))) {
         let evidence = Evidence::field(&ObjectRef::node(node), "status.nodeInfo.kubeletVersion", version);
-        let remedy = Remedy::advice(say!("upgrade Rook before the next upgrade of Kubernetes"));
+        let remedy = Remedy::advice(say!("upgrade Rook before the next Kubernetes upgrade"));
         let object = ObjectRef::of::<CephCluster>(&cluster.metadata);
         findings.push(Finding::info(object, summary, remedy).detail("kubernetes-too-new").evidence([evidence]));
     }
@@ -122,8 +122,8 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 fn finding(cluster: &CephCluster, rook: &str, of: (&'static str, &str, Version), evidence: Evidence) -> Finding {
     let (what, running, (major, minor)) = of;
     let least = format!("{major}.{minor}");
-    let summary = say!("Rook {} supports {} {} and later; {} runs here", rook, what, least, running);
-    let remedy = Remedy::advice(say!("bring {} to {} or later before the next upgrade of Rook", what, least));
+    let summary = say!("Rook {} supports {} {} and later; this cluster runs {}", rook, what, least, running);
+    let remedy = Remedy::advice(say!("upgrade {} to {} or later before the next Rook upgrade", what, least));
     let object = ObjectRef::of::<CephCluster>(&cluster.metadata);
     Finding::info(object, summary, remedy).detail(what.to_lowercase()).evidence([evidence])
 }

@@ -30,7 +30,7 @@ pub(super) fn explain(facts: &Facts<'_>, ended: Evidence, finding: Finding) -> R
         }
         let object = ObjectRef::new(owner.kind, ns, owner.name);
         let summary = say!(
-            "{}, in the code for erasure coding: pool {} was made with {} chunks, but {} was changed to dataChunks {} and codingChunks {}",
+            "{}, in the erasure coding logic: pool {} was created with {} chunks, but {} was changed to dataChunks {} and codingChunks {}",
             finding.summary,
             pool.pool_name,
             pool.size,
@@ -39,7 +39,7 @@ pub(super) fn explain(facts: &Facts<'_>, ended: Evidence, finding: Finding) -> R
             coding
         );
         let mut remedy = Remedy::proved(say!(
-            "set dataChunks and codingChunks back to what the pool was made with, {} together: the operator writes the profile again, and the OSDs start with their data. Until then restart no other OSD and replace none. Other chunks need a new pool",
+            "set dataChunks and codingChunks back to what the pool was created with, {} in total: the operator rewrites the profile, and the OSDs start with their data. Until then, do not restart any other OSD or replace any. Different chunk counts need a new pool",
             pool.size
         ));
         for (key, other, least) in [("dataChunks", coding, 2), ("codingChunks", data, 1)] {

@@ -55,14 +55,14 @@ fn finding(cluster: &Cluster, class: &str, driver: &str, group: &[Formatted<'_>]
     let ns = &cluster.ns;
     let names: Vec<&str> = group.iter().map(|it| it.claim.as_str()).collect();
     let summary = say!(
-        "no OSD is made on the new volumes {}: the driver {} of StorageClass {} has put a filesystem ({}) on them, though they are raw block volumes",
+        "no OSD is created on the new volumes {}: driver {} of StorageClass {} has put a filesystem ({}) on them, though they are raw block volumes",
         listed(names.iter().take(4).copied()),
         driver,
         class,
         &group.first()?.filesystem
     );
     let remedy = Remedy::proved(say!(
-        "upgrade {} to a release that leaves volumes of volumeMode Block empty, or name another StorageClass in the device set. Then delete these claims, on which there is no OSD, and restart the operator, which makes new ones",
+        "upgrade {} to a version that leaves volumeMode Block volumes empty, or use another StorageClass in the device set. Then delete these PVCs, which hold no OSD, and restart the operator, which creates new ones",
         driver
     ))
     .step(Command::destroys(format!("kubectl -n {ns} delete pvc {}", names.join(" "))).when("once the driver is upgraded"))

@@ -32,7 +32,7 @@ pub(super) fn blamed(cluster: &Cluster, pool: &Pool, finding: Finding) -> Findin
     const MOVES_DATA: &str = "when the cluster can take hours of data movement";
     let pool_name = quoted(name);
     let remedy = Remedy::proved(say!(
-        "let the autoscaler raise pg_num of pool {}: the data then spreads over all OSDs by itself, which takes hours and needs no new disk. If the pool is a CephBlockPool whose parameters set pg_num or pg_autoscale_mode, change them there as well",
+        "let the autoscaler raise pg_num for pool {}: the data then spreads across all OSDs automatically, which takes hours and needs no new disk. If the pool is a CephBlockPool whose parameters set pg_num or pg_autoscale_mode, change them there as well",
         name
     ))
     .step(Command::disrupts(ceph_command(cluster, &format!("osd pool set {pool_name} pg_autoscale_mode on"))).when(MOVES_DATA))

@@ -17,28 +17,28 @@ use crate::shell::{Command, quoted};
 
 check! {
     /// # What it looks at
-    /// The logs of the prepare jobs (container `provision`) of nodes that have fewer OSDs than the CephCluster
-    /// names devices, or none: a verdict for each device that was asked for and not used. "Detected an existing
-    /// OSD" alone decides nothing: with the UUID of a running OSD it is that OSD, with a later line "belonging
-    /// to a different ceph cluster" it is a foreign one, unless that is this cluster: then the fsid in the Secret
-    /// `rook-ceph-mon` is wrong. With another UUID than the running OSD of its number it is an old one.
+    /// The logs of the prepare jobs (container `provision`) on nodes that have fewer OSDs than the CephCluster lists
+    /// devices, or none: a verdict for each device that was requested and not used. "Detected an existing OSD" alone is
+    /// not conclusive: with the UUID of a running OSD it is that OSD; with a later line "belonging to a different ceph
+    /// cluster" it is a foreign one, unless that cluster is this one, in which case the fsid in the Secret
+    /// `rook-ceph-mon` is wrong. With a different UUID from the running OSD of the same ID, it is an old one.
     ///
     /// # Why it matters
-    /// Rook never takes a device that holds anything. The job ends well all the same, so a third of the planned
-    /// capacity can be missing while everything is green. Devices that the CephCluster names, and nodes that it
-    /// names, are a warning, as are a cluster without any OSD and a disk that was an OSD of this cluster; a node without OSDs where
-    /// all devices of all nodes may be used is information. Where all devices may be used, the log of a node with fewer OSDs than others is read,
-    /// too: an empty disk on USB, which ceph-volume refuses since Ceph 18.2.4, shows there alone.
+    /// Rook never uses a device that has anything on it. The job still succeeds, so a third of the planned capacity can
+    /// be missing while everything is green. Devices and nodes that the CephCluster names are a warning, as are a
+    /// cluster without any OSD and a disk that used to be an OSD of this cluster; a node without OSDs is informational
+    /// if all devices on all nodes may be used. If all devices may be used, the log of a node with fewer OSDs than the
+    /// others is read too: an empty USB disk, which ceph-volume has rejected since Ceph 18.2.4, shows up only there.
     ///
     /// # Confirm by hand
-    /// `kubectl -n <ns> logs -l app=rook-ceph-osd-prepare -c provision --tail=-1 | grep 'skipping'`; on the host
-    /// `lsblk -f` and `wipefs /dev/<device>` (which only lists, without `-a`). Partitions that nobody made (`sdX2` of
-    /// 48G, no `sdX1`), which Rook 1.6.0 to 1.6.7 took for Atari's, show in `lsblk` only.
+    /// `kubectl -n <ns> logs -l app=rook-ceph-osd-prepare -c provision --tail=-1 | grep 'skipping'`; on the host `lsblk
+    /// -f` and `wipefs /dev/<device>` (which only lists, without `-a`). Partitions that nobody created (`sdX2` of 48G,
+    /// no `sdX1`), which Rook 1.6.0 to 1.6.7 mistook for Atari partitions, show up only in `lsblk`.
     ///
     /// # Fix
-    /// Look at what is on the device. If nothing on it is needed, wipe it on the host (`blkdiscard`, or `sgdisk
-    /// --zap-all` and `dd` over 200 KiB each at 0, 1, 10, 100 and 1000 GiB, where BlueStore keeps its labels) and restart the
-    /// operator, which runs the jobs again; else take it out of the list. This tool wipes nothing.
+    /// Check what is on the device. If nothing on it is needed, wipe it on the host (`blkdiscard`, or `sgdisk
+    /// --zap-all` and `dd` over 200 KiB each at 0, 1, 10, 100 and 1000 GiB, where BlueStore keeps its labels) and
+    /// restart the operator, which reruns the jobs; otherwise remove it from the list. This tool wipes nothing.
     ///
     /// # References
     /// Rook: "OSD pods are not created on my devices", `pkg/daemon/ceph/osd/daemon.go` (wording of v1.17); Ceph:
@@ -158,7 +158,7 @@ fn finding(cluster: &Cluster, pod: &PodRow, log: &PrepareLog<'_>, severity: Seve
     let paths: Vec<String> = asked.iter().map(|device| quoted(&format!("/dev/{}", device.name))).collect();
     let unlisted = log.devices.iter().filter(|device| device.verdict == Verdict::NotListed);
     let unlisted: Vec<&str> = unlisted.map(|device| device.name.as_str()).collect();
-    let remedy = say!("look at what each device holds, then: {}; then restart the operator", ways);
+    let remedy = say!("check what each device holds, then: {}; then restart the operator", ways);
     // What a reason of ceph-volume means may be known better elsewhere; what a disk holds was read here.
     let is_rejected = asked.iter().any(|device| matches!(device.verdict, Verdict::Rejected(_)));
     let remedy = if is_rejected { Remedy::guided(remedy) } else { Remedy::proved(remedy) };
@@ -167,7 +167,7 @@ fn finding(cluster: &Cluster, pod: &PodRow, log: &PrepareLog<'_>, severity: Seve
         .step(opr::restart(&cluster.operator_ns));
     let context = (!unlisted.is_empty())
         .then(|| Evidence::field(&ObjectRef::pod_row(pod, &pod.ns, ""), "not asked for", unlisted.join(", ")));
-    let summary = say!("devices of {} are not used: {}", pod.node, reasons);
+    let summary = say!("devices on {} are not used: {}", pod.node, reasons);
     let lines = asked.iter().flat_map(|device| [Some(device.line), device.proof]).flatten();
     let finding = Finding::new(severity, ObjectRef::node(&pod.node), summary, remedy).at([Place::node(&pod.node)]);
     Some(finding.evidence(lines.map(|line| prepare_log::quote(pod, line))).evidence(context))
@@ -194,17 +194,17 @@ fn unnamed(cluster: &Cluster, pod: &PodRow, log: &PrepareLog<'_>) -> Option<Find
     let in_use = log.devices.iter().filter(|device| matches!(device.verdict, Verdict::Filesystem(_)));
     let in_use: BTreeSet<&str> = in_use.filter_map(|device| disk_of(&device.name)).collect();
     let summary = if in_use.is_empty() {
-        say!("{} has fewer OSDs than disks in its list, and {} is in no list", node, names)
+        say!("{} has fewer OSDs than listed disks, and {} is not in any list", node, names)
     } else {
         say!(
-            "{} has fewer OSDs than disks in its list: {} holds system partitions, and {}, which may be free, is in no list",
+            "{} has fewer OSDs than listed disks: {} holds system partitions, and {}, which may be free, is not in any list",
             node,
             listed(&in_use),
             names
         )
     };
     let remedy = Remedy::proved(say!(
-        "Correct the devices of {} in spec.storage of the CephCluster, or in the values of its Helm chart: put {}, by its link below /dev/disk/by-id, in place of the disk that is gone or holds the system. First check that it is really free. The operator then prepares it by itself",
+        "Fix the devices for {} in spec.storage in the CephCluster, or in its Helm chart values: list {}, by its link under /dev/disk/by-id, instead of the disk that is gone or holds the OS. First check that it is really free. The operator then prepares it automatically",
         node,
         names
     ))
@@ -217,19 +217,19 @@ fn unnamed(cluster: &Cluster, pod: &PodRow, log: &PrepareLog<'_>) -> Option<Find
 pub(crate) fn reason(verdict: &Verdict) -> Text {
     match verdict {
         Verdict::Ours { .. } | Verdict::NotListed | Verdict::Free => say!("{}", ""),
-        Verdict::Foreign { osd, fsid } => say!("{} of another Ceph cluster, fsid {}", osd, fsid),
-        Verdict::ForeignLvm { fsid } => say!("OSDs of another Ceph cluster on LVM, fsid {}", fsid),
-        Verdict::Old { osd, node } => say!("an old {}, whose number another OSD on {} has now", osd, node),
+        Verdict::Foreign { osd, fsid } => say!("{} from another Ceph cluster, fsid {}", osd, fsid),
+        Verdict::ForeignLvm { fsid } => say!("OSDs from another Ceph cluster on LVM, fsid {}", fsid),
+        Verdict::Old { osd, node } => say!("an old {}, whose ID now belongs to another OSD on {}", osd, node),
         Verdict::Leftover { osd } => say!("only partly prepared as {}", osd),
         Verdict::SomeOsd { uuid } => say!("an OSD of unknown origin, UUID {}", uuid),
-        Verdict::Filesystem(kind) if kind == "ceph_bluestore" => say!("data of an earlier OSD"),
+        Verdict::Filesystem(kind) if kind == "ceph_bluestore" => say!("data from an earlier OSD"),
         Verdict::Filesystem(kind) => say!("{} filesystem", kind),
         Verdict::Mounted(path) => say!("mounted at {}", path),
         Verdict::Rejected(reasons) => say!("{}", listed(reasons)),
         Verdict::Removable { gb } => {
-            say!("{} GB, but ceph-volume calls it too small, as the kernel marks it as removable", gb)
+            say!("{} GB, but ceph-volume reports it as too small, as the kernel marks it as removable", gb)
         }
-        Verdict::Unlisted => say!("made into an OSD that ceph-volume raw list then does not show"),
+        Verdict::Unlisted => say!("prepared as an OSD that ceph-volume raw list then does not show"),
     }
 }
 
@@ -250,21 +250,21 @@ fn way_out(verdict: &Verdict) -> Text {
         ),
         Verdict::Old { .. } => say!("wipe it ({}) if nothing on it is needed", how),
         Verdict::Leftover { osd } => say!("wipe it ({}) if {} never ran on it", how, osd),
-        Verdict::SomeOsd { .. } => say!("find out whose OSD it is before anything else"),
+        Verdict::SomeOsd { .. } => say!("first find out whose OSD it is"),
         Verdict::Filesystem(kind) if kind == "ceph_bluestore" => {
-            say!("wipe it ({}) only if the cluster that this OSD belonged to is given up", how)
+            say!("wipe it ({}) only if the cluster this OSD belonged to has been abandoned", how)
         }
-        Verdict::Filesystem(_) => say!("back up the files and wipe it ({}), or take it out of the list", how),
-        Verdict::Mounted(path) => say!("unmount {} and remove it from fstab, or take it out of the list", path),
+        Verdict::Filesystem(_) => say!("back up the files and wipe it ({}), or remove it from the list", how),
+        Verdict::Mounted(path) => say!("unmount {} and remove it from fstab, or remove it from the list", path),
         Verdict::Rejected(reasons) => match Step::DeviceChoice.failure(&reasons.join(", ")) {
             Some(failure) => say!("{}, as {}", failure.cure(), failure.why()),
-            None => say!("use another disk, or remove what the reason names"),
+            None => say!("use another disk, or remove the reported cause"),
         },
         Verdict::Removable { .. } => say!(
-            "switch hot-plug off for its port in the firmware of the node, or upgrade Ceph to 17.2.8, 18.2.4 or later, which takes such disks"
+            "disable hot-plug for its port in the node's firmware, or upgrade Ceph to 17.2.8, 18.2.4 or later, which accepts such disks"
         ),
         Verdict::Unlisted => say!(
-            "do not wipe it; upgrade Rook to 1.20.4 or later, which checks each device separately: ceph-volume of Ceph 20.2 lists no device at all if one of them is a tiny partition"
+            "do not wipe it; upgrade Rook to 1.20.4 or later, which checks each device separately: ceph-volume in Ceph 20.2 lists no devices at all if one of them is a tiny partition"
         ),
     }
 }

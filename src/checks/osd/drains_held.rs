@@ -34,12 +34,12 @@ pub(super) fn explain(facts: &Facts<'_>, finding: Finding) -> Result<Finding, Ga
     let Some(osd) = osd.filter(|_| !closed.is_empty()).map(str::to_owned) else { return Ok(finding) };
     let names = listed(closed.iter().map(|budget| budget.metadata.name.as_str()));
     let summary = say!(
-        "{}. No data is missing, but until this OSD is back or removed no other node can be drained: {} allow no disruption",
+        "{}. No data is missing, but until this OSD is back or removed, no other node can be drained: {} allow no disruptions",
         finding.summary,
         names
     );
     let way = say!(
-        "{}. As all data has its copies elsewhere, an OSD whose disk is gone can also be removed for good, with its Deployment: drains then go on. Rook 1.16.5 and later lets them go on by itself once all data is clean",
+        "{}. As all data has its replicas elsewhere, an OSD whose disk is gone can also be removed for good, along with its Deployment: drains then proceed. Rook 1.16.5 and later unblocks them automatically once all data is clean",
         finding.remedy.summary
     );
     let remedy = Remedy { summary: way, fix: FixKind::Guided, ..finding.remedy };

@@ -12,22 +12,23 @@ use crate::say;
 
 check! {
     /// # What it looks at
-    /// Encrypted OSDs whose init container `encryption-kms-get-kek` ends with an error, or whose Secret
-    /// `rook-ceph-osd-encryption-key-<claim>` does not exist; a CephCluster that the operator refuses as it cannot
-    /// validate the connection to the key management service; and encrypted volumes that CSI cannot make or mount.
+    /// Encrypted OSDs whose init container `encryption-kms-get-kek` exits with an error, or whose Secret
+    /// `rook-ceph-osd-encryption-key-<claim>` does not exist; a CephCluster that the operator rejects because it cannot
+    /// validate the connection to the key management service; and encrypted volumes that CSI cannot create or mount.
     ///
     /// # Why it matters
     /// An encrypted OSD fetches its key at every start. While the key management service (Vault, KMIP, IBM Key Protect,
-    /// Azure) does not answer, OSDs that run go on, and none that restarts comes back: after a power failure that is
-    /// all of them. A key that is lost is the data lost.
+    /// Azure) is not responding, running OSDs keep working, but none that restarts comes back: after a power failure
+    /// that is all of them. Losing a key means losing the data.
     ///
     /// # Confirm by hand
-    /// `kubectl -n <ns> logs deploy/rook-ceph-osd-<id> -c encryption-kms-get-kek --previous`; `vault status`, or its
-    /// like, from a pod.
+    /// `kubectl -n <ns> logs deploy/rook-ceph-osd-<id> -c encryption-kms-get-kek --previous`; `vault status`, or the
+    /// equivalent, from a pod.
     ///
     /// # Fix
-    /// Bring the service back: unseal it, renew the token or its role, repair its name, certificate or network policy.
-    /// The pods try again by themselves. Restart no other encrypted OSD before that, and delete no Secret and no key.
+    /// Bring the service back: unseal it, renew the token or its role, fix its name, certificate or network policy. The
+    /// pods retry automatically. Do not restart any other encrypted OSD before that, and do not delete any Secret or
+    /// key.
     ///
     /// # References
     /// Rook: "Key Management System", `spec.security.kms`, `pkg/daemon/ceph/osd/kms`. ceph-csi: "Encrypted volumes".
@@ -63,9 +64,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 fn refused(cluster: &Cluster, object: &CephCluster) -> Option<Finding> {
     let failed = condition(&object.status.conditions, "Progressing").filter(|it| it.status == "False")?;
     let (_, why) = failed.message.split_once("failed to validate kms connection details: ")?;
-    let summary = say!("the operator cannot use the key management service of spec.security.kms: {}", cause(&why));
+    let summary = say!("the operator cannot use the key management service in spec.security.kms: {}", cause(&why));
     let remedy = Remedy::guided(say!(
-        "correct connectionDetails and tokenSecretName, or bring the service back; the operator tries again by itself"
+        "fix connectionDetails and tokenSecretName, or restore the service; the operator retries automatically"
     ))
     .step(edit_cluster(cluster).when("if the settings are wrong"));
     let (object, since) = (ObjectRef::cluster(cluster), failed.last_transition_time);
@@ -77,9 +78,9 @@ fn refused(cluster: &Cluster, object: &CephCluster) -> Option<Finding> {
 fn not_fetched(cluster: &Cluster, rows: &[&PodRow]) -> Option<Finding> {
     rows.first()?;
     let ids = || rows.iter().filter_map(|row| id_of(row));
-    let summary = say!("{} cannot fetch the key of its disk from the key management service", names(ids()));
+    let summary = say!("{} cannot fetch its disk key from the key management service", names(ids()));
     let remedy = Remedy::advice(say!(
-        "bring the key management service back (reachable, unsealed, with a valid token); restart no other encrypted OSD before that, and delete no key"
+        "restore the key management service (reachable, unsealed, with a valid token); do not restart any other encrypted OSD before that, and do not delete any key"
     ));
     let finding = of_osds(cluster, Severity::Critical, ids(), summary, remedy);
     let lines = rows.iter().take(4).map(|row| Evidence::pod_row(row, &cluster.ns));
@@ -92,9 +93,9 @@ fn without_secret(cluster: &Cluster, row: &PodRow, mounts: &[Event]) -> Option<F
     let missing = |event: &&Event| event.message.contains(SECRET) && event.message.contains("not found");
     let event = about.filter(missing).max_by_key(|event| event.last_seen())?;
     let (id, name) = (id_of(row)?, event.message.split(SECRET).nth(1)?.split('"').next()?);
-    let summary = say!("the Secret with the key of osd.{} does not exist: rook-ceph-osd-encryption-key-{}", id, name);
+    let summary = say!("the Secret with the key for osd.{} does not exist: rook-ceph-osd-encryption-key-{}", id, name);
     let remedy = Remedy::advice(say!(
-        "restore the Secret from a backup: without the key the data of this OSD cannot be read, and the OSD has to be made again"
+        "restore the Secret from a backup: without the key this OSD's data cannot be read, and the OSD has to be recreated"
     ));
     let finding = of_osds(cluster, Severity::Critical, [id], summary, remedy);
     Some(finding.at([Place::node(&row.node)]).evidence([Evidence::event(event)]))

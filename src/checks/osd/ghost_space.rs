@@ -27,12 +27,12 @@ pub(super) fn find(usage: &OsdDf) -> Vec<&OsdUsage> {
 pub(super) fn finding(cluster: &Cluster, osds: &[&OsdUsage]) -> Option<Finding> {
     let ids = || osds.iter().map(|osd| osd.id);
     let summary = say!(
-        "the disks of {} were enlarged, and BlueStore counts the new space as used ({} GiB more than the data takes)",
+        "the disks of {} were expanded, and BlueStore counts the new space as used ({} GiB more than the data occupies)",
         names(ids().take(SHOWN)),
         format!("{:.0}", ghost(osds.first()?) / KIB_OF_GIB)
     );
     let remedy = Remedy::proved(say!(
-        "end each of these OSDs by force (kill -9 of its ceph-osd), one by one and each time with all PGs clean: without an orderly end it finds out anew at its start what is free. Upgrade Ceph to 18.2.4 or later, or the next disk that grows has the same fault"
+        "force-kill each of these OSDs (kill -9 on its ceph-osd), one at a time and with all PGs clean each time: after an unclean shutdown it recomputes its free space at startup. Upgrade Ceph to 18.2.4 or later, or the next expanded disk will have the same problem"
     ));
     let kill = |id| {
         Command::disrupts(format!("kill -9 $(pgrep -f 'ceph-osd --foreground --id {id}  ')"))

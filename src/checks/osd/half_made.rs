@@ -60,10 +60,10 @@ pub(super) fn by_limit(cluster: &Cluster, object: &CephCluster, finding: Finding
     let limit = object.spec.resources.get("prepareosd").and_then(|it| it.pointer("/limits/memory")).map(text);
     let Some(limit) = limit.filter(|limit| bytes(limit).is_some_and(|limit| limit < ENOUGH)) else { return finding };
     let summary =
-        say!("{}; inferred from its limit of {}: the prepare job was killed for memory", finding.summary, limit);
+        say!("{}; inferred from its limit of {}: the prepare job was OOMKilled", finding.summary, limit);
     let mut remedy = finding.remedy.clone();
     remedy.summary = say!(
-        "remove the memory limit of the job (spec.resources.prepareosd of the CephCluster). Then {}",
+        "remove the job's memory limit (spec.resources.prepareosd in the CephCluster). Then {}",
         remedy.summary
     );
     remedy.edit_steps(|steps| steps.insert(0, Command::changes(patch_cluster(cluster, NO_LIMIT))));
@@ -107,13 +107,13 @@ fn finding(facts: &Facts<'_>, row: &PodRow, begun: &Begun<'_>, was_killed: bool)
     let (cluster, node, Begun { osd, disk }) = (facts.cluster()?, &row.node, begun);
     let what = osd.map_or_else(|| say!("an OSD"), |osd| say!("osd.{}", osd));
     let how = if was_killed {
-        say!("was killed for memory while it made {} on {}", what, disk)
+        say!("was OOMKilled while creating {} on {}", what, disk)
     } else {
-        say!("was interrupted while making {} on {}", what, disk)
+        say!("was interrupted while creating {} on {}", what, disk)
     };
-    let summary = say!("the prepare job of {} {}, so the disk counts as used and the OSD never starts", node, how);
+    let summary = say!("the prepare job for {} {}, so the disk counts as in use and the OSD never starts", node, how);
     let mut remedy = Remedy::proved(say!(
-        "purge {}, which never held data, wipe {} on {}, and restart the operator: it makes a new OSD",
+        "purge {}, which never held data, wipe {} on {}, and restart the operator: it creates a new OSD",
         osd.map_or_else(|| say!("the OSD that never started"), |osd| say!("osd.{}", osd)),
         disk,
         node
@@ -123,7 +123,7 @@ fn finding(facts: &Facts<'_>, row: &PodRow, begun: &Begun<'_>, was_killed: bool)
         // Without a limit of Rook's, a LimitRange of the namespace gave one.
         let limit = if own.is_some() { NO_LIMIT } else { r#""resources":{"prepareosd":{"limits":{"memory":"2Gi"}}}"# };
         let steps = say!(
-            "raise or remove the memory limit of the job (spec.resources.prepareosd of the CephCluster). Then {}",
+            "raise or remove the job's memory limit (spec.resources.prepareosd in the CephCluster). Then {}",
             remedy.summary
         );
         remedy = Remedy::proved(steps).step(Command::changes(patch_cluster(cluster, limit)));

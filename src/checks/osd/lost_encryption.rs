@@ -26,12 +26,12 @@ pub(super) fn explain(facts: &Facts<'_>, id: i64, pod: &Pod, finding: Finding) -
     });
     let Some(before) = opened.max_by_key(|set| set.metadata.creation_timestamp) else { return Ok(finding) };
     let summary = say!(
-        "osd.{} does not start: its disk is encrypted, and nothing opens it, as the device set {} lacks encrypted: true now",
+        "osd.{} does not start: its disk is encrypted, and nothing unlocks it, as device set {} no longer has encrypted: true",
         id,
         set
     );
     let remedy = Remedy::proved(say!(
-        "set encrypted: true again for {} in spec.storage.storageClassDeviceSets of the CephCluster (or in its Helm values): the operator then writes the Deployment of the OSD anew, and it starts with all its data. Never turn encryption off for OSDs that exist",
+        "set encrypted: true again for {} in spec.storage.storageClassDeviceSets in the CephCluster (or in its Helm values): the operator then rewrites the OSD's Deployment, and it starts with all its data. Never disable encryption for existing OSDs",
         set
     ))
     .step(edit_cluster(facts.cluster()?));

@@ -14,7 +14,7 @@ use crate::shell::Command;
 /// Somebody works on the node: its OSDs come back when it may take pods again.
 pub(super) fn while_cordoned(finding: Finding, host: &str) -> Finding {
     let remedy =
-        Remedy::guided(say!("when the work on {} is over, uncordon it; the OSDs then come back by themselves", host))
+        Remedy::guided(say!("when the work on {} is done, uncordon it; the OSDs then come back on their own", host))
             .step(Command::changes(format!("kubectl uncordon {host}")));
     let line = Evidence::field(&ObjectRef::node(host), "spec.unschedulable", "true");
     Finding { remedy, ..finding }.evidence([line])
@@ -29,13 +29,13 @@ pub(super) fn summary(sight: &Sight<'_>, osds: &[&Lost<'_>], host: &str) -> Text
     if osds.iter().all(|osd| osd.is_starting()) {
         say!("starting on {}: {} (pod {})", host, names, states)
     } else if osds.iter().any(|osd| osd.is_unheard()) {
-        say!("down for Ceph on {}, although the pod runs: {}", host, names)
+        say!("marked down in Ceph on {}, although the pod is running: {}", host, names)
     } else if down && states.is_empty() {
         say!("down on {}: {}", host, names)
     } else if down {
         say!("down on {}: {} (pod {})", host, names, states)
     } else if sight.status.is_some() {
-        say!("pod not Ready on {}, though Ceph counts the OSD as up: {} ({})", host, names, states)
+        say!("pod not Ready on {}, though Ceph reports the OSD as up: {} ({})", host, names, states)
     } else {
         say!("pod not Ready on {}: {} ({})", host, names, states)
     }
@@ -56,20 +56,20 @@ pub(super) fn evidence(cluster: &Cluster, sight: &Sight<'_>, osd: &Lost<'_>) -> 
 
 pub(super) fn remedy(cluster: &Cluster, osds: &[&Lost<'_>]) -> Remedy {
     let Some(first) = osds.iter().find(|osd| !osd.is_starting()) else {
-        return Remedy::advice(say!("wait some minutes; take no other OSD down meanwhile"));
+        return Remedy::advice(say!("wait a few minutes; do not take down any other OSD in the meantime"));
     };
     if first.pods.is_none() && cluster.external {
-        return Remedy::advice(say!("start the OSD again where it runs, outside of this cluster"));
+        return Remedy::advice(say!("start the OSD again where it runs, outside this cluster"));
     }
     if first.pods.is_none() {
-        return Remedy::guided(say!("fix what keeps the Deployment of the OSD from creating its pod"));
+        return Remedy::guided(say!("fix what keeps the OSD's Deployment from creating its pod"));
     }
     if first.is_unheard() {
         let remedy =
-            say!("check the storage network: the OSD runs, but its peers get no answer from it. Then restart the OSD");
+            say!("check the storage network: the OSD is running, but its peers get no response from it. Then restart the OSD");
         return Remedy::guided(remedy).step(restart_osds(cluster, [first.id]));
     }
-    let remedy = Remedy::guided(say!("repair what keeps the pod from running; the OSD then joins again by itself"));
+    let remedy = Remedy::guided(say!("fix what keeps the pod from running; the OSD then rejoins automatically"));
     // Where several are down, each may hold the last copy of something.
     if osds.len() == 1 { meanwhile(remedy, cluster, first.id) } else { remedy }
 }
@@ -90,7 +90,7 @@ pub(super) fn scaled_down(facts: &Facts<'_>, osds: &[&Lost<'_>], finding: Findin
     let summary = first.attributed(facts, summary);
     let names = scaled.iter().map(|(name, _)| name.as_str()).collect::<Vec<_>>().join(" ");
     let scale = Command::changes(format!("kubectl -n {ns} scale deployment {names} --replicas=1"));
-    let remedy = Remedy::proved(say!("bring the OSD's Deployment back to one replica"))
+    let remedy = Remedy::proved(say!("scale the OSD's Deployment back to one replica"))
         .step(scale.when("if no maintenance is going on"));
     let evidence = scaled.iter().map(|(_, it)| it.evidence.clone()).chain(finding.evidence).collect();
     Ok(Finding { summary, remedy, evidence, has_reason: true, ..finding }.since(first.at))

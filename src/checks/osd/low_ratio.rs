@@ -41,7 +41,7 @@ pub(super) fn explain(facts: &Facts<'_>, code: &str, finding: &Finding) -> Resul
     };
     let summary =
         say!("{}, because {} is {} (default {})", finding.summary, raised.name, raised.shown(), raised.default);
-    let remedy = Remedy::proved(say!("set the thresholds back to their defaults; the disks need no more space"));
+    let remedy = Remedy::proved(say!("reset the thresholds to their defaults; the disks do not need more space"));
     let remedy = remedy.steps(low.iter().map(reset).map(Command::changes));
     let values: Vec<String> = low.iter().map(|it| format!("{} {}", it.name, it.shown())).collect();
     let mut finding = Finding { summary, remedy, has_reason: true, ..finding.clone() };

@@ -46,7 +46,7 @@ pub(super) fn finding(cluster: &Cluster, all: &[Starved<'_>]) -> Option<Finding>
         LEAST as u64
     );
     let remedy = Remedy::proved(say!(
-        "raise `spec.resources.osd.limits.memory` of the CephCluster from {} to 4Gi (2Gi at the least); the disks and their data are untouched, and the OSDs start by themselves. Device sets with `resources` of their own have the limit there",
+        "raise `spec.resources.osd.limits.memory` in the CephCluster from {} to 4Gi (at least 2Gi); the disks and their data are untouched, and the OSDs start automatically. For device sets with their own `resources`, the limit is set there",
         first.limit
     ))
     .step(Command::disrupts(patch_cluster(cluster, r#""resources":{"osd":{"limits":{"memory":"4Gi"},"requests":{"memory":"4Gi"}}}"#)));

@@ -80,11 +80,11 @@ pub(super) fn finding(
     unknown.first()?;
     let severity = if no_osds && unknown.len() == storage.nodes.len() { Severity::Critical } else { Severity::Warning };
     let summary =
-        say!("spec.storage.nodes names hosts that no node has: {}", listed(unknown.iter().map(|node| node.name)));
+        say!("spec.storage.nodes lists hostnames that match no node: {}", listed(unknown.iter().map(|node| node.name)));
     let meant = unknown.iter().filter_map(|node| Some(format!("{} -> {}", node.name, node.meant.as_ref()?)));
     let meant = meant.collect::<Vec<_>>().join(", ");
     let label = if meant.is_empty() { HOSTNAME.to_owned() } else { format!("{HOSTNAME} ({meant})") };
-    let remedy = say!("use the name in the node's label {}, or take out the nodes that are gone", label);
+    let remedy = say!("use the name from the node's {} label, or remove the nodes that are gone", label);
     let object = ObjectRef::cluster(cluster);
     let finding = Finding::new(severity, object.clone(), summary, Remedy::guided(remedy).step(edit_cluster(cluster)));
     let evidence = unknown.iter().map(|node| Evidence::field(&object, "spec.storage.nodes", node.name));

@@ -75,14 +75,14 @@ fn finding(facts: &Facts<'_>, node: &str, osd: &str, partitions: &[&str]) -> Res
     let cluster = facts.cluster()?;
     let disk = partitions.first().and_then(|name| disk_of(name)).unwrap_or_default();
     let summary = say!(
-        "new OSDs on {} overwrite a used disk: they were made on {}, partitions of {}, which belongs to osd.{}",
+        "new OSDs on {} are overwriting a disk in use: they were created on {}, partitions of {}, which belongs to osd.{}",
         node,
         listed(partitions.iter().copied()),
         disk,
         osd
     );
     let remedy = Remedy::proved(say!(
-        "stop the operator at once, so that it makes no more such OSDs. If nobody made these partitions, the kernel mistakes data of osd.{} for a partition table (Atari), and Rook before 1.6.8 takes such partitions for disks: upgrade Rook before you start the operator again. Then remove the OSDs on {}, wipe it and let Rook make one new OSD there: one disk at a time, and only while all its data has another copy",
+        "stop the operator immediately, so that it creates no more such OSDs. If nobody created these partitions, the kernel is mistaking data of osd.{} for a partition table (Atari), and Rook before 1.6.8 treats such partitions as disks: upgrade Rook before you start the operator again. Then remove the OSDs on {}, wipe it and let Rook create one new OSD there: one disk at a time, and only while all its data has another replica",
         osd,
         disk
     ))

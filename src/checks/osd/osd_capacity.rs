@@ -19,20 +19,20 @@ use crate::shell::Command;
 check! {
     /// # What it looks at
     /// The health codes OSD_FULL, OSD_BACKFILLFULL and OSD_NEARFULL, the OSDs that they name and, only when one is
-    /// raised, how full `ceph osd df` says that these are, and the thresholds in `ceph osd dump`.
+    /// raised, their utilization in `ceph osd df` and the thresholds in `ceph osd dump`.
     ///
     /// # Why it matters
-    /// One full OSD (95 %) stops all writes to every pool that has data on it: clients hang, without any error. A
-    /// backfillfull OSD (90 %) takes no data from others, so what was lost is not copied again. A nearfull one (85 %)
-    /// is the last call. Ceph fills up with its fullest OSD, not with the average.
+    /// One full OSD (95%) stops all writes to every pool that has data on it: clients hang, without any error. A
+    /// backfillfull OSD (90%) accepts no data from others, so lost replicas are not rebuilt. A nearfull one (85%) is
+    /// the last warning. Ceph is limited by its fullest OSD, not by the average.
     ///
     /// # Confirm by hand
     /// `ceph health detail`, `ceph osd df tree`, `ceph df`.
     ///
     /// # Fix
-    /// Add OSDs, or delete data (deleting needs writes too). If one OSD is far above the average let the balancer
-    /// spread the data. The full ratio may be raised by a few per cent for as long as deleting takes, never to carry
-    /// on: an OSD that runs out wholly stops and does not start again.
+    /// Add OSDs, or delete data (deleting needs writes too). If one OSD is far above the average, let the balancer
+    /// spread the data. The full ratio may be raised by a few percent for as long as deleting takes, never just to keep
+    /// going: an OSD that runs completely out of space stops and does not start again.
     ///
     /// # References
     /// Ceph: health codes OSD_FULL, OSD_BACKFILLFULL and OSD_NEARFULL, "Storage Capacity". Rook: `spec.storage`,
@@ -80,7 +80,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     };
     if is_held(facts)? {
         found.remedy.summary = say!(
-            "make room first: delete data, or raise the full ratio by a few per cent for a while. Until then the operator makes no OSD on new disks: it waits until OSDs may be stopped, and full ones never may. Once there is room, restart the operator so that it sees new nodes and disks"
+            "free up space first: delete data, or temporarily raise the full ratio by a few percent. Until then the operator creates no OSDs on new disks: it waits until OSDs are ok to stop, and full ones never are. Once there is space, restart the operator so that it detects new nodes and disks"
         );
     }
     Ok(Answered::judged(vec![found]))
@@ -106,23 +106,23 @@ fn finding(
     let full = health.checks.get("OSD_FULL");
     let summary = match codes.first() {
         Some(("OSD_FULL", _)) => say!("OSDs are full, and all writes to pools on them hang: {}", told),
-        Some(("OSD_BACKFILLFULL", _)) => say!("OSDs are too full to take data from others: {}", told),
+        Some(("OSD_BACKFILLFULL", _)) => say!("OSDs are too full to accept data from other OSDs: {}", told),
         _ => say!("OSDs are nearly full: {}", told),
     };
     let mut remedy = if full.is_some() {
         Remedy::guided(say!(
-            "enlarge the disks or PVCs of the full OSDs and restart their pods, add OSDs, or delete data; for that you may raise the full ratio by a few per cent (ceph osd set-full-ratio), but set it back afterwards"
+            "expand the disks or PVCs of the full OSDs and restart their pods, add OSDs, or delete data; to do so you can raise the full ratio by a few percent (ceph osd set-full-ratio), but set it back afterwards"
         ))
         .step(Command::changes(ceph_command(cluster, "osd set-full-ratio 0.96")).when("only for as long as deleting takes"))
         .step(Command::changes(ceph_command(cluster, "osd set-full-ratio 0.95")).when("when there is room again"))
     } else if is_uneven {
         Remedy::guided(say!(
-            "let the balancer spread the data, as the fullest OSD is far above the average; else add OSDs"
+            "let the balancer spread the data, as the fullest OSD is far above average; otherwise add OSDs"
         ))
         .step(Command::reads(ceph_command(cluster, "balancer status")))
         .step(Command::disrupts(ceph_command(cluster, "balancer on")).when("if the balancer is off"))
     } else {
-        Remedy::guided(say!("add OSDs or delete data before the first of them is full"))
+        Remedy::guided(say!("add OSDs or delete data before any of them fills up"))
     };
     if !cluster.external {
         remedy = remedy.step(opr::restart(&cluster.operator_ns).when("when new disks are in"));

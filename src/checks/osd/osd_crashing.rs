@@ -22,27 +22,27 @@ use crate::shell::Command;
 
 check! {
     /// # What it looks at
-    /// OSD pods of which a container ends again and again: `osd` itself, or one of the init containers before it
-    /// (`activate`, `expand-bluefs`, `encryption-open`). The reason comes from the state of the container and from the
-    /// log of the run that failed, or it is a probe for which the kubelet ended the container.
+    /// OSD pods with a container that keeps exiting: `osd` itself, or one of the init containers before it (`activate`,
+    /// `expand-bluefs`, `encryption-open`). The reason comes from the container's state and the failed run's log, or it
+    /// is a failed probe for which the kubelet killed the container.
     ///
-    /// Where an OSD ends in the code for erasure-coded pools, the chunks that the resource of each such pool asks for are
-    /// compared with the size of the pool in Ceph.
+    /// If an OSD crashes in the code for erasure-coded pools, the chunks specified in each such pool's resource are
+    /// compared with the pool's size in Ceph.
     ///
     /// # Why it matters
-    /// An OSD that does not start is a copy of data that is missing, and after ten minutes Ceph begins to copy it
-    /// elsewhere. The log says why: a key that the monitors do not take, a disk without space, a disk that is gone,
-    /// renamed or failing, the label of another OSD.
+    /// An OSD that does not start is a missing replica, and after ten minutes Ceph begins to copy its data elsewhere.
+    /// The log shows why: a key that the monitors reject, a disk that is out of space, a disk that is gone, renamed or
+    /// failing, another OSD's label.
     ///
     /// # Confirm by hand
-    /// `kubectl -n <ns> describe pod -l app=rook-ceph-osd,ceph-osd-id=<id>` and
-    /// `kubectl -n <ns> logs deploy/rook-ceph-osd-<id> -c <container> --previous`. An OSD on LVM in a claim can lose
-    /// the metadata of LVM, which is not observable from the API: on the host `lvs -o lv_name,lv_tags` then shows no
-    /// tags. Such an OSD is retired, and raw mode does without LVM.
+    /// `kubectl -n <ns> describe pod -l app=rook-ceph-osd,ceph-osd-id=<id>` and `kubectl -n <ns> logs
+    /// deploy/rook-ceph-osd-<id> -c <container> --previous`. An OSD on LVM in a PVC can lose its LVM metadata, which is
+    /// not observable from the API: on the host `lvs -o lv_name,lv_tags` then shows no tags. Retire such an OSD; raw
+    /// mode does not use LVM.
     ///
     /// # Fix
-    /// By the reason. A disk that failed is replaced, its OSD purged only once its data is safe
-    /// (`ceph osd safe-to-destroy`). Never wipe a device because its OSD does not start.
+    /// Depends on the reason. Replace a failed disk, and purge its OSD only once its data is safe (`ceph osd
+    /// safe-to-destroy`). Never wipe a device because its OSD does not start.
     ///
     /// # References
     /// Rook: "OSD pods are failing to start", "Ceph OSD Management", `pkg/operator/ceph/cluster/osd/spec.go`. Ceph:
@@ -168,11 +168,11 @@ fn probe(
 fn half_replaced(cluster: &Cluster, id: i64, finding: Finding) -> Finding {
     let ns = &cluster.ns;
     let summary = say!(
-        "osd.{} was destroyed and not purged: Ceph still lists it, and its old Deployment starts on a disk without an OSD",
+        "osd.{} was destroyed but not purged: Ceph still lists it, and its old Deployment starts on a disk with no OSD",
         id
     );
     let remedy = Remedy::proved(say!(
-        "purge osd.{} once all PGs are active+clean, delete its Deployment, wipe the new or cleaned disk once more and restart the operator: it then makes a new OSD there",
+        "purge osd.{} once all PGs are active+clean, delete its Deployment, wipe the new or cleaned disk again and restart the operator: it then creates a new OSD there",
         id
     ))
     .step(Command::destroys(ceph_command(cluster, &format!("osd purge {id} --yes-i-really-mean-it"))).when("once all PGs are active+clean"))
@@ -212,8 +212,8 @@ fn finding(cluster: &Cluster, crashes: &[Crash<'_>]) -> Option<Finding> {
             cure(cluster, reason, crashes),
         ),
         None => (
-            say!("{} does not start: container {} ends with exit code {}", names(ids()), container, end.exit_code),
-            meanwhile(Remedy::guided(say!("repair the step that fails; leave its disk as it is")), cluster, first.id),
+            say!("{} does not start: container {} exits with code {}", names(ids()), container, end.exit_code),
+            meanwhile(Remedy::guided(say!("fix the failing step; leave its disk as it is")), cluster, first.id),
         ),
     };
     let lines = crashes.iter().take(4).flat_map(|it| [Some(Evidence::pod_row(it.row, &cluster.ns)), it.told.clone()]);

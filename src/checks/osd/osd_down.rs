@@ -11,26 +11,25 @@ use crate::facts::{Cluster, Facts, Gap, Settled, both, known};
 
 check! {
     /// # What it looks at
-    /// `ceph osd tree` for OSDs that are down, and the rows of the OSD pods for those that are not Ready. Where
-    /// Ceph cannot be asked the pods alone are reported, as what they are. When every OSD of a node is down,
-    /// one finding names the node.
+    /// `ceph osd tree` for OSDs that are down, and the OSD pod list for those that are not Ready. If Ceph cannot be
+    /// queried, only the pods are reported, as pods. When every OSD on a node is down, one finding names the node.
     ///
     /// # Why it matters
-    /// Every placement group of that OSD has one copy less, and after `mon_osd_down_out_interval` (ten minutes)
-    /// Ceph begins to copy its data elsewhere. OSDs down in two failure domains at once may stop I/O. A pod can
-    /// be Running and Ready while Ceph counts the OSD as down: its probe asks the local socket only, so the
-    /// network between the OSDs is then the suspect. On a node that is cordoned and Ready the OSDs come back
-    /// with `uncordon`. One whose pod was made less than five minutes ago and has not failed is information. An OSD
-    /// that was taken out of service (out or destroyed, and without a pod) is OSD013's.
+    /// Every placement group on that OSD has one replica fewer, and after `mon_osd_down_out_interval` (ten minutes)
+    /// Ceph begins to copy its data elsewhere. OSDs down in two failure domains at once may stop I/O. A pod can be
+    /// Running and Ready while Ceph considers the OSD down: its probe queries only the local socket, so the network
+    /// between the OSDs is then the suspect. On a node that is cordoned and Ready, the OSDs come back with `uncordon`.
+    /// One whose pod was created less than five minutes ago and has not failed is informational. An OSD that was taken
+    /// out of service (out or destroyed, and without a pod) is covered by OSD013.
     ///
     /// # Confirm by hand
-    /// `ceph osd tree down`, `kubectl -n <ns> get pods -l app=rook-ceph-osd -o wide`, and in the log of a
-    /// running OSD `heartbeat_check: no reply` or `wrongly marked me down`. On the host network `ceph osd dump` shows at
-    /// which address the others look for it.
+    /// `ceph osd tree down`, `kubectl -n <ns> get pods -l app=rook-ceph-osd -o wide`, and in the log of a running OSD
+    /// `heartbeat_check: no reply` or `wrongly marked me down`. On the host network, `ceph osd dump` shows the address
+    /// that the others use for it.
     ///
     /// # Fix
-    /// Repair the node, network or disk that the finding hangs below; the OSD then comes back by itself. Do
-    /// not purge an OSD before its data is safe (`ceph osd safe-to-destroy`).
+    /// Fix the node, network or disk that the finding is nested under; the OSD then recovers on its own. Do not purge
+    /// an OSD before its data is safe (`ceph osd safe-to-destroy`).
     ///
     /// # References
     /// Ceph: "Monitoring OSDs and PGs", health codes OSD_DOWN and OSD_HOST_DOWN. Rook: "Ceph OSD Management".

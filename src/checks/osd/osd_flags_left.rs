@@ -12,22 +12,22 @@ use crate::state::State;
 
 check! {
     /// # What it looks at
-    /// Flags of the whole cluster (OSDMAP_FLAGS), and in `ceph osd dump` those of hosts and other buckets, of
-    /// device classes and of single OSDs (OSD_FLAGS). Rook sets `noout` itself on a failure domain that is drained or down and writes that into
-    /// the ConfigMap `rook-ceph-pdbstatemap`; such a flag is not reported. While a node is cordoned somebody
-    /// works on it, and the flags of maintenance are information.
+    /// Cluster-wide flags (OSDMAP_FLAGS), and in `ceph osd dump` those on hosts and other buckets, device classes and
+    /// individual OSDs (OSD_FLAGS). Rook itself sets `noout` on a failure domain that is drained or down and records
+    /// that in the ConfigMap `rook-ceph-pdbstatemap`; such a flag is not reported. While a node is cordoned, someone is
+    /// working on it, and maintenance flags are informational.
     ///
     /// # Why it matters
-    /// A forgotten `noout` or `norecover` leaves data on fewer copies after the next failure; `nodown` hides
-    /// dead OSDs and makes clients hang; `pause` stops all I/O. `noscrub` and `nodeep-scrub` are information.
+    /// A forgotten `noout` or `norecover` leaves data with fewer replicas after the next failure; `nodown` hides dead
+    /// OSDs and makes clients hang; `pause` stops all I/O. `noscrub` and `nodeep-scrub` are informational.
     ///
     /// # Confirm by hand
     /// `ceph osd dump | grep flags`, `ceph health detail` (OSDMAP_FLAGS, OSD_FLAGS).
     ///
     /// # Fix
-    /// When the maintenance is over, `ceph osd unset <flag>`, or `ceph osd unset-group <flag> <bucket>`. Taking
-    /// `noout` away while an OSD is down marks that OSD out after a while, and its data is copied elsewhere.
-    /// `kubectl rookdoctor fix OSD011` takes away only what an earlier fix of this tool set, as its journal says.
+    /// When the maintenance is over, run `ceph osd unset <flag>`, or `ceph osd unset-group <flag> <bucket>`. Unsetting
+    /// `noout` while an OSD is down marks that OSD out after a while, and its data is copied elsewhere. `kubectl
+    /// rookdoctor fix OSD011` unsets only what an earlier fix by this tool set, according to its journal.
     ///
     /// # References
     /// Ceph: health codes OSDMAP_FLAGS and OSD_FLAGS. Rook: `disruptionManagement`, ConfigMap
@@ -130,11 +130,11 @@ fn whole_cluster(cluster: &Cluster, raised: &[&str], nodes: &[NodeRow]) -> Vec<F
             let severity = if maintained.is_some() { Severity::Info } else { severity };
             let list = set.join(", ");
             let summary = match (maintained, set.len()) {
-                _ if detail == "pause" => say!("Ceph neither reads nor writes for anybody, as it was paused: {}", list),
-                (Some(node), 1) => say!("{} is set for the whole cluster while node {} is cordoned", list, node.name),
-                (Some(node), _) => say!("{} are set for the whole cluster while node {} is cordoned", list, node.name),
-                (None, 1) => say!("{} is set for the whole cluster", list),
-                (None, _) => say!("{} are set for the whole cluster", list),
+                _ if detail == "pause" => say!("Ceph serves no reads or writes, as it was paused: {}", list),
+                (Some(node), 1) => say!("{} is set cluster-wide while node {} is cordoned", list, node.name),
+                (Some(node), _) => say!("{} are set cluster-wide while node {} is cordoned", list, node.name),
+                (None, 1) => say!("{} is set cluster-wide", list),
+                (None, _) => say!("{} are set cluster-wide", list),
             };
             let mut unset: Vec<Command> = set.iter().map(|flag| unset(cluster, flag, known(flag))).collect();
             unset.dedup();
@@ -145,7 +145,7 @@ fn whole_cluster(cluster: &Cluster, raised: &[&str], nodes: &[NodeRow]) -> Vec<F
             if detail != "pause" {
                 return found;
             }
-            let summary = say!("unset the flag if no maintenance is going on: clients then go on by themselves");
+            let summary = say!("unset the flag if no maintenance is in progress: clients then resume automatically");
             Finding { remedy: Remedy { summary, ..found.remedy }, ..found }.denies(State::Data)
         })
     });
@@ -163,7 +163,7 @@ fn unset(cluster: &Cluster, flag: &str, is_known: bool) -> Command {
 
 fn finding(severity: Severity, object: ObjectRef, summary: Text, commands: Vec<Command>) -> Finding {
     let remedy = Remedy::proved(say!(
-        "unset the flags if no maintenance is going on; first check whether an OSD is down, as Ceph copies its data elsewhere without noout"
+        "unset the flags if no maintenance is in progress; first check whether an OSD is down, as without noout Ceph re-replicates its data elsewhere"
     ));
     Finding::new(severity, object, summary, remedy.steps(commands))
 }
@@ -191,9 +191,9 @@ fn on_bucket(cluster: &Cluster, bucket: &str, flags: &[String], nodes: &[NodeRow
             (Severity::Info, say!("{} is set on {}, which is cordoned", list, bucket))
         }
         (None, Some(kind)) if gone => {
-            (Severity::Warning, say!("{} is set on the {} {}, which has no OSD", list, kind, bucket))
+            (Severity::Warning, say!("{} is set on {} {}, which has no OSD", list, kind, bucket))
         }
-        (None, Some(kind)) => (Severity::Warning, say!("{} is set on the {} {}", list, kind, bucket)),
+        (None, Some(kind)) => (Severity::Warning, say!("{} is set on {} {}", list, kind, bucket)),
         _ => (Severity::Warning, say!("{} is set on {}", list, bucket)),
     };
     let found = match node {

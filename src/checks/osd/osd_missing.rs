@@ -18,21 +18,22 @@ use crate::shell::Command;
 
 check! {
     /// # What it looks at
-    /// How many OSDs are expected and how many are there: the devices that the CephCluster names by node (with
-    /// `osdsPerDevice`), the counts of its device sets, and the OSDs that `ceph osd tree` counts as in, against the Deployments.
+    /// How many OSDs are expected and how many exist: the devices that the CephCluster lists by node (with
+    /// `osdsPerDevice`), the counts of its device sets, and the OSDs that `ceph osd tree` counts as in, compared with
+    /// the Deployments.
     ///
     /// # Why it matters
-    /// A cluster with fewer OSDs than planned is healthy for Ceph and fills up sooner than anybody expects; an
-    /// OSD that Ceph counts and nobody runs is a copy of data that is gone. With `useAllDevices` or filters no
-    /// number is expected.
+    /// A cluster with fewer OSDs than planned looks healthy to Ceph and fills up sooner than anyone expects; an OSD
+    /// that Ceph counts but nothing runs is a lost replica. With `useAllDevices` or filters, no particular number is
+    /// expected.
     ///
     /// # Confirm by hand
-    /// `kubectl -n <ns> get deployments -l app=rook-ceph-osd` against `spec.storage` of the CephCluster and
-    /// `ceph osd tree`.
+    /// `kubectl -n <ns> get deployments -l app=rook-ceph-osd` compared with the CephCluster's `spec.storage` and `ceph
+    /// osd tree`.
     ///
     /// # Fix
-    /// See the findings about devices and prepare jobs of that node. For an OSD without a Deployment restart
-    /// the operator, which makes it again from its disk, unless ceph-volume does not list what it made: then see
+    /// See the findings about that node's devices and prepare jobs. For an OSD without a Deployment, restart the
+    /// operator, which recreates it from its disk, unless ceph-volume does not list what it created: in that case see
     /// OSD003.
     ///
     /// # References
@@ -45,7 +46,7 @@ check! {
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let cluster = facts.cluster()?;
     if cluster.external {
-        return Ok(Answered::NotApplicable("the OSDs of an external cluster live elsewhere"));
+        return Ok(Answered::NotApplicable("an external cluster's OSDs run elsewhere"));
     }
     let jobs = both(facts.prepare_jobs(), facts.prepare_pods());
     let rows = both(both(facts.daemon_deployments(), facts.osd_pods()), jobs);
@@ -121,11 +122,11 @@ fn too_few(
         Evidence::field(&object, "spec.storage.storageClassDeviceSets", format!("{}: count {}", set.name, set.count))
     });
     let remedy = Remedy::open(say!(
-        "give the prepare jobs every disk that spec.storage names, empty; then restart the operator"
+        "make every disk listed in spec.storage available to the prepare jobs, and empty; then restart the operator"
     ))
     .step(opr::restart(&cluster.operator_ns).when("when the devices can be used, so that they are looked at again"));
     let summary = if short.is_empty() {
-        say!("{} of {} expected OSDs are there", present, expected)
+        say!("{} of {} expected OSDs exist", present, expected)
     } else {
         let hosts = short.iter().map(|(node, here, expected)| say!("{} has {} of {}", node.name, here, expected));
         say!("{} of {} expected OSDs are missing: {}", missing, expected, listed(hosts))
@@ -154,16 +155,16 @@ fn without_deployment(cluster: &Cluster, gone: &[&TreeNode], unlisted: Vec<Place
     let ids = || gone.iter().map(|osd| osd.id);
     let remedy = if unlisted.is_empty() {
         Remedy::proved(say!(
-            "restart the operator, which makes the Deployment again from the disk; purge an OSD only if its data is safe"
+            "restart the operator, which recreates the Deployment from the disk; purge an OSD only if its data is safe"
         ))
         .step(opr::restart(&cluster.operator_ns))
         .step(Command::reads(ceph_command(cluster, &format!("osd safe-to-destroy {}", first.id))))
     } else {
         Remedy::advice(say!(
-            "purge and wipe nothing: the disks are fine, but ceph-volume raw list does not show them; upgrade Rook to 1.20.4 or later, which checks each disk separately"
+            "do not purge or wipe anything: the disks are fine, but ceph-volume raw list does not show them; upgrade Rook to 1.20.4 or later, which checks each disk separately"
         ))
     };
-    let summary = say!("{} is in Ceph's map and has no Deployment", names(ids()));
+    let summary = say!("{} is in the OSD map but has no Deployment", names(ids()));
     let lines = gone.iter().map(|osd| Evidence::ceph("osd tree", format!("{} {}, in", osd.name, osd.status)));
     Some(of_osds(cluster, Severity::Warning, ids(), summary, remedy).at(unlisted).evidence(lines))
 }

@@ -17,20 +17,20 @@ use crate::say;
 
 check! {
     /// # What it looks at
-    /// Disks below OSDs that were enlarged: claims of device sets that ask for more than they have, with the last event
-    /// VolumeResizeFailed; and, where the sizes that Ceph and Kubernetes tell do not fit together, each OSD in `ceph osd df`
-    /// against its claim, its CRUSH weight and the data on it. While Ceph calls OSDs full, OSD008 tells of it.
+    /// OSD disks that were expanded: device set PVCs that request more than they have, with the last VolumeResizeFailed
+    /// event; and, if the sizes that Ceph and Kubernetes report do not match, each OSD in `ceph osd df` compared with
+    /// its PVC, its CRUSH weight and the data on it. While Ceph reports OSDs as full, OSD008 covers this.
     ///
     /// # Why it matters
-    /// More is paid for than is used, and nothing says so. An OSD looks at the size of its disk only when it starts, and Ceph
-    /// spreads data by the CRUSH weight, which stays that of the old size.
+    /// You pay for more than you use, and nothing reports it. An OSD checks the size of its disk only at startup, and
+    /// Ceph distributes data by CRUSH weight, which still reflects the old size.
     ///
     /// # Confirm by hand
     /// `kubectl -n <ns> get pvc -l ceph.rook.io/DeviceSet` (CAPACITY), `ceph osd df` (SIZE, WEIGHT, RAW USE, DATA).
     ///
     /// # Fix
-    /// Repair what holds up the enlargement of the volume. Then restart the OSDs one by one, and give them the weight of their
-    /// size; Rook 1.15 and later does that by itself with `spec.storage.allowOsdCrushWeightUpdate`.
+    /// Fix what is blocking the volume expansion. Then restart the OSDs one by one, and set their weight to match their
+    /// size; Rook 1.15 and later does that automatically with `spec.storage.allowOsdCrushWeightUpdate`.
     ///
     /// # References
     /// Rook: CRDs/Cluster/ceph-cluster-crd, `allowOsdCrushWeightUpdate`; pull request 15824; issue 14099.
@@ -52,7 +52,7 @@ const SHOWN: usize = 8;
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let cluster = facts.cluster()?;
     if cluster.external {
-        return Ok(Answered::NotApplicable("the OSDs of an external cluster live elsewhere"));
+        return Ok(Answered::NotApplicable("an external cluster's OSDs run elsewhere"));
     }
     let (claims, (status, tree)) = both(claims(facts), both(facts.ceph_status(), facts.osd_tree()))?;
     let mut findings: Vec<Finding> = refused(facts, claims)?.into_iter().collect();
@@ -92,12 +92,12 @@ fn refused(facts: &Facts<'_>, claims: &[Claim]) -> Result<Option<Finding>, Gap> 
     let Some((_, event)) = told.first() else { return Ok(None) };
     let objects: Vec<ObjectRef> = told.iter().map(|(claim, _)| ObjectRef::of::<Claim>(&claim.metadata)).collect();
     let summary = say!(
-        "the volumes of OSDs cannot be enlarged ({}): {}",
+        "OSD volumes cannot be expanded ({}): {}",
         listed(objects.iter().take(SHOWN).map(|object| &object.name)),
         cause(&say!("{}", innermost(&event.message)))
     );
     let remedy = Remedy::open(say!(
-        "repair what the end of the message names; the resizer tries again by itself. Then restart these OSDs one by one, so that they take the new size"
+        "fix what the end of the message reports; the resizer retries automatically. Then restart these OSDs one at a time, so that they pick up the new size"
     ));
     Ok(Some(
         Finding::warning(objects[0].clone(), summary, remedy)
@@ -185,13 +185,13 @@ fn not_taken(cluster: &Cluster, old: &[Old<'_>]) -> Finding {
     let first = &old[0];
     let size = |claim: &Claim| claim.status.capacity.get("storage").map(text).unwrap_or_default();
     let summary = say!(
-        "the volumes of {} were enlarged to {}, and the OSDs still use the old size ({})",
+        "the volumes of {} were expanded to {}, but the OSDs still use the old size ({})",
         names(old.iter().take(SHOWN).map(|it| it.osd.id)),
         size(first.claim),
         gib(first.osd)
     );
     let remedy = Remedy::proved(say!(
-        "restart these OSDs one by one, each time with all PGs clean: an OSD takes the size of its disk only when it starts. Rook before 1.17.3 restarts them before the volume has grown; later ones wait for it"
+        "restart these OSDs one at a time, with all PGs clean each time: an OSD picks up its disk size only at startup. Rook before 1.17.3 restarts them before the volume has grown; later versions wait for it"
     ));
     let remedy = one_by_one(remedy, old.iter().take(SHOWN).map(|it| restart_osds(cluster, [it.osd.id])));
     let told = old.iter().take(4).flat_map(|it| {
@@ -206,11 +206,11 @@ fn not_taken(cluster: &Cluster, old: &[Old<'_>]) -> Finding {
 
 fn too_light(cluster: &Cluster, osds: &[&OsdUsage]) -> Finding {
     let summary = say!(
-        "data goes to {} as if the disks were still smaller: the CRUSH weight is that of before they were enlarged",
+        "data is placed on {} as if the disks were still smaller: the CRUSH weight predates their expansion",
         names(osds.iter().take(SHOWN).map(|osd| osd.id))
     );
     let remedy = Remedy::proved(say!(
-        "give them the weight of their size, one by one: Ceph then moves data to them by itself. For OSDs on PVCs Rook 1.15 and later does it with spec.storage.allowOsdCrushWeightUpdate: true in the CephCluster"
+        "reweight them to match their size, one at a time: Ceph then moves data to them automatically. For OSDs on PVCs, Rook 1.15 and later does this with spec.storage.allowOsdCrushWeightUpdate: true in the CephCluster"
     ));
     let remedy = one_by_one(remedy, osds.iter().take(SHOWN).map(|osd| wrong_weight::reweight(cluster, osd)));
     let told = osds.iter().take(4).map(|osd| {

@@ -17,31 +17,32 @@ use crate::shell::{Command, quoted};
 
 check! {
     /// # What it looks at
-    /// The OSDs of `ceph osd tree` that are out, destroyed or outside of the CRUSH tree, and those that OSD_ORPHAN
-    /// names, against the Deployments; and Deployments whose OSD Ceph does not know. An OSD that is still in is OSD005's.
+    /// The OSDs in `ceph osd tree` that are out, destroyed or outside the CRUSH tree, and those that OSD_ORPHAN names,
+    /// compared with the Deployments; and Deployments whose OSD is unknown to Ceph. An OSD that is still in is covered
+    /// by OSD005.
     ///
-    /// Where Ceph knows none of the OSDs that are deployed, nothing is left over: the monitors have most likely lost their
-    /// store, and the disks hold the only copy of the data.
+    /// If Ceph knows none of the deployed OSDs, they are not leftovers: the monitors have most likely lost their store,
+    /// and the disks hold the only copy of the data.
     ///
-    /// Where an OSD never ran and the prepare jobs have a small memory limit, it infers that the job was killed.
+    /// If an OSD never ran and the prepare jobs have a low memory limit, it infers that the job was killed.
     ///
     /// # Why it matters
-    /// What is left of an OSD that was removed by halves takes part in the arithmetic: its weight counts for its host,
-    /// its key is valid, its number is not free, and data moves when somebody cleans up at a bad moment. A Deployment
-    /// without an OSD in Ceph's map can only crash. An OSD that is being replaced (annotation `osd.rook.io/replace` on
-    /// its Deployment) is none of these, and one that is destroyed waits for its new disk: information.
+    /// The remains of a partly removed OSD still count: its weight adds to its host's, its key is valid, its ID is not
+    /// free, and data moves when someone cleans up at a bad moment. A Deployment without an OSD in Ceph's map can only
+    /// crash. An OSD that is being replaced (annotation `osd.rook.io/replace` on its Deployment) is none of these, and
+    /// one that is destroyed is waiting for its new disk: informational.
     ///
     /// # Confirm by hand
     /// `ceph osd tree`, `ceph osd dump`, `kubectl -n <ns> get deployments -l app=rook-ceph-osd`.
     ///
     /// # Fix
-    /// Once `ceph osd safe-to-destroy <id>` says so, and its disk is not needed any more,
-    /// `ceph osd purge <id> --yes-i-really-mean-it` takes the OSD out of the CRUSH map, the OSD map and the keys. A
-    /// Deployment whose OSD is gone is deleted. This tool does neither. To change a disk with Rook 1.21 and later annotate
-    /// its Deployment `osd.rook.io/replace=yes-really-replace-osd-<id>`, and swap it once
-    /// `osd.rook.io/replace-ready-for-swap` is there (not for OSDs on claims, several on one device, or the shared DB
-    /// device itself); then restart the operator, which without the discovery daemon does not see the new disk. With an
-    /// older Rook remove the OSD and let the operator make a new one.
+    /// Once `ceph osd safe-to-destroy <id>` confirms it, and the disk is no longer needed, `ceph osd purge <id>
+    /// --yes-i-really-mean-it` removes the OSD from the CRUSH map, the OSD map and the auth keys. Delete a Deployment
+    /// whose OSD is gone. This tool does neither. To replace a disk with Rook 1.21 and later, annotate its Deployment
+    /// with `osd.rook.io/replace=yes-really-replace-osd-<id>`, and swap the disk once
+    /// `osd.rook.io/replace-ready-for-swap` appears (not for OSDs on PVCs, several OSDs on one device, or the shared DB
+    /// device itself); then restart the operator, which does not see the new disk without the discovery daemon. With an
+    /// older Rook, remove the OSD and let the operator create a new one.
     ///
     /// # References
     /// Rook: "Ceph OSD Management", "Remove an OSD", "OSD replacement". Ceph: health code OSD_ORPHAN, "Removing OSDs".
@@ -56,7 +57,7 @@ check! {
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let cluster = facts.cluster()?;
     if cluster.external {
-        return Ok(Answered::NotApplicable("the OSDs of an external cluster live elsewhere"));
+        return Ok(Answered::NotApplicable("an external cluster's OSDs run elsewhere"));
     }
     let ((status, health), rows) = both(both(facts.ceph_status(), facts.ceph_health()), facts.osd_pods())?;
     let orphans = health.checks.get("OSD_ORPHAN");
@@ -150,39 +151,39 @@ fn told(cluster: &Cluster, kind: Kind, osds: &[&TreeNode]) -> Option<Finding> {
     let (severity, summary, remedy) = match kind {
         Kind::Left => (
             Severity::Warning,
-            say!("left over from a removal: {} is down and out in Ceph's map and has no Deployment", who),
+            say!("left over from a removal: {} is down and out in the OSD map and has no Deployment", who),
             Remedy::proved(say!(
-                "if its disk is not needed any more and safe-to-destroy agrees, purge it (ceph osd purge {} --yes-i-really-mean-it); else restart the operator, which makes the Deployment again from the disk",
+                "if its disk is no longer needed and safe-to-destroy passes, purge it (ceph osd purge {} --yes-i-really-mean-it); otherwise restart the operator, which recreates the Deployment from the disk",
                 first
             ))
             .step(restart.when("if its disk is still needed")),
         ),
         Kind::Unmade => (
             Severity::Warning,
-            say!("{} is down and out in Ceph's map and has no Deployment, while the job that would make it fails", who),
+            say!("{} is down and out in the OSD map and has no Deployment, and the job that would create it is failing", who),
             Remedy::proved(say!(
-                "repair the prepare job, which then finds the disk with its data; purge nothing before that"
+                "fix the prepare job, which then finds the disk with its data; do not purge anything before that"
             )),
         ),
         Kind::Unstarted => (
             Severity::Warning,
-            say!("{} has a number and never ran: the making of its disk was broken off", who),
+            say!("{} has an ID but never ran: preparation of its disk was interrupted", who),
             Remedy::proved(say!(
-                "purge it (ceph osd purge {} --yes-i-really-mean-it), as nothing was ever written to it. Then find the disk that was half made: the logs of the prepare jobs call it used, no OSD runs on it, and ceph-volume lists no other OSD on it. Wipe that disk and restart the operator, which makes a new OSD",
+                "purge it (ceph osd purge {} --yes-i-really-mean-it), as nothing was ever written to it. Then find the half-prepared disk: the prepare job logs report it as in use, no OSD runs on it, and ceph-volume lists no other OSD on it. Wipe that disk and restart the operator, which creates a new OSD",
                 first
             ))
             .step(restart.when("when that disk is empty")),
         ),
         Kind::Destroyed => (
             Severity::Info,
-            say!("destroyed and not made again yet: {}", who),
-            Remedy::proved(say!("wait while its disk is being replaced; else purge it once its data is elsewhere")),
+            say!("destroyed and not yet recreated: {}", who),
+            Remedy::proved(say!("wait if its disk is being replaced; otherwise purge it once its data is elsewhere")),
         ),
         Kind::Stopped => (
             Severity::Info,
             say!("taken out of service: {} is down and out, and its Deployment has no pod", who),
             Remedy::proved(say!(
-                "scale its Deployment up again, unless it was taken out on purpose and will be purged"
+                "scale its Deployment back up, unless it was taken out on purpose and will be purged"
             )),
         ),
     };
@@ -198,9 +199,9 @@ fn told(cluster: &Cluster, kind: Kind, osds: &[&TreeNode]) -> Option<Finding> {
 fn in_crush_alone(cluster: &Cluster, check: &HealthCheck, osds: &BTreeSet<i64>) -> Finding {
     // Without details nobody knows which, and the code stands all the same.
     let who = if osds.is_empty() { say!("an OSD") } else { say!("{}", names(osds.iter().copied())) };
-    let summary = say!("{} is in the CRUSH map and does not exist", who);
+    let summary = say!("{} is in the CRUSH map but does not exist", who);
     let remedy = Remedy::proved(say!(
-        "take that OSD out of the CRUSH map (ceph osd crush rm), unless its Deployment is to come back"
+        "remove that OSD from the CRUSH map (ceph osd crush rm), unless its Deployment is coming back"
     ));
     let removals = osds.iter().map(|osd| ceph_command(cluster, &format!("osd crush rm osd.{osd}")));
     let remedy = removals.fold(remedy, |remedy, remove| {
@@ -214,9 +215,9 @@ fn in_crush_alone(cluster: &Cluster, check: &HealthCheck, osds: &BTreeSet<i64>) 
 fn without_osd(cluster: &Cluster, osds: &BTreeSet<i64>) -> Option<Finding> {
     let ns = &cluster.ns;
     let deployments: Vec<String> = osds.iter().map(|osd| deployment(ns, *osd).name).collect();
-    let summary = say!("{} has a Deployment and is not in Ceph's map", names(osds.iter().copied()));
+    let summary = say!("{} has a Deployment but is not in the OSD map", names(osds.iter().copied()));
     let remedy = Remedy::proved(say!(
-        "if somebody purged the OSD, delete its Deployment, which was left behind, and use the disk again only when all placement groups are active+clean. If nobody did, the monitors may run on an older store: then keep Deployment and disk, which may hold the only copy of some data"
+        "if someone purged the OSD, delete its leftover Deployment, and reuse the disk only when all placement groups are active+clean. If nobody did, the monitors may be running on an older store: in that case keep the Deployment and the disk, which may hold the only replica of some data"
     ))
     .step(Command::disrupts(format!("kubectl -n {ns} delete deployment {}", deployments.join(" "))).when("if it was purged"));
     unknown_to_ceph(cluster, Severity::Warning, osds, summary, remedy)
@@ -227,12 +228,12 @@ fn forgotten(cluster: &Cluster, object: &CephCluster, osds: &BTreeSet<i64>) -> O
     let path = object.spec.all.get("dataDirHostPath").and_then(|path| path.as_str()).unwrap_or("/var/lib/rook");
     let on_claims = object.spec.all.pointer("/mon/volumeClaimTemplate").is_some_and(|template| !template.is_null());
     let summary = say!(
-        "Ceph knows none of the OSDs that have a Deployment ({}); inferred from that: the monitors have lost their store (in {}) and began with an empty one, and the data is still on the disks",
+        "Ceph knows none of the OSDs that have a Deployment ({}); inferred from that: the monitors lost their store (in {}) and started with an empty one, and the data is still on the disks",
         names(osds.iter().copied()),
         if on_claims { say!("their PVCs") } else { say!("dataDirHostPath {}", path) }
     );
     let remedy = Remedy::proved(say!(
-        "leave the disks and the Deployments of the OSDs as they are. Find out why the store was lost: dataDirHostPath ({}), or the volumes of the monitors, must persist across a reboot, which on an immutable system has to be configured. Then put the old store back if a node or a backup still has it; otherwise rebuild the monitors' store from the OSDs (Ceph's guide \"Recovery using OSDs\": ceph-objectstore-tool, then ceph-monstore-tool)",
+        "leave the OSD disks and Deployments as they are. Find out why the store was lost: dataDirHostPath ({}), or the monitors' volumes, must persist across reboots, which has to be configured on an immutable OS. Then restore the old store if a node or a backup still has it; otherwise rebuild the monitor store from the OSDs (Ceph's guide \"Recovery using OSDs\": ceph-objectstore-tool, then ceph-monstore-tool)",
         path
     ))
     .step(Command::reads(format!("df -hT {}", quoted(path))).on("the node of each monitor"))

@@ -16,21 +16,21 @@ use crate::state::State;
 
 check! {
     /// # What it looks at
-    /// The jobs `rook-ceph-osd-prepare-*`: one that failed, or whose pod ends with an error again and again;
-    /// then the log of its container `provision`. One that runs, and whose last command has not returned for twenty
-    /// minutes. And those that ended well only after a run that was killed in the middle of an OSD, or that made OSDs on
-    /// partitions of a disk that an OSD uses whole.
+    /// The `rook-ceph-osd-prepare-*` jobs: one that failed, or whose pod repeatedly exits with an error; then the log
+    /// of its `provision` container. One that is running and whose last command has not returned for twenty minutes.
+    /// And those that succeeded only after a run that was killed partway through an OSD, or that created OSDs on
+    /// partitions of a disk that an OSD uses in its entirety.
     ///
     /// # Why it matters
-    /// The job makes the OSDs of a node (or of a claim). While it fails no new OSD comes from there. OSDs that
-    /// exist already keep running.
+    /// The job creates the OSDs for a node (or a PVC). While it fails, no new OSD is created there. Existing OSDs keep
+    /// running.
     ///
     /// # Confirm by hand
     /// `kubectl -n <ns> get jobs,pods -l app=rook-ceph-osd-prepare` and
     /// `kubectl -n <ns> logs <pod> -c provision`.
     ///
     /// # Fix
-    /// Repair what the log names, then delete the job and restart the operator, which makes a new one.
+    /// Fix what the log names, then delete the job and restart the operator, which creates a new one.
     ///
     /// # References
     /// Rook: "OSD pods are not created on my devices"; `pkg/daemon/ceph/osd/daemon.go` and `volume.go`.
@@ -89,16 +89,16 @@ fn finding(
     let (why, remedy, line) = match reason {
         Some(Reason { why, remedy, line }) => (why, remedy, Some(line)),
         None => (
-            say!("no known reason in its log"),
+            say!("no known cause in its log"),
             Remedy::guided(say!("delete the job and restart the operator, so that it runs again")),
             None,
         ),
     };
     let on = pod.map_or("", |pod| pod.node.as_str());
     let summary = if on.is_empty() {
-        say!("the job {} failed: {}", job.name, cause(&why))
+        say!("job {} failed: {}", job.name, cause(&why))
     } else {
-        say!("the job {} failed on {}: {}", job.name, on, cause(&why))
+        say!("job {} failed on {}: {}", job.name, on, cause(&why))
     };
     let state = format!("{} {}", job.status, job.completions);
     Finding::new(severity, object.clone(), summary, once_more(remedy, cluster, &job.name))
@@ -129,17 +129,17 @@ fn refused_device(line: &LogLine) -> Option<Reason<'_>> {
     let error = innermost(line.text.split_once("' failed: ")?.1);
     let first = if error.contains("Input/output error") {
         say!(
-            "{} is broken or cannot be written: replace it, or leave it out of the devices in spec.storage of the CephCluster",
+            "{} is faulty or not writable: replace it, or remove it from the devices in spec.storage of the CephCluster",
             device
         )
     } else {
-        say!("repair what the error names, or leave {} out of the devices in spec.storage of the CephCluster", device)
+        say!("fix the reported error, or remove {} from the devices in spec.storage of the CephCluster", device)
     };
     let remedy = say!(
-        "{}. Then delete the job and restart the operator: the other new disks of this node become OSDs, too",
+        "{}. Then delete the job and restart the operator: the other new disks on this node also become OSDs",
         first
     );
-    let why = say!("ceph-volume cannot make an OSD of {}: {}", device, error);
+    let why = say!("ceph-volume cannot create an OSD on {}: {}", device, error);
     (!error.starts_with("exit status")).then(|| Reason { why, remedy: Remedy::proved(remedy), line })
 }
 
@@ -151,6 +151,6 @@ fn last_words(log: &Log) -> Option<Reason<'_>> {
     // Where it only tells how a command ended, the command said why before.
     let is_bare = words.rsplit(": ").next().is_some_and(|end| end.starts_with("exit status "));
     let said = log.lines.iter().rev().find_map(|line| Some(line.text.split_once("error: ")?.1));
-    let remedy = Remedy::guided(say!("repair what these words name, then delete the job and restart the operator"));
+    let remedy = Remedy::guided(say!("fix the error in this message, then delete the job and restart the operator"));
     Some(Reason { why: say!("{}", said.filter(|_| is_bare).unwrap_or(words)), remedy, line })
 }

@@ -16,21 +16,21 @@ use crate::shell::Command;
 
 check! {
     /// # What it looks at
-    /// Claims of the CephCluster's device sets that are Pending for more than two minutes: their StorageClass, the
-    /// warnings about them, and what the scheduler says of the prepare pod that waits for them.
+    /// PVCs of the CephCluster's device sets that have been Pending for more than two minutes: their StorageClass, the
+    /// warnings about them, and what the scheduler reports for the prepare pod that is waiting for them.
     ///
     /// # Why it matters
-    /// Each claim becomes an OSD. While it is Pending its prepare job waits, and the operator waits for the job. With
-    /// `WaitForFirstConsumer` a claim is Pending by design until a pod that uses it is placed: then only a pod that
-    /// cannot be placed because of its volumes counts.
+    /// Each PVC becomes an OSD. While it is Pending its prepare job waits, and the operator waits for the job. With
+    /// `WaitForFirstConsumer` a PVC is Pending by design until a pod that uses it is scheduled: in that case only a pod
+    /// that cannot be scheduled because of its volumes counts.
     ///
     /// # Confirm by hand
     /// `kubectl -n <ns> get pvc -l ceph.rook.io/DeviceSet`, `kubectl -n <ns> describe pvc <claim>`, and the event
     /// FailedScheduling of the prepare pod.
     ///
     /// # Fix
-    /// Name a StorageClass that exists and whose provisioner runs, or make local volumes of that class: block mode, at
-    /// least as large as asked for, on nodes where the prepare pod may run.
+    /// Specify a StorageClass that exists and whose provisioner is running, or create local volumes of that class:
+    /// block mode, at least as large as requested, on nodes where the prepare pod may run.
     ///
     /// # References
     /// Rook: CRDs/Cluster/pvc-cluster, "Storage Class Device Sets". Kubernetes: "Volume Binding Mode".
@@ -174,26 +174,26 @@ fn finding(
 fn reason(name: &str, class: Option<&StorageClass>, waiting: &Waiting<'_>) -> (Text, Text) {
     match class {
         None if name.is_empty() => (
-            say!("they name no StorageClass"),
-            say!("name a StorageClass in volumeClaimTemplates of the device set, and delete the Pending PVCs"),
+            say!("they specify no StorageClass"),
+            say!("set a StorageClass in volumeClaimTemplates of the device set, and delete the Pending PVCs"),
         ),
         None => (
             say!("there is no StorageClass {}", name),
             say!(
-                "create that StorageClass, or name an existing one in volumeClaimTemplates of the device set and delete the Pending PVCs"
+                "create that StorageClass, or set an existing one in volumeClaimTemplates of the device set and delete the Pending PVCs"
             ),
         ),
         Some(class) if class.provisioner == NO_PROVISIONER => (
-            say!("no free PV of class {} fits, and the class has no provisioner", name),
-            say!("make local volumes of that class: block mode, large enough, on nodes where the prepare pod may run"),
+            say!("no available PV of class {} matches, and the class has no provisioner", name),
+            say!("create local volumes of that class: block mode, large enough, on nodes where the prepare pod can run"),
         ),
         Some(class) if waiting.warning.is_some() => (
             say!("{} cannot provision them", class.provisioner),
-            say!("repair what the provisioner complains about; it tries again by itself"),
+            say!("fix the error that the provisioner reports; it retries automatically"),
         ),
         Some(class) => (
             say!("{} has not provisioned them", class.provisioner),
-            say!("see that the provisioner runs, and that it can make volumes where the prepare pod may run"),
+            say!("check that the provisioner is running and can create volumes where the prepare pod can run"),
         ),
     }
 }

@@ -12,24 +12,24 @@ use crate::say;
 
 check! {
     /// # What it looks at
-    /// A sample of at most sixteen OSD pods; where they are younger than three days, the two newest ReplicaSets
-    /// of their Deployments, field by field. Reported is a roll-out that changed no image and only annotations,
-    /// labels, tolerations, environment or the log collector. Beside it stands what changed in the operator's
-    /// own Deployment just before.
+    /// A sample of at most sixteen OSD pods; if they are less than three days old, the two newest ReplicaSets of their
+    /// Deployments, field by field. A rollout is reported if it changed no image, only annotations, labels,
+    /// tolerations, environment or the log collector. The finding also shows what changed in the operator's own
+    /// Deployment just before.
     ///
     /// # Why it matters
-    /// Rook restarts an OSD whenever its Deployment would differ, be it in one toleration. Each restart means
-    /// peering, recovery and a moment with fewer copies. All OSDs of one host at once are normal
-    /// (`ok-to-stop`, `osdMaxUpdatesInParallel`). A restart that was asked for with `kubectl rollout restart`
-    /// is not reported, nor is one in the first three days of an OSD.
+    /// Rook restarts an OSD whenever its Deployment would differ, even by one toleration. Each restart means peering,
+    /// recovery and a moment with fewer replicas. Restarting all OSDs on one host at once is normal (`ok-to-stop`,
+    /// `osdMaxUpdatesInParallel`). A restart requested with `kubectl rollout restart` is not reported, nor is one in an
+    /// OSD's first three days.
     ///
     /// # Confirm by hand
     /// `kubectl -n <ns> get replicasets -l app=rook-ceph-osd,ceph-osd-id=<id> -o yaml` and compare
     /// `spec.template` of the two newest.
     ///
     /// # Fix
-    /// Nothing to repair. Change operator settings that end up in pod templates together with the next
-    /// upgrade, so that daemons restart once.
+    /// Nothing to fix. Change operator settings that end up in pod templates together with the next upgrade, so that
+    /// daemons restart only once.
     ///
     /// # References
     /// Rook: `pkg/operator/ceph/cluster/osd/update.go`; `spec.storage.osdMaxUpdatesInParallel` (v1.18.7).
@@ -53,7 +53,7 @@ struct Rollout<'s> {
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let cluster = facts.cluster()?;
     if cluster.external {
-        return Ok(Answered::NotApplicable("the OSDs of an external cluster live elsewhere"));
+        return Ok(Answered::NotApplicable("an external cluster's OSDs run elsewhere"));
     }
     let osds = by_osd(facts.osd_pods()?);
     // A row's age is rounded: it tells which pods to open, and their objects tell the time.
@@ -116,7 +116,7 @@ fn finding(cluster: &Cluster, what: &str, rollouts: &[&Rollout<'_>]) -> Finding 
         _ => (what, say!("{} OSDs were restarted without a new image; only this changed: {}", rollouts.len(), what)),
     };
     let remedy = Remedy::advice(say!(
-        "nothing to repair; change operator settings that end up in pod templates together with the next upgrade, so that daemons restart once"
+        "nothing to fix; save changes to operator settings that affect pod templates for the next upgrade, so that daemons restart only once"
     ));
     let lines = rollouts.iter().map(|rollout| {
         let object = ObjectRef::of::<ReplicaSet>(&rollout.newest.metadata);

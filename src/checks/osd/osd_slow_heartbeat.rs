@@ -14,18 +14,18 @@ check! {
     /// and the pairs of OSDs in their details: which OSDs, which node, which network.
     ///
     /// # Why it matters
-    /// Heartbeats that take a second delay every write, and a little more of it takes OSDs down. One node in
-    /// every pair means that node's interface, cable or bond; only one network means that network; pairs all
-    /// over the cluster mean a switch, the MTU or load. Ceph keeps the means of 1, 5 and 15 minutes and reports
-    /// the worst, so the code stays up to fifteen minutes after the cause is gone; with every pair "possibly
-    /// improving" it is information. An OSD that merely hung leaves the same trace.
+    /// Heartbeats that take a second delay every write, and slightly slower ones take OSDs down. One node in every pair
+    /// points to that node's interface, cable or bond; only one network points to that network; pairs all over the
+    /// cluster point to a switch, the MTU or load. Ceph keeps 1, 5 and 15 minute averages and reports the worst, so the
+    /// code persists for up to fifteen minutes after the cause is gone; if every pair is "possibly improving" it is
+    /// informational. An OSD that merely hung leaves the same trace.
     ///
     /// # Confirm by hand
     /// `ceph health detail`; on the active mgr `ceph daemon mgr.<id> dump_osd_network`; between two hosts
     /// `ping -M do -s 8972 <storage address>` where jumbo frames are used.
     ///
     /// # Fix
-    /// Repair the node's or the network's fault. Do not raise `mon_warn_on_slow_ping_time`.
+    /// Fix the node or network fault. Do not raise `mon_warn_on_slow_ping_time`.
     ///
     /// # References
     /// Ceph: health codes OSD_SLOW_PING_TIME_*, "Network Performance Checks".
@@ -69,12 +69,12 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         ["cluster"] => say!("the cluster network (back)"),
         _ => say!("both networks (front and back)"),
     };
-    let summary = say!("heartbeats over {} are slow towards {}", over, where_to);
-    let remedy = say!("find what slows {} towards {}", over, where_to);
+    let summary = say!("heartbeats over {} to {} are slow", over, where_to);
+    let remedy = say!("find what is slowing down {} to {}", over, where_to);
     // One thread of the OSD waits for the other's answers.
     let remedy = if roles.len() > 1 { say!("{}; a slow cluster network alone can slow both", remedy) } else { remedy };
     let remedy = Remedy::guided(say!(
-        "{}. Check the links of these nodes: errors or drops that grow mean a cable, port or driver to repair; without them the link is full, or its MTU differs from the others",
+        "{}. Check the links on these nodes: rising error or drop counters mean a faulty cable, port or driver; otherwise the link is saturated, or its MTU differs from the others",
         remedy
     ));
     let hosts: BTreeSet<&str> =
@@ -98,7 +98,7 @@ fn without_cluster_network(facts: &Facts<'_>, remedy: Remedy) -> Result<Remedy, 
     let is_apart = |ranges: &&Vec<String>| network.is_host() && network.address_ranges.get("public") != Some(*ranges);
     let Some(ranges) = ranges.filter(is_apart) else { return Ok(remedy) };
     let summary = say!(
-        "{}. If the cluster network ({}) stays unreliable, remove it from addressRanges and restart the OSDs one by one: the public network then carries all traffic",
+        "{}. If the cluster network ({}) stays unreliable, remove it from addressRanges and restart the OSDs one at a time: the public network then carries all traffic",
         remedy.summary,
         ranges.join(", ")
     );

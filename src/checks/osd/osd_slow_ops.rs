@@ -17,15 +17,14 @@ use crate::state::State;
 
 check! {
     /// # What it looks at
-    /// SLOW_OPS, with the OSDs and monitors that it names, the alerts of BlueStore about slow disks
-    /// (BLUESTORE_SLOW_OP_ALERT and the stalled reads of the block, DB and WAL device), and MDS_SLOW_METADATA_IO, an
-    /// MDS that waits for OSDs. One OSD, the OSDs of one node, or many: that tells a disk from a node and from the
-    /// network.
+    /// SLOW_OPS, with the OSDs and monitors that it names, BlueStore's slow disk alerts (BLUESTORE_SLOW_OP_ALERT and
+    /// stalled reads on the block, DB and WAL devices), and MDS_SLOW_METADATA_IO, an MDS that is waiting for OSDs. One
+    /// OSD, the OSDs on one node, or many: that distinguishes a disk from a node and from the network.
     ///
     /// # Why it matters
-    /// A request that waits longer than 30 seconds is a client that hangs. SLOW_OPS names the OSDs that wait, which
-    /// are often not the one that is slow: a hung OSD is not among them. The alerts of BlueStore name the disk itself,
-    /// and stay for a day after its last slow answer.
+    /// A request that waits longer than 30 seconds means a hung client. SLOW_OPS names the OSDs that are waiting, which
+    /// are often not the slow one: a hung OSD is not among them. BlueStore's alerts name the disk itself, and persist
+    /// for a day after its last slow response.
     ///
     /// # Confirm by hand
     /// `ceph health detail`, `ceph osd perf` for latencies, and in the OSD's pod
@@ -33,9 +32,9 @@ check! {
     /// time is not observable from the API: in its pod `perf record -p <pid>`, `gdb` or `gcore`.
     ///
     /// # Fix
-    /// A slow disk: look at its SMART values and the kernel's log, and replace it. One node: its controller, memory or
-    /// network. Many: the network between the nodes (MTU, a switch) or one hung OSD, which a restart of its pod frees.
-    /// An option that somebody changed, such as osd_max_backfills, is named: take it back.
+    /// A slow disk: check its SMART values and the kernel log, and replace it. One node: its controller, memory or
+    /// network. Many: the network between the nodes (MTU, a switch) or one hung OSD, which restarting its pod clears.
+    /// If someone changed an option, such as osd_max_backfills, the finding names it: revert it.
     ///
     /// # References
     /// Ceph: health codes SLOW_OPS, BLUESTORE_SLOW_OP_ALERT and MDS_SLOW_METADATA_IO, "Troubleshooting OSDs". Rook:
@@ -136,7 +135,7 @@ fn tellable(suspect: &Suspect<'_>, waiting: &BTreeSet<i64>, finding: &Finding) -
         Suspect::Monitors => None,
         Suspect::Disks(_) | Suspect::Metadata => Some(finding.summary.clone()),
         Suspect::One(_) | Suspect::Node(_) | Suspect::Many => {
-            Some(say!("requests wait in {}", names(waiting.iter().copied())))
+            Some(say!("requests are blocked on {}", names(waiting.iter().copied())))
         }
     }
 }
@@ -177,9 +176,9 @@ fn is_hidden(health: &Health) -> bool {
 /// The same finding where a request waits longer than any disk takes: it is not slow, but lost.
 fn hung(cluster: &Cluster, finding: Finding, oldest: SignedDuration, osd: i64) -> Finding {
     let summary =
-        say!("{}; the oldest has hung {} minutes, so it will not end by itself", finding.summary, oldest.as_mins());
+        say!("{}; the oldest has been stuck for {} minutes, so it will not complete on its own", finding.summary, oldest.as_mins());
     let remedy = Remedy::proved(say!(
-        "Mark these OSDs down one by one, each time with all PGs clean: each is up again in seconds and restarts its requests, while the other copies serve. If requests hang again: {}",
+        "Mark these OSDs down one at a time, each time with all PGs clean: each comes back up in seconds and restarts its requests, while the other replicas serve I/O. If requests hang again: {}",
         finding.remedy.summary
     ))
     .step(Command::disrupts(ceph_command(cluster, &format!("osd down {osd}"))));
@@ -190,10 +189,10 @@ fn hung(cluster: &Cluster, finding: Finding, oldest: SignedDuration, osd: i64) -
 /// The same finding where only the alert is left.
 fn over(finding: Finding) -> Finding {
     let remedy = Remedy::advice(say!(
-        "do nothing if it happened once (a deep scrub, a snapshot being trimmed): the alert clears by itself 24 hours after the last slow operation; if it returns often, check the disk"
+        "do nothing if it happened once (a deep scrub, snapshot trimming): the alert clears on its own 24 hours after the last slow operation; if it recurs often, check the disk"
     ));
     let remedy = remedy.steps(finding.remedy.steps.iter().filter(|step| step.precondition.is_none()).cloned());
-    let summary = say!("{}; their logs tell of none in the last hour", finding.summary);
+    let summary = say!("{}; their logs show none in the last hour", finding.summary);
     Finding { severity: Severity::Info, summary, remedy, ..finding }
 }
 
@@ -269,38 +268,38 @@ fn in_osds(cluster: &Cluster, suspect: &Suspect<'_>, waiting: &BTreeSet<i64>, no
         remedy
             .step(
                 Command::changes(reads)
-                    .when("while this disk is slow, so that other copies are read (1 takes it back)"),
+                    .when("while this disk is slow, so that reads go to other replicas (1 reverts it)"),
             )
             .step(Command::disrupts(out).when("if it is failing, and the others have room for its data"))
     };
     match suspect {
         Suspect::Disks(slow) => {
             let remedy = Remedy::proved(say!(
-                "look at the latency, the SMART values and the kernel's log of these disks; the alert stays a day after its cause"
+                "check the latency, SMART data and kernel log for these disks; the alert persists for a day after its cause is gone"
             ));
             // Many disks do not fail at once.
             let remedy = slow.iter().filter(|_| slow.len() <= 2).fold(remedy, spare);
             (say!("slow disks: BlueStore complains about {}", names(slow.iter().copied())), remedy)
         }
         Suspect::One(osd) => (
-            say!("requests wait in {} alone, which points to its disk", osds),
-            spare(Remedy::proved(say!("look at what these requests wait for, and at the latency of its disk")), osd),
+            say!("requests are blocked only on {}, which points to its disk", osds),
+            spare(Remedy::proved(say!("check what these requests are waiting for, and the latency of its disk")), osd),
         ),
         Suspect::Node(node) => (
-            say!("requests wait in {}, all on node {}", osds, node),
-            Remedy::proved(say!("look at the node's network, disk controller and memory")),
+            say!("requests are blocked on {}, all on node {}", osds, node),
+            Remedy::proved(say!("check the node's network, disk controller and memory")),
         ),
         _ if nodown => (
-            say!("requests wait in {}, and the flag nodown hides an OSD that does not answer", osds),
+            say!("requests are blocked on {}, and the nodown flag is hiding an unresponsive OSD", osds),
             Remedy::proved(say!(
-                "take the flag nodown away (ceph osd unset nodown); the OSD that hangs then shows as down"
+                "unset the nodown flag (ceph osd unset nodown); the hung OSD then shows as down"
             ))
             .step(Command::changes(ceph_command(cluster, "osd unset nodown")).when("when the maintenance is over")),
         ),
         _ => (
-            say!("requests wait in {}, which points to the network or to one hung OSD", osds),
+            say!("requests are blocked on {}, which points to the network or to one hung OSD", osds),
             Remedy::proved(say!(
-                "look for an OSD that does not answer (it is not among those that wait), then at the network between the nodes"
+                "look for an unresponsive OSD (it is not one of those with blocked requests), then check the network between the nodes"
             )),
         ),
     }
@@ -308,24 +307,24 @@ fn in_osds(cluster: &Cluster, suspect: &Suspect<'_>, waiting: &BTreeSet<i64>, no
 
 fn in_monitors(cluster: &Cluster, mons: &BTreeSet<&str>) -> (Text, Remedy) {
     let remedy =
-        Remedy::proved(say!("check the monitor's disk and node; a restart of its pod drops requests that hang"));
+        Remedy::proved(say!("check the monitor's disk and node; restarting its pod drops stuck requests"));
     let remedy = mons.iter().filter(|_| !cluster.external).fold(remedy, |remedy, mon| {
         let restart = format!("kubectl -n {} rollout restart deployment rook-ceph-mon-{mon}", cluster.ns);
         remedy.step(Command::disrupts(restart).when("if the requests stay, and only while all monitors are in quorum"))
     });
-    let who = named("mon", mons).unwrap_or(say!("daemons that Ceph does not name"));
-    (say!("requests wait in {}", who), remedy)
+    let who = named("mon", mons).unwrap_or(say!("daemons that Ceph does not identify"));
+    (say!("requests are blocked on {}", who), remedy)
 }
 
 fn in_servers(cluster: &Cluster, mds: &BTreeSet<&str>) -> (Text, Remedy) {
     let out = ceph_command(cluster, "osd out <id>");
     let remedy =
-        Remedy::proved(say!("look for a slow disk among the OSDs of the metadata pool, and at the network to them"))
+        Remedy::proved(say!("look for a slow disk among the OSDs of the metadata pool, and check the network to them"))
             .step(
                 Command::disrupts(out).when("if the disk of one OSD is failing, and the others have room for its data"),
             );
     let who = named("mds", mds).unwrap_or(say!("an MDS"));
-    (say!("{} waits for OSDs that are slow to take its metadata", who), remedy)
+    (say!("{} is waiting for OSDs that are slow to write its metadata", who), remedy)
 }
 
 fn named(kind: &str, ids: &BTreeSet<&str>) -> Option<Text> {

@@ -13,20 +13,20 @@ use crate::shell::Command;
 
 check! {
     /// # What it looks at
-    /// Placement groups that are stuck while they peer or activate although every OSD is up; then the logs of the OSDs that
-    /// they share, for `heartbeat_check: no reply from`, which names who does not answer and on which network.
+    /// Placement groups that are stuck peering or activating although every OSD is up; then the logs of the OSDs that
+    /// they share, for `heartbeat_check: no reply from`, which shows which OSD is not responding and on which network.
     ///
     /// # Why it matters
-    /// The monitors count an OSD as up as long as too few others report it. So Ceph shows no OSD that is down, and the data
-    /// of these groups cannot be read or written all the same.
+    /// The monitors consider an OSD up as long as too few others report it. So Ceph shows no OSD as down, and yet the
+    /// data in these PGs cannot be read or written.
     ///
     /// # Confirm by hand
-    /// `ceph pg <id> query`, and `kubectl -n <ns> logs deploy/rook-ceph-osd-<id> -c osd | grep 'no reply'`. From the pod of one OSD
-    /// ask the address of the other, as the line names it.
+    /// `ceph pg <id> query`, and `kubectl -n <ns> logs deploy/rook-ceph-osd-<id> -c osd | grep 'no reply'`. From one
+    /// OSD's pod, test the other's address as shown in that line.
     ///
     /// # Fix
-    /// Repair the way between the nodes that do not hear each other: interface, cable, switch port, routes, MTU, firewall. If
-    /// one node alone is not heard, look at what changed there: a reboot, another kernel.
+    /// Fix the path between the nodes that cannot reach each other: interface, cable, switch port, routes, MTU,
+    /// firewall. If only one node is unreachable, check what changed there: a reboot, a different kernel.
     ///
     /// # References
     /// Ceph: "Troubleshooting PGs", "Monitor/OSD Interaction", "Network Performance Checks".
@@ -64,7 +64,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let network = if only_back { say!("cluster network") } else { say!("storage network") };
     let who = names(unheard.iter().copied());
     let summary = say!(
-        "other OSDs get no answer from {} on {} ({}), though Ceph counts all as up: placement groups cannot become active",
+        "other OSDs get no response from {} on {} ({}), although Ceph reports all as up: placement groups cannot become active",
         who,
         listed(nodes.iter().copied()),
         network
@@ -121,17 +121,17 @@ fn remedy(cluster: &Cluster, osds: &[i64], nodes: &BTreeSet<&str>, odd: Option<&
     let names: Text = say!("{}", listed(nodes.iter().copied()));
     match odd {
         Some(Odd { here, elsewhere, .. }) => restart(Remedy::proved(say!(
-            "restart the OSD once. If it still does not answer, the node is at fault: only {} runs kernel {}, the others {}. Boot its previous kernel and hold updates back until a newer one is known to work",
+            "restart the OSD once. If it still does not respond, the node is at fault: only {} runs kernel {}, the others run {}. Boot its previous kernel and hold updates until a newer one is known to work",
             names,
             here,
             elsewhere
         ))),
         None if nodes.len() > 1 => nodes.iter().fold(Remedy::proved(say!(
-            "repair the network between {}: check interface, cable, switch port, routes, MTU and firewall of each; restart no OSD and mark none lost. The placement groups become active by themselves",
+            "fix the network between {}: check the interface, cable, switch port, routes, MTU and firewall on each; do not restart any OSD or mark any as lost. The placement groups become active on their own",
             names
         )), |remedy, node| remedy.step(Command::reads("ip -s link").on(*node).note("state, MTU, errors and drops"))),
         None => restart(Remedy::proved(say!(
-            "repair the network of {}: check its interface, cable, switch port, routes, MTU and firewall; if they are well, restart the OSD once",
+            "fix the network on {}: check its interface, cable, switch port, routes, MTU and firewall; if they are fine, restart the OSD once",
             names
         ))),
     }

@@ -11,18 +11,20 @@ use crate::say;
 
 check! {
     /// # What it looks at
-    /// OSDs that were started within the last days, are up and in, and hold no placement group, while the others hold ten and
-    /// more each: their CRUSH weight and their device class. Three or more of a new class are information. `ceph osd df` is
-    /// asked only where there are such new pods.
+    /// OSDs that were started in the last few days, are up and in, and hold no placement group, while the others hold
+    /// ten or more each: their CRUSH weight and their device class. Three or more of a new class are informational.
+    /// `ceph osd df` is run only if there are such new pods.
     ///
     /// # Why it matters
-    /// Ceph is content, and the new disk helps nobody. The other OSDs of its host carry its share, and fill up first.
+    /// Ceph does not complain, and the new disk is of no use. The other OSDs on its host carry its share, and fill up
+    /// first.
     ///
     /// # Confirm by hand
     /// `ceph osd df tree`: the columns CLASS, WEIGHT and PGS.
     ///
     /// # Fix
-    /// Give the OSD the device class that the rules of the pools take, or the weight of its size. Ceph then moves data to it.
+    /// Give the OSD the device class that the pools' rules use, or a weight that matches its size. Ceph then moves data
+    /// to it.
     ///
     /// # References
     /// Ceph: "CRUSH Maps", Device Classes. Rook: CRDs/Cluster/ceph-cluster-crd, `deviceClass`; issue 17227.
@@ -39,7 +41,7 @@ const SEVERAL: usize = 3;
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let cluster = facts.cluster()?;
     if cluster.external {
-        return Ok(Answered::NotApplicable("the OSDs of an external cluster live elsewhere"));
+        return Ok(Answered::NotApplicable("an external cluster's OSDs run elsewhere"));
     }
     let osds = by_osd(facts.osd_pods()?);
     let is_suspect =
@@ -81,7 +83,7 @@ fn of_other_class(cluster: &Cluster, osds: &[&OsdUsage], classes: &BTreeSet<&str
         listed(classes.iter().copied())
     );
     let remedy = Remedy::proved(say!(
-        "give it the class {}, if its disk is as fast as the others; Ceph then moves data to it by itself. Set the same class in spec.storage of the CephCluster, so that it stays after the next change of the disk",
+        "set its class to {} if its disk is as fast as the others; Ceph then moves data to it automatically. Set the same class in spec.storage of the CephCluster, so that it survives the next disk replacement",
         *wanted
     ));
     let remedy = osds.iter().fold(remedy, |remedy, osd| {
@@ -96,7 +98,7 @@ fn without_weight(cluster: &Cluster, osds: &[&OsdUsage]) -> Option<Finding> {
     osds.first()?;
     let summary = say!("{} holds no data: its CRUSH weight is 0", names(osds.iter().map(|osd| osd.id)));
     let remedy = Remedy::proved(say!(
-        "ask whether somebody is emptying it on purpose. If not, give it the weight of its size in TiB; Ceph then moves data to it by itself"
+        "ask whether someone is draining it on purpose. If not, set its weight to its size in TiB; Ceph then moves data to it automatically"
     ));
     let weights = osds.iter().map(|osd| wrong_weight::reweight(cluster, osd));
     let remedy = remedy.steps(weights.map(|reweight| reweight.when("if nobody is emptying it")));

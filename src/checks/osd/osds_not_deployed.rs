@@ -10,22 +10,22 @@ use crate::say;
 
 check! {
     /// # What it looks at
-    /// A CephCluster without any OSD pod or OSD Deployment, while no prepare job is at work. If no job was ever made, the
-    /// message of its `Progressing` condition names the stage where the operator stands: "Detecting Ceph version", "Configuring Ceph
-    /// Mons", "Configuring Ceph Mgr(s)", "Configuring Ceph OSDs".
+    /// A CephCluster without any OSD pod or OSD Deployment, while no prepare job is running. If no job was ever
+    /// created, the message of its `Progressing` condition names the stage that the operator is at: "Detecting Ceph
+    /// version", "Configuring Ceph Mons", "Configuring Ceph Mgr(s)", "Configuring Ceph OSDs".
     ///
     /// # Why it matters
-    /// Without OSDs there is no storage. If there is no job, disks are not the question yet: the operator works in order
-    /// and has not begun with OSDs, so what stopped it lies before them. In the first fifteen minutes of a cluster this
-    /// is normal and only information.
+    /// Without OSDs there is no storage. If there is no job, the disks are not the issue yet: the operator works in
+    /// order and has not started on OSDs, so whatever stopped it comes before them. In a cluster's first fifteen
+    /// minutes this is normal and informational only.
     ///
     /// # Confirm by hand
     /// `kubectl -n <ns> get cephcluster -o jsonpath='{.items[*].status.message}'` and
     /// `kubectl -n <ns> get jobs -l app=rook-ceph-osd-prepare`.
     ///
     /// # Fix
-    /// Repair the stage that it names; the operator then goes on by itself. If the cluster is Ready and still
-    /// has no OSD, `spec.storage` selects no node and no device.
+    /// Fix the stage that it names; the operator then continues automatically. If the cluster is Ready and still has no
+    /// OSD, `spec.storage` selects no node and no device.
     ///
     /// # References
     /// Rook: "Common Issues", "OSD pods are not created on my devices"; conditions in `status.conditions`.
@@ -37,7 +37,7 @@ check! {
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let cluster = facts.cluster()?;
     if cluster.external {
-        return Ok(Answered::NotApplicable("the OSDs of an external cluster live elsewhere"));
+        return Ok(Answered::NotApplicable("an external cluster's OSDs run elsewhere"));
     }
     let ((pods, jobs), deployments) = both(both(facts.osd_pods(), facts.prepare_jobs()), facts.daemon_deployments())?;
     let is_at_work = jobs.iter().any(|job| job.completions.starts_with("0/"));
@@ -52,9 +52,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 
 /// Every node was searched for disks, and none became an OSD.
 fn nothing_made(cluster: &Cluster, jobs: usize) -> Finding {
-    let summary = say!("the cluster has no OSD: its nodes were searched for disks, and none was made into an OSD");
+    let summary = say!("the cluster has no OSDs: its nodes were scanned for disks, and none became an OSD");
     let remedy =
-        Remedy::guided(say!("give the nodes empty disks that spec.storage selects, then restart the operator"))
+        Remedy::guided(say!("add empty disks that match spec.storage to the nodes, then restart the operator"))
             .step(opr::restart(&cluster.operator_ns).when("when the nodes have such disks"));
     let excerpt = format!("{jobs} completed, no Deployment rook-ceph-osd");
     let ended = Evidence { from: "Jobs rook-ceph-osd-prepare".to_owned(), field: String::new(), at: None, excerpt };
@@ -68,12 +68,12 @@ fn not_begun(cluster: &Cluster, CephCluster { status, .. }: &CephCluster) -> Fin
     };
     let (summary, remedy) = if status.phase == "Ready" {
         (
-            say!("the cluster is Ready and has no OSD: spec.storage selects no node or no device"),
-            Remedy::advice(say!("name nodes and devices, or device sets, in spec.storage")).step(edit_cluster(cluster)),
+            say!("the cluster is Ready but has no OSDs: spec.storage selects no nodes or no devices"),
+            Remedy::advice(say!("list nodes and devices, or device sets, in spec.storage")).step(edit_cluster(cluster)),
         )
     } else {
         (
-            say!("no OSD was deployed: the operator stands at \"{}\"", stage),
+            say!("no OSD was deployed: the operator is stuck at \"{}\"", stage),
             Remedy::advice(say!("fix what blocks the operator at this stage; it then creates the OSDs")),
         )
     };

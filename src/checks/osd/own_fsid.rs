@@ -77,7 +77,7 @@ pub(super) fn of_job(facts: &Facts<'_>, line: Option<&LogLine>, finding: Finding
 
 fn wrong(own: &str) -> Text {
     say!(
-        "Rook takes this cluster's own OSDs for those of another cluster, as the fsid in its Secret {} is wrong: Ceph has {}",
+        "Rook treats this cluster's own OSDs as another cluster's, as the fsid in its Secret {} is wrong: Ceph has {}",
         SECRET,
         own
     )
@@ -88,7 +88,7 @@ fn remedy(facts: &Facts<'_>, own: &str) -> Result<Remedy, Gap> {
     let ns = &cluster.ns;
     let patch = format!(r#"{{"stringData":{{"fsid":"{own}"}}}}"#);
     Ok(Remedy::proved(say!(
-        "leave the disks as they are: their data is whole. Write the fsid of Ceph into the Secret {}, then restart the operator, which makes what is missing from the disks",
+        "leave the disks as they are: their data is intact. Write Ceph's fsid to the Secret {}, then restart the operator, which uses the disks to recreate what is missing",
         SECRET
     ))
     .step(Command::changes(format!("kubectl -n {ns} patch secret {SECRET} --type merge -p '{patch}'")))

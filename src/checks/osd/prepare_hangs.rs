@@ -42,21 +42,21 @@ fn finding(facts: &Facts<'_>, cluster: &Cluster, command: &str, group: &[(&PodRo
     let (pod, line) = group.first()?;
     let device = command.split(|c: char| c.is_whitespace() || c == '\'').find(|word| word.starts_with("/dev/"));
     let what = say!("{} has not returned for {}", command, ago(facts, line.at?));
-    let what = device.map_or(what.clone(), |device| say!("{} gives no answer, and {}", device, what));
+    let what = device.map_or(what.clone(), |device| say!("{} is not responding, and {}", device, what));
     let remedy = Remedy::guided(match device {
         Some(device) if device.starts_with("/dev/fd") => say!(
-            "Remove the floppy drive {} from the virtual machine or in the firmware; until then unload its module (rmmod floppy) and put it on the blacklist. Then delete the job and restart the operator",
+            "Remove the floppy drive {} from the virtual machine or in the firmware; until then, unload its module (rmmod floppy) and blacklist it. Then delete the job and restart the operator",
             device
         ),
         Some(device) => say!(
-            "Detach {} from the node, or repair it: the kernel log of the node says what it waits for. A command that hangs in the kernel ends only with a restart of the node. Then delete the job and restart the operator",
+            "Detach {} from the node, or repair it: the node's kernel log shows what it is waiting for. Only a node reboot clears a command that is stuck in the kernel. Then delete the job and restart the operator",
             device
         ),
         None => say!(
-            "Find out on the node what this command waits for; if it hangs in the kernel, only a reboot ends it. Then delete the job and restart the operator"
+            "On the node, find out what this command is waiting for; if it is stuck in the kernel, only a reboot clears it. Then delete the job and restart the operator"
         ),
     });
-    let summary = say!("the search for disks hangs on {}: {}", pod.node, what);
+    let summary = say!("device discovery is stuck on {}: {}", pod.node, what);
     let finding = Finding::warning(job_of(pod), summary, once_more(remedy, cluster, &job_of(pod).name))
         .also(group.iter().skip(1).map(|(pod, _)| job_of(pod)))
         .at(group.iter().map(|(pod, _)| Place::node(&pod.node)));

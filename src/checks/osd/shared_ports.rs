@@ -37,11 +37,11 @@ pub(crate) fn explain(facts: &Facts<'_>, finding: Finding) -> Result<Finding, Ga
     let kernel = faulty.or(nodes.first()).map_or("", release);
     let (summary, proof) = match (dump.ok().and_then(find), faulty) {
         (Some((osd, address)), _) => (
-            say!("{}: the kernel of the nodes ({}) {}", finding.summary, kernel, fault.why()),
+            say!("{}: the nodes' kernel ({}) {}", finding.summary, kernel, fault.why()),
             Evidence::ceph("osd dump", format!("osd.{osd}: public_addrs and cluster_addrs both have {address}")),
         ),
         (None, Some(node)) => (
-            say!("{}; inferred from the release of the kernel ({}): it {}", finding.summary, kernel, fault.why()),
+            say!("{}; inferred from the kernel version ({}): it {}", finding.summary, kernel, fault.why()),
             Evidence::field(&ObjectRef::node(&node.name), "status.nodeInfo.kernelVersion", kernel),
         ),
         (None, None) => return Ok(finding),

@@ -14,23 +14,23 @@ use crate::say;
 
 check! {
     /// # What it looks at
-    /// `spec.storage` of the CephCluster against what there is: names of nodes that are no node's hostname (label
-    /// `kubernetes.io/hostname`, or the one that ROOK_CUSTOM_HOSTNAME_LABEL names), a list of nodes beside
-    /// `useAllNodes: true`, a section that selects nothing, and, in the logs of the prepare jobs, devices that are
-    /// named and do not exist, and filters that match nothing.
+    /// The CephCluster's `spec.storage` compared with what exists: node names that match no node's hostname (label
+    /// `kubernetes.io/hostname`, or the one that ROOK_CUSTOM_HOSTNAME_LABEL names), a node list combined with
+    /// `useAllNodes: true`, a section that selects nothing, and, in the prepare job logs, listed devices that do not
+    /// exist, and filters that match nothing.
     ///
     /// # Why it matters
-    /// Rook passes over what it does not find. The cluster is Ready, and the OSDs are simply not there. With
-    /// `useAllNodes: true` it ignores the list of nodes, and uses the devices of all nodes by the rules of the whole
-    /// cluster. A node without matching devices counts only if it is named, or if there is no OSD at all.
+    /// Rook skips what it does not find. The cluster is Ready, and the OSDs are simply not there. With `useAllNodes:
+    /// true` it ignores the node list, and uses the devices of all nodes according to the cluster-wide settings. A node
+    /// without matching devices counts only if it is listed, or if there is no OSD at all.
     ///
     /// # Confirm by hand
     /// `kubectl get nodes -L kubernetes.io/hostname`, `kubectl -n <ns> get cephcluster -o yaml` (`spec.storage`), and
     /// the log of `rook-ceph-osd-prepare-<node>`, container `provision`.
     ///
     /// # Fix
-    /// Correct the names, lists or filters in the CephCluster; the operator then runs the prepare jobs again. Filters
-    /// are regular expressions: `deviceFilter` on kernel names (`^sd[b-d]`), `devicePathFilter` on paths below `/dev`.
+    /// Correct the names, lists or filters in the CephCluster; the operator then reruns the prepare jobs. Filters are
+    /// regular expressions: `deviceFilter` on kernel names (`^sd[b-d]`), `devicePathFilter` on paths under `/dev`.
     ///
     /// # References
     /// Rook: CRDs/Cluster, "Storage Selection Settings"; "OSD pods are not created on my devices".
@@ -42,7 +42,7 @@ check! {
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let cluster = facts.cluster()?;
     if cluster.external {
-        return Ok(Answered::NotApplicable("no OSD is made for an external cluster"));
+        return Ok(Answered::NotApplicable("no OSDs are created for an external cluster"));
     }
     let ((object, prepare), osds) = both(both(facts.ceph_cluster(), facts.prepare_pods()), facts.osd_pods())?;
     let storage = &object.spec.storage;
@@ -74,7 +74,7 @@ fn ignored_nodes(cluster: &Cluster, storage: &Storage) -> Option<Finding> {
     let names = storage.nodes.iter().map(|node| node.name.as_str()).collect::<Vec<_>>().join(", ");
     let object = ObjectRef::cluster(cluster);
     let summary = say!("spec.storage.nodes is ignored, as useAllNodes is true: {}", names);
-    let remedy = Remedy::proved(say!("set useAllNodes to false, so that the list counts; or take the list out, and choose the disks of all nodes with deviceFilter or devicePathFilter"))
+    let remedy = Remedy::proved(say!("set useAllNodes to false, so that the list takes effect; or remove the list, and select disks on all nodes with deviceFilter or devicePathFilter"))
         .step(edit_cluster(cluster));
     let evidence = Evidence::field(&object, "spec.storage", format!("useAllNodes: true, nodes: {names}"));
     Some(Finding::new(severity, object, summary, remedy).detail("useAllNodes").evidence([evidence]))
@@ -90,7 +90,7 @@ fn nothing_selected(cluster: &Cluster, is_young: bool) -> Finding {
     let severity = if is_young { Severity::Warning } else { Severity::Critical };
     let summary = say!("spec.storage selects nothing: no nodes, no device sets, and useAllNodes is false");
     let remedy =
-        Remedy::guided(say!("name nodes and devices, or device sets, in spec.storage")).step(edit_cluster(cluster));
+        Remedy::guided(say!("list nodes and devices, or device sets, in spec.storage")).step(edit_cluster(cluster));
     let evidence = Evidence::field(&object, "spec.storage", "useAllNodes: false, no nodes, no storageClassDeviceSets");
     Finding::new(severity, object, summary, remedy).detail("nothing").evidence([evidence])
 }
@@ -110,9 +110,9 @@ fn on_node(
     let others = if unlisted.is_empty() { say!("none") } else { say!("{}", unlisted.join(", ")) };
     let (summary, line) = if !log.absent.is_empty() {
         let absent = log.absent.iter().cloned().collect::<Vec<_>>().join(", ");
-        (say!("no device of {} matches a name in spec.storage exactly: {} (found: {})", pod.node, absent, others), None)
+        (say!("no device on {} exactly matches a name in spec.storage: {} (found: {})", pod.node, absent, others), None)
     } else if wanted && is_nothing(&log) {
-        (say!("no device of {} matches {} (other devices: {})", pod.node, selection(storage, pod), others), log.nothing)
+        (say!("no device on {} matches {} (other devices: {})", pod.node, selection(storage, pod), others), log.nothing)
     } else {
         return None;
     };
@@ -121,19 +121,19 @@ fn on_node(
     let names: Vec<&str> = own.map(|device| device.name.as_str()).collect();
     let remedy = match (names.iter().find(|name| is_pattern(name)), log.absent.iter().find_map(|name| as_path(name))) {
         (Some(pattern), _) => Remedy::proved(say!(
-            "write the pattern {} into deviceFilter, or name each device: a name stands for one device; the operator then runs the job again",
+            "put the pattern {} in deviceFilter, or list each device: a name matches only one device; the operator then reruns the job",
             pattern
         )),
         (None, Some(path)) => Remedy::proved(say!(
-            "write the whole path in spec.storage, {}: Rook finds a device by its kernel name (sdb), or by a link that begins with /dev/; the operator then runs the job again",
+            "use the full path in spec.storage, {}: Rook finds a device by its kernel name (sdb), or by a link that starts with /dev/; the operator then reruns the job",
             path
         )),
         (None, None) if unlisted.iter().any(|name| name.starts_with("loop")) => Remedy::proved(say!(
-            "name the loop device exactly, as /dev/{} under devices in spec.storage: Rook takes none by a filter, nor with useAllDevices. Loop devices are for tests only; for data use real disks",
+            "list the loop device explicitly, as /dev/{} under devices in spec.storage: Rook never selects one through a filter or useAllDevices. Loop devices are for testing only; use real disks for data",
             listed(unlisted.iter().filter(|name| name.starts_with("loop")).copied())
         )),
         (None, None) => Remedy::proved(say!(
-            "correct the list or filter in spec.storage, or take the node out; the operator then runs the job again"
+            "correct the list or filter in spec.storage, or remove the node; the operator then reruns the job"
         )),
     }
     .step(edit_cluster(cluster));

@@ -93,18 +93,18 @@ fn unreached(
     }
     let addresses = listed(found.values().map(|(silence, _)| silence.address));
     let nodes = || listed(here.iter().copied());
-    let summary = say!("{}; other OSDs get no answer to their heartbeats at {}", finding.summary, addresses);
+    let summary = say!("{}; other OSDs get no reply to their heartbeats at {}", finding.summary, addresses);
     let restart = restart_osds(facts.cluster()?, silent.iter().copied());
     let asked: Vec<IpAddr> = found.values().filter_map(|(silence, _)| host(silence.address).parse().ok()).collect();
     let evidence: Vec<Evidence> = found.values().map(|(_, evidence)| evidence.clone()).take(2).collect();
     if let Some((network, master)) = macvlan(facts, &asked)? {
         let summary = say!(
-            "{}, in the macvlan network {}, which the firewall of the host does not filter; inferred from that: the network below the node drops its frames",
+            "{}, on the macvlan network {}, which the host firewall does not filter; inferred from that: the node's underlying network is dropping its frames",
             summary,
             network
         );
         let remedy = Remedy::proved(say!(
-            "let the network below {} carry frames with the pods' own MAC addresses. For a virtual machine allow promiscuous mode and forged transmits (vSphere) or MAC spoofing (Hyper-V), or switch port security off (OpenStack); on a switch check the VLAN of the port and its limit of MAC addresses. Where that is not allowed, use ipvlan. If small packets pass, compare the MTU. Then restart these OSDs",
+            "allow the network underlying {} to carry frames with the pods' own MAC addresses. For a virtual machine, allow promiscuous mode and forged transmits (vSphere) or MAC spoofing (Hyper-V), or disable port security (OpenStack); on a switch, check the port's VLAN and MAC address limit. Where that is not allowed, use ipvlan. If small packets get through, compare the MTU. Then restart these OSDs",
             nodes()
         ));
         let remedy = here
@@ -114,7 +114,7 @@ fn unreached(
         return Ok(Finding { summary, remedy, ..finding }.inferred().evidence(evidence));
     }
     let remedy = Remedy::proved(say!(
-        "open the ports 6800 to 7568 in the firewall of {}, which lets the OSDs through (firewalld: the service ceph). If they are open, large packets are lost on the way: set the MTU of the pod network to what every link carries. \"kubectl rookdoctor probe\" tells which of the two it is. Then restart these OSDs",
+        "open ports 6800 to 7568 in the firewall on {} to allow OSD traffic (firewalld: the ceph service). If they are open, large packets are being dropped along the path: set the pod network's MTU to a size that every link supports. \"kubectl rookdoctor probe\" shows which of the two it is. Then restart these OSDs",
         nodes()
     ));
     let remedy = here.iter().fold(remedy, |remedy, node| {

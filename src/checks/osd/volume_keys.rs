@@ -56,10 +56,10 @@ fn finding(cluster: &Cluster, events: &[&Event], rows: &[VolumeRow]) -> Option<F
     let about = &first.involved_object;
     let kind = if about.kind == "Pod" { kinds::POD } else { kinds::CLAIM };
     let summary = say!(
-        "the key management service gives no key for encrypted volumes: {}",
+        "the key management service returns no key for encrypted volumes: {}",
         claims.iter().take(4).cloned().collect::<Vec<_>>().join(", ")
     );
-    let remedy = Remedy::guided(say!("bring the service back, or correct its entry (encryptionKMSID of the StorageClass, ConfigMap rook-ceph-csi-kms-config); CSI tries again by itself"))
+    let remedy = Remedy::guided(say!("restore the service, or correct its entry (encryptionKMSID of the StorageClass, ConfigMap rook-ceph-csi-kms-config); CSI retries automatically"))
         .step(Command::changes(format!("kubectl -n {} edit configmap rook-ceph-csi-kms-config", cluster.operator_ns)).when("if the entry is wrong"));
     Some(
         Finding::critical(ObjectRef::new(kind, &about.namespace, &about.name), summary, remedy)

@@ -75,19 +75,19 @@ pub(super) fn explain(
     }
     let strange = listed(misled.iter().map(|it| format!("osd.{} {}", it.osd, it.known_as)));
     let summary = say!(
-        "{}; other OSDs look for it at a wrong address ({}), such as that of a container bridge",
+        "{}; other OSDs try to reach it at the wrong address ({}), such as that of a container bridge",
         finding.summary,
         strange
     );
     let cluster = facts.cluster()?;
     let remedy = match range(nodes.values().copied(), &misled) {
         Some(range) => Remedy::proved(say!(
-            "tell Ceph the network of the nodes ({}, if that is its range) in network.addressRanges.public of the CephCluster, then restart these OSDs: they take their address from it",
+            "set the node network ({}, if that is its range) in network.addressRanges.public of the CephCluster, then restart these OSDs: they pick their address from it",
             range
         ))
         .step(Command::disrupts(patch_cluster(cluster, &format!(r#""network":{{"addressRanges":{{"public":["{range}"]}}}}"#)))),
         None => Remedy::proved(say!(
-            "tell Ceph the network of the nodes in network.addressRanges.public of the CephCluster, then restart these OSDs: they take their address from it"
+            "set the node network in network.addressRanges.public of the CephCluster, then restart these OSDs: they pick their address from it"
         ))
         .step(edit_cluster(cluster)),
     };

@@ -37,12 +37,12 @@ pub(super) fn blamed(cluster: &Cluster, osds: &[&OsdUsage], finding: Finding) ->
     const SHOWN: usize = 12;
     let names = listed(osds.iter().take(SHOWN).map(|osd| format!("osd.{}", osd.id)));
     let summary = say!(
-        "{}; the CRUSH weight of {} does not fit their size, as happens when a disk is enlarged, so data is spread unevenly",
+        "{}; the CRUSH weight of {} does not match their size, as happens when a disk is expanded, so data is distributed unevenly",
         finding.summary,
         names
     );
     let remedy = Remedy::proved(say!(
-        "give these OSDs the weight of their size: Ceph then moves data by itself, which takes hours and needs no new disk. Do it one by one if clients must not notice"
+        "reweight these OSDs to match their size: Ceph then rebalances automatically, which takes hours and needs no new disk. Do it one at a time if clients must not be affected"
     ));
     let remedy = remedy.steps(osds.iter().take(SHOWN).map(|osd| reweight(cluster, osd)));
     let told = osds

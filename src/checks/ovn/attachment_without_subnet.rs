@@ -18,16 +18,16 @@ check! {
     /// Subnet.
     ///
     /// # Why it matters
-    /// Pods then get no address for their second interface, or silently one of the default Subnet, from which the network that
-    /// they were to join is not reached.
+    /// Pods then get no address for their second interface, or silently get one from the default Subnet, which cannot
+    /// reach the network that they were meant to join.
     ///
     /// # Confirm by hand
     /// `kubectl get subnets.kubeovn.io -o custom-columns=NAME:.metadata.name,PROVIDER:.spec.provider`, and `provider` in the
     /// configuration of the NetworkAttachmentDefinition.
     ///
     /// # Fix
-    /// Give the Subnet the provider `<attachment>.<namespace>.ovn`, or `<attachment>.<namespace>` where another plugin makes
-    /// the interface. Then make the pods of that network anew.
+    /// Give the Subnet the provider `<attachment>.<namespace>.ovn`, or `<attachment>.<namespace>` if another plugin
+    /// creates the interface. Then recreate the pods on that network.
     ///
     /// # References
     /// Kube-OVN: guide, "Manage Multiple Interface"; pull request 6957.
@@ -67,18 +67,18 @@ fn finding(attachment: &NetworkAttachment, provider: &str, free: &[&Subnet]) -> 
     let config = Evidence::field(&object, "spec.config", format!("provider {provider}"));
     let [subnet] = free else {
         let summary = say!(
-            "{} names the provider {}, and no Subnet has it: pods get an address of another Subnet, or none",
+            "{} references the provider {}, but no Subnet has it: pods get an address from another Subnet, or none",
             object,
             provider
         );
         let make = super::new_subnet(&attachment.metadata.name, serde_json::json!({"provider": provider}));
-        let remedy = Remedy::proved(say!("Make a Subnet for this network, with {} as its spec.provider", provider));
+        let remedy = Remedy::proved(say!("Create a Subnet for this network, with {} as its spec.provider", provider));
         let finding = Finding::warning(object, summary, remedy.step(make.when("with the range of this network")));
         return finding.evidence([config]).evidence(free.iter().take(4).map(|subnet| provider_of(subnet)));
     };
     let name = &subnet.metadata.name;
     let summary = say!(
-        "{} names the provider {}, and no Subnet has it: {} says {}. Pods get an address of another Subnet, or none",
+        "{} references the provider {}, but no Subnet has it: {} specifies {}. Pods get an address from another Subnet, or none",
         object,
         provider,
         name,
@@ -86,7 +86,7 @@ fn finding(attachment: &NetworkAttachment, provider: &str, free: &[&Subnet]) -> 
     );
     let patch = crate::shell::quoted(&serde_json::json!({"spec": {"provider": provider}}).to_string());
     let remedy = Remedy::proved(say!(
-        "Set spec.provider of the Subnet {} to {}, then delete the pods of this network: new ones get an address of it",
+        "Set spec.provider of the Subnet {} to {}, then delete the pods on this network: new ones get an address from it",
         name,
         provider
     ))

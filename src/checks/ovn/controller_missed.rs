@@ -59,23 +59,23 @@ fn refused(facts: &Facts<'_>, leader: &Pod, log: &Log, hung: &[&Failure<'_>]) ->
     let (summary, why) = if is_stale {
         (
             say!(
-                "kube-ovn-controller ({}) leads and is stuck: its view of the northbound database is stale (it tries to create what exists there), so every change fails and no new pod gets an address",
+                "kube-ovn-controller ({}) is the leader but is stuck: its view of the northbound database is stale (it tries to create what already exists), so every change fails and no new pod gets an address",
                 name
             ),
-            say!("a new one reads the database again"),
+            say!("the new leader rereads the database"),
         )
     } else {
         (
             say!(
-                "kube-ovn-controller ({}) leads and is stuck: the northbound database refuses every change ({}), and no new pod gets an address",
+                "kube-ovn-controller ({}) is the leader but is stuck: the northbound database rejects every change ({}), and no new pod gets an address",
                 name,
                 error
             ),
-            say!("a new one connects to the database again; if it fails the same way, ovn-central is at fault"),
+            say!("the new leader reconnects to the database; if it fails the same way, ovn-central is at fault"),
         )
     };
     let remedy = Remedy::proved(say!(
-        "delete the kube-ovn-controller pod that leads: another replica takes over, and {}. Running pods keep their addresses, and those that wait start by themselves",
+        "delete the kube-ovn-controller leader pod: another replica takes over, and {}. Running pods keep their addresses, and waiting pods start on their own",
         why
     ))
     .step(Command::disrupts(format!("kubectl -n {ns} delete pod {name}")));
@@ -114,12 +114,12 @@ fn missed(leader: &Pod, log: &Log, before: Option<&Log>, hung: &[&Failure<'_>]) 
     let lost = before.and_then(|log| log.last_of(&["leaderelection lost", "failed to renew lease"]));
     let names: Vec<String> = pods.iter().take(4).map(|pod| full_name(&pod.metadata)).collect();
     let summary = say!(
-        "{} without an address ({}): created while kube-ovn-controller had no leader, and never handled since",
+        "{} without an address ({}): created while kube-ovn-controller had no leader, and not processed since",
         plural!(pods.len(), "1 pod is", "{} pods are"),
         listed(&names)
     );
     let remedy = Remedy::proved(say!(
-        "delete these pods, so that they are recreated while the controller leads: it then gives them an address at once. If new pods stay without one, too, restart kube-ovn-controller"
+        "delete these pods, so that they are recreated while the controller has a leader: it then assigns them an address immediately. If new pods do not get one either, restart kube-ovn-controller"
     ));
     let remedy = remedy.steps(pods.iter().take(8).map(|pod| delete_command(pod)));
     let born = pods.iter().take(4);

@@ -16,21 +16,22 @@ use crate::say;
 
 check! {
     /// # What it looks at
-    /// The pods of the DaemonSet `kube-ovn-cni`, node by node: not Ready or crashing; and nodes where sandboxes
-    /// fail because `/run/openvswitch/kube-ovn-daemon.sock` is absent or refuses.
+    /// The pods of the DaemonSet `kube-ovn-cni`, node by node: not Ready or crashing; and nodes where sandboxes fail
+    /// because `/run/openvswitch/kube-ovn-daemon.sock` is missing or refuses connections.
     ///
     /// # Why it matters
-    /// Every pod of the node asks it for its network, through that socket. It starts to listen only when OVS
-    /// answers and the gateway of the join subnet does, so it is often the first to show a fault of either.
+    /// Every pod on the node gets its network from it, through that socket. It starts listening only when both OVS and
+    /// the join subnet's gateway respond, so it is often the first to show a fault in either.
     ///
     /// # Confirm by hand
     /// `kubectl -n kube-system get pods -l app=kube-ovn-cni -o wide`, and the log of container `cni-server`:
     /// `waiting for ovs ready`, `network not ready after N ping to gateway`.
     ///
     /// # Fix
-    /// If its log names OVS or the gateway, repair ovs-ovn on that node first (OVN007, OVN002). Else delete the
-    /// kube-ovn-cni pod of that node: `kubectl rookdoctor fix OVN003` does it, if ovn-central has its leaders and
-    /// ovs-ovn there is Ready, and waits. Where only pods with a new image fail, go back to the image of the others.
+    /// If its log names OVS or the gateway, fix ovs-ovn on that node first (OVN007, OVN002). Otherwise delete the
+    /// kube-ovn-cni pod on that node: `kubectl rookdoctor fix OVN003` does so, if ovn-central has its leaders and
+    /// ovs-ovn there is Ready, and waits. If only pods with a new image fail, roll back to the image that the others
+    /// use.
     ///
     /// # References
     /// kube-ovn #5836 and #6775 (socket gone after a long uptime), #4845, #4730.
@@ -84,19 +85,19 @@ fn not_ready(pod: &Pod, names_ovs: bool) -> Finding {
     let remedy = match killed(pod) {
         Some(status) => more_memory(pod, &status.name),
         None if fails_anew(pod) => by_its_owner(pod),
-        None if names_ovs => Remedy::guided(say!("repair ovs-ovn on {} first: this pod's log names OVS or the gateway. Delete this pod only if it does not recover after that", node))
+        None if names_ovs => Remedy::guided(say!("fix ovs-ovn on {} first: this pod's log mentions OVS or the gateway. Delete this pod only if it does not recover after that", node))
             .step(delete(pod)),
-        None => Remedy::open(say!("delete the kube-ovn-cni pod of {}", node)).step(delete(pod)).auto(),
+        None => Remedy::open(say!("delete the kube-ovn-cni pod on {}", node)).step(delete(pod)).auto(),
     };
-    let summary = say!("kube-ovn-cni on {} {}: no pod of that node gets a network", node, how(pod));
+    let summary = say!("kube-ovn-cni on {} {}: no pod on that node gets a network", node, how(pod));
     agent::finding(Severity::Critical, pod, summary, remedy)
 }
 
 fn not_reached(Failure { node, error, .. }: &Failure<'_>) -> (Text, Text) {
     (
-        say!("pods on {} do not reach kube-ovn-cni: {}", node, error),
+        say!("pods on {} cannot reach kube-ovn-cni: {}", node, error),
         say!(
-            "delete the kube-ovn-cni pod of {}; if the socket stays away, delete that node's ovs-ovn pod, and no other",
+            "delete the kube-ovn-cni pod on {}; if the socket is still missing, delete that node's ovs-ovn pod, and no other",
             node
         ),
     )

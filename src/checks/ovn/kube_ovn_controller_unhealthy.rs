@@ -16,22 +16,22 @@ use crate::shell::Command;
 
 check! {
     /// # What it looks at
-    /// The pods of the Deployment `kube-ovn-controller`: none Ready, some not Ready or crashing, or none of
-    /// them renewing the leader's Lease while the nodes renew theirs. Pods that hang without an address since
-    /// are named with it. Where pods hang and all of this is well, the leader's log: whether the database refuses its
-    /// changes, and whether these pods were made before it led.
+    /// The pods of the Deployment `kube-ovn-controller`: none Ready, some not Ready or crashing, or none of them
+    /// renewing the leader Lease while the nodes renew theirs. Pods stuck without an address since then are listed with
+    /// it. If pods are stuck and all of this is healthy, the leader's log: whether the database rejects its changes,
+    /// and whether these pods were created before it became leader.
     ///
     /// # Why it matters
-    /// It gives every new pod its address and port. Running pods keep theirs; new ones stay in
-    /// ContainerCreating with `no address allocated to pod`. One of several replicas down costs redundancy only.
+    /// It assigns every new pod its address and port. Running pods keep theirs; new ones stay in ContainerCreating with
+    /// `no address allocated to pod`. Losing one of several replicas costs only redundancy.
     ///
     /// # Confirm by hand
     /// `kubectl -n kube-system get pods -l app=kube-ovn-controller -o wide` and
     /// `kubectl -n kube-system get lease kube-ovn-controller -o yaml`.
     ///
     /// # Fix
-    /// If ovn-central has its leaders, delete the pod. Where all are Ready and none leads, the one that
-    /// holds the Lease hangs: delete that. `kubectl rookdoctor fix OVN004` does either, one pod at a time. Where the
+    /// If ovn-central has its leaders, delete the pod. If all are Ready and none is acting as leader, the one that
+    /// holds the Lease is hung: delete that one. `kubectl rookdoctor fix OVN004` does either, one pod at a time. If the
     /// memory limit or the image is at fault, change the Deployment.
     ///
     /// # References
@@ -76,14 +76,14 @@ fn with_victims(facts: &Facts<'_>, findings: Vec<Finding>) -> Result<Vec<Finding
 
 fn absent(facts: &Facts<'_>, ns: &str) -> Result<Answered, Gap> {
     let Some(deployment) = facts.object::<Deployment>(ns, CONTROLLER)? else {
-        return Ok(Answered::NotApplicable("kube-ovn-controller does not run in this cluster"));
+        return Ok(Answered::NotApplicable("kube-ovn-controller is not running in this cluster"));
     };
     let object = ObjectRef::new(kinds::DEPLOYMENT, ns, CONTROLLER);
     let replicas = deployment.spec.replicas.unwrap_or(1);
     let remedy = match replicas {
-        0 => Remedy::proved(say!("find out who scaled it down, and give it its replicas back"))
+        0 => Remedy::proved(say!("find out who scaled it down, and scale it back up"))
             .step(scale_up(ns, CONTROLLER).when("unless somebody works on the databases of OVN")),
-        _ => Remedy::advice(say!("repair what keeps its Deployment from making pods: it is not scaled down")),
+        _ => Remedy::advice(say!("fix what prevents its Deployment from creating pods: it is not scaled down")),
     };
     let evidence = Evidence::field(&object, "spec.replicas", format!("{replicas}, and no pod with app={CONTROLLER}"));
     let summary = say!("kube-ovn-controller has no pod: new pods get no address");
@@ -94,13 +94,13 @@ fn absent(facts: &Facts<'_>, ns: &str) -> Result<Answered, Gap> {
 fn finding(pod: &Pod, served: bool) -> Finding {
     let (ns, name, how) = (&pod.metadata.namespace, &pod.metadata.name, how(pod));
     let (severity, summary) = if served {
-        (Severity::Warning, say!("a replica of kube-ovn-controller ({}) {}; another serves", name, how))
+        (Severity::Warning, say!("a replica of kube-ovn-controller ({}) {}; another is serving", name, how))
     } else {
         (Severity::Critical, say!("kube-ovn-controller ({}) {}: new pods get no address", name, how))
     };
     let remedy = if killed(pod).is_some() {
         Remedy::proved(say!(
-            "give kube-ovn-controller more memory; its pods are then replaced, which interrupts no pod that runs"
+            "give kube-ovn-controller more memory; its pods are then replaced, which does not disrupt running pods"
         ))
         .step(set_memory(pod, "deployment", CONTROLLER, CONTROLLER))
         .step(Command::reads(format!("kubectl -n {ns} rollout status deployment {CONTROLLER} --timeout=10m")))
@@ -127,7 +127,7 @@ fn leaderless(facts: &Facts<'_>, ns: &str, rows: &[PodRow]) -> Result<Option<Fin
     let object = ObjectRef::of::<Lease>(&lease.metadata);
     let holder = rows.iter().find(|row| row.name == lease.spec.holder_identity);
     let remedy = Remedy::proved(say!(
-        "delete the pod that holds the Lease and does not renew it; if nobody leads then either, restart kube-ovn-controller. Running pods keep their addresses"
+        "delete the pod that holds the Lease but is not renewing it; if there is still no leader, restart kube-ovn-controller. Running pods keep their addresses"
     ));
     let restart = format!("kubectl -n {ns} rollout restart deployment {CONTROLLER}");
     let remedy = match holder {

@@ -38,13 +38,13 @@ pub(super) fn miscounted(
     let (ns, name) = (&leader.metadata.namespace, &subnet.metadata.name);
     let free = &subnet.status.v4_available;
     let summary = say!(
-        "{} gets no address from Subnet {}, which has {} free: kube-ovn-controller still counts addresses of deleted pods as taken",
+        "{} gets no address from Subnet {}, which has {} free: kube-ovn-controller still counts addresses of deleted pods as in use",
         named(pod),
         name,
         free.to_string()
     );
     let remedy = Remedy::proved(say!(
-        "restart kube-ovn-controller: it counts the addresses again when it starts, and pods that wait then get theirs. Running pods keep their network"
+        "restart kube-ovn-controller: it recounts the addresses on startup, and waiting pods then get theirs. Running pods keep their network"
     ))
     .step(Command::disrupts(format!("kubectl -n {ns} rollout restart deployment {CONTROLLER}")));
     let object = ObjectRef::of::<Subnet>(&subnet.metadata);

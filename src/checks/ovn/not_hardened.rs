@@ -13,17 +13,17 @@ check! {
     /// and memory, and a `terminationGracePeriodSeconds` that is not shorter than Kubernetes' own 30 s.
     ///
     /// # Why it matters
-    /// It is information. Without probes a dead data plane stays in service; without requests the network is the
-    /// first to be starved or evicted; with little time to end, the databases and OVS are killed in the middle of
-    /// their work and start with leftovers. The pods of a DaemonSet are not drained: they end with the node, so what
-    /// uses the network must leave first.
+    /// This is informational. Without probes a dead data plane stays in service; without requests the network is the
+    /// first to be starved or evicted; with a short grace period, the databases and OVS are killed in the middle of
+    /// their work and start with leftover state. DaemonSet pods are not drained: they go down with the node, so
+    /// anything that uses the network must leave first.
     ///
     /// # Confirm by hand
     /// `kubectl -n kube-system get daemonset ovs-ovn kube-ovn-cni -o yaml`.
     ///
     /// # Fix
-    /// Take the probes, requests and times of the release's own manifest. Before maintenance drain the node and wait
-    /// until its OSDs are down on purpose, and only then stop or restart it; one node at a time.
+    /// Use the probes, requests and timings from that version's own manifest. Before maintenance, drain the node and
+    /// wait until its OSDs are down as planned, and only then stop or restart it; one node at a time.
     ///
     /// # References
     /// Kube-OVN: dist/images/install.sh and charts/kube-ovn; operation manual, "Change worker node".
@@ -61,7 +61,7 @@ fn lacks(pod: &PodSpec) -> Vec<(Text, &'static str)> {
         (container.readiness_probe.is_none(), say!("a readiness probe"), "containers[0].readinessProbe"),
         (container.liveness_probe.is_none(), say!("a liveness probe"), "containers[0].livenessProbe"),
         (container.resources.requests.is_empty(), say!("resource requests"), "containers[0].resources.requests"),
-        (grace < DEFAULT_GRACE, say!("time for a clean stop"), "terminationGracePeriodSeconds"),
+        (grace < DEFAULT_GRACE, say!("time for a graceful shutdown"), "terminationGracePeriodSeconds"),
     ]
     .into_iter()
     .filter_map(|(lacks, what, field)| lacks.then_some((what, field)))
@@ -71,7 +71,7 @@ fn lacks(pod: &PodSpec) -> Vec<(Text, &'static str)> {
 fn finding(object: &ObjectRef, lacks: &[(Text, &'static str)]) -> Finding {
     let what = listed(lacks.iter().map(|(what, _)| what));
     let remedy = Remedy::advice(say!(
-        "copy what the release's manifest has for {}; before maintenance drain the node first, as DaemonSet pods are not drained",
+        "copy the settings for {} from this version's manifest; before maintenance, drain the node first, as DaemonSet pods are not drained",
         object.name
     ));
     Finding::info(object.clone(), say!("{} lacks {}", object.name, what), remedy)

@@ -10,22 +10,21 @@ use crate::shell::Command;
 
 check! {
     /// # What it looks at
-    /// The three leaders of ovn-central: exactly one Ready pod must carry each of the labels
-    /// `ovn-nb-leader=true`, `ovn-sb-leader=true` and `ovn-northd-leader=true`, as the Services of the
-    /// databases select by them.
+    /// The three ovn-central leaders: exactly one Ready pod must have each of the labels `ovn-nb-leader=true`,
+    /// `ovn-sb-leader=true` and `ovn-northd-leader=true`, as the database Services select on them.
     ///
     /// # Why it matters
-    /// Without a leader no pod gets a port and nothing is programmed. What runs goes on running, but a node
-    /// whose ovs-ovn is restarted in this state loses the network of all its pods. Two leaders of one
-    /// database mean that it has split.
+    /// Without a leader no pod gets a port and nothing is programmed. Running pods keep running, but if ovs-ovn is
+    /// restarted on a node in this state, all pods there lose their network. Two leaders for one database mean
+    /// split-brain.
     ///
     /// # Confirm by hand
     /// `kubectl -n kube-system get pods -l app=ovn-central -L ovn-nb-leader,ovn-sb-leader,ovn-northd-leader`,
     /// and in such a pod `ovn-appctl -t /var/run/ovn/ovnnb_db.ctl cluster/status OVN_Northbound`.
     ///
     /// # Fix
-    /// Bring the ovn-central pods back, one by one; do not restart ovs-ovn meanwhile. A database that does
-    /// not form a quorum again is restored with `kubectl ko nb restore` after reading the backup's age.
+    /// Bring the ovn-central pods back, one by one; do not restart ovs-ovn in the meantime. If a database does not
+    /// regain quorum, restore it with `kubectl ko nb restore` after checking the backup's age.
     ///
     /// # References
     /// Kube-OVN: operation manual, "OVN DB backup and recovery"; kube-ovn #3919, #1575.
@@ -44,7 +43,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let ns = namespace(facts)?;
     let pods = central(facts, ns)?;
     if pods.is_empty() && facts.object::<Deployment>(ns, "ovn-central")?.is_none() {
-        return Ok(Answered::NotApplicable("ovn-central does not run in this cluster"));
+        return Ok(Answered::NotApplicable("ovn-central is not running in this cluster"));
     }
     // A restart of the pods, or of the only one, is over in a moment.
     if pods.iter().any(|pod| is_starting(pod, facts.now())) {
@@ -77,7 +76,7 @@ fn finding(ns: &str, faults: &[(Text, Text)], pods: &[Pod]) -> Finding {
     let what = listed(faults.iter().map(|(what, _)| what));
     let down: Vec<&Pod> = pods.iter().filter(|pod| !pod.is_ready()).collect();
     let remedy = Remedy::guided(say!(
-        "bring the ovn-central pods back one by one and see the state of the database; do not restart ovs-ovn on any node before a leader is there"
+        "bring the ovn-central pods back one at a time and check the database status; do not restart ovs-ovn on any node until there is a leader"
     ));
     let remedy = match pods.first() {
         Some(pod) => {

@@ -17,24 +17,23 @@ use crate::say;
 
 check! {
     /// # What it looks at
-    /// Where ovn-central has no leader or a pod that is not Ready: its logs and the kubelet's words about its probe,
-    /// for a database that is corrupt, inconsistent, stuck while it joins the others, on a full disk, or that counts
-    /// a member by an address it does not have. And always the log of the leading kube-ovn-controller of the last
-    /// quarter of an hour: `inconsistent data`, and `lsp lost for pod`, which names pods whose port is not in the
-    /// northbound database.
+    /// If ovn-central has no leader or has a pod that is not Ready: its logs and the kubelet's probe messages, for a
+    /// database that is corrupt, inconsistent, stuck joining the others, on a full disk, or that lists a member under
+    /// an address it does not have. And always the last fifteen minutes of the kube-ovn-controller leader's log:
+    /// `inconsistent data`, and `lsp lost for pod`, which names pods whose port is not in the northbound database.
     ///
     /// # Why it matters
-    /// A database in this state takes no new port, or never comes back by itself. A running pod whose port was lost,
-    /// as after an unclean stop or an old backup, has no network until it is made again.
+    /// A database in this state accepts no new port, or never recovers on its own. A running pod whose port was lost,
+    /// for example after an unclean shutdown or a restore from an old backup, has no network until it is recreated.
     ///
     /// # Confirm by hand
     /// In an ovn-central pod `ovn-appctl -t /var/run/ovn/ovnnb_db.ctl ovsdb-server/get-db-storage-status
     /// OVN_Northbound` (must be `status: ok`) and `… cluster/status OVN_Northbound`; the same for ovnsb_db.
     ///
     /// # Fix
-    /// Free the disk first if it is full, and restart the pod. One bad member of three: take it out with `kubectl ko nb
-    /// kick`, move its database file away and let it join again, while the other two have a leader. If the majority is
-    /// bad: `kubectl ko nb restore`, from a copy whose age is known. Pods without a port are deleted one by one.
+    /// If the disk is full, free up space first, and restart the pod. One bad member of three: remove it with `kubectl
+    /// ko nb kick`, move its database file away and let it rejoin, while the other two have a leader. If the majority
+    /// is bad: `kubectl ko nb restore`, from a backup whose age is known. Delete pods without a port one by one.
     ///
     /// # References
     /// Kube-OVN: operation manual, "OVN DB backup and recovery"; dist/images/start-db.sh, ovn-healthcheck.sh;
@@ -126,8 +125,8 @@ fn database(object: ObjectRef, broken: &[Broken<'_>], total: bool) -> Option<Fin
     let means: BTreeMap<String, _> = broken.iter().map(|it| (it.known.why().english(), it.known.why())).collect();
     let means = listed(means.into_values());
     let (severity, summary) = match total {
-        true => (Severity::Critical, say!("a database of ovn-central {}: no pod gets a port", means)),
-        false => (Severity::Warning, say!("a database of ovn-central {}: the other members serve", means)),
+        true => (Severity::Critical, say!("an ovn-central database {}: no pod gets a port", means)),
+        false => (Severity::Warning, say!("an ovn-central database {}: the other members are serving", means)),
     };
     let words = [
         ("object_ns", &*object.namespace),
@@ -136,7 +135,7 @@ fn database(object: ObjectRef, broken: &[Broken<'_>], total: bool) -> Option<Fin
         ("node", first.node),
     ];
     let mut remedy = cure_of(first.known, &words.map(|(name, word)| (name.into(), word.into())).into());
-    remedy.summary = say!("{}; do not restart ovs-ovn on any node meanwhile", remedy.summary);
+    remedy.summary = say!("{}; do not restart ovs-ovn on any node in the meantime", remedy.summary);
     // No other cure works on a full disk.
     remedy.is_proved = first.known.name == "disk-full";
     let finding = Finding::new(severity, object, summary, remedy)
@@ -188,12 +187,12 @@ fn ports(
     let hurt = lost.iter().filter(|(_, pod)| ours(pod)).count();
     let severity = if hurt > 0 { Severity::Critical } else { Severity::Warning };
     let summary = say!(
-        "{} running pod(s) ({} of Rook) have no port in OVN's northbound database any more: they have no network",
+        "{} running pod(s) ({} from Rook) no longer have a port in OVN's northbound database: they have no network",
         lost.len(),
         hurt
     );
     let mut remedy = Remedy::guided(say!(
-        "delete these pods one by one, so that they are made again with a port; monitors and OSDs only while the quorum holds and PGs are active without them"
+        "delete these pods one at a time, so that they are recreated with a port; monitors and OSDs only while quorum holds and PGs are active without them"
     ));
     for (at, (_, pod)) in lost.iter().take(5).enumerate() {
         remedy = if at == 0 {

@@ -13,20 +13,22 @@ use crate::shell::Command;
 
 check! {
     /// # What it looks at
-    /// The DaemonSet `ovs-ovn` after it was changed: nodes whose pod is still the one from before, and the image that it
-    /// runs. With `OnDelete`, as Kube-OVN ships it, a pod changes only when it is deleted.
+    /// The DaemonSet `ovs-ovn` after it was changed: nodes that still run the old pod, and the image that it runs. With
+    /// `OnDelete`, as Kube-OVN ships it, a pod is updated only when it is deleted.
     ///
     /// # Why it matters
-    /// An upgrade that stops half-way leaves ovn-controller at the old release, while the databases and ovn-northd are at
-    /// the new one. It then skips the flows that it cannot read: pods that run keep their network, new ones get none.
+    /// An upgrade that stops halfway leaves ovn-controller at the old version, while the databases and ovn-northd are
+    /// at the new one. It then skips the flows that it cannot parse: running pods keep their network, new ones get
+    /// none.
     ///
     /// # Confirm by hand
     /// `kubectl -n kube-system get pods -l app=ovs -o custom-columns=NODE:.spec.nodeName,IMAGE:.spec.containers[0].image`,
     /// and `error parsing actions` in their logs.
     ///
     /// # Fix
-    /// Delete the ovs-ovn pods one node after the other: the pods of that node lose their network for a minute. Go on when
-    /// the new pod and kube-ovn-cni there are Ready, the monitors have quorum and all placement groups are active+clean.
+    /// Delete the ovs-ovn pods one node at a time: the pods on that node lose their network for a minute. Continue when
+    /// the new pod and kube-ovn-cni there are Ready, the monitors have quorum and all placement groups are
+    /// active+clean.
     ///
     /// # References
     /// kube-ovn: `dist/images/upgrade-ovs.sh`; issue 4795.
@@ -66,7 +68,7 @@ fn finding(set: &DaemonSet, pods: &[Pod]) -> Option<Finding> {
     let (ns, name) = (&set.metadata.namespace, &set.metadata.name);
     let nodes: BTreeSet<&str> = old.iter().map(|pod| pod.spec.node_name.as_str()).collect();
     let summary = say!(
-        "{} still runs Kube-OVN {} on {}, and its DaemonSet asks for {}: its pods change only when they are deleted",
+        "{} still runs Kube-OVN {} on {}, but its DaemonSet specifies {}: its pods are updated only when they are deleted",
         name,
         has,
         listed(nodes.iter().copied()),
@@ -74,7 +76,7 @@ fn finding(set: &DaemonSet, pods: &[Pod]) -> Option<Finding> {
     );
     let node = &first.spec.node_name;
     let remedy = Remedy::proved(say!(
-        "delete the ovs-ovn pods one node after the other, {} first: the node's pods lose their network for a minute. Go on when ovs-ovn and kube-ovn-cni there are Ready again, the monitors have quorum and all placement groups are active+clean",
+        "delete the ovs-ovn pods one node at a time, {} first: the node's pods lose their network for a minute. Continue when ovs-ovn and kube-ovn-cni there are Ready again, the monitors have quorum and all placement groups are active+clean",
         node
     ))
     .step(Command::disrupts(format!("kubectl -n {ns} delete pod {}", first.metadata.name)))

@@ -15,17 +15,18 @@ check! {
     /// The pods of the DaemonSet `ovs-ovn` (label `app=ovs`), node by node: not Ready, or crashing.
     ///
     /// # Why it matters
-    /// It is the node's data plane: ovsdb-server, ovs-vswitchd and ovn-controller. Flows in the kernel live on
-    /// for a while, but nothing new is programmed, kube-ovn-cni waits for OVS, and after an unclean end the
-    /// node's pods have no network at all.
+    /// It is the node's data plane: ovsdb-server, ovs-vswitchd and ovn-controller. Flows in the kernel survive for a
+    /// while, but nothing new is programmed, kube-ovn-cni waits for OVS, and after an unclean exit the node's pods have
+    /// no network at all.
     ///
     /// # Confirm by hand
     /// `kubectl -n kube-system get pods -l app=ovs -o wide`, and the log of container `openvswitch`.
     ///
     /// # Fix
-    /// Delete the ovs-ovn pod of that node and wait until it and kube-ovn-cni are Ready before touching another;
-    /// `kubectl rookdoctor fix OVN002` does it, with the guards of OVN007. Where its memory limit or its image is at
-    /// fault a new pod fares no better: change the DaemonSet, with OnDelete, so that you choose when each node goes.
+    /// Delete the ovs-ovn pod on that node and wait until it and kube-ovn-cni are Ready before touching another;
+    /// `kubectl rookdoctor fix OVN002` does so, with the same guards as OVN007. If its memory limit or its image is at
+    /// fault, a new pod will do no better: change the DaemonSet, with OnDelete, so that you choose when each node is
+    /// updated.
     ///
     /// # References
     /// kube-ovn #1946, #3519, #4219 (flows flushed after an abnormal restart), #1575, #2291.
@@ -53,7 +54,7 @@ fn remedy(pod: &Pod) -> Remedy {
         let owner = pod.metadata.controller().map_or("ovs-ovn", |owner| owner.name.as_str());
         let strategy = r#"{"spec":{"updateStrategy":{"type":"OnDelete","rollingUpdate":null}}}"#;
         let remedy = Remedy::proved(say!(
-            "give openvswitch more memory. With OnDelete no pod is replaced before it is deleted: begin with {}, and go on to each other node only when the monitors have quorum and PGs are clean; stop at the first node that is not Ready",
+            "give openvswitch more memory. With OnDelete, no pod is replaced until it is deleted: start with {}, and move on to each further node only when the monitors have quorum and PGs are clean; stop at the first node that is not Ready",
             node
         ))
         .step(Command::changes(format!("kubectl -n {ns} patch daemonset {owner} --type merge -p '{strategy}'")))
@@ -64,7 +65,7 @@ fn remedy(pod: &Pod) -> Remedy {
         return by_its_owner(pod);
     }
     let remedy = Remedy::guided(say!(
-        "see that ovn-central has its leaders (OVN001), then delete the ovs-ovn pod of {} only, and wait until it and kube-ovn-cni there are Ready",
+        "check that ovn-central has its leaders (OVN001), then delete the ovs-ovn pod on {} only, and wait until it and kube-ovn-cni there are Ready",
         node
     ));
     replaced(remedy).auto()

@@ -8,18 +8,18 @@ use crate::say;
 
 check! {
     /// # What it looks at
-    /// The pods of the DaemonSet `kube-ovn-pinger`, node by node: not Ready, or crashing; and then the
-    /// last error of its log.
+    /// The pods of the DaemonSet `kube-ovn-pinger`, node by node: not Ready, or crashing; and in that case the last
+    /// error in the log.
     ///
     /// # Why it matters
-    /// The pinger has no task but to try the pod network of its node. Where it does not even start, other pods
-    /// with a network of their own do not either: it is the symptom that every node has.
+    /// The pinger's only job is to test its node's pod network. If it does not even start, neither do other pods with
+    /// their own network: it is the one symptom that shows on any node.
     ///
     /// # Confirm by hand
     /// `kubectl -n kube-system get pods -l app=kube-ovn-pinger -o wide`.
     ///
     /// # Fix
-    /// None of its own: fix what causes it. `kubectl ko diagnose node <node>` tries the path again.
+    /// No remedy of its own: fix the underlying cause. `kubectl ko diagnose node <node>` retests the path.
     ///
     /// # References
     /// Kube-OVN: operation manual, "kubectl-ko plugin"; reference, "kube-ovn-pinger".
@@ -36,6 +36,6 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 
 fn finding(pod: &Pod) -> Finding {
     let node = &pod.spec.node_name;
-    let remedy = Remedy::advice(say!("repair the pod network of {}: the pinger only shows that it fails", node));
+    let remedy = Remedy::advice(say!("fix the pod network on {}: the pinger only shows that it is failing", node));
     agent::finding(Severity::Warning, pod, say!("kube-ovn-pinger on {} {}", node, how(pod)), remedy)
 }

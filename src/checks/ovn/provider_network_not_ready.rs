@@ -12,20 +12,20 @@ use crate::shell::Command;
 
 check! {
     /// # What it looks at
-    /// Where a Subnet is on a VLAN: the `notReadyNodes` of Kube-OVN's ProviderNetworks, and the condition of each such
-    /// node (reason `InitOVSBridgeFailed`) with kube-ovn-cni's own words. A condition needs two minutes to count.
+    /// If a Subnet is on a VLAN: the `notReadyNodes` of Kube-OVN's ProviderNetworks, and the condition of each such
+    /// node (reason `InitOVSBridgeFailed`) with kube-ovn-cni's own message. A condition must last two minutes to count.
     ///
     /// # Why it matters
-    /// On such a node the bridge of the underlay was not made: pods of its Subnets have no network there. The card
-    /// itself is put into that bridge, so a try that stops half-way can cut the node off. A ProviderNetwork that no
-    /// Subnet uses is information.
+    /// On such a node the underlay bridge was not created: pods in its Subnets have no network there. The NIC itself is
+    /// added to that bridge, so an attempt that stops halfway can cut the node off. A ProviderNetwork that no Subnet
+    /// uses is informational.
     ///
     /// # Confirm by hand
     /// `kubectl get provider-networks.kubeovn.io -o yaml`, and on the node `ip link` and `ovs-vsctl show`.
     ///
     /// # Fix
-    /// Mostly the card has another name on that node, or is missing: name it in `customInterfaces`, or exclude the
-    /// node in `excludeNodes`. Then delete the kube-ovn-cni pod of that node if it does not try again by itself.
+    /// Usually the NIC has a different name on that node, or is missing: name it in `customInterfaces`, or exclude the
+    /// node in `excludeNodes`. Then delete the kube-ovn-cni pod on that node if it does not retry on its own.
     ///
     /// # References
     /// Kube-OVN: start, "Underlay installation"; pkg/daemon/controller.go, pkg/controller/provider_network.go.
@@ -78,10 +78,10 @@ fn finding(
 ) -> Finding {
     let name = &provider.metadata.name;
     let who = users.iter().map(|subnet| subnet.metadata.name.as_str()).collect::<Vec<_>>().join(", ");
-    let who = if who.is_empty() { say!("no Subnet uses it") } else { say!("pods of {} have no network there", who) };
-    let said = condition.map_or_else(|| say!("kube-ovn-cni does not say why"), |it| say!("{}", it.message));
+    let who = if who.is_empty() { say!("no Subnet uses it") } else { say!("pods in {} have no network there", who) };
+    let said = condition.map_or_else(|| say!("kube-ovn-cni gives no reason"), |it| say!("{}", it.message));
     let summary = say!("the ProviderNetwork {} is not ready on {} ({}): {}", name, node, said, cause(&who));
-    let remedy = Remedy::guided(say!("check that {} has the network interface that the ProviderNetwork names; name another one in customInterfaces, or exclude the node", node))
+    let remedy = Remedy::guided(say!("check that {} has the network interface that the ProviderNetwork specifies; set a different one in customInterfaces, or exclude the node", node))
         .step(Command::reads("ip -br link").on(node))
         .step(Command::changes(format!("kubectl edit provider-networks.kubeovn.io {name}")).when("if the card has another name there, or none"));
     let object = ObjectRef::new(kinds::PROVIDER_NETWORK, "", name);

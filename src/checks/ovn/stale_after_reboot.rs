@@ -13,24 +13,24 @@ use crate::shell::Command;
 
 check! {
     /// # What it looks at
-    /// Nodes that booted at least five minutes ago and whose kube-ovn-cni was not Ready a moment since, while
-    /// other nodes are well; and there the logs of kube-ovn-cni and ovs-ovn, for the words of a fault of OVS:
-    /// `network not ready after N ping to gateway`, `br-int.mgmt: connection failed`, `db.sock`.
+    /// Nodes that booted at least five minutes ago and whose kube-ovn-cni has never been Ready since, while other nodes
+    /// are healthy; and the logs of kube-ovn-cni and ovs-ovn there, for OVS errors: `network not ready after N ping to
+    /// gateway`, `br-int.mgmt: connection failed`, `db.sock`.
     ///
     /// # Why it matters
-    /// After a reboot the kubelet starts the containers of ovs-ovn again in their old pod. Its probes look at
-    /// processes, so it may be Ready while ovn-controller never reached the bridge. The node then has no path
-    /// to its gateway, kube-ovn-cni gives up and starts again, and every pod there hangs: CoreDNS, the pinger,
-    /// gateways, monitors, OSDs. That the pod is older than the boot proves nothing: it is so everywhere.
+    /// After a reboot the kubelet restarts the ovs-ovn containers in their old pod. Its probes check processes, so it
+    /// may be Ready although ovn-controller never reached the bridge. The node then has no path to its gateway,
+    /// kube-ovn-cni gives up and restarts, and every pod there hangs: CoreDNS, the pinger, gateways, monitors, OSDs. A
+    /// pod that predates the boot proves nothing: that is the case everywhere.
     ///
     /// # Confirm by hand
     /// `kubectl -n kube-system logs <kube-ovn-cni pod> -c cni-server --tail=20`, and in the ovs-ovn pod of the
     /// node `ovs-vsctl show` and `tail /var/log/ovn/ovn-controller.log`.
     ///
     /// # Fix
-    /// Delete the ovs-ovn pod of that node and wait until it and kube-ovn-cni are Ready; the rest comes by
-    /// itself. One node at a time, with the monitors' quorum and clean PGs before the next, and never while
-    /// ovn-central has no leader.
+    /// Delete the ovs-ovn pod on that node and wait until it and kube-ovn-cni are Ready; the rest recovers on its own.
+    /// One node at a time, with monitor quorum and clean PGs before the next, and never while ovn-central has no
+    /// leader.
     ///
     /// # References
     /// kube-ovn #4845, #4730, #5836; #1575 (why not without ovn-central).
@@ -100,7 +100,7 @@ fn finding(ns: &str, suspect: &Suspect<'_>, line: &Evidence) -> Finding {
     let Suspect { cni, ovs, boot } = suspect;
     let (node, cni_name) = (&ovs.node, &cni.metadata.name);
     let remedy = Remedy::proved(say!(
-        "check first that ovn-central has its leaders, monitors have quorum without this node and PGs are active. Then delete only the ovs-ovn pod of {} and wait: the node's pods start by themselves. If kube-ovn-cni ({}) or Multus there is not Ready after that, delete its pod too. Take another node only when this one is well and PGs clean",
+        "first check that ovn-central has its leaders, the monitors have quorum without this node and PGs are active. Then delete only the ovs-ovn pod on {} and wait: the node's pods start on their own. If kube-ovn-cni ({}) or Multus there is not Ready after that, delete its pod too. Move on to another node only when this one is healthy and PGs are clean",
         node,
         cni_name
     ))
@@ -109,7 +109,7 @@ fn finding(ns: &str, suspect: &Suspect<'_>, line: &Evidence) -> Finding {
     .step(wait(ns, CNI, node))
     .auto();
     let summary = say!(
-        "since the boot of {} its OVS has no path to the gateway: ovs-ovn there is stale, and no pod of the node gets a network",
+        "since {} booted, its OVS has had no path to the gateway: ovs-ovn there is stale, and no pod on the node gets a network",
         node
     );
     let cni_object = ObjectRef::pod(cni);

@@ -13,23 +13,23 @@ use crate::shell::Command;
 
 check! {
     /// # What it looks at
-    /// What the leading kube-ovn-controller says of a node's chassis, its entry in the southbound database: several
-    /// for one node, none for the node's annotation `ovn.kubernetes.io/chassis`, or one of a living node that is
-    /// collected as garbage. It must have been said over five minutes at least, the last half hour: a node that boots
-    /// or joins is without a chassis for a moment.
+    /// What the kube-ovn-controller leader logs about a node's chassis, its entry in the southbound database: several
+    /// for one node, none for the node's annotation `ovn.kubernetes.io/chassis`, or a live node's chassis being
+    /// garbage-collected. It must have been logged over at least five minutes within the last half hour: a node that is
+    /// booting or joining briefly has no chassis.
     ///
     /// # Why it matters
-    /// The other nodes build their tunnels by that entry. With two for one host they lead to either, in turns; with
-    /// none, pods of that node reach no pod on another. It happens when `/etc/origin/openvswitch` is lost and OVS
-    /// takes a new system-id, or when two machines were cloned with the same one.
+    /// The other nodes build their tunnels from that entry. With two for one host, the tunnels alternate between them;
+    /// with none, pods on that node cannot reach any pod on another. This happens when `/etc/origin/openvswitch` is
+    /// lost and OVS takes a new system-id, or when two machines were cloned with the same one.
     ///
     /// # Confirm by hand
     /// In an ovn-central pod `ovn-sbctl --columns=name,hostname list chassis`, on the node
     /// `ovs-vsctl get open . external-ids:system-id`, and the annotation of the Node.
     ///
     /// # Fix
-    /// Only the entry that carries the node's real system-id may stay. Delete the ovs-ovn pod of that node, and then
-    /// its kube-ovn-cni pod, which writes the annotation again; the controller deletes what is left over.
+    /// Only the entry with the node's real system-id may stay. Delete the ovs-ovn pod on that node, and then its
+    /// kube-ovn-cni pod, which rewrites the annotation; the controller deletes what is left over.
     ///
     /// # References
     /// Kube-OVN: pkg/controller/node.go, gc.go (gcChassis), cmd/daemon (initChassisAnno); kube-ovn #745.
@@ -46,7 +46,7 @@ const LASTING: SignedDuration = SignedDuration::from_mins(5);
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let ns = namespace(facts)?;
     let (leader, nodes) = both(leader_log(facts, ns), facts.nodes())?;
-    let Some((pod, log)) = leader else { return Ok(Answered::NotApplicable("no kube-ovn-controller leads")) };
+    let Some((pod, log)) = leader else { return Ok(Answered::NotApplicable("kube-ovn-controller has no leader")) };
     let mut said: BTreeMap<&str, Vec<&LogLine>> = BTreeMap::new();
     for line in log.lines.iter().filter(|line| line.at.is_some() && !older(facts, line.at, FRESH)) {
         let node = about(&line.text).and_then(|node| nodes.iter().find(|row| row.name == node));
@@ -86,7 +86,7 @@ fn about(text: &str) -> Option<&str> {
 fn finding(ns: &str, pod: &str, node: &str, lines: &[&LogLine], annotated: Option<&String>) -> Finding {
     let object = ObjectRef::node(node);
     let summary = say!(
-        "OVN's southbound database has a wrong or a second chassis for {}: the node's tunnels to other nodes come and go",
+        "OVN's southbound database has a wrong or duplicate chassis for {}: the node's tunnels to other nodes are flapping",
         node
     );
     let on_node = format!("--field-selector spec.nodeName={node}");

@@ -16,22 +16,23 @@ use crate::shell::Command;
 
 check! {
     /// # What it looks at
-    /// The ranges of Kube-OVN's Subnets: against each other within one VPC and VLAN, and, for overlays of the default
-    /// VPC, against the addresses of the nodes and the Service range that kube-ovn-cni is given
-    /// (`--service-cluster-ip-range`); and Subnets that Kube-OVN refused for a conflict (condition `Validated`).
+    /// The ranges of Kube-OVN's Subnets: compared with each other within one VPC and VLAN, and, for overlays in the
+    /// default VPC, with the node addresses and the Service range configured for kube-ovn-cni
+    /// (`--service-cluster-ip-range`); and Subnets that Kube-OVN rejected because of a conflict (condition
+    /// `Validated`).
     ///
     /// # Why it matters
-    /// What pods send to such an address goes to the Subnet's switch and not to the node or the Service: monitors on
-    /// the host network, the API server and DNS are then out of reach for some pods. Of two Subnets that overlap the
-    /// later one is refused, and its pods get no address. An underlay (VLAN) holds the nodes' addresses by design,
-    /// and VPCs are apart.
+    /// Pod traffic to such an address goes to the Subnet's switch and not to the node or the Service: monitors on the
+    /// host network, the API server and DNS are then unreachable for some pods. Of two overlapping Subnets the later
+    /// one is rejected, and its pods get no address. An underlay (VLAN) contains the node addresses by design, and VPCs
+    /// are isolated.
     ///
     /// # Confirm by hand
     /// `kubectl get subnets.kubeovn.io -o wide`, `kubectl get nodes -o wide`, and events
     /// NodeAddressConflictWithSubnet and ValidateLogicalSwitchFailed.
     ///
     /// # Fix
-    /// Make a Subnet with a free range, move the namespaces to it, make their pods again, and delete the other.
+    /// Create a Subnet with a free range, move the namespaces to it, recreate their pods, and delete the other Subnet.
     ///
     /// # References
     /// Kube-OVN: guide, "Preparation" (ranges must not overlap); pkg/controller/node.go, pkg/util/validator.go.
@@ -72,7 +73,7 @@ fn unreadable(subnet: &Subnet, nodes: &[NodeRow]) -> Option<Finding> {
     let summary =
         say!("the Subnet {} has an invalid range {}, which can crash kube-ovn-cni on every node", name, wrong);
     let remedy = Remedy::proved(say!(
-        "correct spec.cidrBlock of the Subnet, or delete it if no pod uses it; the agents then start again by themselves"
+        "correct spec.cidrBlock of the Subnet, or delete it if no pod uses it; the agents then restart on their own"
     ))
     .step(Command::reads(format!("kubectl get subnets.kubeovn.io {name} -o yaml > {name}.backup.yaml")))
     .step(Command::changes(format!("kubectl edit subnets.kubeovn.io {name}")));
@@ -98,7 +99,7 @@ fn between(subnets: &[&Subnet]) -> Vec<Finding> {
         let (later, first) =
             if a.metadata.creation_timestamp > b.metadata.creation_timestamp { (a, b) } else { (b, a) };
         let summary = say!(
-            "the Subnets {} ({}) and {} ({}) overlap in one VPC",
+            "the Subnets {} ({}) and {} ({}) overlap in the same VPC",
             later.metadata.name,
             later.spec.cidr_block,
             first.metadata.name,
@@ -117,7 +118,7 @@ fn with_nodes(subnet: &Subnet, nodes: &[NodeRow]) -> Option<Finding> {
     let held: Vec<&NodeRow> = nodes.iter().filter(holds).collect();
     let first = held.first()?;
     let summary = say!(
-        "the Subnet {} ({}) contains the addresses of {} node(s), such as {} ({}): its pods do not reach these nodes",
+        "the Subnet {} ({}) contains the addresses of {} node(s), such as {} ({}): its pods cannot reach these nodes",
         subnet.metadata.name,
         subnet.spec.cidr_block,
         held.len(),
@@ -138,7 +139,7 @@ fn with_services(subnet: &Subnet, cni: &DaemonSet) -> Option<Finding> {
         return None;
     }
     let summary = say!(
-        "the Subnet {} ({}) overlaps the Service range {}: pods that use it do not reach some Services",
+        "the Subnet {} ({}) overlaps the Service range {}: pods that use it cannot reach some Services",
         subnet.metadata.name,
         subnet.spec.cidr_block,
         text
@@ -149,14 +150,14 @@ fn with_services(subnet: &Subnet, cni: &DaemonSet) -> Option<Finding> {
 
 fn as_refused(subnet: &Subnet) -> Option<Finding> {
     let refusal = refusal(subnet)?;
-    Some(finding(subnet, say!("Kube-OVN refuses the Subnet {}: {}", subnet.metadata.name, refusal.message)))
+    Some(finding(subnet, say!("Kube-OVN rejects the Subnet {}: {}", subnet.metadata.name, refusal.message)))
 }
 
 fn finding(subnet: &Subnet, summary: crate::check::Text) -> Finding {
     let name = &subnet.metadata.name;
     let object = ObjectRef::of::<Subnet>(&subnet.metadata);
     let remedy = Remedy::proved(say!(
-        "make a Subnet with a range that nothing else uses, move the namespaces of {} to it, make their pods again one by one, and delete {} last",
+        "create a Subnet with a range that nothing else uses, move the namespaces of {} to it, recreate their pods one at a time, and delete {} last",
         name,
         name
     ));
@@ -176,7 +177,7 @@ fn finding(subnet: &Subnet, summary: crate::check::Text) -> Finding {
                     .when("when no pod has an address of it"),
             )
     };
-    let remedy = remedy.step(super::addresses_of(name).when("the pods to make again are those that this lists"));
+    let remedy = remedy.step(super::addresses_of(name).when("this lists the pods to recreate"));
     let refusal = refusal(subnet);
     // Only one that is refused keeps its pods without an address.
     let place = refusal.map(|_| network(&subnet.spec.provider));

@@ -12,21 +12,21 @@ use crate::shell::Command;
 check! {
     /// # What it looks at
     /// The counts in the status of Kube-OVN's Subnets (`v4availableIPs`, `v6availableIPs`): those that have no free
-    /// address, and the pods that hang with `no address allocated to pod` and would take theirs from them.
+    /// address, and the pods stuck with `no address allocated to pod` that would get their address from them.
     ///
     /// # Why it matters
-    /// A new pod gets no address, and stays in ContainerCreating until another gives one back. Running pods keep
-    /// theirs, so it shows first after a restart or a drain. Addresses may also be held by IP objects whose pods are
-    /// gone. A full Subnet that nobody waits for is a warning if it is the default one or Rook uses it, and else
-    /// information: small ones are made to be full.
+    /// A new pod gets no address, and stays in ContainerCreating until another releases one. Running pods keep theirs,
+    /// so it first shows after a restart or a drain. Addresses may also be held by IP objects whose pods are gone. A
+    /// full Subnet that no pod is waiting for is a warning if it is the default one or Rook uses it, and otherwise
+    /// informational: small ones are meant to be full.
     ///
     /// # Confirm by hand
     /// `kubectl get subnets.kubeovn.io` (columns V4AVAILABLE, V6AVAILABLE), and events AcquireAddressFailed with
     /// `NoAvailableAddress`.
     ///
     /// # Fix
-    /// Look for IP objects whose pod does not exist and delete those; else give the namespace another Subnet, or take
-    /// addresses out of `excludeIps`. A range is not made larger under running pods: they must all be made again.
+    /// Look for IP objects whose pod does not exist and delete them; otherwise give the namespace another Subnet, or
+    /// remove addresses from `excludeIps`. A range cannot be enlarged under running pods: they must all be recreated.
     ///
     /// # References
     /// Kube-OVN: user guide, "Subnet"; pkg/ipam (NoAvailableAddress); kube-ovn #5910 (counts that stay at 0).
@@ -99,10 +99,10 @@ fn finding(cluster: &Cluster, subnet: &Subnet, waiting: &[&Waits<'_>], networks:
     };
     let range = &spec.cidr_block;
     let summary = match waiting.len() {
-        0 => say!("the Subnet {} ({}) has no free address: the next pod gets none", name, range),
+        0 => say!("the Subnet {} ({}) has no free addresses: the next pod will not get one", name, range),
         pods => {
             say!(
-                "the Subnet {} ({}) has no free address: {} of the pods looked at wait for one ({} of Rook)",
+                "the Subnet {} ({}) has no free addresses: {} of the pods checked are waiting for one ({} from Rook)",
                 name,
                 range,
                 pods,
@@ -110,7 +110,7 @@ fn finding(cluster: &Cluster, subnet: &Subnet, waiting: &[&Waits<'_>], networks:
             )
         }
     };
-    let remedy = Remedy::proved(say!("delete the IP objects of {} whose pods do not exist any more; if there are none, give the namespace another Subnet", name))
+    let remedy = Remedy::proved(say!("delete the IP objects in {} whose pods no longer exist; if there are none, assign another Subnet to the namespace", name))
         .step(super::addresses_of(name).when("to find those whose pod or virtual machine is gone"))
         .step(Command::changes("kubectl delete ips.kubeovn.io <name>").when("for each of them"));
     // The range of an underlay network is not free to choose.

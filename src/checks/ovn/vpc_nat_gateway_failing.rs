@@ -12,14 +12,14 @@ check! {
     /// crashing.
     ///
     /// # Why it matters
-    /// A tenant's VPC reaches the outside only through its gateway. The gateway needs Multus and the pod
-    /// network of its node, so it is a victim of either; Ceph does not use it.
+    /// A tenant's VPC reaches the outside only through its gateway. The gateway needs Multus and its node's pod
+    /// network, so a fault in either takes it down; Ceph does not use it.
     ///
     /// # Confirm by hand
     /// `kubectl -n kube-system get pods -l ovn.kubernetes.io/vpc-nat-gw=true -o wide`.
     ///
     /// # Fix
-    /// Fix what causes it; it then starts by itself. If it does not, delete its pod.
+    /// Fix the underlying cause; it then starts on its own. If it does not, delete its pod.
     ///
     /// # References
     /// Kube-OVN: user guide, "VPC internal gateway".
@@ -42,10 +42,10 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 fn finding(pod: &Pod) -> Finding {
     let (name, node, how) = (&pod.metadata.name, &pod.spec.node_name, how(pod));
     let summary = if node.is_empty() {
-        say!("the VPC NAT gateway pod {} on no node {}", name, how)
+        say!("the VPC NAT gateway pod {} (not on any node) {}", name, how)
     } else {
         say!("the VPC NAT gateway pod {} on {} {}", name, node, how)
     };
-    let remedy = Remedy::advice(say!("once the node's network works it starts by itself"));
+    let remedy = Remedy::advice(say!("it starts on its own once the node's network works"));
     agent::finding(Severity::Warning, pod, summary, remedy)
 }

@@ -61,7 +61,7 @@ fn find<'b>(refusal: &Refusal<'_>, bindings: impl Iterator<Item = (ObjectRef, &'
 impl Binding {
     pub fn told(&self) -> Text {
         say!(
-            "{} gives the right to ServiceAccount {}/{}, but the pod runs as {}/{}",
+            "{} grants the permission to ServiceAccount {}/{}, but the pod runs as {}/{}",
             self.object,
             self.bound_in,
             self.account,
@@ -76,7 +76,7 @@ impl Binding {
         let patch = format!(r#"[{{"op":"replace","path":"/subjects/{at}/namespace","value":"{is_in}"}}]"#);
         let kind = object.kind.to_lowercase();
         Remedy::guided(say!(
-            "correct the namespace of the subject in this binding, and in others of the same chart. Where Helm, kustomize or Argo CD makes them, render the chart with the namespace {}, or they come back",
+            "correct the subject's namespace in this binding, and in others from the same chart. If Helm, kustomize or Argo CD creates them, render the chart with the namespace {}, or they will come back",
             is_in
         ))
         .step(Command::changes(format!("kubectl {ns}patch {kind} {} --type=json -p '{patch}'", object.name)))

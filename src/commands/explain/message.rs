@@ -152,11 +152,11 @@ fn notes(fact: &Fact) -> Vec<Text> {
     let (components, conditions) = (fact.components.join(", "), fact.conditions.join("; "));
     let notes = [
         fact.loses_by.map(|key| say!("The best match ranks higher: {}.", reason(key))),
-        fact.step.as_ref().map(|step| say!("Only in the step {}.", step)),
+        fact.step.as_ref().map(|step| say!("Only in step {}.", step)),
         (!components.is_empty()).then(|| say!("Only if the message comes from: {}", components)),
-        (!conditions.is_empty()).then(|| say!("Only if this holds in the cluster: {}", conditions)),
+        (!conditions.is_empty()).then(|| say!("Only if this is true in the cluster: {}", conditions)),
         fact.versions.as_ref().map(|versions| say!("Only in {}.", versions)),
-        fact.weak.then(|| say!("A generic message: the cause may lie elsewhere.")),
+        fact.weak.then(|| say!("A generic message: the cause may be elsewhere.")),
     ];
     notes.into_iter().flatten().collect()
 }
@@ -168,8 +168,8 @@ fn reason(key: RankKey) -> Text {
         RankKey::Conditions => say!("the cluster confirms its conditions"),
         RankKey::Whole => say!("the other match is only part of a longer one"),
         RankKey::VersionConfirmed => say!("it is specific to the installed version"),
-        RankKey::Position => say!("it matches later in the line, nearer to the innermost error"),
-        RankKey::Component => say!("it is specific to the component that wrote the message"),
+        RankKey::Position => say!("it matches later in the line, closer to the innermost error"),
+        RankKey::Component => say!("it is specific to the component that logged the message"),
         RankKey::Length => say!("its pattern is longer"),
         RankKey::VersionKnown => say!("the other fact applies only to some versions"),
         RankKey::Id => say!("they rank the same, and its id sorts first"),

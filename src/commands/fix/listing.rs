@@ -115,11 +115,11 @@ fn human(document: &Document, width: usize, lang: Lang) -> String {
     if document.items.is_empty() {
         let nothing = match document.unfinished.as_slice() {
             [] => say!("there is nothing to fix"),
-            [id, ..] => say!("nothing to fix except what {} left open", id),
+            [id, ..] => say!("nothing to fix except what {} left unfinished", id),
         };
         page.line("", Ink::Plain, &nothing.told(lang));
     }
-    for (title, items) in [(say!("The tool can do"), tool), (say!("By hand"), hand)] {
+    for (title, items) in [(say!("The tool can fix"), tool), (say!("By hand"), hand)] {
         if !items.is_empty() && !page.is_empty() {
             page.blank();
         }
@@ -149,7 +149,7 @@ fn item_lines(page: &mut Page, item: &Item, lang: Lang) {
         page.hang(
             &[(Ink::Plain, "    ")],
             Ink::Dim,
-            &clean(&say!("follows from {}: fix that first", cause).told(lang), clean::SENTENCE),
+            &clean(&say!("caused by {}: fix that first", cause).told(lang), clean::SENTENCE),
         );
     }
     page.hang_unwrapped(&[(Ink::Plain, "    ")], Ink::Command, &clean(&item.command, clean::COMMAND));

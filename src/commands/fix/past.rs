@@ -99,7 +99,7 @@ async fn of_guards(cli: &Cli) -> Result<History, String> {
         }
         Ok(all)
     };
-    timeout(AT_MOST.min(cli.source.timeout), read).await.unwrap_or_else(|_| Err("no answer in time".into()))
+    timeout(AT_MOST.min(cli.source.timeout), read).await.unwrap_or_else(|_| Err("no response in time".into()))
 }
 
 fn item(run: &Run, guarded: bool) -> Item<'_> {
@@ -141,7 +141,7 @@ fn taken(step: &Step, stand: &Stand) -> Taken {
 fn human(document: &Document<'_>, width: usize, lang: Lang) -> String {
     let mut page = Page::new(width);
     if document.items.is_empty() {
-        page.line("", Ink::Plain, &say!("no fix was applied from here so far").told(lang));
+        page.line("", Ink::Plain, &say!("no fix has been applied from here yet").told(lang));
     }
     for item in &document.items {
         let ink = match item.state.template {
@@ -216,8 +216,8 @@ pub(super) fn open<'h>(history: &'h History, diagnosis: &Diagnosis) -> Option<&'
 fn left_open(run: &Run, is_running: bool, width: usize, lang: Lang) -> String {
     let mut page = Page::new(width);
     let title = match is_running {
-        true => say!("another process applies a fix now: {}", run.begun.finding),
-        false => say!("an earlier fix is not finished: {} ({})", run.begun.finding, run.state()),
+        true => say!("another process is currently applying a fix: {}", run.begun.finding),
+        false => say!("an earlier fix is unfinished: {} ({})", run.begun.finding, run.state()),
     };
     page.hang(&[], Ink::Warning, &clean(&title.told(lang), clean::SENTENCE));
     let taken: Vec<Taken> =
@@ -241,10 +241,10 @@ pub(super) async fn finish(cli: &Cli, screen: &Screen, id: &str, yes: bool) -> R
     let run = run?;
     let diagnosis = theirs(&session, run)?;
     if run.ended == Some(Ended::Verified) || run.undone_by.is_some() {
-        session.say(&say!("{} is {}: no step is left to take", run.id, run.state()))?;
+        session.say(&say!("{} is {}: no steps remain", run.id, run.state()))?;
         return Ok(Exit::Healthy);
     }
-    if !said_yes(&session, yes, &say!("Go on with this fix? [y]es / [n]o: "), &run.begun.plan.steps[run.next()..])
+    if !said_yes(&session, yes, &say!("Continue this fix? [y]es / [n]o: "), &run.begun.plan.steps[run.next()..])
         .await?
     {
         return Ok(Exit::FixNotApplied);
@@ -264,7 +264,7 @@ pub(super) async fn undo(cli: &Cli, screen: &Screen, id: &str, yes: bool) -> Res
     }
     let plan = undo::plan(run);
     if plan.steps.is_empty() {
-        session.say(&say!("{} changed nothing that could be undone", run.id))?;
+        session.say(&say!("{} changed nothing that can be undone", run.id))?;
         return Ok(Exit::Healthy);
     }
     if !said_yes(&session, yes, &say!("Undo this? [y]es / [n]o: "), &plan.steps).await? {
@@ -296,7 +296,7 @@ async fn said_yes(session: &Session<'_>, yes: bool, question: &Text, steps: &[St
         return Ok(true);
     }
     if !io::stdin().is_terminal() {
-        session.complain(&say!("nothing was changed: {}", say!("add --yes, or answer on a terminal")));
+        session.complain(&say!("nothing was changed: {}", say!("add --yes, or confirm in a terminal")));
         return Ok(false);
     }
     let answer = answer(&question.told(session.lang)).await?;

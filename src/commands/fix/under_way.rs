@@ -122,7 +122,7 @@ fn line(news: &News<'_>, quiet: bool, lang: Lang, seen: &Mutex<String>) -> Optio
         }
         News::Done { already: true } => format!("      {}", say!("no change needed").told(lang)),
         News::Done { already: false } => format!("      {}", say!("done").told(lang)),
-        News::Verifying => say!("[verify] running the check and its consequences again").told(lang),
+        News::Verifying => say!("[verify] rerunning the check and its consequences").told(lang),
     })
 }
 
@@ -131,7 +131,7 @@ fn show(session: &Session<'_>, begun: &Begun, id: &str, from: usize, ended: &End
         Ended::Verified if begun.undoes.is_some() => (Exit::Healthy, "undone", None),
         Ended::Verified => (Exit::Healthy, "verified", None),
         Ended::NotVerified { left } => {
-            (Exit::FixFailed, "notVerified", Some(say!("still found, or not known: {}", left.join(", "))))
+            (Exit::FixFailed, "notVerified", Some(say!("still found, or unknown: {}", left.join(", "))))
         }
         Ended::Failed { step, why } => (Exit::FixFailed, "failed", Some(say!("step {}: {}", step + 1, why))),
         Ended::Refused { step, why } if *step == from && from == 0 => {
@@ -141,10 +141,10 @@ fn show(session: &Session<'_>, begun: &Begun, id: &str, from: usize, ended: &End
             (Exit::FixFailed, "refused", Some(say!("a guard stopped it before step {}: {}", step + 1, why)))
         }
         Ended::Interrupted { step } if *step == begun.plan.steps.len() => {
-            (Exit::Interrupted, "interrupted", Some(say!("all steps are taken, and not yet verified")))
+            (Exit::Interrupted, "interrupted", Some(say!("all steps are done, but not yet verified")))
         }
         Ended::Interrupted { step } => {
-            (Exit::Interrupted, "interrupted", Some(say!("before step {} was done", step + 1)))
+            (Exit::Interrupted, "interrupted", Some(say!("before step {} completed", step + 1)))
         }
     };
     let history = session.journal.history()?;
@@ -166,8 +166,8 @@ fn show(session: &Session<'_>, begun: &Begun, id: &str, from: usize, ended: &End
 
 fn human(document: &Document<'_>, begun: &Begun, exit: Exit, why: &str, lang: Lang) -> String {
     let Document { id, finding, can_be_undone: stands, .. } = document;
-    let undo = stands.then(|| say!("undo it: {}", format!("kubectl rookdoctor fix undo {id}")));
-    let finish = say!("go on: {}", format!("kubectl rookdoctor fix finish {id}"));
+    let undo = stands.then(|| say!("to undo: {}", format!("kubectl rookdoctor fix undo {id}")));
+    let finish = say!("to continue: {}", format!("kubectl rookdoctor fix finish {id}"));
     let next = begun.plan.next.iter().map(|text| say!("next: {}", text));
     let mut lines: Vec<Text> = Vec::new();
     match (document.ended, exit) {

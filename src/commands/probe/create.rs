@@ -86,7 +86,7 @@ impl Session<'_> {
         if !io::stdin().is_terminal() || self.cli.output.output != Format::Human {
             return Ok(false);
         }
-        let answer = answer(&say!("Go on? [y]es / [n]o: ").told(self.lang)).await?;
+        let answer = answer(&say!("Continue? [y]es / [n]o: ").told(self.lang)).await?;
         Ok(matches!(answer.as_str(), "y" | "yes"))
     }
 
@@ -107,7 +107,7 @@ impl Session<'_> {
         let mut refusals = Vec::new();
         for permission in pods::permissions(&wanted.ns) {
             if let Ok(Err(_)) = or_interrupt(async { Ok(self.live.may(&permission).await) }).await? {
-                refusals.push(say!("you may not {}", permission));
+                refusals.push(say!("you are not allowed to {}", permission));
             }
         }
         if refusals.is_empty() && self.flags.dry_run == Some(DryRun::Server) {
@@ -120,7 +120,7 @@ impl Session<'_> {
             return Ok(Exit::Healthy);
         }
         if !self.confirmed().await? {
-            return self.refused(&say!("add --yes, or answer on a terminal"));
+            return self.refused(&say!("add --yes, or confirm in a terminal"));
         }
         let progress = Progress::start(self.screen);
         let answer = or_interrupt(self.probe(cluster, wanted, &progress)).await;
@@ -152,13 +152,13 @@ impl Session<'_> {
         let left = or_interrupt(async { Ok(pods::left(self.live, ns).await) }).await?;
         let left = left.map_err(|why| Failed::unseen(anyhow::anyhow!("{why}")))?;
         if left.is_empty() {
-            self.screen.show(&(say!("no probe left anything in {}", ns).told(self.lang) + "\n"))?;
+            self.screen.show(&(say!("no probe left anything behind in {}", ns).told(self.lang) + "\n"))?;
             return Ok(Exit::Healthy);
         }
         self.screen
-            .show(&(clean(&say!("left by a probe in {}: {}", ns, listed(left)).told(self.lang), SENTENCE) + "\n"))?;
+            .show(&(clean(&say!("left behind by a probe in {}: {}", ns, listed(left)).told(self.lang), SENTENCE) + "\n"))?;
         if !self.confirmed().await? {
-            return self.refused(&say!("add --yes, or answer on a terminal"));
+            return self.refused(&say!("add --yes, or confirm in a terminal"));
         }
         match pods::clean(self.live, ns, None).await {
             Ok(()) => Ok(Exit::Healthy),
@@ -173,17 +173,17 @@ fn plan(wanted: &Wanted, lang: Lang, width: usize) -> String {
     let on = match (&wanted.networks[..], wanted.is_on_host) {
         ([], true) => say!("on the host network"),
         ([], false) => say!("on the pod network"),
-        _ => say!("attached to {}, and as many on the host network", listed(networks)),
+        _ => say!("attached to {}, and the same number on the host network", listed(networks)),
     };
     let mut steps = vec![
-        say!("make the ConfigMap {}/{}, which owns the pods", wanted.ns, crate::probe::OWNER),
-        say!("make a pod of {} on each of {}, {}", wanted.image, listed(&wanted.nodes), on),
-        say!("test from each what it reaches"),
-        say!("delete all of it; a pod ends by itself after {} minutes", LIVES / 60),
+        say!("create the ConfigMap {}/{}, which owns the pods", wanted.ns, crate::probe::OWNER),
+        say!("create a pod running {} on each of {}, {}", wanted.image, listed(&wanted.nodes), on),
+        say!("test what each pod can reach"),
+        say!("delete all of it; a pod exits on its own after {} minutes", LIVES / 60),
     ];
     if wanted.left_out > 0 {
         steps.push(say!(
-            "{} nodes are left out: not Ready, not chosen by the CephCluster, or over the limit",
+            "{} nodes are skipped: not Ready, not selected by the CephCluster, or over the limit",
             wanted.left_out
         ));
     }

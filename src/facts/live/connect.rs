@@ -406,7 +406,7 @@ fn unreachable(server: &str, failure: Failure) -> ConnectError {
             ConnectError::NotKubernetes { server, reason: format!("{}: {message}", status.as_u16()) }
         }
         Failure::Lost(error) => lost(server, error.as_ref()),
-        Failure::Timeout => ConnectError::Connection { server, reason: "no answer in time".into() },
+        Failure::Timeout => ConnectError::Connection { server, reason: "no response in time".into() },
         Failure::TooLarge => ConnectError::NotKubernetes { server, reason: "an endless answer".into() },
     }
 }

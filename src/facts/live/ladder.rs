@@ -50,7 +50,7 @@ impl Live {
         }
         let ran = self.read_ceph(ns, command.words(), JSON, command.needs_mgr()).await?;
         if ran.rc == 13 && cluster.external && ran.stderr.contains("access denied") {
-            return Err(Why::NotOffered("the user of this external cluster may not ask the mgr".into()));
+            return Err(Why::NotOffered("this external cluster's user is not allowed to query the mgr".into()));
         }
         ran.succeeded()
     }

@@ -43,7 +43,7 @@ pub(super) async fn refused(source: &dyn Source, cluster: &Cluster, conditions: 
         Ok(Held::Yes) => None,
         Ok(Held::No(seen)) => Some(Refusal { text: say!("{}: no, {}", condition.text(), seen), silent: false }),
         Err(gap) => {
-            let text = say!("{}: not known, {}", condition.text(), unseen(&gap));
+            let text = say!("{}: unknown, {}", condition.text(), unseen(&gap));
             Some(Refusal { text, silent: is_silence(&gap) })
         }
     });

@@ -25,7 +25,7 @@ pub(super) fn quorum(facts: &Facts<'_>, without: &[String]) -> Result<Held, Gap>
     let left: Vec<&str> = names(status).filter(|name| !without.iter().any(|mon| mon == name)).collect();
     Ok(Held::when(left.len() >= majority, || {
         if left.is_empty() {
-            return say!("no monitor of {} would be in quorum, and {} are needed", all, majority);
+            return say!("none of the {} monitors would be in quorum, and {} are needed", all, majority);
         }
         say!("only {} of {} would be in quorum, and {} are needed", left.join(", "), all, majority)
     }))
@@ -47,7 +47,7 @@ pub(super) fn nothing_held(facts: &Facts<'_>) -> Result<Held, Gap> {
 pub(super) fn filesystem_serves(facts: &Facts<'_>, name: &str) -> Result<Held, Gap> {
     let dump = facts.fs_dump()?;
     let Some(filesystem) = dump.filesystems.iter().find(|it| it.mdsmap.fs_name == name) else {
-        return Ok(Held::No(say!("Ceph knows no filesystem {}", name)));
+        return Ok(Held::No(say!("Ceph has no filesystem {}", name)));
     };
     let map = &filesystem.mdsmap;
     let active = map.info.values().filter(|mds| mds.state == "up:active").count();
@@ -58,7 +58,7 @@ pub(super) fn filesystem_serves(facts: &Facts<'_>, name: &str) -> Result<Held, G
 pub(super) fn mon_in(facts: &Facts<'_>, mon: &str) -> Result<Held, Gap> {
     let status = facts.quorum_status()?;
     Ok(Held::when(names(status).any(|name| name == mon), || {
-        say!("in quorum are {}", names(status).collect::<Vec<_>>().join(", "))
+        say!("the quorum consists of {}", names(status).collect::<Vec<_>>().join(", "))
     }))
 }
 
@@ -75,7 +75,7 @@ pub(super) fn mon_rejoined(facts: &Facts<'_>, mon: &str) -> Result<Held, Gap> {
         (Held::Yes, Some(started), Some(elected)) => Held::when(elected + CLOCKS_DIFFER >= started, || {
             say!("the other monitors have not noticed its restart: the quorum is older than its container")
         }),
-        (Held::Yes, None, _) => Held::No(say!("its container does not run")),
+        (Held::Yes, None, _) => Held::No(say!("its container is not running")),
         (held, ..) => held,
     })
 }
@@ -105,7 +105,7 @@ pub(super) fn pgs_clean(facts: &Facts<'_>) -> Result<Held, Gap> {
     let states = &facts.ceph_status()?.pgmap.pgs_by_state;
     // Where there are OSDs, there is the mgr's own pool at least.
     if states.is_empty() {
-        return Ok(Held::No(say!("Ceph reports no PG")));
+        return Ok(Held::No(say!("Ceph reports no PGs")));
     }
     let clean = |state: &str| {
         let harmless = ["active", "clean", "deep", "scrubbing", "snaptrim", "snaptrim_wait"];

@@ -11,7 +11,7 @@ use crate::say;
 pub(super) fn port_free(facts: &Facts<'_>, port: u16, beside: &str) -> Result<Held, Gap> {
     let (takers, blind) = takers(facts)?;
     match (takers.iter().find(|taker| taker.port == port && taker.who != beside), blind.into_iter().next()) {
-        (Some(taker), _) => Ok(Held::No(say!("{} wants it ({})", taker.who, taker.says))),
+        (Some(taker), _) => Ok(Held::No(say!("{} requests it ({})", taker.who, taker.says))),
         (None, Some(unknown)) => Err(Gap::Unknown(unknown)),
         (None, None) => Ok(Held::Yes),
     }
@@ -25,8 +25,8 @@ pub(super) fn listens_on(facts: &Facts<'_>, ns: &str, name: &str, port: u16) -> 
     if !ports.contains(&port) {
         let ports: Vec<String> = ports.iter().map(u16::to_string).collect();
         return Ok(Held::No(match ports.as_slice() {
-            [] => say!("it still takes no port of the host"),
-            ports => say!("it still takes port {}", ports.join(", ")),
+            [] => say!("it still uses no host port"),
+            ports => say!("it still uses port {}", ports.join(", ")),
         }));
     }
     Ok(rolled_out(deployment))
@@ -37,11 +37,11 @@ fn rolled_out(deployment: &Deployment) -> Held {
     let status = &deployment.status;
     let wanted = deployment.spec.replicas.unwrap_or(1);
     if status.observed_generation < deployment.metadata.generation {
-        return Held::No(say!("its roll-out has not begun"));
+        return Held::No(say!("its rollout has not started"));
     }
     let counts = [status.replicas, status.updated_replicas, status.ready_replicas];
     Held::when(counts.iter().all(|count| *count == wanted), || {
-        say!("{} of {} pods are new, {} are Ready", status.updated_replicas, wanted, status.ready_replicas)
+        say!("{} of {} pods are updated, {} are Ready", status.updated_replicas, wanted, status.ready_replicas)
     })
 }
 

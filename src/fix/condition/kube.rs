@@ -33,17 +33,17 @@ pub(super) fn no_maintenance(facts: &Facts<'_>) -> Result<Held, Gap> {
         return Ok(Held::No(say!("the CephCluster has a cleanup policy that destroys its data")));
     }
     if let Some(stands_in) = daemons.iter().find(|it| it.name.ends_with("-maintenance")) {
-        return Ok(Held::No(say!("somebody works on a daemon: Deployment {} exists", stands_in.name)));
+        return Ok(Held::No(say!("someone is working on a daemon: Deployment {} exists", stands_in.name)));
     }
     // Rook keeps its hands off an OSD that it replaces by the same label as everybody else.
     let replaced = marked.iter().find(|it| it.metadata.annotations.keys().any(|key| key.starts_with(REPLACED)));
     if let Some(replaced) = replaced {
-        return Ok(Held::No(say!("Rook replaces the OSD of Deployment {}", replaced.metadata.name)));
+        return Ok(Held::No(say!("Rook is replacing the OSD of Deployment {}", replaced.metadata.name)));
     }
     let stopped = daemons.iter().find(|it| it.ready.1 == 0);
     Ok(Held::when(stopped.is_none(), || {
         let name = stopped.map_or("", |it| it.name.as_str());
-        say!("somebody scaled Deployment {} to 0, and has a reason", name)
+        say!("someone deliberately scaled Deployment {} to 0", name)
     }))
 }
 
@@ -58,7 +58,7 @@ pub(super) fn pod_well(
     let here = rows.iter().filter(|row| node.is_none_or(|node| row.node == node));
     let (old, new): (Vec<_>, Vec<_>) = here.partition(|row| instead_of.contains(&row.name));
     if let Some(old) = old.first() {
-        return Ok(Held::No(say!("{} is still there ({})", old.name, old.status)));
+        return Ok(Held::No(say!("{} still exists ({})", old.name, old.status)));
     }
     Ok(Held::when(new.iter().any(|row| row.is_well()), || match new.first() {
         Some(row) => say!("{} is {} {}/{}", row.name, row.status, row.ready.0, row.ready.1),
@@ -75,10 +75,10 @@ pub(super) fn pods_well(
 ) -> Result<Held, Gap> {
     let rows = facts.pods_where(ns, label)?;
     if let Some(old) = rows.iter().find(|row| instead_of.contains(&row.name)) {
-        return Ok(Held::No(say!("{} is still there ({})", old.name, old.status)));
+        return Ok(Held::No(say!("{} still exists ({})", old.name, old.status)));
     }
     let well = rows.iter().filter(|row| row.is_well()).count();
-    Ok(Held::when(well >= at_least, || say!("{} of {} are well", well, at_least)))
+    Ok(Held::when(well >= at_least, || say!("{} of {} are healthy", well, at_least)))
 }
 
 /// A node that is cordoned or lost gives no pod its place back.
@@ -100,7 +100,7 @@ pub(super) fn node_ready(facts: &Facts<'_>, node: &str) -> Result<Held, Gap> {
 
 pub(super) fn still_down(facts: &Facts<'_>, ns: &str, pod: &str) -> Result<Held, Gap> {
     let ready = facts.object::<Pod>(ns, pod)?.is_some_and(Pod::is_ready);
-    Ok(Held::when(!ready, || say!("it has become Ready by itself")))
+    Ok(Held::when(!ready, || say!("it has become Ready on its own")))
 }
 
 pub(super) fn lease_stale(facts: &Facts<'_>, ns: &str, name: &str) -> Result<Held, Gap> {
@@ -157,7 +157,7 @@ pub(super) fn same_revision(facts: &Facts<'_>, ns: &str, pod: &str) -> Result<He
         return Ok(Held::Yes);
     };
     let Some(set) = facts.object::<DaemonSet>(ns, &owner.name)? else {
-        return Ok(Held::No(say!("its DaemonSet {} is gone: no pod would come back", owner.name)));
+        return Ok(Held::No(say!("its DaemonSet {} is gone: the pod would not be recreated", owner.name)));
     };
     let label = set.pod_labels();
     let pods = facts.list::<Pod>(Some(ns), Select::label(label))?;
@@ -176,7 +176,7 @@ pub(super) fn same_revision(facts: &Facts<'_>, ns: &str, pod: &str) -> Result<He
     }
     let own = revision(pod);
     Ok(Held::when(newest.is_none_or(|newest| newest == own), || {
-        say!("the pod has an old revision of DaemonSet {}: the new pod would differ from it", owner.name)
+        say!("the pod is on an old revision of DaemonSet {}: the new pod would be different", owner.name)
     }))
 }
 

@@ -20,7 +20,7 @@ pub(super) fn room(facts: &Facts<'_>, ns: &str, label: &str, needed: u64) -> Res
         *nodes.entry(&row.node).or_default() += 1;
     }
     if nodes.is_empty() {
-        return Ok(Held::No(say!("none of its pods is on a node")));
+        return Ok(Held::No(say!("none of its pods is scheduled")));
     }
     let seen = facts.each(nodes, |facts, (node, _)| {
         both(facts.object::<Node>("", node), facts.list::<Pod>(None, Select::field(format!("spec.nodeName={node}"))))
@@ -28,7 +28,7 @@ pub(super) fn room(facts: &Facts<'_>, ns: &str, label: &str, needed: u64) -> Res
     for ((name, daemons), (node, pods)) in seen.seen {
         let Some(node) = node else { return Ok(Held::No(say!("node {} is gone", name))) };
         let Some(all) = node.status.allocatable.get("memory").and_then(quantity) else {
-            return Ok(Held::No(say!("node {} does not say how much memory it has", name)));
+            return Ok(Held::No(say!("node {} does not report how much memory it has", name)));
         };
         let mut asked: u64 = 0;
         for pod in pods.iter().filter(|pod| pod.metadata.namespace != ns || !own.contains(pod.metadata.name.as_str())) {
@@ -41,7 +41,7 @@ pub(super) fn room(facts: &Facts<'_>, ns: &str, label: &str, needed: u64) -> Res
         let wanted = needed.saturating_mul(daemons);
         if all.saturating_sub(asked) < wanted {
             return Ok(Held::No(say!(
-                "of the {} of {} other pods request {}, and {} is needed",
+                "of the {} on {}, other pods request {}, and {} is needed",
                 shown(all),
                 name,
                 shown(asked),

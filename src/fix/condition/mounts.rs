@@ -15,7 +15,7 @@ pub(super) fn outlive(facts: &Facts<'_>, ns: &str, pod: &str, node: &str, driver
     let Some(pod) = facts.object::<Pod>(ns, pod)? else { return Ok(Held::Yes) };
     if !pod.spec.host_network {
         return Ok(Held::No(say!(
-            "the pod is not on the host network: when it ends, kernel mounts lose their network"
+            "the pod is not on the host network: when it exits, kernel mounts lose their network"
         )));
     }
     // NFS is mounted by the kernel, and by nothing else.
@@ -31,7 +31,7 @@ pub(super) fn outlive(facts: &Facts<'_>, ns: &str, pod: &str, node: &str, driver
     };
     let lost = attached.iter().flatten().find(|name| !here.iter().any(|volume| volume.metadata.name == **name));
     if let Some(name) = lost {
-        return Ok(Held::No(say!("PersistentVolume {} is attached there and cannot be found", name)));
+        return Ok(Held::No(say!("PersistentVolume {} is attached there but cannot be found", name)));
     }
     let node = nodes.iter().find(|row| row.name == node);
     let in_pod = here.iter().find_map(|volume| {
@@ -58,7 +58,7 @@ fn not_by_kernel(volume: &PersistentVolume, class: Option<&StorageClass>) -> Opt
     let name = &volume.metadata.name;
     let attributes = &volume.spec.csi.volume_attributes;
     if attributes.is_empty() {
-        return Some(say!("PersistentVolume {} does not say how it is mounted", name));
+        return Some(say!("PersistentVolume {} does not specify how it is mounted", name));
     }
     let asked = |key: &str| [Some(attributes), class.map(|class| &class.parameters)].map(|from| from?.get(key));
     let mounter =
@@ -86,12 +86,12 @@ fn without_kernel_client(
     let name = &volume.metadata.name;
     Some(match node {
         Some(node) => say!(
-            "PersistentVolume {} may be mounted with ceph-fuse: the kernel of the node is {}, and CephFS wants 4.17 or later",
+            "PersistentVolume {} may be mounted with ceph-fuse: the node's kernel is {}, and CephFS needs 4.17 or later",
             name,
             node.kernel
         ),
         None => say!(
-            "PersistentVolume {} may be mounted with ceph-fuse: the kernel of the node is not known, and CephFS wants 4.17 or later",
+            "PersistentVolume {} may be mounted with ceph-fuse: the node's kernel is unknown, and CephFS needs 4.17 or later",
             name
         ),
     })

@@ -20,27 +20,27 @@ pub const REACH: Reach = Reach::Attended("an archived report cannot be made new 
 pub fn plan(case: &Case<'_>) -> Result<Proposal, Gap> {
     let (facts, cluster) = (case.facts, case.facts.cluster()?);
     if cluster.external {
-        return Ok(Proposal::Guided(say!("this Ceph is managed elsewhere, and the user here may not ask its mgr")));
+        return Ok(Proposal::Guided(say!("this Ceph cluster is managed externally, and the user here is not allowed to query its mgr")));
     }
     let Some((code, daemon)) = case.finding.detail.as_deref().and_then(|detail| detail.split_once(' ')) else {
-        return Ok(Proposal::Guided(say!("Ceph does not say whose reports these are")));
+        return Ok(Proposal::Guided(say!("Ceph does not show which daemon these reports are from")));
     };
     let crashes: Vec<&Crash> = facts.crashes()?.iter().filter(|crash| is_of(crash, code, daemon)).collect();
     if crashes.is_empty() {
         return Ok(Proposal::Guided(say!(
-            "all crash reports of {} are archived: the warning goes away by itself",
+            "all crash reports for {} are archived: the warning clears on its own",
             daemon
         )));
     }
     if crashes.len() > MANY {
-        return Ok(Proposal::Guided(say!("{} reports of one daemon: read some of them first", crashes.len())));
+        return Ok(Proposal::Guided(say!("{} reports from one daemon: read some of them first", crashes.len())));
     }
     let well = match age(&crashes, facts.now()) {
         Some(age) if age > FRESH => None,
         Some(age) if age > SETTLED => match is_well(cluster, daemon) {
             None => {
                 return Ok(Proposal::Guided(say!(
-                    "{} crashed within the last day, and its present state cannot be read",
+                    "{} crashed within the last day, and its current state cannot be read",
                     daemon
                 )));
             }
@@ -48,26 +48,26 @@ pub fn plan(case: &Case<'_>) -> Result<Proposal, Gap> {
         },
         _ => {
             return Ok(Proposal::Guided(say!(
-                "{} crashed within the last hour, or nobody knows when: it may crash again",
+                "{} crashed within the last hour, or at an unknown time: it may crash again",
                 daemon
             )));
         }
     };
     let does = match crashes.len() {
-        1 => say!("archive the crash report of {}", daemon),
-        count => say!("archive the {} crash reports of {}", count, daemon),
+        1 => say!("archive the crash report for {}", daemon),
+        count => say!("archive the {} crash reports for {}", count, daemon),
     };
     let mut plan = Plan::new(does, Risk::Safe)
-        .warning(say!("an archived report cannot be made new again; `ceph crash info` shows it for a year"))
-        .warning(say!("read it first: only its backtrace may show what happened"))
+        .warning(say!("a report cannot be unarchived; `ceph crash info` shows it for a year"))
+        .warning(say!("read it first: its backtrace may be the only record of what happened"))
         .guard(Condition::MgrActive);
     plan.guards.extend(well);
     let archive = |crash: &&Crash| {
-        Step::ceph(say!("archive the report of {}", crash.timestamp), &["crash", "archive", &crash.crash_id], None)
+        Step::ceph(say!("archive the report for {}", crash.timestamp), &["crash", "archive", &crash.crash_id], None)
     };
     let plan = plan
         .steps(crashes.iter().map(archive))
-        .next(say!("if it crashes again, search Ceph's tracker for the assertion in `ceph crash info`"));
+        .next(say!("if it crashes again, search the Ceph tracker for the assertion in `ceph crash info`"));
     Ok(Proposal::Plan(plan))
 }
 

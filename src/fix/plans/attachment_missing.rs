@@ -21,7 +21,7 @@ pub const REACH: Reach = Reach::OnePod { at: Where::All, asks_ceph: true };
 
 pub fn plan(case: &Case<'_>) -> Result<Proposal, Gap> {
     let facts = case.facts;
-    let Some(object) = case.finding.objects.first() else { return Ok(Proposal::Guided(say!("no pod is named"))) };
+    let Some(object) = case.finding.objects.first() else { return Ok(Proposal::Guided(say!("no pod is specified"))) };
     if object.kind != kinds::POD.kind {
         // Its Deployment never asked for the network.
         return Ok(Proposal::Guided(case.finding.remedy.summary.clone()));
@@ -46,7 +46,7 @@ pub fn plan(case: &Case<'_>) -> Result<Proposal, Gap> {
     for (_, held) in judged.seen {
         if let Held::No(seen) = held {
             return Ok(Proposal::Guided(say!(
-                "a new pod may get an address that a pod on another node has: fix that first ({})",
+                "a new pod may get an address already used by a pod on another node: fix that first ({})",
                 seen
             )));
         }
@@ -54,14 +54,14 @@ pub fn plan(case: &Case<'_>) -> Result<Proposal, Gap> {
     let (multus, restarts) = both(multus_on(facts, node), in_order(facts, &[pod]))?;
     let Some(multus) = multus else {
         return Ok(Proposal::Guided(say!(
-            "there is no Multus pod on {}: the new pod would lack its network as well",
+            "there is no Multus pod on {}: the new pod would also be missing its network",
             node
         )));
     };
     let list = lacking.iter().map(|network| network.full_name()).collect::<Vec<_>>().join(", ");
     let (risk, works) = if pod.is_ready() { (Risk::Disruptive, true) } else { (Risk::Safe, false) };
     let mut plan =
-        Plan::new(say!("recreate {} on {}, so that Multus gives it {}", pod.metadata.name, node, list), risk)
+        Plan::new(say!("recreate {} on {}, so that Multus attaches it to {}", pod.metadata.name, node, list), risk)
             .guard(multus);
     plan.guards.extend(shared);
     if works {
@@ -70,12 +70,12 @@ pub fn plan(case: &Case<'_>) -> Result<Proposal, Gap> {
     let plan = plan
         .steps(restarts.steps())
         .next(say!(
-            "if the new pod lacks {} as well (no event AddedInterface), the log of Multus on {} says why",
+            "if the new pod is also missing {} (no AddedInterface event), the Multus log on {} shows why",
             list,
             node
         ))
         .next(say!(
-            "if it hangs in ContainerCreating, kubectl -n {} describe pod shows the network plugin's error",
+            "if it is stuck in ContainerCreating, kubectl -n {} describe pod shows the network plugin's error",
             pod.metadata.namespace
         ));
     Ok(Proposal::Plan(plan))

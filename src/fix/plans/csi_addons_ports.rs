@@ -57,13 +57,13 @@ pub fn plan(case: &Case<'_>) -> Result<Proposal, Gap> {
     let detail = case.finding.detail.as_deref().unwrap_or_default();
     let Some(clash) = found.clashes.iter().find(|clash| clash.is_csi_addons() && clash.port.to_string() == detail)
     else {
-        return Ok(Proposal::Guided(say!("the clash is gone: diagnose again")));
+        return Ok(Proposal::Guided(say!("the conflict is gone: diagnose again")));
     };
     if let Some(why) = by_hand(facts, clash, version)? {
         return Ok(Proposal::Guided(why));
     }
     let Some(operator) = operator else {
-        return Ok(Proposal::Guided(say!("there is no Deployment {} in {} that would read the setting", OPERATOR, ns)));
+        return Ok(Proposal::Guided(say!("there is no Deployment {} in {} to read the setting", OPERATOR, ns)));
     };
     let settings = Settings { config, operator };
     let Some(moves) = moves(clash, &settings, &takers) else {
@@ -82,27 +82,27 @@ fn by_hand(facts: &Facts<'_>, clash: &Clash<'_>, version: Option<Version>) -> Re
         return Ok(Some(match (clash.room_apart(facts)?, version) {
             (Some(text), _) => text,
             (None, Some(version)) if version < (1, 18, 0) => say!(
-                "the ceph-csi-operator fixes the ports of CSI-Addons; the one that comes with Rook 1.18 has a port for each"
+                "the ceph-csi-operator hardcodes the CSI-Addons ports; the version shipped with Rook 1.18 has a separate port for each"
             ),
             (None, Some(version)) if version < (1, 20, 0) => say!(
-                "the ceph-csi-operator fixes the ports of CSI-Addons, and until 1.20 Rook overwrites Drivers and OperatorConfig: a change there does not last"
+                "the ceph-csi-operator hardcodes the CSI-Addons ports, and until 1.20 Rook overwrites Drivers and OperatorConfig: a change there does not persist"
             ),
             (None, _) => say!(
-                "the ceph-csi-operator fixes the ports of CSI-Addons; choose yourself what else to change (metrics off, the controllers off the host network)"
+                "the ceph-csi-operator hardcodes the CSI-Addons ports; decide what to change instead (disable metrics, move the controllers off the host network)"
             ),
         }));
     }
     let of_both = plugins(facts)?.iter().any(Plugin::is_of_csi_operator);
     let why = match version {
         _ if of_both => Some(say!(
-            "the ceph-csi-operator serves drivers here as well, so Rook does not manage these workloads any more: see CSI018"
+            "the ceph-csi-operator also manages drivers here, so Rook no longer manages these workloads: see CSI018"
         )),
         None => Some(say!(
-            "the operator's image does not say its version, and only v1.16.5, v1.17.0 and later know the keys"
+            "the operator image does not show its version, and only v1.16.5, v1.17.0 and later support the keys"
         )),
-        Some(version) if version >= (1, 20, 0) => Some(say!("Rook 1.20 does not manage this layout any more")),
+        Some(version) if version >= (1, 20, 0) => Some(say!("Rook 1.20 no longer manages this layout")),
         Some(version) if !knows_ports(version) => Some(say!(
-            "upgrade Rook first: v{}.{}.{} does not know the keys for the provisioners' ports, which came with v1.16.5 and v1.17.0",
+            "upgrade Rook first: v{}.{}.{} does not support the keys for the provisioner ports, which were added in v1.16.5 and v1.17.0",
             version.0,
             version.1,
             version.2
@@ -176,12 +176,12 @@ impl Settings<'_> {
         let names = listed(moves.iter().map(|it| say!("{} to port {}", it.deployment, it.port)));
         let drivers: BTreeSet<&str> = moves.iter().map(|it| it.driver.as_str()).collect();
         let drivers = listed(drivers);
-        let mut plan = Plan::new(say!("move CSI-Addons of {}", names), Risk::Disruptive)
+        let mut plan = Plan::new(say!("move CSI-Addons for {}", names), Risk::Disruptive)
             .guard(Condition::OperatorRuns)
-            .interrupts(say!("no volume of {} is created, deleted, resized or attached while its provisioner is replaced; what is mounted goes on working", drivers))
-            .interrupts(say!("the operator starts again: for a minute or two nobody replaces what fails"))
-            .warning(say!("run ss -ltn on the nodes: what listens there outside of Kubernetes, or in pods without a DaemonSet or Deployment, cannot be seen from here"))
-            .warning(say!("a firewall on the nodes must let the manager of CSI-Addons reach the new ports"));
+            .interrupts(say!("no volume of {} is created, deleted, resized or attached while its provisioner is replaced; mounted volumes keep working", drivers))
+            .interrupts(say!("the operator restarts: for a minute or two, nothing that fails is replaced"))
+            .warning(say!("run ss -ltn on the nodes: listeners outside Kubernetes, or in pods without a DaemonSet or Deployment, are not visible from here"))
+            .warning(say!("any firewall on the nodes must allow the CSI-Addons manager to reach the new ports"));
         plan.warnings.extend(reconcile_warnings(facts)?);
         for it in moves {
             let beside = format!("Deployment {}/{}", it.ns, it.deployment);
@@ -202,8 +202,8 @@ impl Settings<'_> {
         });
         Ok(plan
             .steps(waits)
-            .next(say!("if a Deployment stays on port {}, the operator says why: kubectl -n {} logs deployment/{} | grep ceph-csi", clash.port, ns, OPERATOR))
-            .next(say!("if you undo this fix, restart the operator: it reads these keys when it starts")))
+            .next(say!("if a Deployment stays on port {}, the operator log shows why: kubectl -n {} logs deployment/{} | grep ceph-csi", clash.port, ns, OPERATOR))
+            .next(say!("if you undo this fix, restart the operator: it reads these keys on startup")))
     }
 
     fn patch_config(&self, moves: &[Move]) -> Option<Step> {
@@ -229,7 +229,7 @@ impl Settings<'_> {
             }
         }
         let object = Object::of(kinds::DEPLOYMENT, self.operator);
-        let does = say!("set {} in the environment of {}, which starts it again", listed(&words), object);
+        let does = say!("set {} in the environment of {}, which restarts it", listed(&words), object);
         let act = Act::Patch { object, before: self.operator.clone(), after };
         let step = Step::new(does, act).guard(Condition::Quorum { without: Vec::new() });
         (!words.is_empty()).then_some(step)

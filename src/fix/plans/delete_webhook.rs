@@ -18,7 +18,7 @@ pub fn plan(case: &Case<'_>) -> Result<Proposal, Gap> {
     let facts = case.facts;
     let webhook = case.finding.objects.first().map_or("", |object| object.name.as_str());
     let Some((_, ns)) = case.finding.evidence.iter().find_map(|evidence| service(&evidence.excerpt)) else {
-        return Ok(Proposal::Guided(say!("the webhook is called by a URL: what answers there is not known")));
+        return Ok(Proposal::Guided(say!("the webhook is called by URL: its backend is unknown")));
     };
     if facts.object::<Namespace>("", ns)?.is_some() {
         return Ok(Proposal::Guided(say!("the namespace {} of its Service exists: its backend may come back", ns)));
@@ -26,26 +26,26 @@ pub fn plan(case: &Case<'_>) -> Result<Proposal, Gap> {
     let found = configurations(facts, webhook)?;
     if found.is_empty() {
         return Ok(Proposal::Guided(say!(
-            "no configuration names the webhook any more: diagnose again in five minutes"
+            "no configuration references the webhook anymore: diagnose again in five minutes"
         )));
     }
     if let Some(other) = found.iter().find(|configuration| !configuration.is_served_from(ns)) {
-        return Ok(Proposal::Guided(say!("{} {} also calls webhooks from elsewhere", other.kind.kind, other.name)));
+        return Ok(Proposal::Guided(say!("{} {} also calls webhooks hosted elsewhere", other.kind.kind, other.name)));
     }
     let whole = facts.each(found, |facts, it| facts.whole(it.kind, "", it.name))?;
     if let Some(unknown) = whole.blind.into_iter().next() {
         return Err(Gap::Unknown(unknown));
     }
     let mut plan = Plan::new(
-        say!("delete the configuration of the webhook {}, which nothing can answer", webhook),
+        say!("delete the configuration of the webhook {}, which has no backend", webhook),
         Risk::Disruptive,
     )
     .interrupts(say!(
-        "from then on, objects are written without its checks and changes; until now they were refused"
+        "from then on, objects are written without its validation and mutation; until now they were rejected"
     ))
-    .warning(say!("if its policies matter, install its backend again instead: namespace {}", ns))
-    .warning(say!("the journal of this tool keeps the object, and fix undo recreates it"))
-    .warning(say!("if the webhook covers Leases, this tool cannot get its own Lease: then save the configuration and delete it by hand, with the commands of the finding"))
+    .warning(say!("if its policies matter, reinstall its backend instead: namespace {}", ns))
+    .warning(say!("this tool's journal saves the object, and fix undo recreates it"))
+    .warning(say!("if the webhook covers Leases, this tool cannot acquire its own Lease: in that case, save the configuration and delete it manually, using the commands in the finding"))
     .guard(Condition::NamespaceGone { namespace: ns.to_owned() });
     for (configuration, object) in whole.seen {
         let Some(object) = object else { continue };
@@ -53,7 +53,7 @@ pub fn plan(case: &Case<'_>) -> Result<Proposal, Gap> {
         plan = plan.step(Step::new(say!("delete {} {}", configuration.kind.kind, configuration.name), act));
     }
     let plan = plan.next(say!(
-        "refused writes are retried within minutes; ReplicaSets and DaemonSets then create their missing pods"
+        "rejected writes are retried within minutes; ReplicaSets and DaemonSets then create their missing pods"
     ));
     Ok(Proposal::Plan(plan))
 }

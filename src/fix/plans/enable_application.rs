@@ -15,34 +15,34 @@ pub fn plan(case: &Case<'_>) -> Result<Proposal, Gap> {
     let cluster = case.facts.cluster()?;
     if cluster.external {
         return Ok(Proposal::Guided(say!(
-            "this Ceph is managed elsewhere, and the user here may not change its pools"
+            "this Ceph cluster is managed externally, and the user here is not allowed to change its pools"
         )));
     }
     let Some(pool) = case.finding.detail.as_deref() else {
-        return Ok(Proposal::Guided(say!("Ceph does not name the pool")));
+        return Ok(Proposal::Guided(say!("Ceph does not identify the pool")));
     };
     let mut blind = Vec::new();
     let proofs = users(case.facts, &mut blind)?.of(pool, &cluster.ns);
     if let Some(unknown) = blind.first() {
         return Ok(Proposal::Guided(say!(
-            "what might use the pool could not be read: {}: {}",
+            "could not read what might be using the pool: {}: {}",
             unknown.fact.text(),
             unknown.why.text()
         )));
     }
     let mut proofs = proofs.into_iter();
     let (Some((application, by)), None) = (proofs.next(), proofs.next()) else {
-        return Ok(Proposal::Guided(say!("which application uses the pool is not clear")));
+        return Ok(Proposal::Guided(say!("it is unclear which application uses the pool")));
     };
     let enable = ["osd", "pool", "application", "enable", pool, application.as_str()];
     let disable = ["osd", "pool", "application", "disable", pool, application.as_str(), "--yes-i-really-mean-it"];
     let plan = Plan::new(say!("enable the application {} on pool {}", application, pool), Risk::Safe)
         .warning(say!(
-            "only Kubernetes says what the pool is for ({}); clients outside of it are not seen",
+            "the pool's purpose is known only from Kubernetes ({}); clients outside it are not visible",
             by.join(", ")
         ))
         .guard(Condition::PoolApplication { pool: pool.to_owned(), only: application.clone() })
         .step(Step::ceph(say!("enable {} on {}", application, pool), &enable, Some(&disable)))
-        .next(say!("a pool of rbd that was never initialized also needs: rbd pool init {}", pool));
+        .next(say!("an rbd pool that was never initialized also needs: rbd pool init {}", pool));
     Ok(Proposal::Plan(plan))
 }

@@ -16,20 +16,20 @@ pub const REACH: Reach = Reach::Attended("a failover cannot be taken back");
 
 pub fn plan(case: &Case<'_>) -> Result<Proposal, Gap> {
     if case.facts.cluster()?.external {
-        return Ok(Proposal::Guided(say!("this Ceph is managed elsewhere")));
+        return Ok(Proposal::Guided(say!("this Ceph cluster is managed externally")));
     }
     if case.finding.detail.as_deref() != Some(FAILED) {
-        return Ok(Proposal::Guided(say!("another mgr of the same image could not load the module either")));
+        return Ok(Proposal::Guided(say!("another mgr with the same image could not load the module either")));
     }
     if case.facts.ceph_status()?.mgrmap.num_standbys == 0 {
-        return Ok(Proposal::Guided(say!("there is no standby mgr that could take over")));
+        return Ok(Proposal::Guided(say!("there is no standby mgr to take over")));
     }
-    let plan = Plan::new(say!("fail over to the standby mgr, which loads its modules again"), Risk::Disruptive)
-        .interrupts(say!("metrics, the dashboard, the autoscaler and the creation of CephFS volumes pause for some seconds; reads and writes go on"))
+    let plan = Plan::new(say!("fail over to the standby mgr, which reloads its modules"), Risk::Disruptive)
+        .interrupts(say!("metrics, the dashboard, the autoscaler and CephFS volume creation pause for a few seconds; reads and writes continue"))
         .warning(say!("the module may fail there as well: the fault may be in Ceph itself"))
         .guard(Condition::MgrActive)
         .step(Step::ceph(say!("fail the active mgr"), &["mgr", "fail"], None).guard(Condition::StandbyMgr))
         .step(Step::wait(say!("wait until a mgr is active"), Condition::MgrActive, ACTIVE_WITHIN))
-        .next(say!("if the module fails there too, the log of the active mgr has its traceback: disable a module that nobody needs, or upgrade Ceph"));
+        .next(say!("if the module fails there too, the active mgr's log has its traceback: disable the module if it is not needed, or upgrade Ceph"));
     Ok(Proposal::Plan(plan))
 }

@@ -23,11 +23,11 @@ pub fn plan(case: &Case<'_>) -> Result<Proposal, Gap> {
         .guard(Condition::Quorum { without: Vec::new() })
         .steps(steps);
     if changes.iter().any(is_of_cluster) {
-        plan = plan.interrupts(say!("the operator looks at every daemon, and restarts those that differ from the spec, each after it has asked Ceph"));
+        plan = plan.interrupts(say!("the operator checks every daemon and restarts those that differ from the spec, checking with Ceph before each"));
         plan.warnings.extend(reconcile_warnings(facts)?);
     }
     if changes.iter().any(|change| change.path.iter().any(|key| key.contains("CSI_"))) {
-        plan = plan.interrupts(say!("the pods of the CSI drivers are replaced: volumes that are mounted by ceph-fuse or rbd-nbd hang until their pods are started again"));
+        plan = plan.interrupts(say!("the CSI driver pods are replaced: volumes mounted with ceph-fuse or rbd-nbd hang until their pods are restarted"));
     }
     Ok(Proposal::Plan(plan))
 }
@@ -41,7 +41,7 @@ fn step(facts: &Facts<'_>, change: &Change) -> Result<Result<Step, Text>, Gap> {
             patch(facts, change, kinds::CONFIG_MAP, &cluster.operator_ns, name)
         }
         Subject::Setting => setting(facts, change),
-        _ => Ok(Err(say!("this needs a person's judgement"))),
+        _ => Ok(Err(say!("this needs human judgment"))),
     }
 }
 
@@ -50,11 +50,11 @@ fn patch(facts: &Facts<'_>, change: &Change, kind: Kind, ns: &str, name: &str) -
         return Ok(Err(say!("{} {} does not exist", kind.kind, name)));
     };
     let Some(after) = change.made_in(before) else {
-        return Ok(Err(say!("{} {} is already changed: diagnose again", kind.kind, name)));
+        return Ok(Err(say!("{} {} has already been changed: diagnose again", kind.kind, name)));
     };
     let does = match &change.value {
         Some(value) => say!("set {} of {} {} to {}", change.field(), kind.kind, name, value),
-        None => say!("take {} out of {} {}", change.field(), kind.kind, name),
+        None => say!("remove {} from {} {}", change.field(), kind.kind, name),
     };
     Ok(Ok(Step::new(does, Act::Patch { object: Object::of(kind, before), before: before.clone(), after })))
 }
@@ -70,11 +70,11 @@ fn setting(facts: &Facts<'_>, change: &Change) -> Result<Result<Step, Text>, Gap
         ([], Some(value)) => {
             let set = set(value);
             let words: Vec<&str> = set.iter().map(String::as_str).collect();
-            Ok(Ok(Step::ceph(say!("set {} of Ceph to {}", name, value), &words, Some(&remove))))
+            Ok(Ok(Step::ceph(say!("set the Ceph option {} to {}", name, value), &words, Some(&remove))))
         }
         ([], None) => Ok(Err(say!("{} is not set: diagnose again", name))),
         _ => Ok(Err(say!(
-            "{} has a value already: compare the sections of ceph config dump before one is changed",
+            "{} already has a value: compare the sections of ceph config dump before changing one",
             name
         ))),
     }

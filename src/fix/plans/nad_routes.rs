@@ -27,12 +27,12 @@ pub const REACH: Reach = Reach::Attended("every pod with that network is recreat
 pub fn plan(case: &Case<'_>) -> Result<Proposal, Gap> {
     let facts = case.facts;
     if case.finding.detail.as_deref() == Some("ipam-gateway") {
-        return Ok(Proposal::Guided(say!("the network's owner must say which gateway is right")));
+        return Ok(Proposal::Guided(say!("the network's owner must confirm which gateway is correct")));
     }
     let networks = storage_networks(facts)?;
     let guilty = networks.iter().find(|network| case.finding.objects.first() == Some(&network.object()));
     let Some(network) = guilty else {
-        return Ok(Proposal::Guided(say!("the CephCluster does not use this network any more: diagnose again")));
+        return Ok(Proposal::Guided(say!("the CephCluster no longer uses this network: diagnose again")));
     };
     let (ns, name) = (&network.selection.ns, &network.selection.name);
     let change = both(repair(facts, network), facts.whole(kinds::NETWORK_ATTACHMENT, ns, name));
@@ -56,23 +56,23 @@ pub fn plan(case: &Case<'_>) -> Result<Proposal, Gap> {
     }
     let full = network.selection.full_name();
     let mut plan = if pods.is_empty() {
-        Plan::new(say!("take the default route out of {}, which no pod carries yet", full), Risk::Safe)
+        Plan::new(say!("remove the default route from {}; no pod has it yet", full), Risk::Safe)
     } else {
-        let does = say!("take the default route out of {}, and recreate the {} pods that carry it", full, pods.len());
+        let does = say!("remove the default route from {}, and recreate the {} pods that have it", full, pods.len());
         Plan::new(does, Risk::Disruptive).interrupts(say!(
-            "each of these pods while it restarts, one after the other; the cluster holds no data yet"
+            "each of these pods while it restarts, one at a time; the cluster holds no data yet"
         ))
     };
     plan = plan.guard(not_shared(&network.object()));
     plan.guards.extend(multus.seen.into_iter().filter_map(|(_, multus)| multus));
     let plan = plan
-        .step(Step::new(say!("take the default route out of the configuration of {}", network.object()), patch).guard(Condition::HoldsNothing))
+        .step(Step::new(say!("remove the default route from the configuration of {}", network.object()), patch).guard(Condition::HoldsNothing))
         .steps(restarts.monitors)
         .steps(operator.into_iter().filter(|_| !pods.is_empty()))
         .steps(restarts.rest)
-        .next(say!("run ip route in a monitor's pod: no default route may use net1"))
-        .next(say!("then the operator goes on by itself; its log says what it waits for: kubectl -n {} logs deploy/rook-ceph-operator", facts.cluster()?.operator_ns))
-        .next(say!("to test the network itself, use rook multus validation run in the operator's pod"));
+        .next(say!("run ip route in a monitor pod: there must be no default route via net1"))
+        .next(say!("the operator then continues automatically; its log shows what it is waiting for: kubectl -n {} logs deploy/rook-ceph-operator", facts.cluster()?.operator_ns))
+        .next(say!("to test the network itself, use rook multus validation run in the operator pod"));
     Ok(Proposal::Plan(plan))
 }
 

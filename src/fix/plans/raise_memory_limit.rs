@@ -27,7 +27,7 @@ pub fn plan(case: &Case<'_>) -> Result<Proposal, Gap> {
     let object = finding.objects.first().filter(|object| object.kind == "Pod");
     let (Some(object), Some(container)) = (object, &finding.detail) else {
         return Ok(Proposal::Guided(say!(
-            "no container was OOM-killed yet: judge yourself whether the limit is too small"
+            "no container has been OOM-killed yet: decide for yourself whether the limit is too low"
         )));
     };
     let read = both(facts.object::<Pod>(&object.namespace, &object.name), facts.ceph_cluster());
@@ -39,7 +39,7 @@ pub fn plan(case: &Case<'_>) -> Result<Proposal, Gap> {
     };
     if !setting.is_mild {
         return Ok(Proposal::Guided(say!(
-            "a new {} restarts all daemons of its kind, which serve data or keep the quorum: choose the time yourself",
+            "changing {} restarts all daemons of that type, which serve data or maintain quorum: choose the time yourself",
             setting.field()
         )));
     }
@@ -49,16 +49,16 @@ pub fn plan(case: &Case<'_>) -> Result<Proposal, Gap> {
     let limit = pod.containers().find(|(it, _)| it.name == *container);
     let limit = limit.and_then(|(it, _)| it.resources.limits.get("memory")).map(text);
     let Some(limit) = limit.as_deref().and_then(bytes) else {
-        return Ok(Proposal::Guided(say!("container {} has no limit: the node itself is short of memory", container)));
+        return Ok(Proposal::Guided(say!("container {} has no limit: the node itself is low on memory", container)));
     };
     let pointer = format!("/spec/{}/limits/memory", setting.path.join("/"));
     match whole.pointer(&pointer).map(text) {
         None => Ok(Proposal::Guided(say!(
-            "{} is not set: raise the limit where it comes from, such as a LimitRange of the namespace",
+            "{} is not set: raise the limit at its source, such as a LimitRange in the namespace",
             setting.field()
         ))),
         Some(set) if bytes(&set) != Some(limit) => Ok(Proposal::Guided(say!(
-            "the operator has not applied {} yet: it is {}, and the killed pod had another limit",
+            "the operator has not applied {} yet: it is {}, and the killed pod had a different limit",
             setting.field(),
             set
         ))),
@@ -99,13 +99,13 @@ fn raise(setting: &Setting, container: &str, whole: &Value, pointer: &str, limit
             Act::Patch { object, before: whole.clone(), after },
         ))
         .step(Step::wait(
-            say!("wait until every pod of {} has the new limit and is well", label),
+            say!("wait until every pod of {} has the new limit and is healthy", label),
             until,
             RESTARTS_WITHIN,
         ))
-        .warning(say!("twice the limit may still be too little: watch how much memory the container uses"))
+        .warning(say!("doubling the limit may not be enough: watch the container's memory usage"))
         .next(say!(
-            "if the pods keep their old limit, the operator says why: kubectl -n {} describe {} {}",
+            "if the pods keep their old limit, the operator reports why: kubectl -n {} describe {} {}",
             ns,
             setting.kind.kind.to_lowercase(),
             setting.name
@@ -114,7 +114,7 @@ fn raise(setting: &Setting, container: &str, whole: &Value, pointer: &str, limit
     // Of a CephCluster that is told with everything else that a reconcile brings.
     if setting.kind != kinds::CEPH_CLUSTER && waits_for_rook(whole) {
         plan = plan.warning(say!(
-            "Rook has not applied an earlier change of {} yet: it will apply both together",
+            "Rook has not yet applied an earlier change to {}: it will apply both together",
             setting.name
         ));
     }
@@ -126,15 +126,15 @@ fn interrupts(setting: &Setting) -> (Risk, Vec<Text>) {
         "mgr" => (
             Risk::Disruptive,
             vec![say!(
-                "each mgr starts again; dashboard, metrics and provisioning of CephFS volumes wait until one is active"
+                "each mgr restarts; the dashboard, metrics and CephFS volume provisioning pause until one is active"
             )],
         ),
-        "exporter" => (Risk::Disruptive, vec![say!("each exporter starts again: its metrics have a gap")]),
+        "exporter" => (Risk::Disruptive, vec![say!("each exporter restarts: its metrics will have a gap")]),
         "prepareosd" => (Risk::Safe, Vec::new()),
         _ => (
             Risk::Disruptive,
             vec![say!(
-                "each MDS of {} starts again, one after the other; its clients wait while another one takes over",
+                "each MDS of {} restarts, one at a time; its clients wait while another takes over",
                 setting.name
             )],
         ),

@@ -18,7 +18,7 @@ use crate::say;
 pub const REACH: Reach = Reach::Attended("the operator may restart any daemon");
 
 pub fn plan(case: &Case<'_>) -> Result<Proposal, Gap> {
-    let Some(object) = case.finding.objects.first() else { return Ok(Proposal::Guided(say!("no object is named"))) };
+    let Some(object) = case.finding.objects.first() else { return Ok(Proposal::Guided(say!("no object is specified"))) };
     if object.kind == kinds::CEPH_CLUSTER.kind {
         of_the_cluster(case.facts)
     } else {
@@ -36,12 +36,12 @@ fn of_the_cluster(facts: &Facts<'_>) -> Result<Proposal, Gap> {
         return Ok(Proposal::Guided(why));
     }
     let plan = Plan::new(say!("let the operator reconcile the CephCluster {} again", cluster.name), Risk::Disruptive)
-        .interrupts(say!("the operator looks at every daemon, and restarts those that differ from the spec, each after it has asked Ceph"))
-        .warning(say!("until now no change of its spec took effect; by its generation, none is pending"))
-        .warning(say!("the operator undoes what was changed by hand in Deployments"))
+        .interrupts(say!("the operator checks every daemon and restarts those that differ from the spec, checking with Ceph before each"))
+        .warning(say!("spec changes have not been taking effect; judging by its generation, none is pending"))
+        .warning(say!("the operator reverts manual changes to Deployments"))
         .guard(Condition::Quorum { without: Vec::new() })
         .step(Step::new(
-            say!("take the label {} from the CephCluster", DO_NOT_RECONCILE),
+            say!("remove the label {} from the CephCluster", DO_NOT_RECONCILE),
             Act::Patch { object: Object::of(kinds::CEPH_CLUSTER, before), before: before.clone(), after },
         ));
     Ok(Proposal::Plan(plan))
@@ -69,20 +69,20 @@ fn of_a_daemon(facts: &Facts<'_>, ns: &str, name: &str) -> Result<Proposal, Gap>
     let app = deployment.metadata.labels.get("app").map_or("", String::as_str);
     let id = deployment.metadata.labels.get("ceph_daemon_id").map_or("", String::as_str);
     let mut plan = Plan::new(say!("let the operator manage {} again", name), Risk::Disruptive)
-        .interrupts(say!("the operator may restart the daemon to apply the settings of the CephCluster; it asks Ceph first"))
-        .warning(say!("nothing restarts until the operator reconciles again, which may be soon or only after its next start"))
-        .warning(say!("the daemon gets the image and version of the CephCluster; resources, placement and arguments set by hand are undone"));
+        .interrupts(say!("the operator may restart the daemon to apply the CephCluster's settings; it checks with Ceph first"))
+        .warning(say!("nothing restarts until the operator reconciles again, which may be soon or only after its next restart"))
+        .warning(say!("the daemon gets the CephCluster's image and version; manually set resources, placement and arguments are reverted"));
     plan.warnings.extend(made_by_another(deployment, rook));
     match app {
         "rook-ceph-osd" => {
             let Ok(osd) = id.parse() else {
-                return Ok(Proposal::Guided(say!("the Deployment does not say which OSD it runs")));
+                return Ok(Proposal::Guided(say!("the Deployment does not show which OSD it runs")));
             };
             plan = plan.guard(Condition::PgsClean).guard(Condition::OkToStop { osds: vec![osd] });
         }
         "rook-ceph-mon" => {
             plan = plan
-                .warning(say!("the operator also watches all monitors again: one that is out of quorum for longer than the timeout (10 min unless it was changed) is replaced"))
+                .warning(say!("the operator also resumes watching all monitors: one that is out of quorum for longer than the timeout (10 min by default) is replaced"))
                 .guard(Condition::Quorum { without: vec![id.to_owned()] });
         }
         _ => plan = plan.guard(Condition::Quorum { without: Vec::new() }),
@@ -90,10 +90,10 @@ fn of_a_daemon(facts: &Facts<'_>, ns: &str, name: &str) -> Result<Proposal, Gap>
     let object = Object::of(kinds::DEPLOYMENT, before);
     let plan = plan
         .step(Step::new(
-            say!("take the label {} from {}", DO_NOT_RECONCILE, name),
+            say!("remove the label {} from {}", DO_NOT_RECONCILE, name),
             Act::Patch { object, before: before.clone(), after },
         ))
-        .next(say!("if the operator stops at this daemon, its log says why: kubectl -n {} logs deploy/rook-ceph-operator --tail=40", facts.cluster()?.operator_ns));
+        .next(say!("if the operator gets stuck on this daemon, its log shows why: kubectl -n {} logs deploy/rook-ceph-operator --tail=40", facts.cluster()?.operator_ns));
     Ok(Proposal::Plan(plan))
 }
 
@@ -101,27 +101,27 @@ fn of_a_daemon(facts: &Facts<'_>, ns: &str, name: &str) -> Result<Proposal, Gap>
 fn made_by_another(deployment: &Deployment, rook: Option<&str>) -> Option<Text> {
     let made_by = deployment.metadata.labels.get("rook-version")?;
     let rook = rook.filter(|rook| rook != made_by)?;
-    Some(say!("Rook {} made the daemon, and the operator is {}: a restart is likely", made_by, rook))
+    Some(say!("Rook {} created the daemon, and the operator is {}: a restart is likely", made_by, rook))
 }
 
 /// Why a person must look first.
 fn refusal(deployment: &Deployment, stands_in: Option<&Deployment>, cluster: &CephCluster) -> Option<Text> {
     let (used, wanted) = (image_of(deployment), &cluster.spec.ceph_version.image);
     if deployment.spec.replicas == Some(0) {
-        return Some(say!("somebody scaled it to 0, and has a reason"));
+        return Some(say!("someone deliberately scaled it to 0"));
     }
     if let Some(stands_in) = stands_in {
-        return Some(say!("somebody works on the daemon: Deployment {} exists", stands_in.metadata.name));
+        return Some(say!("someone is working on the daemon: Deployment {} exists", stands_in.metadata.name));
     }
     if deployment.metadata.annotations.keys().any(|key| key.starts_with("osd.rook.io/replace")) {
-        return Some(say!("Rook replaces this OSD"));
+        return Some(say!("Rook is replacing this OSD"));
     }
     if used != wanted {
-        return Some(say!("it runs {}, and the operator would put {} in its place", used, wanted));
+        return Some(say!("it runs {}, and the operator would replace that with {}", used, wanted));
     }
     let newer = runs_newer(deployment, cluster)?;
     Some(say!(
-        "it runs {}, later than the {} of the CephCluster: the operator would downgrade it, which Ceph does not support",
+        "it runs {}, newer than the CephCluster's {}: the operator would downgrade it, which Ceph does not support",
         newer,
         cluster.status.version.version
     ))

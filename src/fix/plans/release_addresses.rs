@@ -33,7 +33,7 @@ pub fn plan(case: &Case<'_>) -> Result<Proposal, Gap> {
     let facts = case.facts;
     let networks = storage_networks(facts)?;
     let (Some(object), Some(found)) = (case.finding.objects.first(), leaks(facts, &networks)?) else {
-        return Ok(Proposal::Guided(say!("nothing is leaked any more: diagnose again")));
+        return Ok(Proposal::Guided(say!("nothing is leaked anymore: diagnose again")));
     };
     let Leaks { books, reservations } = &found;
     let here = books.iter().filter(|(book, _)| book.object() == *object);
@@ -63,12 +63,12 @@ pub fn plan(case: &Case<'_>) -> Result<Proposal, Gap> {
     let patch = Act::Patch { object: Object::of(kinds::IP_POOL, before), before: before.clone(), after };
     let addresses: Vec<String> = sure.values().map(|given| given.address.to_string()).collect();
     let leaked = Condition::Leaked { sights: sure.keys().map(|what| (*what).clone()).collect() };
-    let mut plan = Plan::new(say!("release {}, which no pod has", addresses.join(", ")), Risk::Safe)
+    let mut plan = Plan::new(say!("release {}, which no pod is using", addresses.join(", ")), Risk::Safe)
         .warning(say!(
-            "users of this range without whereabouts are not seen: another cluster, a host, a virtual machine"
+            "users of this range that bypass whereabouts are not visible: another cluster, a host, a virtual machine"
         ))
         .step(
-            Step::new(say!("take {} out of the allocations of {}", addresses.join(", "), object), patch).guard(leaked),
+            Step::new(say!("remove {} from the allocations of {}", addresses.join(", "), object), patch).guard(leaked),
         );
     let kept = sure.values().filter_map(|given| reservation_of(given.address, &given.allocation.podref, reservations));
     let kept =
@@ -82,5 +82,5 @@ pub fn plan(case: &Case<'_>) -> Result<Proposal, Gap> {
         let does = say!("delete the reservation {}", object);
         plan = plan.step(Step::new(does, Act::Delete { object, saved: Some(whole.clone()) }));
     }
-    Ok(Proposal::Plan(plan.next(say!("if addresses leak again and again, let whereabouts look more often (cron-expression in its ConfigMap whereabouts-config): nodes go down without a clean stop"))))
+    Ok(Proposal::Plan(plan.next(say!("if addresses keep leaking, have whereabouts check more often (cron-expression in its ConfigMap whereabouts-config): nodes are going down without a clean shutdown"))))
 }

@@ -22,7 +22,7 @@ pub fn plan(case: &Case<'_>) -> Result<Proposal, Gap> {
     if let Some(why) = in_vain(case) {
         return Ok(Proposal::Guided(why));
     }
-    let Some(object) = case.finding.objects.first() else { return Ok(Proposal::Guided(say!("no pod is named"))) };
+    let Some(object) = case.finding.objects.first() else { return Ok(Proposal::Guided(say!("no pod is specified"))) };
     if object.kind == "Lease" {
         return leaderless(case.facts, &object.namespace);
     }
@@ -42,7 +42,7 @@ fn still_down(pod: &Pod) -> Condition {
 fn cni(facts: &Facts<'_>, pod: &Pod) -> Result<Proposal, Gap> {
     let (ns, node) = (&pod.metadata.namespace, &pod.spec.node_name);
     let Some([delete, wait]) = of_daemon_set(facts, pod)? else {
-        return Ok(Proposal::Guided(say!("pod {} has no DaemonSet, and may not come back", pod.metadata.name)));
+        return Ok(Proposal::Guided(say!("pod {} has no DaemonSet, and might not be recreated", pod.metadata.name)));
     };
     let ovs = Condition::PodWell {
         ns: ns.clone(),
@@ -55,7 +55,7 @@ fn cni(facts: &Facts<'_>, pod: &Pod) -> Result<Proposal, Gap> {
     if !pod.is_ready() {
         delete = delete.guard(still_down(pod));
     }
-    let does = say!("recreate the kube-ovn-cni pod of {} and wait until it is Ready", node);
+    let does = say!("recreate the kube-ovn-cni pod on {} and wait until it is Ready", node);
     let plan = Plan::new(does, Risk::Disruptive)
         .guard(Condition::OvnLeads)
         .interrupts(say!(
@@ -64,7 +64,7 @@ fn cni(facts: &Facts<'_>, pod: &Pod) -> Result<Proposal, Gap> {
         ))
         .step(delete)
         .step(wait)
-        .next(say!("if its log then says \"waiting for ovs ready\" or \"network not ready after … ping to gateway\", the fault is below it: delete the ovs-ovn pod of {}, and of no other node", node));
+        .next(say!("if its log then shows \"waiting for ovs ready\" or \"network not ready after … ping to gateway\", the fault is in the layer below: delete the ovs-ovn pod on {}, and on no other node", node));
     Ok(Proposal::Plan(plan))
 }
 
@@ -84,9 +84,9 @@ fn leaderless(facts: &Facts<'_>, ns: &str) -> Result<Proposal, Gap> {
     };
     let stale = Condition::LeaseStale { ns: ns.to_owned(), name: CONTROLLER.to_owned() };
     let delete = take_away(facts, pod)?.guard(stale);
-    let does = say!("recreate pod {}, which holds the Lease and does not renew it", pod.metadata.name);
+    let does = say!("recreate pod {}, which holds the Lease but is not renewing it", pod.metadata.name);
     let plan = controller(does, pod, delete, well).next(say!(
-        "if there is still no leader, read in the logs of the other pods why they do not take the Lease, and restart them all: kubectl -n {} rollout restart deployment {}",
+        "if there is still no leader, check the other pods' logs for why they do not acquire the Lease, and restart them all: kubectl -n {} rollout restart deployment {}",
         ns,
         CONTROLLER
     ));
@@ -110,12 +110,12 @@ fn controller(does: Text, pod: &Pod, delete: Step, well: usize) -> Plan {
     Plan::new(does, Risk::Disruptive)
         .guard(Condition::OvnLeads)
         .interrupts(say!(
-            "if this pod leads, new pods wait for an address until another takes over, usually half a minute; running pods keep theirs"
+            "if this pod is the leader, new pods wait for an address until another takes over, usually half a minute; running pods keep theirs"
         ))
         .step(delete)
         .step(Step::wait(say!("wait until the new pod is Ready"), until, READY_WITHIN))
         .next(say!(
-            "if the new pod fails as well, its log says why: kubectl -n {} logs deployment/{} --tail=50",
+            "if the new pod also fails, its log shows why: kubectl -n {} logs deployment/{} --tail=50",
             ns,
             CONTROLLER
         ))

@@ -18,12 +18,12 @@ pub fn plan(case: &Case<'_>) -> Result<Proposal, Gap> {
     if let Some(why) = in_vain(case) {
         return Ok(Proposal::Guided(why));
     }
-    let Some(object) = case.finding.objects.first() else { return Ok(Proposal::Guided(say!("no pod is named"))) };
+    let Some(object) = case.finding.objects.first() else { return Ok(Proposal::Guided(say!("no pod is specified"))) };
     let Some(pod) = case.facts.object::<Pod>(&object.namespace, &object.name)? else {
         return Ok(Proposal::Guided(say!("{} is gone: diagnose again", object)));
     };
     let Some([delete, wait]) = of_daemon_set(case.facts, pod)? else {
-        return Ok(Proposal::Guided(say!("{} has no DaemonSet, and may not come back", object)));
+        return Ok(Proposal::Guided(say!("{} has no DaemonSet, and might not be recreated", object)));
     };
     let node = &pod.spec.node_name;
     // One that was not Ready may be by now; one that was Ready all the time is refused or not reached.
@@ -32,10 +32,10 @@ pub fn plan(case: &Case<'_>) -> Result<Proposal, Gap> {
     } else {
         delete.guard(Condition::StillDown { ns: object.namespace.clone(), pod: object.name.clone() })
     };
-    let does = say!("recreate the Multus pod of {} and wait until it is Ready", node);
+    let does = say!("recreate the Multus pod on {} and wait until it is Ready", node);
     let mut plan = Plan::new(does, Risk::Disruptive)
         .interrupts(say!(
-            "pods that start or stop on {} wait for the new Multus pod, usually a minute; running pods go on",
+            "pods that start or stop on {} wait for the new Multus pod, usually a minute; running pods keep running",
             node
         ))
         .step(delete)
@@ -49,19 +49,19 @@ fn next(code: &str, pod: &Pod) -> Vec<Text> {
     match code {
         "NET004" => vec![
             say!(
-                "if the new token is refused as well, compare the clock of {} with that of the control plane (timedatectl)",
+                "if the new token is also rejected, compare the clock on {} with the control plane's (timedatectl)",
                 node
             ),
-            say!("if it is refused again after some hours, upgrade Multus to a release that renews its token"),
+            say!("if it is rejected again after a few hours, upgrade Multus to a version that renews its token"),
         ],
         "NET002" => vec![say!(
-            "if the new pod crashes as well, read the log of its init container and that of the container runtime on {}",
+            "if the new pod also crashes, read its init container's log and the container runtime log on {}",
             node
         )],
         _ => vec![
-            say!("if the new pod crashes as well, its log says why; if it is killed for memory, raise its limit"),
+            say!("if the new pod also crashes, its log shows why; if it is OOM-killed, raise its limit"),
             say!(
-                "if it is Ready and its socket is missing, compare socketDir of the daemon with that of /etc/cni/net.d/00-multus.conf on {}",
+                "if it is Ready but its socket is missing, compare the daemon's socketDir with the one in /etc/cni/net.d/00-multus.conf on {}",
                 node
             ),
         ],

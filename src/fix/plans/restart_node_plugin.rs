@@ -20,20 +20,20 @@ pub fn plan(case: &Case<'_>) -> Result<Proposal, Gap> {
         return Ok(Proposal::Guided(why));
     }
     let (Some(object), Some(driver)) = (case.finding.objects.first(), case.finding.detail.as_deref()) else {
-        return Ok(Proposal::Guided(say!("no driver is named")));
+        return Ok(Proposal::Guided(say!("no driver is specified")));
     };
     let node = &object.name;
     let (pod, known) = both(node_plugin(case.facts, node, driver), known_elsewhere(case.facts, node, driver))?;
     let Some(pod) = pod else {
         return Ok(Proposal::Guided(say!(
-            "the node plugin of {} has no pod on {} that could register it",
+            "the node plugin of {} has no pod on {} to register it",
             driver,
             node
         )));
     };
     if !known {
         return Ok(Proposal::Guided(say!(
-            "no node knows {}: the path of the kubelet or the driver's name is wrong, and a restart does not help",
+            "{} is not registered on any node: the kubelet path or the driver name is wrong, and a restart will not help",
             driver
         )));
     }
@@ -42,15 +42,15 @@ pub fn plan(case: &Case<'_>) -> Result<Proposal, Gap> {
         Condition::MountsOutlive { ns: ns.clone(), pod: name.clone(), node: node.clone(), driver: driver.to_owned() };
     let (held, steps) = both(outlive.judge(case.facts), of_daemon_set(case.facts, pod))?;
     if let Held::No(seen) = held {
-        return Ok(Proposal::Guided(say!("mounts on {} may end with the pod: {}. Drain the node first", node, seen)));
+        return Ok(Proposal::Guided(say!("mounts on {} may break when the pod exits: {}. Drain the node first", node, seen)));
     }
     if case.finding.remedy.fix != FixKind::Auto {
         return Ok(Proposal::Guided(say!("a StorageClass mounts with ceph-fuse or rbd-nbd: drain {} first", node)));
     }
     let Some([delete, wait]) = steps else {
-        return Ok(Proposal::Guided(say!("pod {} has no DaemonSet, and may not come back", name)));
+        return Ok(Proposal::Guided(say!("pod {} has no DaemonSet, and might not be recreated", name)));
     };
-    let does = say!("recreate the node plugin of {} on {}, so that it registers again", driver, node);
+    let does = say!("recreate the node plugin of {} on {}, so that it re-registers", driver, node);
     let plan = Plan::new(does, Risk::Disruptive)
         .interrupts(say!(
             "no volume of {} is mounted or unmounted on {} until the new pod is Ready; mounted volumes stay mounted",
@@ -59,7 +59,7 @@ pub fn plan(case: &Case<'_>) -> Result<Proposal, Gap> {
         ))
         .step(delete.guard(outlive))
         .step(wait)
-        .next(say!("if {} still does not know {}, see on the host whether plugins_registry below the kubelet's --root-dir holds the driver's socket, and compare that directory with --kubelet-registration-path of the registrar", node, driver));
+        .next(say!("if {} still has not registered {}, check on the host whether plugins_registry under the kubelet's --root-dir contains the driver's socket, and compare that directory with the registrar's --kubelet-registration-path", node, driver));
     Ok(Proposal::Plan(plan))
 }
 

@@ -22,25 +22,25 @@ pub fn plan(case: &Case<'_>) -> Result<Proposal, Gap> {
     let facts = case.facts;
     let ns = &facts.cluster()?.operator_ns;
     let (row, (cluster, clusters)) = both(operator_pod(facts), both(facts.ceph_cluster(), facts.ceph_clusters()))?;
-    let Some(row) = row else { return Ok(Proposal::Guided(say!("there is no pod of the operator in {}", ns))) };
+    let Some(row) = row else { return Ok(Proposal::Guided(say!("there is no operator pod in {}", ns))) };
     let pod = facts.pod(ns, &row.name)?;
     if pod.metadata.labels.get("app").map(String::as_str) != Some(OPERATOR) {
         return Ok(Proposal::Guided(say!(
-            "the operator's pod {} lacks the label of Rook's manifests and charts",
+            "the operator pod {} lacks the label that Rook's manifests and charts set",
             row.name
         )));
     }
     let (take_away, disks) = both(take_away(facts, pod), disks(facts, &cluster.spec.storage))?;
     let mut plan = Plan::new(say!("restart the operator and wait until it is Ready"), Risk::Disruptive)
         .interrupts(say!("until then nothing is reconciled or failed over; Ceph itself keeps serving"))
-        .warning(say!("its timers start again: a monitor that is away is replaced only after the whole timeout (10 min unless it was changed)"))
-        .warning(say!("read the last lines of its log first: they are lost with the pod, and may name a cause outside of it"))
+        .warning(say!("its timers reset: a monitor that is down is replaced only after the full timeout (10 min by default)"))
+        .warning(say!("read its last log lines first: they are lost with the pod, and may point to an external cause"))
         .guard(Condition::Quorum { without: Vec::new() })
         .step(take_away)
         .step(wait_for_successor(pod, &format!("app={OPERATOR}")))
-        .next(say!("if the new operator stops at the same stage, repair what its log waits for: kubectl -n {} logs deploy/{} --tail=40", ns, OPERATOR));
+        .next(say!("if the new operator gets stuck at the same stage, fix what its log shows it is waiting for: kubectl -n {} logs deploy/{} --tail=40", ns, OPERATOR));
     if clusters.len() > 1 {
-        plan = plan.warning(say!("there are {} CephClusters: it may look after others, too", clusters.len()));
+        plan = plan.warning(say!("there are {} CephClusters: it may also manage others", clusters.len()));
     }
     plan.warnings.extend(waits(cluster));
     plan.warnings.extend(disks);
@@ -60,7 +60,7 @@ pub fn disks(facts: &Facts<'_>, storage: &Storage) -> Result<Vec<Text>, Gap> {
         return Ok(Vec::new());
     }
     let mut warnings = vec![say!(
-        "a new blank disk may become an OSD: the CephCluster uses useAllDevices or a filter, and not all such disks can be seen from here"
+        "a new blank disk may become an OSD: the CephCluster uses useAllDevices or a filter, and not all such disks are visible from here"
     )];
     match devices::blank(facts).settled()? {
         Ok((blank, blind)) => {
@@ -69,14 +69,14 @@ pub fn disks(facts: &Facts<'_>, storage: &Storage) -> Result<Vec<Text>, Gap> {
             }
             if let Some(unknown) = blind.first() {
                 warnings.push(say!(
-                    "not all data on blank disks could be read: {}: {}",
+                    "some information about blank disks could not be read: {}: {}",
                     unknown.fact.text(),
                     unknown.why.text()
                 ));
             }
         }
         Err(unknown) => warnings.push(say!(
-            "which disks are blank could not be read: {}: {}",
+            "could not determine which disks are blank: {}: {}",
             unknown.fact.text(),
             unknown.why.text()
         )),

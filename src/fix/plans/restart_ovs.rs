@@ -31,7 +31,7 @@ pub fn plan(case: &Case<'_>) -> Result<Proposal, Gap> {
     if let Some(why) = in_vain(case).filter(|_| !stale) {
         return Ok(Proposal::Guided(why));
     }
-    let Some(object) = case.finding.objects.first() else { return Ok(Proposal::Guided(say!("no pod is named"))) };
+    let Some(object) = case.finding.objects.first() else { return Ok(Proposal::Guided(say!("no pod is specified"))) };
     let (ns, name) = (&object.namespace, &object.name);
     let Some(pod) = facts.object::<Pod>(ns, name)? else {
         return Ok(Proposal::Guided(say!("{} is gone: diagnose again", object)));
@@ -41,7 +41,7 @@ pub fn plan(case: &Case<'_>) -> Result<Proposal, Gap> {
     let take_away = take_away(facts, pod)?;
     let lasts = Condition::OvnLasts { ns: ns.clone(), node: node.clone() };
     let mut plan = Plan::new(
-        say!("recreate the ovs-ovn pod of {} and wait until the node's network is back", node),
+        say!("recreate the ovs-ovn pod on {} and wait until the node's network is back", node),
         Risk::Disruptive,
     )
     .guard(Condition::OvnLeads)
@@ -50,12 +50,12 @@ pub fn plan(case: &Case<'_>) -> Result<Proposal, Gap> {
         node
     ))
     .interrupts(say!(
-        "{} itself reaches no pod until kube-ovn-cni is Ready again: its way to them (ovn0) goes down as well",
+        "{} itself cannot reach any pod until kube-ovn-cni is Ready again: its path to them (ovn0) also goes down",
         node
     ));
     if is_control_plane(facts, node)? {
         plan = plan.interrupts(say!(
-            "{} is a control plane: until then its API server reaches no webhook and no aggregated API that runs in a pod",
+            "{} is a control plane node: until then its API server cannot reach any webhook or aggregated API that runs in a pod",
             node
         ));
     }
@@ -80,10 +80,10 @@ pub fn plan(case: &Case<'_>) -> Result<Proposal, Gap> {
         .steps(out.set.map(guarded))
         .step(guarded(take_away))
         .step(wait_for_successor(pod, "app=ovs"))
-        .step(Step::wait(say!("wait until kube-ovn-cni on {} is Ready and stays so", node), lasts, RECOVERS_WITHIN))
+        .step(Step::wait(say!("wait until kube-ovn-cni on {} is Ready and stays Ready", node), lasts, RECOVERS_WITHIN))
         .steps(out.unset)
-        .next(say!("if kube-ovn-cni still says \"network not ready after … ping to gateway\", the join gateway does not answer: in the new pod, ovs-vsctl show must list br-int, and ovn-controller.log show no error"))
-        .next(say!("then delete the kube-ovn-cni pod of {}, and after it the Multus pod; a reboot is the last resort", node));
+        .next(say!("if kube-ovn-cni still logs \"network not ready after … ping to gateway\", the join gateway is not responding: in the new pod, ovs-vsctl show must list br-int, and ovn-controller.log must show no errors"))
+        .next(say!("then delete the kube-ovn-cni pod on {}, followed by the Multus pod; a reboot is the last resort", node));
     Ok(Proposal::Plan(plan))
 }
 
@@ -115,7 +115,7 @@ fn stays_in(facts: &Facts<'_>, node: &str) -> Result<Noout, Gap> {
     let who = names.join(", ");
     let up = Condition::OsdsUp { osds: here };
     Ok(Noout {
-        set: Some(Step::ceph(say!("set noout for {} alone", who), &set, Some(&unset))),
+        set: Some(Step::ceph(say!("set noout for {} only", who), &set, Some(&unset))),
         unset: vec![
             Step::wait(say!("wait until {} are up", who), up.clone(), RECOVERS_WITHIN),
             // Taken away while one is down, it would be marked out, and its data moved.
@@ -134,24 +134,24 @@ fn warnings(case: &Case<'_>, node: &str) -> Result<Vec<Text>, Gap> {
     let gateways = nat.and_then(|nat| Ok(nat.len() + egress?.len()));
     let mut warnings: Vec<Text> = failover(case, node)?.into_iter().collect();
     if providers.is_ok_and(|all| !all.is_empty()) {
-        warnings.push(say!("{} also loses its underlay networks (ProviderNetwork) while ovs-ovn starts, and what its host reaches over them", node));
+        warnings.push(say!("{} also loses its underlay networks (ProviderNetwork) while ovs-ovn starts, and whatever the host reaches through them", node));
     }
     match machines {
         Ok([]) => {}
-        Ok([_]) => warnings.push(say!("a virtual machine runs on {}: it loses its network meanwhile", node)),
+        Ok([_]) => warnings.push(say!("a virtual machine is running on {}: it loses its network during this time", node)),
         Ok(pods) => {
-            warnings.push(say!("{} virtual machines run on {}: they lose their network meanwhile", pods.len(), node))
+            warnings.push(say!("{} virtual machines are running on {}: they lose their network during this time", pods.len(), node))
         }
         Err(unknown) => {
-            warnings.push(say!("whether virtual machines run on {} could not be seen: {}", node, unknown.why.text()))
+            warnings.push(say!("could not check whether virtual machines are running on {}: {}", node, unknown.why.text()))
         }
     }
     match gateways {
         Ok(0) => {}
-        Ok(1) => warnings.push(say!("a VPC gateway runs on {}: it loses its network meanwhile", node)),
-        Ok(count) => warnings.push(say!("{} VPC gateways run on {}: they lose their network meanwhile", count, node)),
+        Ok(1) => warnings.push(say!("a VPC gateway is running on {}: it loses its network during this time", node)),
+        Ok(count) => warnings.push(say!("{} VPC gateways are running on {}: they lose their network during this time", count, node)),
         Err(unknown) => {
-            warnings.push(say!("whether VPC gateways run on {} could not be seen: {}", node, unknown.why.text()))
+            warnings.push(say!("could not check whether VPC gateways are running on {}: {}", node, unknown.why.text()))
         }
     }
     Ok(warnings)
@@ -171,14 +171,14 @@ fn failover(case: &Case<'_>, node: &str) -> Result<Option<Text>, Gap> {
     let timeout = &cluster.spec.health_check.daemon_health.mon.timeout;
     let timeout = if timeout.is_empty() { "10m" } else { timeout };
     Ok(Some(match (left, since) {
-        (Some(left), _) => say!("{}; by its operator's log, Rook replaces it in {} s", summary, left.as_secs().max(0)),
+        (Some(left), _) => say!("{}; according to the operator log, Rook will replace it in {} s", summary, left.as_secs().max(0)),
         (None, Some(since)) => say!(
-            "{}; Rook replaces a monitor that is away for {}, and {} min have passed",
+            "{}; Rook replaces a monitor that has been down for {}, and {} min have passed",
             summary,
             timeout,
             facts.now().duration_since(*since).as_mins()
         ),
-        (None, None) => say!("{}; Rook replaces a monitor that is away for {}", summary, timeout),
+        (None, None) => say!("{}; Rook replaces a monitor that has been down for {}", summary, timeout),
     }))
 }
 

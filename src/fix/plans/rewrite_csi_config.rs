@@ -40,7 +40,7 @@ pub fn plan(case: &Case<'_>) -> Result<Proposal, Gap> {
     let ns = &facts.cluster()?.operator_ns;
     let layout = Layout::of(&plugins(facts)?);
     let config = facts.object::<ConfigMap>(ns, layout.config)?;
-    let Some(object) = case.finding.objects.first() else { return Ok(Proposal::Guided(say!("nothing is named"))) };
+    let Some(object) = case.finding.objects.first() else { return Ok(Proposal::Guided(say!("nothing is specified"))) };
     let writing = match entries(config, layout.key) {
         Err(_) if can_be_rewritten(config, layout.key) => {
             let held = expected(facts, layout)?;
@@ -69,7 +69,7 @@ pub fn plan(case: &Case<'_>) -> Result<Proposal, Gap> {
                 }
                 None => {
                     return Ok(Proposal::Guided(say!(
-                        "clusterID {} is not of this cluster: judge yourself whether it is misspelt, or of a deleted subvolume group or RADOS namespace",
+                        "clusterID {} does not belong to this cluster: check whether it is misspelled, or belongs to a deleted subvolume group or RADOS namespace",
                         detail
                     )));
                 }
@@ -80,7 +80,7 @@ pub fn plan(case: &Case<'_>) -> Result<Proposal, Gap> {
     let (steps, warnings) = both(operator_steps(facts, ns, label), reconcile_warnings(facts))?;
     if steps.is_empty() {
         return Ok(Proposal::Guided(say!(
-            "{} has no pod in {}: start it, and it writes by itself",
+            "{} has no pod in {}: start it, and it writes the entries automatically",
             writing.writer,
             ns
         )));
@@ -116,10 +116,10 @@ impl Writing {
         };
         let interrupts = if self.writer == CLASSIC.writer {
             say!(
-                "nothing is reconciled or failed over until the operator is Ready again; what is mounted goes on working"
+                "nothing is reconciled or failed over until the operator is Ready again; mounted volumes keep working"
             )
         } else {
-            say!("no CSI driver is looked after until {} is Ready again; what is mounted goes on working", self.writer)
+            say!("no CSI driver is managed until {} is Ready again; mounted volumes keep working", self.writer)
         };
         let does = say!("restart {}, which then rewrites {}", self.writer, layout.config);
         let mut plan = Plan::new(does, Risk::Disruptive)
@@ -127,28 +127,28 @@ impl Writing {
             .guard(passes("MON007", None))
         .steps(steps)
         .step(Step::wait(
-            say!("wait until {} has been written and is right", layout.config),
+            say!("wait until {} has been written and is correct", layout.config),
             passes("CSI009", Some(object)),
             WRITTEN_WITHIN,
         ))
         .next(say!(
-            "if it stays as it is, the log of {} says what it waits for: kubectl -n {} logs deployment/{} --tail=100",
+            "if it does not change, the log of {} shows what it is waiting for: kubectl -n {} logs deployment/{} --tail=100",
             self.writer,
             ns,
             self.writer
         ));
         if self.kept.is_empty() {
-            plan = plan.warning(say!("the old entries cannot be seen any more: those of subvolume groups and RADOS namespaces come back when Rook has reconciled their resources"));
+            plan = plan.warning(say!("the old entries are no longer visible: those for subvolume groups and RADOS namespaces come back once Rook has reconciled their resources"));
         } else {
             plan = plan
                 .guard(entries(&self.kept))
-                .warning(say!("keep a copy of what is there: kubectl -n {} get configmap {} -o yaml", ns, layout.config))
+                .warning(say!("save a copy of the current contents: kubectl -n {} get configmap {} -o yaml", ns, layout.config))
                 .next(say!("if an old entry is lost, its volumes cannot be mounted: Rook writes it when it reconciles its resource (CephFilesystemSubVolumeGroup, CephBlockPoolRadosNamespace, CephCluster), and your copy shows the old text"));
         }
         if !self.held.is_empty() {
             let until = entries(&self.held);
             plan = plan.step(Step::wait(
-                say!("check that all entries are there: {}", self.held.join(", ")),
+                say!("check that all entries are present: {}", self.held.join(", ")),
                 until,
                 WRITTEN_WITHIN,
             ));

@@ -22,12 +22,12 @@ pub fn plan(case: &Case<'_>) -> Result<Proposal, Gap> {
     };
     if flags.is_empty() || !flags.iter().all(ours) {
         return Ok(Proposal::Guided(say!(
-            "ask whoever set these flags whether they are still needed: the journal of this tool does not say that it set them all"
+            "ask whoever set these flags whether they are still needed: this tool's journal does not show that it set them all"
         )));
     }
     let who = osd.map_or_else(|| say!("the whole cluster"), |osd| say!("osd.{}", osd));
     let mut plan = Plan::new(say!("unset {} for {}", flags.join(", "), who), Risk::Safe)
-        .warning(say!("an earlier fix of this tool set it and did not finish; whoever relies on it now loses it"));
+        .warning(say!("an earlier fix by this tool set it and did not finish; anyone who now relies on it loses it"));
     for flag in flags {
         plan = plan.step(unset(&flag, osd, &who));
     }

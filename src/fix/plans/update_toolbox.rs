@@ -20,19 +20,19 @@ pub fn plan(case: &Case<'_>) -> Result<Proposal, Gap> {
     let wanted = &cluster.spec.ceph_version.image;
     if wanted.is_empty() {
         return Ok(Proposal::Guided(say!(
-            "the CephCluster names no image: choose one of the release that the cluster runs"
+            "the CephCluster specifies no image: choose one for the version that the cluster runs"
         )));
     }
     let Some(before) = whole else { return Ok(Proposal::Guided(say!("the toolbox is gone"))) };
     let (Some((used, after)), Some(label)) = (with_image(before, wanted), selector(before)) else {
-        return Ok(Proposal::Guided(say!("the toolbox differs from that of Rook's manifests")));
+        return Ok(Proposal::Guided(say!("the toolbox differs from the one in Rook's manifests")));
     };
     let old = facts.pods_where(ns, &label)?.iter().map(|pod| pod.name.clone()).collect();
     let object = Object::of(kinds::DEPLOYMENT, before);
-    let plan = Plan::new(say!("set the image of the toolbox to {} and wait for its new pod", wanted), Risk::Disruptive)
-        .interrupts(say!("whoever works in a shell of the toolbox loses it"))
+    let plan = Plan::new(say!("set the toolbox image to {} and wait for its new pod", wanted), Risk::Disruptive)
+        .interrupts(say!("anyone with a shell open in the toolbox is disconnected"))
         .step(Step::new(
-            say!("set the image of {} from {} to {}", TOOLBOX, used, wanted),
+            say!("change the image of {} from {} to {}", TOOLBOX, used, wanted),
             Act::Patch { object, before: before.clone(), after },
         ))
         .step(Step::wait(
@@ -40,7 +40,7 @@ pub fn plan(case: &Case<'_>) -> Result<Proposal, Gap> {
             Condition::PodWell { ns: ns.clone(), label, node: None, instead_of: old },
             READY_WITHIN,
         ))
-        .next(say!("if the new pod cannot log in, the toolbox has an old key or its manifest is old: install the toolbox of this release of Rook"));
+        .next(say!("if the new pod cannot authenticate, the toolbox has an old key or an outdated manifest: install the toolbox for this Rook version"));
     Ok(Proposal::Plan(plan))
 }
 

@@ -3,8 +3,8 @@ messages:
   says: 'attempt to reclaim global_id {id} without presenting ticket'
   in: [rook-ceph-mon]
   weak: true
-  means: 'a client is so old that it reconnects in the insecure way, which this cluster now forbids'
-  cure: 'Upgrade the client (kernel, image or library) to the release of this Ceph; none before 14.2.20, 15.2.11 and 16.2.1 can do without. Until then set auth_allow_insecure_global_id_reclaim to true for the mons, so that it works again.'
+  means: a client is so old that it reconnects insecurely, which this cluster now forbids
+  cure: Upgrade the client (kernel, image or library) to this Ceph version; none before 14.2.20, 15.2.11 and 16.2.1 can reconnect securely. Until then set auth_allow_insecure_global_id_reclaim to true for the mons, so that it works again.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set mon auth_allow_insecure_global_id_reclaim true', if: 'until the client is upgraded (it lowers security)'}
   seen: 'cephx server client.csi-rbd-node:  attempt to reclaim global_id 44152 without presenting ticket'
@@ -12,8 +12,8 @@ messages:
 - id: ceph-auth-error-parsing-file-cannot-parse-buffer
   says: 'auth: error parsing file {file}: cannot parse buffer'
   lasts: true
-  means: 'the file {file} is no keyring: the Secret that it comes from holds something else, mostly text that was encoded twice or cut off'
-  cure: 'Compare the Secret with the output of "ceph auth get" for this daemon, and write it anew: a line with the name in square brackets, and below it "key = ...". Rook makes most of its keyring Secrets again when they are deleted and the operator is restarted; keep rook-ceph-mon, which it cannot make again.'
+  means: 'the file {file} is not a keyring: the Secret that it comes from holds something else, usually text that was encoded twice or truncated'
+  cure: 'Compare the Secret with the output of "ceph auth get" for this daemon, and rewrite it: a line with the name in square brackets, and below it "key = ...". Rook recreates most of its keyring Secrets when they are deleted and the operator is restarted; keep rook-ceph-mon, which it cannot recreate.'
   run:
   - {changes: 'kubectl -n {ns} delete secret <daemon>-keyring', if: 'for the keyring Secret of this daemon, never for rook-ceph-mon'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'then'}
@@ -22,7 +22,7 @@ messages:
 - id: ceph-auth-protocol-cephx-authentication-failed-13
   says: 'auth protocol ''cephx'' {kind} authentication failed: -13'
   lasts: true
-  means: 'the monitors refuse the key with which the kernel of this node mounts: it was replaced, or the user does not exist'
+  means: 'the monitors reject the key that this node''s kernel mounts with: it was replaced, or the user does not exist'
   cure: 'Compare the key in the Secret of the StorageClass or PersistentVolume (rook-csi-cephfs-node, rook-csi-rbd-node) with "ceph auth get", and restart the operator to have it written again. userID in a Secret of your own is written without "client.". A key of type aes256k needs Linux 7.0 or newer.'
   look: ['Node status.nodeInfo.kernelVersion']
   run:
@@ -32,15 +32,15 @@ messages:
 - id: ceph-bad-capabilities-request-odd-number-arguments
   says: 'bad capabilities request; odd number of arguments'
   lasts: true
-  means: 'the rights in the command were torn apart at their spaces'
-  cure: 'Put each right in quotes, as in `mon ''allow r'' osd ''allow rw pool=NAME''`.'
+  means: the caps in the command were split at their spaces
+  cure: Put each cap in quotes, as in `mon 'allow r' osd 'allow rw pool=NAME'`.
   seen: 'Error EINVAL: bad capabilities request; odd number of arguments'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/AuthMonitor.cc
 - id: ceph-candidate-missing-info-key
   says: 'candidate had a missing info key'
   lasts: true
-  means: 'a copy of an object has lost what the OSD notes beside the data, mostly by a damaged database of that OSD'
-  cure: 'Before any repair, check the disk with the bad copy, and replace it if it is failing. Repair the PG that stands at the beginning of the line, with "ceph pg repair" and its id; the copy is made anew. If the same OSD (shard) is named again, replace it once all PGs are active+clean without it.'
+  means: a replica of an object has lost the metadata that the OSD stores with the data, usually due to a damaged database on that OSD
+  cure: Before any repair, check the disk with the bad replica, and replace it if it is failing. Repair the PG at the beginning of the line, with "ceph pg repair" and its id; the replica is recreated. If the same OSD (shard) is named again, replace it once all PGs are active+clean without it.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>', if: 'with the PG at the beginning of the line, once no failing disk holds it'}
   seen: '2.1a shard 3 soid 2:58e3a9c1:::rbd_data.1f2a.0000000000000041:head : candidate had a missing info key'
@@ -49,8 +49,8 @@ messages:
   says: 'cephx server {entity}: {...}couldn''t find entity name'
   in: [rook-ceph-mon]
   weak: true
-  means: 'somebody connects as {entity}, a user that this cluster does not have'
-  cure: 'See which pod or node uses this user; it mostly belongs to a former cluster or was deleted here. Create the user as a CephClient, or restart the operator if it is one of Rook.'
+  means: someone connects as {entity}, a user that this cluster does not have
+  cure: See which pod or node uses this user; it usually belongs to a former cluster or was deleted here. Create the user as a CephClient, or restart the operator if it is one of Rook's.
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if {entity} is a user of Rook'}
   seen: 'cephx server client.app: couldn''t find entity name: client.app'
@@ -59,8 +59,8 @@ messages:
   says: 'cephx server mon.: {...}unexpected key: req.key='
   in: [rook-ceph-mon]
   lasts: true
-  means: 'another mon has a different key than this one, since its folder or keyring stems from a former cluster'
-  cure: 'Leave the mons that have quorum alone. Scale the one that cannot join to 0: Rook replaces it after 10 minutes. Without any quorum compare the keyring in the folder of each mon with Secret rook-ceph-mons-keyring, and change nothing before you have a copy of the folders.'
+  means: another mon has a different key than this one, since its directory or keyring comes from a former cluster
+  cure: 'Leave the mons that have quorum alone. Scale the one that cannot join to 0: Rook replaces it after 10 minutes. Without any quorum compare the keyring in the directory of each mon with Secret rook-ceph-mons-keyring, and change nothing before you have a copy of the directories.'
   look: ['Pods {ns} app=rook-ceph-mon']
   run:
   - {disrupts: 'kubectl -n {ns} scale deployment rook-ceph-mon-{mon} --replicas=0', if: 'if the other mons have quorum'}
@@ -73,7 +73,7 @@ messages:
   - 'unable to obtain rotating service keys; retrying'
   if: ['Ceph health.checks.MON_CLOCK_SKEW']
   lasts: true
-  means: 'the clocks of the nodes differ, so the daemon takes the keys of the monitors for expired'
+  means: the clocks of the nodes differ, so the daemon treats the monitors' keys as expired
   cure: 'Let chrony or systemd-timesyncd set the clocks of all nodes from the same servers. Then delete the pod.'
   run:
   - {changes: 'timedatectl set-ntp true', on: '{node}', if: 'if no time service runs there'}
@@ -90,8 +90,8 @@ messages:
 - id: ceph-could-not-decrypt-ticket-info
   says: 'could not decrypt ticket info'
   weak: true
-  means: 'this daemon lacks the service key by which the ticket of its peer was made, since their clocks differ or it lost touch with the mons when the keys changed'
-  cure: 'Synchronize the clocks of the nodes first. Then restart the daemon that writes this line; it fetches the keys anew.'
+  means: this daemon lacks the service key that its peer's ticket was issued with, since their clocks differ or it lost contact with the mons when the keys changed
+  cure: Synchronize the clocks of the nodes first. Then restart the daemon that logs this line; it fetches the keys again.
   run:
   - {changes: 'timedatectl set-ntp true', on: '{node}', if: 'if no time service runs there'}
   - {disrupts: 'kubectl -n {object_ns} rollout restart {workload}', if: 'when the clocks agree'}
@@ -103,7 +103,7 @@ messages:
   in: ['rook-ceph']
   if: ['Ceph health.checks.MON_CLOCK_SKEW']
   lasts: true
-  means: 'the clocks of the nodes differ, so the daemon takes the keys of the monitors for expired'
+  means: the clocks of the nodes differ, so the daemon treats the monitors' keys as expired
   cure: 'Let chrony or systemd-timesyncd set the clocks of all nodes from the same servers. Then delete the pod.'
   run:
   - {changes: 'timedatectl set-ntp true', on: '{node}', if: 'if no time service runs there'}
@@ -126,8 +126,8 @@ messages:
 - id: ceph-creating-key-insecure-type-not-allowed
   says: 'creating key with insecure key type ("{type}") not allowed'
   lasts: true
-  means: 'the mons make no cephx keys of the type {type} any more, and one was asked for'
-  cure: 'Ask for a key of the type aes256k, if the client knows it. While older clients need {type}, add it to spec.security.cephx.allowedCiphers of the CephCluster.'
+  means: the mons no longer create cephx keys of type {type}, and one was requested
+  cure: Request a key of type aes256k, if the client supports it. While older clients need {type}, add it to spec.security.cephx.allowedCiphers of the CephCluster.
   look: ['CephCluster spec.security.cephx.allowedCiphers']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'while older clients need {type}, to add it to allowedCiphers'}
@@ -135,8 +135,8 @@ messages:
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/AuthMonitor.cc
 - id: ceph-entity-exists-but-key-does-not-match
   says: 'entity {osd} exists but key does not match'
-  means: the number {osd} is free again, but the key of the OSD that had it before is still registered, so no new OSD can take it
-  cure: 'Prove that {osd} is gone: it stands neither in "ceph osd tree" nor in a Deployment. Then remove only its key with "ceph auth del {osd}" and restart the operator, which starts the prepare job again.'
+  means: the ID {osd} is free again, but the key of the OSD that had it before is still registered, so no new OSD can take it
+  cure: 'Confirm that {osd} is gone: it is neither in "ceph osd tree" nor in a Deployment. Then remove only its key with "ceph auth del {osd}" and restart the operator, which starts the prepare job again.'
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth del {osd}', if: 'if {osd} is neither in the OSD tree nor has a Deployment'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'then'}
@@ -144,8 +144,8 @@ messages:
   source: https://github.com/rook/rook/issues/12439
 - id: ceph-error-setting-modifier-type-key
   says: 'error setting modifier for [{entity}] type=key'
-  means: the key of {entity} cannot be read, because it was cut off or mistyped when it was copied, or because it is of the new type aes256k and this program too old for that
-  cure: 'Copy the key again from "ceph auth get-key {entity}": a whole one has 40 characters and begins with AQ, or 60 and Ag. External cluster: into ceph-secret of the Secret rook-ceph-mon, then restart the operator. A whole key with Ag needs Ceph 19.2.6, 20.2.4 or newer in this pod.'
+  means: the key of {entity} cannot be read, because it was truncated or mistyped when it was copied, or because it is of the new type aes256k and this program is too old for it
+  cure: 'Copy the key again from "ceph auth get-key {entity}": a complete one has 40 characters and begins with AQ, or 60 and Ag. External cluster: into ceph-secret of the Secret rook-ceph-mon, then restart the operator. A complete key with Ag needs Ceph 19.2.6, 20.2.4 or newer in this pod.'
   run:
   - {changes: 'kubectl -n {ns} patch secret rook-ceph-mon --type merge -p ''{"stringData":{"ceph-secret":"<key>"}}''', if: 'for an external cluster, with the whole key'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'then'}
@@ -155,17 +155,17 @@ messages:
   says: 'error setting modifier for [{entity}] type=key'
   if: ['CephCluster no spec.external.enable']
   releases: 'ceph >=20.2.0, ceph <20.2.4'
-  means: 'this Ceph release cannot read keys of the new type aes256k, which Ceph 19.2.6 gave to {entity}; an upgrade from 19.2.6 must go to 20.2.4 or newer'
-  cure: 'Set spec.cephVersion.image of the CephCluster to v20.2.4 or newer. If only some daemons run the new image, the rest goes on working meanwhile: delete no pods and no keys.'
+  means: this Ceph version cannot read keys of the new type aes256k, which Ceph 19.2.6 gave to {entity}; an upgrade from 19.2.6 must go to 20.2.4 or newer
+  cure: 'Set spec.cephVersion.image of the CephCluster to v20.2.4 or newer. If only some daemons run the new image, the others keep working meanwhile: do not delete any pods or keys.'
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v20.2.4"}}}''', if: 'to this release or a newer one'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v20.2.4"}}}''', if: 'to this version or a newer one'}
   seen: 'auth: error parsing file /etc/ceph/keyring-store/keyring: error setting modifier for [mgr.a] type=key val=REDACTED: Malformed input [buffer:3]'
   source: https://github.com/ceph/ceph/blob/main/doc/releases/tentacle.rst
 - id: ceph-fetch-mon-config-no-skip
   says: 'failed to fetch mon config (--no-mon-config to skip)'
   weak: true
-  means: 'the daemon could not get its configuration from the mons, because it does not reach them or they refuse its key'
-  cure: 'The lines above tell which. Bring mons back until more than half run, and open ports 3300 and 6789 from this node to them; for a refused key restart the operator, which writes the keyrings again.'
+  means: the daemon could not get its configuration from the mons, because it cannot reach them or they reject its key
+  cure: The lines above show which. Bring mons back until more than half are running, and open ports 3300 and 6789 from this node to them; for a rejected key restart the operator, which writes the keyrings again.
   look: ['Pods {ns} app=rook-ceph-mon']
   run:
   - {changes: 'firewall-cmd --add-service=ceph-mon && firewall-cmd --permanent --add-service=ceph-mon', on: 'each node with a mon', if: 'if firewalld closes the ports'}
@@ -184,8 +184,8 @@ messages:
 - id: ceph-handle-auth-bad-method-server-allowed-methods-in-osd
   says: handle_auth_bad_method server allowed_methods [2] {...} support [2]
   in: [rook-ceph-osd]
-  means: 'the mons do not accept the key of this OSD: its auth entry is lost, or the disk belongs to an earlier OSD of the same number'
-  cure: 'If "ceph auth get" finds no entry for the OSD, add its key again: write the keyring of its data folder to a file with the caps mon "allow profile osd", mgr "allow profile osd", osd "allow *", and run "ceph auth import -i FILE". If there is one, compare the uuid of the disk with "ceph osd dump"; the data is whole in both cases.'
+  means: 'the mons do not accept the key of this OSD: its auth entry is lost, or the disk belongs to an earlier OSD with the same ID'
+  cure: 'If "ceph auth get" finds no entry for the OSD, add its key again: write the keyring of its data directory to a file with the caps mon "allow profile osd", mgr "allow profile osd", osd "allow *", and run "ceph auth import -i FILE". If there is one, compare the uuid of the disk with "ceph osd dump"; the data is intact in both cases.'
   run:
   - {changes: 'kubectl -n {ns} exec -i deploy/rook-ceph-tools -- ceph auth import -i - < <file>', if: 'if Ceph has no entry for it, with the keyring and its caps in a file'}
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'then'}
@@ -193,8 +193,8 @@ messages:
   source: https://github.com/rook/rook/issues/6257
 - id: ceph-handle-auth-bad-methods-2-support-2
   says: 'handle_auth_bad_method server allowed_methods [2] {...} support [2'
-  means: the mons do not know this user or have another key for it
-  cure: Restart the pod, which takes the current key if it was rotated. If that does not help, compare the key in its Secret with "ceph auth get", and restart the operator to have the Secret written again.
+  means: the mons do not know this user or have a different key for it
+  cure: Restart the pod, which picks up the current key if it was rotated. If that does not help, compare the key in its Secret with "ceph auth get", and restart the operator to have the Secret written again.
   run:
   - {disrupts: 'kubectl -n {object_ns} rollout restart {workload}', if: 'if the pod itself talks to Ceph, and does not just mount a volume'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if that does not help'}
@@ -204,8 +204,8 @@ messages:
   says: 'invalid cipher: true'
   in: [rook-ceph-mon]
   lasts: true
-  means: 'mon_auth_emergency_allowed_ciphers was set to true, but it wants names of key types'
-  cure: 'Set it to aes where it was set by hand. Or take it out, name both aes and aes256k in spec.security.cephx.allowedCiphers of the CephCluster, and set spec.security.cephx.daemon.keyType to aes until the operator gets through again: Rook then sets it itself.'
+  means: mon_auth_emergency_allowed_ciphers was set to true, but it expects key type names
+  cure: 'Set it to aes where it was set by hand. Or remove it, list both aes and aes256k in spec.security.cephx.allowedCiphers of the CephCluster, and set spec.security.cephx.daemon.keyType to aes until the operator can connect again: Rook then sets it itself.'
   look: ['CephCluster spec.security.cephx.allowedCiphers']
   run:
   - {changes: 'kubectl -n {ns} edit configmap rook-config-override', if: 'if the ConfigMap has it'}
@@ -215,7 +215,7 @@ messages:
 - id: ceph-invalid-key-type
   says: 'invalid key type: {type}'
   lasts: true
-  means: '{type} is no key type of Ceph'
+  means: '{type} is not a Ceph key type'
   cure: 'Use aes or aes256k. CSI needs aes as long as a node has a kernel older than 7.0.'
   seen: 'Error EINVAL: invalid key type: aes256'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/AuthMonitor.cc
@@ -223,7 +223,7 @@ messages:
   says: 'mon caps null for {entity}'
   in: [rook-ceph-mon]
   weak: true
-  means: 'the user {entity} has no rights on the monitors, so it cannot even connect'
+  means: the user {entity} has no caps on the monitors, so it cannot even connect
   cure: 'Give it the cap mon "profile rbd" (or "allow r") with "ceph auth caps", and repeat its other caps, since that command replaces them all. For a CephClient correct spec.caps there.'
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get {entity} | grep caps'}
@@ -236,7 +236,7 @@ messages:
   - 'monclient(hunting): authenticate timed out'
   - 'RADOS timed out'
   if: ['CephCluster spec.external.enable = true']
-  means: 'the program reaches no monitor of the external Ceph cluster'
+  means: the program cannot reach any monitor of the external Ceph cluster
   cure: 'Open ports 3300 and 6789 of the external monitors for the addresses of the Kubernetes nodes and pods. If monitors were moved there, correct their addresses in the ConfigMap rook-ceph-mon-endpoints, which the import script does not overwrite.'
   look: ['ConfigMap/rook-ceph-mon-endpoints data.data']
   run:
@@ -247,8 +247,8 @@ messages:
   source: 'https://github.com/rook/rook/blob/v1.20.6/Documentation/Troubleshooting/ceph-common-issues.md'
 - id: ceph-monclient-hunting-authenticate-timed-out-after
   says: 'monclient(hunting): authenticate timed out after'
-  means: the program reaches no mon that has a quorum; in spite of the wording it is no matter of keys
-  cure: 'Bring back mons until more than half run. If they do, open ports 3300 and 6789 from this pod to them: a firewall, a NetworkPolicy or an MTU fault lies between.'
+  means: the program cannot reach any mon in quorum; despite the wording, this is not a key problem
+  cure: 'Bring back mons until more than half are running. If they are, open ports 3300 and 6789 from this pod to them: a firewall, a NetworkPolicy or an MTU fault is in the way.'
   look: ['Pods {ns} app=rook-ceph-mon']
   run:
   - {changes: 'firewall-cmd --add-service=ceph-mon && firewall-cmd --permanent --add-service=ceph-mon', on: 'each node with a mon', if: 'if firewalld closes the ports'}
@@ -256,8 +256,8 @@ messages:
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Troubleshooting/ceph-common-issues.md
 - id: ceph-monclient-keyring-not-found
   says: 'monclient: keyring not found'
-  means: the program has no keyring that it can use; the line above tells whether the file is missing or its key cannot be read
-  cure: '"unable to find a keyring": see whether the Secret that this pod mounts exists, and restart the operator to have it written again. "error parsing file": the key was cut off or mistyped when it was copied (a whole one has 40 or 60 characters), so copy it again; or it is of the type aes256k and this pod is older than Ceph 19.2.6 or 20.2.4, so give it the image of the mons.'
+  means: the program has no keyring that it can use; the line above shows whether the file is missing or its key cannot be read
+  cure: '"unable to find a keyring": see whether the Secret that this pod mounts exists, and restart the operator to have it written again. "error parsing file": the key was truncated or mistyped when it was copied (a complete one has 40 or 60 characters), so copy it again; or it is of the type aes256k and this pod is older than Ceph 19.2.6 or 20.2.4, so give it the image of the mons.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if the Secret is missing'}
   - {disrupts: 'kubectl -n {object_ns} set image {workload} ''*=<image-of-the-mons>''', if: 'if the key is of the type aes256k and this pod is no daemon of Rook'}
@@ -265,13 +265,13 @@ messages:
   source: https://github.com/ceph/ceph-csi/issues/6493
 - id: ceph-must-support-feature-cephx-auth-aes256k
   says: 'must support FEATURE_CEPHX_AUTH_AES256K'
-  means: 'keys of the new kind AES256KRB5 are wanted, and not all mons run a release yet that knows them'
-  cure: 'Finish the upgrade of all mons first. Change the kind of the keys only after all daemons and clients are upgraded, too, or they are locked out.'
+  means: keys of the new type AES256KRB5 are requested, and not all mons run a version that supports them yet
+  cure: Finish the upgrade of all mons first. Change the key type only after all daemons and clients are upgraded, too, or they are locked out.
   seen: 'Error ENOTSUP: all monitors must support FEATURE_CEPHX_AUTH_AES256K to use AES256KRB5 keys'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/AuthMonitor.cc
 - id: ceph-no-keyring-found-disabling-cephx
   says: 'no keyring found at {path} disabling cephx'
-  means: the keyring file is missing in the pod, so Ceph will refuse the program
+  means: the keyring file is missing from the pod, so Ceph will reject the program
   cure: Restart the operator, which writes the keyrings of its pods again, then delete the pod. For another pod correct the Secret or path that it mounts for {path}.
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'}
@@ -283,18 +283,18 @@ messages:
   in: [rook-ceph-operator, rook-ceph, cephcluster]
   if: ['Ceph health.checks has AUTH_INSECURE_SERVICE']
   releases: 'ceph >=19.2.6'
-  means: Rook stops the upgrade because of HEALTH_ERR; if only AUTH_INSECURE_* errors are left, that is a circle, as they clear only after it
-  cure: 'Set spec.skipUpgradeChecks: true in the CephCluster if every error in "ceph health detail" begins with AUTH_INSECURE. Wait until all daemons run the new release, set it back to false, then rotate the daemon keys. Repair any other error first.'
+  means: Rook stops the upgrade because of HEALTH_ERR; if only AUTH_INSECURE_* errors are left, that is a deadlock, as they clear only after it
+  cure: 'Set spec.skipUpgradeChecks: true in the CephCluster if every error in "ceph health detail" begins with AUTH_INSECURE. Wait until all daemons run the new version, set it back to false, then rotate the daemon keys. Fix any other error first.'
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"skipUpgradeChecks":true}}''', if: 'if every error begins with AUTH_INSECURE'}
-  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"skipUpgradeChecks":false}}''', if: 'when all daemons run the new release'}
+  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"skipUpgradeChecks":false}}''', if: 'when all daemons run the new version'}
   seen: 'failed the ceph version check: ceph status in namespace rook-ceph is not healthy, refusing to upgrade'
   source: https://github.com/rook/rook/issues/18240
 - id: ceph-osd-exists-but-secrets-do-not-match
   says: 'osd.{id} exists but secrets do not match'
   lasts: true
-  means: 'an earlier attempt to make this OSD got the id {id} with another key and broke off then'
-  cure: 'See with "ceph osd tree" that osd.{id} was never up. Then remove it with "ceph osd purge-new", which refuses OSDs that were once up, and restart the operator, which prepares the disk again.'
+  means: an earlier attempt to create this OSD got the id {id} with another key and was then interrupted
+  cure: Check with "ceph osd tree" that osd.{id} was never up. Then remove it with "ceph osd purge-new", which refuses OSDs that were once up, and restart the operator, which prepares the disk again.
   run:
   - {destroys: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd purge-new osd.{id} --yes-i-really-mean-it', if: 'if osd.{id} was never up'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'then'}
@@ -304,8 +304,8 @@ messages:
   says: 'osd init failed: (1) Operation not permitted'
   in: [rook-ceph-osd]
   lasts: true
-  means: 'the monitors refuse the key of this OSD, since its entry was deleted or the disk belongs to another cluster'
-  cure: 'Look whether "ceph auth get" knows the OSD, and whether its uuid in "ceph osd dump" is that of the disk. If the entry is missing, import the keyring from the data folder of the OSD again; the data is whole. A disk of a former cluster does not belong to this OSD.'
+  means: the monitors reject the key of this OSD, since its entry was deleted or the disk belongs to another cluster
+  cure: Check whether "ceph auth get" knows the OSD, and whether its uuid in "ceph osd dump" is that of the disk. If the entry is missing, import the keyring from the data directory of the OSD again; the data is intact. A disk of a former cluster does not belong to this OSD.
   run:
   - {changes: 'kubectl -n {ns} exec -i deploy/rook-ceph-tools -- ceph auth import -i - < <file>', if: 'if Ceph has no entry for it, with the keyring and its caps in a file'}
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'then'}
@@ -314,8 +314,8 @@ messages:
 - id: ceph-osd-mon-cmd-maybe-create-fail-access
   says: 'osd.{id} {epoch} mon_cmd_maybe_osd_create fail: {...}access denied'
   lasts: true
-  means: 'the cephx user of osd.{id} lacks the right "profile osd" on the monitors, so it may not enter itself into the CRUSH map'
-  cure: 'Give the rights back with "ceph auth caps", as the command below does, then delete the pod. The key stays the same.'
+  means: the cephx user of osd.{id} lacks the cap "profile osd" on the monitors, so it cannot add itself to the CRUSH map
+  cure: Restore the caps with "ceph auth caps", as the command below does, then delete the pod. The key stays the same.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps osd.{id} mon ''allow profile osd'' mgr ''allow profile osd'' osd ''allow *'''}
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={id}'}
@@ -324,15 +324,15 @@ messages:
 - id: ceph-permission-flags-except-rw-must-specified
   says: 'Permission flags (except ''rw'') must be specified in alphabetical order'
   lasts: true
-  means: 'the letters of the right stand in the wrong order'
+  means: the letters of the cap are in the wrong order
   cure: 'Write rwps, not rwsp: p allows layouts and quotas, s snapshots.'
   seen: 'Error EINVAL: Permission flags (except ''rw'') must be specified in alphabetical order.'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/AuthMonitor.cc
 - id: ceph-possible-clock-skew-rotating-keys-expired-way
   says: 'possible clock skew, rotating keys expired way too early'
   lasts: true
-  means: 'the clock of this daemon''s node runs ahead of that of the mons, so that each new key looks expired'
-  cure: 'Let chrony or systemd-timesyncd set the clocks of all nodes from the same servers; look also whether the hypervisor or the BIOS sets a wrong time at the start. If the clocks agree and the line goes on, delete the pod.'
+  means: the clock of this daemon's node is ahead of the mons' clocks, so that each new key looks expired
+  cure: Let chrony or systemd-timesyncd set the clocks of all nodes from the same servers; also check whether the hypervisor or the BIOS sets a wrong time at boot. If the clocks agree and the line keeps appearing, delete the pod.
   run:
   - {changes: 'timedatectl set-ntp true', on: '{node}', if: 'if no time service runs there'}
   - {disrupts: 'kubectl -n {object_ns} rollout restart {workload}', if: 'when the clocks agree'}
@@ -342,13 +342,13 @@ messages:
 - id: ceph-problem-getting-command-descriptions
   says: 'problem getting command descriptions from {daemon}'
   means: '{daemon} does not answer commands: it is down, or the key that was used may not talk to it'
-  cure: 'For an OSD bring it up first. For mon or mgr use the admin key of this cluster, as the toolbox does; a key of CSI or of an external cluster has not the rights.'
+  cure: For an OSD bring it up first. For mon or mgr use the admin key of this cluster, as the toolbox does; a key of CSI or of an external cluster lacks the caps.
   seen: 'Error ENXIO: problem getting command descriptions from osd.3'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/ceph.in
 - id: ceph-rados-i-o-error-connecting-cluster
   says: 'RADOS I/O error (error connecting to the cluster)'
-  means: the keyring file is there, but its key cannot be read, mostly because it was cut off or mistyped when it was copied
-  cure: Copy the key from "ceph auth get-key" into the Secret again, for an external cluster into ceph-secret of rook-ceph-mon, and restart the pod. A whole key has 40 or 60 characters and no line break.
+  means: the keyring file is there, but its key cannot be read, usually because it was truncated or mistyped when it was copied
+  cure: Copy the key from "ceph auth get-key" into the Secret again, for an external cluster into ceph-secret of rook-ceph-mon, and restart the pod. A complete key has 40 or 60 characters and no line break.
   run:
   - {changes: 'kubectl -n {ns} patch secret rook-ceph-mon --type merge -p ''{"stringData":{"ceph-secret":"<key>"}}''', if: 'for an external cluster, with the whole key'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'then'}
@@ -358,7 +358,7 @@ messages:
   says: 'RADOS permission denied (error connecting to the'
   if: ['CephCluster spec.external.enable = true']
   lasts: true
-  means: 'the external Ceph cluster refuses the key in the Secret rook-ceph-mon, as after a rotation of the keys at the provider'
+  means: the external Ceph cluster rejects the key in the Secret rook-ceph-mon, as after a key rotation on the provider cluster
   cure: 'Run create-external-cluster-resources.py on the external cluster again and import its output. The import script does not overwrite the Secret rook-ceph-mon, so correct ceph-secret there, too.'
   run:
   - {changes: 'kubectl -n {ns} patch secret rook-ceph-mon --type merge -p ''{"stringData":{"ceph-secret":"<key>"}}''', if: 'with the present key from the external cluster'}
@@ -367,8 +367,8 @@ messages:
   source: 'https://github.com/rook/rook/blob/v1.20.6/Documentation/Storage-Configuration/Advanced/cephx-key-rotation.md'
 - id: ceph-rados-permission-denied-error-connecting-cluster
   says: 'RADOS permission denied (error connecting to the cluster)'
-  means: the mons refuse the key; it is wrong or missing, or its type is no longer allowed
-  cure: 'Add aes to spec.security.cephx.allowedCiphers of the CephCluster if it is aes256k only, and set spec.security.cephx.daemon.keyType to aes until the operator gets through again. Otherwise restart the pod: a toolbox keeps the key from before a rotation. If that does not help, put the key from "ceph auth get-key" into its Secret.'
+  means: the mons reject the key; it is wrong or missing, or its type is no longer allowed
+  cure: 'Add aes to spec.security.cephx.allowedCiphers of the CephCluster if it is aes256k only, and set spec.security.cephx.daemon.keyType to aes until the operator can connect again. Otherwise restart the pod: a toolbox keeps the key from before a rotation. If that does not help, put the key from "ceph auth get-key" into its Secret.'
   look: ['CephCluster spec.security.cephx.allowedCiphers']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if allowedCiphers is aes256k only, to add aes'}
@@ -380,8 +380,8 @@ messages:
 - id: ceph-refusing-create-key-type
   says: 'refusing to create key with type ({type})'
   lasts: true
-  means: 'a key of the kind {type} is wanted, and auth_allowed_ciphers of the cluster does not let anybody in with that'
-  cure: 'Create the key of a kind that is allowed. If old clients still need {type}, allow it again until they are upgraded.'
+  means: a key of type {type} is requested, and auth_allowed_ciphers of the cluster does not allow that type
+  cure: Create the key with an allowed type. If old clients still need {type}, allow it again until they are upgraded.
   look: ['CephCluster spec.security.cephx.allowedCiphers']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'while old clients need {type}, to add it to spec.security.cephx.allowedCiphers'}
@@ -390,7 +390,7 @@ messages:
 - id: ceph-unable-load-initial-keyring
   says: 'unable to load initial keyring {path}'
   in: [rook-ceph-mon]
-  means: 'this mon finds no keyring with the common key of the mons at {path}'
+  means: this mon finds no keyring with the shared mon key at {path}
   cure: 'Restart the operator, which writes Secret rook-ceph-mons-keyring again, then delete the pod of the mon. If the Secret is there, SELinux or a policy keeps the pod from reading it.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'}
@@ -400,7 +400,7 @@ messages:
 - id: ceph-unable-obtain-rotating-service-keys
   says: 'unable to obtain rotating service keys'
   means: the daemon gets no valid session keys from the mons; its clock is wrong, or the mons have no quorum
-  cure: Correct the clock of this node by NTP (chrony). If it agrees with those of the mons, bring back mons until more than half run. The daemon then starts by itself.
+  cure: Correct the clock of this node with NTP (chrony). If it agrees with those of the mons, bring back mons until more than half are running. The daemon then starts automatically.
   look: ['Pods {ns} app=rook-ceph-mon']
   run:
   - {changes: 'timedatectl set-ntp true', on: '{node}', if: 'if no time service runs there'}
@@ -411,7 +411,7 @@ messages:
   says: 'verify_reply couldn''t decrypt with error'
   lasts: true
   means: 'two daemons or a client and a daemon have different keys: a clock is wrong, or an address now belongs to another cluster'
-  cure: 'Synchronize the clocks of the nodes with NTP (chrony), then delete the pod that writes this line. If the clocks agree, see whether the address in the line belongs to a daemon of another Ceph cluster.'
+  cure: Synchronize the clocks of the nodes with NTP (chrony), then delete the pod that logs this line. If the clocks agree, see whether the address in the line belongs to a daemon of another Ceph cluster.
   run:
   - {changes: 'timedatectl set-ntp true', on: '{node}', if: 'if no time service runs there'}
   - {disrupts: 'kubectl -n {object_ns} rollout restart {workload}', if: 'when the clocks agree'}
@@ -421,8 +421,8 @@ messages:
 - id: ceph-wait-auth-rotating-timed-out-maybe-i
   says: 'wait_auth_rotating timed out -- maybe I have a clock skew'
   lasts: true
-  means: 'the OSD ended itself, as ten times it got no session key from the mons that is still valid: its clock is wrong, or the mons have no quorum'
-  cure: 'Correct the clock of {node} by NTP (chrony). If it agrees with those of the mons, bring back mons until more than half run. The OSD then starts by itself.'
+  means: 'the OSD aborted after failing ten times to get a valid session key from the mons: its clock is wrong, or the mons have no quorum'
+  cure: Correct the clock of {node} with NTP (chrony). If it agrees with those of the mons, bring back mons until more than half are running. The OSD then starts automatically.
   look: ['Pods {ns} app=rook-ceph-mon']
   run:
   - {changes: 'timedatectl set-ntp true', on: '{node}', if: 'if no time service runs there'}

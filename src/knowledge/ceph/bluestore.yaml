@@ -13,8 +13,8 @@ messages:
   says: '_aio_thread got r=-121 ('
   in: [rook-ceph-osd]
   lasts: true
-  means: 'the disk of this OSD, or its controller, refused a command as faulty (a target error)'
-  cure: 'Read in the kernel log which command failed. If it was a discard, set bdev_enable_discard to false. Otherwise update the firmware of disk and controller, or replace the disk once all PGs are active+clean without it.'
+  means: the disk of this OSD, or its controller, rejected a command as invalid (a target error)
+  cure: Check the kernel log to see which command failed. If it was a discard, set bdev_enable_discard to false. Otherwise update the firmware of disk and controller, or replace the disk once all PGs are active+clean without it.
   look: ['Setting bdev_enable_discard']
   run:
   - {reads: 'dmesg -T | grep -iE "i/o error|critical|medium|nvme|ata|scsi"', on: '{node}'}
@@ -27,8 +27,8 @@ messages:
   - 'fdatasync got: (28) No space left on device'
   in: [rook-ceph-osd]
   lasts: true
-  means: 'the storage below the disk of this OSD is full: the volume is thin and promises more space than there is'
-  cure: 'Enlarge the thin pool (LVM, VDO, ZFS, the array or the hypervisor) in which the volume lies, then delete the pod. The data of the OSD is whole. Give OSDs volumes whose space is all reserved.'
+  means: 'the storage backing this OSD''s disk is full: the volume is thin-provisioned and overcommitted'
+  cure: Enlarge the thin pool (LVM, VDO, ZFS, the array or the hypervisor) that holds the volume, then delete the pod. The data of the OSD is intact. Give OSDs volumes whose space is fully reserved.
   run:
   - {reads: 'lvs -a -o lv_name,vg_name,data_percent', on: '{node}'}
   - {changes: 'lvextend -L +<size> <group>/<thin-pool>', on: '{node}', if: 'for a thin pool of LVM whose group has room'}
@@ -64,8 +64,8 @@ messages:
   says: '_aio_thread got r=-84 ('
   in: [rook-ceph-osd]
   lasts: true
-  means: 'the disk of this OSD returned data whose check code is wrong (a protection error)'
-  cure: 'Check the cable, the controller and the firmware of the disk first, as these errors mostly arise on the way. Replace the disk if they go on, once all PGs are active+clean without it.'
+  means: the disk of this OSD returned data with a bad checksum (a protection error)
+  cure: Check the cable, the controller and the firmware of the disk first, as these errors usually occur in transit. Replace the disk if they continue, once all PGs are active+clean without it.
   run:
   - {reads: 'dmesg -T | grep -iE "i/o error|medium error|nvme|ata[0-9]|blocked for"', on: '{node}'}
   - {reads: 'smartctl -a /dev/<disk>', on: '{node}', if: 'for the SMART values of the disk'}
@@ -77,7 +77,7 @@ messages:
   in: [rook-ceph-osd]
   lasts: true
   means: 'the disk, partition or volume of this OSD is smaller now than when the OSD was created'
-  cure: 'Give it back its former size or more, then delete the pod; until then let nothing write to the disk. If the size cannot come back, replace this OSD once all PGs are active+clean without it.'
+  cure: Restore it to at least its former size, then delete the pod; until then let nothing write to the disk. If the size cannot be restored, replace this OSD once all PGs are active+clean without it.
   run:
   - {reads: 'lsblk -o NAME,SIZE,SERIAL,FSTYPE', on: '{node}'}
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'when it has its former size again'}
@@ -87,7 +87,7 @@ messages:
   says: '/block.wal symlink exists but target unusable'
   lasts: true
   means: 'this OSD writes its journal (WAL) to a second disk, and that disk is missing on the node or cannot be opened'
-  cure: 'Look with "lsblk" and "lvs" on {node} for that disk, bring it back and delete the pod. Never remove the link block.wal: the last writes are on that disk. If it is dead, all OSDs that had their journal there are lost; replace them once all PGs are active+clean without them.'
+  cure: 'Look for that disk with "lsblk" and "lvs" on {node}, bring it back and delete the pod. Never remove the link block.wal: the last writes are on that disk. If it is dead, all OSDs that had their journal there are lost; replace them once all PGs are active+clean without them.'
   run:
   - {reads: 'lsblk -o NAME,SIZE,SERIAL,FSTYPE; lvs', on: '{node}'}
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'when that disk is back'}
@@ -98,29 +98,29 @@ messages:
   in: ['rook-ceph-osd']
   releases: 'ceph >=19.2.0, ceph <19.2.4'
   lasts: true
-  means: 'OSDs that were created with Ceph 19.2.0 to 19.2.3 use elastic shared blobs, on which these releases can crash, above all with erasure-coded pools'
-  cure: 'Upgrade Ceph to 19.2.4 or later. Before that create no new OSDs, or set bluestore_elastic_shared_blobs to false first. If the OSD still stops afterwards, replace it by a new one, one at a time, and only while all PGs have their other copies.'
+  means: OSDs that were created with Ceph 19.2.0 to 19.2.3 use elastic shared blobs, on which these versions can crash, especially with erasure-coded pools
+  cure: Upgrade Ceph to 19.2.4 or later. Until then do not create new OSDs, or set bluestore_elastic_shared_blobs to false first. If the OSD still stops afterwards, replace it with a new one, one at a time, and only while all PGs have their other replicas.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set osd bluestore_elastic_shared_blobs false'}
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v19.2.4"}}}''', if: 'to this release or a newer one'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v19.2.4"}}}''', if: 'to this version or a newer one'}
   seen: ' 7: (BlueStore::Blob::copy_extents_over_empty(ceph::common::CephContext*, BlueStore::Blob const&, unsigned int, unsigned int)+0x4a2) [0x5591c2]'
   source: https://github.com/stackhpc/stackhpc-kayobe-config/pull/1972
 - id: ceph-blue-store-expand-devices
   says: 'BlueStore::expand_devices'
   in: [rook-ceph-osd]
   releases: 'ceph =19.2.0'
-  means: Ceph 19.2.0 crashes when it should grow an OSD onto an enlarged disk
+  means: Ceph 19.2.0 crashes when it tries to expand an OSD onto an enlarged disk
   cure: Set spec.cephVersion.image to v19.2.1 or newer; the OSD then grows and starts.
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v19.2.4"}}}''', if: 'to a release with the fix'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v19.2.4"}}}''', if: 'to a version with the fix'}
   seen: 'BlueStore.cc: In function ''int BlueStore::expand_devices(std::ostream&)'' thread 7fb4b70d2940'
   source: https://github.com/rook/rook/pull/15251
 - id: ceph-bluestore-allocation-file-set-false-active-null
   says: 'bluestore_allocation_from_file is set to FALSE with an active NULL-FM'
   in: [rook-ceph-osd]
   lasts: true
-  means: 'bluestore_allocation_from_file was switched off, but this OSD has kept its free space in a file since Quincy'
-  cure: 'Take bluestore_allocation_from_file out of spec.cephConfig of the CephCluster, of the ConfigMap rook-config-override and of the configuration database. The OSD then starts.'
+  means: bluestore_allocation_from_file was switched off, but this OSD has tracked its free space in a file since Quincy
+  cure: Remove bluestore_allocation_from_file from spec.cephConfig of the CephCluster, the ConfigMap rook-config-override and the configuration database. The OSD then starts.
   look: ['Setting bluestore_allocation_from_file']
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephConfig":{"global":{"bluestore_allocation_from_file":null},"osd":{"bluestore_allocation_from_file":null}}}}''', if: 'if spec.cephConfig has it'}
@@ -132,8 +132,8 @@ messages:
 - id: ceph-bluestore-cache-kv-ratio-must-1-0
   says: 'bluestore_cache_kv_ratio ({ratio}){...}; must be <= 1.0'
   lasts: true
-  means: 'the shares into which the cache of BlueStore is divided add up to more than 1'
-  cure: 'Take the settings bluestore_cache_meta_ratio, bluestore_cache_kv_ratio and bluestore_cache_kv_onode_ratio out of spec.cephConfig of the CephCluster, of the ConfigMap rook-config-override and of "ceph config", or lower them until their sum is 1 at most. Then delete the pod.'
+  means: the BlueStore cache ratios add up to more than 1
+  cure: Remove the settings bluestore_cache_meta_ratio, bluestore_cache_kv_ratio and bluestore_cache_kv_onode_ratio from spec.cephConfig of the CephCluster, the ConfigMap rook-config-override and "ceph config", or lower them until their sum is 1 at most. Then delete the pod.
   look: ['Setting bluestore_cache_kv_ratio', 'Setting bluestore_cache_meta_ratio']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if spec.cephConfig has them'}
@@ -147,8 +147,8 @@ messages:
 - id: ceph-bluestore-cache-ratio-must-range-0-1
   says: 'bluestore_cache_{kind}_ratio ({ratio}) must be in range [0,1.0]'
   lasts: true
-  means: 'bluestore_cache_{kind}_ratio is set to {ratio}, but it is a share and must lie between 0 and 1'
-  cure: 'Take bluestore_cache_{kind}_ratio out of spec.cephConfig of the CephCluster, of the ConfigMap rook-config-override or of "ceph config", wherever it stands; BlueStore divides its cache well by itself. Then delete the pod.'
+  means: bluestore_cache_{kind}_ratio is set to {ratio}, but it is a ratio and must be between 0 and 1
+  cure: Remove bluestore_cache_{kind}_ratio from spec.cephConfig of the CephCluster, the ConfigMap rook-config-override or "ceph config", wherever it is set; BlueStore divides its cache well on its own. Then delete the pod.
   look: ['Setting bluestore_cache_{kind}_ratio']
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephConfig":{"global":{"bluestore_cache_{kind}_ratio":null},"osd":{"bluestore_cache_{kind}_ratio":null}}}}''', if: 'if spec.cephConfig has it'}
@@ -163,7 +163,7 @@ messages:
   in: ['rook-ceph-osd']
   lasts: true
   means: 'the second disk of this OSD, {device}, does not carry the label that the OSD wrote there: it belongs to another OSD, or was overwritten'
-  cure: 'Compare the disks with "ceph-bluestore-tool show-label --dev" on {node}; osd_uuid tells to which OSD each belongs. Let the link point to the right one and delete the pod. If the label is overwritten, replace the OSD once all PGs are active+clean without it.'
+  cure: Compare the disks with "ceph-bluestore-tool show-label --dev" on {node}; osd_uuid shows which OSD each belongs to. Point the link to the right one and delete the pod. If the label is overwritten, replace the OSD once all PGs are active+clean without it.
   run:
   - {reads: 'lsblk -o NAME,SIZE,SERIAL,FSTYPE', on: '{node}'}
   - {reads: 'ceph-bluestore-tool show-label --dev /dev/<disk>', on: '{node}', if: 'where the tool is installed, for each disk'}
@@ -173,8 +173,8 @@ messages:
 - id: ceph-correct-but-osd-uuid-need
   says: 'correct, but osd_uuid={found} need={wanted}'
   in: [rook-ceph-osd]
-  means: 'the disk under this OSD belongs to the OSD with the uuid {found}, not to {wanted}: device names have changed places, or the disk was used anew'
-  cure: 'Compare the uuids in the line with "ceph osd dump". Then delete the pod, so that its init container looks for the right disk. Both disks are whole: wipe nothing.'
+  means: 'the disk under this OSD belongs to the OSD with the uuid {found}, not to {wanted}: device names have been swapped, or the disk was reused'
+  cure: 'Compare the uuids in the line with "ceph osd dump". Then delete the pod, so that its init container looks for the right disk. Both disks are intact: do not wipe anything.'
   run:
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}'}
   seen: 'bluestore(/var/lib/ceph/osd/ceph-0/block) _read_multi_bdev_label label at 0x0 correct, but osd_uuid=21111111-2222-3333-4444-555555555555 need=31111111-2222-3333-4444-555555555555'
@@ -183,7 +183,7 @@ messages:
   says: 'on-disk fsid {old} != provided {new}'
   lasts: true
   means: 'the directory or disk for the new OSD already carries the OSD {old}'
-  cure: 'See with "ceph osd dump" whether {old} is an OSD of this cluster. If it is, its disk must not be used again. Only if nobody needs it, clean the disk as Rook tells, and restart the operator.'
+  cure: Check with "ceph osd dump" whether {old} is an OSD of this cluster. If it is, its disk must not be used again. Only if nobody needs it, clean the disk as Rook documents, and restart the operator.
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the disk is cleaned'}
   seen: 'bluestore(/var/lib/ceph/osd/ceph-2/) mkfs on-disk fsid 447c4553-d301-457a-b48d-69c1a6afe74a != provided 8c3272ec-5983-4709-bcc7-69b83fa1bbc0'
@@ -192,8 +192,8 @@ messages:
   says: 'does not match our fsid'
   in: [rook-ceph-osd]
   lasts: true
-  means: 'the disk under this OSD belongs to another OSD, as device names have changed places or the disk was used anew'
-  cure: 'Compare the uuids in the line with "ceph osd dump". Restart the operator, which writes the present path into the Deployment. Both disks are whole: wipe nothing.'
+  means: the disk under this OSD belongs to another OSD, as device names have been swapped or the disk was reused
+  cure: 'Compare the uuids in the line with "ceph osd dump". Restart the operator, which writes the current path into the Deployment. Both disks are intact: do not wipe anything.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'}
   seen: 'bluestore(/var/lib/ceph/osd/ceph-3/block) _check_or_set_bdev_label bdev /var/lib/ceph/osd/ceph-3/block fsid 1ea4333d-f1c4-4e2f-8c25-7461efaaa4b0 does not match our fsid 77ab01cd-5d1c-4e2f-8c25-2b3a746148ee'
@@ -201,8 +201,8 @@ messages:
 - id: ceph-enospc-bluestore-misconfigured-cluster
   says: 'ENOSPC from bluestore, misconfigured cluster'
   in: [rook-ceph-osd]
-  means: the OSD's disk is full to the last byte, past all limits that should have stopped the writes
-  cure: Enlarge the disk or its PVC, which lets the OSD start again. Otherwise add OSDs and leave this one stopped until all PGs are active+clean without it. Set the full ratios back to their defaults, if somebody raised them.
+  means: the OSD's disk is completely full, past all limits that should have stopped the writes
+  cure: Enlarge the disk or its PVC, which lets the OSD start again. Otherwise add OSDs and leave this one stopped until all PGs are active+clean without it. Set the full ratios back to their defaults, if someone raised them.
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for an OSD on a PVC, to raise the storage request of its device set'}
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'when the disk or PVC has grown'}
@@ -213,15 +213,15 @@ messages:
   in: [rook-ceph-osd]
   lasts: true
   means: 'this OSD is of the type {type}, but the image starts it as BlueStore'
-  cure: 'Look what spec.storage.store.type of the CephCluster says, and whether the image supports the type {type}. Filestore OSDs need an image of Ceph 17 or older until they are replaced, one after the other, by BlueStore OSDs.'
+  cure: Check spec.storage.store.type of the CephCluster, and whether the image supports the type {type}. Filestore OSDs need an image of Ceph 17 or older until they are replaced, one at a time, by BlueStore OSDs.
   look: ['CephCluster spec.storage.store.type', 'CephCluster spec.cephVersion.image']
   seen: 'bluestore(/var/lib/ceph/osd/ceph-3) _mount expected bluestore, but type is filestore'
   source: https://github.com/ceph/ceph/blob/v20.2.0/src/os/bluestore/BlueStore.cc
 - id: ceph-failed-allocate-0x-allocated
   says: 'failed to allocate 0x{wanted} allocated'
   in: [rook-ceph-osd]
-  means: 'BlueStore finds no more room for new data: the disk of the OSD is full, or what is free lies in pieces that are too small'
-  cure: 'Look at "available" in the line. If it is small, add OSDs or delete data that nobody needs, and never let OSDs pass 95 percent. If there is much room, replace this OSD by a new one as soon as all PGs are clean, since its space is fragmented.'
+  means: 'BlueStore finds no more room for new data: the disk of the OSD is full, or its free space is too fragmented'
+  cure: Look at "available" in the line. If it is small, add OSDs or delete data that nobody needs, and never let OSDs pass 95 percent. If there is plenty of space, replace this OSD with a new one as soon as all PGs are clean, since its space is fragmented.
   seen: 'bluestore(/var/lib/ceph/osd/ceph-4) _do_alloc_write failed to allocate 0x10000 allocated 0x 0 min_alloc_size 0x1000 available 0x 7000'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/os/bluestore/BlueStore.cc
 - id: ceph-filestore-deprecated-no-longer-supported
@@ -229,7 +229,7 @@ messages:
   releases: 'ceph >=18.0.0'
   lasts: true
   means: 'this OSD is a Filestore OSD, or osd_objectstore is set to filestore, and Ceph 18 can only run BlueStore'
-  cure: 'Take osd_objectstore out of spec.cephConfig and of the ConfigMap rook-config-override, if it stands there. If the OSD itself is Filestore, set spec.cephVersion.image back to Ceph 17, replace all Filestore OSDs one after the other, and upgrade then.'
+  cure: Remove osd_objectstore from spec.cephConfig and the ConfigMap rook-config-override, if it is set there. If the OSD itself is Filestore, set spec.cephVersion.image back to Ceph 17, replace all Filestore OSDs one at a time, and then upgrade.
   look: ['Setting osd_objectstore']
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephConfig":{"global":{"osd_objectstore":null},"osd":{"osd_objectstore":null}}}}''', if: 'if spec.cephConfig has it'}
@@ -252,8 +252,8 @@ messages:
   says: 'fsck found {count} errors'
   in: [rook-ceph-osd]
   lasts: true
-  means: 'bluestore_fsck_on_mount is set, and the check before the start found {count} errors on this OSD, so it does not start'
-  cure: 'Take bluestore_fsck_on_mount and bluestore_fsck_on_mount_deep out of spec.cephConfig, of the ConfigMap rook-config-override and of "ceph config"; the OSD then starts again. Wait until all PGs are active+clean, and replace this OSD then, as its data is partly damaged.'
+  means: bluestore_fsck_on_mount is set, and the check at startup found {count} errors on this OSD, so it does not start
+  cure: Remove bluestore_fsck_on_mount and bluestore_fsck_on_mount_deep from spec.cephConfig, the ConfigMap rook-config-override and "ceph config"; the OSD then starts again. Wait until all PGs are active+clean, then replace this OSD, as its data is partly damaged.
   look: ['Setting bluestore_fsck_on_mount']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if spec.cephConfig has them'}
@@ -268,8 +268,8 @@ messages:
   if: ['Setting bdev_enable_discard = true']
   releases: 'ceph <19.2.3'
   restart_cures: true
-  means: 'bdev_enable_discard is on, and the thread that returns freed blocks to the disk has a fault in this release'
-  cure: 'The OSD starts again by itself. Upgrade Ceph to 19.2.3 or later, or take bdev_enable_discard out of spec.cephConfig of the CephCluster and restart the OSDs.'
+  means: bdev_enable_discard is on, and the thread that returns freed blocks to the disk has a bug in this version
+  cure: The OSD starts again automatically. Upgrade Ceph to 19.2.3 or later, or remove bdev_enable_discard from spec.cephConfig of the CephCluster and restart the OSDs.
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephConfig":{"global":{"bdev_enable_discard":null},"osd":{"bdev_enable_discard":null}}}}''', if: 'until the upgrade, if spec.cephConfig has it'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config rm <section> bdev_enable_discard', if: 'and with the section in which it is set, as Rook leaves it in Ceph'}
@@ -279,18 +279,18 @@ messages:
 - id: ceph-less-not-aligned-block-size-0x
   says: 'is less or not aligned with block_size: 0x{size}'
   lasts: true
-  means: 'the disk works in blocks of 0x{size} bytes, and the OSD was to divide it into smaller pieces'
-  cure: 'Set bluestore_min_alloc_size in spec.cephConfig to the size of its blocks or a multiple of it, for this OSD only, and let it be created anew. Many disks can also be formatted to blocks of 4096 bytes with the tool of their maker.'
+  means: the disk uses blocks of 0x{size} bytes, and the OSD was set to allocate in smaller units
+  cure: Set bluestore_min_alloc_size in spec.cephConfig to its block size or a multiple of it, for this OSD only, and have it recreated. Many disks can also be formatted to blocks of 4096 bytes with the vendor's tool.
   run:
-  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephConfig":{"osd.<id>":{"bluestore_min_alloc_size":"<bytes>"}}}}''', if: 'with the size of its blocks, only while this OSD is made'}
+  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephConfig":{"osd.<id>":{"bluestore_min_alloc_size":"<bytes>"}}}}''', if: 'with its block size, only while this OSD is created'}
   - {reads: 'lsblk -o NAME,SIZE,PHY-SEC,LOG-SEC', on: '{node}'}
   seen: 'bluestore(/var/lib/ceph/osd/ceph-2/) mkfs min_alloc_size 0x1000 is less or not aligned with block_size: 0x4000'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/os/bluestore/BlueStore.cc
 - id: ceph-min-alloc-size-0x-not-power-2
   says: 'min_alloc_size 0x{size} is not power of 2 aligned'
   lasts: true
-  means: 'bluestore_min_alloc_size is set to 0x{size} bytes, which is no power of 2'
-  cure: 'Take bluestore_min_alloc_size, bluestore_min_alloc_size_hdd and bluestore_min_alloc_size_ssd out of spec.cephConfig and of the ConfigMap rook-config-override; 4096 is the default and right for nearly all disks. Then restart the operator, which prepares the disk again.'
+  means: bluestore_min_alloc_size is set to 0x{size} bytes, which is not a power of 2
+  cure: Remove bluestore_min_alloc_size, bluestore_min_alloc_size_hdd and bluestore_min_alloc_size_ssd from spec.cephConfig and the ConfigMap rook-config-override; 4096 is the default and right for nearly all disks. Then restart the operator, which prepares the disk again.
   look: ['Setting bluestore_min_alloc_size']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if spec.cephConfig has them'}
@@ -303,11 +303,11 @@ messages:
   says: 'missing column families: {...}'
   in: [rook-ceph-osd]
   lasts: true
-  means: 'the database of this OSD was being divided anew with ceph-bluestore-tool, and that was interrupted'
-  cure: 'No data is lost. Stop the OSD with `kubectl rook-ceph maintenance start`, and run "ceph-bluestore-tool reshard" for the OSD again, with the same --sharding, until it ends. The OSD starts only after that.'
+  means: the database of this OSD was being resharded with ceph-bluestore-tool, and that was interrupted
+  cure: No data is lost. Stop the OSD with `kubectl rook-ceph maintenance start`, and run "ceph-bluestore-tool reshard" for the OSD again, with the same --sharding, until it finishes. The OSD starts only after that.
   run:
   - {disrupts: 'kubectl rook-ceph -n {ns} maintenance start rook-ceph-osd-{osd}', if: 'with the plugin rook-ceph, before the reshard'}
-  - {disrupts: 'kubectl rook-ceph -n {ns} maintenance stop rook-ceph-osd-{osd}', if: 'when it has ended'}
+  - {disrupts: 'kubectl rook-ceph -n {ns} maintenance stop rook-ceph-osd-{osd}', if: 'when it has finished'}
   seen: 'rocksdb: do_open missing column families: [resharding_lock]'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/man/8/ceph-bluestore-tool.rst
 - id: ceph-ncb-failed-recovery
@@ -315,7 +315,7 @@ messages:
   in: [rook-ceph-osd]
   lasts: true
   means: 'the OSD was not stopped cleanly, and it cannot read its objects to find out which space is free'
-  cure: 'Look for read errors of its disk in the kernel log of {node}, and mend cables or the controller first. If the disk is faulty and all PGs are active without it, replace the OSD. If PGs need this OSD, leave the disk as it is and ask for help.'
+  cure: Look for read errors of its disk in the kernel log of {node}, and fix cables or the controller first. If the disk is faulty and all PGs are active without it, replace the OSD. If PGs need this OSD, leave the disk as it is and ask for help.
   run:
   - {reads: 'dmesg -T | grep -iE "i/o error|medium error|nvme|ata[0-9]|blocked for"', on: '{node}'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy osd.{osd}', if: 'before the disk is replaced'}
@@ -325,8 +325,8 @@ messages:
   says: 'NCB::restore_allocator() failed! Run Full Recovery from ONodes'
   in: [rook-ceph-osd]
   weak: true
-  means: 'this OSD was killed before it could note its free space, and now reads all its metadata, which takes minutes; it is not stuck'
-  cure: 'Wait, and do not delete the pod, since it would begin again. If the startup probe kills it, raise failureThreshold under spec.healthCheck.startupProbe.osd of the CephCluster.'
+  means: this OSD was killed before it could save its allocation map, and now reads all its metadata, which takes minutes; it is not stuck
+  cure: Wait, and do not delete the pod, since it would start over. If the startup probe kills it, raise failureThreshold under spec.healthCheck.startupProbe.osd of the CephCluster.
   look: ['CephCluster spec.healthCheck.startupProbe.osd']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if the startup probe kills it, to raise probe.failureThreshold there (all OSDs restart)'}
@@ -337,7 +337,7 @@ messages:
   in: [rook-ceph-osd]
   lasts: true
   means: 'the first blocks of this OSD''s disk were cleared or overwritten, so its label is gone'
-  cure: 'If nobody cleared the disk on purpose, change nothing on it: since Ceph 19 newly made OSDs keep further copies of the label, which "ceph-bluestore-tool repair" can write back while the OSD is stopped. If it was cleared, wait until all PGs are active+clean without this OSD, then delete its Deployment, run "ceph osd purge" with its number, and restart the operator, which makes a new one.'
+  cure: 'If nobody cleared the disk on purpose, change nothing on it: since Ceph 19 newly created OSDs keep additional copies of the label, which "ceph-bluestore-tool repair" can write back while the OSD is stopped. If it was cleared, wait until all PGs are active+clean without this OSD, then delete its Deployment, run "ceph osd purge" with its ID, and restart the operator, which creates a new one.'
   run:
   - {disrupts: 'kubectl rook-ceph -n {ns} maintenance start rook-ceph-osd-{osd}', if: 'if nobody cleared the disk, to stop the OSD for the repair (plugin rook-ceph)'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy osd.{osd}', if: 'if it was cleared, before it is replaced'}
@@ -359,8 +359,8 @@ messages:
   in: [rook-ceph-osd-0, rook-ceph-osd-1, rook-ceph-osd-2, rook-ceph-osd-3, rook-ceph-osd-4, rook-ceph-osd-5, rook-ceph-osd-6, rook-ceph-osd-7, rook-ceph-osd-8, rook-ceph-osd-9]
   overrides: [ceph-no-valid-bdev-label-found]
   lasts: true
-  means: 'the disk of this OSD carries no BlueStore label any more at any of its places: it was wiped, or another disk has got its name'
-  cure: 'Compare serial number and size of the disk with those in "ceph osd metadata". If another disk has taken the name, delete the pod: its init container looks for the right one. If the disk was wiped, replace the OSD once all PGs are active+clean without it.'
+  means: 'the disk of this OSD carries no BlueStore label any more in any of its locations: it was wiped, or another disk has taken its name'
+  cure: 'Compare the serial number and size of the disk with those in "ceph osd metadata". If another disk has taken the name, delete the pod: its init container looks for the right one. If the disk was wiped, replace the OSD once all PGs are active+clean without it.'
   run:
   - {reads: 'lsblk -o NAME,SIZE,SERIAL,FSTYPE', on: '{node}'}
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'if another disk has taken the name'}
@@ -371,7 +371,7 @@ messages:
   says: 'non-aio not supported'
   lasts: true
   means: 'bdev_aio is set to false, and an OSD cannot work without asynchronous I/O'
-  cure: 'Take bdev_aio out of spec.cephConfig of the CephCluster, of the ConfigMap rook-config-override and of "ceph config", then delete the pod. If it was set because of io_setup errors, raise fs.aio-max-nr on the node instead.'
+  cure: Remove bdev_aio from spec.cephConfig of the CephCluster, the ConfigMap rook-config-override and "ceph config", then delete the pod. If it was set because of io_setup errors, raise fs.aio-max-nr on the node instead.
   look: ['Setting bdev_aio']
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephConfig":{"global":{"bdev_aio":null},"osd":{"bdev_aio":null}}}}''', if: 'if spec.cephConfig has it'}
@@ -385,8 +385,8 @@ messages:
 - id: ceph-open-got-16-device-resource-busy
   says: 'open open got: (16) Device or resource busy'
   in: [rook-ceph-osd]
-  means: another process still holds the disk of this OSD, mostly its former pod or a second OSD pod
-  cure: 'Wait until the former pod of this OSD has ended; on a node that hangs, reboot it. If two pods claim the same disk, scale the Deployment that does not belong there to 0. Multipath or a mount on the host can hold a disk too (lsblk).'
+  means: another process still holds the disk of this OSD, usually its former pod or a second OSD pod
+  cure: Wait until the former pod of this OSD has terminated; on a node that hangs, reboot it. If two pods use the same disk, scale the Deployment that does not belong there to 0. Multipath or a mount on the host can hold a disk too (lsblk).
   look: ['Pods {ns} app=rook-ceph-osd']
   run:
   - {disrupts: 'kubectl -n {ns} scale deployment <other> --replicas=0', if: 'if a second Deployment claims the disk'}
@@ -397,8 +397,8 @@ messages:
   says: 'open open got: (2) No such file or directory'
   in: [rook-ceph-osd]
   lasts: true
-  means: 'the disk of this OSD is not on its node any more, or has got another name'
-  cure: 'See with lsblk whether the disk is there. If it is, restart the operator, which writes its present path into the Deployment. If it is gone, repair its cable, slot or path, or replace it once all PGs are active+clean without it.'
+  means: the disk of this OSD is not on its node any more, or has been renamed
+  cure: Check with lsblk whether the disk is there. If it is, restart the operator, which writes its current path into the Deployment. If it is gone, repair its cable, slot or path, or replace it once all PGs are active+clean without it.
   run:
   - {reads: 'lsblk -o NAME,SIZE,SERIAL,FSTYPE', on: '{node}'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if the disk is there'}
@@ -408,7 +408,7 @@ messages:
   says: 'open open got: (22) Invalid argument'
   in: [rook-ceph-osd]
   lasts: true
-  means: 'the device of this OSD does not allow direct access, as a file on ZFS, tmpfs or some network storage does not'
+  means: the device of this OSD does not allow direct I/O, like a file on ZFS, tmpfs or some network storage
   cure: 'Give the OSD a real disk, a partition or a logical volume. A device set on PVCs needs a storage class with volumeMode Block.'
   run:
   - {reads: 'lsblk', on: '{node}'}
@@ -419,7 +419,7 @@ messages:
   - 'open open got: (24) Too many open files'
   - 'osd init failed: (24) Too many open files'
   lasts: true
-  means: 'the container runtime of this node lets a process open too few files for an OSD'
+  means: the container runtime of this node has an open file limit that is too low for an OSD
   cure: 'Raise LimitNOFILE of containerd or CRI-O on {node} (1048576 is a usual value), restart the runtime, and delete the pod. The data is not touched.'
   run:
   - {reads: 'systemctl show containerd crio -p LimitNOFILE', on: '{node}'}
@@ -436,7 +436,7 @@ messages:
   says: 'open open got: (5) Input/output error'
   in: [rook-ceph-osd]
   lasts: true
-  means: 'the disk of this OSD cannot even be opened: it fails, or the cable or controller before it does'
+  means: 'the disk of this OSD cannot even be opened: it is failing, or its cable or controller is'
   cure: 'Look at the kernel log and the SMART data of the disk on {node}. Try another slot or cable before you replace it. Remove the OSD only when "ceph osd safe-to-destroy" agrees.'
   run:
   - {reads: 'dmesg -T | grep -iE "i/o error|medium error|nvme|ata[0-9]|blocked for"', on: '{node}'}
@@ -448,8 +448,8 @@ messages:
   says: 'open open got: (6) No such device or address'
   in: [rook-ceph-osd]
   lasts: true
-  means: 'the disk of this OSD has fallen off its node while its name is still there'
-  cure: 'Look at the kernel log of {node}. Rescan or reseat the disk, or drain and reboot the node; the data is whole if the disk comes back. Replace it if it does not.'
+  means: the disk of this OSD has dropped off its node while its device name is still there
+  cure: Look at the kernel log of {node}. Rescan or reseat the disk, or drain and reboot the node; the data is intact if the disk comes back. Replace it if it does not.
   run:
   - {reads: 'dmesg -T | grep -iE "nvme|ata|i/o error|offline"', on: '{node}'}
   - {disrupts: 'kubectl drain {node} --ignore-daemonsets --delete-emptydir-data', if: 'if the disk does not come back by itself, before the reboot'}
@@ -458,8 +458,8 @@ messages:
 - id: ceph-open-stat-got-1-operation-not-permitted
   says: 'open stat got: (1) Operation not permitted'
   in: [rook-ceph-osd]
-  means: 'the link named block of this OSD leads to a device that is not there: the disk is gone or has got another name'
-  cure: 'See with lsblk whether the disk is there. If it is, delete the pod, so that its init container looks for the disk again. If it is gone, repair its cable, slot or path, or replace the OSD once all PGs are active+clean without it.'
+  means: 'the link named block of this OSD points to a device that is not there: the disk is gone or has been renamed'
+  cure: Check with lsblk whether the disk is there. If it is, delete the pod, so that its init container looks for the disk again. If it is gone, repair its cable, slot or path, or replace the OSD once all PGs are active+clean without it.
   run:
   - {reads: 'lsblk -o NAME,SIZE,SERIAL,FSTYPE', on: '{node}'}
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'if the disk is there'}
@@ -470,8 +470,8 @@ messages:
   in: [rook-ceph-osd]
   weak: true
   lasts: true
-  means: 'the disk of this OSD has lost its BlueStore label: something wiped its start, or another disk has got its name'
-  cure: 'Compare serial number and size of the disk with those in "ceph osd metadata". If another disk has taken the name, delete the pod: its init container looks for the right one. If the disk was wiped, replace the OSD once all PGs are active+clean without it.'
+  means: 'the disk of this OSD has lost its BlueStore label: something wiped its start, or another disk has taken its name'
+  cure: 'Compare the serial number and size of the disk with those in "ceph osd metadata". If another disk has taken the name, delete the pod: its init container looks for the right one. If the disk was wiped, replace the OSD once all PGs are active+clean without it.'
   run:
   - {reads: 'lsblk -o NAME,SIZE,SERIAL,FSTYPE', on: '{node}'}
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'if another disk has taken the name'}
@@ -482,7 +482,7 @@ messages:
   says: 'osd_max_object_size {size} > bluestore max {most}'
   lasts: true
   means: 'osd_max_object_size is set to {size}, and BlueStore cannot store objects above {most} bytes'
-  cure: 'Take osd_max_object_size out of spec.cephConfig of the CephCluster, of the ConfigMap rook-config-override and of "ceph config". Its default of 128 MiB is enough for RBD, CephFS and object stores, which all cut their data into small objects.'
+  cure: Remove osd_max_object_size from spec.cephConfig of the CephCluster, the ConfigMap rook-config-override and "ceph config". Its default of 128 MiB is enough for RBD, CephFS and object stores, which all split their data into small objects.
   look: ['Setting osd_max_object_size']
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephConfig":{"global":{"osd_max_object_size":null},"osd":{"osd_max_object_size":null}}}}''', if: 'if spec.cephConfig has it'}
@@ -496,7 +496,7 @@ messages:
   in: [rook-ceph-osd]
   releases: 'ceph <19.0.0'
   lasts: true
-  means: 'the label in the first block of the disk is damaged, so that the OSD no longer knows its own disk'
+  means: the label in the first block of the disk is damaged, so that the OSD no longer recognizes its own disk
   cure: 'Look in the kernel log for errors of this disk, and for what else writes to its start (a partition tool, a boot loader, another cluster). Leave the disk as it is while PGs are inactive. Replace the OSD once all PGs are active+clean without it.'
   run:
   - {reads: 'dmesg -T | grep -iE "i/o error|medium error|nvme|ata[0-9]|blocked for"', on: '{node}'}
@@ -507,7 +507,7 @@ messages:
   says: '_read_bdev_label failed to open {path} (13) Permission denied'
   in: [rook-ceph-osd]
   means: the device belongs to root again, as the host changed its owner after the pod had started
-  cure: Delete the OSD pod; its first containers give the device to the ceph user again. If it comes back, look for a udev rule on the node that resets the owner.
+  cure: Delete the OSD pod; its init containers give the device to the ceph user again. If it comes back, look for a udev rule on the node that resets the owner.
   run:
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}'}
   seen: 'bluestore(/var/lib/ceph/osd/ceph-3/block) _read_bdev_label failed to open /var/lib/ceph/osd/ceph-3/block: (13) Permission denied'
@@ -517,7 +517,7 @@ messages:
   in: ['rook-ceph-osd']
   weak: true
   means: 'the disk of this OSD took more than {seconds} seconds to answer a single read'
-  cure: 'Check SMART values and the kernel log of {node} for this disk. Replace it if such lines come again and again; a single one under load is harmless.'
+  cure: Check SMART values and the kernel log of {node} for this disk. Replace it if such lines keep appearing; a single one under load is harmless.
   run:
   - {reads: 'dmesg -T | grep -iE "i/o error|medium error|nvme|ata[0-9]|blocked for"', on: '{node}'}
   - {reads: 'smartctl -a /dev/<disk>', on: '{node}', if: 'for the SMART values of the disk'}
@@ -527,8 +527,8 @@ messages:
   says: 'unexpected aio return value: does not match length'
   in: [rook-ceph-osd]
   lasts: true
-  means: 'the disk took only a part of what the OSD wrote, as it does when it has become smaller than it was, or when it is failing'
-  cure: 'Compare the size of the disk (or of its logical volume or virtual disk) with what it was, and give it its former size back. Then read the kernel log of {node} for errors of the disk.'
+  means: the disk accepted only part of what the OSD wrote, as it does when it has become smaller than it was, or when it is failing
+  cure: Compare the size of the disk (or of its logical volume or virtual disk) with what it was, and restore its former size. Then read the kernel log of {node} for errors of the disk.
   run:
   - {reads: 'lsblk -b -o NAME,SIZE,SERIAL', on: '{node}'}
   - {reads: 'dmesg -T | grep -iE "i/o error|medium error|nvme|ata[0-9]|blocked for"', on: '{node}'}
@@ -537,7 +537,7 @@ messages:
 - id: ceph-unexpected-error-may-suggest
   says: Unexpected IO error. This may suggest
   lasts: true
-  means: the disk of this OSD returned a read or write error, so the OSD stopped itself
+  means: the disk of this OSD returned a read or write error, so the OSD aborted
   cure: 'Look at the kernel log and the SMART data of the disk on {node}. A loose cable, a lost path or a full thin volume can be repaired; then restart the OSD. Replace a failing disk: let the PGs recover first, and remove the OSD only when `ceph osd safe-to-destroy` agrees.'
   run:
   - {reads: 'dmesg -T | grep -iE "i/o error|medium error|nvme|ata[0-9]|blocked for"', on: '{node}'}

@@ -4,14 +4,14 @@ messages:
   in: [rook-ceph-osd-prepare]
   releases: 'ceph >=20.2.0, rook <1.21'
   weak: true
-  means: ceph-volume of Ceph 20.2 may list no OSD although it has just prepared some, so their pods are never made
-  cure: Compare the OSDs of `ceph osd tree` with the OSD pods. If some have no pod, upgrade to Rook v1.21, which asks each disk by itself, then restart the operator. Do not wipe these disks. If none are missing, the line is normal.
+  means: ceph-volume of Ceph 20.2 may list no OSD although it has just prepared some, so their pods are never created
+  cure: Compare the OSDs of `ceph osd tree` with the OSD pods. If some have no pod, upgrade to Rook v1.21, which queries each disk individually, then restart the operator. Do not wipe these disks. If none are missing, the line is normal.
   seen: 'I | cephosd: 0 ceph-volume raw osd devices configured on this node'
   source: https://github.com/rook/rook/issues/17905
 - id: ceph-blkid-could-not-detect-partuuid-device
   says: 'blkid could not detect a PARTUUID for device: {device}'
   lasts: true
-  means: 'the metadata device {device} is a partition without a uuid, or no partition at all, and ceph-volume could not find it again'
+  means: the metadata device {device} is a partition without a uuid, or not a partition at all, and ceph-volume could not find it again
   cure: 'Give the metadata disk a GPT partition table, whose partitions all have a uuid, or use a whole disk or a logical volume as metadataDevice. A new table destroys what is on the disk: make sure first that no OSD uses it.'
   run:
   - {reads: 'blkid {device}', on: '{node}'}
@@ -21,8 +21,8 @@ messages:
 - id: ceph-device-filesystem
   says: 'Device {device} has a filesystem.'
   lasts: true
-  means: 'ceph-volume refuses {device}, as there is a filesystem on it'
-  cure: 'Look what the filesystem holds (lsblk -f, or mount it read-only). Only if nobody needs it, remove its signature with "wipefs -a" and restart the operator; otherwise take {device} out of spec.storage.'
+  means: ceph-volume rejects {device}, as there is a filesystem on it
+  cure: Check what the filesystem holds (lsblk -f, or mount it read-only). Only if nobody needs it, remove its signature with "wipefs -a" and restart the operator; otherwise remove {device} from spec.storage.
   run:
   - {reads: 'lsblk -f {device}', on: '{node}'}
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if the filesystem is needed, to take the disk out of spec.storage'}
@@ -33,8 +33,8 @@ messages:
   says: 'does not have all BlueStore data needed to be a valid OSD'
   in: [rook-ceph-osd]
   lasts: true
-  means: 'the making of an OSD on this disk broke off earlier, so that it has a label but no OSD'
-  cure: 'Read in the line which disk it is. Device names can change at a reboot, so compare its serial number with device_ids in "ceph osd metadata", and the osd_uuid of its label ("ceph-bluestore-tool show-label") with "ceph osd dump". Only if neither matches an OSD, and no other Ceph cluster uses the disk, wipe it and restart the operator, which prepares it again. Wipe nothing if Ceph has forgotten OSDs that once ran: the monitors have then lost their store.'
+  means: OSD creation on this disk was interrupted earlier, so it has a label but no OSD
+  cure: 'The line shows which disk it is. Device names can change at a reboot, so compare its serial number with device_ids in "ceph osd metadata", and the osd_uuid of its label ("ceph-bluestore-tool show-label") with "ceph osd dump". Only if neither matches an OSD, and no other Ceph cluster uses the disk, wipe it and restart the operator, which prepares it again. Do not wipe anything if Ceph has forgotten OSDs that once ran: the monitors have then lost their store.'
   run:
   - {reads: 'lsblk -o NAME,SIZE,SERIAL,FSTYPE', on: '{node}'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the disk is empty'}
@@ -43,15 +43,15 @@ messages:
 - id: ceph-key-error-whoami
   says: 'KeyError: ''whoami'''
   means: a disk carries the label of an OSD that was never finished, so ceph-volume fails on it
-  cure: Find out which disk it is in the log above, and whether an OSD with its uuid exists in `ceph osd dump`. Only a disk whose OSD never existed may be cleaned by the steps of Rook's teardown guide; then restart the operator.
+  cure: Find out which disk it is in the log above, and whether an OSD with its uuid exists in `ceph osd dump`. Only a disk whose OSD never existed may be cleaned following Rook's teardown guide; then restart the operator.
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the leftover is cleaned'}
   seen: '    whoami = oj[dev][''whoami''] KeyError: ''whoami'''
   source: https://github.com/rook/rook/issues/6148
 - id: ceph-lsblk-not-block-device
   says: 'lsblk: {device}: not a block device'
-  means: ceph-volume stops at {device}, which is no disk but an empty CD drive or a stale entry below /dev, so no OSD can be prepared
-  cure: Remove the device from the machine; in a VM delete the CD drive. If it is a plain file below /dev of the node, left over from a disk that is gone, delete this file. Then restart the operator, so that the prepare job runs again.
+  means: ceph-volume stops at {device}, which is not a disk but an empty CD drive or a stale entry under /dev, so no OSD can be prepared
+  cure: Remove the device from the machine; in a VM delete the CD drive. If it is a plain file under /dev on the node, left over from a disk that is gone, delete this file. Then restart the operator, so that the prepare job runs again.
   run:
   - {reads: 'ls -l {device}', on: '{node}'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when it is gone'}
@@ -63,14 +63,14 @@ messages:
   means: ceph-volume of Ceph 20.2 fails on a device without udev data, such as a loop device, so no OSD can be prepared
   cure: Set spec.cephVersion.image to v20.2.4 or newer. Until then detach {device} from the node, if nothing needs it.
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v20.2.4"}}}''', if: 'to this release or a newer one'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v20.2.4"}}}''', if: 'to this version or a newer one'}
   seen: 'RuntimeError: No udev data could be retrieved for /dev/loop0'
   source: https://github.com/rook/rook/issues/17746
 - id: ceph-osd-id-already-use-does-not-exist
   says: 'The osd ID {id} is already in use or does not exist'
   lasts: true
-  means: 'a new disk is to take over the number of osd.{id}, and that OSD is not marked as destroyed'
-  cure: 'See whether osd.{id} still runs or holds data. If it is really gone and all PGs are active+clean, mark it with "ceph osd destroy", which keeps its number and place; then start the operator again.'
+  means: a new disk is to take over the ID of osd.{id}, and that OSD is not marked as destroyed
+  cure: See whether osd.{id} still runs or holds data. If it is really gone and all PGs are active+clean, mark it with "ceph osd destroy", which keeps its ID and position; then start the operator again.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy {id}'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when osd.{id} is marked as destroyed'}
@@ -79,8 +79,8 @@ messages:
 - id: ceph-sizes-must-larger-than-2gb-detected
   says: '{kind} sizes must be larger than 2GB, detected:'
   lasts: true
-  means: 'the size that the configuration gives to {kind} is below 2 GB, so ceph-volume makes no OSD'
-  cure: 'Raise bluestore_block_db_size (or bluestore_block_wal_size) in the ConfigMap rook-config-override above 2147483648, since it counts in bytes; or take it out there and set databaseSizeMB in spec.storage of the CephCluster instead. Then restart the operator.'
+  means: the size that the configuration sets for {kind} is below 2 GB, so ceph-volume does not create an OSD
+  cure: Raise bluestore_block_db_size (or bluestore_block_wal_size) in the ConfigMap rook-config-override above 2147483648, since it is in bytes; or remove it there and set databaseSizeMB in spec.storage of the CephCluster instead. Then restart the operator.
   run:
   - {changes: 'kubectl -n {ns} edit configmap rook-config-override'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'}
@@ -89,8 +89,8 @@ messages:
 - id: ceph-skipping-device-being-replaced
   says: 'skipping device "{device}": [{...}"Is being replaced"'
   in: [rook-ceph-osd-prepare]
-  means: 'the disk {device} is marked as one that will be replaced, so Ceph makes no OSD on it'
-  cure: 'Put in the new disk. If this disk is to stay, clear the mark with "ceph-volume lvm zap --clear-replace-header", which works only on a disk that holds no OSD, and restart the operator.'
+  means: the disk {device} is marked for replacement, so Ceph does not create an OSD on it
+  cure: Install the new disk. If this disk is to stay, clear the mark with "ceph-volume lvm zap --clear-replace-header", which works only on a disk that holds no OSD, and restart the operator.
   run:
   - {reads: 'lsblk -o NAME,SIZE,SERIAL,FSTYPE', on: '{node}'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the new disk is in, or the mark is cleared'}
@@ -100,7 +100,7 @@ messages:
   says: 'skipping device "{device}": [{...}"Failed to determine if parent device is BlueStore"'
   in: [rook-ceph-osd-prepare]
   means: 'the disk under the partition {device} could not be read, so Ceph leaves the partition alone'
-  cure: 'Look in the kernel log of {node} for errors of this disk, and whether another program holds it open. Replace it if it fails. Then restart the operator.'
+  cure: Check the kernel log of {node} for errors of this disk, and whether another program holds it open. Replace it if it is failing. Then restart the operator.
   run:
   - {reads: 'dmesg -T | grep -iE "i/o error|medium error|nvme|ata[0-9]|blocked for"', on: '{node}'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the disk can be read'}
@@ -109,8 +109,8 @@ messages:
 - id: ceph-skipping-device-failed-determine-if-bluestore
   says: 'skipping device "{device}": ["Failed to determine if device is BlueStore'
   in: [rook-ceph-osd-prepare]
-  means: 'the beginning of this disk cannot be read, so ceph-volume does not dare to use it'
-  cure: 'Check the kernel log of {node} and the SMART values of the disk. If it is well, look who holds it open (lsblk); then restart the operator.'
+  means: the beginning of this disk cannot be read, so ceph-volume will not use it
+  cure: Check the kernel log of {node} and the SMART values of the disk. If it is healthy, check what holds it open (lsblk); then restart the operator.
   run:
   - {reads: 'dmesg -T | tail -50', on: '{node}'}
   - {reads: 'lsblk -o NAME,SIZE,FSTYPE,MOUNTPOINT', on: '{node}'}
@@ -122,7 +122,7 @@ messages:
   in: [rook-ceph-osd-prepare]
   weak: true
   means: 'the disk {device} holds a file system, so Ceph does not touch it'
-  cure: 'Look what is on it. If nothing of it is needed any more, and only then, wipe the disk and restart the operator, which prepares it.'
+  cure: Check what is on it. If nothing on it is needed any more, and only then, wipe the disk and restart the operator, which prepares it.
   run:
   - {reads: 'lsblk -o NAME,SIZE,SERIAL,FSTYPE', on: '{node}'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the disk is empty'}
@@ -132,8 +132,8 @@ messages:
   says: 'skipping device "{device}": [{...}"id_bus"'
   in: [rook-ceph-osd-prepare]
   weak: true
-  means: 'the disk {device} is attached by USB, and Ceph takes no USB disks'
-  cure: 'Attach the disk by SATA, SAS or NVMe. Where only USB is possible, as on small boards, make a logical volume on it and name that in spec.storage.nodes[].devices; such disks fail often under load.'
+  means: the disk {device} is attached by USB, and Ceph does not accept USB disks
+  cure: Attach the disk by SATA, SAS or NVMe. Where only USB is possible, as on small boards, create a logical volume on it and name that in spec.storage.nodes[].devices; such disks fail often under load.
   run:
   - {reads: 'lsblk -o NAME,SIZE,TRAN', on: '{node}'}
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'when there is a logical volume on it, to name that in spec.storage.nodes'}
@@ -142,16 +142,16 @@ messages:
 - id: ceph-skipping-device-parent-bluestore-label
   says: 'skipping device "{device}": ["Parent has BlueStore device label'
   in: [rook-ceph-osd-prepare]
-  means: 'this partition lies on a disk whose whole is used by an OSD already; it is mostly none that anybody made, but data that looks like a partition table'
-  cure: 'Nothing is to be done: the disk is in use, and ceph-volume rightly leaves the partition alone. Do not delete or format the partition.'
+  means: this partition is on a disk that an OSD already uses in full; it is usually not a real partition, but data that looks like a partition table
+  cure: 'No action is needed: the disk is in use, and ceph-volume rightly leaves the partition alone. Do not delete or format the partition.'
   seen: 'skipping device "sdb2": ["Parent has BlueStore device label"].'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/ceph-volume/ceph_volume/util/device.py
 - id: ceph-skipping-device-partitions
   says: 'skipping device "{device}": [{...}"Has partitions"'
   in: [rook-ceph-osd-prepare]
   weak: true
-  means: 'the disk {device} has partitions, so Ceph does not take it as a whole'
-  cure: 'Look what lies on the partitions. To use one of them, name it in spec.storage.nodes[].devices of the CephCluster. If nothing on the disk is needed any more, and only then, wipe the disk and restart the operator.'
+  means: the disk {device} has partitions, so Ceph does not use the whole disk
+  cure: Check what is on the partitions. To use one of them, name it in spec.storage.nodes[].devices of the CephCluster. If nothing on the disk is needed any more, and only then, wipe the disk and restart the operator.
   run:
   - {reads: 'lsblk -o NAME,SIZE,SERIAL,FSTYPE', on: '{node}'}
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to name a partition in spec.storage.nodes'}
@@ -160,20 +160,20 @@ messages:
 - id: ceph-skipping-device-read-only
   says: 'skipping device "{device}": ["read-only'
   in: [rook-ceph-osd-prepare]
-  means: 'the kernel lets nobody write to this disk: a lock of its own, a snapshot, or a disk that gave up after errors'
-  cure: 'Check the kernel log of {node} and the SMART values of the disk. A virtual disk may be attached read-only; attach it anew. "blockdev --setrw" helps only if the disk itself is well.'
+  means: 'the kernel blocks all writes to this disk: a lock of its own, a snapshot, or a disk that gave up after errors'
+  cure: Check the kernel log of {node} and the SMART values of the disk. A virtual disk may be attached read-only; reattach it. "blockdev --setrw" helps only if the disk itself is healthy.
   run:
   - {reads: 'lsblk -o NAME,SIZE,RO', on: '{node}'}
   - {reads: 'dmesg -T | tail -50', on: '{node}'}
-  - {changes: 'blockdev --setrw /dev/<disk>', on: '{node}', if: 'if the disk itself is well'}
+  - {changes: 'blockdev --setrw /dev/<disk>', on: '{node}', if: 'if the disk itself is healthy'}
   seen: 'skipping device "sdb": ["read-only"].'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/ceph-volume/ceph_volume/util/device.py
 - id: ceph-source-contains-parsing-errors
   says: 'Source contains parsing errors:'
   in: [rook-ceph-osd]
   lasts: true
-  means: 'the configuration of Ceph has a line that is neither a [section] nor "name = value", so ceph-volume cannot read it'
-  cure: 'Correct data.config of the ConfigMap rook-config-override: every setting stands below a section such as [global] and has the form name = value. The line that is wrong is named a little above in the log. Then restart the operator.'
+  means: the Ceph configuration has a line that is neither a [section] nor "name = value", so ceph-volume cannot read it
+  cure: 'Correct data.config of the ConfigMap rook-config-override: every setting goes under a section such as [global] and has the form name = value. The bad line is named a little earlier in the log. Then restart the operator.'
   run:
   - {changes: 'kubectl -n {ns} edit configmap rook-config-override'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deploy/rook-ceph-operator'}
@@ -182,8 +182,8 @@ messages:
 - id: ceph-unable-allocate-size-not-enough-free-space
   says: 'Unable to allocate size ({wanted} {unit}), not enough free space ({left} {left_unit})'
   lasts: true
-  means: 'the database of a new OSD is to have {wanted} {unit}, and the metadata device has only {left} {left_unit} left'
-  cure: 'Set databaseSizeMB under spec.storage.config smaller, or leave it out, so that ceph-volume shares the device evenly. Look with "vgs" on the node whether a removed OSD still holds room there.'
+  means: the database of a new OSD is set to {wanted} {unit}, and the metadata device has only {left} {left_unit} left
+  cure: Lower databaseSizeMB under spec.storage.config, or leave it out, so that ceph-volume shares the device evenly. Check with "vgs" on the node whether a removed OSD still holds space there.
   look: ['CephCluster spec.storage.config.databaseSizeMB']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
@@ -194,7 +194,7 @@ messages:
   says: 'Unable to load expected Ceph config at: {file}'
   in: [rook-ceph-osd]
   means: 'the container has no {file}, which ceph-volume needs'
-  cure: 'See whether the ConfigMap rook-config-override exists; create it empty if not. Restart the operator, which writes the configuration anew and starts the job again.'
+  cure: See whether the ConfigMap rook-config-override exists; create it empty if not. Restart the operator, which rewrites the configuration and starts the job again.
   run:
   - {changes: 'kubectl -n {ns} create configmap rook-config-override --from-literal=config=', if: 'if the ConfigMap is gone'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'}
@@ -204,7 +204,7 @@ messages:
   says: 'Unable to read configuration file: {file}'
   lasts: true
   means: 'the file {file} has a line that is neither a [section] nor "name = value", so ceph-volume cannot read it'
-  cure: 'Correct data.config of the ConfigMap rook-config-override: every setting stands below a section such as [global] and has the form name = value. The line that is wrong is named a little above in the log. Then restart the operator.'
+  cure: 'Correct data.config of the ConfigMap rook-config-override: every setting goes under a section such as [global] and has the form name = value. The bad line is named a little earlier in the log. Then restart the operator.'
   run:
   - {changes: 'kubectl -n {ns} edit configmap rook-config-override'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deploy/rook-ceph-operator'}
@@ -216,10 +216,10 @@ messages:
   - 'unable to look up user ''ceph'''
   lasts: true
   means: 'the image in spec.cephVersion.image has no user ceph, so it is not a full Ceph image'
-  cure: 'Set spec.cephVersion.image of the CephCluster to quay.io/ceph/ceph with the wanted release, or build your own image on top of that one.'
+  cure: Set spec.cephVersion.image of the CephCluster to quay.io/ceph/ceph with the desired version, or build your own image on top of that one.
   look: ['CephCluster spec.cephVersion.image']
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v<release>"}}}''', if: 'if the image is not the official one, with the wanted release'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v<release>"}}}''', if: 'if the image is not the official one, with the desired version'}
   seen:
   - 'RuntimeError: "ceph" user is not available in the current system'
   - 'unable to look up user ''ceph'''
@@ -230,8 +230,8 @@ messages:
   says: 'ValueError: not enough values to unpack (expected 2, got 1)'
   in: [rook-ceph-osd]
   releases: 'ceph >=19.2.1, ceph <19.2.4'
-  means: 'udev keeps an empty file about one of the disks of this node, at which ceph-volume of this release stops'
-  cure: 'Let udev write its files anew on the node with the command below, then delete the pod. The disks are well. Ceph 19.2.4 and 20.2.1 pass over such a file.'
+  means: udev keeps an empty file for one of the disks of this node, which this version of ceph-volume fails on
+  cure: Have udev regenerate its files on the node with the command below, then delete the pod. The disks are healthy. Ceph 19.2.4 and 20.2.1 skip such a file.
   run:
   - {changes: 'udevadm trigger --subsystem-match=block && udevadm settle', on: '{node}'}
   - {disrupts: 'kubectl -n {object_ns} rollout restart {workload}', if: 'then'}
@@ -241,8 +241,8 @@ messages:
   says: 'ValueError: not enough values to unpack (expected 2, got 1)'
   in: [rook-ceph-osd]
   releases: 'ceph =20.2.0'
-  means: 'udev keeps an empty file about one of the disks of this node, at which ceph-volume of this release stops'
-  cure: 'Let udev write its files anew on the node with the command below, then delete the pod. The disks are well. Ceph 19.2.4 and 20.2.1 pass over such a file.'
+  means: udev keeps an empty file for one of the disks of this node, which this version of ceph-volume fails on
+  cure: Have udev regenerate its files on the node with the command below, then delete the pod. The disks are healthy. Ceph 19.2.4 and 20.2.1 skip such a file.
   run:
   - {changes: 'udevadm trigger --subsystem-match=block && udevadm settle', on: '{node}'}
   - {disrupts: 'kubectl -n {object_ns} rollout restart {workload}', if: 'then'}
@@ -252,10 +252,10 @@ messages:
   says: 'ValueError: too many values to unpack (expected 2)'
   in: [rook-ceph-osd]
   releases: 'ceph >=19.2.1, ceph <19.2.3'
-  means: 'the label of a file system on one of the disks of this node has an equals sign, at which ceph-volume of this release stops'
-  cure: 'Set spec.cephVersion.image of the CephCluster to v19.2.3 or newer. Or give that file system another label; the command below, on the node, shows which it is. The OSDs are well.'
+  means: the label of a file system on one of the disks of this node has an equals sign, which this version of ceph-volume fails on
+  cure: Set spec.cephVersion.image of the CephCluster to v19.2.3 or newer. Or give that file system another label; the command below, on the node, shows which it is. The OSDs are healthy.
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v19.2.3"}}}''', if: 'to this release or a newer one'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v19.2.3"}}}''', if: 'to this version or a newer one'}
   - {reads: 'grep -l "ID_FS_LABEL=.*=" /run/udev/data/b*', on: '{node}'}
   seen: 'ValueError: too many values to unpack (expected 2)'
   source: https://github.com/ceph/ceph/pull/63004

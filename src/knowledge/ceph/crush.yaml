@@ -3,8 +3,8 @@ messages:
   says: 'acting [{...}NONE'
   weak: true
   lasts: true
-  means: 'Ceph finds no OSD for one part of an erasure coded PG: an OSD is down, or there are too few hosts for all parts'
-  cure: 'Bring back the OSDs that are down. A pool with dataChunks 2 and codingChunks 1 needs three hosts, or failureDomain osd. If there are just as many hosts as parts, CRUSH may give up too soon: raise set_choose_tries of its rule to 100, as Ceph''s guide on PGs tells.'
+  means: 'Ceph finds no OSD for one chunk of an erasure coded PG: an OSD is down, or there are too few hosts for all chunks'
+  cure: 'Bring back the OSDs that are down. A pool with dataChunks 2 and codingChunks 1 needs three hosts, or failureDomain osd. If there are exactly as many hosts as chunks, CRUSH may give up too soon: raise set_choose_tries of its rule to 100, as Ceph''s guide on PGs describes.'
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: 'pg 5.1c is active+undersized+degraded, acting [2,NONE,1]'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/troubleshooting/troubleshooting-pg.rst
@@ -12,7 +12,7 @@ messages:
   says: 'allow_ec_optimizations can only be enabled for an erasure coded pool'
   lasts: true
   means: 'allow_ec_optimizations is set for a replicated pool, which has no use for it'
-  cure: 'Take allow_ec_optimizations out of spec.parameters of the pool. In an object store or filesystem keep it only at the erasure-coded data pool.'
+  cure: Remove allow_ec_optimizations from spec.parameters of the pool. In an object store or filesystem keep it only on the erasure-coded data pool.
   look: ['CephBlockPool/{pool} spec.parameters']
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"parameters":{"allow_ec_optimizations":null}}}''', if: 'for a CephBlockPool'}
@@ -21,8 +21,8 @@ messages:
 - id: ceph-allow-ec-optimizations-cannot-disabled-once-enabled
   says: 'allow_ec_optimizations cannot be disabled once enabled'
   lasts: true
-  means: 'allow_ec_optimizations is false under spec.parameters of the pool, and Ceph cannot switch it off any more, since new data lies there in another form'
-  cure: 'Set allow_ec_optimizations back to "true" under spec.parameters of the pool, or take it out. For a pool without it make a new pool and copy the data.'
+  means: allow_ec_optimizations is false under spec.parameters of the pool, and Ceph cannot switch it off any more, since new data is stored there in a different format
+  cure: Set allow_ec_optimizations back to "true" under spec.parameters of the pool, or remove it. For a pool without it create a new pool and copy the data.
   look: ['CephBlockPool/{pool} spec.parameters']
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"parameters":{"allow_ec_optimizations":null}}}''', if: 'for a CephBlockPool'}
@@ -31,8 +31,8 @@ messages:
 - id: ceph-can-not-change-size-erasure-coded-pool
   says: 'can not change the size of an erasure-coded pool'
   lasts: true
-  means: 'the pool is erasure coded, and the number of its parts is fixed when it is made'
-  cure: 'Set the pool in its CephBlockPool back to the erasureCoded values that it was made with. For another layout make a new pool, copy the data there, and only then give up the old one.'
+  means: the pool is erasure coded, and the number of its chunks is fixed when it is created
+  cure: Set the pool in its CephBlockPool back to the erasureCoded values that it was created with. For another layout create a new pool, copy the data there, and only then retire the old one.
   look: ['CephBlockPool/{pool} spec.erasureCoded']
   run:
   - {changes: 'kubectl -n {ns} edit cephblockpool {pool}'}
@@ -41,7 +41,7 @@ messages:
 - id: ceph-candidate-ec-mismatch
   says: 'candidate had an ec {kind} mismatch'
   lasts: true
-  means: 'a part of an object in an erasure-coded pool does not fit its checksum ({kind}), mostly by a disk fault'
+  means: a chunk of an object in an erasure-coded pool does not match its checksum ({kind}), usually due to a disk fault
   cure: 'First check the disk of the OSD that is named as shard, and replace it if it is failing. Then run "ceph pg repair" for the PG at the beginning of the line, which rebuilds the object from the other OSDs.'
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>', if: 'with the PG at the beginning of the line, once no failing disk holds it'}
@@ -50,8 +50,8 @@ messages:
 - id: ceph-cannot-change-type
   says: 'cannot change to type {type}'
   lasts: true
-  means: 'a pool of this name exists already, and of the other kind: a pool cannot change between replicated and erasure coded'
-  cure: 'Give the new pool another name and move the data there; or put the resource back to the kind that the pool has. Delete the old pool only when nothing uses it any more.'
+  means: 'a pool of this name exists already, with the other type: a pool cannot change between replicated and erasure coded'
+  cure: Give the new pool another name and move the data there; or revert the resource to the type that the pool has. Delete the old pool only when nothing uses it any more.
   run:
   - {changes: 'kubectl -n {ns} edit cephblockpool {pool}', if: 'for a CephBlockPool, to put it back to the kind that the pool has'}
   seen: 'failed to create EC pool ec-pool. . Error EINVAL: pool ''ec-pool'' cannot change to type erasure'
@@ -60,13 +60,13 @@ messages:
   says: 'crush rule {rule} type does not match pool'
   lasts: true
   means: 'a rule for replicated pools was given to an erasure-coded pool, or the other way round'
-  cure: 'Choose a rule of the same kind as the pool: "type": 1 is for copies, 3 for erasure coding. A pool cannot change from one kind to the other; create a new one and move the data.'
+  cure: 'Choose a rule of the same type as the pool: "type": 1 is for replicated, 3 for erasure coding. A pool cannot change from one type to the other; create a new one and move the data.'
   seen: 'Error EINVAL: crush rule 2 type does not match pool'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
 - id: ceph-crush-rule-use
   says: 'crush rule {rule} ({id}) is in use'
   lasts: true
-  means: 'the rule {rule} is to be deleted, and a pool still places its data by it'
+  means: the rule {rule} is to be deleted, and a pool still uses it for placement
   cure: 'Leave the rule while the pool exists. If the pool is to use another one, set that with "ceph osd pool set" and crush_rule: data then moves.'
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool set <pool> crush_rule <other-rule>', if: 'if the pool is to use another rule, and no resource of Rook sets it (data moves)'}
@@ -74,19 +74,19 @@ messages:
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
 - id: ceph-current-state-unknown-last-acting
   says: 'current state unknown, last acting []'
-  means: no OSD was found for this PG; no OSD is up yet, or the CRUSH rule of the pool asks for a device class or failure domain that has none
-  cure: If OSDs are up, compare spec.deviceClass and spec.failureDomain of the pool with `ceph osd tree`, and correct the pool. Without any OSD, look at the prepare jobs first. With OSDs and a right rule, let another mgr take over.
+  means: no OSD was found for this PG; no OSD is up yet, or the CRUSH rule of the pool requires a device class or failure domain that has none
+  cure: If OSDs are up, compare spec.deviceClass and spec.failureDomain of the pool with `ceph osd tree`, and correct the pool. Without any OSD, look at the prepare jobs first. With OSDs and a correct rule, fail over to another mgr.
   look: ['CephBlockPool/{pool} spec.deviceClass', 'CephBlockPool/{pool} spec.failureDomain']
   run:
   - {changes: 'kubectl -n {ns} edit cephblockpool {pool}', if: 'if no OSD fits deviceClass or failureDomain of the pool'}
-  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mgr fail', if: 'with OSDs and a right rule'}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mgr fail', if: 'with OSDs and a correct rule'}
   seen: 'pg 2.5 is stuck inactive for 5m, current state unknown, last acting []'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/troubleshooting/troubleshooting-pg.rst
 - id: ceph-ec-optimizations-not-currently-supported-pool
   says: 'ec optimizations not currently supported for pool profile'
   lasts: true
   means: 'the erasure coding of this pool uses a plugin or technique for which there is no allow_ec_optimizations'
-  cure: 'Take allow_ec_optimizations out of spec.parameters of the pool. It needs the plugin isa or jerasure with the technique reed_sol_van, which new pools have by default.'
+  cure: Remove allow_ec_optimizations from spec.parameters of the pool. It needs the plugin isa or jerasure with the technique reed_sol_van, which new pools have by default.
   look: ['CephBlockPool/{pool} spec.parameters']
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"parameters":{"allow_ec_optimizations":null}}}''', if: 'for a CephBlockPool'}
@@ -96,7 +96,7 @@ messages:
   says: 'ec overwrites can only be enabled for an erasure coded pool'
   lasts: true
   means: 'allow_ec_overwrites is set for a replicated pool, which does not need it'
-  cure: 'Take allow_ec_overwrites out of spec.parameters of the pool. If the pool was meant to be erasure coded, an old replicated pool of the same name is in the way; choose another name.'
+  cure: Remove allow_ec_overwrites from spec.parameters of the pool. If the pool was meant to be erasure coded, an old replicated pool of the same name is in the way; choose another name.
   look: ['CephBlockPool/{pool} spec.parameters']
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"parameters":{"allow_ec_overwrites":null}}}''', if: 'for a CephBlockPool'}
@@ -106,10 +106,10 @@ messages:
   says: 'ECTransaction::WritePlanObj'
   in: [rook-ceph-osd]
   releases: 'ceph >=20.2.0, ceph <20.2.1'
-  means: a bug of Ceph 20.2.0 crashes OSDs of erasure coded pools that have allow_ec_optimizations on
+  means: a bug in Ceph 20.2.0 crashes OSDs of erasure coded pools that have allow_ec_optimizations on
   cure: Set spec.cephVersion.image to v20.2.4 or newer. Do not turn on allow_ec_optimizations for an existing pool with 20.2.0, since it cannot be turned off again.
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v20.2.4"}}}''', if: 'to this release or a newer one'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v20.2.4"}}}''', if: 'to this version or a newer one'}
   seen: ' 5: (ECTransaction::WritePlanObj::WritePlanObj(hobject_t const&, PGTransaction::ObjectOperation const&)+0x3a1) [0x55d0]'
   source: https://docs.clyso.com/blog/2026/01/13/tentacle-v20.2.0-ec-bug
 - id: ceph-erasure-coded-pool-no-overwrite-support
@@ -118,13 +118,13 @@ messages:
   means: 'a filesystem changes its files in place, and this erasure-coded pool does not allow that yet'
   cure: 'Set allow_ec_overwrites of the pool to true, then add it again. Rook does so itself for pools under dataPools of the CephFilesystem.'
   run:
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool set <data-pool> allow_ec_overwrites true', if: 'with the pool that the line names (it cannot be taken back)'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool set <data-pool> allow_ec_overwrites true', if: 'with the pool that the line names (it cannot be undone)'}
   seen: 'Error EINVAL: pool ''ec-data'' (id ''7'') is an erasure-coded pool, with no overwrite support'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/FSCommands.cc
 - id: ceph-error-einval-device-class-does-not-exist
   says: 'Error EINVAL: device class {class} does not exist'
   lasts: true
-  means: 'the pool asks for OSDs of the device class {class}, and there are none'
+  means: the pool requires OSDs of the device class {class}, and there are none
   cure: 'Compare deviceClass of the pool with the classes that "ceph osd crush class ls" shows; many NVMe disks are listed as ssd. Correct the pool, or wait until OSDs of that class exist.'
   look: ['CephBlockPool/{pool} spec.deviceClass']
   run:
@@ -144,8 +144,8 @@ messages:
 - id: ceph-error-enoent-crush-rule-does-not-exist
   says: 'Error ENOENT: crush rule {rule} does not exist'
   lasts: true
-  means: 'the pool shall use the CRUSH rule {rule}, which Ceph does not have'
-  cure: 'Take crush_rule out of spec.parameters of the pool, so that Rook makes a rule from failureDomain and deviceClass; or create {rule} first.'
+  means: the pool is set to use the CRUSH rule {rule}, which Ceph does not have
+  cure: Remove crush_rule from spec.parameters of the pool, so that Rook creates a rule from failureDomain and deviceClass; or create {rule} first.
   look: ['CephBlockPool/{pool} spec.parameters']
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"parameters":{"crush_rule":null}}}''', if: 'for a CephBlockPool'}
@@ -154,8 +154,8 @@ messages:
 - id: ceph-error-enoent-root-item-does-not-exist
   says: 'Error ENOENT: root item {root} does not exist'
   lasts: true
-  means: 'the pool asks for the CRUSH root {root}, which does not exist'
-  cure: 'Take crushRoot out of the pool for the root "default", or correct its name. If even "default" is missing, the cluster has no OSD yet.'
+  means: the pool requires the CRUSH root {root}, which does not exist
+  cure: Remove crushRoot from the pool to use the root "default", or correct its name. If even "default" is missing, the cluster has no OSD yet.
   look: ['CephBlockPool/{pool} spec.crushRoot']
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"crushRoot":null}}''', if: 'for a CephBlockPool that is to use the root default'}
@@ -166,10 +166,10 @@ messages:
   in: ['rook-ceph-osd']
   releases: 'ceph =20.2.0'
   lasts: true
-  means: 'Ceph 20.2.0 miscounts the length of small objects when it recovers an erasure-coded pool, and the OSD then stops itself'
-  cure: 'Upgrade Ceph to 20.2.1 or later, and replace no OSD before that. If the operator does not start the upgrade because of the state of the cluster, set spec.skipUpgradeChecks of the CephCluster to true for this upgrade.'
+  means: Ceph 20.2.0 miscounts the length of small objects when it recovers an erasure-coded pool, and the OSD then aborts
+  cure: Upgrade Ceph to 20.2.1 or later, and do not replace any OSD before that. If the operator does not start the upgrade because of the state of the cluster, set spec.skipUpgradeChecks of the CephCluster to true for this upgrade.
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v20.2.4"}}}''', if: 'to a release with the fix'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v20.2.4"}}}''', if: 'to a version with the fix'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"skipUpgradeChecks":true}}''', if: 'if the operator does not start the upgrade'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"skipUpgradeChecks":false}}''', if: 'after the upgrade'}
   seen: 'src/osd/ECCommon.cc: 1243: FAILED ceph_assert(shard_size >= tobj_size)'
@@ -178,7 +178,7 @@ messages:
   says: 'fast read is not supported in replication pool'
   lasts: true
   means: 'fast_read exists only for erasure-coded pools, and this one is replicated'
-  cure: 'Take fast_read out of spec.parameters of the pool.'
+  cure: Remove fast_read from spec.parameters of the pool.
   look: ['CephBlockPool/{pool} spec.parameters']
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"parameters":{"fast_read":null}}}''', if: 'for a CephBlockPool'}
@@ -188,17 +188,17 @@ messages:
   says: 'load dlopen({file})'
   lasts: true
   means: 'the Ceph image lacks the library {file}, which an erasure coded pool or a compression needs'
-  cure: 'Use the official image quay.io/ceph/ceph for the architecture of the node. If all nodes have it, create the pool with a profile whose plugin the release still has, such as jerasure or isa.'
+  cure: Use the official image quay.io/ceph/ceph for the architecture of the node. If all nodes have it, create the pool with a profile whose plugin the version still has, such as jerasure or isa.
   look: ['CephCluster spec.cephVersion.image']
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v<release>"}}}''', if: 'if the image is not the official one, with the release that runs'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v<release>"}}}''', if: 'if the image is not the official one, with the running version'}
   seen: 'load dlopen(/usr/lib64/ceph/erasure-code/libec_shec.so): cannot open shared object file: No such file or directory'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/erasure-code/ErasureCodePlugin.cc
 - id: ceph-must-upgraded-tentacle-later-before-setting-allow
   says: 'must be upgraded to tentacle or later before setting allow_ec_optimizations'
   lasts: true
-  means: 'the pool asks for allow_ec_optimizations, which only Ceph 20 has, and not all OSDs run it yet'
-  cure: 'Let the upgrade to Ceph 20 reach all OSDs; the operator then sets it by itself. With an older release take allow_ec_optimizations out of spec.parameters of the pool.'
+  means: the pool requests allow_ec_optimizations, which only Ceph 20 has, and not all OSDs run it yet
+  cure: Let the upgrade to Ceph 20 reach all OSDs; the operator then sets it automatically. With an older version remove allow_ec_optimizations from spec.parameters of the pool.
   look: ['CephCluster spec.cephVersion.image']
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"parameters":{"allow_ec_optimizations":null}}}''', if: 'for a CephBlockPool, if Ceph stays older than 20'}
@@ -207,8 +207,8 @@ messages:
 - id: ceph-new-crush-map-requires-client-version
   says: 'new crush map requires client version {new} but require_min_compat_client is {old}'
   lasts: true
-  means: 'the change of the CRUSH map can only be understood by clients of {new} or later, and the cluster still lets in those of {old}'
-  cure: 'See with "ceph features" that all clients are new enough. Then run "ceph osd set-require-min-compat-client {new}", and repeat the change.'
+  means: the change of the CRUSH map can only be understood by clients of {new} or later, and the cluster still allows clients of {old}
+  cure: Verify with "ceph features" that all clients are new enough. Then run "ceph osd set-require-min-compat-client {new}", and repeat the change.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph features'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd set-require-min-compat-client {new}', if: 'if all clients are new enough'}
@@ -218,7 +218,7 @@ messages:
   says: 'parse error setting ''osd_crush_initial_weight'' to ''{weight}'''
   in: [rook-ceph-osd]
   weak: true
-  means: 'initialWeight is set to {weight}, which is no number, so the OSD takes a weight after its size'
+  means: initialWeight is set to {weight}, which is not a number, so the OSD is weighted by its size
   cure: 'Write spec.storage.config.initialWeight (or that of the node or device) as a plain number in TiB, such as "1.8". For OSDs that exist, use "ceph osd crush reweight".'
   look: ['CephCluster spec.storage.config.initialWeight']
   run:
@@ -229,8 +229,8 @@ messages:
 - id: ceph-root-no-devices-class
   says: 'root {root} has no devices with class {class}'
   lasts: true
-  means: 'the pool asks for OSDs of the device class {class} below the CRUSH root {root}, and there are none'
-  cure: 'Correct deviceClass or crushRoot of the pool; "ceph osd tree" shows which classes lie below which root.'
+  means: the pool requires OSDs of the device class {class} under the CRUSH root {root}, and there are none
+  cure: Correct deviceClass or crushRoot of the pool; "ceph osd tree" shows which classes are under which root.
   look: ['CephBlockPool/{pool} spec.deviceClass', 'CephBlockPool/{pool} spec.crushRoot']
   run:
   - {changes: 'kubectl -n {ns} edit cephblockpool {pool}', if: 'for a CephBlockPool'}
@@ -240,10 +240,10 @@ messages:
   says: ': stat mismatch, got {...} bytes'
   releases: 'ceph =20.2.0'
   lasts: true
-  means: 'Ceph 20.2.0 counts the bytes of optimized erasure-coded pools wrongly, above all with snapshots, and scrub notices that'
-  cure: 'Upgrade Ceph to 20.2.1 or later first. Then repair the PG that the line names; that only corrects the counters if no object is listed beside it.'
+  means: Ceph 20.2.0 miscounts the bytes of optimized erasure-coded pools, especially with snapshots, and scrub notices that
+  cure: Upgrade Ceph to 20.2.1 or later first. Then repair the PG that the line names; that only corrects the counters if no object is listed with it.
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v20.2.4"}}}''', if: 'first, to a release with the fix'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v20.2.4"}}}''', if: 'first, to a version with the fix'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>', if: 'then, with the PG at the beginning of the line'}
   seen: '3.1f scrub : stat mismatch, got 12/12 objects, 2/2 clones, 12/12 dirty, 0/0 omap, 0/0 pinned, 0/0 hit_set_archive, 0/0 whiteouts, 40960/45056 bytes, 0/0 manifest objects, 0/0 hit_set_archive bytes.'
   source: https://github.com/ceph/ceph/pull/67137
@@ -260,8 +260,8 @@ messages:
 - id: ceph-stripe-unit-must-divisible-4096-enable-ec
   says: 'stripe_unit must be divisible by 4096 to enable ec optimizations'
   lasts: true
-  means: 'the pool was made with parts (stripe_unit) that are no multiple of 4096 bytes, and allow_ec_optimizations needs that'
-  cure: 'Take allow_ec_optimizations out of spec.parameters of this pool; its stripe_unit cannot change. A new pool gets 4096 by itself and can have it.'
+  means: the pool was created with chunks (stripe_unit) that are not a multiple of 4096 bytes, and allow_ec_optimizations needs that
+  cure: Remove allow_ec_optimizations from spec.parameters of this pool; its stripe_unit cannot change. A new pool gets 4096 automatically and can have it.
   look: ['CephBlockPool/{pool} spec.parameters']
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"parameters":{"allow_ec_optimizations":null}}}''', if: 'for a CephBlockPool'}
@@ -270,10 +270,10 @@ messages:
 - id: ceph-timed-out-during-smoke-test
   says: 'timed out during smoke test'
   means: 'the monitors test each change of the CRUSH map and were too slow to finish that within mon_lease'
-  cure: 'Wait until the monitors have less to do, or give them more CPU (spec.resources.mon); the change is tried again. If it never ends, switch the test off for that one change with mon_osd_crush_smoke_test false, and on again afterwards.'
+  cure: Wait until the monitors are less busy, or give them more CPU (spec.resources.mon); the change is retried. If it never finishes, switch the test off for that one change with mon_osd_crush_smoke_test false, and on again afterwards.
   look: ['CephCluster spec.resources.mon']
   run:
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set mon mon_osd_crush_smoke_test false', if: 'if it never ends, for this one change'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set mon mon_osd_crush_smoke_test false', if: 'if it never finishes, for this one change'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config rm mon mon_osd_crush_smoke_test', if: 'when the change is made'}
   seen: 'Error ETIMEDOUT: crush test failed with -110: timed out during smoke test (5 seconds)'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc

@@ -3,7 +3,7 @@ messages:
   says: 'Cannot send after transport endpoint shutdown'
   weak: true
   means: Ceph has put this client on its blocklist, so nothing that it sends is accepted
-  cure: See why; a node that was fenced or an evicted client is listed there. Restart the pod or reboot the node, which gives it a new address entry. Remove an entry by hand only after the node was rebooted.
+  cure: Find out why; a node that was fenced or an evicted client is listed there. Restart the pod or reboot the node, which gives it a new address entry. Remove an entry by hand only after the node was rebooted.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist ls'}
   - {disrupts: 'kubectl -n <namespace> delete pod <pod>', if: 'if only this client is listed'}
@@ -14,7 +14,7 @@ messages:
   says: 'can''t start new thread'
   in: ['rook-ceph']
   lasts: true
-  means: 'the node forbids this pod further threads: its limit of processes is reached, or its container runtime is too old for the Ceph image'
+  means: 'the node does not let this pod start more threads: its PID limit is reached, or its container runtime is too old for the Ceph image'
   cure: 'If the pod has run before with the same image, raise podPidsLimit of the kubelet on {node}. If the fault came with a new image, upgrade the container runtime and libseccomp on {node}.'
   look: ['Node status.nodeInfo.containerRuntimeVersion']
   seen: 'RuntimeError: can''t start new thread'
@@ -24,7 +24,7 @@ messages:
   in: ['rook-ceph']
   if: ['Node status.nodeInfo.containerRuntimeVersion has docker']
   lasts: true
-  means: 'Docker on this node ({value}) forbids the system call by which newer Ceph images start threads, as releases before 20.10.10 do'
+  means: Docker on this node ({value}) blocks the system call with which newer Ceph images start threads, as versions before 20.10.10 do
   cure: 'Upgrade Docker, runc and libseccomp on {node}. If Docker is newer already, raise the number of processes that a pod may have (podPidsLimit of the kubelet).'
   seen: 'RuntimeError: can''t start new thread'
   source: https://github.com/moby/moby/issues/42680
@@ -32,7 +32,7 @@ messages:
   says: 'Caught signal (Illegal instruction)'
   lasts: true
   means: 'the processor of this node, or the CPU type of the virtual machine, lacks instructions that the Ceph image uses'
-  cure: 'Set the CPU type of the virtual machine to host and power it off and on. On old or small hardware use an image that was built for it, or place the daemon on another node. The data is whole.'
+  cure: Set the CPU type of the virtual machine to host and power it off and on. On old or small hardware use an image that was built for it, or place the daemon on another node. The data is intact.
   run:
   - {reads: 'grep -m1 "model name" /proc/cpuinfo', on: '{node}'}
   seen: '*** Caught signal (Illegal instruction) ** in thread 7f4b6c1fd700 thread_name:ceph-osd'
@@ -40,8 +40,8 @@ messages:
 - id: ceph-changing-ownership-permission-denied
   says: 'changing ownership of ''{path}'': Permission denied'
   in: [rook-ceph]
-  means: SELinux on the node forbids the pod to write into the folder below dataDirHostPath
-  cure: Set ROOK_HOSTPATH_REQUIRES_PRIVILEGED to "true" in the environment of the operator (chart rook-ceph, hostpathRequiresPrivileged), so that Ceph pods may write there. The pods are recreated by themselves. On OpenShift use operator-openshift.yaml, which has it.
+  means: SELinux on the node prevents the pod from writing to the directory under dataDirHostPath
+  cure: Set ROOK_HOSTPATH_REQUIRES_PRIVILEGED to "true" in the environment of the operator (chart rook-ceph, hostpathRequiresPrivileged), so that Ceph pods may write there. The pods are recreated automatically. On OpenShift use operator-openshift.yaml, which has it.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set env deployment/rook-ceph-operator ROOK_HOSTPATH_REQUIRES_PRIVILEGED=true', if: 'with SELinux (the pods of Ceph restart and run privileged)'}
   - {reads: 'getenforce', on: '{node}'}
@@ -51,8 +51,8 @@ messages:
   says: 'chown: changing ownership of ''{path}'': Read-only file system'
   in: [rook-ceph]
   lasts: true
-  means: 'the file system with {path} can only be read, mostly because the kernel found an error on its disk and stopped writing to it'
-  cure: 'Look in the kernel log of {node} for the error. Repair the file system that holds dataDirHostPath with fsck or xfs_repair while it is not mounted, or replace its disk. The data of the OSDs lies on other disks.'
+  means: the file system with {path} is read-only, usually because the kernel found an error on its disk and stopped writing to it
+  cure: Look in the kernel log of {node} for the error. Repair the file system that holds dataDirHostPath with fsck or xfs_repair while it is not mounted, or replace its disk. The data of the OSDs is on other disks.
   run:
   - {reads: 'dmesg -T | grep -iE "remount|read-only|i/o error"', on: '{node}'}
   seen: 'chown: changing ownership of ''/var/lib/ceph/osd/ceph-1'': Read-only file system'
@@ -62,17 +62,17 @@ messages:
   in: [rook-ceph]
   lasts: true
   means: 'the image in spec.cephVersion.image has no user ceph, so it is not a full Ceph image'
-  cure: 'Set spec.cephVersion.image of the CephCluster to quay.io/ceph/ceph with the wanted release, or build your own image on top of that one.'
+  cure: Set spec.cephVersion.image of the CephCluster to quay.io/ceph/ceph with the desired version, or build your own image on top of that one.
   look: ['CephCluster spec.cephVersion.image']
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v<release>"}}}''', if: 'if the image is not the official one, with the wanted release'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v<release>"}}}''', if: 'if the image is not the official one, with the desired version'}
   seen: 'chown: invalid user: ''ceph:ceph'''
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/spec.go
 - id: ceph-configuration-option-may-not-modified-runtime
   says: 'Configuration option ''{option}'' may not be modified at runtime'
   lasts: true
   means: '{option} takes effect only when a daemon starts, so it cannot be changed in a running one'
-  cure: 'Set it with `ceph config set` or under spec.cephConfig of the CephCluster, then restart the daemons it is for, one after the other.'
+  cure: Set it with `ceph config set` or under spec.cephConfig of the CephCluster, then restart the daemons it is for, one at a time.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set <section> {option} <value>', if: 'with the daemons that it is for, such as osd'}
   - {disrupts: 'kubectl -n {ns} delete pod <pod>', if: 'then, for one daemon after the other'}
@@ -82,8 +82,8 @@ messages:
   says: DaemonMetricCollector::dump_asok_metrics
   releases: ceph <18.0.0
   lasts: true
-  means: ceph-exporter of Ceph 17 is not finished and crashes, and this release of Rook starts it all the same
-  cure: Upgrade Rook to the newest 1.11 release or later, which starts the exporter only with Ceph 18; or upgrade Ceph to 18. No data suffers. Archive the crash reports afterwards.
+  means: ceph-exporter of Ceph 17 is unfinished and crashes, and this Rook version starts it anyway
+  cure: Upgrade Rook to the newest 1.11 release or later, which starts the exporter only with Ceph 18; or upgrade Ceph to 18. No data is affected. Archive the crash reports afterwards.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash archive-all', if: 'after the upgrade'}
   seen: '"(DaemonMetricCollector::dump_asok_metrics()+0x4e4) [0x5655544a3e04]",'
@@ -91,22 +91,22 @@ messages:
 - id: ceph-degraded-try-again-later
   says: 'are degraded; try again later'
   weak: true
-  means: 'the balancer waits, since it moves no data while copies are missing'
-  cure: 'Bring all PGs to active+clean; the balancer then goes on by itself. Until then full OSDs are not relieved.'
+  means: the balancer waits, since it moves no data while replicas are missing
+  cure: Bring all PGs to active+clean; the balancer then continues automatically. Until then full OSDs are not relieved.
   seen: '"optimize_result": "Some objects (0.012345) are degraded; try again later"'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/balancer.rst
 - id: ceph-expected-clone-missing
   says: ': expected clone {clone} {count} missing'
   lasts: true
-  means: 'a snapshot of an object is listed, and its data is gone; the present data of the volume is not concerned'
-  cure: 'Delete the snapshot if nobody needs it; otherwise copy from it what can still be read. "ceph pg repair" does not bring the data back. If the scrub error stays, stop the OSDs of the PG one after the other and take the entry out with ceph-objectstore-tool, remove-clone-metadata.'
+  means: a snapshot of an object is listed, and its data is gone; the current data of the volume is not affected
+  cure: Delete the snapshot if nobody needs it; otherwise copy from it what can still be read. "ceph pg repair" does not bring the data back. If the scrub error persists, stop the OSDs of the PG one at a time and remove the entry with ceph-objectstore-tool, remove-clone-metadata.
   seen: 'scrub 2.1a 2:58e3a9c1:::rbd_data.1f2a.0000000000000041:head : expected clone 2:58e3a9c1:::rbd_data.1f2a.0000000000000041:1b 1 missing'
   source: https://github.com/ceph/ceph/blob/main/doc/man/8/ceph-objectstore-tool.rst
 - id: ceph-failed-open-pid-file
   says: 'failed to open pid file ''{file}'''
   lasts: true
-  means: 'pid_file is set to {file}, and the container has no such folder or may not write there'
-  cure: 'Take pid_file out of the ConfigMap rook-config-override; daemons in containers need none. Then delete the pods that do not start.'
+  means: pid_file is set to {file}, and the container has no such directory or may not write there
+  cure: Remove pid_file from the ConfigMap rook-config-override; daemons in containers need none. Then delete the pods that do not start.
   run:
   - {changes: 'kubectl -n {ns} edit configmap rook-config-override'}
   - {disrupts: 'kubectl -n {object_ns} rollout restart {workload}', if: 'then, for one such daemon after the other'}
@@ -115,8 +115,8 @@ messages:
 - id: ceph-feature-set-mismatch-my-server-missing
   says: 'feature set mismatch, my {mine} < server''s {theirs}, missing {missing}'
   lasts: true
-  means: 'the kernel of this node is too old for what Ceph demands of its clients (missing feature {missing})'
-  cure: 'Upgrade the kernel of the node; 4.5 or newer suffices for 400000000000000. If that is impossible, "ceph osd crush tunables hammer" lets such kernels in again, but it moves much data.'
+  means: the kernel of this node is too old for what Ceph requires of its clients (missing feature {missing})
+  cure: Upgrade the kernel of the node; 4.5 or newer suffices for 400000000000000. If that is impossible, "ceph osd crush tunables hammer" lets such kernels in again, but it moves a lot of data.
   look: ['Node status.nodeInfo.kernelVersion']
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd crush tunables hammer', if: 'if the kernel cannot be upgraded (much data moves)'}
@@ -133,14 +133,14 @@ messages:
 - id: ceph-got-signal-terminated
   says: got signal Terminated
   weak: true
-  means: 'the kubelet ended the daemon: its liveness probe failed, or its pod was deleted, moved or changed'
-  cure: If its liveness probe failed, give the daemon a way to the mons and enough CPU. Rook before 1.14.12 and 1.15.4 also ends MDS whose mons answer slowly; upgrade it.
+  means: 'the kubelet killed the daemon: its liveness probe failed, or its pod was deleted, moved or changed'
+  cure: If its liveness probe failed, make sure the daemon can reach the mons and has enough CPU. Rook before 1.14.12 and 1.15.4 also kills MDS daemons whose mons answer slowly; upgrade it.
   seen: mds.podstorage-a *** got signal Terminated ***
   source: https://github.com/rook/rook/issues/14399
 - id: ceph-image-group
   says: 'image is in a group - not'
   lasts: true
-  means: 'the image belongs to a group, such as one that was made for a snapshot of several volumes, and cannot be deleted before it leaves that'
+  means: the image belongs to a group, such as one that was created for a snapshot of several volumes, and cannot be deleted before it leaves the group
   cure: 'Delete the VolumeGroupSnapshot or the group replication if nobody needs it. For a group that is left over, use "rbd group ls" and "rbd group image rm".'
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd group ls {pool}'}
@@ -150,15 +150,15 @@ messages:
 - id: ceph-no-valid-command-found-closest-matches
   says: 'no valid command found; {count} closest matches:'
   weak: true
-  means: 'a command does not exist in the Ceph release that runs, mostly as the toolbox or operator is newer than the cluster'
-  cure: 'Compare "ceph versions" with the image of the toolbox, and finish the upgrade of the cluster or use a toolbox of the same release.'
+  means: a command does not exist in the running Ceph version, usually because the toolbox or operator is newer than the cluster
+  cure: Compare "ceph versions" with the image of the toolbox, and finish the upgrade of the cluster or use a toolbox of the same version.
   seen: 'no valid command found; 10 closest matches:'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/ceph_argparse.py
 - id: ceph-old-style-section-name-found
   says: 'old-style section name(s) found: {section}'
   weak: true
   means: 'the ConfigMap rook-config-override has a section [{section}], which Ceph ignores, so its settings have no effect'
-  cure: 'Put a dot between type and name of the daemon, as in [osd.0], then delete the pods that are to take the settings.'
+  cure: Put a dot between type and name of the daemon, as in [osd.0], then delete the pods that should pick up the settings.
   run:
   - {changes: 'kubectl -n {ns} edit configmap rook-config-override'}
   - {disrupts: 'kubectl -n {object_ns} rollout restart {workload}', if: 'then, for one such daemon after the other'}
@@ -167,18 +167,18 @@ messages:
 - id: ceph-parse-error-expected-line-position
   says: 'parse error: expected {...} in line {line} at position'
   lasts: true
-  means: 'the ceph.conf that Rook writes has a line {line} which Ceph cannot read: it comes from the ConfigMap rook-config-override, mostly for a last line without a newline'
-  cure: 'Correct the text in the ConfigMap rook-config-override (with Helm configOverride in the values of rook-ceph-cluster): one setting a line, and a newline after the last. Then delete the pods that crash. Restart no daemon that still runs before that, or it ends the same way.'
+  means: 'the ceph.conf that Rook writes has a line {line} which Ceph cannot read: it comes from the ConfigMap rook-config-override, usually due to a last line without a newline'
+  cure: 'Correct the text in the ConfigMap rook-config-override (with Helm configOverride in the values of rook-ceph-cluster): one setting per line, and a newline after the last. Then delete the pods that crash. Do not restart any running daemon before that, or it crashes the same way.'
   run:
   - {changes: 'kubectl -n {ns} edit configmap rook-config-override'}
-  - {disrupts: 'kubectl -n {object_ns} rollout restart {workload}', if: 'when the text is right, for each pod that crashes'}
+  - {disrupts: 'kubectl -n {object_ns} rollout restart {workload}', if: 'when the text is correct, for each pod that crashes'}
   seen: "global_init: error reading config file. parse error: expected '<empty_line>' in line 10 at position 21"
   source: https://github.com/gavinmcfall/home-ops/pull/1950
 - id: ceph-parse-error-setting
   says: 'parse error setting "{option}" to "{value}"'
   lasts: true
-  means: 'the ConfigMap rook-config-override gives {option} the value {value}, which Ceph cannot read, so the default holds'
-  cure: 'Correct {option} in the ConfigMap rook-config-override, or remove it there; numbers stand without a unit, sizes as 4294967296. Then restart the daemons, one after the other.'
+  means: the ConfigMap rook-config-override gives {option} the value {value}, which Ceph cannot read, so the default applies
+  cure: Correct {option} in the ConfigMap rook-config-override, or remove it there; numbers take no unit, sizes as 4294967296. Then restart the daemons, one at a time.
   run:
   - {changes: 'kubectl -n {ns} edit configmap rook-config-override'}
   - {disrupts: 'kubectl -n {ns} delete pod <pod>', if: 'then, for one daemon after the other'}
@@ -188,7 +188,7 @@ messages:
   says: 'Permission denied: ''/var/lib/ceph/crash'''
   in: [rook-ceph-crashcollector]
   lasts: true
-  means: SELinux keeps the crash collector from its folder on the node
+  means: SELinux denies the crash collector access to its directory on the node
   cure: Set ROOK_HOSTPATH_REQUIRES_PRIVILEGED to "true" in the environment of the operator (chart rook-ceph, hostpathRequiresPrivileged). Ceph itself works without the collector; only crash reports are missing.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set env deployment/rook-ceph-operator ROOK_HOSTPATH_REQUIRES_PRIVILEGED=true', if: 'with SELinux (the pods of Ceph restart and run privileged)'}
@@ -199,8 +199,8 @@ messages:
   says: 'pthread_create failed with error 1'
   unless: 'failed with error 11'
   lasts: true
-  means: 'the container runtime or kernel of this node is too old for the new Ceph image and forbids it to start threads'
-  cure: 'Upgrade Docker to 20.10.10, containerd or libseccomp on {node}, or its whole system (Ubuntu 18.04 is too old). Until then set spec.cephVersion.image back to v17.2.7 or v18.2.2, whose images are older, if you come from there.'
+  means: the container runtime or kernel of this node is too old for the new Ceph image and prevents it from starting threads
+  cure: Upgrade Docker to 20.10.10, containerd or libseccomp on {node}, or its whole system (Ubuntu 18.04 is too old). Until then set spec.cephVersion.image back to v17.2.7 or v18.2.2, whose images are older, if you upgraded from there.
   look: ['Node status.nodeInfo.containerRuntimeVersion', 'CephCluster spec.cephVersion.image']
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v18.2.2"}}}''', if: 'if you come from Ceph 18.2.2 or an earlier 18'}
@@ -210,7 +210,7 @@ messages:
 - id: ceph-pthread-create-failed-error-11
   says: pthread_create failed with error 11
   lasts: true
-  means: 'the daemon may not start another thread: the limit of processes of its pod or node is reached'
+  means: 'the daemon cannot start another thread: the PID limit of its pod or node is reached'
   cure: Raise podPidsLimit in the configuration of the kubelet, or pids_limit of CRI-O, on {node}, and restart it there. If the whole node is at its limit, look for what starts so many threads and at kernel.pid_max.
   run:
   - {reads: 'cat /proc/sys/kernel/pid_max; ps -eLf | wc -l', on: '{node}'}
@@ -219,23 +219,23 @@ messages:
 - id: ceph-pull-image-quay-ceph-v17-2-9
   says: 'Failed to pull image "quay.io/ceph/ceph:v17.2.9'
   means: 'Ceph 17.2.9 was published without container images'
-  cure: 'Set spec.cephVersion.image of the CephCluster to v17.2.8, or upgrade to 18.2 if this Rook release supports it. The daemons that run are not touched.'
+  cure: Set spec.cephVersion.image of the CephCluster to v17.2.8, or upgrade to 18.2 if this Rook version supports it. The running daemons are not touched.
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v17.2.8"}}}''', if: 'to the last Ceph 17 that has an image'}
   seen: 'Failed to pull image "quay.io/ceph/ceph:v17.2.9": rpc error: code = NotFound desc = failed to pull and unpack image "quay.io/ceph/ceph:v17.2.9": not found'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/releases/quincy.rst
 - id: ceph-pull-image-quay-ceph-v18-2-3
   says: 'Failed to pull image "quay.io/ceph/ceph:v18.2.3'
-  means: 'Ceph 18.2.3 was never released; its number was given up for 18.2.4'
-  cure: 'Set spec.cephVersion.image of the CephCluster to v18.2.7 or newer. The daemons that run are not touched.'
+  means: Ceph 18.2.3 was never released; its number was skipped in favor of 18.2.4
+  cure: Set spec.cephVersion.image of the CephCluster to v18.2.7 or newer. The running daemons are not touched.
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v18.2.7"}}}''', if: 'to this release or a newer one'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v18.2.7"}}}''', if: 'to this version or a newer one'}
   seen: 'Failed to pull image "quay.io/ceph/ceph:v18.2.3": rpc error: code = NotFound desc = failed to pull and unpack image "quay.io/ceph/ceph:v18.2.3": not found'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/releases/reef.rst
 - id: ceph-snapshot-pending-clones
   says: 'snapshot ''{snapshot}'' has pending clones'
   means: 'a volume is still being copied from snapshot {snapshot}, so it cannot be deleted yet'
-  cure: 'Wait until the copy is finished. If it stands still, ask for its state with "ceph fs clone status"; a clone that nobody needs can be ended with "ceph fs clone cancel".'
+  cure: Wait until the copy is finished. If it stalls, check its state with "ceph fs clone status"; a clone that nobody needs can be canceled with "ceph fs clone cancel".
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs clone status {filesystem} <clone> --group_name csi', if: 'if it stands still'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs clone cancel {filesystem} <clone> --group_name csi', if: 'if nobody needs the clone'}
@@ -244,8 +244,8 @@ messages:
 - id: ceph-too-many-objects-misplaced
   says: 'Too many objects ({share} > {limit}) are misplaced'
   weak: true
-  means: 'the balancer waits, as more data is on its way already than it may move at once'
-  cure: 'Wait until the PGs are active+clean; this is no fault. If it has to go faster, raise target_max_misplaced_ratio of the mgr.'
+  means: the balancer waits, as more data is already in flight than it may move at once
+  cure: Wait until the PGs are active+clean; this is not a fault. If it has to go faster, raise target_max_misplaced_ratio of the mgr.
   look: ['Setting target_max_misplaced_ratio']
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set mgr target_max_misplaced_ratio 0.07', if: 'if it has to go faster, and it is lower'}
@@ -254,8 +254,8 @@ messages:
 - id: ceph-unable-open-config-file-search-list
   says: 'unable to open config file from search list {file}'
   lasts: true
-  means: 'the container has no {file}: the volume that should bring it is empty or is not mounted there'
-  cure: 'Look with "kubectl describe pod" for the volume of /etc/ceph and for the ConfigMap rook-config-override that it comes from. Create the ConfigMap empty if it is gone, or restart the operator, which makes it again. Then delete the pod.'
+  means: 'the container has no {file}: the volume that should provide it is empty or is not mounted there'
+  cure: Use "kubectl describe pod" to find the volume for /etc/ceph and the ConfigMap rook-config-override that it comes from. Create the ConfigMap empty if it is gone, or restart the operator, which recreates it. Then delete the pod.
   run:
   - {changes: 'kubectl -n {ns} create configmap rook-config-override --from-literal=config=', if: 'if the ConfigMap is gone'}
   - {disrupts: 'kubectl -n {object_ns} rollout restart {workload}', if: 'then'}
@@ -264,7 +264,7 @@ messages:
 - id: ceph-xfs-superblock-unknown-compatible-features
   says: 'XFS ({device}): Superblock has unknown {kind} compatible features'
   lasts: true
-  means: 'the kernel of this node is older than the mkfs.xfs of the CSI image that formatted the volume, and does not know its XFS features'
+  means: the kernel of this node is older than the mkfs.xfs of the CSI image that formatted the volume, and does not support its XFS features
   cure: 'Upgrade the kernel of the node, or run the pod on a node with a newer one. For new volumes set csi.storage.k8s.io/fstype to ext4, or mkfsOptions such as "-m reflink=0", in the StorageClass.'
   look: ['Node status.nodeInfo.kernelVersion', 'StorageClass/{storageclass} parameters.csi\.storage\.k8s\.io/fstype']
   run:

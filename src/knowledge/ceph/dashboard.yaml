@@ -3,7 +3,7 @@ messages:
   says: 'Certificate issued by {...}expired on'
   lasts: true
   means: 'the certificate of the dashboard has expired, so the manager does not serve it any more'
-  cure: 'Make a new one with `ceph dashboard create-self-signed-cert`, or load yours with `ceph dashboard set-ssl-certificate -i FILE` and its key with `set-ssl-certificate-key`. Then turn the module dashboard off and on.'
+  cure: Create a new one with `ceph dashboard create-self-signed-cert`, or load yours with `ceph dashboard set-ssl-certificate -i FILE` and its key with `set-ssl-certificate-key`. Then turn the module dashboard off and on.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph dashboard create-self-signed-cert', if: 'for a self-signed one'}
   - {changes: 'kubectl -n {ns} exec -i deploy/rook-ceph-tools -- ceph dashboard set-ssl-certificate -i - < <cert-file>', if: 'for your own'}
@@ -15,7 +15,7 @@ messages:
 - id: ceph-collecting-data-took-more-time-than-configured
   says: 'Collecting data took more time than configured scrape interval'
   weak: true
-  means: 'the mgr needs longer to collect its metrics than Prometheus waits between two queries, so figures are old or missing'
+  means: the mgr needs longer to collect its metrics than Prometheus waits between two queries, so metrics are stale or missing
   cure: 'Raise spec.monitoring.interval of the CephCluster, and give the mgr more CPU (spec.resources.mgr). Keep per-image metrics (rbd_stats_pools) to the pools that need them.'
   look: ['CephCluster spec.monitoring.interval', 'CephCluster spec.resources.mgr']
   run:
@@ -27,8 +27,8 @@ messages:
   says: 'Config not ready to serve, waiting: {...}certificate'
   in: [rook-ceph-mgr]
   lasts: true
-  means: 'the dashboard shall use TLS and has no certificate, so it does not open its port'
-  cure: 'Let it make one with "ceph dashboard create-self-signed-cert", then let another mgr take over. Behind an Ingress spec.dashboard.ssl: false needs none.'
+  means: the dashboard is set to use TLS and has no certificate, so it does not open its port
+  cure: 'Create one with "ceph dashboard create-self-signed-cert", then fail over to another mgr. Behind an Ingress spec.dashboard.ssl: false needs none.'
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph dashboard create-self-signed-cert'}
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mgr fail'}
@@ -40,10 +40,10 @@ messages:
   - 'ImportError: Module not found'
   releases: ceph =18.2.1
   lasts: true
-  means: the prometheus module of Ceph 18.2.1 asks for the orchestrator before that is loaded, and does not start
-  cure: Set spec.cephVersion.image of the CephCluster to v18.2.2 or later; the data is not concerned. Until then there are no metrics on port 9283. Archive the crash reports afterwards.
+  means: the prometheus module of Ceph 18.2.1 calls the orchestrator before that is loaded, and does not start
+  cure: Set spec.cephVersion.image of the CephCluster to v18.2.2 or later; the data is not affected. Until then there are no metrics on port 9283. Archive the crash reports afterwards.
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v18.2.8"}}}''', if: 'to a release with the fix'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v18.2.8"}}}''', if: 'to a version with the fix'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash archive-all', if: 'afterwards'}
   seen:
   - debug 2024-01-08T10:02:14.346+0000 7fb7ff998700 -1 mgr load Failed to construct class in 'prometheus'
@@ -55,10 +55,10 @@ messages:
   says: 'Frontend assets not found at'
   lasts: true
   means: 'the image of the mgr holds the dashboard without its pages, as images that were built without them do'
-  cure: 'Use the official image quay.io/ceph/ceph of the same release in spec.cephVersion.image, or set spec.dashboard.enabled of the CephCluster to false.'
+  cure: Use the official image quay.io/ceph/ceph of the same version in spec.cephVersion.image, or set spec.dashboard.enabled of the CephCluster to false.
   look: ['CephCluster spec.cephVersion.image']
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v<release>"}}}''', if: 'with the release that runs'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v<release>"}}}''', if: 'with the running version'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"dashboard":{"enabled":false}}}''', if: 'if nobody needs the dashboard'}
   seen: 'Module ''dashboard'' has failed dependency: Frontend assets not found at ''/usr/share/ceph/mgr/dashboard/frontend/dist'': incomplete build?'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/dashboard/module.py
@@ -66,7 +66,7 @@ messages:
   says: get_prometheus_access_info
   releases: ceph >=18.2.0, ceph <18.2.1
   lasts: true
-  means: the dashboard of Ceph 18.2.0 asks the mgr module rook for something that it cannot do, and each time leaves a crash report
+  means: the dashboard of Ceph 18.2.0 makes an unsupported call to the mgr module rook, and each time leaves a crash report
   cure: Upgrade to the newest Ceph 18.2 release. Until then disable the mgr module rook in spec.mgr.modules of the CephCluster; Rook does not need it. Then archive the reports.
   look: ['CephCluster spec.mgr.modules']
   run:
@@ -78,7 +78,7 @@ messages:
   source: https://github.com/rook/rook/issues/13380
 - id: ceph-metrics-stale-seconds
   says: 'metrics are stale for {seconds} seconds'
-  means: 'the mgr needs longer to gather its metrics than the pause between two requests of Prometheus'
+  means: the mgr needs longer to gather its metrics than the Prometheus scrape interval
   cure: 'Give the mgr more CPU (spec.resources.mgr), or raise spec.monitoring.interval of the CephCluster, for example to 30s. Storage itself is not affected.'
   look: ['CephCluster spec.monitoring.interval', 'CephCluster spec.resources.mgr']
   run:
@@ -91,7 +91,7 @@ messages:
   unless: 'HTTPSConnectionPool'
   releases: ceph >=20.2.2, ceph <20.2.5
   means: the mgr module rook crashes with Ceph 20.2.2 to 20.2.4; Rook does not need it, only some pages of the dashboard do
-  cure: 'Switch the module off: in spec.mgr.modules of the CephCluster set enabled: false for name: rook. Rook 1.19.10 and 1.20.6 do so by themselves. The health error then clears.'
+  cure: 'Switch the module off: in spec.mgr.modules of the CephCluster set enabled: false for name: rook. Rook 1.19.10 and 1.20.6 do so automatically. The health error then clears.'
   look: ['CephCluster spec.mgr.modules']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if spec.mgr.modules enables rook, to set enabled to false'}
@@ -102,8 +102,8 @@ messages:
   says: 'mon failed to return metadata for {daemon}'
   in: [rook-ceph-mgr]
   weak: true
-  means: 'the monitors do not know host and release of {daemon}, so it is missing in the metrics and in the dashboard'
-  cure: 'Restart {daemon} if it stays: it sends these data when it starts. For a daemon that was just made or removed the line is normal.'
+  means: the monitors do not know the host and version of {daemon}, so it is missing from the metrics and the dashboard
+  cure: 'Restart {daemon} if it persists: it sends this data when it starts. For a daemon that was just created or removed the line is normal.'
   run:
   - {disrupts: 'kubectl -n {ns} delete pod <pod>', if: 'if it stays, with the pod of {daemon}'}
   seen: 'mgr finish mon failed to return metadata for osd.2: (2) No such file or directory'
@@ -112,8 +112,8 @@ messages:
   says: 'No cached data available yet'
   in: [rook-ceph-mgr, prometheus]
   weak: true
-  means: 'the mgr takes longer to gather its metrics than the pause between two requests, so it has none to give yet'
-  cure: 'Wait a minute after a restart of the mgr. If it stays, give the mgr more CPU, or raise mgr/prometheus/scrape_interval and the interval of the ServiceMonitor alike.'
+  means: the mgr takes longer to gather its metrics than the scrape interval, so it has none to serve yet
+  cure: Wait a minute after a restart of the mgr. If it persists, give the mgr more CPU, or raise both mgr/prometheus/scrape_interval and the interval of the ServiceMonitor.
   look: ['CephCluster spec.resources.mgr', 'Setting mgr/prometheus/scrape_interval']
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"monitoring":{"interval":"30s"}}}''', if: 'if it stays, and the interval is shorter'}
@@ -123,7 +123,7 @@ messages:
 - id: ceph-node-proxy-fullreport
   says: 'node_proxy_fullreport'
   releases: 'ceph >=20.2.3, ceph <=20.2.4'
-  means: the prometheus module of Ceph 20.2.3 and 20.2.4 asks the module rook for something that it cannot do, and crashes again and again
+  means: the prometheus module of Ceph 20.2.3 and 20.2.4 makes an unsupported call to the module rook, and crashes repeatedly
   cure: Disable the module in the CephCluster, under spec.mgr.modules name rook with enabled false. Restart the mgr, then archive the crash reports.
   look: ['CephCluster spec.mgr.modules']
   run:
@@ -138,26 +138,26 @@ messages:
   in: ['rook-ceph-mgr', 'ceph']
   releases: 'ceph =20.2.0'
   lasts: true
-  means: 'a bug of Ceph 20.2.0 stops the prometheus module of the mgr, so there are no metrics; the data is not concerned'
+  means: a bug in Ceph 20.2.0 stops the prometheus module of the mgr, so there are no metrics; the data is not affected
   cure: 'Set spec.cephVersion.image of the CephCluster to v20.2.4 or newer. Archive the crash reports afterwards.'
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v20.2.4"}}}''', if: 'to this release or a newer one'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v20.2.4"}}}''', if: 'to this version or a newer one'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash archive-all', if: 'afterwards'}
   seen: 'Module ''prometheus'' has failed: not all arguments converted during string formatting'
   source: https://github.com/rook/rook/issues/16887
 - id: ceph-password-too-weak
   says: 'Password is too weak'
   lasts: true
-  means: 'the new password of a user of the dashboard is too simple for its rules'
-  cure: 'Take a password of 8 characters or more with letters, digits and signs, without the name of the user. The rules are switched off with "ceph dashboard set-pwd-policy-enabled false".'
+  means: the new password of a dashboard user is too simple for its rules
+  cure: Choose a password of 8 characters or more with letters, digits and symbols, without the username. The rules are switched off with "ceph dashboard set-pwd-policy-enabled false".
   run:
   - {changes: 'kubectl -n {ns} exec -i deploy/rook-ceph-tools -- ceph dashboard ac-user-set-password <user> -i - < <file>', if: 'with a stronger password in a file'}
   seen: 'Error EINVAL: Password is too weak.'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/dashboard/services/access_control.py
 - id: ceph-port-not-bound
   says: 'Port {port} not bound on'
-  means: 'the web server of a mgr module did not open port {port} in time: the mgr is overloaded, or it cannot use the address that stands behind'
-  cure: 'Let another mgr take over. If the address is "::" and the nodes have no IPv6, set server_addr of the module to 0.0.0.0. If it comes back, raise the CPU limit of the mgr (spec.resources.mgr).'
+  means: 'the web server of a mgr module did not open port {port} in time: the mgr is overloaded, or it cannot use the address that follows'
+  cure: Fail over to another mgr. If the address is "::" and the nodes have no IPv6, set server_addr of the module to 0.0.0.0. If it comes back, raise the CPU limit of the mgr (spec.resources.mgr).
   look: ['Setting mgr/dashboard/server_addr']
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set mgr mgr/dashboard/server_addr 0.0.0.0', if: 'for the dashboard, if the address is "::" and the nodes have no IPv6'}
@@ -168,7 +168,7 @@ messages:
 - id: ceph-port-not-free
   says: 'Port {port} not free on'
   lasts: true
-  means: 'another program on the node already uses port {port}, which the dashboard or a module of the mgr wants; that is so where the mgr uses the host network'
+  means: another program on the node already uses port {port}, which the dashboard or a module of the mgr wants; this happens when the mgr uses the host network
   cure: Stop the other program, or give the dashboard a free port in spec.dashboard.port of the CephCluster.
   look: ['CephCluster spec.dashboard.port']
   run:
@@ -178,14 +178,14 @@ messages:
   source: https://github.com/jaraco/portend/blob/main/portend.py
 - id: ceph-pyo3-modules-may-only-initialized-once-per
   says: 'PyO3 modules may only be initialized once per interpreter process'
-  means: the Ceph packages in this image do not fit its Python libraries, so the dashboard and other mgr modules cannot load
+  means: the Ceph packages in this image do not match its Python libraries, so the dashboard and other mgr modules cannot load
   cure: Use the official image quay.io/ceph/ceph in spec.cephVersion.image. On a Proxmox or Debian provider update the ceph-mgr packages; the storage itself is not affected.
   seen: 'ImportError: PyO3 modules may only be initialized once per interpreter process'
   source: https://github.com/ceph/ceph/pull/57926
 - id: ceph-x509-check-private-key-values-mismatch
   says: 'X509_check_private_key{...}key values mismatch'
-  means: the certificate and the private key of the dashboard do not belong together, so the dashboard does not start
-  cure: 'Run "ceph dashboard create-self-signed-cert" in the toolbox, or set your own pair with set-ssl-certificate and set-ssl-certificate-key. Then let another mgr take over. Behind an Ingress spec.dashboard.ssl: false needs no certificate at all.'
+  means: the certificate and the private key of the dashboard do not match, so the dashboard does not start
+  cure: 'Run "ceph dashboard create-self-signed-cert" in the toolbox, or set your own pair with set-ssl-certificate and set-ssl-certificate-key. Then fail over to another mgr. Behind an Ingress spec.dashboard.ssl: false needs no certificate at all.'
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph dashboard create-self-signed-cert', if: 'unless you want a certificate of your own'}
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mgr fail', if: 'then'}

@@ -3,7 +3,7 @@ failures:
 - id: ceph-osd-start-oomkilled
   step: osd-start
   says: ['OOMKilled']
-  means: it was killed for memory
+  means: it was OOM-killed
   cure: 'raise the OSD''s memory limit in spec.resources of the CephCluster, or free memory on its node'
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"resources":{"osd":{"limits":{"memory":"8Gi"}}}}}''', if: 'if the limit is lower, and no device set has its own'}
@@ -13,7 +13,7 @@ failures:
 - id: ceph-osd-start-enospc-bluestore
   step: osd-start
   says: ['ENOSPC from bluestore', 'No space left on device']
-  means: its disk is full to the last byte
+  means: its disk is completely full
   cure: 'add space first: grow the disk or PVC of the OSD, then restart it; delete nothing on the disk'
   run:
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'when its disk or PVC has grown'}
@@ -33,7 +33,7 @@ failures:
   step: osd-start
   says: ['failed to read label for /dev/ceph-']
   means: its logical volume is not active on the node, as it may be after a reboot
-  cure: activate the logical volumes on the node (vgchange -ay), then delete the pod; see to it that lvm2 does so at every boot (its services, and the filters in lvm.conf). Only if vgs does not show the volume group there, its disk is missing
+  cure: activate the logical volumes on the node (vgchange -ay), then delete the pod; make sure that lvm2 does so at every boot (its services, and the filters in lvm.conf). Only if vgs does not show the volume group there, its disk is missing
   run:
   - {changes: 'vgchange -ay', on: '{node}'}
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'when the volumes are active'}
@@ -44,7 +44,7 @@ failures:
   step: osd-start
   says: ['no disk found with OSD ID', 'with osd_fsid', 'failed to read label for']
   means: 'no disk of its node carries this OSD: gone, renamed, wiped or prepared again'
-  cure: 'look for the disk on the host (lsblk, ceph-volume lvm list, ceph-volume raw list); if it is gone for good, replace the OSD by Rook''s procedure'
+  cure: look for the disk on the host (lsblk, ceph-volume lvm list, ceph-volume raw list); if it is gone for good, replace the OSD following Rook's procedure
   run:
   - {reads: 'lsblk -f', on: '{node}'}
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'when the disk is back'}
@@ -69,7 +69,7 @@ failures:
 - id: ceph-osd-start-mkfs-failed-17-file
   step: osd-start
   says: ['mkfs failed, (17) File exists', '_read_fsid unparsable uuid']
-  means: its directory holds what an earlier installation left
+  means: its directory holds leftovers from an earlier installation
   cure: clean dataDirHostPath of that OSD on the host, only if no cluster needs what is in it, then restart the operator
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the directory is cleaned'}
@@ -81,7 +81,7 @@ failures:
   step: osd-start
   says: ['_lock_fsid failed to lock']
   means: another process still holds its disk
-  cure: kill the old ceph-osd process of this OSD on its node (pgrep -af ceph-osd, then kill the older one), or reboot the node. It belongs to a deleted pod, or to a container that the runtime lost at its restart. The new pod then starts by itself; no data is lost
+  cure: kill the old ceph-osd process of this OSD on its node (pgrep -af ceph-osd, then kill the older one), or reboot the node. It belongs to a deleted pod, or to a container that the runtime lost at its restart. The new pod then starts automatically; no data is lost
   run:
   - {reads: 'ps -o pid,lstart,args -C ceph-osd', on: '{node}'}
   - {disrupts: 'kill <pid>', on: '{node}', if: 'for the older of two processes of osd.{osd}'}
@@ -92,7 +92,7 @@ failures:
 - id: ceph-osd-start-unable-find-any-ipv4
   step: osd-start
   says: ['unable to find any IPv4 address in networks', 'unable to find any IPv6 address in networks']
-  means: its pod has no address of the storage network
+  means: its pod has no address on the storage network
   cure: compare the addresses of the pod with public_network and cluster_network, and with the network attachments
   lacks: [Attached, Multus, StorageNetwork]
   seen: 'unable to find any IPv6 address in networks ''fd00:20::/64'' interfaces '''''
@@ -112,7 +112,7 @@ failures:
   step: osd-start
   says: ['handle_auth_bad_method', 'init authentication failed', 'monclient: keyring not found', 'osd init failed: (1) Operation not permitted']
   means: the monitors reject its key
-  cure: 'compare the key in the OSD''s directory with the one of `ceph auth get`; a restart of its pod fetches the key again, unless this image cannot read keys of a newer Ceph'
+  cure: compare the key in the OSD's directory with the one from `ceph auth get`; a restart of its pod fetches the key again, unless this image cannot read keys of a newer Ceph
   run:
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'if the keys differ'}
   lacks: [OsdMap]
@@ -132,7 +132,7 @@ failures:
   step: osd-start
   says: ['Input/output error']
   means: its disk fails to read or write
-  cure: 'look at the disk on the host (kernel log, SMART); if it is dead, replace the OSD by Rook''s procedure once its data is safe'
+  cure: look at the disk on the host (kernel log, SMART); if it is dead, replace the OSD following Rook's procedure once its data is safe
   run:
   - {reads: 'dmesg -T | grep -iE "i/o error|medium error|nvme|ata[0-9]"', on: '{node}'}
   - {disrupts: 'kubectl -n {ns} scale deployment rook-ceph-osd-{osd} --replicas=0', if: 'if the disk is dead'}
@@ -145,7 +145,7 @@ failures:
   step: osd-start
   says: ['Corruption:']
   means: its database is damaged
-  cure: leave the OSD down while other copies recover, then recreate it; repair it only if its data has no other copy
+  cure: leave the OSD down while other replicas recover, then recreate it; repair it only if its data has no other replica
   run:
   - {disrupts: 'kubectl -n {ns} scale deployment rook-ceph-osd-{osd} --replicas=0', if: 'if every PG is active without it'}
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd out osd.{osd}', if: 'then, so that Ceph copies its data elsewhere'}
@@ -157,8 +157,8 @@ failures:
   step: osd-start
   says: ['Startup probe failed']
   weak: true
-  means: the kubelet ends it again and again, as its startup probe fails
-  cure: 'Let the startup probe wait longer: failureThreshold 720 gives an OSD two hours to start, the default since Rook 1.9.3. The change makes Rook restart all OSDs. Do not delete the pod afterwards, as its start would begin again'
+  means: the kubelet keeps killing it, as its startup probe fails
+  cure: 'Let the startup probe wait longer: failureThreshold 720 gives an OSD two hours to start, the default since Rook 1.9.3. The change makes Rook restart all OSDs. Do not delete the pod afterwards, as its startup would start over'
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"startupProbe":{"osd":{"probe":{"initialDelaySeconds":10,"periodSeconds":10,"timeoutSeconds":5,"failureThreshold":720}}}}}}''', if: 'or without an editor, if all OSDs may restart, which Rook does after this change'}
@@ -167,8 +167,8 @@ failures:
 - id: ceph-osd-start-admin-socket-invalid-command
   step: osd-start
   says: ['admin_socket: invalid command']
-  means: the kubelet ends it again and again, as its liveness probe fails while it is still starting
-  cure: 'Disable the liveness probe of the OSDs until they have started: replaying their log can take long. Then enable it again. Each of these changes makes Rook restart all OSDs, and an OSD that is starting begins again'
+  means: the kubelet keeps killing it, as its liveness probe fails while it is still starting
+  cure: 'Disable the liveness probe of the OSDs until they have started: replaying their log can take long. Then enable it again. Each of these changes makes Rook restart all OSDs, and an OSD in mid-startup starts over'
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"livenessProbe":{"osd":{"disabled":true}}}}}''', if: 'or without an editor, if all OSDs may restart, which Rook does after this change'}
@@ -179,8 +179,8 @@ failures:
   step: osd-start
   says: ['Liveness probe failed']
   weak: true
-  means: the kubelet ends it again and again, as its liveness probe fails
-  cure: 'Disable the liveness probe of the OSDs until they have started: replaying their log can take long. Then enable it again. Each of these changes makes Rook restart all OSDs, and an OSD that is starting begins again'
+  means: the kubelet keeps killing it, as its liveness probe fails
+  cure: 'Disable the liveness probe of the OSDs until they have started: replaying their log can take long. Then enable it again. Each of these changes makes Rook restart all OSDs, and an OSD in mid-startup starts over'
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"livenessProbe":{"osd":{"disabled":true}}}}}''', if: 'or without an editor, if all OSDs may restart, which Rook does after this change'}
@@ -190,8 +190,8 @@ failures:
 - id: ceph-osd-ports-6-0-16
   step: osd-ports
   says: ['6.0.16-', '6.0.17-', '6.0.18-']
-  means: lets several sockets of an OSD have the same port, so answers get lost
-  cure: 'Boot the nodes, one by one, with another kernel: go back to the one before the last update, or on to a later release. Linux 6.0.16 to 6.0.18 have this fault. No OSD has to be made anew'
+  means: lets several sockets of an OSD have the same port, so replies get lost
+  cure: 'Boot the nodes, one by one, with another kernel: go back to the one before the last update, or on to a later version. Linux 6.0.16 to 6.0.18 have this bug. No OSD has to be recreated'
   run:
   - {disrupts: 'rpm-ostree rollback --reboot', on: 'each node with this kernel', if: 'with CoreOS, one node at a time'}
   seen: '6.0.18-300.fc37.x86_64'
@@ -213,7 +213,7 @@ failures:
 - id: ceph-osd-prepare-failed-eagain-try-increasing
   step: osd-prepare
   says: ['failed with EAGAIN; try increasing /proc/sys/fs/aio-max-nr']
-  means: 'the host''s fs.aio-max-nr is used up'
+  means: the host's fs.aio-max-nr is exhausted
   cure: raise fs.aio-max-nr on the host (sysctl), then delete the job and restart the operator
   seen: 'stderr: _aio_start io_setup(2) failed with EAGAIN; try increasing /proc/sys/fs/aio-max-nr'
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Troubleshooting/ceph-common-issues.md
@@ -243,7 +243,7 @@ failures:
   says: ['failed to run ceph-volume']
   weak: true
   means: ceph-volume failed
-  cure: repair what ceph-volume names, then delete the job and restart the operator
+  cure: fix what ceph-volume reports, then delete the job and restart the operator
   seen: 'failed to configure devices: failed to initialize devices: failed to run ceph-volume. command ''ceph-volume --log-path /tmp/ceph-log raw prepare --bluestore --data /dev/sde'' failed: (5) Input/output error: exit status 1'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/volume.go
 - id: ceph-osd-prepare-authenticate-timed-out
@@ -256,14 +256,14 @@ failures:
 - id: ceph-device-choice-lvm-detected
   step: device-choice
   says: ['LVM detected', 'extents) on vgs']
-  means: LVM has the disk
+  means: LVM is using the disk
   cure: remove the volume group if nothing in it is needed, or choose another disk
   seen: 'I | cephosd: skipping device "sdb": ["LVM detected", "Insufficient space (<10 extents) on vgs"].'
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Troubleshooting/ceph-common-issues.md
 - id: ceph-device-choice-id-bus
   step: device-choice
   says: ['id_bus']
-  means: 'ceph-volume refuses the disk''s bus, like USB since Ceph 18.2.4'
+  means: ceph-volume rejects the disk's bus, like USB since Ceph 18.2.4
   cure: 'add a udev rule with ENV{ID_BUS}="scsi" for this disk on that node'
   seen: 'cephosd: skipping device "sda": ["id_bus"].'
   source: https://github.com/ceph/ceph/blob/v20.2.0/src/ceph-volume/ceph_volume/util/device.py
@@ -271,14 +271,14 @@ failures:
   step: device-choice
   says: ['<5GB']
   means: it is too small
-  cure: take it out of the list
+  cure: remove it from the list
   seen: 'I | cephosd: skipping device "sdd": ["Insufficient space (<5GB)"].'
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Troubleshooting/ceph-common-issues.md
 - id: ceph-device-choice-read-only
   step: device-choice
   says: ['read-only', 'removable', 'locked', 'Device type']
   means: this kind of device cannot be used
-  cure: take it out of the list
+  cure: remove it from the list
   seen: 'cephosd: skipping device "dm-8": ["Device type is not acceptable. It should be raw device or partition"].'
   source: https://github.com/rook/rook/issues/15861
 - id: ceph-device-choice-gpt-partition-table-damaged
@@ -291,28 +291,28 @@ failures:
 - id: ceph-device-choice-encrypted-osd-partition
   step: device-choice
   says: ['encrypted OSD on partition']
-  means: an encrypted OSD takes a whole disk
+  means: an encrypted OSD needs a whole disk
   cure: name a disk, or set encryptedDevice of spec.storage to false
   seen: 'I | cephosd: partition "sdb1" is not picked because encrypted OSD on partition is not allowed'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/daemon.go
 - id: ceph-device-choice-used-ceph-disk
   step: device-choice
   says: ['Used by ceph-disk']
-  means: by that word ceph-volume takes it for a disk of ceph-disk
+  means: that word makes ceph-volume treat it as a ceph-disk disk
   cure: give the partition a label without the word ceph (sgdisk --change-name), and name its new path in spec.storage
   seen: 'I | cephosd: skipping device "sdb5": ["Used by ceph-disk"].'
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Troubleshooting/ceph-common-issues.md
 - id: ceph-device-choice-parent-bluestore-device-label
   step: device-choice
   says: ['Parent has BlueStore device label', 'Failed to determine if']
-  means: it may hold data of an OSD that runs
+  means: it may hold data of a running OSD
   cure: do not wipe it before you know whose disk it is
   seen: 'skipping device "sdb2": ["Parent has BlueStore device label"].'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/ceph-volume/ceph_volume/util/device.py
 - id: ceph-device-choice-blue-store
   step: device-choice
   says: [BlueStore, 'GPT', 'Has partitions', FileSystem]
-  means: Rook takes only empty devices
+  means: Rook uses only empty devices
   cure: wipe it (an SSD with blkdiscard; other disks with sgdisk --zap-all and dd over 200 KiB each at 0, 1, 10, 100 and 1000 GiB, where BlueStore keeps its labels) if nothing on it is needed
   seen: 'I | cephosd: skipping device "sdb": ["Has BlueStore device label"].'
   source: https://github.com/rook/rook/issues/9646
@@ -328,8 +328,8 @@ failures:
   step: mon-start
   says: ['Input/output error']
   name: store
-  means: its disk fails
-  cure: repair or replace the disk below its data; while the others hold the quorum Rook can replace it with a monitor on another node
+  means: its disk is failing
+  cure: repair or replace the disk that holds its data; while the others hold the quorum Rook can replace it with a monitor on another node
   seen: 'error opening mon data directory at ''/var/lib/ceph/mon/ceph-a'': (5) Input/output error'
   source: https://github.com/ceph/ceph/blob/main/src/ceph_mon.cc
 - id: ceph-mon-start-bind
@@ -337,7 +337,7 @@ failures:
   says: ['unable to bind to{...}Address already in use']
   name: bind
   means: another process holds its port on the node
-  cure: stop the process that holds port 3300 or 6789 on its node, or give that one another port; delete no monitor
+  cure: stop the process that holds port 3300 or 6789 on its node, or give that process another port; do not delete any monitor
   run:
   - {reads: 'ss -ltnp ''sport = :3300 or sport = :6789''', on: '{node}'}
   - {disrupts: 'kill <pid>', on: '{node}', if: 'if nobody needs that process'}
@@ -347,8 +347,8 @@ failures:
   step: mon-start
   says: ['unable to bind to{...}Cannot assign requested address']
   name: bind
-  means: its address is on no interface of the pod
-  cure: 'give its pod the address back that the monitor is known by: restore the earlier network setting of the CephCluster, or the earlier address of the node; delete no monitor'
+  means: its address is not on any interface of the pod
+  cure: 'give its pod back the address that the monitor is known by: restore the earlier network setting of the CephCluster, or the earlier address of the node; do not delete any monitor'
   seen: 'Processor -- bind unable to bind to v2:10.96.29.108:3300/0: (99) Cannot assign requested address'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/msg/async/AsyncMessenger.cc
 - id: ceph-mon-start-unable-bind
@@ -357,34 +357,34 @@ failures:
   name: bind
   weak: true
   means: it cannot bind its address
-  cure: free ports 3300 and 6789 on its node, and give its pod the address that the monitor is known by; delete no monitor
+  cure: free ports 3300 and 6789 on its node, and give its pod the address that the monitor is known by; do not delete any monitor
   seen: unable to bind monitor to [v2:10.0.0.7:3300/0,v1:10.0.0.7:6789/0]
   source: https://github.com/rook/rook/issues/6206
 - id: ceph-mon-placement-persistent-volume-claim
   step: mon-placement
   says: [PersistentVolumeClaim]
   means: its volume is not bound
-  cure: 'repair what keeps its claim from being bound: the StorageClass in spec.mon.volumeClaimTemplate must exist and provide volumes; delete no monitor'
+  cure: 'fix what keeps its PVC from being bound: the StorageClass in spec.mon.volumeClaimTemplate must exist and provide volumes; do not delete any monitor'
   seen: '0/3 nodes are available: pod has unbound immediate PersistentVolumeClaims. preemption: 0/3 nodes are available'
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Cluster/pvc-cluster.md
 - id: ceph-mon-placement-volume-node-affinity
   step: mon-placement
   says: ['volume node affinity']
   means: its volume is on another node
-  cure: let it run on the node or in the zone of its volume again; if that is gone for good, Rook fails it over while the others hold the quorum. Delete no monitor
+  cure: let it run on the node or in the zone of its volume again; if that is gone for good, Rook fails it over while the others hold the quorum. Do not delete any monitor
   seen: '0/3 nodes are available: 3 node(s) had volume node affinity conflict.'
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Storage-Configuration/Advanced/ceph-mon-health.md
 - id: ceph-mon-placement-insufficient
   step: mon-placement
   says: [Insufficient]
   means: too little CPU or memory is free
-  cure: make room on a node that may take it, or lower the requests in spec.resources.mon of the CephCluster; delete no monitor
+  cure: make room on a node that can run it, or lower the requests in spec.resources.mon of the CephCluster; do not delete any monitor
   seen: '0/3 nodes are available: 3 Insufficient memory.'
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/charts/rook-ceph-cluster/values.yaml
 - id: ceph-mon-placement-anti-affinity
   step: mon-placement
   says: ['anti-affinity']
   means: other nodes have a monitor
-  cure: provide a node without a monitor that spec.placement allows; delete no monitor
+  cure: provide a node without a monitor that spec.placement allows; do not delete any monitor
   seen: '0/3 nodes are available: 3 node(s) didn''t match pod anti-affinity rules.'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/interpodaffinity/filtering.go

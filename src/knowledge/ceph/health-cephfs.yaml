@@ -17,14 +17,14 @@ messages:
 - id: ceph-fs-degraded
   says: 'FS_DEGRADED'
   means: an MDS rank is not active yet; clients of this CephFS wait
-  cure: Wait while the state of the rank changes from replay to active. If it stands still, look at the PGs of the metadata pool and at the memory limit of the MDS pods.
+  cure: Wait while the state of the rank changes from replay to active. If it stalls, look at the PGs of the metadata pool and at the memory limit of the MDS pods.
   look: ['Pods {ns} app=rook-ceph-mds', 'CephFilesystem/{filesystem} spec.metadataServer.resources']
   seen: '[WRN] FS_DEGRADED: 1 filesystem is degraded'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/cephfs/health-messages.rst
 - id: ceph-fs-failed-mds
   says: 'FS_WITH_FAILED_MDS'
   means: a rank of a CephFS has no MDS to serve it
-  cure: Start the MDS pods again; a standby then takes the rank by itself.
+  cure: Start the MDS pods again; a standby then takes over the rank automatically.
   look: ['Pods {ns} app=rook-ceph-mds']
   run:
   - {changes: 'kubectl -n {ns} scale deployment -l app=rook-ceph-mds --replicas=1', if: 'if they were scaled to 0'}
@@ -35,7 +35,7 @@ messages:
   says: 'MDS_ALL_DOWN'
   weak: true
   means: a CephFS has no running MDS, so nobody can use it
-  cure: Get the MDS pods to run. If a pod is Pending, add a node or loosen spec.metadataServer.placement of the CephFilesystem; if OOMKilled, raise the memory limit in spec.metadataServer.resources. After a crash mend the fault in its log. If they run but stay standby, the file system was set to failed or its rank is damaged; the other health codes tell which.
+  cure: Get the MDS pods to run. If a pod is Pending, add a node or loosen spec.metadataServer.placement of the CephFilesystem; if OOMKilled, raise the memory limit in spec.metadataServer.resources. After a crash fix the fault in its log. If they run but stay standby, the file system was set to failed or its rank is damaged; the other health codes show which.
   look: ['Pods {ns} app=rook-ceph-mds']
   seen: '[ERR] MDS_ALL_DOWN: 1 filesystem is offline'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/cephfs/health-messages.rst
@@ -59,8 +59,8 @@ messages:
   source: https://github.com/ceph/ceph/blob/main/doc/cephfs/health-messages.rst
 - id: ceph-mds-client-late-release-many
   says: 'MDS_CLIENT_LATE_RELEASE_MANY'
-  means: many CephFS clients do not release locks in time, so the network or the OSDs are the fault rather than the clients
-  cure: Repair slow or missing OSDs and the network between the clients and Ceph. Restart single clients only if the others have recovered.
+  means: many CephFS clients do not release locks in time, so the network or the OSDs are at fault rather than the clients
+  cure: Fix slow or missing OSDs and the network between the clients and Ceph. Restart individual clients only if the others have recovered.
   look: ['Pods {ns} app=rook-ceph-osd']
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd perf'}
@@ -68,20 +68,20 @@ messages:
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/messages/MMDSBeacon.h
 - id: ceph-mds-client-oldest-tid
   says: 'MDS_CLIENT_OLDEST_TID'
-  means: a CephFS client does not tell the MDS which requests are finished, mostly a bug of its kernel
+  means: a CephFS client does not tell the MDS which requests are finished, usually a bug in its kernel
   cure: Remount the named client, that is restart its pods on that node, and update the kernel of the node.
   seen: '[WRN] MDS_CLIENT_OLDEST_TID: 1 clients failing to advance oldest client/flush tid'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/cephfs/health-messages.rst
 - id: ceph-mds-client-oldest-tid-many
   says: 'MDS_CLIENT_OLDEST_TID_MANY'
-  means: many CephFS clients do not tell the MDS which requests are finished, mostly a bug of their kernel
-  cure: Update the kernel of the nodes, one after the other, with a drain each; that mounts the volumes again.
+  means: many CephFS clients do not tell the MDS which requests are finished, usually a bug in their kernel
+  cure: Update the kernel of the nodes, one at a time, draining each; that remounts the volumes.
   seen: '[WRN] MDS_CLIENT_OLDEST_TID_MANY: 1 MDSs have clients failing to advance oldest client/flush tid'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/messages/MMDSBeacon.h
 - id: ceph-mds-client-recall
   says: 'MDS_CLIENT_RECALL'
-  means: a CephFS client holds more cache entries than the MDS can keep, and does not give them back fast enough
-  cure: Often harmless with many open files. If the MDS grows too large, raise its memory limit in the CephFilesystem; update the kernel of a client that is named again and again, or restart its pod.
+  means: a CephFS client holds more cache entries than the MDS can keep, and does not release them fast enough
+  cure: Often harmless with many open files. If the MDS grows too large, raise its memory limit in the CephFilesystem; update the kernel of a client that is named repeatedly, or restart its pod.
   seen: '[WRN] MDS_CLIENT_RECALL: 1 clients failing to respond to cache pressure'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/cephfs/health-messages.rst
 - id: ceph-mds-client-recall-many
@@ -96,7 +96,7 @@ messages:
 - id: ceph-mds-clients-broken-rootsquash
   says: 'MDS_CLIENTS_BROKEN_ROOTSQUASH'
   means: a client with the cap root_squash is so old that it may lose its writes
-  cure: Upgrade the named client (kernel or libcephfs), or take root_squash out of its caps.
+  cure: Upgrade the named client (kernel or libcephfs), or remove root_squash from its caps.
   seen: '[ERR] MDS_CLIENTS_BROKEN_ROOTSQUASH: 1 MDS report clients with broken root_squash implementation'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/messages/MMDSBeacon.h
 - id: ceph-mds-clients-laggy
@@ -110,7 +110,7 @@ messages:
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/messages/MMDSBeacon.h
 - id: ceph-mds-daemon-damaged
   says: 'mds daemon damaged'
-  means: an MDS could not read its journal or tables and marked its rank as damaged; no MDS tries again by itself
+  means: an MDS could not read its journal or tables and marked its rank as damaged; no MDS retries automatically
   cure: 'Clear the mark with "ceph mds repaired NAME:RANK", once all PGs of the metadata pool are active+clean: unreadable objects are the usual cause. That changes no data and lets an MDS try again. If it is set again, read the MDS log and save the journal before any repair.'
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds repaired {filesystem}:<rank>', if: 'when all PGs of the metadata pool are active+clean, with the affected rank'}
@@ -118,8 +118,8 @@ messages:
   source: https://github.com/rook/rook/issues/16408
 - id: ceph-mds-estimated-replay-time
   says: 'MDS_ESTIMATED_REPLAY_TIME'
-  means: an MDS has read its journal for more than 30 seconds at its start; the file system waits meanwhile
-  cure: Wait until it is finished, and do not restart the MDS, since it would begin again. If the MDS dies of memory, raise its limit in spec.metadataServer.resources of the CephFilesystem.
+  means: an MDS has been replaying its journal for more than 30 seconds at startup; the file system waits meanwhile
+  cure: Wait until it is finished, and do not restart the MDS, since it would start over. If the MDS runs out of memory, raise its limit in spec.metadataServer.resources of the CephFilesystem.
   look: ['CephFilesystem/{filesystem} spec.metadataServer.resources']
   run:
   - {changes: 'kubectl -n {ns} edit cephfilesystem {filesystem}', if: 'if it lacks memory, to raise the limit in spec.metadataServer.resources'}
@@ -128,15 +128,15 @@ messages:
 - id: ceph-mds-read-only
   says: 'MDS_READ_ONLY'
   means: an MDS could not write to its metadata pool and went read-only
-  cure: 'Read the error after "unhandled write error" in the log of the MDS, and fix that first. Then delete the MDS pod that the detail names, since it does not leave this mode by itself.'
+  cure: Read the error after "unhandled write error" in the log of the MDS, and fix that first. Then delete the MDS pod that the detail names, since it does not leave this mode on its own.
   run:
   - {disrupts: 'kubectl -n {ns} delete pod -l ''app=rook-ceph-mds,mds=<name>''', if: 'when the cause is repaired, with the MDS that is named'}
   seen: '[WRN] MDS_READ_ONLY: 1 MDSs are read only'
   source: https://github.com/ceph/ceph/blob/main/doc/cephfs/health-messages.rst
 - id: ceph-mds-slow-metadata
   says: 'MDS_SLOW_METADATA_IO'
-  means: the OSDs below the metadata pool answer the MDS too slowly or not at all; the MDS itself is well
-  cure: 'Bring back the OSDs and PGs of the metadata pool: those that are down, full, inactive or slow hold the MDS up. The warning clears by itself when they answer. Put the metadata pool on SSDs.'
+  means: the OSDs backing the metadata pool answer the MDS too slowly or not at all; the MDS itself is healthy
+  cure: 'Bring back the OSDs and PGs of the metadata pool: those that are down, full, inactive or slow hold the MDS up. The warning clears on its own when they answer. Put the metadata pool on SSDs.'
   look: ['Pods {ns} app=rook-ceph-osd']
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd perf'}
@@ -146,14 +146,14 @@ messages:
   says: 'MDS_SLOW_METADATA_IO:'
   if: ['Ceph health.checks.PG_AVAILABILITY']
   means: 'some placement groups are not active, so the MDS gets no answer from the metadata pool'
-  cure: 'Bring back the OSDs that are down; "ceph health detail" names the placement groups and their OSDs. The MDS then goes on by itself.'
+  cure: Bring back the OSDs that are down; "ceph health detail" names the placement groups and their OSDs. The MDS then continues automatically.
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: '[WRN] MDS_SLOW_METADATA_IO: 1 MDSs report slow metadata IOs'
   source: 'https://github.com/ceph/ceph/blob/v20.2.4/src/messages/MMDSBeacon.h'
 - id: ceph-mds-slow-request
   says: 'MDS_SLOW_REQUEST'
   means: 'requests of CephFS clients wait longer than mds_op_complaint_time: for slow OSDs, for another client, or for an MDS that hangs and no longer trims its journal'
-  cure: 'Repair the OSDs of the metadata pool if MDS_SLOW_METADATA_IO is reported too; remount or evict a client that is named for late release. If neither is, restart the MDS with "ceph mds fail NAME:RANK", and the standby takes over.'
+  cure: Fix the OSDs of the metadata pool if MDS_SLOW_METADATA_IO is reported too; remount or evict a client that is named for late release. If neither is, restart the MDS with "ceph mds fail NAME:RANK", and the standby takes over.
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph tell mds.{filesystem}:0 client evict id=<client>', if: 'for a client that is named and cannot be remounted (it loses what it has not written)'}
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds fail {filesystem}:<rank>', if: 'if neither OSDs nor a client are named, and an outage for the replay of the journal is acceptable, with the affected rank'}
@@ -162,8 +162,8 @@ messages:
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/cephfs/health-messages.rst
 - id: ceph-mds-trim
   says: 'MDS_TRIM'
-  means: the MDS journal grows faster than it can be written back, since the metadata pool is slow or a client holds on
-  cure: 'Repair slow or missing OSDs of the metadata pool, best on SSDs. Evict or remount a client that MDS_CLIENT_* names. If requests are blocked though the OSDs are well, restart the MDS with "ceph mds fail NAME:RANK", and the standby takes over. After heavy load alone it shrinks by itself. A restart is the last resort: the rank is offline until the standby has replayed the whole journal, which can take hours.'
+  means: the MDS journal grows faster than it can be written back, since the metadata pool is slow or a client is holding it up
+  cure: 'Fix slow or missing OSDs of the metadata pool, ideally on SSDs. Evict or remount a client that MDS_CLIENT_* names. If requests are blocked though the OSDs are healthy, restart the MDS with "ceph mds fail NAME:RANK", and the standby takes over. After heavy load alone it shrinks on its own. A restart is the last resort: the rank is offline until the standby has replayed the whole journal, which can take hours.'
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph tell mds.{filesystem}:0 client evict id=<client>', if: 'for a client that is named and cannot be remounted (it loses what it has not written)'}
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds fail {filesystem}:<rank>', if: 'if requests are blocked though the OSDs are healthy, and an outage for the replay of the whole journal is acceptable, with the affected rank'}
@@ -176,8 +176,8 @@ messages:
   - 'MDS_TRIM:'
   - 'MDS_SLOW_REQUEST:'
   if: ['Ceph health.checks.MDS_SLOW_METADATA_IO']
-  means: 'the OSDs below the metadata pool answer too slowly or not at all, and the MDS waits for them'
-  cure: 'Bring back the OSDs and PGs of the metadata pool: those that are down, full, inactive or slow hold the MDS up. The warning clears by itself when they answer. Put the metadata pool on SSDs.'
+  means: the OSDs backing the metadata pool answer too slowly or not at all, and the MDS waits for them
+  cure: 'Bring back the OSDs and PGs of the metadata pool: those that are down, full, inactive or slow hold the MDS up. The warning clears on its own when they answer. Put the metadata pool on SSDs.'
   look: ['Pods {ns} app=rook-ceph-osd']
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd perf'}
@@ -188,7 +188,7 @@ messages:
 - id: ceph-mds-up-less-than-max
   says: 'MDS_UP_LESS_THAN_MAX'
   weak: true
-  means: fewer MDS are active than the file system wants
+  means: fewer MDS are active than the file system expects
   cure: Start the missing MDS pods, or set spec.metadataServer.activeCount of the CephFilesystem to the number that you need.
   look: ['Pods {ns} app=rook-ceph-mds', 'CephFilesystem/{filesystem} spec.metadataServer.activeCount']
   run:
@@ -198,7 +198,7 @@ messages:
 - id: ceph-report-damaged-metadata
   says: report damaged metadata
   means: an MDS found missing or corrupt metadata; the rest of the file system still works
-  cure: 'Bring all PGs of the metadata pool to active+clean first, then let a scrub with repair correct the metadata: "ceph tell mds.NAME:0 scrub start / recursive,repair". "damage ls" lists what is hurt.'
+  cure: 'Bring all PGs of the metadata pool to active+clean first, then let a scrub with repair correct the metadata: "ceph tell mds.NAME:0 scrub start / recursive,repair". "damage ls" lists what is damaged.'
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph tell mds.{filesystem}:0 damage ls'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph tell mds.{filesystem}:0 scrub start / recursive,repair', if: 'when all PGs of the metadata pool are active+clean'}

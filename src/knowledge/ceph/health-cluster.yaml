@@ -1,8 +1,8 @@
 messages:
 - id: ceph-alerts-smtp-error
   says: 'ALERTS_SMTP_ERROR'
-  means: 'the mgr module alerts cannot send its mails; the storage itself is not concerned'
-  cure: 'Correct the mail server with "ceph config set mgr mgr/alerts/smtp_host", and smtp_port, smtp_ssl, smtp_user and smtp_password beside it; the module takes SSL on port 465 if nothing is set. "ceph alerts send" tries at once. Disable the module if nobody reads the mails.'
+  means: the mgr module alerts cannot send email; the storage itself is not affected
+  cure: Correct the mail server with "ceph config set mgr mgr/alerts/smtp_host", and smtp_port, smtp_ssl, smtp_user and smtp_password likewise; the module uses SSL on port 465 if nothing is set. "ceph alerts send" tries at once. Disable the module if nobody reads the emails.
   look: ['Setting mgr/alerts/smtp_host', 'Setting mgr/alerts/smtp_port']
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set mgr mgr/alerts/smtp_host <host>', if: 'with the right server'}
@@ -12,8 +12,8 @@ messages:
   source: https://github.com/ceph/ceph/blob/main/doc/mgr/alerts.rst
 - id: ceph-auth-bad-caps
   says: 'AUTH_BAD_CAPS'
-  means: a cephx user has caps that the mons cannot parse, so that it may do nothing
-  cure: Write the caps of the named user again with `ceph auth caps`. For a user of a CephClient resource, correct spec.caps there, since Rook writes them again.
+  means: a cephx user has caps that the mons cannot parse, so it cannot do anything
+  cure: Write the caps of the named user again with `ceph auth caps`. For a user of a CephClient resource, correct spec.caps there, since Rook rewrites them.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps <user> mon ''<caps>'' osd ''<caps>''', if: 'with all caps that the user needs, unless a CephClient owns it'}
   - {changes: 'kubectl -n {ns} edit cephclient <name>', if: 'if a CephClient owns it'}
@@ -22,7 +22,7 @@ messages:
 - id: ceph-auth-emergency-ciphers-set
   says: 'AUTH_EMERGENCY_CIPHERS_SET'
   means: 'the monitors still accept key types that were allowed for an emergency only'
-  cure: 'Give all clients and daemons keys of an allowed type, then remove the setting. Rook passes it to the mons as long as spec.security.cephx.daemon.keyType of the CephCluster is set, so take that out. Look with "ceph health detail" that no AUTH_INSECURE warning names a user in use.'
+  cure: Give all clients and daemons keys of an allowed type, then remove the setting. Rook passes it to the mons as long as spec.security.cephx.daemon.keyType of the CephCluster is set, so remove that. Verify with "ceph health detail" that no AUTH_INSECURE warning names a user in use.
   look: ['CephCluster spec.security.cephx.daemon.keyType', 'Setting mon_auth_emergency_allowed_ciphers']
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"cephx":{"daemon":{"keyType":null}}}}}''', if: 'when all keys are of an allowed type, if keyType is set'}
@@ -33,22 +33,22 @@ messages:
   says: 'AUTH_INSECURE_CLIENT_KEY_TYPE'
   releases: 'ceph >=19.2.6'
   means: clients such as CSI still have cephx keys of the old type aes; nothing is broken
-  cure: Leave the CSI keys at type aes until all nodes run Linux 7.0 or newer, else volumes no longer mount. Mute the warning until then with spec.healthCheck.muteHealthWarning of the CephCluster.
+  cure: Leave the CSI keys at type aes until all nodes run Linux 7.0 or newer, otherwise volumes no longer mount. Mute the warning until then with spec.healthCheck.muteHealthWarning of the CephCluster.
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"muteHealthWarning":{"AUTH_INSECURE_CLIENT_KEY_TYPE":{"policy":"mute"}}}}}'''}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph health mute AUTH_INSECURE_CLIENT_KEY_TYPE --sticky', if: 'if this release of Rook does not know the field'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph health mute AUTH_INSECURE_CLIENT_KEY_TYPE --sticky', if: 'if this Rook version does not support the field'}
   seen: '[WRN] AUTH_INSECURE_CLIENT_KEY_TYPE: 4 auth client entities with insecure key types'
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Storage-Configuration/Advanced/cephx-key-rotation.md
 - id: ceph-auth-insecure-global-id-reclaim
   says: 'AUTH_INSECURE_GLOBAL_ID_RECLAIM'
-  means: a connected client is so old that it reconnects in the insecure way
+  means: a connected client is so old that it reconnects insecurely
   cure: Upgrade the client that the detail names (an old kernel, CSI image or toolbox). Only then set auth_allow_insecure_global_id_reclaim to false on the mons.
   seen: '[WRN] AUTH_INSECURE_GLOBAL_ID_RECLAIM: client is using insecure global_id reclaim'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-auth-insecure-global-id-reclaim-allowed
   says: 'AUTH_INSECURE_GLOBAL_ID_RECLAIM_ALLOWED'
   means: the mons still let clients reconnect in an old, insecure way; nothing is broken
-  cure: Forbid the old way, if AUTH_INSECURE_GLOBAL_ID_RECLAIM is not reported as well. If it is, upgrade the clients it names first, else they lose the cluster.
+  cure: Disallow insecure reconnects if AUTH_INSECURE_GLOBAL_ID_RECLAIM is not reported as well. If it is, upgrade the clients it names first, or they lose access to the cluster.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set mon auth_allow_insecure_global_id_reclaim false', if: 'unless AUTH_INSECURE_GLOBAL_ID_RECLAIM is reported too'}
   seen: '[WRN] AUTH_INSECURE_GLOBAL_ID_RECLAIM_ALLOWED: mons are allowing insecure global_id reclaim'
@@ -57,10 +57,10 @@ messages:
   says: 'AUTH_INSECURE_KEYS_ALLOWED'
   releases: 'ceph >=19.2.6'
   means: the mons still accept cephx keys of the old type aes, as older kernels need them; nothing is broken
-  cure: Mute the warning with spec.healthCheck.muteHealthWarning of the CephCluster. Restrict spec.security.cephx.allowedCiphers to aes256k only when every key is of that type, else daemons and volumes lose the cluster.
+  cure: Mute the warning with spec.healthCheck.muteHealthWarning of the CephCluster. Restrict spec.security.cephx.allowedCiphers to aes256k only when every key is of that type, otherwise daemons and volumes lose access to the cluster.
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"muteHealthWarning":{"AUTH_INSECURE_KEYS_ALLOWED":{"policy":"mute"}}}}}'''}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph health mute AUTH_INSECURE_KEYS_ALLOWED --sticky', if: 'if this release of Rook does not know the field'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph health mute AUTH_INSECURE_KEYS_ALLOWED --sticky', if: 'if this Rook version does not support the field'}
   seen: '[WRN] AUTH_INSECURE_KEYS_ALLOWED: Monitors are configured to allow auth using insecure key types'
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Storage-Configuration/Advanced/cephx-key-rotation.md
 - id: ceph-auth-insecure-keys-creatable
@@ -70,14 +70,14 @@ messages:
   cure: Mute the warning with spec.healthCheck.muteHealthWarning of the CephCluster while clients with older kernels exist. It goes away when spec.security.cephx.allowedCiphers is aes256k only.
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"muteHealthWarning":{"AUTH_INSECURE_KEYS_CREATABLE":{"policy":"mute"}}}}}'''}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph health mute AUTH_INSECURE_KEYS_CREATABLE --sticky', if: 'if this release of Rook does not know the field'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph health mute AUTH_INSECURE_KEYS_CREATABLE --sticky', if: 'if this Rook version does not support the field'}
   seen: '[WRN] AUTH_INSECURE_KEYS_CREATABLE: Monitors are configured to allow creation of insecure key types'
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Storage-Configuration/Advanced/cephx-key-rotation.md
 - id: ceph-auth-insecure-rotating-service-key-type
   says: 'AUTH_INSECURE_ROTATING_SERVICE_KEY_TYPE'
   releases: 'ceph >=19.2.6'
-  means: the rotating service keys are still of the old type aes; they change over by themselves
-  cure: Wait two to three hours after the daemon keys were rotated; the warning then clears by itself. If the keys were never rotated, raise spec.security.cephx.daemon.keyGeneration of the CephCluster first.
+  means: the rotating service keys are still of the old type aes; they switch over automatically
+  cure: Wait two to three hours after the daemon keys were rotated; the warning then clears on its own. If the keys were never rotated, raise spec.security.cephx.daemon.keyGeneration of the CephCluster first.
   look: ['CephCluster spec.security.cephx.daemon']
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"cephx":{"daemon":{"keyRotationPolicy":"KeyGeneration","keyGeneration":2}}}}}''', if: 'if the keys were never rotated'}
@@ -87,7 +87,7 @@ messages:
   says: 'AUTH_INSECURE_SERVICE_KEY_TYPE'
   releases: 'ceph >=19.2.6'
   means: mons, mgrs, OSDs or MDS still have cephx keys of the old type aes; the data is safe, but the cluster stays in HEALTH_ERR
-  cure: Upgrade Rook to v1.19.10 or v1.20.6 at least, and let all daemons reach the new Ceph release first. Then set spec.security.cephx.daemon of the CephCluster to keyRotationPolicy KeyGeneration and keyGeneration to a number above the one in status.cephx. The error clears when the daemons have restarted.
+  cure: Upgrade Rook to v1.19.10 or v1.20.6 at least, and let all daemons reach the new Ceph version first. Then set spec.security.cephx.daemon of the CephCluster to keyRotationPolicy KeyGeneration and keyGeneration to a number above the one in status.cephx. The error clears when the daemons have restarted.
   look: ['CephCluster spec.security.cephx.daemon']
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"cephx":{"daemon":{"keyRotationPolicy":"KeyGeneration","keyGeneration":2}}}}}''', if: 'with Rook 1.19.10, 1.20.6 or newer and all daemons on the new Ceph (a higher number if status.cephx has 2 already)'}
@@ -106,7 +106,7 @@ messages:
 - id: ceph-blaum-roth-w-not-prime
   says: 'BLAUM_ROTH_W_IS_NOT_PRIME'
   means: an erasure-coded pool uses parameters that may lose data
-  cure: Make the pool again with other parameters.
+  cure: Recreate the pool with different parameters.
   seen: '[WRN] BLAUM_ROTH_W_IS_NOT_PRIME: 1 or more EC profiles have a w value such that w+1 is not prime. This can result in data corruption'
   source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
 - id: ceph-cephadm-manages-cluster-reports
@@ -115,7 +115,7 @@ messages:
   - '] UPGRADE_{what}:'
   weak: true
   means: cephadm manages this cluster and reports a fault
-  cure: Repair it where cephadm runs.
+  cure: Fix it where cephadm runs.
   seen:
   - '[WRN] CEPHADM_PAUSED: cephadm background work is paused'
   - '[WRN] UPGRADE_NO_STANDBY_MGR: Upgrade: Need standby mgr daemon'
@@ -144,8 +144,8 @@ messages:
   says:
   - 'DEGRADED_STRETCH_MODE'
   - 'missing stretch mode buckets'
-  means: one site of the stretch cluster is lost; the other one works alone with fewer copies
-  cure: Bring back the site that is down, its network first. Ceph then recovers and returns to normal by itself.
+  means: one site of the stretch cluster is lost; the other one works alone with fewer replicas
+  cure: Bring back the site that is down, its network first. Ceph then recovers and returns to normal automatically.
   look: ['Pods {ns} app=rook-ceph-osd']
   seen:
   - '[WRN] DEGRADED_STRETCH_MODE: We are missing stretch mode buckets, only requiring 1 of 2 buckets to peer'
@@ -155,8 +155,8 @@ messages:
   - https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/stretch-mode.rst
 - id: ceph-incorrect-num-buckets-stretch-mode
   says: 'INCORRECT_NUM_BUCKETS_STRETCH_MODE'
-  means: a stretch cluster has OSDs in more or fewer than two sites; mons may crash of it
-  cure: Put all OSDs below exactly two zones; correct the zone label of a node that stands in a third place.
+  means: a stretch cluster has OSDs in more or fewer than two sites; mons may crash because of it
+  cure: Put all OSDs under exactly two zones; correct the zone label of a node that is in a third location.
   look: ['CephCluster spec.mon.stretchCluster.zones.*.name']
   run:
   - {changes: 'kubectl label node <node> topology.kubernetes.io/zone=<zone> --overwrite', if: 'for a node with a wrong zone'}
@@ -164,8 +164,8 @@ messages:
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-mgr-down
   says: 'MGR_DOWN'
-  means: no mgr is active; status figures stand still and commands such as `ceph osd df` hang, but I/O goes on
-  cure: 'Raise spec.resources.mgr.limits.memory of the CephCluster if the mgr pod was OOMKilled, the usual reason; otherwise repair what keeps the pod from running. Set spec.mgr.count: 2 so that a standby takes over.'
+  means: no mgr is active; status figures are frozen and commands such as `ceph osd df` hang, but I/O continues
+  cure: 'Raise spec.resources.mgr.limits.memory of the CephCluster if the mgr pod was OOMKilled, the usual reason; otherwise fix what keeps the pod from running. Set spec.mgr.count: 2 so that a standby takes over.'
   look: ['Pods {ns} app=rook-ceph-mgr', 'CephCluster spec.resources.mgr']
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"resources":{"mgr":{"limits":{"memory":"2Gi"}}}}}''', if: 'if it was OOMKilled and its limit is lower'}
@@ -175,18 +175,18 @@ messages:
 - id: ceph-mgr-module-dependency
   says: 'MGR_MODULE_DEPENDENCY'
   means: an enabled mgr module lacks a library or a setting that it needs in this image
-  cure: Use the official image quay.io/ceph/ceph of the same release in spec.cephVersion.image. Disable the module if nobody needs it (spec.mgr.modules with enabled false).
+  cure: Use the official image quay.io/ceph/ceph of the same version in spec.cephVersion.image. Disable the module if nobody needs it (spec.mgr.modules with enabled false).
   look: ['CephCluster spec.cephVersion.image']
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v<release>"}}}''', if: 'if the image is not the official one, with the release that runs'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v<release>"}}}''', if: 'if the image is not the official one, with the running version'}
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if nobody needs the module and spec.mgr.modules enables it'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mgr module disable <module>', if: 'if nobody needs it, and spec.mgr.modules does not enable it'}
   seen: '[WRN] MGR_MODULE_DEPENDENCY: 2 mgr modules have failed dependencies'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-mgr-module-error
   says: 'MGR_MODULE_ERROR'
-  means: a mgr module died of an exception and stays dead until the mgr restarts
-  cure: Let another mgr take over. If the module fails again, read its exception with `ceph crash ls`, and disable the module in spec.mgr.modules of the CephCluster until a release fixes it.
+  means: a mgr module crashed with an exception and stays down until the mgr restarts
+  cure: Fail over to another mgr. If the module fails again, read its exception with `ceph crash ls`, and disable the module in spec.mgr.modules of the CephCluster until a release fixes it.
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mgr fail'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash ls-new', if: 'if the module fails again, for its exception'}
@@ -196,8 +196,8 @@ messages:
 - id: ceph-module-crash-dictionary-changed-size-during
   says: 'Module ''crash'' has failed: dictionary changed size during iteration'
   restart_cures: true
-  means: crash reports came in while the mgr module crash was tidying up its list, and it stopped; the HEALTH_ERR also holds up upgrades by Rook
-  cure: Let another mgr take over; the error then clears. Archive old reports, so that the list stays short. If it comes back, see which daemon keeps crashing.
+  means: crash reports came in while the mgr module crash was pruning its list, and it stopped; the HEALTH_ERR also holds up upgrades by Rook
+  cure: Fail over to another mgr; the error then clears. Archive old reports, so that the list stays short. If it comes back, see which daemon keeps crashing.
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mgr fail'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash archive-all', if: 'when a mgr is active again'}
@@ -205,8 +205,8 @@ messages:
   source: https://github.com/rook/rook/issues/12935
 - id: ceph-mon-clock-skew
   says: 'MON_CLOCK_SKEW'
-  means: 'the clock of a mon''s node differs from that of the leading mon by more than mon_clock_drift_allowed'
-  cure: Synchronize the clocks of all mon nodes with the same NTP servers (chrony). If every mon but one is named, the clock of the leader is the wrong one. The warning clears by itself within five minutes.
+  means: the clock of a mon's node differs from that of the leader mon by more than mon_clock_drift_allowed
+  cure: Synchronize the clocks of all mon nodes with the same NTP servers (chrony). If every mon but one is named, the clock of the leader is the wrong one. The warning clears on its own within five minutes.
   run:
   - {changes: 'timedatectl set-ntp true', on: '{node}', if: 'if no time service runs there'}
   - {reads: 'chronyc tracking', on: '{node}'}
@@ -223,7 +223,7 @@ messages:
 - id: ceph-mon-disk-crit
   says: 'MON_DISK_CRIT'
   means: 'free space on the file system that holds a mon''s store has dropped to mon_data_avail_crit or below, where the mon shuts down'
-  cure: Free space at once on the node of the named mon, or enlarge its PVC. Delete nothing below dataDirHostPath; container images, logs and core dumps are what usually fills the disk. The mon starts again when there is room.
+  cure: Free space at once on the node of the named mon, or enlarge its PVC. Do not delete anything under dataDirHostPath; container images, logs and core dumps are what usually fills the disk. The mon starts again when there is room.
   run:
   - {changes: 'crictl rmi --prune', on: '{node}', if: 'if container images fill the disk'}
   - {reads: 'journalctl --vacuum-size=500M', on: '{node}', if: 'if the journal does'}
@@ -244,7 +244,7 @@ messages:
   says: 'MON_DOWN'
   weak: true
   means: a mon is out of quorum, because its pod, its node or its network is down
-  cure: Bring back the pod or node of the mon that the detail names. Rook replaces a mon that stays away for 10 minutes, if another node is free for it. If its pod runs, open ports 3300 and 6789 between the nodes of the mons.
+  cure: Bring back the pod or node of the mon that the detail names. Rook replaces a mon that stays out for 10 minutes, if another node is free for it. If its pod runs, open ports 3300 and 6789 between the nodes of the mons.
   look: ['Pods {ns} app=rook-ceph-mon']
   run:
   - {changes: 'kubectl uncordon {node}', if: 'if its node is cordoned and the work there is over'}
@@ -254,8 +254,8 @@ messages:
 - id: ceph-mon-location-not-set
   says: 'MON_LOCATION_NOT_SET'
   lasts: true
-  means: 'a monitor of the stretch cluster does not know in which site it stands, so failover may choose wrongly'
-  cure: 'Set the place of the monitor that the detail names: "ceph mon set_location NAME zone=ZONE", with a zone of "ceph osd tree". Let its node carry the label topology.kubernetes.io/zone, so that Rook does it next time.'
+  means: a monitor of the stretch cluster does not know which site it is in, so failover may choose wrongly
+  cure: 'Set the location of the monitor that the detail names: "ceph mon set_location NAME zone=ZONE", with a zone from "ceph osd tree". Give its node the label topology.kubernetes.io/zone, so that Rook does it next time.'
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mon set_location {mon} zone=<zone>', if: 'with the zone of its node'}
   - {changes: 'kubectl label node {node} topology.kubernetes.io/zone=<zone>', if: 'if the node lacks the label'}
@@ -265,12 +265,12 @@ messages:
   says: 'MON_NETSPLIT'
   releases: 'ceph >=20.2.0'
   means: two mons, or two sites, cannot reach each other although both reach the rest
-  cure: Repair the network between the two places that the detail names as "Netsplit detected between"; look at routes and firewalls for ports 3300 and 6789 in both directions. The warning clears by itself.
+  cure: Fix the network between the two locations that the detail names as "Netsplit detected between"; look at routes and firewalls for ports 3300 and 6789 in both directions. The warning clears on its own.
   seen: '[WRN] MON_NETSPLIT: 1 network partition detected'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/HealthMonitor.cc
 - id: ceph-nonexistent-mon-crush-loc-stretch-mode
   says: 'NONEXISTENT_MON_CRUSH_LOC_STRETCH_MODE'
-  means: a mon of the stretch cluster stands in a zone that the CRUSH map does not have, so Ceph cannot tell its site
+  means: a mon of the stretch cluster is in a zone that the CRUSH map does not have, so Ceph cannot tell its site
   cure: Compare the zone in the detail with the zones of "ceph osd tree". Correct the label topology.kubernetes.io/zone of the node of that mon, or spec.mon.stretchCluster.zones, so that both have the same names.
   look: ['CephCluster spec.mon.stretchCluster.zones.*.name']
   run:
@@ -282,7 +282,7 @@ messages:
   says: 'NVMEOF_GATEWAY_DELETING'
   weak: true
   means: 'an NVMe-oF gateway is being removed and its namespaces move to the others'
-  cure: 'Wait some minutes. If the warning stays, start a gateway of the same group again, or delete its namespaces, since they have no other place to go.'
+  cure: Wait a few minutes. If the warning persists, start a gateway of the same group again, or delete its namespaces, since they have no other place to go.
   look: ['Pods {ns} app=rook-ceph-nvmeof']
   seen: '[WRN] NVMEOF_GATEWAY_DELETING: 1 gateway(s) are in deleting state; namespaces are automatically balanced across remaining gateways, this should take a few minutes.'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/NVMeofGwMap.cc
@@ -305,16 +305,16 @@ messages:
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-old-crush-straw-calc-version
   says: 'OLD_CRUSH_STRAW_CALC_VERSION'
-  means: the CRUSH map uses an old way to weigh OSDs; nothing is broken
-  cure: Switch at a quiet time, since some data moves then.
+  means: the CRUSH map uses an old method of weighting OSDs; nothing is broken
+  cure: Switch at a quiet time, since some data will move.
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd crush set-tunable straw_calc_version 1', if: 'at a quiet time'}
   seen: '[WRN] OLD_CRUSH_STRAW_CALC_VERSION: crush map has straw_calc_version=0'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-old-crush-tunables
   says: 'OLD_CRUSH_TUNABLES'
-  means: the CRUSH map uses settings of a very old Ceph release
-  cure: Switch to newer tunables at a quiet time, since much data moves then. Look first that no client is older than them.
+  means: the CRUSH map uses settings of a very old Ceph version
+  cure: Switch to newer tunables at a quiet time, since a lot of data will move. First check that no client is older than them.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph features'}
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd crush tunables optimal', if: 'at a quiet time, if no client is too old'}
@@ -323,8 +323,8 @@ messages:
 - id: ceph-pending-creating-pgs
   says: 'PENDING_CREATING_PGS'
   lasts: true
-  means: 'the OSDs that the detail names carry so many PGs that they refuse to create further ones, so these PGs stay unknown or activating'
-  cure: 'Bring back OSDs that are down or out, or add some; the limit is three times mon_max_pg_per_osd on each OSD. To get the data back first, raise osd_max_pg_per_osd_hard_ratio from 3 to 10 for a time and restart the named OSDs one by one. Lower pg_num of large pools afterwards.'
+  means: the OSDs that the detail names carry so many PGs that they refuse to create more, so these PGs stay unknown or activating
+  cure: Bring back OSDs that are down or out, or add some; the limit is three times mon_max_pg_per_osd on each OSD. To get the data back first, raise osd_max_pg_per_osd_hard_ratio from 3 to 10 temporarily and restart the named OSDs one by one. Lower pg_num of large pools afterwards.
   look: ['Setting osd_max_pg_per_osd_hard_ratio']
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set osd osd_max_pg_per_osd_hard_ratio 10', if: 'if no OSD can be brought back or added, and the OSDs have the memory for more PGs'}
@@ -335,7 +335,7 @@ messages:
 - id: ceph-recent-crash
   says: 'RECENT_CRASH'
   means: 'a daemon crashed recently (within mgr/crash/warn_recent_interval); the warning stays until the report is archived, even if the daemon is healthy again'
-  cure: 'Archive the reports with "ceph crash archive-all" if the daemon runs again and nothing repeats; that only clears the warning. Before that read the newest one: its backtrace and assert name the fault.'
+  cure: 'Archive the reports with "ceph crash archive-all" if the daemon is running again and nothing repeats; that only clears the warning. Before that read the newest one: its backtrace and assert name the fault.'
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash ls-new'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash info <id>', if: 'to read the newest report'}
@@ -345,7 +345,7 @@ messages:
 - id: ceph-recent-mgr-module-crash
   says: 'RECENT_MGR_MODULE_CRASH'
   means: 'a mgr module threw an exception recently (within mgr/crash/warn_recent_interval); the warning stays until the report is archived'
-  cure: Archive the reports with "ceph crash archive-all" if the module works again; that only clears the warning. Disable a module that crashes again and again in spec.mgr.modules of the CephCluster.
+  cure: Archive the reports with "ceph crash archive-all" if the module works again; that only clears the warning. Disable a module that keeps crashing in spec.mgr.modules of the CephCluster.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash ls-new'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash archive-all', if: 'if the module works again'}
@@ -354,8 +354,8 @@ messages:
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-recovering-stretch-mode
   says: 'RECOVERING_STRETCH_MODE'
-  means: the lost site of the stretch cluster is back, and Ceph brings its data up to date
-  cure: Wait until all placement groups are active+clean; the warning then clears by itself. Do not stop nodes of the other site meanwhile.
+  means: the lost site of the stretch cluster is back, and Ceph is bringing its data up to date
+  cure: Wait until all placement groups are active+clean; the warning then clears on its own. Do not stop nodes of the other site meanwhile.
   seen: '[WRN] RECOVERING_STRETCH_MODE: We are recovering stretch mode buckets, only requiring 1 of 2 buckets to peer'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/osd/OSDMap.cc
 - id: ceph-stretch-mode-bucket-weight-imbalance
@@ -368,7 +368,7 @@ messages:
 - id: ceph-telemetry-changed
   says: 'TELEMETRY_CHANGED'
   means: the contents of the telemetry report changed with an upgrade, so sending stopped; nothing is broken
-  cure: Turn telemetry on again after a look at the report, or turn it off. Either clears the warning.
+  cure: Turn telemetry on again after reviewing the report, or turn it off. Either clears the warning.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph telemetry preview'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph telemetry on --license sharing-1-0', if: 'to go on sending'}

@@ -1,16 +1,16 @@
 messages:
 - id: ceph-all-osds-running-later-but-require-osd
   says: all OSDs are running {release} or later but require_osd_release
-  means: all OSDs run {release}, but require_osd_release still names the release before
+  means: all OSDs run {release}, but require_osd_release still names the previous release
   cure: Run "ceph osd require-osd-release {release}". Rook does it at the end of an upgrade, but misses OSDs that had just started, and Rook 1.9.0 does it only for octopus.
   run:
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd require-osd-release {release}', if: 'if no OSD that is down still has the former release (this cannot be taken back)'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd require-osd-release {release}', if: 'if no OSD that is down still has the previous release (this cannot be undone)'}
   seen: '[WRN] OSD_UPGRADE_FINISHED: all OSDs are running tentacle or later but require_osd_release < tentacle'
   source: https://github.com/rook/rook/issues/17363
 - id: ceph-block-device-stalled-read-alert
   says: 'BLOCK_DEVICE_STALLED_READ_ALERT'
   means: 'a read from an OSD''s main disk stalled recently (within bdev_stalled_read_warn_lifetime); the disk may be about to fail'
-  cure: Check SMART values and the kernel log of the node for the named OSD. Replace the disk if errors grow. If it was a single peak under load, the warning goes away after a day.
+  cure: Check SMART values and the kernel log of the node for the named OSD. Replace the disk if errors grow. If it was a single spike under load, the warning goes away after a day.
   run:
   - {reads: 'dmesg -T | grep -iE "i/o error|medium error|nvme|ata[0-9]|blocked for"', on: '{node}'}
   - {reads: 'smartctl -a /dev/<disk>', on: '{node}', if: 'for the SMART values of the disk'}
@@ -18,7 +18,7 @@ messages:
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-bluefs-low-space
   says: 'BLUEFS_LOW_SPACE'
-  means: the database of an OSD is running out of room
+  means: the database of an OSD is running out of space
   cure: Add OSDs or delete data, so that the disk falls below 85 %. Enlarge the metadata device when you recreate the OSD.
   seen: '[WRN] BLUEFS_LOW_SPACE: 1 OSD(s) have low BlueFS space'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
@@ -32,7 +32,7 @@ messages:
 - id: ceph-bluefs-spillover
   says: 'BLUEFS_SPILLOVER'
   means: the metadata device (DB) of an OSD is full, so its metadata goes to the slow disk; slower, but safe
-  cure: Give the OSD a larger metadata device (databaseSizeMB, metadataDevice) when you recreate it. Often `ceph tell osd.N compact` is enough, with the number that the detail names. Mute the warning if the speed suffices.
+  cure: Give the OSD a larger metadata device (databaseSizeMB, metadataDevice) when you recreate it. Often `ceph tell osd.N compact` is enough, with the ID that the detail names. Mute the warning if the speed suffices.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph tell osd.{osd} compact'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph health mute BLUEFS_SPILLOVER --sticky', if: 'if it stays and the speed suffices'}
@@ -40,7 +40,7 @@ messages:
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-bluestore-disk-size-mismatch
   says: 'BLUESTORE_DISK_SIZE_MISMATCH'
-  means: an OSD has noted another size than its disk really has; it may crash later
+  means: an OSD has recorded a size that differs from its disk's actual size; it may crash later
   cure: Replace the OSD while it still runs. Mark it out, wait until `ceph osd safe-to-destroy` agrees, then remove it and let Rook recreate it. Never do two at a time.
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd out osd.{osd}', if: 'for one OSD at a time, if the others have room for its data'}
@@ -49,7 +49,7 @@ messages:
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-bluestore-fragmentation
   says: 'BLUESTORE_FRAGMENTATION'
-  means: the free space of an OSD is split into many small pieces, which slows it down
+  means: the free space of an OSD is heavily fragmented, which slows it down
   cure: Keep the disk below 85 %. With a score above 0.9 recreate the OSD, after all PGs are active+clean without it.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph tell "osd.*" bluestore allocator score block'}
@@ -57,48 +57,48 @@ messages:
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-bluestore-free-fragmentation
   says: 'BLUESTORE_FREE_FRAGMENTATION'
-  means: the free space of an OSD is split into many small pieces, which slows it down
+  means: the free space of an OSD is heavily fragmented, which slows it down
   cure: Keep the disk below 85 %. If the OSD is slow, recreate it, after all PGs are active+clean without it.
   seen: '[WRN] BLUESTORE_FREE_FRAGMENTATION: 2 OSD(s)'
   source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
 - id: ceph-bluestore-legacy-statfs
   says: 'BLUESTORE_LEGACY_STATFS'
-  means: an OSD was made before Ceph 14 and counts its usage in the old way; the figures of `ceph df` are not exact
-  cure: Recreate these OSDs one after the other, each after all PGs are active+clean, or silence the warning.
+  means: an OSD was created before Ceph 14 and counts its usage in the old way; the figures of `ceph df` are not exact
+  cure: Recreate these OSDs one at a time, each after all PGs are active+clean, or silence the warning.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set global bluestore_warn_on_legacy_statfs false', if: 'to silence it'}
   seen: '[WRN] BLUESTORE_LEGACY_STATFS: 3 OSD(s) reporting legacy (not per-pool) BlueStore stats'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-bluestore-no-compression
   says: 'BLUESTORE_NO_COMPRESSION'
-  means: an OSD cannot load the compression that a pool asks for, as its image lacks the library
+  means: an OSD cannot load the compressor that a pool requires, as its image lacks the library
   cure: Use the official image quay.io/ceph/ceph, or set compression_mode of the pool to none. Restart an OSD that still runs the old image.
   look: ['CephCluster spec.cephVersion.image']
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v<release>"}}}''', if: 'if the image is not the official one, with the release that runs'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v<release>"}}}''', if: 'if the image is not the official one, with the running version'}
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"parameters":{"compression_mode":"none"}}}''', if: 'or, for a CephBlockPool'}
   seen: '[WRN] BLUESTORE_NO_COMPRESSION: 1 OSD(s) have broken BlueStore compression'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-bluestore-no-per-pg-omap
   says: 'BLUESTORE_NO_PER_PG_OMAP'
-  means: an OSD was made before Ceph 16 and keeps its metadata in the old layout; nothing is broken
-  cure: Leave it, or recreate the OSDs one after the other. To silence it, set bluestore_warn_on_no_per_pg_omap to false.
+  means: an OSD was created before Ceph 16 and keeps its metadata in the old layout; nothing is broken
+  cure: Leave it, or recreate the OSDs one at a time. To silence it, set bluestore_warn_on_no_per_pg_omap to false.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set global bluestore_warn_on_no_per_pg_omap false', if: 'to silence it'}
   seen: '[WRN] BLUESTORE_NO_PER_PG_OMAP: 1 OSD(s) reporting legacy (not per-pg) BlueStore omap'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-bluestore-no-per-pool-omap
   says: 'BLUESTORE_NO_PER_POOL_OMAP'
-  means: an OSD was made before Ceph 15 and keeps its metadata in the old layout; nothing is broken
-  cure: Leave it, or recreate the OSDs one after the other. To silence it, set bluestore_warn_on_no_per_pool_omap to false.
+  means: an OSD was created before Ceph 15 and keeps its metadata in the old layout; nothing is broken
+  cure: Leave it, or recreate the OSDs one at a time. To silence it, set bluestore_warn_on_no_per_pool_omap to false.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set global bluestore_warn_on_no_per_pool_omap false', if: 'to silence it'}
   seen: '[WRN] BLUESTORE_NO_PER_POOL_OMAP: 1 OSD(s) reporting legacy (not per-pool) BlueStore omap usage stats'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-bluestore-slow-op-alert
   says: 'BLUESTORE_SLOW_OP_ALERT'
-  means: 'an OSD recently had slow accesses to its disk (bluestore_slow_ops_warn_threshold); the warning stays for bluestore_slow_ops_warn_lifetime'
-  cure: Wait a day, or restart the OSD, if it was a single peak. Replace the disk if its latency in "ceph osd perf" is always above that of the others. On slow disks raise bluestore_slow_ops_warn_threshold.
+  means: an OSD recently had slow operations on its disk (bluestore_slow_ops_warn_threshold); the warning stays for bluestore_slow_ops_warn_lifetime
+  cure: Wait a day, or restart the OSD, if it was a single spike. Replace the disk if its latency in "ceph osd perf" is always above that of the others. On slow disks raise bluestore_slow_ops_warn_threshold.
   run:
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'if it was a single peak, and all PGs are active+clean'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set osd bluestore_slow_ops_warn_threshold 10', if: 'on slow disks'}
@@ -107,8 +107,8 @@ messages:
   source: https://mirantis.github.io/pelagia/latest/troubleshoot/osd-slow-op-bluestore/
 - id: ceph-bluestore-spurious-read-errors
   says: 'BLUESTORE_SPURIOUS_READ_ERRORS'
-  means: an OSD read wrong data from its disk and got the right data at the second try
-  cure: Replace the disk if the errors go on. Before that rule out cable, controller and kernel of that node; memory pressure with swap is a known reason.
+  means: an OSD read wrong data from its disk and got the right data on the second try
+  cure: Replace the disk if the errors continue. Before that rule out cable, controller and kernel of that node; memory pressure with swap is a known cause.
   run:
   - {reads: 'dmesg -T | grep -iE "i/o error|medium error|nvme|ata[0-9]|blocked for"', on: '{node}'}
   - {reads: 'smartctl -a /dev/<disk>', on: '{node}', if: 'for the SMART values of the disk'}
@@ -117,7 +117,7 @@ messages:
 - id: ceph-db-device-stalled-read-alert
   says: 'DB_DEVICE_STALLED_READ_ALERT'
   means: 'a read from an OSD''s metadata disk (DB) stalled recently (within bdev_stalled_read_warn_lifetime); the disk may be about to fail'
-  cure: Check SMART values and the kernel log of the node for the named OSD. Replace the disk if errors grow. If it was a single peak under load, the warning goes away after a day.
+  cure: Check SMART values and the kernel log of the node for the named OSD. Replace the disk if errors grow. If it was a single spike under load, the warning goes away after a day.
   run:
   - {reads: 'dmesg -T | grep -iE "i/o error|medium error|nvme|ata[0-9]|blocked for"', on: '{node}'}
   - {reads: 'smartctl -a /dev/<disk>', on: '{node}', if: 'for the SMART values of the disk'}
@@ -126,7 +126,7 @@ messages:
 - id: ceph-device-health
   says: 'DEVICE_HEALTH'
   unless: 'device_health_metrics'
-  means: the SMART values of a disk say that it will fail soon
+  means: the SMART values of a disk indicate that it will fail soon
   cure: Mark the named OSD out, wait until all PGs are active+clean, then replace the disk.
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd out osd.{osd}', if: 'if the other OSDs have room for its data'}
@@ -135,8 +135,8 @@ messages:
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-device-health-toomany
   says: 'DEVICE_HEALTH_TOOMANY'
-  means: so many disks are expected to fail soon that Ceph no longer takes them out by itself
-  cure: Add new disks, then replace the failing ones one after the other, each after all PGs are active+clean.
+  means: so many disks are expected to fail soon that Ceph no longer marks them out automatically
+  cure: Add new disks, then replace the failing ones one at a time, each after all PGs are active+clean.
   seen: '[WRN] DEVICE_HEALTH_TOOMANY: Too many daemons are expected to fail soon'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-device-health-use
@@ -158,20 +158,20 @@ messages:
   says: 'OSD_DOWN'
   unless: 'osd_down_out_interval'
   means: an OSD does not answer, because its pod, disk, node or network failed
-  cure: Bring back the pod, disk or node of the OSD. If its pod runs and it is still marked down, repair the cluster network between the nodes. Data moves away after 10 minutes, if there is room.
+  cure: Bring back the pod, disk or node of the OSD. If its pod runs and it is still marked down, fix the cluster network between the nodes. Data moves away after 10 minutes, if there is room.
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: '[WRN] OSD_DOWN: 1 osds down'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-osd-filestore
   says: 'OSD_FILESTORE'
   means: an OSD still uses Filestore, which Ceph 18 and newer cannot run
-  cure: Replace these OSDs with BlueStore OSDs, one after the other, before the upgrade to Ceph 18. Wait for active+clean between two of them.
+  cure: Replace these OSDs with BlueStore OSDs, one at a time, before the upgrade to Ceph 18. Wait for active+clean between replacements.
   seen: '[WRN] OSD_FILESTORE: 3 OSD(s) are running Filestore'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-osd-flags
   says: 'OSD_FLAGS'
-  means: flags such as noout are set for single OSDs or hosts; Rook does that itself while a node is drained
-  cure: Wait until the drained node is back; Rook then takes noout away. If no node is being drained, unset the flag for the host or OSD that the detail names.
+  means: flags such as noout are set for individual OSDs or hosts; Rook does that itself while a node is drained
+  cure: Wait until the drained node is back; Rook then unsets noout. If no node is being drained, unset the flag for the host or OSD that the detail names.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset-group <flag> <host-or-osd>', if: 'if no node is being drained, with the flag and the host or OSD that are named'}
   seen: '[WRN] OSD_FLAGS: 1 OSDs or CRUSH {nodes, device-classes} have {NOUP,NODOWN,NOIN,NOOUT} flags set'
@@ -192,15 +192,15 @@ messages:
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-osd-host-down
   says: 'OSD_HOST_DOWN'
-  means: all OSDs of a node are down together, so the node itself or its storage network failed, not single disks
-  cure: Bring back the node that the detail names; look at its power, kubelet and network. If its OSD pods run all the same, the storage network of this node is cut.
+  means: all OSDs of a node are down together, so the node itself or its storage network failed, not individual disks
+  cure: Bring back the node that the detail names; look at its power, kubelet and network. If its OSD pods are still running, the storage network of this node is down.
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: '[WRN] OSD_HOST_DOWN: 1 host (2 osds) down'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-osd-nearfull
   says: 'OSD_NEARFULL'
   means: 'an OSD has reached the cluster''s nearfull_ratio; at full_ratio all writes stop'
-  cure: Add OSDs or delete data soon. If only some OSDs are so full, turn the balancer on, and look whether the nodes hold the same capacity.
+  cure: Add OSDs or delete data soon. If only some OSDs are this full, turn the balancer on, and check whether the nodes hold the same capacity.
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph balancer on', if: 'if only some OSDs are so full and the balancer is off'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when new disks are in the nodes'}
@@ -208,21 +208,21 @@ messages:
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-osd-no-down-out-interval
   says: 'OSD_NO_DOWN_OUT_INTERVAL'
-  means: mon_osd_down_out_interval is 0, so data of a dead OSD is never copied elsewhere by itself
-  cure: Remove the setting, so that the default of 10 minutes holds again. Look in rook-config-override and spec.cephConfig, too.
+  means: mon_osd_down_out_interval is 0, so data of a dead OSD is never copied elsewhere automatically
+  cure: Remove the setting, so that the default of 10 minutes applies again. Look in rook-config-override and spec.cephConfig, too.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config rm mon mon_osd_down_out_interval'}
   seen: '[WRN] OSD_NO_DOWN_OUT_INTERVAL: mon a has mon_osd_down_out_interval set to 0'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-osd-no-sortbitwise
   says: 'OSD_NO_SORTBITWISE'
-  means: the cluster keeps an order of objects that no release since Luminous supports
+  means: the cluster uses an object sort order that no release since Luminous supports
   cure: Set the flag.
   seen: '[WRN] OSD_NO_SORTBITWISE: ''sortbitwise'' flag is not set'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-osd-orphan
   says: 'OSD_ORPHAN'
-  means: the CRUSH tree still holds an OSD that no longer exists, mostly after a removal that stopped halfway
+  means: the CRUSH tree still holds an OSD that no longer exists, usually after a removal that stopped halfway
   cure: Remove the leftover entry from the CRUSH map. It holds no data, as the OSD is not in the OSD map.
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd crush rm osd.{osd}', if: 'unless this OSD is to come back'}
@@ -231,7 +231,7 @@ messages:
 - id: ceph-osd-out-order-full
   says: 'OSD_OUT_OF_ORDER_FULL'
   means: the full ratios are in the wrong order, so writes may stop before the warning comes
-  cure: Set them in rising order, for example nearfull 0.85, backfillfull 0.90, full 0.95. Correct spec.storage.nearFullRatio, backfillFullRatio and fullRatio of the CephCluster, if they are set there.
+  cure: Set them in ascending order, for example nearfull 0.85, backfillfull 0.90, full 0.95. Correct spec.storage.nearFullRatio, backfillFullRatio and fullRatio of the CephCluster, if they are set there.
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"storage":{"nearFullRatio":0.85,"backfillFullRatio":0.9,"fullRatio":0.95}}}''', if: 'if the CephCluster sets the ratios'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd set-full-ratio 0.95', if: 'otherwise, if no OSD is above 95 %'}
@@ -242,13 +242,13 @@ messages:
 - id: ceph-osd-rack-down
   says: 'OSD_RACK_DOWN'
   means: all OSDs of a rack are down together, so the rack lost its power or its network
-  cure: Restore power and network of the rack that the detail names, or correct the label topology.rook.io/rack if nodes stand in the wrong rack.
+  cure: Restore power and network of the rack that the detail names, or correct the label topology.rook.io/rack if nodes are in the wrong rack.
   seen: '[WRN] OSD_RACK_DOWN: 1 rack (6 osds) down'
   source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
 - id: ceph-osd-root-down
   says: 'OSD_ROOT_DOWN'
   means: all OSDs of the cluster are down; a network that all of them need has failed, or they were all stopped
-  cure: Restore the network between the OSD pods (with Multus, its network attachment), or start the OSDs if somebody scaled them down. Unset the flag noup if it is set.
+  cure: Restore the network between the OSD pods (with Multus, its network attachment), or start the OSDs if someone scaled them down. Unset the flag noup if it is set.
   look: ['Pods {ns} app=rook-ceph-osd']
   run:
   - {changes: 'kubectl -n {ns} scale deployment -l app=rook-ceph-osd --replicas=1', if: 'if they were scaled to 0'}
@@ -257,29 +257,29 @@ messages:
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-osd-scrub-errors
   says: 'OSD_SCRUB_ERRORS'
-  means: a scrub found damaged or differing copies; PG_DAMAGED names the PG
-  cure: 'First find the OSD with the bad copy with "rados list-inconsistent-obj", and check its disk. Replace a failing disk, then run "ceph pg repair" for the PG: without a checksum Ceph may keep the wrong copy. If the PG is recovery_unfound, do not repair it but bring the missing OSD back.'
+  means: a scrub found damaged or differing replicas; PG_DAMAGED names the PG
+  cure: 'First find the OSD with the bad replica with "rados list-inconsistent-obj", and check its disk. Replace a failing disk, then run "ceph pg repair" for the PG: without a checksum Ceph may keep the wrong replica. If the PG is recovery_unfound, do not repair it but bring the missing OSD back.'
   run:
-  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rados list-inconsistent-obj <pg> --format=json-pretty', if: 'with the PG that is named, to see which OSD has the bad copy'}
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rados list-inconsistent-obj <pg> --format=json-pretty', if: 'with the PG that is named, to see which OSD has the bad replica'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>', if: 'unless it is recovery_unfound, once no failing disk holds it'}
   seen: '[ERR] OSD_SCRUB_ERRORS: 1 scrub errors'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-osd-slow-ping-time-back
   says: 'OSD_SLOW_PING_TIME_BACK'
   means: OSDs need more than a second to answer each other on the cluster network; packets are lost or a node hangs
-  cure: Repair cable, bond, switch port or MTU of the node that stands in every row of the detail. A large ping that fails while a small one works proves an MTU fault. The warning stays up to 15 minutes after the repair.
+  cure: Fix the cable, bond, switch port or MTU of the node that appears in every row of the detail. A large ping that fails while a small one works proves an MTU fault. The warning stays up to 15 minutes after the repair.
   seen: '[WRN] OSD_SLOW_PING_TIME_BACK: Slow OSD heartbeats on back (longest 1118.001ms)'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/PGMap.cc
 - id: ceph-osd-slow-ping-time-front
   says: 'OSD_SLOW_PING_TIME_FRONT'
   means: OSDs need more than a second to answer each other on the public network; packets are lost or a node hangs
-  cure: Repair cable, bond, switch port or MTU of the node that stands in every row of the detail, or relieve it if it is overloaded. The warning stays up to 15 minutes after the repair.
+  cure: Fix the cable, bond, switch port or MTU of the node that appears in every row of the detail, or reduce its load if it is overloaded. The warning stays up to 15 minutes after the repair.
   seen: '[WRN] OSD_SLOW_PING_TIME_FRONT: Slow OSD heartbeats on front (longest 1411.203ms)'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/PGMap.cc
 - id: ceph-osd-too-many-repairs
   says: 'OSD_TOO_MANY_REPAIRS'
   means: 'an OSD had to repair more bad reads from its replicas than mon_osd_warn_num_repaired allows, so its disk may be failing'
-  cure: Replace the disk of the named OSD if its SMART values or the kernel log of the node show growing errors. If the errors had another reason that is gone, clear the counter.
+  cure: Replace the disk of the named OSD if its SMART values or the kernel log of the node show growing errors. If the errors had another cause that is gone, clear the counter.
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd out osd.{osd}', if: 'if the errors grow, and the others have room for its data'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph tell osd.{osd} clear_shards_repaired', if: 'if their reason is gone'}
@@ -294,7 +294,7 @@ messages:
   cure: With IPv6, set spec.cephVersion.image to v19.2.3 or newer. With IPv4, correct spec.network.addressRanges.public, or remove public_network from rook-config-override, and restart the OSDs.
   look: ['Setting public_network', 'CephCluster spec.network.addressRanges']
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v19.2.3"}}}''', if: 'with IPv6, to this release or a newer one'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v19.2.3"}}}''', if: 'with IPv6, to this version or a newer one'}
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'with IPv4, to correct spec.network.addressRanges.public'}
   - {changes: 'kubectl -n {ns} edit configmap rook-config-override', if: 'if the ConfigMap has public_network'}
   seen: '[ERR] OSD_UNREACHABLE: 3 osds(s) are not reachable'
@@ -306,7 +306,7 @@ messages:
   means: 'Ceph 18.2.5 misjudges the IPv6 addresses of OSDs; nothing is wrong with them'
   cure: 'Set spec.cephVersion.image of the CephCluster to v18.2.7 or newer.'
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v18.2.7"}}}''', if: 'to this release or a newer one'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v18.2.7"}}}''', if: 'to this version or a newer one'}
   seen: '[ERR] OSD_UNREACHABLE: 3 osds(s) are not reachable'
   source: https://github.com/ceph/ceph/blob/main/doc/releases/reef.rst
 - id: ceph-osd-unreachable-ceph-19-2
@@ -316,7 +316,7 @@ messages:
   means: 'Ceph 19.2.0 to 19.2.2 misjudges the IPv6 addresses of OSDs; nothing is wrong with them'
   cure: 'Set spec.cephVersion.image of the CephCluster to v19.2.3 or newer.'
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v19.2.3"}}}''', if: 'to this release or a newer one'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v19.2.3"}}}''', if: 'to this version or a newer one'}
   seen: '[ERR] OSD_UNREACHABLE: 3 osds(s) are not reachable'
   source: 'https://github.com/ceph/ceph/blob/main/doc/releases/squid.rst'
 - id: ceph-osd-unreachable-in-18-2-5
@@ -326,7 +326,7 @@ messages:
   cure: 'With IPv6, set spec.cephVersion.image to v18.2.7 or newer. With IPv4, correct spec.network.addressRanges.public, or remove public_network from rook-config-override, and restart the OSDs.'
   look: ['Setting public_network', 'CephCluster spec.network.addressRanges']
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v18.2.7"}}}''', if: 'with IPv6, to this release or a newer one'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v18.2.7"}}}''', if: 'with IPv6, to this version or a newer one'}
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'with IPv4, to correct spec.network.addressRanges.public'}
   - {changes: 'kubectl -n {ns} edit configmap rook-config-override', if: 'if the ConfigMap has public_network'}
   seen: '[ERR] OSD_UNREACHABLE: 3 osds(s) are not reachable'
@@ -335,7 +335,7 @@ messages:
   says: 'OSD_UNREACHABLE'
   releases: 'ceph >=19.2.3'
   means: an OSD's address is not in public_network, so clients may not reach it although it is up
-  cure: Correct spec.network.addressRanges.public of the CephCluster, or remove public_network from rook-config-override, so that it fits the addresses of the OSDs. Then restart the OSDs, one node after the other.
+  cure: Correct spec.network.addressRanges.public of the CephCluster, or remove public_network from rook-config-override, so that it matches the addresses of the OSDs. Then restart the OSDs, one node at a time.
   look: ['Setting public_network', 'CephCluster spec.network.addressRanges']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to correct spec.network.addressRanges.public'}
@@ -351,7 +351,7 @@ messages:
   source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
 - id: ceph-osdmap-flags
   says: 'OSDMAP_FLAGS'
-  means: somebody set cluster flags, mostly noout or norebalance for maintenance, and they are still on
+  means: someone set cluster flags, usually noout or norebalance for maintenance, and they are still on
   cure: Unset the flag that the message names when the maintenance is over. With pauserd or pausewr no client can read or write; with noup no OSD can start.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset <flag>', if: 'when the maintenance is over, for each flag that is named (pause for pauserd and pausewr)'}
@@ -360,7 +360,7 @@ messages:
 - id: ceph-slow-ops
   says: 'SLOW_OPS'
   means: 'requests wait longer than osd_op_complaint_time; a slow or dying disk, a hung OSD or the network holds them up'
-  cure: Restart the OSD that the message names, if it alone is named; the requests then go on. Replace its disk if that comes back. If many OSDs are named, the common peer that is not named is the slow one, or the network.
+  cure: Restart the OSD that the message names, if it alone is named; the requests then proceed. Replace its disk if that comes back. If many OSDs are named, the common peer that is not named is the slow one, or the network.
   run:
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'if this OSD alone is named, and the others with its data are up'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd perf'}
@@ -369,7 +369,7 @@ messages:
 - id: ceph-wal-device-stalled-read-alert
   says: 'WAL_DEVICE_STALLED_READ_ALERT'
   means: 'a read from an OSD''s journal disk (WAL) stalled recently (within bdev_stalled_read_warn_lifetime); the disk may be about to fail'
-  cure: Check SMART values and the kernel log of the node for the named OSD. Replace the disk if errors grow. If it was a single peak under load, the warning goes away after a day.
+  cure: Check SMART values and the kernel log of the node for the named OSD. Replace the disk if errors grow. If it was a single spike under load, the warning goes away after a day.
   run:
   - {reads: 'dmesg -T | grep -iE "i/o error|medium error|nvme|ata[0-9]|blocked for"', on: '{node}'}
   - {reads: 'smartctl -a /dev/<disk>', on: '{node}', if: 'for the SMART values of the disk'}

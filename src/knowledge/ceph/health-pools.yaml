@@ -2,7 +2,7 @@ messages:
 - id: ceph-cache-pool-near-full
   says: 'CACHE_POOL_NEAR_FULL'
   means: a cache tier has reached its target size, so writes wait until data is flushed
-  cure: Raise target_max_bytes of the cache pool, or repair the slow pool below it. Cache tiers are deprecated; plan to remove it.
+  cure: Raise target_max_bytes of the cache pool, or fix the slow pool behind it. Cache tiers are deprecated; plan to remove it.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool set <cache-pool> target_max_bytes <bytes>', if: 'with a size that its disks hold'}
   seen: '[WRN] CACHE_POOL_NEAR_FULL: 1 cache pools at or near target size'
@@ -24,7 +24,7 @@ messages:
   - https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-large-omap-objects
   says: 'LARGE_OMAP_OBJECTS'
-  means: one object holds very many keys, mostly the index of an S3 bucket with too few shards
+  means: one object holds very many keys, usually the index of an S3 bucket with too few shards
   cure: Reshard the bucket ("radosgw-admin bucket reshard"), then deep-scrub the PG, since the warning clears only with the next deep scrub. The mon logs name pool and object in the line "Large omap object found".
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin bucket limit check --rgw-realm={store} --rgw-zonegroup={store} --rgw-zone={store}', if: 'to find the bucket'}
@@ -44,8 +44,8 @@ messages:
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-object-misplaced
   says: 'OBJECT_MISPLACED'
-  means: data is still moving to its new place after a change; all copies exist
-  cure: Wait. If the number stands still, look for the flags norebalance and nobackfill and for OSDs that are too full.
+  means: data is still moving to its new location after a change; all replicas exist
+  cure: Wait. If the number does not drop, look for the flags norebalance and nobackfill and for OSDs that are too full.
   seen: '[WRN] OBJECT_MISPLACED: 120/3000 objects misplaced (4.000%)'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-object-unfound
@@ -53,8 +53,8 @@ messages:
   - 'OBJECT_UNFOUND'
   - 'missing primary copy of {object}, unfound'
   - 'objects unfound and apparently lost'
-  means: Ceph knows that a newer copy of an object exists, but no OSD that is up has it
-  cure: Start the OSDs that are down; one of them has the copy, and access to the object goes on by itself. Ask the PG which OSDs might have it. Do not mark objects lost while such an OSD can still be saved.
+  means: Ceph knows that a newer replica of an object exists, but no OSD that is up has it
+  cure: Start the OSDs that are down; one of them has the replica, and access to the object resumes automatically. Query the PG for which OSDs might have it. Do not mark objects lost while such an OSD can still be saved.
   look: ['Pods {ns} app=rook-ceph-osd']
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg <pg> query', if: 'with the PG that is named, for might_have_unfound'}
@@ -69,14 +69,14 @@ messages:
 - id: ceph-pg-availability
   says: 'PG_AVAILABILITY'
   means: some data cannot be read or written now, because too few OSDs that hold it are up
-  cure: Bring the OSDs that are down back; the PGs then go on by themselves. With all OSDs up, look at the states in the detail; incomplete PGs wait for an OSD that was removed, peering ones for the network.
+  cure: Bring the OSDs that are down back; the PGs then recover on their own. With all OSDs up, look at the states in the detail; incomplete PGs wait for an OSD that was removed, peering ones for the network.
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: '[WRN] PG_AVAILABILITY: Reduced data availability: 4 pgs inactive'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-pg-backfill-full
   says: 'PG_BACKFILL_FULL'
   means: 'data cannot move to an OSD that would exceed the cluster''s backfillfull_ratio, so replicas stay missing or misplaced'
-  cure: Add OSDs or delete data; the move then goes on by itself. If space is only uneven, turn the balancer on.
+  cure: Add OSDs or delete data; the move then continues automatically. If space is only uneven, turn the balancer on.
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph balancer on', if: 'if only some OSDs are so full and the balancer is off'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when new disks are in the nodes'}
@@ -84,17 +84,17 @@ messages:
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-pg-damaged
   says: 'PG_DAMAGED'
-  means: a scrub found copies of an object that differ, mostly by a disk fault
-  cure: 'First find the OSD with the bad copy with "rados list-inconsistent-obj", and check its disk. Replace a failing disk, then run "ceph pg repair" for the PG: without a checksum Ceph may keep the wrong copy. If the PG is recovery_unfound, do not repair it but bring the missing OSD back.'
+  means: a scrub found replicas of an object that differ, usually due to a disk fault
+  cure: 'First find the OSD with the bad replica with "rados list-inconsistent-obj", and check its disk. Replace a failing disk, then run "ceph pg repair" for the PG: without a checksum Ceph may keep the wrong replica. If the PG is recovery_unfound, do not repair it but bring the missing OSD back.'
   run:
-  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rados list-inconsistent-obj <pg> --format=json-pretty', if: 'with the PG that is named, to see which OSD has the bad copy'}
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rados list-inconsistent-obj <pg> --format=json-pretty', if: 'with the PG that is named, to see which OSD has the bad replica'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>', if: 'unless it is recovery_unfound, once no failing disk holds it'}
   seen: '[ERR] PG_DAMAGED: Possible data damage: 1 pg inconsistent'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-pg-degraded
   says: 'PG_DEGRADED'
-  means: some data has fewer copies than wanted, because an OSD is down or there are fewer hosts than copies
-  cure: Wait while data recovers, if the numbers fall. If they stand still, bring back the OSDs that are down, or add hosts; a pool of size 3 with failureDomain host needs three hosts with OSDs.
+  means: some data has fewer replicas than configured, because an OSD is down or there are fewer hosts than replicas
+  cure: Wait while data recovers, if the numbers fall. If they stall, bring back the OSDs that are down, or add hosts; a pool of size 3 with failureDomain host needs three hosts with OSDs.
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: '[WRN] PG_DEGRADED: Degraded data redundancy: 24/72 objects degraded (33.333%), 8 pgs degraded, 8 pgs undersized'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
@@ -112,8 +112,8 @@ messages:
 - id: ceph-pg-not-deep-scrubbed-flag-nodeep-scrub
   says: 'PG_NOT_DEEP_SCRUBBED:'
   if: ['Ceph health.checks.OSDMAP_FLAGS.summary.message has nodeep-scrub']
-  means: 'the flag nodeep-scrub is set, so no deep scrub is made'
-  cure: 'Unset the flag nodeep-scrub when the maintenance is over; the rest goes by itself.'
+  means: the flag nodeep-scrub is set, so no deep scrubs run
+  cure: Unset the flag nodeep-scrub when the maintenance is over; the rest is automatic.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset nodeep-scrub', if: 'when the maintenance is over'}
   seen: '[WRN] PG_NOT_DEEP_SCRUBBED: 12 pgs not deep-scrubbed in time'
@@ -121,7 +121,7 @@ messages:
 - id: ceph-pg-not-scrubbed
   says: 'PG_NOT_SCRUBBED'
   means: scrubs do not keep up, because OSDs are busy, PGs are not clean or scrubs are switched off
-  cure: Unset the flags noscrub and nodeep-scrub, and bring PGs to active+clean; scrubs then catch up by themselves.
+  cure: Unset the flags noscrub and nodeep-scrub, and bring PGs to active+clean; scrubs then catch up on their own.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset noscrub', if: 'if the flag is set, and the maintenance is over'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset nodeep-scrub', if: 'likewise'}
@@ -130,16 +130,16 @@ messages:
 - id: ceph-pg-not-scrubbed-flag-noscrub-set
   says: 'PG_NOT_SCRUBBED:'
   if: ['Ceph health.checks.OSDMAP_FLAGS.summary.message has noscrub']
-  means: 'the flag noscrub is set, so no scrub is made'
-  cure: 'Unset the flag noscrub when the maintenance is over; the rest goes by itself.'
+  means: the flag noscrub is set, so no scrubs run
+  cure: Unset the flag noscrub when the maintenance is over; the rest is automatic.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset noscrub', if: 'when the maintenance is over'}
   seen: '[WRN] PG_NOT_SCRUBBED: 12 pgs not scrubbed in time'
   source: 'https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst'
 - id: ceph-pg-recovery-full
   says: 'PG_RECOVERY_FULL'
-  means: recovery stands still, because an OSD that should take data is full
-  cure: 'Add OSDs or delete data; recovery then goes on by itself. As a stopgap, raise the full ratio to 0.96 at most.'
+  means: recovery is stalled, because an OSD that should take data is full
+  cure: Add OSDs or delete data; recovery then continues automatically. As a stopgap, raise the full ratio to 0.96 at most.
   look: ['CephCluster spec.storage.fullRatio']
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when new disks are in the nodes'}
@@ -150,7 +150,7 @@ messages:
 - id: ceph-pg-slow-snap-trimming
   says: 'PG_SLOW_SNAP_TRIMMING'
   means: space of deleted snapshots is freed more slowly than snapshots are deleted
-  cure: Make or delete fewer snapshots for a while, and unset the flag nosnaptrim if it is set. The queue then shrinks by itself.
+  cure: Create or delete fewer snapshots for a while, and unset the flag nosnaptrim if it is set. The queue then shrinks on its own.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset nosnaptrim', if: 'if the flag is set, and the maintenance is over'}
   seen: '[WRN] PG_SLOW_SNAP_TRIMMING: snap trim queue for 4 pg(s) >= 32768 (mon_osd_snap_trim_queue_warn_on)'
@@ -159,24 +159,24 @@ messages:
   says: 'PG_SLOW_SNAP_TRIMMING:'
   if: ['Ceph health.checks.OSDMAP_FLAGS.summary.message has nosnaptrim']
   means: 'the flag nosnaptrim is set, so the space of deleted snapshots is not freed'
-  cure: 'Unset the flag nosnaptrim when the maintenance is over; the rest goes by itself.'
+  cure: Unset the flag nosnaptrim when the maintenance is over; the rest is automatic.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset nosnaptrim', if: 'when the maintenance is over'}
   seen: '[WRN] PG_SLOW_SNAP_TRIMMING: snap trim queue for 4 pg(s) >= 32768 (mon_osd_snap_trim_queue_warn_on)'
   source: 'https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst'
 - id: ceph-pool-app-not-enabled
   says: 'POOL_APP_NOT_ENABLED'
-  means: a pool has no tag that says who uses it (rbd, cephfs, rgw); mostly a pool that was made by hand
-  cure: Tag the pool that the detail names with its real use, by `ceph osd pool application enable POOL rbd` (or cephfs, rgw). For a CephBlockPool set spec.application instead.
+  means: a pool has no tag that says what uses it (rbd, cephfs, rgw); usually a pool that was created by hand
+  cure: Tag the pool that the detail names with its real use, with `ceph osd pool application enable POOL rbd` (or cephfs, rgw). For a CephBlockPool set spec.application instead.
   run:
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool application enable {pool} <application>', if: 'for a pool made by hand, with rbd, cephfs or rgw'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool application enable {pool} <application>', if: 'for a pool created by hand, with rbd, cephfs or rgw'}
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"application":"rbd"}}''', if: 'for a CephBlockPool that holds volumes'}
   seen: '[WRN] POOL_APP_NOT_ENABLED: 1 pool(s) do not have an application enabled'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-pool-backfillfull
   says: 'POOL_BACKFILLFULL'
   means: 'an OSD that a pool uses has reached the cluster''s backfillfull_ratio, so the pool''s data cannot be moved or recovered there'
-  cure: Add OSDs or delete data. If only some OSDs are so full, turn the balancer on.
+  cure: Add OSDs or delete data. If only some OSDs are this full, turn the balancer on.
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph balancer on', if: 'if only some OSDs are so full and the balancer is off'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when new disks are in the nodes'}
@@ -184,7 +184,7 @@ messages:
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/osd/OSDMap.cc
 - id: ceph-pool-full
   says: 'POOL_FULL'
-  means: a pool reached its quota, or the OSDs below it are full; writes to it hang
+  means: a pool reached its quota, or the OSDs backing it are full; writes to it hang
   cure: 'Raise spec.quotas.maxSize or maxObjects of the CephBlockPool if the detail says "running out of quota", or delete data. If it says "no space", the OSDs are full: add OSDs or delete data.'
   look: ['CephBlockPool/{pool} spec.quotas']
   run:
@@ -194,7 +194,7 @@ messages:
 - id: ceph-pool-near-full
   says: 'POOL_NEAR_FULL'
   unless: 'CACHE_POOL_NEAR_FULL'
-  means: a pool nears its quota; writes hang when it is reached
+  means: a pool is nearing its quota; writes hang when it is reached
   cure: Raise spec.quotas.maxSize or maxObjects of the CephBlockPool, or delete data.
   look: ['CephBlockPool/{pool} spec.quotas']
   run:
@@ -204,7 +204,7 @@ messages:
 - id: ceph-pool-nearfull
   says: 'POOL_NEARFULL'
   means: 'an OSD that a pool uses has reached the cluster''s nearfull_ratio; at full_ratio writes to the pool stop'
-  cure: Add OSDs or delete data. If only some OSDs are so full, turn the balancer on.
+  cure: Add OSDs or delete data. If only some OSDs are this full, turn the balancer on.
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph balancer on', if: 'if only some OSDs are so full and the balancer is off'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when new disks are in the nodes'}
@@ -212,7 +212,7 @@ messages:
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/osd/OSDMap.cc
 - id: ceph-pool-no-redundancy
   says: 'POOL_NO_REDUNDANCY'
-  means: a pool keeps one copy only; the loss of one disk loses data
+  means: a pool keeps only one replica; the loss of one disk loses data
   cure: Set spec.replicated.size of the pool to 3, if there are enough hosts. For a test cluster mute the warning.
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"replicated":{"size":3}}}''', if: 'for a CephBlockPool, with three hosts or more'}
@@ -221,7 +221,7 @@ messages:
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/osd/OSDMap.cc
 - id: ceph-pool-pg-num-not-power-two
   says: 'POOL_PG_NUM_NOT_POWER_OF_TWO'
-  means: a pool has a number of PGs that is no power of two, so data is spread a little unevenly
+  means: a pool has a number of PGs that is not a power of two, so data is spread a little unevenly
   cure: Set pg_num to the nearest power of two, in spec.parameters of the pool resource if it is set there, or let the autoscaler do it.
   look: ['CephBlockPool/{pool} spec.parameters']
   run:
@@ -232,7 +232,7 @@ messages:
 - id: ceph-pool-target-size-bytes-overcommitted
   says: 'POOL_TARGET_SIZE_BYTES_OVERCOMMITTED'
   means: the sizes that the pools are expected to reach exceed the cluster's capacity; only the autoscaler uses them
-  cure: Set target_size_bytes of the pools to 0 or to a true value.
+  cure: Set target_size_bytes of the pools to 0 or to a realistic value.
   look: ['CephBlockPool/{pool} spec.parameters']
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"parameters":{"target_size_bytes":"0"}}}''', if: 'if spec.parameters sets it'}
@@ -272,14 +272,14 @@ messages:
 - id: ceph-smaller-pgp-num
   says: 'SMALLER_PGP_NUM'
   means: a pool was split into more PGs, but its data was not spread over them
-  cure: Set pgp_num of the pool to the same value as pg_num. Data moves then.
+  cure: Set pgp_num of the pool to the same value as pg_num. Data then moves.
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool set {pool} pgp_num <count>', if: 'with the pg_num of the pool'}
   seen: '[WRN] SMALLER_PGP_NUM: 1 pools have pg_num > pgp_num'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-too-few-osds
   says: 'TOO_FEW_OSDS'
-  means: there are fewer OSDs than copies wanted; in a new cluster the prepare jobs found no usable disk
+  means: there are fewer OSDs than configured replicas; in a new cluster the prepare jobs found no usable disk
   cure: Correct spec.storage of the CephCluster so that it selects empty disks, then restart the operator. The log of the rook-ceph-osd-prepare pods names each disk that was skipped, and why.
   look: ['Pods {ns} app=rook-ceph-osd-prepare']
   run:
@@ -290,7 +290,7 @@ messages:
 - id: ceph-too-few-pgs
   says: 'TOO_FEW_PGS'
   unless: 'POOL_TOO_FEW_PGS'
-  means: the pools have few PGs in all, so data is spread unevenly over the OSDs
+  means: the pools have few PGs in total, so data is spread unevenly over the OSDs
   cure: Let the autoscaler raise pg_num, or set `bulk` for the pool that will grow large. In a cluster without data this is normal.
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool set <pool> bulk true', if: 'for the pool that will grow large'}
@@ -299,11 +299,11 @@ messages:
 - id: ceph-too-many-pgs
   says: 'TOO_MANY_PGS'
   unless: 'POOL_TOO_MANY_PGS'
-  means: each OSD carries more PGs than mon_max_pg_per_osd allows, so no new pool can be made
-  cure: Bring back OSDs that are out, or add some, since only OSDs that are in count. Else lower pg_num of large pools or delete unused pools.
+  means: each OSD carries more PGs than mon_max_pg_per_osd allows, so no new pool can be created
+  cure: Bring back OSDs that are out, or add some, since only OSDs that are in count. Otherwise lower pg_num of large pools or delete unused pools.
   look: ['Pods {ns} app=rook-ceph-osd']
   run:
-  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd in osd.{osd}', if: 'for an OSD that is out and well'}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd in osd.{osd}', if: 'for an OSD that is out and healthy'}
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool set <pool> pg_num <count>', if: 'for a pool with more PGs than it needs, unless spec.parameters sets them'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool autoscale-status'}
   seen: '[WRN] TOO_MANY_PGS: too many PGs per OSD (288 > max 250)'

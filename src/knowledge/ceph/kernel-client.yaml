@@ -2,8 +2,8 @@ messages:
 - id: ceph-bad-crc-signature
   says: '{address} bad crc/signature'
   weak: true
-  means: 'a message between this node and the Ceph daemon at {address} arrived damaged; a network card, its offloading or memory alters data'
-  cure: 'See whether one node stands in all such lines. Turn off checksum offloading of its network card (ethtool -K) for a trial, update its firmware, and test its memory.'
+  means: a message between this node and the Ceph daemon at {address} arrived damaged; a NIC, its offloading or memory alters data
+  cure: See whether one node appears in all such lines. Turn off checksum offloading of its NIC (ethtool -K) as a test, update its firmware, and test its memory.
   run:
   - {changes: 'ethtool -K <interface> rx off tx off', on: '{node}', if: 'for a trial, if this node stands in all such lines'}
   seen: 'libceph: osd3 (1)10.0.0.13:6801 bad crc/signature'
@@ -22,8 +22,8 @@ messages:
 - id: ceph-libceph-connect-error
   says: 'libceph: connect {address} error -{code}'
   weak: true
-  means: 'this node has no way to the Ceph daemon at {address} (error {code} of the kernel)'
-  cure: 'Repair the route or interface of this node to that network; with 113 a firewall or a dead host is on the way. Volumes on the node go on by themselves when the way is back.'
+  means: this node has no route to the Ceph daemon at {address} (kernel error {code})
+  cure: Fix the route or interface of this node to that network; with 113 a firewall or a dead host is in the path. Volumes on the node recover on their own when the route is back.
   run:
   - {reads: 'ip route get <address>', on: '{node}', if: 'with the address of the line, without its port'}
   seen: 'libceph: connect (1)10.10.100.10:6789 error -101'
@@ -33,7 +33,7 @@ messages:
   unless: 'con state OPEN'
   weak: true
   means: 'this node reaches the monitors but not the OSD at {address}: it is down, or a firewall lets only the ports of the monitors through'
-  cure: 'Open TCP ports 6800 to 7568 from all nodes to all nodes with OSDs, also to those of an external cluster. If the OSD was only restarted, the line stops by itself.'
+  cure: Open TCP ports 6800 to 7568 from all nodes to all nodes with OSDs, also to those of an external cluster. If the OSD was only restarted, the line stops on its own.
   look: ['Pods {ns} app=rook-ceph-osd']
   run:
   - {changes: 'firewall-cmd --add-port=6800-7568/tcp && firewall-cmd --permanent --add-port=6800-7568/tcp', on: 'each node with OSDs', if: 'if firewalld closes them'}
@@ -42,8 +42,8 @@ messages:
 - id: ceph-libceph-secret-too-big
   says: 'libceph: secret too big'
   lasts: true
-  means: 'the kernel of this node does not know the newer key type aes256k, so it mounts no volumes with such a key'
-  cure: 'Upgrade the nodes to Linux 7.0. Until then set spec.security.cephx.csi of the CephCluster to keyType: aes with keyRotationPolicy: KeyGeneration and a keyGeneration that is one higher. Volumes that are mounted go on.'
+  means: the kernel of this node does not support the newer key type aes256k, so it cannot mount volumes with such a key
+  cure: 'Upgrade the nodes to Linux 7.0. Until then set spec.security.cephx.csi of the CephCluster to keyType: aes with keyRotationPolicy: KeyGeneration and a keyGeneration that is one higher. Mounted volumes keep working.'
   look: ['Node status.nodeInfo.kernelVersion', 'CephCluster spec.security.cephx.csi']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to set keyType aes, keyRotationPolicy KeyGeneration, a higher keyGeneration and keepPriorKeyCountMax 1 or more'}

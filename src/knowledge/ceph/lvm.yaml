@@ -2,8 +2,8 @@ messages:
 - id: ceph-already-volume-group
   says: 'is already in volume group'
   lasts: true
-  means: 'the disk for a new OSD still belongs to a volume group of LVM, mostly of an OSD or a system that was there before'
-  cure: 'Look with "pvs" and "lvs -o +lv_tags" on the node what the group holds, and whether its OSD still stands in "ceph osd tree". Only if nobody needs it, remove the group with "vgremove" and "pvremove", and restart the operator.'
+  means: the disk for a new OSD still belongs to an LVM volume group, usually from an OSD or a system that was there before
+  cure: Check with "pvs" and "lvs -o +lv_tags" on the node what the group holds, and whether its OSD is still in "ceph osd tree". Only if nobody needs it, remove the group with "vgremove" and "pvremove", and restart the operator.
   run:
   - {reads: 'pvs; lvs -o +lv_tags', on: '{node}'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the disk is free'}
@@ -12,19 +12,19 @@ messages:
 - id: ceph-ca-not-convert-free-extents-only
   says: 'Can''t convert {size} to free extents, only {count}'
   lasts: true
-  means: 'the volume group for the new OSD, mostly that on the metadata device, has only {count} free extents, too few for the {size} that were asked for'
-  cure: 'Lower databaseSizeMB in spec.storage of the CephCluster so that the databases of all OSDs find room on the metadata device, or remove logical volumes of OSDs that no longer exist ("lvs" shows their tags). Then restart the operator.'
+  means: the volume group for the new OSD, usually the one on the metadata device, has only {count} free extents, too few for the {size} requested
+  cure: Lower databaseSizeMB in spec.storage of the CephCluster so that the databases of all OSDs fit on the metadata device, or remove logical volumes of OSDs that no longer exist ("lvs" shows their tags). Then restart the operator.
   look: ['CephCluster spec.storage.config.databaseSizeMB']
   run:
   - {reads: 'vgs; lvs -o lv_name,vg_name,lv_size,lv_tags', on: '{node}'}
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to lower databaseSizeMB'}
-  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if you made room on the device instead'}
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if you freed space on the device instead'}
   seen: 'RuntimeError: Can''t convert 107374182400 to free extents, only 3 (12582912 bytes) are free'
   source: https://github.com/ceph/ceph/blob/v20.2.0/src/ceph-volume/ceph_volume/api/lvm.py
 - id: ceph-ca-not-open-exclusively
   says: 'Can''t open {device} exclusively'
   means: '{device} is in use on the node, by a mount, by multipath, by RAID or by an older volume group'
-  cure: Take {device} out of spec.storage if it is a disk of the system. If multipath holds a local disk, add it to the blacklist of multipath.conf and restart the operator. "lsblk {device}" on the node shows who holds it.
+  cure: Remove {device} from spec.storage if it is a system disk. If multipath holds a local disk, add it to the blacklist of multipath.conf and restart the operator. "lsblk {device}" on the node shows what holds it.
   run:
   - {reads: 'lsblk {device}', on: '{node}'}
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if it is a disk of the system, to take it out of spec.storage'}
@@ -35,8 +35,8 @@ messages:
   says: 'Calculated size of logical volume is 0 extents'
   in: [rook-ceph-osd]
   lasts: true
-  means: 'the size asked for is smaller than one extent of the volume group, or the group has no free space'
-  cure: 'Look with "vgs" for the free space of the group on the metadata device. Set databaseSizeMB in spec.storage of the CephCluster to a real size (1 to 4 % of the OSD), or leave it out.'
+  means: the requested size is smaller than one extent of the volume group, or the group has no free space
+  cure: Use "vgs" to check the free space of the group on the metadata device. Set databaseSizeMB in spec.storage of the CephCluster to a realistic size (1 to 4 % of the OSD), or leave it out.
   look: ['CephCluster spec.storage.config.databaseSizeMB']
   run:
   - {reads: 'vgs', on: '{node}'}
@@ -47,7 +47,7 @@ messages:
   says: 'Cannot access VG {group} with system ID {owner} with {...}local system ID'
   lasts: true
   means: 'the volume group {group} belongs to the host {owner} as LVM sees it, because the host has a system ID in lvm.conf and the container has none'
-  cure: 'Take the owner away on {node} with "vgchange --systemid" and an empty value, and set system_id_source to none in /etc/lvm/lvm.conf. The data is not touched. Then delete the pod.'
+  cure: Remove the owner on {node} with "vgchange --systemid" and an empty value, and set system_id_source to none in /etc/lvm/lvm.conf. The data is not touched. Then delete the pod.
   run:
   - {changes: 'vgchange --yes --config ''local/extra_system_ids=["{owner}"]'' --systemid "" {group}', on: '{node}', if: 'if no other host uses this disk'}
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'when lvm.conf has system_id_source none'}
@@ -55,8 +55,8 @@ messages:
   source: https://github.com/lvmteam/lvm2/blob/v2_03_16/lib/metadata/metadata.c
 - id: ceph-cannot-use-device-not-usable-state
   says: 'Cannot use {device}: device is not in a usable state'
-  means: 'the device-mapper device {device} is suspended or has no table, mostly after a command on it broke off'
-  cure: 'Look at it with "dmsetup info". If it is SUSPENDED and no command works on it, run "dmsetup resume" for it; a restart of the node does the same. Then delete the pod.'
+  means: the device-mapper device {device} is suspended or has no table, usually after a command on it was interrupted
+  cure: Look at it with "dmsetup info". If it is SUSPENDED and no command is running on it, run "dmsetup resume" for it; a restart of the node does the same. Then delete the pod.
   run:
   - {reads: 'dmsetup info {device}', on: '{node}'}
   - {changes: 'dmsetup resume {device}', on: '{node}', if: 'if it is SUSPENDED and no command works on it'}
@@ -66,8 +66,8 @@ messages:
 - id: ceph-cannot-use-device-partitioned
   says: 'Cannot use {device}: device is partitioned'
   lasts: true
-  means: 'the disk {device} has a partition table, so LVM does not take it as a whole'
-  cure: 'Look what lies on the partitions. To use one of them, name it in spec.storage.nodes[].devices of the CephCluster. If nothing on the disk is needed any more, and only then, wipe the disk and restart the operator.'
+  means: the disk {device} has a partition table, so LVM does not use the whole disk
+  cure: Check what is on the partitions. To use one of them, name it in spec.storage.nodes[].devices of the CephCluster. If nothing on the disk is needed any more, and only then, wipe the disk and restart the operator.
   run:
   - {reads: 'lsblk {device}; wipefs {device}', on: '{node}'}
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to name a partition in spec.storage.nodes'}
@@ -76,8 +76,8 @@ messages:
 - id: ceph-cannot-use-device-signature
   says: 'Cannot use {device}: device has a signature'
   lasts: true
-  means: 'the disk {device} carries the signature of a file system, a RAID or something else, so LVM does not take it'
-  cure: 'List with "wipefs" (without options it changes nothing) what it is. If nothing on the disk is needed any more, and only then, wipe the disk and restart the operator.'
+  means: the disk {device} carries the signature of a file system, a RAID or something else, so LVM does not use it
+  cure: Check with "wipefs" (without options it changes nothing) what it is. If nothing on the disk is needed any more, and only then, wipe the disk and restart the operator.
   run:
   - {reads: 'lsblk {device}; wipefs {device}', on: '{node}'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the disk is empty'}
@@ -87,7 +87,7 @@ messages:
   says: 'Cannot use {device}: device is too small'
   lasts: true
   means: 'the device {device} is below 2 MiB, such as the extended partition of an old partition table, and cannot hold an OSD'
-  cure: 'Name the right disk or partition in spec.storage.nodes[].devices or metadataDevice of the CephCluster. An OSD needs 5 GiB at least.'
+  cure: Name the right disk or partition in spec.storage.nodes[].devices or metadataDevice of the CephCluster. An OSD needs at least 5 GiB.
   run:
   - {reads: 'lsblk -o NAME,SIZE,SERIAL,FSTYPE', on: '{node}'}
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
@@ -97,7 +97,7 @@ messages:
   says: 'Cannot use device ({device}). A vg/lv path or an existing device is needed'
   lasts: true
   means: 'there is no disk, partition or logical volume {device} on the node'
-  cure: 'Correct the name in spec.storage.nodes[].devices of the CephCluster; a path below /dev/disk/by-id stays the same after a restart of the node. A logical volume is written as /dev/group/volume.'
+  cure: Correct the name in spec.storage.nodes[].devices of the CephCluster; a path under /dev/disk/by-id stays the same after a restart of the node. A logical volume is written as /dev/group/volume.
   run:
   - {reads: 'lsblk -o NAME,SIZE,SERIAL,FSTYPE', on: '{node}'}
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
@@ -106,8 +106,8 @@ messages:
 - id: ceph-could-not-complete-wipefs-device
   says: 'could not complete wipefs on device: {device}'
   lasts: true
-  means: 'the disk {device} cannot be emptied, because something on the node still holds it'
-  cure: 'Look first with "ceph-volume lvm list" and "ceph osd tree" that the disk belongs to no OSD that is needed. Then see with lsblk what holds it, and let go of that: unmount it, vgchange -an for LVM, dmsetup remove for an old mapping.'
+  means: the disk {device} cannot be wiped, because something on the node still holds it
+  cure: 'First verify with "ceph-volume lvm list" and "ceph osd tree" that the disk belongs to no OSD that is needed. Then see with lsblk what holds it, and release that: unmount it, vgchange -an for LVM, dmsetup remove for an old mapping.'
   run:
   - {reads: 'lsblk {device}; dmsetup ls --tree', on: '{node}'}
   - {disrupts: 'vgchange -an <group>', on: '{node}', if: 'if a volume group holds it that no needed OSD uses'}
@@ -116,8 +116,8 @@ messages:
 - id: ceph-could-not-find-bluestore-osd-activate
   says: 'could not find a bluestore OSD to activate'
   lasts: true
-  means: 'none of the logical volumes carries the labels by which ceph-volume knows an OSD'
-  cure: 'Look with "lvs -o lv_tags" on the node. If the disk is missing there, it is not connected or its volume group is not active. If only the labels are gone, the data may be whole: let nobody format it, and compare the fsid with "ceph-bluestore-tool show-label".'
+  means: none of the logical volumes carries the tags by which ceph-volume recognizes an OSD
+  cure: 'Check with "lvs -o lv_tags" on the node. If the disk is missing there, it is not connected or its volume group is not active. If only the tags are gone, the data may be intact: do not let anyone format it, and compare the fsid with "ceph-bluestore-tool show-label".'
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: 'RuntimeError: could not find a bluestore OSD to activate'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/ceph-volume/ceph_volume/objectstore/lvm.py
@@ -137,7 +137,7 @@ messages:
   in: ['rook-ceph-osd']
   lasts: true
   means: 'this OSD keeps its {kind} on a second disk, and the volume with that id is not on the node'
-  cure: 'Look with "lvs" and "lsblk" on {node} for the metadata disk, bring it back and delete the pod. If that disk is dead, all OSDs that used it are lost; replace them once all PGs are active+clean without them.'
+  cure: Look for the metadata disk with "lvs" and "lsblk" on {node}, bring it back and delete the pod. If that disk is dead, all OSDs that used it are lost; replace them once all PGs are active+clean without them.
   run:
   - {reads: 'lvs -o lv_name,vg_name,lv_uuid,lv_tags', on: '{node}'}
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'when that disk is back'}
@@ -146,8 +146,8 @@ messages:
 - id: ceph-device-excluded-filter
   says: 'Device {device} excluded by a filter'
   lasts: true
-  means: 'LVM refuses the disk {device}, because it has a partition table or belongs to a multipath device, or because lvm.conf excludes it'
-  cure: 'Look with lsblk and wipefs (which only lists if no option is given) what is on the disk. If nothing is needed any more, wipe it. If it is one path of a multipath disk, name /dev/mapper/... instead. Otherwise correct filter and global_filter in /etc/lvm/lvm.conf of {node}.'
+  means: LVM rejects the disk {device}, because it has a partition table or belongs to a multipath device, or because lvm.conf excludes it
+  cure: Check with lsblk and wipefs (which only lists if no option is given) what is on the disk. If nothing is needed any more, wipe it. If it is one path of a multipath disk, name /dev/mapper/... instead. Otherwise correct filter and global_filter in /etc/lvm/lvm.conf of {node}.
   run:
   - {reads: 'lsblk {device}; wipefs {device}; lvmconfig devices/filter devices/global_filter', on: '{node}'}
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if it is one path of a multipath disk, to name that in spec.storage'}
@@ -157,7 +157,7 @@ messages:
   says: 'Device lists are not disjoint'
   lasts: true
   means: 'the same disk is given both for the data of OSDs and for their metadata'
-  cure: 'Take the metadataDevice out of the devices of the node in spec.storage, or choose a deviceFilter that does not match it.'
+  cure: Remove the metadataDevice from the devices of the node in spec.storage, or choose a deviceFilter that does not match it.
   look: ['CephCluster spec.storage.deviceFilter', 'CephCluster spec.storage.config.metadataDevice']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
@@ -166,8 +166,8 @@ messages:
 - id: ceph-device-md-component
   says: 'device is an md component'
   lasts: true
-  means: 'this disk belongs to a software RAID of the node, or still has the mark of an old one'
-  cure: 'See in /proc/mdstat whether an array uses it: then take another disk. Only if no array needs it and its data is not wanted, remove the mark with mdadm --zero-superblock, and restart the operator.'
+  means: this disk belongs to a software RAID of the node, or still has the signature of an old one
+  cure: 'Check in /proc/mdstat whether an array uses it: if so, use another disk. Only if no array needs it and its data is not needed, remove the signature with mdadm --zero-superblock, and restart the operator.'
   run:
   - {reads: 'cat /proc/mdstat', on: '{node}'}
   - {reads: 'mdadm --examine /dev/<disk>', on: '{node}', if: 'to see whose mark it carries'}
@@ -177,7 +177,7 @@ messages:
 - id: ceph-device-multipath-component
   says: 'device is a multipath component'
   lasts: true
-  means: 'this disk is one path of a multipath device, so LVM refuses the path alone'
+  means: this disk is one path of a multipath device, so LVM rejects the individual path
   cure: 'Name the whole device (/dev/mapper/mpathX) in spec.storage instead of the path. If the disk has only one path, put it on the blacklist of /etc/multipath.conf and reload multipathd.'
   run:
   - {reads: 'multipath -ll; lsblk', on: '{node}'}
@@ -187,8 +187,8 @@ messages:
 - id: ceph-device-not-devices-file
   says: 'device is not in devices file'
   lasts: true
-  means: 'LVM of the node uses only the disks of its devices file, and this one is not in it'
-  cure: 'Add the disk on the node with lvmdevices --adddev, or set use_devicesfile = 0 in /etc/lvm/lvm.conf if LVM shall see all disks. Then restart the operator, which tries again.'
+  means: LVM on the node uses only the disks in its devices file, and this one is not in it
+  cure: Add the disk on the node with lvmdevices --adddev, or set use_devicesfile = 0 in /etc/lvm/lvm.conf if LVM should see all disks. Then restart the operator, which tries again.
   run:
   - {changes: 'lvmdevices --adddev /dev/<disk>', on: '{node}', if: 'with the disk that the line names'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'then'}
@@ -198,7 +198,7 @@ messages:
   says: 'device is rejected by filter config'
   lasts: true
   means: 'LVM on the node may not use this disk, since its filter excludes it or multipath or a partition table claims it'
-  cure: 'Look at filter and global_filter in /etc/lvm/lvm.conf of the node, and with lsblk at what lies on the disk. Exclude a local disk from multipath.conf. Then restart the operator.'
+  cure: Look at filter and global_filter in /etc/lvm/lvm.conf of the node, and with lsblk at what is on the disk. Exclude a local disk from multipath.conf. Then restart the operator.
   run:
   - {reads: 'lvmconfig devices/filter devices/global_filter; lsblk -f', on: '{node}'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when LVM may use the disk'}
@@ -208,7 +208,7 @@ messages:
   says: 'failed to read label for {device} (5) Input/output error'
   in: [rook-ceph-osd]
   means: the disk went away for a moment and came back under another name, but its logical volume still points to the old one; or it is dead
-  cure: Drain and reboot the node if its kernel log shows the disk under a new name; that joins volume and disk again. If the disk does not appear any more, replace it.
+  cure: Drain and reboot the node if its kernel log shows the disk under a new name; that reconnects the volume to the disk. If the disk does not appear any more, replace it.
   run:
   - {reads: 'dmesg -T | grep -iE "i/o error|medium error|nvme|ata[0-9]|blocked for"', on: '{node}'}
   - {disrupts: 'kubectl drain {node} --ignore-daemonsets --delete-emptydir-data', if: 'if the disk is there under a new name, before the reboot'}
@@ -217,8 +217,8 @@ messages:
 - id: ceph-fast-allocations-num-osds
   says: '{have} fast allocations != {want} num_osds'
   lasts: true
-  means: 'the metadataDevice of this node has room for the databases of {have} OSDs, and {want} are to be made'
-  cure: 'Set databaseSizeMB under spec.storage.config smaller, so that all fit, or name a further metadataDevice for some of the disks. Do not clear the device while other OSDs keep their database on it.'
+  means: the metadataDevice of this node has room for the databases of {have} OSDs, and {want} are to be created
+  cure: Lower databaseSizeMB under spec.storage.config, so that all fit, or name an additional metadataDevice for some of the disks. Do not clear the device while other OSDs keep their database on it.
   look: ['CephCluster spec.storage.config.databaseSizeMB']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
@@ -228,7 +228,7 @@ messages:
 - id: ceph-gpt-headers-found-they-must-removed
   says: 'GPT headers found, they must be removed on: {device}'
   means: '{device} has a partition table, and ceph-volume puts logical volumes only on disks without one'
-  cure: Look with lsblk whether the disk has partitions that hold anything. If it is proved empty, remove the table on the node (sgdisk --zap-all) and restart the operator; otherwise give Ceph another disk. A disk that is already a metadataDevice must not be touched.
+  cure: Check with lsblk whether the disk has partitions that hold anything. If it is confirmed empty, remove the table on the node (sgdisk --zap-all) and restart the operator; otherwise give Ceph another disk. A disk that is already a metadataDevice must not be touched.
   run:
   - {reads: 'lsblk -f {device}', on: '{node}'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the table is removed'}
@@ -239,8 +239,8 @@ messages:
   in: [activate]
   releases: 'ceph >=17.2.7, ceph <17.2.8'
   lasts: true
-  means: 'ceph-volume of Ceph 17.2.7 fails at an OSD on a logical volume (raw list ends with IndexError); its disk and data are well'
-  cure: 'Set spec.cephVersion.image of the CephCluster back to the release before, 17.2.6. Let no other OSD be updated to 17.2.7 meanwhile, and replace none.'
+  means: ceph-volume of Ceph 17.2.7 fails on an OSD on a logical volume (raw list fails with IndexError); its disk and data are fine
+  cure: Set spec.cephVersion.image of the CephCluster back to the previous version, 17.2.6. Do not let any other OSD be updated to 17.2.7 meanwhile, and do not replace any.
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v17.2.6"}}}''', if: 'to go back'}
   seen: 'IndexError: list index out of range'
@@ -258,15 +258,15 @@ messages:
 - id: ceph-invalid-validbatchdatadevice-value
   says: 'invalid ValidBatchDataDevice value: ''{device}'''
   lasts: true
-  means: 'ceph-volume lvm batch refuses {device}, mostly as it is the kernel name (dm-N) of a multipath disk, which Rook 1.19.0 and 1.19.1 hand over with a metadataDevice'
-  cure: 'Upgrade Rook to 1.19.2 or later. Until then take metadataDevice away from the multipath disks: they are then prepared in raw mode, which accepts these names.'
+  means: ceph-volume lvm batch rejects {device}, usually because it is the kernel name (dm-N) of a multipath disk, which Rook 1.19.0 and 1.19.1 pass with a metadataDevice
+  cure: 'Upgrade Rook to 1.19.2 or later. Until then remove metadataDevice from the multipath disks: they are then prepared in raw mode, which accepts these names.'
   seen: 'ceph-volume lvm batch: error: argument DEVICES: invalid ValidBatchDataDevice value: ''/dev/dm-0'''
   source: https://github.com/rook/rook/issues/17057
 - id: ceph-matched-more-than-1-lv-present-host
   says: 'matched more than 1 LV present on this host'
   in: [rook-ceph-osd]
   lasts: true
-  means: 'two logical volumes of this node carry the marks of the same OSD, as a disk or a virtual machine was copied'
+  means: two logical volumes of this node carry the tags of the same OSD, as a disk or a virtual machine was copied
   cure: 'Find both with "lvs -o lv_name,vg_name,lv_tags" on the node, and detach the disk that is the copy. Wipe neither of them before you know which one the OSD has used last.'
   run:
   - {reads: 'lvs -o lv_name,vg_name,lv_tags,devices', on: '{node}'}
@@ -275,8 +275,8 @@ messages:
 - id: ceph-runtimeerror-skipping-already-prepared
   says: 'RuntimeError: skipping {volume}, it is already prepared'
   lasts: true
-  means: 'the logical volume {volume} carries the tags of an OSD that was made on it before'
-  cure: 'Look in its tags for the id of the OSD and the fsid of the cluster. If that OSD still exists, nothing is to be done. If it comes from a cluster that is gone, remove the logical volume and make a new one, then restart the operator.'
+  means: the logical volume {volume} carries the tags of an OSD that was created on it before
+  cure: Look in its tags for the id of the OSD and the fsid of the cluster. If that OSD still exists, no action is needed. If it comes from a cluster that is gone, remove the logical volume and create a new one, then restart the operator.
   run:
   - {reads: 'lvs -o lv_name,vg_name,lv_tags', on: '{node}'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when there is a new logical volume'}
@@ -286,8 +286,8 @@ messages:
   says: 'skipping device "{device}": [{...}"Insufficient space (<10 extents) on vgs"'
   in: [rook-ceph-osd-prepare]
   weak: true
-  means: 'the disk {device} belongs to a volume group of LVM that has no free space, mostly that of an OSD that exists'
-  cure: 'Look with "lvs" what the volume group holds. A logical volume named osd-block-... is an OSD: nothing is wrong then. If it belongs to a cluster that is gone, remove the volume group and wipe the disk, then restart the operator.'
+  means: the disk {device} belongs to an LVM volume group that has no free space, usually that of an existing OSD
+  cure: 'Check with "lvs" what the volume group holds. A logical volume named osd-block-... is an OSD: nothing is wrong then. If it belongs to a cluster that is gone, remove the volume group and wipe the disk, then restart the operator.'
   run:
   - {reads: 'lvs -o lv_name,vg_name,lv_size,lv_tags; vgs', on: '{node}'}
   seen: 'cephosd: skipping device "sdb": ["Insufficient space (<10 extents) on vgs", "LVM detected", "locked"].'
@@ -296,7 +296,7 @@ messages:
   says: 'VG {group} is missing PV {uuid}'
   lasts: true
   means: 'a disk of the volume group {group} is not there any more, so the OSDs that have data or their database on it cannot start'
-  cure: 'Look on the node whether the disk is only unplugged or its controller hangs, and bring it back: the OSDs then start with their data. If it is dead, replace all OSDs that used it, one after the other, when all PGs are active+clean.'
+  cure: 'Check on the node whether the disk is only unplugged or its controller hangs, and bring it back: the OSDs then start with their data. If it is dead, replace all OSDs that used it, one at a time, when all PGs are active+clean.'
   run:
   - {reads: 'vgs; pvs -o +devices; dmesg -T | tail -50', on: '{node}'}
   seen: 'WARNING: VG ceph-0a1b2c3d is missing PV Xy12ab-0000-0000-0000-0000-0000-abcdef (last written to /dev/nvme0n1).'
@@ -307,7 +307,7 @@ messages:
   releases: 'ceph =17.2.7'
   weak: true
   means: ceph-volume of Ceph 17.2.7 crashes for OSDs on logical volumes and PVCs, so they do not start
-  cure: Set spec.cephVersion.image back to v17.2.6, or on to v18.2.1 or newer. The data on the disks is whole.
+  cure: Set spec.cephVersion.image back to v17.2.6, or on to v18.2.1 or newer. The data on the disks is intact.
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v17.2.6"}}}''', if: 'to go back'}
   seen: '[ceph_volume.devices.raw.list][DEBUG ] inspecting devices: [''/mnt/set1-data-0bv5xb'']'
@@ -316,7 +316,7 @@ messages:
   says: 'Volume group {group} is exported'
   lasts: true
   means: 'the volume group {group} was exported, as before a disk moves to another machine, so LVM does not open it'
-  cure: 'Run "vgimport" for it on {node}, then delete the pod. The data is whole.'
+  cure: Run "vgimport" for it on {node}, then delete the pod. The data is intact.
   run:
   - {changes: 'vgimport {group}', on: '{node}'}
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'then'}
@@ -325,8 +325,8 @@ messages:
 - id: ceph-while-pvs-appear-duplicate-devices
   says: 'while PVs appear on duplicate devices'
   lasts: true
-  means: 'the node sees one disk twice, by two paths without multipath or as a copy of a virtual disk, so LVM starts none of its volumes'
-  cure: 'Let multipathd join the paths (multipath -ll then shows one device), or detach the copied disk. Do not write to either of them before.'
+  means: the node sees one disk twice, through two paths without multipath or as a copy of a virtual disk, so LVM activates none of its volumes
+  cure: Let multipathd join the paths (multipath -ll then shows one device), or detach the copied disk. Do not write to either of them until then.
   run:
   - {reads: 'pvs -o +devices; lsblk -o NAME,WWN,SERIAL,SIZE', on: '{node}'}
   seen: 'Cannot activate LVs in VG ceph-0a1b2c3d while PVs appear on duplicate devices.'
@@ -334,7 +334,7 @@ messages:
 - id: ceph-xfs-superblock-unknown-incompatible-features
   says: 'XFS ({device}): Superblock has unknown incompatible features'
   lasts: true
-  means: 'the kernel of this node is older than the mkfs.xfs of the CSI image that formatted the volume, and does not know its XFS features'
+  means: the kernel of this node is older than the mkfs.xfs of the CSI image that formatted the volume, and does not support its XFS features
   cure: 'Upgrade the kernel of the node, or run the pod on a node with a newer one. For new volumes set csi.storage.k8s.io/fstype to ext4 in the StorageClass.'
   look: ['Node status.nodeInfo.kernelVersion', 'StorageClass/{storageclass} parameters.csi\.storage\.k8s\.io/fstype']
   run:
@@ -347,11 +347,11 @@ messages:
   in: [rook-ceph-osd-prepare]
   weak: true
   lasts: true
-  means: 'the volume group on which the new OSD or its database is to lie has no free space at all, and ceph-volume stumbles over that'
-  cure: 'Look with "vgs" for a group without free space on the disk or on its metadata device. Remove logical volumes there that belong to OSDs which no longer exist, or name another metadataDevice. Then restart the operator.'
+  means: the volume group on which the new OSD or its database is to be placed has no free space at all, and ceph-volume fails on that
+  cure: Check with "vgs" for a group without free space on the disk or on its metadata device. Remove logical volumes there that belong to OSDs which no longer exist, or name another metadataDevice. Then restart the operator.
   run:
   - {reads: 'vgs; lvs -o lv_name,vg_name,lv_size,lv_tags', on: '{node}'}
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to name another metadataDevice'}
-  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if you made room on the device instead'}
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if you freed space on the device instead'}
   seen: 'ZeroDivisionError: division by zero'
   source: https://github.com/ceph/ceph/blob/v20.2.0/src/ceph-volume/ceph_volume/api/lvm.py

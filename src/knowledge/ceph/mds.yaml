@@ -2,16 +2,16 @@ messages:
 - id: ceph-all-mds-daemons-must-inactive-before-removing
   says: 'all MDS daemons must be inactive/failed before removing filesystem'
   lasts: true
-  means: 'the filesystem is still served, so it cannot be removed'
-  cure: 'Let Rook do it: delete the CephFilesystem, once no volume of it is needed. It stops the MDS itself. If you must do it by hand, `ceph fs fail` comes first; removing the filesystem destroys its files.'
+  means: the filesystem is still being served, so it cannot be removed
+  cure: 'Let Rook do it: delete the CephFilesystem, once no volume on it is needed. It stops the MDS itself. If you must do it by hand, `ceph fs fail` comes first; removing the filesystem destroys its files.'
   seen: 'Error EINVAL: all MDS daemons must be inactive/failed before removing filesystem. See `ceph fs fail`.'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/FSCommands.cc
 - id: ceph-assert-journaler-readable
   says: 'ceph_assert(journaler->is_readable()'
   in: [rook-ceph-mds]
   releases: 'ceph <18.2.4'
-  means: 'an MDS that follows the active one (standby-replay) lost its place in the journal, and this release of Ceph stops then; the filesystem is whole'
-  cure: 'Ignore it if it is rare: the pod starts again by itself. Upgrade Ceph to 18.2.4 or newer, or set spec.metadataServer.activeStandby of the CephFilesystem to false.'
+  means: an MDS that follows the active one (standby-replay) lost its place in the journal, and this Ceph version then crashes; the filesystem is intact
+  cure: 'Ignore it if it is rare: the pod restarts automatically. Upgrade Ceph to 18.2.4 or newer, or set spec.metadataServer.activeStandby of the CephFilesystem to false.'
   run:
   - {changes: 'kubectl -n {ns} patch cephfilesystem {filesystem} --type merge -p ''{"spec":{"metadataServer":{"activeStandby":false}}}''', if: 'if it comes often and Ceph cannot be upgraded'}
   seen: 'src/mds/MDLog.cc: 1445: FAILED ceph_assert(journaler->is_readable() || mds->is_daemon_stopping())'
@@ -19,8 +19,8 @@ messages:
 - id: ceph-bad-backtrace-directory-inode
   says: 'bad backtrace on directory inode'
   weak: true
-  means: 'the note by which a directory finds its parent was out of date, and the MDS has written it anew'
-  cure: 'Nothing needs to be done for a single line. If many come, check the filesystem with "ceph tell mds.FILESYSTEM:0 scrub start / recursive".'
+  means: the backtrace by which a directory finds its parent was out of date, and the MDS has rewritten it
+  cure: Nothing needs to be done for a single line. If many appear, check the filesystem with "ceph tell mds.FILESYSTEM:0 scrub start / recursive".
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph tell mds.{filesystem}:0 scrub start / recursive', if: 'if many such lines come'}
   seen: 'log_channel(cluster) log [ERR] : bad backtrace on directory inode 0x10000000b1c'
@@ -29,7 +29,7 @@ messages:
   says: 'unable to bind to {address} on any port in range {...}Cannot assign requested address'
   in: [rook-ceph-osd, rook-ceph-mgr, rook-ceph-mds]
   means: 'the daemon must listen on {address}, which its pod or node does not have: the node got a new address, or the pod lacks its storage interface'
-  cure: 'Delete the pod, so that it starts with the address of today; with Multus it then gets its interface. If the message stays, remove fixed addresses (public_addr, cluster_addr) from ConfigMap rook-config-override and "ceph config dump".'
+  cure: Delete the pod, so that it starts with the current address; with Multus it then gets its interface. If the message persists, remove fixed addresses (public_addr, cluster_addr) from ConfigMap rook-config-override and "ceph config dump".
   look: ['Setting public_addr', 'Setting cluster_addr']
   run:
   - {disrupts: 'kubectl -n {object_ns} rollout restart {workload}'}
@@ -40,8 +40,8 @@ messages:
   says: 'blocklisted (fenced), respawning'
   in: [rook-ceph-mds]
   weak: true
-  means: 'the mons gave the rank of this MDS to a standby, since it had not answered in time, and shut it out from the disks'
-  cure: 'It starts again by itself as a standby. If this repeats, find what made it silent: too little CPU or memory, a cache far above its limit, or a cut network to the mons.'
+  means: the mons gave the rank of this MDS to a standby, since it had not answered in time, and fenced it off from the disks
+  cure: 'It restarts automatically as a standby. If this repeats, find what made it unresponsive: too little CPU or memory, a cache far above its limit, or a lost connection to the mons.'
   look: ['CephFilesystem/{filesystem} spec.metadataServer.resources']
   seen: 'mds.0.27 handle_write_error: we have been blocklisted (fenced), respawning...'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mds/MDSRank.cc
@@ -51,10 +51,10 @@ messages:
   releases: 'ceph >=19.2.0, ceph <19.2.5'
   weak: true
   restart_cures: true
-  means: 'the MDS of Ceph 19.2.0 to 19.2.4 can crash when it takes up waiting requests again'
+  means: the MDS of Ceph 19.2.0 to 19.2.4 can crash when it retries waiting requests
   cure: 'The standby takes over. Upgrade Ceph to 19.2.5 or later.'
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v19.2.5"}}}''', if: 'to this release or a newer one'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v19.2.5"}}}''', if: 'to this version or a newer one'}
   seen: '*** Caught signal (Segmentation fault) ** in thread 7f1c2a7fc640 thread_name:mds-rank-fin'
   source: https://github.com/ceph/ceph/blob/main/doc/releases/squid.rst
 - id: ceph-caught-signal-segmentation-fault-in-mds
@@ -63,16 +63,16 @@ messages:
   releases: 'ceph >=20.2.0, ceph <20.2.2'
   weak: true
   restart_cures: true
-  means: 'the MDS of Ceph 20.2.0 and 20.2.1 can crash when it takes up waiting requests again'
+  means: the MDS of Ceph 20.2.0 and 20.2.1 can crash when it retries waiting requests
   cure: 'The standby takes over. Upgrade Ceph to 20.2.2 or later.'
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v20.2.4"}}}''', if: 'to a release with the fix'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v20.2.4"}}}''', if: 'to a version with the fix'}
   seen: '*** Caught signal (Segmentation fault) ** in thread 7f1c2a7fc640 thread_name:mds-rank-fin'
   source: https://github.com/ceph/ceph/pull/68905
 - id: ceph-cluster-respawning-see-monitor-logs-details
   says: from cluster; respawning! See cluster/monitor logs for details
   means: 'the mons heard nothing from this MDS within mds_beacon_grace and replaced it: it was overloaded, short of memory or cut off'
-  cure: Look at CPU, memory and network of the MDS at that time. Raise spec.metadataServer.resources of the CephFilesystem if it was throttled or near its limit. Repair the way to the mons if other pods of the node were cut off, too.
+  cure: Look at CPU, memory and network of the MDS at that time. Raise spec.metadataServer.resources of the CephFilesystem if it was throttled or near its limit. Fix the network path to the mons if other pods of the node were cut off, too.
   look: ['CephFilesystem/{filesystem} spec.metadataServer.resources']
   run:
   - {changes: 'kubectl -n {ns} edit cephfilesystem {filesystem}', if: 'if it was throttled or near its limit'}
@@ -82,7 +82,7 @@ messages:
   says: 'Corrupt dentry ''{...}'' in dir frag'
   lasts: true
   means: 'the record of a file in its directory is damaged, and only that file cannot be opened'
-  cure: 'List the damage with "ceph tell mds.FILESYSTEM:0 damage ls". Restore the file from a backup under another name. Mend inconsistent PGs of the metadata pool first, if there are any.'
+  cure: List the damage with "ceph tell mds.FILESYSTEM:0 damage ls". Restore the file from a backup under another name. Fix inconsistent PGs of the metadata pool first, if there are any.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph tell mds.{filesystem}:0 damage ls'}
   seen: 'log_channel(cluster) log [WRN] : Corrupt dentry ''report.pdf'' in dir frag 0x10000000b1c: End of buffer [buffer:2](/volumes/csi)'
@@ -91,10 +91,10 @@ messages:
   says: corrupt journal event at
   lasts: true
   means: the journal of the filesystem holds an entry that the MDS cannot read, so it stops before it serves anyone
-  cure: If the Ceph image was changed to an older release, set the newer one again. Otherwise save the journal first with cephfs-journal-tool journal export, then recover its dentries and follow Ceph's guide for CephFS disaster recovery. Never reset the journal without that copy.
+  cure: If the Ceph image was changed to an older version, set the newer one again. Otherwise save the journal first with cephfs-journal-tool journal export, then recover its dentries and follow Ceph's guide for CephFS disaster recovery. Never reset the journal without that copy.
   look: ['CephCluster spec.cephVersion.image']
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v<release>"}}}''', if: 'if the image was set back, with the newest release that ran here'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v<release>"}}}''', if: 'if the image was rolled back, with the newest version that ran here'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- cephfs-journal-tool --rank={filesystem}:<rank> journal export /tmp/journal.bin', if: 'otherwise, before any repair, with the affected rank'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- tar -cSf - -C /tmp journal.bin > journal.tar', if: 'then, as the toolbox keeps no files'}
   seen: 'log_channel(cluster) log [ERR] : corrupt journal event at 4194304~1021 / 8388608'
@@ -104,9 +104,9 @@ messages:
   in: [rook-ceph-mds]
   lasts: true
   means: 'the list of deleted files whose space is still to be freed is damaged, and the MDS then allows no more writes'
-  cure: 'Mend inconsistent PGs of the metadata pool first, and restart the MDS. If it stays, save the list with "cephfs-journal-tool --journal=purge_queue journal export", and ask for help before it is reset: the space of its files would stay in use.'
+  cure: 'Fix inconsistent PGs of the metadata pool first, and restart the MDS. If it persists, save the list with "cephfs-journal-tool --journal=purge_queue journal export", and ask for help before it is reset: the space of its files would stay in use.'
   run:
-  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds fail {filesystem}:<rank>', if: 'when the PGs of the metadata pool are well, with the affected rank'}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds fail {filesystem}:<rank>', if: 'when the PGs of the metadata pool are healthy, with the affected rank'}
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs fail {filesystem}', if: 'if it stays, to take all ranks offline, as the tool refuses an active one'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- cephfs-journal-tool --rank={filesystem}:<rank> --journal=purge_queue journal export /tmp/journal.bin', if: 'then'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- tar -cSf - -C /tmp journal.bin > journal.tar', if: 'then, as the toolbox keeps no files'}
@@ -116,19 +116,19 @@ messages:
 - id: ceph-does-mds-daemon-require-upgrade
   says: does this MDS daemon require upgrade?
   lasts: true
-  means: a newer Ceph release has written the journal of this filesystem, and this MDS runs an older one
-  cure: 'Set spec.cephVersion.image of the CephCluster back to the newer release. Do not reset the journal: it is whole.'
+  means: a newer Ceph version has written the journal of this filesystem, and this MDS runs an older one
+  cure: 'Set spec.cephVersion.image of the CephCluster back to the newer version. Do not reset the journal: it is intact.'
   look: ['CephCluster spec.cephVersion.image']
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v<release>"}}}''', if: 'with the newest release that ran here'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v<release>"}}}''', if: 'with the newest version that ran here'}
   seen: mds.0.log Journal 0x200 is in unknown format 2, does this MDS daemon require upgrade?
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mds/MDLog.cc
 - id: ceph-error-failed-authenticate-13
   says: 'ERROR: failed to authenticate: (13)'
   in: [rook-ceph-mds]
   lasts: true
-  means: 'the mons refuse the key of this MDS: the Secret with its keyring and the key in Ceph differ'
-  cure: 'Restart the operator, which writes the keyring of each MDS again, then delete the pod of the MDS. If it stays, compare "ceph auth get mds.NAME" with the Secret that the pod mounts.'
+  means: 'the mons reject the key of this MDS: the Secret with its keyring and the key in Ceph differ'
+  cure: Restart the operator, which writes the keyring of each MDS again, then delete the pod of the MDS. If it persists, compare "ceph auth get mds.NAME" with the Secret that the pod mounts.
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'}
   - {disrupts: 'kubectl -n {object_ns} rollout restart {workload}', if: 'when the operator has written the keyring'}
@@ -138,7 +138,7 @@ messages:
   says: 'error reading table object ''{table}'''
   lasts: true
   means: 'the MDS cannot read its table {table} in the metadata pool, and marks the filesystem as damaged'
-  cure: 'Bring all PGs of the metadata pool to active+clean and see that no objects are unfound, then run "ceph mds repaired"; often that is all. Reset a table only if its object is really lost, by Ceph''s guide for CephFS disaster recovery.'
+  cure: Bring all PGs of the metadata pool to active+clean and make sure that no objects are unfound, then run "ceph mds repaired"; often that is enough. Reset a table only if its object is really lost, following Ceph's guide for CephFS disaster recovery.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds repaired {filesystem}:<rank>', if: 'when all PGs of the metadata pool are active+clean and nothing is unfound, with the affected rank'}
   seen: 'log_channel(cluster) log [ERR] : error reading table object ''mds0_inotable'' -2 ((2) No such file or directory)'
@@ -147,7 +147,7 @@ messages:
   says: 'Error recovering journal {journal}:'
   lasts: true
   means: the MDS cannot read its journal {journal} in the metadata pool, so the filesystem is marked damaged
-  cure: 'First bring all PGs of the metadata pool to active+clean, then run `ceph mds repaired`: often that is all. Only if the journal itself is damaged, save it with cephfs-journal-tool journal export before any repair, and follow Ceph''s guide for CephFS disaster recovery.'
+  cure: 'First bring all PGs of the metadata pool to active+clean, then run `ceph mds repaired`: often that is enough. Only if the journal itself is damaged, save it with cephfs-journal-tool journal export before any repair, and follow Ceph''s guide for CephFS disaster recovery.'
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds repaired {filesystem}:<rank>', if: 'when all PGs of the metadata pool are active+clean and nothing is unfound, with the affected rank'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- cephfs-journal-tool --rank={filesystem}:<rank> journal export /tmp/journal.bin', if: 'if the journal itself is damaged, before any repair'}
@@ -158,15 +158,15 @@ messages:
   says: 'FAILED ceph_assert(header || !_set.empty()'
   in: [rook-ceph-mds]
   releases: 'ceph <20.2.3'
-  means: 'a directory holds an entry with so much metadata that the MDS of this release has nothing left to write beside it, and stops itself'
-  cure: 'Upgrade Ceph to a release with this fix (20.2.3 or later). Keep a standby MDS until then, and look for files with many or large extended attributes. Do not reset the journal: it is whole.'
+  means: a directory holds an entry with so much metadata that the MDS of this version has nothing left to write beside it, and aborts
+  cure: 'Upgrade Ceph to a version with this fix (20.2.3 or later). Keep a standby MDS until then, and look for files with many or large extended attributes. Do not reset the journal: it is intact.'
   seen: 'src/mds/CDir.cc: 2448: FAILED ceph_assert(header || !_set.empty() || !_rm.empty())'
   source: https://github.com/ceph/ceph/pull/68793
 - id: ceph-failed-commit-dir-object-errno-22
   says: 'failed to commit dir {dir} object, errno -22'
   releases: 'ceph <17.2.6'
   lasts: true
-  means: 'the MDS of this release sends an invalid write when one entry of a directory has very much metadata, and then makes the filesystem read-only'
+  means: the MDS of this version sends an invalid write when one entry of a directory has a lot of metadata, and then makes the filesystem read-only
   cure: 'Upgrade Ceph to 17.2.6 or later. Then restart the active MDS, since it stays read-only until then.'
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds fail {filesystem}:<rank>', if: 'after the upgrade, if it is still read-only, with the affected rank'}
@@ -176,7 +176,7 @@ messages:
   says: 'failed to store backtrace on ino'
   lasts: true
   means: 'the MDS could not write to a data pool of the filesystem, and went read-only'
-  cure: 'Fix the error that the line names: check that the pool still exists, and that the key of the MDS has permission to write to it. Then restart the MDS with "ceph mds fail NAME:RANK", since it does not leave this mode by itself.'
+  cure: 'Fix the error that the line names: check that the pool still exists, and that the key of the MDS has permission to write to it. Then restart the MDS with "ceph mds fail NAME:RANK", since it does not leave this mode on its own.'
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds fail {filesystem}:<rank>', if: 'when the pool takes writes again, with the affected rank'}
   seen: 'log_channel(cluster) log [ERR] : failed to store backtrace on ino 0x10000000abc object, pool 7, errno -122'
@@ -184,7 +184,7 @@ messages:
 - id: ceph-failure-replaying-journal
   says: 'failure replaying journal ('
   lasts: true
-  means: 'the journal of the MDS does not fit the directories that are stored, so the MDS stops and marks its rank as damaged'
+  means: the journal of the MDS does not match the directories that are stored, so the MDS stops and marks its rank as damaged
   cure: 'Do not reset the journal yet: that loses the last changes. Save it with "cephfs-journal-tool journal export" first. Then follow "Advanced: Metadata repair tools" of the Ceph documentation: recover_dentries comes before any reset.'
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- cephfs-journal-tool --rank={filesystem}:<rank> journal export /tmp/journal.bin', if: 'before any repair, with the affected rank'}
@@ -196,16 +196,16 @@ messages:
   in: [rook-ceph-mds]
   lasts: true
   means: 'a directory that the MDS itself needs (the root, or the one for deleted files) cannot be read from the metadata pool'
-  cure: 'Mend the PGs of the metadata pool first: inconsistent, incomplete or with unfound objects. Then run "ceph mds repaired FILESYSTEM:RANK". Only if it fails again, follow the disaster recovery of the Ceph documentation, with a copy of the journal at hand.'
+  cure: 'Fix the PGs of the metadata pool first: inconsistent, incomplete or with unfound objects. Then run "ceph mds repaired FILESYSTEM:RANK". Only if it fails again, follow the disaster recovery of the Ceph documentation, with a copy of the journal at hand.'
   run:
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds repaired {filesystem}:<rank>', if: 'when the PGs of the metadata pool are well, with the affected rank'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds repaired {filesystem}:<rank>', if: 'when the PGs of the metadata pool are healthy, with the affected rank'}
   seen: 'mds.0.damage Damage to fragment * of ino 0x1 is fatal because it is a system directory for this rank'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mds/DamageTable.cc
 - id: ceph-found-duplicate-series-match-group-fs-id
   says: 'found duplicate series for the match group {...}fs_id="-1"'
   releases: 'ceph <20.2.2'
   lasts: true
-  means: 'an alert rule of CephFS cannot be computed, since Ceph before 20.2.2 reports two spare MDS with the same marks; the filesystem is well'
+  means: a CephFS alert rule cannot be evaluated, since Ceph before 20.2.2 reports two standby MDS with the same labels; the filesystem is healthy
   cure: 'Upgrade Ceph to 20.2.2 or newer. Until then remove the rule from the PrometheusRule, or ignore the message.'
   run:
   - {changes: 'kubectl -n {ns} edit prometheusrule prometheus-ceph-rules', if: 'until the upgrade, to take the rule out'}
@@ -213,7 +213,7 @@ messages:
   source: https://github.com/ceph/ceph/blob/main/doc/releases/tentacle.rst
 - id: ceph-fs-mds-damaged
   says: fs {fs} mds.{rank} is damaged
-  means: rank {rank} of the file system {fs} is marked as damaged, because an MDS could not read its journal or tables; no MDS tries again by itself
+  means: rank {rank} of the file system {fs} is marked as damaged, because an MDS could not read its journal or tables; no MDS retries automatically
   cure: Clear the mark with "ceph mds repaired {fs}:{rank}", once all PGs of the metadata pool are active+clean; that changes no data and lets an MDS try again. If it is set again, read the MDS log and save the journal before any repair.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds repaired {fs}:{rank}', if: 'when all PGs of the metadata pool are active+clean'}
@@ -222,7 +222,7 @@ messages:
 - id: ceph-going-readonly-because-internal-failed
   says: 'going readonly because internal IO failed'
   in: [rook-ceph-mds]
-  means: 'the MDS could not write its list of deleted files, so it frees no space any more; the error in the message tells why'
+  means: the MDS could not write its list of deleted files, so it no longer frees space; the error in the message shows why
   cure: 'Bring the metadata pool back first: free space if OSDs are full, and get all its PGs active. Then delete the pod of the active MDS, so that a standby takes over and writes again.'
   run:
   - {disrupts: 'kubectl -n {object_ns} rollout restart {workload}', if: 'when the metadata pool takes writes again'}
@@ -231,8 +231,8 @@ messages:
 - id: ceph-health-warnings-could-extend-recovery-mds-trim
   says: 'health warnings which could extend recovery: MDS_TRIM or MDS_CACHE_OVERSIZED'
   lasts: true
-  means: 'the operator has to restart an MDS, and Ceph refuses to take it away while its journal or its cache is too large, since the next one would need long to start'
-  cure: 'Let the journal shrink first: see with "ceph health detail" which clients hold it up, and give the MDS more memory if the cache is too large. The operator then goes on by itself. If it cannot wait, fail the MDS by hand with --yes-i-really-mean-it, and expect a break of the filesystem.'
+  means: the operator has to restart an MDS, and Ceph refuses to stop it while its journal or its cache is too large, since the next one would take a long time to start
+  cure: 'Let the journal shrink first: see with "ceph health detail" which clients hold it up, and give the MDS more memory if the cache is too large. The operator then continues automatically. If it cannot wait, fail the MDS by hand with --yes-i-really-mean-it, and expect a filesystem outage.'
   look: ['CephFilesystem/{filesystem} spec.metadataServer.resources']
   run:
   - {changes: 'kubectl -n {ns} edit cephfilesystem {filesystem}', if: 'if the cache is too large, to raise the memory limit'}
@@ -242,8 +242,8 @@ messages:
 - id: ceph-insufficent-standby-mds-daemons-stop-active-gids
   says: 'insufficent standby MDS daemons to stop active gids'
   lasts: true
-  means: 'no other MDS stands ready to take over, so the operator does not restart this one for the update'
-  cure: 'Get the second MDS to run: Rook makes two for each activeCount, and they mostly need different nodes. If a pod is Pending, add a node or loosen spec.metadataServer.placement of the CephFilesystem; if OOMKilled, raise the memory limit in spec.metadataServer.resources. The update goes on once it is there.'
+  means: no other MDS is ready to take over, so the operator does not restart this one for the update
+  cure: 'Get the second MDS to run: Rook creates two for each activeCount, and they usually need different nodes. If a pod is Pending, add a node or loosen spec.metadataServer.placement of the CephFilesystem; if OOMKilled, raise the memory limit in spec.metadataServer.resources. The update continues once it is there.'
   look: ['Pods {ns} app=rook-ceph-mds']
   seen: 'deployment rook-ceph-mds-myfs-a cannot be stopped. . Error EBUSY: insufficent standby MDS daemons to stop active gids 4242 and/or standby gids : exit status 16'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/MDSMonitor.cc
@@ -262,8 +262,8 @@ messages:
 - id: ceph-loading-mds-rank-2-no-such-file
   says: 'Error loading MDS rank {rank}: (2) No such file or directory'
   lasts: true
-  means: 'an object that rank {rank} of the filesystem needs at its start is missing in the metadata pool'
-  cure: 'Bring all PGs of the metadata pool to active+clean and see that no objects are unfound, then run "ceph mds repaired". If the pool was emptied or made anew, the filesystem must be restored by Ceph''s guide for CephFS disaster recovery; change nothing before.'
+  means: an object that rank {rank} of the filesystem needs at startup is missing from the metadata pool
+  cure: Bring all PGs of the metadata pool to active+clean and make sure that no objects are unfound, then run "ceph mds repaired". If the pool was emptied or recreated, the filesystem must be restored following Ceph's guide for CephFS disaster recovery; change nothing before that.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds repaired {filesystem}:{rank}', if: 'when all PGs of the metadata pool are active+clean and nothing is unfound'}
   seen: 'log_channel(cluster) log [ERR] : Error loading MDS rank 0: (2) No such file or directory'
@@ -271,8 +271,8 @@ messages:
 - id: ceph-mds-hung
   says: 'ceph: {...}mds{rank} hung'
   weak: true
-  means: 'the MDS does not answer this node any more, so files of CephFS hang'
-  cure: 'Bring an MDS to the state active; the mounts then go on by themselves. If one is active, repair the network between this node and the MDS.'
+  means: the MDS does not answer this node any more, so access to CephFS files hangs
+  cure: Bring an MDS to the active state; the mounts then recover on their own. If one is active, fix the network between this node and the MDS.
   look: ['Pods {ns} app=rook-ceph-mds']
   seen: 'ceph: [cd87 client.4]: mds0 hung'
   source: https://docs.ceph.com/en/nautilus/cephfs/troubleshooting/
@@ -296,7 +296,7 @@ messages:
   says: missing journal object
   lasts: true
   means: a part of the filesystem's journal is gone from the metadata pool, so the MDS stops
-  cure: First bring all PGs of the metadata pool to active+clean and see that no objects are unfound, then run `ceph mds repaired`. Only if the object is really lost, save the journal with cephfs-journal-tool journal export and follow Ceph's guide for CephFS disaster recovery.
+  cure: First bring all PGs of the metadata pool to active+clean and make sure that no objects are unfound, then run `ceph mds repaired`. Only if the object is really lost, save the journal with cephfs-journal-tool journal export and follow Ceph's guide for CephFS disaster recovery.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds repaired {filesystem}:<rank>', if: 'when all PGs of the metadata pool are active+clean and nothing is unfound, with the affected rank'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- cephfs-journal-tool --rank={filesystem}:<rank> journal export /tmp/journal.bin', if: 'if the journal itself is damaged, before any repair'}
@@ -307,10 +307,10 @@ messages:
   says: 'newly corrupt dentry to be committed'
   in: [rook-ceph-mds]
   lasts: true
-  means: 'the MDS stops itself before it would write a damaged entry of a folder, a known fault after many snapshots; what is on disk is whole'
-  cure: 'Let the standby take over. If it stops at the same entry, stop the clients that use the folder named in the line, set mds_abort_on_newly_corrupt_dentry to false until the MDS is active, and then scrub the filesystem with repair. Set it back afterwards.'
+  means: the MDS aborts rather than write a damaged entry of a directory, a known bug after many snapshots; what is on disk is intact
+  cure: Let the standby take over. If it stops at the same entry, stop the clients that use the directory named in the line, set mds_abort_on_newly_corrupt_dentry to false until the MDS is active, and then scrub the filesystem with repair. Set it back afterwards.
   run:
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set mds mds_abort_on_newly_corrupt_dentry false', if: 'if the standby stops at the same entry, and the clients of that folder are stopped'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set mds mds_abort_on_newly_corrupt_dentry false', if: 'if the standby stops at the same entry, and the clients of that directory are stopped'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph tell mds.{filesystem}:0 scrub start / recursive,repair', if: 'when the MDS is active'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config rm mds mds_abort_on_newly_corrupt_dentry', if: 'afterwards'}
   seen: 'log_channel(cluster) log [ERR] : MDS abort because newly corrupt dentry to be committed: [dentry #0x1/volumes/csi/x [3f,head] auth]'
@@ -318,16 +318,16 @@ messages:
 - id: ceph-not-writeable-daemon-features
   says: not writeable with daemon features
   lasts: true
-  means: a newer Ceph release has changed the map of the filesystems, and this MDS runs an older one
-  cure: Bring the MDS to the release that the mons run. If its Deployment still has the old image, repair what holds up the upgrade; the MDS follow after mons, mgr and OSDs.
+  means: a newer Ceph version has changed the map of the filesystems, and this MDS runs an older one
+  cure: Bring the MDS to the version that the mons run. If its Deployment still has the old image, fix what holds up the upgrade; the MDS follow after mons, mgr and OSDs.
   look: ['CephCluster spec.cephVersion.image', 'Pods {ns} app=rook-ceph-mds']
   seen: mds.myfs-a handle_mds_map mdsmap compatset compat={},rocompat={},incompat={1=base v0.20} not writeable with daemon features compat={},rocompat={},incompat={1=base v0.20}, killing myself
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mds/MDSDaemon.cc
 - id: ceph-object-missing-disk-some-files-may-lost
   says: 'object missing on disk; some files may be lost'
   lasts: true
-  means: 'the contents of a folder are missing in the metadata pool, mostly after objects were given up or a pool was restored'
-  cure: 'Bring all PGs of the metadata pool to active+clean and see that no objects are unfound: often the folder is then back. Only if it is really lost, find its files again by cephfs-data-scan, as Ceph''s guide for CephFS disaster recovery tells.'
+  means: the contents of a directory are missing from the metadata pool, usually after objects were marked lost or a pool was restored
+  cure: 'Bring all PGs of the metadata pool to active+clean and make sure that no objects are unfound: often the directory is then back. Only if it is really lost, recover its files with cephfs-data-scan, as Ceph''s guide for CephFS disaster recovery describes.'
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph tell mds.{filesystem}:0 damage ls'}
   seen: 'log_channel(cluster) log [ERR] : dir 0x10000000abc object missing on disk; some files may be lost (/volumes/csi/x)'
@@ -336,23 +336,23 @@ messages:
   says: 'One or more file system health warnings are present. Modifying'
   lasts: true
   means: 'the operator has to change the number of active MDS (max_mds), as in each update, and Ceph refuses that while the filesystem has a health warning'
-  cure: 'Clear the warnings that "ceph health detail" shows for the MDS; the operator then goes on by itself. If the update itself is to mend them, set max_mds by hand once, with --yes-i-really-mean-it.'
+  cure: Clear the warnings that "ceph health detail" shows for the MDS; the operator then continues automatically. If the update itself is meant to fix them, set max_mds by hand once, with --yes-i-really-mean-it.
   run:
-  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs set {filesystem} max_mds 1 --yes-i-really-mean-it', if: 'only if the update itself is to mend the warnings'}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs set {filesystem} max_mds 1 --yes-i-really-mean-it', if: 'only if the update itself is meant to fix the warnings'}
   seen: 'Error EPERM: One or more file system health warnings are present. Modifying the file system setting variable "max_mds" may not help troubleshoot or recover from these warnings and may further destabilize the system.'
   source: https://github.com/ceph/ceph/pull/59420
 - id: ceph-pool-use-cephfs
   says: 'pool ''{pool}'' is in use by CephFS'
   lasts: true
   means: 'pool {pool} still belongs to a filesystem, so Ceph does not delete it'
-  cure: 'Delete the CephFilesystem first if its files are no longer needed. To take only a data pool out, move the files that lie in it, then run "ceph fs rm_data_pool"; the first data pool can never be removed.'
+  cure: Delete the CephFilesystem first if its files are no longer needed. To remove only a data pool, move the files stored in it, then run "ceph fs rm_data_pool"; the first data pool can never be removed.
   seen: 'Error EBUSY: pool ''myfs-data0'' is in use by CephFS'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
 - id: ceph-reason-disk-quota-exceeded
   says: 'reason -> Disk quota exceeded'
   lasts: true
-  means: 'the copy of a CephFS volume does not fit into the quota that holds for it, so the clone failed'
-  cure: 'Raise spec.quota of the CephFilesystemSubVolumeGroup if there is one. If the source volume is full to its limit, enlarge it a little and clone it again; newer releases of Ceph no longer need that.'
+  means: the copy of a CephFS volume does not fit into the quota that applies to it, so the clone failed
+  cure: Raise spec.quota of the CephFilesystemSubVolumeGroup if there is one. If the source volume is full to its limit, enlarge it a little and clone it again; newer Ceph versions no longer need that.
   run:
   - {changes: 'kubectl -n {ns} edit cephfilesystemsubvolumegroup <name>', if: 'if the group has a quota'}
   - {changes: 'kubectl -n {claim_ns} patch pvc <source> --type merge -p ''{"spec":{"resources":{"requests":{"storage":"<size>"}}}}''', if: 'if the source volume is full'}
@@ -362,7 +362,7 @@ messages:
   says: 'respawning since we fell behind journal'
   in: [rook-ceph-mds]
   weak: true
-  means: 'the standby-replay MDS read the journal slower than the active MDS wrote it, so it starts again'
+  means: the standby-replay MDS read the journal slower than the active MDS wrote it, so it restarts
   cure: 'Clients do not notice it. If it repeats, give the MDS more CPU and memory, or set activeStandby to false in the CephFilesystem.'
   look: ['CephFilesystem/{filesystem} spec.metadataServer.resources']
   run:
@@ -372,8 +372,8 @@ messages:
 - id: ceph-snap-too-many-links
   says: '.snap{...}Too many links'
   lasts: true
-  means: 'a CephFS volume already has as many snapshots as a folder may have (100 if nothing else is set)'
-  cure: 'Delete snapshots that nobody needs. If more are wanted, raise mds_max_snaps_per_dir by small steps; many snapshots make the MDS slower.'
+  means: a CephFS volume already has as many snapshots as a directory may have (100 by default)
+  cure: Delete snapshots that nobody needs. If more are needed, raise mds_max_snaps_per_dir in small steps; many snapshots make the MDS slower.
   look: ['Setting mds_max_snaps_per_dir']
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set mds mds_max_snaps_per_dir 150', if: 'if more are wanted, and it is lower'}
@@ -382,8 +382,8 @@ messages:
 - id: ceph-unhandled-error-shutting-down
   says: 'unhandled error {...} shutting down'
   in: [rook-ceph-mds]
-  means: 'the MDS could not write its journal into the metadata pool and ended; the error in the message tells why'
-  cure: 'With "No space left" free space or add OSDs. With a blocked client or a time-out get all PGs of the metadata pool active; the MDS then starts again by itself. The journal is whole.'
+  means: the MDS could not write its journal into the metadata pool and exited; the error in the message shows why
+  cure: With "No space left" free space or add OSDs. With a blocked client or a time-out get all PGs of the metadata pool active; the MDS then restarts automatically. The journal is intact.
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: 'mds.0.log  unhandled error (28) No space left on device, shutting down...'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mds/MDLog.cc
@@ -391,7 +391,7 @@ messages:
   says: 'Unhandled journal write error on MDS rank {rank}:'
   lasts: true
   means: 'the MDS could not write its journal to the metadata pool, and has marked rank {rank} as damaged to be safe'
-  cure: 'Find out why writes to the metadata pool fail: full OSDs, a quota, inactive PGs, or missing rights of the key of the MDS. When they work again, run "ceph mds repaired" with the name of the filesystem, a colon and {rank}. Do not reset the journal.'
+  cure: 'Find out why writes to the metadata pool fail: full OSDs, a quota, inactive PGs, or missing caps on the MDS key. When they work again, run "ceph mds repaired" with the name of the filesystem, a colon and {rank}. Do not reset the journal.'
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds repaired {filesystem}:{rank}', if: 'when the metadata pool takes writes again'}
   seen: 'log_channel(cluster) log [ERR] : Unhandled journal write error on MDS rank 0: (28) No space left on device, shutting down.'
@@ -401,7 +401,7 @@ messages:
   in: [rook-ceph-mds]
   lasts: true
   means: 'a write of the MDS failed with the error in this line, and it went read-only to protect the files'
-  cure: 'Fix the error that the line names: check that the pool still exists, and that the key of the MDS has permission to write to it. Then restart the MDS with "ceph mds fail NAME:RANK", since it does not leave this mode by itself.'
+  cure: 'Fix the error that the line names: check that the pool still exists, and that the key of the MDS has permission to write to it. Then restart the MDS with "ceph mds fail NAME:RANK", since it does not leave this mode on its own.'
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds fail {filesystem}:<rank>', if: 'when the pool takes writes again, with the affected rank'}
   seen: 'mds.0.412 unhandled write error (28) No space left on device, force readonly...'
@@ -409,7 +409,7 @@ messages:
 - id: ceph-unknown-cap-type
   says: 'unknown cap type ''{type}'''
   lasts: true
-  means: 'rights were given for {type}, but Ceph has rights only for mon, mgr, osd and mds'
+  means: caps were given for {type}, but Ceph has caps only for mon, mgr, osd and mds
   cure: 'Use only these four names in spec.caps of the CephClient or in the command. Access to object stores is given by a CephObjectStoreUser.'
   run:
   - {changes: 'kubectl -n {ns} edit cephclient <name>', if: 'for a CephClient, to correct spec.caps'}
@@ -418,7 +418,7 @@ messages:
 - id: ceph-unmatched-fragstat
   says: 'unmatched fragstat'
   weak: true
-  means: 'the number of files that a directory records is not what it holds, mostly after a repair of the metadata'
+  means: the number of files that a directory records is not what it holds, usually after a repair of the metadata
   cure: 'No file is lost by that. Correct the numbers with "ceph tell mds.FILESYSTEM:0 scrub start / recursive,repair" while little is written.'
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph tell mds.{filesystem}:0 scrub start / recursive,repair', if: 'while little is written'}
@@ -429,7 +429,7 @@ messages:
   - 'unmatched rstat'
   - 'bad/negative dir size on'
   weak: true
-  means: 'the counters of a folder (files, bytes) do not fit its contents; the files themselves are whole'
+  means: the counters of a directory (files, bytes) do not match its contents; the files themselves are intact
   cure: 'Correct the counters with a scrub: "ceph tell mds.NAME:0 scrub start / recursive,repair", when all PGs of the metadata pool are active+clean.'
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph tell mds.{filesystem}:0 scrub start / recursive,repair', if: 'when all PGs of the metadata pool are active+clean'}
@@ -443,7 +443,7 @@ messages:
   says: 'Use of erasure-coded pools for CephFS metadata is not permitted'
   lasts: true
   means: 'metadataPool of the CephFilesystem is not replicated, often because its size came out as 0 from a template'
-  cure: 'Set spec.metadataPool.replicated.size to 3. If the wrong pool was made already and is empty, delete the CephFilesystem and make it again.'
+  cure: Set spec.metadataPool.replicated.size to 3. If the wrong pool was already created and is empty, delete the CephFilesystem and recreate it.
   look: ['CephFilesystem/{filesystem} spec.metadataPool']
   run:
   - {changes: 'kubectl -n {ns} patch cephfilesystem {filesystem} --type merge -p ''{"spec":{"metadataPool":{"replicated":{"size":3},"erasureCoded":null}}}'''}

@@ -3,7 +3,7 @@ messages:
   says: 'cannot identify monitors to contact'
   in: ['rook-ceph-rbd-mirror', 'rbd-mirror']
   means: 'the mirror daemon read the peer before the address of its monitors was stored, and does not read it again'
-  cure: 'Restart the mirror daemon. If it says the same again, the peer''s Secret has no mon_host. Make the bootstrap Secret on the other cluster anew, and import it.'
+  cure: Restart the mirror daemon. If it logs the same message again, the peer's Secret has no mon_host. Recreate the bootstrap Secret on the other cluster, and import it.
   run:
   - {disrupts: 'kubectl -n {ns} rollout restart deploy -l app=rook-ceph-rbd-mirror'}
   seen: 'monclient: get_monmap_and_config cannot identify monitors to contact'
@@ -11,7 +11,7 @@ messages:
 - id: ceph-cannot-import-token-duplicate-site-name
   says: 'cannot import token for duplicate site name'
   lasts: true
-  means: 'both clusters call themselves by the same site name, and a peer must have another one'
+  means: both clusters use the same site name, and a peer must have a different one
   cure: 'Give one of them another name with "rbd mirror pool peer bootstrap create --site-name", and import the new token.'
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror pool peer bootstrap create --site-name <site> {pool}', if: 'in one of the two clusters'}
@@ -20,7 +20,7 @@ messages:
 - id: ceph-could-not-tell-whether-mirroring-enabled
   says: 'could not tell whether mirroring was enabled for {pool}'
   in: [rook-ceph-rbd-mirror]
-  means: the address of this rbd-mirror pod is on Ceph's blocklist, mostly left over from fencing its node
+  means: the address of this rbd-mirror pod is on Ceph's blocklist, usually left over from fencing its node
   cure: See whether the address of the node or pod is on the blocklist. Remove it only when the fencing is over and the node was rebooted, then restart the rbd-mirror pod.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist ls'}
@@ -41,8 +41,8 @@ messages:
   says: 'error connecting to remote cluster:'
   in: [rook-ceph-fs-mirror]
   lasts: true
-  means: 'the mirror of the filesystem does not reach the monitors of the second cluster, or they refuse its key'
-  cure: 'Open ports 3300 and 6789 (and 6800 to 7568 for its OSDs) to the second cluster. If a rotated key is the reason, make a new bootstrap token there and write it into the Secret of spec.mirroring.peers.'
+  means: the mirror of the filesystem cannot reach the monitors of the second cluster, or they reject its key
+  cure: Open ports 3300 and 6789 (and 6800 to 7568 for its OSDs) to the second cluster. If a rotated key is the reason, create a new bootstrap token there and write it into the Secret of spec.mirroring.peers.
   look: ['CephFilesystem/{filesystem} spec.mirroring.peers.secretNames']
   run:
   - {changes: 'kubectl -n {ns} patch secret <peer-secret> --type merge -p ''{"stringData":{"token":"<token>"}}''', if: 'with a new token of the second cluster'}
@@ -52,8 +52,8 @@ messages:
   says: 'error connecting to remote peer'
   in: [rook-ceph-rbd-mirror]
   lasts: true
-  means: 'the mirror does not reach the monitors of the second cluster, or they refuse its key'
-  cure: 'Open ports 3300 and 6789 and those of the OSDs (6800 to 7568) to the second cluster; its mons need addresses that are reachable from here, mostly host networking. If the key was rotated there, exchange the bootstrap token again.'
+  means: the mirror cannot reach the monitors of the second cluster, or they reject its key
+  cure: Open ports 3300 and 6789 and those of the OSDs (6800 to 7568) to the second cluster; its mons need addresses that are reachable from here, usually host networking. If the key was rotated there, exchange the bootstrap token again.
   run:
   - {changes: 'firewall-cmd --permanent --add-service=ceph-mon --add-service=ceph && firewall-cmd --reload', on: 'each host of the second cluster', if: 'if firewalld closes them'}
   seen: 'rbd::mirror::PoolReplayer: init_rados: error connecting to remote peer uuid: 3f1c cluster: site-b client: client.rbd-mirror-peer: (110) Connection timed out'
@@ -63,7 +63,7 @@ messages:
   in: [rook-ceph-fs-mirror]
   lasts: true
   means: 'the second cluster has no running filesystem {fs}, or the mirror user may not mount it'
-  cure: 'Bring an MDS of {fs} to the state active in the second cluster. Then compare the caps of the mirror user there with "ceph fs authorize": it needs rwps on the whole filesystem.'
+  cure: 'Bring an MDS of {fs} to the active state in the second cluster. Then compare the caps of the mirror user there with "ceph fs authorize": it needs rwps on the whole filesystem.'
   seen: 'cephfs::mirror::PeerReplayer(afc319ba) init: error mounting remote filesystem=myfs'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/tools/cephfs_mirror/PeerReplayer.cc
 - id: ceph-failed-initialize-remote-pool-poller-2
@@ -71,7 +71,7 @@ messages:
   in: [rook-ceph-rbd-mirror]
   lasts: true
   means: 'mirroring is not enabled for this pool in the other cluster'
-  cure: 'Set mirroring.enabled of the CephBlockPool there to true, with the same mode as here. The daemon tries again by itself.'
+  cure: Set mirroring.enabled of the CephBlockPool there to true, with the same mode as here. The daemon retries automatically.
   look: ['CephBlockPool/{pool} spec.mirroring.mode']
   run:
   - {changes: 'kubectl -n <namespace> patch cephblockpool {pool} --type merge -p ''{"spec":{"mirroring":{"enabled":true,"mode":"<mode>"}}}''', if: 'in the other cluster, with the same mode as here'}
@@ -81,8 +81,8 @@ messages:
   says: 'failed to locate remote start snapshot'
   in: [rook-ceph-rbd-mirror]
   lasts: true
-  means: 'the snapshot from which this image was to be mirrored on is gone in the other cluster, so the copy can no longer be continued'
-  cure: 'Make sure that the other cluster has the valid data and is primary. Then let the copy here be made anew with `rbd mirror image resync POOL/IMAGE` in the toolbox of this cluster: it discards what this side has.'
+  means: the snapshot from which mirroring of this image was to resume is gone in the other cluster, so the copy can no longer be continued
+  cure: 'Make sure that the other cluster has the valid data and is primary. Then recreate the copy here with `rbd mirror image resync POOL/IMAGE` in the toolbox of this cluster: it discards what this side has.'
   seen: 'rbd::mirror::image_replayer::snapshot::Replayer: 0x5581 scan_remote_mirror_snapshots: failed to locate remote start snapshot: snap_id=812'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/tools/rbd_mirror/image_replayer/snapshot/Replayer.cc
 - id: ceph-failed-open-local-parent-pool-2
@@ -100,7 +100,7 @@ messages:
   in: [rook-ceph-rbd-mirror]
   lasts: true
   means: 'the user with which this cluster logs in at the other one may not write to the pool there'
-  cure: 'Make the bootstrap token anew: it belongs to client.rbd-mirror-peer, which needs the capability "profile rbd-mirror-peer" for mon and "profile rbd" for osd. See its rights in the toolbox of the other cluster.'
+  cure: 'Recreate the bootstrap token: it belongs to client.rbd-mirror-peer, which needs the capability "profile rbd-mirror-peer" for mon and "profile rbd" for osd. Check its caps in the toolbox of the other cluster.'
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.rbd-mirror-peer | grep caps', if: 'in the other cluster'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps client.rbd-mirror-peer mon ''profile rbd-mirror-peer'' osd ''profile rbd''', if: 'there, if they differ'}
@@ -122,8 +122,8 @@ messages:
   says: 'Fatal runtime error:'
   in: [rook-ceph-mgr]
   restart_cures: true
-  means: 'the mgr module rbd_support lost the cluster and gave up: deleted RBD images keep their space, and no mirror snapshots are made'
-  cure: 'Let another mgr take over. Ceph 17.2.7, 18.2.1 and newer recover from that by themselves in most cases.'
+  means: 'the mgr module rbd_support lost its connection to the cluster and gave up: deleted RBD images keep their space, and no mirror snapshots are created'
+  cure: Fail over to another mgr. Ceph 17.2.7, 18.2.1 and newer recover from that on their own in most cases.
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mgr fail'}
   seen: '[rbd_support ERROR root] Fatal runtime error: [errno 108] RADOS connection was shutdown'
@@ -131,8 +131,8 @@ messages:
 - id: ceph-fsid-mismatch-between-bootstrap-token-remote-cluster
   says: 'FSID mismatch between bootstrap token and remote cluster'
   lasts: true
-  means: 'the bootstrap token was made by another cluster than the one at its addresses'
-  cure: 'Make a new token in the second cluster and write it into the Secret of spec.mirroring.peers of the CephFilesystem.'
+  means: the bootstrap token was created by a different cluster than the one at its addresses
+  cure: Create a new token in the second cluster and write it into the Secret of spec.mirroring.peers of the CephFilesystem.
   look: ['CephFilesystem/{filesystem} spec.mirroring.peers.secretNames']
   run:
   - {changes: 'kubectl -n {ns} patch secret <peer-secret> --type merge -p ''{"stringData":{"token":"<token>"}}''', if: 'with a new token of the second cluster'}
@@ -142,8 +142,8 @@ messages:
   says: 'Handler: client blocklisted'
   in: [rook-ceph-mgr]
   weak: true
-  means: 'the mgr was cut off by Ceph for a while, so its module rbd_support had to begin anew; until then deleted RBD images keep their space and no mirror snapshots are made'
-  cure: 'It recovers by itself. If "ceph rbd task list" stands still all the same, let another mgr take over. See whether the mgr lacks CPU or memory if it happens often.'
+  means: the mgr was cut off by Ceph for a while, so its module rbd_support had to restart; until then deleted RBD images keep their space and no mirror snapshots are created
+  cure: It recovers on its own. If "ceph rbd task list" still shows no progress, fail over to another mgr. See whether the mgr lacks CPU or memory if it happens often.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph rbd task list'}
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mgr fail', if: 'if the tasks stand still'}
@@ -153,13 +153,13 @@ messages:
   says: 'image {image} is not in snapshot mirror mode'
   lasts: true
   means: 'image {image} is mirrored by its journal, so snapshots on a schedule do not apply to it'
-  cure: 'Take the schedule of this image away, or disable its mirroring and enable it again in the mode snapshot, which copies it anew.'
+  cure: Remove the schedule of this image, or disable its mirroring and enable it again in snapshot mode, which copies it again.
   seen: 'Error EINVAL: image csi-vol-0a1b is not in snapshot mirror mode'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/rbd_support/schedule.py
 - id: ceph-image-watchers-not-removing
   says: 'image has watchers - not removing'
   means: 'a client still has the image open: a node that maps it, a mirror daemon, or one that died less than half a minute ago'
-  cure: 'See with "rbd status" and the image which address it is. End the pod that uses the volume there. If that node is dead for good, block its address with "ceph osd blocklist add", and delete then. A blocklist entry expires after one hour unless you give a time in seconds.'
+  cure: See with "rbd status" and the image which address it is. Stop the pod that uses the volume there. If that node is dead for good, block its address with "ceph osd blocklist add", then delete. A blocklist entry expires after one hour unless you give a time in seconds.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd status {pool}/<image>', if: 'to see who has it open'}
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist add <address> <seconds>', if: 'only if that node is dead for good, with a time that outlasts the repair (else one hour)'}
@@ -168,7 +168,7 @@ messages:
 - id: ceph-images-mirroring-enabled
   says: 'images with mirroring enabled'
   lasts: true
-  means: 'mirroring of the pool is to be switched off while single images are still mirrored'
+  means: mirroring of the pool is to be switched off while individual images are still mirrored
   cure: 'List them with "rbd mirror pool status --verbose". Delete their VolumeReplication objects, or disable each with "rbd mirror image disable"; the pool then follows.'
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror pool status {pool} --verbose'}
@@ -177,8 +177,8 @@ messages:
 - id: ceph-invalid-metadata-remote-snapshot
   says: 'has invalid metadata in remote snapshot'
   in: [rook-ceph-fs-mirror]
-  means: the second cluster has snapshots of the mirrored folder that the mirror did not make, mostly by a schedule of its own, so nothing more is copied
-  cure: Remove spec.mirroring.snapshotSchedules for this path from the CephFilesystem of the second cluster, then delete the snapshots named in the line there. The mirror goes on by itself.
+  means: the second cluster has snapshots of the mirrored directory that the mirror did not create, usually from a schedule of its own, so nothing more is copied
+  cure: Remove spec.mirroring.snapshotSchedules for this path from the CephFilesystem of the second cluster, then delete the snapshots named in the line there. The mirror continues automatically.
   run:
   - {changes: 'kubectl -n <namespace> edit cephfilesystem <name>', if: 'in the second cluster, to take the path out of spec.mirroring.snapshotSchedules'}
   seen: 'cephfs::mirror::PeerReplayer(afc319ba) build_snap_map: snap_path=//.snap/scheduled-2026-01-04-09_00_00_UTC has invalid metadata in remote snapshot'
@@ -187,10 +187,10 @@ messages:
   says: 'KeyError: ''directory_count'''
   releases: 'ceph <18.2.5'
   lasts: true
-  means: 'the mgr module mirroring stumbles over a filesystem that has no mirrored folder yet; mirroring itself works'
-  cure: 'Add a folder to mirror to the filesystem, or upgrade Ceph to 18.2.5 or newer. Archive the crash reports afterwards.'
+  means: the mgr module mirroring fails on a filesystem that has no mirrored directory yet; mirroring itself works
+  cure: Add a directory to mirror to the filesystem, or upgrade Ceph to 18.2.5 or newer. Archive the crash reports afterwards.
   run:
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs snapshot mirror add {filesystem} <path>', if: 'with the folder that is to be mirrored'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs snapshot mirror add {filesystem} <path>', if: 'with the directory that is to be mirrored'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash archive-all', if: 'afterwards'}
   seen: 'KeyError: ''directory_count'''
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/releases/reef.rst
@@ -210,15 +210,15 @@ messages:
   says: 'local image linked to unknown peer'
   in: [rook-ceph-rbd-mirror]
   lasts: true
-  means: 'this copy of an image stems from another mirror cluster than the one that is connected now'
-  cure: 'Ask for a new copy with "rbd mirror image resync POOL/IMAGE", once the image in the connected cluster is proved to be the right one: the copy here is deleted by that.'
+  means: this copy of an image comes from a different mirror cluster than the one that is connected now
+  cure: 'Request a new copy with "rbd mirror image resync POOL/IMAGE", once the image in the connected cluster is confirmed to be the right one: this deletes the copy here.'
   seen: 'rbd::mirror::image_replayer::snapshot::Replayer: scan_local_mirror_snapshots: local image linked to unknown peer: 7d3f1c2b'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/tools/rbd_mirror/image_replayer/snapshot/Replayer.cc
 - id: ceph-mirror-peers-still-registered
   says: 'mirror peers still registered'
   lasts: true
-  means: 'mirroring of the pool is to be switched off while another cluster is still entered as its peer'
-  cure: 'Disable mirroring of the images first. Then remove the peer with "rbd mirror pool peer remove" (list it with "rbd mirror pool info"), and take spec.mirroring out of the CephBlockPool.'
+  means: mirroring of the pool is to be switched off while another cluster is still registered as its peer
+  cure: Disable mirroring of the images first. Then remove the peer with "rbd mirror pool peer remove" (list it with "rbd mirror pool info"), and remove spec.mirroring from the CephBlockPool.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror pool info {pool}'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror pool peer remove {pool} <uuid>', if: 'when no image is mirrored any more'}
@@ -231,7 +231,7 @@ messages:
   means: 'a filesystem that is mirrored can be neither renamed nor swapped'
   cure: 'Set mirroring.enabled of the CephFilesystem to false first. In Rook, a filesystem has the name of its CephFilesystem, so do not rename it there.'
   run:
-  - {changes: 'kubectl -n {ns} patch cephfilesystem {filesystem} --type merge -p ''{"spec":{"mirroring":{"enabled":false}}}''', if: 'if the mirroring may end'}
+  - {changes: 'kubectl -n {ns} patch cephfilesystem {filesystem} --type merge -p ''{"spec":{"mirroring":{"enabled":false}}}''', if: 'if mirroring can be stopped'}
   seen: 'Error EPERM: Mirroring is enabled on file system ''myfs''. Disable mirroring on the file system after ensuring it''s OK to do so, and then retry to rename.'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/FSCommands.cc
 - id: ceph-mirroring-enabled-one-more-children
@@ -259,8 +259,8 @@ messages:
 - id: ceph-not-mirror-image-mode
   says: 'is not in mirror image mode'
   lasts: true
-  means: 'snapshots on a schedule work only where the mirroring mode is image, and this pool has another'
-  cure: 'Set mirroring.mode of the CephBlockPool to image, or take snapshotSchedules out. In the mode pool each image needs the feature journaling instead.'
+  means: snapshots on a schedule work only where the mirroring mode is image, and this pool uses another mode
+  cure: Set mirroring.mode of the CephBlockPool to image, or remove snapshotSchedules. In pool mode each image needs the journaling feature instead.
   look: ['CephBlockPool/{pool} spec.mirroring.mode']
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"mirroring":{"mode":"image"}}}''', if: 'to mirror by snapshots'}
@@ -271,14 +271,14 @@ messages:
   says: 'peer mirrorred by: (cluster_id: {cluster_id}, fs_id: {fs_id})'
   lasts: true
   means: 'the filesystem of the second cluster is already the target of another mirror, of cluster {cluster_id}'
-  cure: 'Remove the peer on the side that mirrors no longer. If that cluster does not exist any more, remove the mark ceph.mirror.info from the root folder of the target filesystem (setfattr -x).'
+  cure: Remove the peer on the side that no longer mirrors. If that cluster does not exist any more, remove the attribute ceph.mirror.info from the root directory of the target filesystem (setfattr -x).
   seen: 'Error EEXIST: peer mirrorred by: (cluster_id: 8de7f4ab-2d7e-4f0e-a4d3-1b2c3d4e5f60, fs_id: 1)'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/mirroring/fs/snapshot_mirror.py
 - id: ceph-remote-image-does-not-contain-mirror-snapshots
   says: 'remote image does not contain mirror snapshots'
   lasts: true
-  means: 'the image was never mirrored by snapshots at its origin, so there is nothing yet to copy'
-  cure: 'Make a first one on the cluster with the primary image, with "rbd mirror image snapshot", and set a schedule (spec.mirroring.snapshotSchedules of the CephBlockPool).'
+  means: the image was never mirrored by snapshots at its source, so there is nothing yet to copy
+  cure: Create a first snapshot on the cluster with the primary image, with "rbd mirror image snapshot", and set a schedule (spec.mirroring.snapshotSchedules of the CephBlockPool).
   look: ['CephBlockPool/{pool} spec.mirroring.snapshotSchedules']
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror image snapshot {pool}/<image>', if: 'in the cluster with the primary image'}
@@ -299,7 +299,7 @@ messages:
   in: [rook-ceph-rbd-mirror]
   lasts: true
   means: 'an image was written in both clusters after a failover, so the mirror does not know which copy is right'
-  cure: 'Decide which cluster has the right data. In the other one demote the image ("rbd mirror image demote") and ask for a new copy ("rbd mirror image resync"); what was written there is lost. During a planned move the message can go away by itself.'
+  cure: Decide which cluster has the right data. In the other one demote the image ("rbd mirror image demote") and request a new copy ("rbd mirror image resync"); what was written there is lost. During a planned move the message can go away on its own.
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror image demote {pool}/<image>', if: 'in the cluster with the wrong data'}
   seen: 'rbd::mirror::image_replayer::snapshot::Replayer: split-brain detected: failed to find matching non-primary snapshot in remote image'
@@ -307,8 +307,8 @@ messages:
 - id: ceph-tracked-path
   says: '{path} is a {relation} of tracked path {other}'
   lasts: true
-  means: '{other} is mirrored already, and of two folders one inside the other only one can be'
-  cure: 'Mirror either the outer folder or the inner ones. Take {other} out first with `ceph fs snapshot mirror remove`, if you want {path} instead.'
+  means: '{other} is mirrored already, and of two nested directories only one can be'
+  cure: Mirror either the outer directory or the inner ones. Remove {other} first with `ceph fs snapshot mirror remove`, if you want {path} instead.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs snapshot mirror remove {filesystem} {other}', if: 'if you want {path} instead'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs snapshot mirror add {filesystem} {path}', if: 'then'}
@@ -324,8 +324,8 @@ messages:
 - id: ceph-unable-connect-remote-cluster
   says: 'unable to connect to remote cluster'
   lasts: true
-  means: 'the mirroring daemon does not reach the monitors of the other cluster, or is refused there'
-  cure: 'Let the pods reach ports 3300 and 6789 of the monitors over there: addresses of services are only known inside their own cluster, so both need host network, or a network that joins them. The log of the pod rook-ceph-rbd-mirror says which of both it is.'
+  means: the mirroring daemon cannot reach the monitors of the other cluster, or is rejected there
+  cure: 'Let the pods reach ports 3300 and 6789 of the monitors in that cluster: Service addresses are only known inside their own cluster, so both need host network, or a network that joins them. The log of the pod rook-ceph-rbd-mirror shows which of the two it is.'
   look: ['CephCluster spec.network.provider', 'Pods {ns} app=rook-ceph-rbd-mirror']
   seen: 'Callouts: unable to connect to remote cluster'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/tools/rbd_mirror/PoolReplayer.cc

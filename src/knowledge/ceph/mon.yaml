@@ -5,7 +5,7 @@ messages:
   weak: true
   lasts: true
   means: 'the disk under the store of this mon refused a write, since it is full or failing'
-  cure: 'The line with "rocksdb" above tells which. Free space on the node (container images, logs, core dumps), or let Rook put the mon on another node: with a quorum of the others scale its Deployment to 0 and wait 10 minutes. Check the disk. Delete nothing below dataDirHostPath.'
+  cure: 'The line with "rocksdb" above shows which. Free space on the node (container images, logs, core dumps), or let Rook put the mon on another node: with a quorum of the others scale its Deployment to 0 and wait 10 minutes. Check the disk. Do not delete anything under dataDirHostPath.'
   run:
   - {reads: 'df -h /var/lib/rook', on: '{node}'}
   - {changes: 'crictl rmi --prune', on: '{node}', if: 'if container images fill the disk'}
@@ -17,13 +17,13 @@ messages:
   in: [rook-ceph-osd]
   lasts: true
   means: 'this OSD belongs to the cluster {mine}, and the mons that it reaches belong to {theirs}'
-  cure: 'Find out which cluster is the right one before anything is deleted. If the disk is left over from a former cluster that nobody needs, clean it as Rook tells under "Cleaning up a Cluster". If the cluster was set up anew by mistake, restore its mons from dataDirHostPath.'
+  cure: Find out which cluster is the right one before anything is deleted. If the disk is left over from a former cluster that nobody needs, clean it as Rook describes under "Cleaning up a Cluster". If the cluster was set up again by mistake, restore its mons from dataDirHostPath.
   seen: 'ERROR: bad fsid?  i have 1b5ebe13-50af-432f-b9c9-b9577507bd19 and inc has 7f0d2c5e-11aa-4f35-9a59-2f6c4b8c1f10'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/osd/OSD.cc
 - id: ceph-because-osd-lacks-ceph-feature-server
   says: 'because the osd lacks CEPH_FEATURE_SERVER_{release}'
-  means: the OSD runs an older release than the cluster now requires, so the mons do not let it in
-  cure: Give this OSD the image of the others. Its Deployment was left out of the upgrade, mostly by the label ceph.rook.io/do-not-reconcile or because it was scaled down; remove the label and restart the operator.
+  means: the OSD runs an older version than the cluster now requires, so the mons do not let it in
+  cure: Give this OSD the image of the others. Its Deployment was left out of the upgrade, usually due to the label ceph.rook.io/do-not-reconcile or because it was scaled down; remove the label and restart the operator.
   run:
   - {changes: 'kubectl -n {ns} label deployment rook-ceph-osd-{osd} ceph.rook.io/do-not-reconcile-', if: 'if no maintenance of this OSD goes on'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'then'}
@@ -31,17 +31,17 @@ messages:
   source: https://github.com/ceph/ceph/pull/68608
 - id: ceph-because-require-osd-release
   says: 'because require_osd_release < {release}'
-  means: the OSD runs a release that is more than two majors ahead of require_osd_release, so the mons do not let it in
-  cure: Raise the value one step at a time, first to the release that the OSDs ran before the upgrade, with "ceph osd require-osd-release". The OSDs then come up by themselves. Do not leave out majors in an upgrade.
+  means: the OSD runs a version that is more than two major versions ahead of require_osd_release, so the mons do not let it in
+  cure: Raise the value one step at a time, first to the version that the OSDs ran before the upgrade, with "ceph osd require-osd-release". The OSDs then come up on their own. Do not skip major versions in an upgrade.
   run:
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd require-osd-release <release>', if: 'with the release that the OSDs ran before the upgrade'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd require-osd-release <release>', if: 'with the version that the OSDs ran before the upgrade'}
   seen: 'cluster [INF] disallowing boot of umbrella+ OSD osd.3 v2:10.0.0.3:6802/1234 because require_osd_release < squid'
   source: https://github.com/ceph/ceph/pull/68608
 - id: ceph-cannot-set-require-min-compat-client-connected
   says: 'cannot set require_min_compat_client to {release}: {count} connected client(s) look like {old}'
   lasts: true
-  means: '{count} clients with an old kernel or library are connected, which could not go on after this setting'
-  cure: Find them with `ceph features`, and upgrade the kernels of their nodes first. Kernel clients report an old release although they know upmap; the balancer mode upmap needs only luminous. Do not force it while volumes are mounted.
+  means: '{count} clients with an old kernel or library are connected, which would stop working with this setting'
+  cure: Find them with `ceph features`, and upgrade the kernels of their nodes first. Kernel clients report an old release although they support upmap; the balancer mode upmap needs only luminous. Do not force it while volumes are mounted.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph features'}
   seen: 'Error EPERM: cannot set require_min_compat_client to reef: 3 connected client(s) look like luminous (missing 0x4000000000); add --yes-i-really-mean-it to do it anyway'
@@ -50,8 +50,8 @@ messages:
   says: 'cluster_uuid file exists with value {old}, != our uuid'
   in: ['rook-ceph-mon']
   lasts: true
-  means: 'the folder of this mon on the node belongs to another Ceph cluster ({old})'
-  cure: 'Delete nothing yet. If {old} is your former cluster and its data is needed, stop the operator and put the old Secret rook-ceph-mon back, as the disaster recovery guide of Rook tells. Only if that cluster was given up, move the folder below dataDirHostPath away and delete the pod.'
+  means: the directory of this mon on the node belongs to another Ceph cluster ({old})
+  cure: Do not delete anything yet. If {old} is your former cluster and its data is needed, stop the operator and put the old Secret rook-ceph-mon back, as Rook's disaster recovery guide describes. Only if that cluster was abandoned, move the directory under dataDirHostPath away and delete the pod.
   run:
   - {disrupts: 'kubectl -n {operator_ns} scale deployment rook-ceph-operator --replicas=0', if: 'if the data of {old} is needed, before the old Secret is put back'}
   seen: 'error: cluster_uuid file exists with value 3b6ca5a0-d894-47a0-9c12-d23dfc654e32, != our uuid 704fb784-0d99-4655-8f69-5950b186390c'
@@ -59,8 +59,8 @@ messages:
 - id: ceph-connection-refused-reported
   says: '(connection refused reported by'
   weak: true
-  means: 'the process of an OSD ended, so its neighbours got no connection to it'
-  cure: 'Bring back the OSD that the line names first. After a restart on purpose this line is normal.'
+  means: the process of an OSD exited, so its neighbours could not connect to it
+  cure: Bring back the OSD that the line names first. After an intentional restart this line is normal.
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: 'log_channel(cluster) log [INF] : osd.3 failed (root=default,host=node2) (connection refused reported by osd.1)'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
@@ -70,7 +70,7 @@ messages:
   - 'rocksdb: submit_transaction_sync error: Corruption'
   in: [rook-ceph-mon]
   means: the store of this mon is damaged on its disk; the other mons have the same data
-  cure: Leave the mon down, if the others have a quorum; Rook replaces it after 10 minutes with an empty one that copies the data. Check the disk of the node. Without a quorum restore it from a mon that is whole.
+  cure: Leave the mon down, if the others have a quorum; Rook replaces it after 10 minutes with an empty one that copies the data. Check the disk of the node. Without a quorum restore it from a mon that is intact.
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"daemonHealth":{"mon":{"timeout":"60s"}}}}}''', if: 'if the others have a quorum, to have it replaced after one minute'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"daemonHealth":{"mon":{"timeout":"600s"}}}}}''', if: 'when the new mon is in quorum, back to the default'}
@@ -87,7 +87,7 @@ messages:
   in: ['rook-ceph-mon']
   lasts: true
   means: 'the store of this mon is damaged on its disk; the other mons have the same data'
-  cure: 'Leave the mon down, if the others have a quorum; Rook replaces it after 10 minutes with an empty one that copies the data. Check the disk of the node. Without a quorum restore it from a mon that is whole.'
+  cure: Leave the mon down, if the others have a quorum; Rook replaces it after 10 minutes with an empty one that copies the data. Check the disk of the node. Without a quorum restore it from a mon that is intact.
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"daemonHealth":{"mon":{"timeout":"60s"}}}}}''', if: 'if the others have a quorum, to have it replaced after one minute'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"daemonHealth":{"mon":{"timeout":"600s"}}}}}''', if: 'when the new mon is in quorum, back to the default'}
@@ -99,7 +99,7 @@ messages:
   says: 'currently op must wait for map'
   weak: true
   means: 'the OSD has an older map of the cluster than the client, and waits for the mons to send it'
-  cure: 'Look whether the mons have a quorum, and whether the node of this OSD reaches them. If only this OSD stays behind, restart it.'
+  cure: Check whether the mons have a quorum, and whether the node of this OSD can reach them. If only this OSD stays behind, restart it.
   look: ['Pods {ns} app=rook-ceph-mon']
   run:
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'if only this OSD stays behind'}
@@ -108,19 +108,19 @@ messages:
 - id: ceph-disk-data-includes-unsupported-features
   says: on disk data includes unsupported features
   lasts: true
-  means: a newer Ceph release has written to this mon's store, and the image that now runs is older
-  cure: Set spec.cephVersion.image of the CephCluster back to the newer release; Ceph cannot go back to an older major release. Look for a chart, GitOps or image-update tool that wrote the old tag. Delete nothing in the mon's folder.
+  means: a newer Ceph version has written to this mon's store, and the image that now runs is older
+  cure: Set spec.cephVersion.image of the CephCluster back to the newer version; Ceph cannot go back to an older major version. Look for a chart, GitOps or image-update tool that wrote the old tag. Do not delete anything in the mon's directory.
   look: ['CephCluster spec.cephVersion.image']
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v<release>"}}}''', if: 'with the newest release that ran here'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v<release>"}}}''', if: 'with the newest version that ran here'}
   seen: 'ERROR: on disk data includes unsupported features: compat={},rocompat={},incompat={17=tentacle ondisk layout}'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/Monitor.cc
 - id: ceph-errno-110-error-connecting-cluster
   says:
   - '[errno 110] error connecting to the cluster'
   - 'RADOS timed out (error connecting to the cluster)'
-  means: no mon with a quorum was reached in time
-  cure: Bring back mons until more than half run. If they do, open ports 3300 and 6789 from here to them.
+  means: no mon in quorum could be reached in time
+  cure: Bring back mons until more than half are running. If they are, open ports 3300 and 6789 from here to them.
   look: ['Pods {ns} app=rook-ceph-mon']
   run:
   - {changes: 'firewall-cmd --add-service=ceph-mon && firewall-cmd --permanent --add-service=ceph-mon', on: 'each node with a mon', if: 'if firewalld closes the ports'}
@@ -131,8 +131,8 @@ messages:
 - id: ceph-error-einval-parsing-value
   says: 'Error EINVAL: error parsing value: '
   lasts: true
-  means: 'an option of Ceph is given a value that it does not take, such as text where a number belongs'
-  cure: 'Correct the value where it is set: spec.cephConfig of the CephCluster, or the script that calls "ceph config set". "ceph config help" and the name of the option tell which values it takes.'
+  means: a Ceph option is given a value that it does not accept, such as text where a number is expected
+  cure: 'Correct the value where it is set: spec.cephConfig of the CephCluster, or the script that calls "ceph config set". "ceph config help" with the option name shows which values it accepts.'
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if the value stands in spec.cephConfig'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config help <option>', if: 'for the values that it takes'}
@@ -141,7 +141,7 @@ messages:
 - id: ceph-error-entry-size-limited-bytes
   says: 'error: entry size limited to {bytes} bytes'
   lasts: true
-  means: 'a value is to be stored in the mons (a certificate, a token, a list) that is larger than the {bytes} bytes which they take'
+  means: a value is to be stored in the mons (a certificate, a token, a list) that is larger than the {bytes} bytes that they accept
   cure: 'Shorten it, for example to the certificates that are really needed. If it must be that long, raise mon_config_key_max_entry_size.'
   look: ['Setting mon_config_key_max_entry_size']
   run:
@@ -150,8 +150,8 @@ messages:
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/KVMonitor.cc
 - id: ceph-error-eperm-not-all-mons
   says: 'Error EPERM: not all mons are {release}'
-  means: 'the cluster is to be marked as upgraded to {release}, and a mon of an earlier release still belongs to it'
-  cure: 'Upgrade or remove the mon that "ceph mon versions" shows with an earlier release. All mons must be in quorum, then the mark follows.'
+  means: the cluster is to be marked as upgraded to {release}, and a mon on an earlier version still belongs to it
+  cure: Upgrade or remove the mon that "ceph mon versions" shows with an earlier version. All mons must be in quorum, then the mark follows.
   look: ['Pods {ns} app=rook-ceph-mon']
   seen: 'Error EPERM: not all mons are squid'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
@@ -159,8 +159,8 @@ messages:
   says: 'IO error: No space left on device'
   in: [rook-ceph-mon]
   lasts: true
-  means: 'the disk below the store of this mon is full, so it cannot start'
-  cure: 'Free space on the node (container images, logs, core dumps) or enlarge the PVC of the mon, then delete its pod. Delete nothing in its folder.'
+  means: the disk that holds the store of this mon is full, so it cannot start
+  cure: Free space on the node (container images, logs, core dumps) or enlarge the PVC of the mon, then delete its pod. Do not delete anything in its directory.
   run:
   - {changes: 'crictl rmi --prune', on: '{node}', if: 'if container images fill the disk'}
   - {reads: 'journalctl --vacuum-size=500M', on: '{node}', if: 'if the journal does'}
@@ -173,8 +173,8 @@ messages:
   in: [rook-ceph-mon]
   if: ['Object spec.containers.*.securityContext.privileged = true']
   lasts: true
-  means: 'SELinux on the node keeps the monitor out of its folder although its pod is privileged, because it does not run as root'
-  cure: 'Set ROOK_CEPH_MON_RUN_AS_ROOT to "true" in the Deployment of the Rook operator (1.17.6 or later; monRunAsRoot in newer charts). Delete nothing in the folder.'
+  means: SELinux on the node keeps the monitor out of its directory although its pod is privileged, because it does not run as root
+  cure: Set ROOK_CEPH_MON_RUN_AS_ROOT to "true" in the Deployment of the Rook operator (1.17.6 or later; monRunAsRoot in newer charts). Do not delete anything in the directory.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set env deployment/rook-ceph-operator ROOK_CEPH_MON_RUN_AS_ROOT=true', if: 'with SELinux (the monitors restart and run as root)'}
   - {reads: 'getenforce', on: '{node}'}
@@ -183,8 +183,8 @@ messages:
 - id: ceph-error-parsing-integer-value
   says: 'error parsing integer value ''{value}'''
   lasts: true
-  means: 'the setting takes a whole number, and {value} is none'
-  cure: 'Correct the value in spec.parameters of the pool. Numbers stand in quotes there, without units and without a decimal point.'
+  means: the setting takes an integer, and {value} is not one
+  cure: Correct the value in spec.parameters of the pool. Numbers go in quotes there, without units and without a decimal point.
   look: ['CephBlockPool/{pool} spec.parameters']
   run:
   - {changes: 'kubectl -n {ns} edit cephblockpool {pool}', if: 'for a CephBlockPool'}
@@ -196,7 +196,7 @@ messages:
   says: 'error: refusing removal of last monitor'
   lasts: true
   means: 'this monitor is the only one that the cluster has, and with it everything would be lost'
-  cure: 'Leave it. Raise spec.mon.count of the CephCluster to 3 and wait until the new monitors are in quorum; then the old one may go.'
+  cure: Leave it. Raise spec.mon.count of the CephCluster to 3 and wait until the new monitors are in quorum; then the old one can be removed.
   look: ['CephCluster spec.mon.count']
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"mon":{"count":3}}}''', if: 'with three nodes or more'}
@@ -206,15 +206,15 @@ messages:
   says: FAILED ceph_assert(rank == new_rank)
   releases: ceph <20.2.3
   restart_cures: true
-  means: several mons were removed from the cluster at once, and this release of Ceph then loses count of its own place among them
-  cure: 'Delete the pod of this mon: it reads its place anew when it starts. Ceph 20.2.3 and later do not crash there.'
+  means: several mons were removed from the cluster at once, and with this Ceph version a mon then loses track of its own rank among them
+  cure: 'Delete the pod of this mon: it rereads its rank when it starts. Ceph 20.2.3 and later do not crash there.'
   run:
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-mon,mon={mon}'}
   seen: '/src/mon/ConnectionTracker.cc: 257: FAILED ceph_assert(rank == new_rank)'
   source: https://github.com/ceph/ceph/pull/69497
 - id: ceph-features-unsupported
   says: 'features {bits} unsupported by: {...}'
-  means: 'not all mons and OSDs run a release yet that knows the wanted function'
+  means: not all mons and OSDs run a version that supports the requested feature yet
   cure: 'Finish the upgrade of the daemons that the line names, and repeat the command.'
   seen: 'Error ENOTSUP: features 144115190491774976 unsupported by: the monitor cluster, osd.0, osd.1'
   source: https://github.com/ceph/ceph/pull/57843
@@ -223,7 +223,7 @@ messages:
   in: [rook-ceph-mon, mon]
   lasts: true
   means: 'the disk under the store of this monitor stalls: one small write took {us} microseconds'
-  cure: 'Check the disk of {node} that holds dataDirHostPath (SMART, kernel log, who else writes to it), and relieve or replace it; or move the monitor to another node or disk. A longer probe only hides it.'
+  cure: Check the disk of {node} that holds dataDirHostPath (SMART, kernel log, what else writes to it), and reduce its load or replace it; or move the monitor to another node or disk. A longer probe only hides it.
   run:
   - {reads: 'dmesg -T | grep -iE "i/o error|medium error|nvme|ata[0-9]|blocked for"', on: '{node}'}
   - {reads: 'smartctl -a /dev/<disk>', on: '{node}', if: 'for the SMART values of the disk'}
@@ -233,8 +233,8 @@ messages:
   says: 'FSMap::sanity'
   in: [rook-ceph-mon, mon]
   lasts: true
-  means: 'this release refuses the map of the filesystems, which an older release wrote without what the check wants'
-  cure: 'Set mon_mds_skip_sanity to true for the monitors in the ConfigMap rook-config-override (section [mon]), then delete the pod of this monitor. Take the setting out again when all monitors and MDS run the new release. Going back to the former image also helps.'
+  means: this version rejects the filesystem map, which an older version wrote without what the check expects
+  cure: Set mon_mds_skip_sanity to true for the monitors in the ConfigMap rook-config-override (section [mon]), then delete the pod of this monitor. Remove the setting again when all monitors and MDS run the new version. Going back to the previous image also helps.
   run:
   - {changes: 'kubectl -n {ns} edit configmap rook-config-override'}
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-mon,mon={mon}', if: 'when [mon] has mon_mds_skip_sanity = true'}
@@ -244,7 +244,7 @@ messages:
   says: 'in the future, clocks not synchronized'
   in: [rook-ceph-mon]
   means: the clocks of two mon nodes differ, which can break the quorum
-  cure: Synchronize the clocks of all mon nodes with the same NTP servers (chrony). The line stops by itself.
+  cure: Synchronize the clocks of all mon nodes with the same NTP servers (chrony). The line stops on its own.
   run:
   - {changes: 'timedatectl set-ntp true', on: '{node}', if: 'if no time service runs there'}
   - {reads: 'chronyc tracking', on: '{node}'}
@@ -253,8 +253,8 @@ messages:
 - id: ceph-get-health-metrics-reporting-slow-ops
   says: get_health_metrics reporting {count} slow ops
   weak: true
-  means: '{count} requests to this daemon wait longer than Ceph''s threshold for slow ops, usually for a slow disk or for another daemon'
-  cure: For a mon see whether it has quorum and whether its disk is fast enough; mons want an SSD of their own. For an OSD compare its latency with the others.
+  means: '{count} requests to this daemon wait longer than Ceph''s threshold for slow ops, usually on a slow disk or another daemon'
+  cure: For a mon see whether it has quorum and whether its disk is fast enough; mons need a dedicated SSD. For an OSD compare its latency with the others.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd perf'}
   seen: debug 2025-04-18T00:45:17.475+0000 7fc6666d5640 -1 mon.a@0(probing) e2 get_health_metrics reporting 12658 slow ops, oldest is log(1 entries from seq 1)
@@ -262,8 +262,8 @@ messages:
 - id: ceph-handle-auth-request-failed-assign-global-id
   says: 'handle_auth_request failed to assign global_id'
   in: [rook-ceph-mon]
-  means: the mon has no quorum, so it can let nobody in; it is a consequence, not the cause
-  cure: Bring back the other mons; more than half of them must run and reach each other on ports 3300 and 6789. The line stops by itself.
+  means: the mon has no quorum, so it cannot let anyone in; it is a consequence, not the cause
+  cure: Bring back the other mons; more than half of them must run and reach each other on ports 3300 and 6789. The line stops on its own.
   look: ['Pods {ns} app=rook-ceph-mon']
   run:
   - {changes: 'firewall-cmd --add-service=ceph-mon && firewall-cmd --permanent --add-service=ceph-mon', on: 'each node with a mon', if: 'if firewalld closes the ports'}
@@ -272,26 +272,26 @@ messages:
 - id: ceph-handle-probe-require-release
   says: 'handle_probe require release {needed} > {mine}'
   lasts: true
-  means: 'the image of this mon is older than the release that the other mons ask for, so they do not let it in'
-  cure: 'Set spec.cephVersion.image of the CephCluster back to the newer release; Ceph cannot go back to an older major release. Look for a chart, GitOps or image-update tool that wrote the old tag. Delete nothing in the mon''s folder.'
+  means: the image of this mon is older than the version that the other mons require, so they do not let it in
+  cure: Set spec.cephVersion.image of the CephCluster back to the newer version; Ceph cannot go back to an older major version. Look for a chart, GitOps or image-update tool that wrote the old tag. Do not delete anything in the mon's directory.
   look: ['CephCluster spec.cephVersion.image']
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v<release>"}}}''', if: 'with the newest release that ran here'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v<release>"}}}''', if: 'with the newest version that ran here'}
   seen: 'mon.c@2(probing) e5 handle_probe require release 19 > 18, or missing features (have 4540138322906710015, required 2449958747317026820, missing 0)'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/Monitor.cc
 - id: ceph-id-already-use-does-not-match-uuid
   says: 'id {id} already in use and does not match uuid {uuid}'
   lasts: true
-  means: 'a new disk is to become osd.{id}, and an OSD with another disk still has that number'
-  cure: 'If the old osd.{id} is to be replaced, mark it with "ceph osd destroy" after "ceph osd safe-to-destroy" agrees; the number is then free. If it still serves data, give the new disk no number.'
+  means: a new disk is to become osd.{id}, and an OSD with another disk still has that ID
+  cure: If the old osd.{id} is to be replaced, mark it with "ceph osd destroy" after "ceph osd safe-to-destroy" agrees; the ID is then free. If it still serves data, do not give the new disk an ID.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy {id}'}
   seen: 'Error EINVAL: id 3 already in use and does not match uuid 8c3272ec-5983-4709-bcc7-69b83fa1bbc0'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
 - id: ceph-marked-down-after-no-beacon
   says: 'marked down after no beacon for'
-  means: 'the mons heard nothing from this OSD for a quarter of an hour, though other OSDs still reached it'
-  cure: 'Look whether the OSD hangs (log, disk) and whether its node reaches the ports 3300 and 6789 of the mons. Restart the pod of the OSD if it hangs.'
+  means: the mons heard nothing from this OSD for fifteen minutes, though other OSDs still reached it
+  cure: Check whether the OSD hangs (log, disk) and whether its node can reach ports 3300 and 6789 of the mons. Restart the pod of the OSD if it hangs.
   look: ['Pods {ns} app=rook-ceph-osd']
   run:
   - {disrupts: 'kubectl -n {ns} delete pod -l ''app=rook-ceph-osd,ceph-osd-id=<id>''', if: 'if the OSD that the line names hangs'}
@@ -300,8 +300,8 @@ messages:
 - id: ceph-monitor-data-filesystem-reached-concerning-levels
   says: 'monitor data filesystem reached concerning levels of available storage space'
   in: [rook-ceph-mon]
-  means: 'free space on the disk below dataDirHostPath, or on the PVC of the mon, has dropped to mon_data_avail_crit or below, so the mon does not start'
-  cure: Free space on the node of this mon (container images, logs, core dumps), or enlarge its PVC. Delete nothing below dataDirHostPath. The mon then starts by itself.
+  means: free space on the disk that holds dataDirHostPath, or on the PVC of the mon, has dropped to mon_data_avail_crit or below, so the mon does not start
+  cure: Free space on the node of this mon (container images, logs, core dumps), or enlarge its PVC. Do not delete anything under dataDirHostPath. The mon then starts automatically.
   run:
   - {changes: 'crictl rmi --prune', on: '{node}', if: 'if container images fill the disk'}
   - {reads: 'journalctl --vacuum-size=500M', on: '{node}', if: 'if the journal does'}
@@ -313,8 +313,8 @@ messages:
   in: ['rook-ceph-mon']
   if: ['Ceph health.checks.MON_CLOCK_SKEW']
   lasts: true
-  means: 'the clocks of the mon nodes differ, so this mon takes the lease of the leading one for too old'
-  cure: 'Let chrony or systemd-timesyncd set the clocks of all nodes from the same servers. The line stops by itself.'
+  means: the clocks of the mon nodes differ, so this mon considers the leader's lease too old
+  cure: Let chrony or systemd-timesyncd set the clocks of all nodes from the same servers. The line stops on its own.
   run:
   - {changes: 'timedatectl set-ntp true', on: '{node}', if: 'if no time service runs there'}
   - {reads: 'chronyc tracking', on: '{node}'}
@@ -323,17 +323,17 @@ messages:
 - id: ceph-more-than-two-releases-older-installed
   says: is more than two releases older than installed
   lasts: true
-  means: the new Ceph image is more than two major releases ahead of what this mon ran before, and Ceph cannot jump so far
-  cure: Set spec.cephVersion.image of the CephCluster to the release that the message calls "you should first upgrade to". When all daemons run it and `ceph versions` shows only that, go on to the next. Delete nothing in the mon's folder.
+  means: the new Ceph image is more than two major versions ahead of what this mon ran before, and Ceph cannot jump that far
+  cure: Set spec.cephVersion.image of the CephCluster to the version that the message calls "you should first upgrade to". When all daemons run it and `ceph versions` shows only that, go on to the next. Do not delete anything in the mon's directory.
   look: ['CephCluster spec.cephVersion.image']
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v<release>"}}}''', if: 'with the release that the message names'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v<release>"}}}''', if: 'with the version that the message names'}
   seen: recorded min_mon_release 16 (pacific) is more than two releases older than installed 19 (squid); you can only upgrade 2 releases at a time
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/common/ceph_releases.cc
 - id: ceph-not-all-up-osds-ceph-feature-server
   says: 'not all up OSDs have CEPH_FEATURE_SERVER_{release} feature'
-  means: 'some OSDs still run an older Ceph release, so the new functions of {release} cannot be switched on'
-  cure: 'Let the upgrade reach all OSDs first; "ceph versions" shows how many are behind. Rook then switches them on by itself.'
+  means: some OSDs still run an older Ceph version, so the new features of {release} cannot be switched on
+  cure: Let the upgrade reach all OSDs first; "ceph versions" shows how many are behind. Rook then switches them on automatically.
   seen: 'Error EPERM: not all up OSDs have CEPH_FEATURE_SERVER_SQUID feature'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
 - id: ceph-not-monmap-quorum-before-must-removed
@@ -349,7 +349,7 @@ messages:
 - id: ceph-oomkilled-in-mon
   says: 'OOMKilled'
   in: [rook-ceph-mon]
-  means: the mon needs more memory than its limit allows; a large store after a long recovery takes most
+  means: the mon needs more memory than its limit allows; a large store after a long recovery uses the most
   cure: Raise spec.resources.mon.limits.memory of the CephCluster to 2Gi, then bring all PGs to active+clean, so that the store shrinks.
   look: ['CephCluster spec.resources.mon']
   run:
@@ -359,8 +359,8 @@ messages:
 - id: ceph-opening-mon-data-directory-13-permission-denied
   says: 'error opening mon data directory at ''{path}'': (13) Permission denied'
   in: [rook-ceph-mon]
-  means: SELinux on the node, or a wrong owner, keeps the mon out of its folder below dataDirHostPath
-  cure: Set ROOK_HOSTPATH_REQUIRES_PRIVILEGED to "true" in the environment of the operator (chart rook-ceph, hostpathRequiresPrivileged); the mon pods are then recreated. Without SELinux see who owns the folder on the node; it is user 167.
+  means: SELinux on the node, or a wrong owner, keeps the mon out of its directory under dataDirHostPath
+  cure: Set ROOK_HOSTPATH_REQUIRES_PRIVILEGED to "true" in the environment of the operator (chart rook-ceph, hostpathRequiresPrivileged); the mon pods are then recreated. Without SELinux see who owns the directory on the node; it is user 167.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set env deployment/rook-ceph-operator ROOK_HOSTPATH_REQUIRES_PRIVILEGED=true', if: 'with SELinux'}
   - {reads: 'getenforce; ls -ldnZ /var/lib/rook/mon-{mon}/data', on: '{node}'}
@@ -371,25 +371,25 @@ messages:
   in: ['rook-ceph-mon']
   releases: 'ceph <20.2.3'
   restart_cures: true
-  means: 'the mon counted OSDs that were being added at that moment, and this release stops itself on that'
-  cure: 'The mon starts again by itself. Wait until the new OSDs are up; Ceph 20.2.3 and later no longer stop.'
+  means: the mon counted OSDs that were being added at that moment, and this version aborts when that happens
+  cure: The mon restarts automatically. Wait until the new OSDs are up; Ceph 20.2.3 and later no longer abort.
   seen: ' 4: (OSDMap::check_health(ceph::common::CephContext*, health_check_map_t*) const+0x5f1f) [0x7f2b1c]'
   source: https://github.com/ceph/ceph/blob/main/doc/releases/tentacle.rst
 - id: ceph-osdmap-current-utilizes-features-require
   says: 'osdmap current utilizes features that require {release}'
   lasts: true
-  means: 'the cluster already uses functions (upmap, weight sets) that clients before {release} do not understand, so such clients cannot be let in'
-  cure: 'Upgrade the old clients. If that is impossible, switch the balancer off, and remove all upmap entries and weight sets first; that moves much data.'
+  means: the cluster already uses features (upmap, weight sets) that clients before {release} do not understand, so such clients cannot be let in
+  cure: Upgrade the old clients. If that is impossible, switch the balancer off, and remove all upmap entries and weight sets first; that moves a lot of data.
   seen: 'Error EPERM: osdmap current utilizes features that require luminous; cannot set require_min_compat_client below that to jewel'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
 - id: ceph-require-osd-release-cannot-lowered-once-set
   says: 'require_osd_release cannot be lowered once it has been set'
   lasts: true
-  means: 'the cluster was on a newer major release of Ceph already, and the image that is set now is older'
-  cure: 'Set spec.cephVersion.image of the CephCluster back to the newer release; Ceph cannot go back to an older major release. The data is whole: do not wipe the disk.'
+  means: the cluster was on a newer major version of Ceph already, and the image that is set now is older
+  cure: 'Set spec.cephVersion.image of the CephCluster back to the newer version; Ceph cannot go back to an older major version. The data is intact: do not wipe the disk.'
   look: ['CephCluster spec.cephVersion.image']
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v<release>"}}}''', if: 'with the newest release that ran here'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v<release>"}}}''', if: 'with the newest version that ran here'}
   seen: 'Error EPERM: require_osd_release cannot be lowered once it has been set'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
 - id: ceph-shutting-down-because-i-am-release-min
@@ -397,11 +397,11 @@ messages:
   - 'Shutting down because I am release {mine} < min_mon_release'
   - 'Shutting down because I lack required monitor features'
   lasts: true
-  means: 'the image of this mon is older than the release that the mons of the cluster have agreed on, and it ends itself'
-  cure: 'Set spec.cephVersion.image of the CephCluster back to the newer release; Ceph cannot go back to an older major release. Look for a chart, GitOps or image-update tool that wrote the old tag. Delete nothing in the mon''s folder.'
+  means: the image of this mon is older than the version that the mons of the cluster have agreed on, and it exits
+  cure: Set spec.cephVersion.image of the CephCluster back to the newer version; Ceph cannot go back to an older major version. Look for a chart, GitOps or image-update tool that wrote the old tag. Do not delete anything in the mon's directory.
   look: ['CephCluster spec.cephVersion.image']
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v<release>"}}}''', if: 'with the newest release that ran here'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v<release>"}}}''', if: 'with the newest version that ran here'}
   seen:
   - 'mon.c@2(electing) Shutting down because I am release 18 < min_mon_release 19'
   - 'Shutting down because I lack required monitor features: { compat={},rocompat={},incompat={16=squid ondisk layout} } [squid]'
@@ -409,15 +409,15 @@ messages:
 - id: ceph-special-cannot-stored-mon
   says: '{option} is special and cannot be stored by the mon'
   lasts: true
-  means: '{option} is needed before a daemon can reach the mons, so it cannot be kept by them'
-  cure: 'Take {option} out of spec.cephConfig of the CephCluster. Rook sets the addresses of the mons itself; what must stand in ceph.conf belongs into the ConfigMap rook-config-override.'
+  means: '{option} is needed before a daemon can reach the mons, so it cannot be stored in them'
+  cure: Remove {option} from spec.cephConfig of the CephCluster. Rook sets the addresses of the mons itself; what must be in ceph.conf belongs in the ConfigMap rook-config-override.
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   seen: 'Error EINVAL: mon_host is special and cannot be stored by the mon'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/ConfigMonitor.cc
 - id: ceph-still-up-must-down-before-removal
   says: '{osd} is still up; must be down before removal'
-  means: '{osd} still runs, and Ceph removes only OSDs that are down'
+  means: '{osd} is still running, and Ceph removes only OSDs that are down'
   cure: 'Mark it out and wait until "ceph osd safe-to-destroy" agrees. Then scale its Deployment to 0 and run the removal again.'
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd out {osd}', if: 'if it is to go, and the others have room for its data'}
@@ -428,8 +428,8 @@ messages:
 - id: ceph-store-db-current-does-not-exist-create
   says: 'store.db/CURRENT: does not exist (create_if_missing is false)'
   in: [rook-ceph-mon]
-  means: the folder of this mon is there, but its database is not; it was emptied, or the first start of the mon was broken off
-  cure: 'With a quorum of the other mons leave it down, and Rook replaces it after 10 minutes. If it is the only mon of a new cluster without data, move its folder below dataDirHostPath away on the node and delete the pod. If it is the only mon of a cluster with data, do neither: restore the folder, or follow the disaster recovery guide.'
+  means: the directory of this mon is there, but its database is not; it was emptied, or the first start of the mon was interrupted
+  cure: 'With a quorum of the other mons leave it down, and Rook replaces it after 10 minutes. If it is the only mon of a new cluster without data, move its directory under dataDirHostPath away on the node and delete the pod. If it is the only mon of a cluster with data, do neither: restore the directory, or follow the disaster recovery guide.'
   look: ['Pods {ns} app=rook-ceph-mon']
   seen: 'rocksdb: Invalid argument: /var/lib/ceph/mon/ceph-a/store.db/CURRENT: does not exist (create_if_missing is false)'
   source: https://github.com/rook/rook/issues/15564
@@ -438,7 +438,7 @@ messages:
   in: ['rook-ceph-osd']
   if: ['Ceph health.checks.OSDMAP_FLAGS.summary.message has noup']
   means: 'the flag noup is set for the cluster or for this OSD, so no OSD that starts is let in'
-  cure: 'Unset the flag noup when the maintenance is over; the OSD then comes up by itself. If it is set for one OSD or host only, the health detail names it.'
+  cure: Unset the flag noup when the maintenance is over; the OSD then comes up on its own. If it is set for one OSD or host only, the health detail names it.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset noup', if: 'when the maintenance is over'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset-group noup osd.{osd}', if: 'if it is set for this OSD only'}
@@ -447,16 +447,16 @@ messages:
 - id: ceph-unable-create-new-osd-id
   says: 'Unable to create a new OSD id'
   weak: true
-  means: the mons refused to register the new OSD; the line "stderr" above it tells why
-  cure: 'Read the "stderr" above: "exists but key does not match" is a left key of a removed OSD, a timeout is the network between this node and the mons.'
+  means: the mons refused to register the new OSD; the line "stderr" above it shows why
+  cure: 'Read the "stderr" above: "exists but key does not match" is a leftover key of a removed OSD, a timeout is the network between this node and the mons.'
   look: ['Pods {ns} app=rook-ceph-osd-prepare']
   seen: 'RuntimeError: Unable to create a new OSD id'
   source: https://github.com/rook/rook/issues/15026
 - id: ceph-unable-read-magic-mon-data
   says: unable to read magic from mon data
   lasts: true
-  means: the store of this mon was never finished or is damaged, mostly by a power loss or a full disk
-  cure: 'If the other mons have quorum, scale the Deployment of this mon to 0: after 10 minutes the operator puts a new one in its place, which copies the store of the others. If no mon has quorum, keep all folders below dataDirHostPath and follow Rook''s disaster recovery guide.'
+  means: the store of this mon was never finished or is damaged, usually due to a power loss or a full disk
+  cure: 'If the other mons have quorum, scale the Deployment of this mon to 0: after 10 minutes the operator puts a new one in its place, which copies the store of the others. If no mon has quorum, keep all directories under dataDirHostPath and follow Rook''s disaster recovery guide.'
   look: ['Pods {ns} app=rook-ceph-mon']
   run:
   - {disrupts: 'kubectl -n {ns} scale deployment rook-ceph-mon-{mon} --replicas=0', if: 'if the other mons have quorum'}
@@ -475,7 +475,7 @@ messages:
 - id: ceph-unrecognized-compression-mode
   says: 'unrecognized compression mode ''{mode}'''
   lasts: true
-  means: '{mode} is no way to compress that Ceph knows'
+  means: '{mode} is not a compression mode that Ceph knows'
   cure: 'Set compression_mode under spec.parameters of the pool (or compressionMode in older resources) to none, passive, aggressive or force.'
   look: ['CephBlockPool/{pool} spec.parameters']
   run:
@@ -495,16 +495,16 @@ messages:
   says: 'waiting for initial osdmap'
   in: [rook-ceph-osd]
   weak: true
-  means: 'the OSD has connected to the mons and waits for its first map of the cluster'
-  cure: 'That takes seconds. If it stays, look whether the mons have a quorum, and whether large packets reach this node (the same MTU everywhere).'
+  means: the OSD has connected to the mons and is waiting for its first cluster map
+  cure: That takes seconds. If it persists, check whether the mons have a quorum, and whether large packets reach this node (the same MTU everywhere).
   look: ['Pods {ns} app=rook-ceph-mon']
   seen: 'osd.0 0 waiting for initial osdmap'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/osd/OSD.cc
 - id: ceph-while-lock-file-store-db-resource-temporarily
   says: 'While lock file: {path}/store.db/LOCK: Resource temporarily unavailable'
   in: [rook-ceph-mon]
-  means: 'another process on this node still has the store of this mon open, mostly its former pod'
-  cure: 'Wait until the former pod has ended, or delete it by force only when its processes are gone from the node. If two clusters use the same dataDirHostPath there, stop the one that does not belong there. Delete nothing in the folder.'
+  means: another process on this node still has the store of this mon open, usually its former pod
+  cure: Wait until the former pod has terminated, or force-delete it only when its processes are gone from the node. If two clusters use the same dataDirHostPath there, stop the one that does not belong there. Do not delete anything in the directory.
   look: ['Pods {ns} app=rook-ceph-mon']
   run:
   - {reads: 'pgrep -af ceph-mon', on: '{node}'}
@@ -514,8 +514,8 @@ messages:
 - id: ceph-wrong-peer-want-0-got
   says: 'wrong peer, want {wanted}/0, got {got}/0'
   lasts: true
-  means: 'the kernel of this node asked for the monitor {wanted} and finds {got} there; the socket load balancing of Cilium causes that on kernels before 5.8'
-  cure: 'Upgrade the kernel of the nodes to 5.8 or newer. Until then, if kube-proxy runs in the cluster, turn off the socket load balancing of Cilium (Helm value socketLB.enabled, in old releases enable-host-reachable-services in ConfigMap cilium-config) and restart its pods.'
+  means: the kernel of this node asked for the monitor {wanted} and found {got} there; the socket load balancing of Cilium causes that on kernels before 5.8
+  cure: Upgrade the kernel of the nodes to 5.8 or newer. Until then, if kube-proxy runs in the cluster, turn off the socket load balancing of Cilium (Helm value socketLB.enabled, in old versions enable-host-reachable-services in ConfigMap cilium-config) and restart its pods.
   look: ['Node status.nodeInfo.kernelVersion']
   run:
   - {changes: 'kubectl -n kube-system patch configmap cilium-config --type merge -p ''{"data":{"enable-host-reachable-services":"false"}}''', if: 'without Helm, on an old Cilium, and only if kube-proxy runs'}
@@ -526,8 +526,8 @@ messages:
   says: 'have you run ''mkfs''?'
   in: ['rook-ceph-mon']
   lasts: true
-  means: 'the folder of this mon is there, but its database is not; it was emptied, or the first start of the mon was broken off'
-  cure: 'With a quorum of the other mons leave it down, and Rook replaces it after 10 minutes. If it is the only mon of a new cluster without data, move its folder below dataDirHostPath away on the node and delete the pod. If it is the only mon of a cluster with data, do neither: restore the folder, or follow the disaster recovery guide.'
+  means: the directory of this mon is there, but its database is not; it was emptied, or the first start of the mon was interrupted
+  cure: 'With a quorum of the other mons leave it down, and Rook replaces it after 10 minutes. If it is the only mon of a new cluster without data, move its directory under dataDirHostPath away on the node and delete the pod. If it is the only mon of a cluster with data, do neither: restore the directory, or follow the disaster recovery guide.'
   look: ['Pods {ns} app=rook-ceph-mon']
   seen: 'monitor data directory at ''/var/lib/ceph/mon/ceph-a'' is empty: have you run ''mkfs''?'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/ceph_mon.cc

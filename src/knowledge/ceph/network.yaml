@@ -3,7 +3,7 @@ messages:
   says: ':3300 socket closed (con state V1_BANNER)'
   lasts: true
   means: 'the kernel of this node speaks the old protocol to port 3300 of the monitors, where only the newer one (msgr2) is understood'
-  cure: 'Add the mount option ms_mode=prefer-crc (with encryption ms_mode=secure): in spec.csi.cephfs.kernelMountOptions of the CephCluster. The kernel must be 5.11 or newer. For mounts by hand port 6789 works without it.'
+  cure: 'Add the mount option ms_mode=prefer-crc (with encryption ms_mode=secure): in spec.csi.cephfs.kernelMountOptions of the CephCluster. The kernel must be 5.11 or newer. For manual mounts port 6789 works without it.'
   look: ['CephCluster spec.csi.cephfs.kernelMountOptions', 'Node status.nodeInfo.kernelVersion']
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"csi":{"cephfs":{"kernelMountOptions":"ms_mode=prefer-crc"}}}}''', if: 'without encryption (append any options that are set already, after a comma)'}
@@ -13,8 +13,8 @@ messages:
 - id: ceph-3300-socket-closed-con-state-connecting
   says: ':3300 socket closed (con state CONNECTING)'
   lasts: true
-  means: 'the kernel of this node is older than 5.11 and does not know the protocol (msgr2) that port 3300 of the monitors wants'
-  cure: 'Upgrade the kernel of the nodes to 5.11 or newer. If that is impossible, take requireMsgr2, encryption and compression out of spec.network.connections of the CephCluster, so that volumes are mounted by port 6789.'
+  means: the kernel of this node is older than 5.11 and does not support the protocol (msgr2) that port 3300 of the monitors requires
+  cure: Upgrade the kernel of the nodes to 5.11 or newer. If that is impossible, remove requireMsgr2, encryption and compression from spec.network.connections of the CephCluster, so that volumes are mounted through port 6789.
   look: ['Node status.nodeInfo.kernelVersion', 'CephCluster spec.network.connections']
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"network":{"connections":{"requireMsgr2":false,"encryption":{"enabled":false},"compression":{"enabled":false}}}}}''', if: 'if the kernel cannot be upgraded, and traffic may go unencrypted'}
@@ -23,8 +23,8 @@ messages:
 - id: ceph-bad-crc-data
   says: 'bad crc in data'
   weak: true
-  means: a message arrived damaged, as a network card or memory alters data, or a client changed it while it was sent
-  cure: See which address the line names. One node in all lines means a faulty card, cable or memory there. If only RBD clients are named, it is harmless; the data is sent again.
+  means: a message arrived damaged, as a NIC or memory alters data, or a client changed it while it was sent
+  cure: See which address the line names. One node in all lines means a faulty NIC, cable or memory there. If only RBD clients are named, it is harmless; the data is sent again.
   seen: 'bad crc in data 3778274503 != exp 23848918 from v1:192.168.116.63:0/930384616'
   source: https://github.com/rook/rook/issues/16167
 - id: ceph-bind-address-already-use
@@ -32,7 +32,7 @@ messages:
   in: [rook-ceph-exporter]
   lasts: true
   means: 'another program on the node uses the port of ceph-exporter (9926), which is shared on the host network'
-  cure: 'Stop the other program, mostly the exporter of a second Ceph cluster, or give this one another port in spec.monitoring.exporter of the CephCluster. Only metrics are missing.'
+  cure: Stop the other program, usually the exporter of a second Ceph cluster, or give this one another port in spec.monitoring.exporter of the CephCluster. Only metrics are missing.
   run:
   - {reads: 'ss -ltnp | grep 9926', on: '{node}'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"monitoring":{"exporter":{"port":9927}}}}''', if: 'if the other program has to stay, and 9927 is free'}
@@ -42,11 +42,11 @@ messages:
   says: 'failed to bind the UNIX domain socket to ''{path}'': (13) Permission denied'
   in: ['rook-ceph']
   lasts: true
-  means: 'the daemon may not write its admin socket on the node, mostly as SELinux forbids it; the probe that asks there then kills the daemon'
-  cure: 'With SELinux set ROOK_HOSTPATH_REQUIRES_PRIVILEGED to "true" for the operator. Without it look at the folder exporter below dataDirHostPath on {node}: the user ceph (167) must be able to write there.'
+  means: the daemon may not write its admin socket on the node, usually because SELinux forbids it; the probe that queries it then kills the daemon
+  cure: 'With SELinux set ROOK_HOSTPATH_REQUIRES_PRIVILEGED to "true" for the operator. Without it look at the exporter directory under dataDirHostPath on {node}: the user ceph (167) must be able to write there.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} set env deployment/rook-ceph-operator ROOK_HOSTPATH_REQUIRES_PRIVILEGED=true', if: 'with SELinux'}
-  - {changes: 'chown 167:167 /var/lib/rook/exporter', on: '{node}', if: 'without it, if the folder has another owner'}
+  - {changes: 'chown 167:167 /var/lib/rook/exporter', on: '{node}', if: 'without it, if the directory has another owner'}
   - {reads: 'getenforce; ls -ldnZ /var/lib/rook/exporter', on: '{node}'}
   seen: 'AdminSocketConfigObs::init: failed: AdminSocket::bind_and_listen: failed to bind the UNIX domain socket to ''/run/ceph/ceph-mon.a.asok'': (13) Permission denied'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/common/admin_socket.cc
@@ -55,7 +55,7 @@ messages:
   in: [rook-ceph-osd]
   weak: true
   means: 'another daemon of the same name still runs on this node and answers at {path}'
-  cure: 'Look for a second pod or a container that did not end. With "crictl ps" on {node} its container can be found and stopped. Never let two OSDs run on one disk.'
+  cure: Look for a second pod or a container that did not exit. With "crictl ps" on {node} its container can be found and stopped. Never let two OSDs run on one disk.
   run:
   - {reads: 'crictl ps --name osd', on: '{node}'}
   - {disrupts: 'crictl stop <container>', on: '{node}', if: 'for the older of two containers of osd.{osd}'}
@@ -65,8 +65,8 @@ messages:
   says: 'failed to bind the UNIX domain socket to ''{path}'': (2) No such file or directory'
   in: [rook-ceph]
   weak: true
-  means: 'the folder for {path} is not there, so the daemon has no socket for commands and figures'
-  cure: 'See with "kubectl describe pod" whether the volume ceph-daemons-sock-dir is mounted, and whether the folder exporter exists below dataDirHostPath on {node}. Deleting the pod makes it again.'
+  means: the directory for {path} is not there, so the daemon has no socket for commands and metrics
+  cure: Check with "kubectl describe pod" whether the volume ceph-daemons-sock-dir is mounted, and whether the exporter directory exists under dataDirHostPath on {node}. Deleting the pod recreates it.
   run:
   - {disrupts: 'kubectl -n {object_ns} rollout restart {workload}', if: 'if Ceph can spare this daemon for a moment'}
   seen: 'AdminSocketConfigObs::init: failed: AdminSocket::bind_and_listen: failed to bind the UNIX domain socket to ''/run/ceph/ceph-osd.0.asok'': (2) No such file or directory'
@@ -74,7 +74,7 @@ messages:
 - id: ceph-cannot-identify-monitors-contact
   says: 'cannot identify monitors to contact'
   means: the program was given no address of a mon that it can use; ceph.conf has no mon_host, or a name in it does not resolve
-  cure: Restart the toolbox, if it is one, as it writes ceph.conf at its start. In other pods compare mon_host with Secret rook-ceph-config.
+  cure: Restart the toolbox, if it is one, as it writes ceph.conf at startup. In other pods compare mon_host with Secret rook-ceph-config.
   run:
   - {disrupts: 'kubectl -n {ns} rollout restart deployment rook-ceph-tools', if: 'if it is the toolbox'}
   seen: 'monclient: get_monmap_and_config cannot identify monitors to contact'
@@ -82,7 +82,7 @@ messages:
 - id: ceph-connect-claims-not-wrong-node
   says: 'connect claims to be {real} not {expected} - wrong node!'
   weak: true
-  means: behind the address {expected} answers a daemon that calls itself {real}, because the network rewrites addresses or the pod has got a new one
+  means: the daemon at {expected} identifies itself as {real}, because the network rewrites addresses or the pod has a new one
   cure: Restart the daemon behind {expected}, if its pod or node changed its address. If it comes back, exclude the pod and Service networks from masquerading (ip-masq-agent, the CNI or the firewall of the nodes).
   run:
   - {disrupts: 'kubectl -n {ns} delete pod <pod>', if: 'if the daemon behind that address has got a new one'}
@@ -91,8 +91,8 @@ messages:
 - id: ceph-currently-waiting-sub-ops
   says: 'currently waiting for sub ops'
   weak: true
-  means: 'a write waits for the other copies, so not the OSD that reports it is slow but one of its partners, or the network to it'
-  cure: 'Compare the latency of all OSDs, and look which one stands in the set of most slow requests. Check its disk first, then the network of its node.'
+  means: a write waits for the other replicas, so the slow one is not the reporting OSD but one of its peers, or the network to it
+  cure: Compare the latency of all OSDs, and see which one is in the set of most slow requests. Check its disk first, then the network of its node.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd perf'}
   seen: 'log_channel(cluster) log [WRN] : slow request osd_op(client.4152.0:77 2.1a) initiated 2025-03-01T08:00:00.000000+0000 currently waiting for sub ops'
@@ -100,7 +100,7 @@ messages:
 - id: ceph-failed-ceph-assert-addr-mons-count-0
   says: 'FAILED ceph_assert(addr_mons.count(a) == 0)'
   means: two mons are listed with the same address, so every Ceph program stops when it reads the list
-  cure: Stop the operator, remove the mon that no longer exists from the key data of ConfigMap rook-ceph-mon-endpoints, and start the operator again. The mon pods and the monmap tell which one that is.
+  cure: Stop the operator, remove the mon that no longer exists from the key data of ConfigMap rook-ceph-mon-endpoints, and start the operator again. The mon pods and the monmap show which one that is.
   look: ['ConfigMap/rook-ceph-mon-endpoints data.data']
   run:
   - {disrupts: 'kubectl -n {operator_ns} scale deployment rook-ceph-operator --replicas=0'}
@@ -112,7 +112,7 @@ messages:
   says: 'Failed to pick cluster address'
   in: [rook-ceph-osd]
   means: the pod has no address in the cluster network that Ceph is told to use
-  cure: Correct spec.network.addressRanges.cluster or the network attachment, and remove cluster_network from rook-config-override, so that it fits the addresses that the pods really have.
+  cure: Correct spec.network.addressRanges.cluster or the network attachment, and remove cluster_network from rook-config-override, so that it matches the addresses that the pods really have.
   look: ['CephCluster spec.network.addressRanges.cluster', 'Setting cluster_network']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to correct spec.network.addressRanges.cluster'}
@@ -123,7 +123,7 @@ messages:
   says: 'Failed to pick public address'
   in: [rook-ceph]
   means: the pod has no address in the public network that Ceph is told to use
-  cure: Correct spec.network.addressRanges.public or the network attachment, and remove public_network from rook-config-override, so that it fits the addresses that the pods really have.
+  cure: Correct spec.network.addressRanges.public or the network attachment, and remove public_network from rook-config-override, so that it matches the addresses that the pods really have.
   look: ['CephCluster spec.network.addressRanges.public', 'Setting public_network']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to correct spec.network.addressRanges.public'}
@@ -134,8 +134,8 @@ messages:
   says: 'handle_probe ignoring fsid {theirs} != {ours}'
   in: [rook-ceph-mon]
   lasts: true
-  means: 'a mon of another cluster ({theirs}) talks to this one, as it has its address or was started from the folder of a former cluster'
-  cure: 'Compare fsid in Secret rook-ceph-mon with the id in the line. Stop the mon that belongs to the other cluster. Only on nodes where a former cluster was deleted for good, clean dataDirHostPath by the teardown guide of Rook.'
+  means: a mon of another cluster ({theirs}) talks to this one, as it has its address or was started from the directory of a former cluster
+  cure: Compare fsid in Secret rook-ceph-mon with the id in the line. Stop the mon that belongs to the other cluster. Only on nodes where a former cluster was deleted for good, clean dataDirHostPath following Rook's teardown guide.
   run:
   - {disrupts: 'kubectl -n <namespace> scale deployment <its-mon> --replicas=0', if: 'for the mon that belongs to the other cluster'}
   seen: 'mon.a@0(probing) e3 handle_probe ignoring fsid 2e220e3f-e216-40b2-910d-b8f43d3606af != 3b3d279c-05ec-42e2-ab6e-28adcbfc3ce5'
@@ -143,7 +143,7 @@ messages:
 - id: ceph-healthy-false-internal-heartbeat-failed
   says: 'is_healthy false -- internal heartbeat failed'
   in: [rook-ceph-osd]
-  means: 'the worker threads of this OSD hang, mostly on a stalled disk or for lack of CPU, so it does not report itself as up'
+  means: the worker threads of this OSD hang, usually on a stalled disk or for lack of CPU, so it does not report itself as up
   cure: 'Look in the kernel log of {node} for errors and resets of its disk, and replace the disk if there are any. If there are none, see whether the CPU limit of the OSD throttles it, or whether other load keeps the disk busy.'
   look: ['CephCluster spec.resources.osd']
   run:
@@ -153,8 +153,8 @@ messages:
 - id: ceph-healthy-false-only-up-peers
   says: 'is_healthy false -- only {up}/{all} up peers'
   in: [rook-ceph-osd]
-  means: this OSD reaches only {up} of {all} neighbours, so it does not report itself as up; its network is cut
-  cure: Repair the way from the node of this OSD to the other OSDs, TCP ports 6800 to 7568 on both Ceph networks. Compare with an OSD on another node; if all say the same, the cluster network itself is down.
+  means: this OSD reaches only {up} of {all} neighbours, so it does not report itself as up; its network is down
+  cure: Fix the network path from the node of this OSD to the other OSDs, TCP ports 6800 to 7568 on both Ceph networks. Compare with an OSD on another node; if all report the same, the cluster network itself is down.
   run:
   - {changes: 'firewall-cmd --add-port=6800-7568/tcp && firewall-cmd --permanent --add-port=6800-7568/tcp', on: 'each node with OSDs', if: 'if firewalld closes them'}
   seen: 'osd.2 1216 is_healthy false -- only 0/4 up peers (less than 33%)'
@@ -163,7 +163,7 @@ messages:
   says: 'heartbeat_check: no reply from {addr} {osd} since back'
   in: [rook-ceph-osd]
   means: an OSD that was reachable no longer answers, since its node or one of the two networks failed
-  cure: 'Bring back the pod or node of {osd}. If it runs, repair the network between the two nodes: the older of the two times in the line names it, back for the cluster network and front for the public one.'
+  cure: 'Bring back the pod or node of {osd}. If it runs, fix the network between the two nodes: the older of the two times in the line names it, back for the cluster network and front for the public one.'
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: 'osd.0 412 heartbeat_check: no reply from 10.1.2.3:6804 osd.5 since back 2026-02-09T14:25:07.212716+0000 front 2026-02-09T14:25:27.212716+0000'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/troubleshooting/troubleshooting-osd.rst
@@ -171,7 +171,7 @@ messages:
   says: 'heartbeat_check: no reply from {addr} {osd} ever on either front or back'
   in: [rook-ceph-osd]
   means: this OSD has never reached that one, so the network between their nodes does not work for the ports of OSDs
-  cure: Open TCP ports 6800 to 7568 between the nodes, or correct the pod network or the Multus attachment of the node of {osd}. If many OSDs miss the same one, look at that node; if this OSD misses all, look at its own.
+  cure: Open TCP ports 6800 to 7568 between the nodes, or correct the pod network or the Multus attachment of the node of {osd}. If many OSDs cannot reach the same one, look at that node; if this OSD cannot reach any, look at its own.
   run:
   - {changes: 'firewall-cmd --add-port=6800-7568/tcp && firewall-cmd --permanent --add-port=6800-7568/tcp', on: 'each node with OSDs', if: 'if firewalld closes them'}
   seen: 'osd.0 6629 heartbeat_check: no reply from 192.168.249.44:6800 osd.2 ever on either front or back, first ping sent 2026-02-09T14:25:07.212716+0000'
@@ -179,8 +179,8 @@ messages:
 - id: ceph-hit-suicide-timeout
   says: hit suicide timeout
   lasts: true
-  means: a request inside the daemon hung for minutes, so it ended itself; for an OSD the disk, its controller or the node is the fault
-  cure: Look at the kernel log of {node} for resets and I/O errors, and compare the latency of this OSD with the others. Reboot the node if its disk hangs, and replace the disk if it comes again.
+  means: a request inside the daemon hung for minutes, so it aborted; for an OSD the disk, its controller or the node is at fault
+  cure: Look at the kernel log of {node} for resets and I/O errors, and compare the latency of this OSD with the others. Reboot the node if its disk hangs, and replace the disk if it recurs.
   run:
   - {reads: 'dmesg -T | grep -iE "i/o error|medium error|nvme|ata[0-9]|blocked for"', on: '{node}'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd perf'}
@@ -190,19 +190,19 @@ messages:
   says: 'lease_timeout -- calling new election'
   in: [rook-ceph-mon]
   weak: true
-  means: 'this mon did not hear the leading mon in time, so a new one is elected; the disk or network of the leader is too slow'
-  cure: 'See which mon leads, and relieve the disk below its dataDirHostPath (an SSD of its own is best), or repair its network. A single election is harmless.'
+  means: this mon did not hear from the leader mon in time, so a new one is elected; the disk or network of the leader is too slow
+  cure: See which mon is the leader, and reduce the load on the disk that holds its dataDirHostPath (a dedicated SSD is best), or fix its network. A single election is harmless.
   seen: 'mon.c@2(peon).paxos(paxos active c 1051189..1051804) lease_timeout -- calling new election'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/Paxos.cc
 - id: ceph-marked-down-but-still-running
   says: 'marked {osd} down, but it is still running'
-  means: an OSD runs but its peers cannot reach it, mostly because the cluster network of its node is cut
-  cure: Repair the cluster network of the node that holds {osd} (interface, VLAN, Multus attachment, MTU). The OSD joins again by itself.
+  means: an OSD runs but its peers cannot reach it, usually because the cluster network of its node is down
+  cure: Fix the cluster network of the node that holds {osd} (interface, VLAN, Multus attachment, MTU). The OSD rejoins automatically.
   seen: 'cluster [WRN] Monitor daemon marked osd.2 down, but it is still running'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/osd/OSD.cc
 - id: ceph-mon-msgr2-not-enabled
   says: 'MON_MSGR2_NOT_ENABLED'
-  means: a mon is listed with its old v1 address only, so that nothing can talk to it by msgr2
+  means: a mon is listed with its old v1 address only, so that nothing can talk to it over msgr2
   cure: Enable msgr2 on the mons; they then listen on port 3300 as well. Encryption and compression of the network need this.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mon enable-msgr2'}
@@ -212,7 +212,7 @@ messages:
   says: 'mons are probably laggy'
   in: [rook-ceph-mon]
   weak: true
-  means: 'the lease of the leading mon reached this mon too late: the clocks of their nodes differ, or the leader, its disk or the network is slow'
+  means: 'the lease of the leader mon reached this mon too late: the clocks of their nodes differ, or the leader, its disk or the network is slow'
   cure: 'Compare the clocks of the mon nodes first and synchronize them (chrony). If they agree, look for a stalled disk or CPU on the node of the leader, or for a virtual machine that was paused.'
   run:
   - {changes: 'timedatectl set-ntp true', on: '{node}', if: 'if no time service runs there'}
@@ -223,7 +223,7 @@ messages:
   says: 'no public_addr or public_network specified, and {mon} not present in monmap'
   in: [rook-ceph-mon]
   lasts: true
-  means: '{mon} was removed from the list of monitors, but its pod still starts from its old folder'
+  means: '{mon} was removed from the monmap, but its pod still starts from its old directory'
   cure: 'If the others have quorum, delete the Deployment of this mon if ConfigMap rook-ceph-mon-endpoints does not list it; if it does, Rook replaces it after 10 minutes. Without a quorum change nothing and follow the disaster recovery guide.'
   look: ['ConfigMap/rook-ceph-mon-endpoints data.data']
   run:
@@ -233,8 +233,8 @@ messages:
 - id: ceph-reporters-different-after
   says: 'reporters from different {kind} after {seconds}'
   weak: true
-  means: 'several neighbours heard nothing of an OSD for {seconds} seconds, so it was marked down: its node, its disk or the network between them hangs'
-  cure: 'See whether the pod of the OSD runs. If it does, look at the load of its node and the latency of its disk, and for lost packets between the nodes. If it comes back by itself and the line is rare, ignore it.'
+  means: 'several neighbours heard nothing from an OSD for {seconds} seconds, so it was marked down: its node, its disk or the network between them hangs'
+  cure: See whether the pod of the OSD runs. If it does, look at the load of its node and the latency of its disk, and for lost packets between the nodes. If it comes back on its own and the line is rare, ignore it.
   look: ['Pods {ns} app=rook-ceph-osd']
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd perf'}
@@ -243,7 +243,7 @@ messages:
 - id: ceph-tick-checking-mon-new-map
   says: 'tick checking mon for new map'
   in: [rook-ceph-osd]
-  means: the OSD runs, but the mons have not let it into the cluster yet, so it counts as down; other addresses than its peers expect are the usual reason
+  means: the OSD runs, but the mons have not let it into the cluster yet, so it counts as down; addresses that differ from what its peers expect are the usual reason
   cure: Unset the flag noup if the lines around it name it. With IPv6 or dual stack set spec.network.ipFamily or dualStack of the CephCluster to what the nodes have, and restart the OSDs. After an upgrade compare require_osd_release in "ceph osd dump" with the release of the OSDs.
   look: ['CephCluster spec.network.ipFamily', 'CephCluster spec.network.dualStack']
   run:
@@ -264,10 +264,10 @@ messages:
   says: unable to bind monitor to {...}v2:{addr}/
   in: [rook-ceph-mon]
   means: 'the mon is known by {addr}, which its pod does not have any more: spec.network was changed on the running cluster (host network), or the node got another address'
-  cure: Take back the change of spec.network.provider in the CephCluster, if there was one, or give the node its former address. If the new one is wanted, let Rook fail over the mons one by one while the others have quorum. If all mons lost their addresses, do not delete them; follow the disaster recovery guide.
+  cure: Revert the change to spec.network.provider in the CephCluster, if there was one, or give the node its former address. If the new one is wanted, let Rook fail over the mons one by one while the others have quorum. If all mons lost their addresses, do not delete them; follow the disaster recovery guide.
   look: ['CephCluster spec.network.provider', 'ConfigMap/rook-ceph-mon-endpoints data.data']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if spec.network.provider was changed, to take that back'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if spec.network.provider was changed, to revert that'}
   seen: 'unable to bind monitor to [v2:10.0.0.7:3300/0,v1:10.0.0.7:6789/0]'
   source: https://github.com/rook/rook/issues/6206
 - id: ceph-unable-find-any-ipv6-address-networks
@@ -283,7 +283,7 @@ messages:
   says: 'unable to parse network: {network}'
   lasts: true
   means: 'the network {network} in the settings lacks its prefix length, such as /24'
-  cure: 'Write it in the form 10.0.0.0/24, in spec.network.addressRanges of the CephCluster, or in public_network and cluster_network of the ConfigMap rook-config-override, wherever it stands. Then delete the pods of the daemons that do not start.'
+  cure: Write it in the form 10.0.0.0/24, in spec.network.addressRanges of the CephCluster, or in public_network and cluster_network of the ConfigMap rook-config-override, wherever it is set. Then delete the pods of the daemons that do not start.
   look: ['CephCluster spec.network.addressRanges', 'Setting public_network']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if it stands in spec.network.addressRanges'}
@@ -295,8 +295,8 @@ messages:
   says: 'unable to parse network: {network}'
   in: [rook-ceph]
   lasts: true
-  means: '{network} is no network that Ceph can read'
-  cure: 'Write address and length, such as 10.0.0.0/24, under network.addressRanges of the CephCluster, or where public_network and cluster_network were set by hand. Several are separated by commas.'
+  means: '{network} is not a network that Ceph can parse'
+  cure: Write the address and prefix length, such as 10.0.0.0/24, under network.addressRanges of the CephCluster, or where public_network and cluster_network were set by hand. Several are separated by commas.
   look: ['CephCluster spec.network.addressRanges', 'Setting public_network']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if it stands in spec.network.addressRanges'}
@@ -307,8 +307,8 @@ messages:
 - id: ceph-unrecognized-ms-type
   says: 'unrecognized ms_type ''{type}'''
   lasts: true
-  means: 'ms_type is set to {type}, a way to talk over the network that this release of Ceph no longer has'
-  cure: 'Take ms_type out of the ConfigMap rook-config-override, of spec.cephConfig of the CephCluster and of "ceph config". Ceph takes async+posix by itself. Then delete the pods that do not start.'
+  means: ms_type is set to {type}, a network transport that this Ceph version no longer has
+  cure: Remove ms_type from the ConfigMap rook-config-override, spec.cephConfig of the CephCluster and "ceph config". Ceph uses async+posix by default. Then delete the pods that do not start.
   look: ['Setting ms_type']
   run:
   - {changes: 'kubectl -n {ns} edit configmap rook-config-override', if: 'if the ConfigMap has it'}
@@ -331,8 +331,8 @@ messages:
 - id: ceph-wrong-client-addr
   says: 'had wrong client addr ('
   in: [rook-ceph-osd]
-  means: 'Ceph has another address for this OSD than it has itself, mostly because a second pod of the same OSD runs on a node that was taken for dead'
-  cure: 'Look for two pods of the same OSD. End the one on the node that came back, and let only one write to the disk; never start an OSD by hand beside its pod.'
+  means: Ceph has a different address for this OSD than its actual one, usually because a second pod of the same OSD runs on a node that was presumed dead
+  cure: Look for two pods of the same OSD. Stop the one on the node that came back, and let only one write to the disk; never start an OSD by hand alongside its pod.
   look: ['Pods {ns} app=rook-ceph-osd']
   run:
   - {disrupts: 'kubectl -n {ns} delete pod <old-pod>', if: 'for the second pod of this OSD, on the node that came back'}
@@ -343,14 +343,14 @@ messages:
   in: ['rook-ceph-osd']
   if: ['Ceph health.checks.OSD_SLOW_PING_TIME_FRONT']
   lasts: true
-  means: 'the network between the OSDs is slow or loses packets, so its neighbours took this OSD for dead'
-  cure: 'See with "ceph health detail" which pairs of OSDs have slow pings, and look for what their nodes share, such as a cable, a switch or a bond. Check that the MTU is the same all the way.'
+  means: the network between the OSDs is slow or loses packets, so its neighbours considered this OSD dead
+  cure: Check with "ceph health detail" which pairs of OSDs have slow pings, and look for what their nodes share, such as a cable, a switch or a bond. Check that the MTU is the same along the whole path.
   seen: 'log_channel(cluster) log [WRN] : Monitor daemon marked osd.3 down, but it is still running; map e512 wrongly marked me down at e511'
   source: 'https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst'
 - id: ceph-wrongly-marked-me-down
   says: 'wrongly marked me down'
-  means: an OSD runs but the others did not hear it in time, because of the network, a slow disk or an overloaded node
-  cure: If it happens once, ignore it. If it goes on, check loss and MTU of the network between the nodes, then the load and the disk of the node that the OSD runs on.
+  means: an OSD runs but the others did not hear from it in time, because of the network, a slow disk or an overloaded node
+  cure: If it happens once, ignore it. If it continues, check packet loss and MTU of the network between the nodes, then the load and the disk of the node that the OSD runs on.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd perf'}
   seen: 'cluster [DBG] map e58850 wrongly marked me down at e58849'
@@ -360,7 +360,7 @@ messages:
   in: [rook-ceph-osd]
   if: ['Ceph health.checks.OSD_SLOW_PING_TIME_BACK']
   lasts: true
-  means: 'the network between the OSDs is slow or loses packets, so its neighbours took this OSD for dead'
-  cure: 'See with "ceph health detail" which pairs of OSDs have slow pings, and look for what their nodes share, such as a cable, a switch or a bond. Check that the MTU is the same all the way.'
+  means: the network between the OSDs is slow or loses packets, so its neighbours considered this OSD dead
+  cure: Check with "ceph health detail" which pairs of OSDs have slow pings, and look for what their nodes share, such as a cable, a switch or a bond. Check that the MTU is the same along the whole path.
   seen: 'log_channel(cluster) log [WRN] : Monitor daemon marked osd.3 down, but it is still running; map e512 wrongly marked me down at e511'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst

@@ -2,7 +2,7 @@ messages:
 - id: ceph-cannot-set-permissions-operation-not-permitted
   says: 'cannot set permissions: Operation not permitted'
   lasts: true
-  means: 'the filesystem below dataDirHostPath or the PVC does not let a daemon change the rights of its own files, as NFS, CIFS or shared folders of a VM do'
+  means: the filesystem that holds dataDirHostPath or the PVC does not let a daemon change the permissions of its own files, as NFS, CIFS or VM shared folders do
   cure: 'Put dataDirHostPath (or the PVC of the mons) on a local filesystem such as ext4 or XFS. Where a mon has data already, let Rook fail over the mons one by one.'
   look: ['CephCluster spec.dataDirHostPath']
   seen: 'what():  filesystem error: cannot set permissions: Operation not permitted [/var/lib/ceph/mon/ceph-a/store.db]'
@@ -11,8 +11,8 @@ messages:
   says: 'chown: changing ownership of ''{path}'': Operation not permitted'
   in: [rook-ceph]
   lasts: true
-  means: 'the container may not give {path} to the user ceph: the folder lies on NFS or another network file system, or the pod lacks the right to do it'
-  cure: 'Put dataDirHostPath of the CephCluster on a local disk. If it is local, set ROOK_HOSTPATH_REQUIRES_PRIVILEGED to "true" in the environment of the operator (chart rook-ceph, hostpathRequiresPrivileged), as OpenShift and SELinux need it, and look for a policy that takes capabilities away from the pods.'
+  means: 'the container cannot chown {path} to the user ceph: the directory is on NFS or another network file system, or the pod lacks permission to do it'
+  cure: Put dataDirHostPath of the CephCluster on a local disk. If it is local, set ROOK_HOSTPATH_REQUIRES_PRIVILEGED to "true" in the environment of the operator (chart rook-ceph, hostpathRequiresPrivileged), as OpenShift and SELinux need it, and look for a policy that drops capabilities from the pods.
   look: ['CephCluster spec.dataDirHostPath']
   run:
   - {reads: 'df -T /var/lib/rook', on: '{node}'}
@@ -21,16 +21,16 @@ messages:
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/spec.go
 - id: ceph-client-session-duplicated-uuid-denied
   says: 'client session with duplicated session uuid ''{uuid}'' denied'
-  means: 'a client, mostly an NFS server, comes with the identity {uuid} of one that the MDS still knows'
-  cure: 'Make sure that no two NFS servers run under the same name. After a crash the old session ends by itself within five minutes, and the new server then gets in.'
+  means: a client, usually an NFS server, connects with the identity {uuid} of one that the MDS still knows
+  cure: Make sure that no two NFS servers run under the same name. After a crash the old session expires within five minutes, and the new server then gets in.
   seen: 'log_channel(cluster) log [WRN] : client session with duplicated session uuid ''ganesha-my-nfs.a-0001'' denied (client.5417 10.4.0.7:0/17)'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mds/Server.cc
 - id: ceph-cluster-membership-check-failed-2
   says: 'Cluster membership check failed: -2'
   in: [rook-ceph-nfs]
   lasts: true
-  means: 'this NFS server does not stand in the list of servers that is kept in the pool .nfs'
-  cure: 'Restart the operator, which adds the server to the list again. With a pool of your own in spec.rados see that it is replicated: the list cannot be kept in an erasure coded pool.'
+  means: this NFS server is not in the list of servers that is kept in the pool .nfs
+  cure: 'Restart the operator, which adds the server to the list again. With a pool of your own in spec.rados make sure that it is replicated: the list cannot be kept in an erasure coded pool.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'}
   seen: 'nfs-ganesha-1[main] rados_cluster_init :CLIENT ID :EVENT :Cluster membership check failed: -2'
@@ -39,7 +39,7 @@ messages:
   says: 'Error ENOENT: Cluster ''{nfs}'' does not exist'
   lasts: true
   means: 'there is no CephNFS named {nfs}'
-  cure: 'Take a name that `ceph nfs cluster ls` shows. If it shows none although a CephNFS is there, let Rook answer for it: enable the module rook of the manager and run `ceph orch set backend rook`.'
+  cure: 'Use a name that `ceph nfs cluster ls` shows. If it shows none although a CephNFS is there, let Rook answer for it: enable the module rook of the manager and run `ceph orch set backend rook`.'
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph nfs cluster ls'}
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if it shows none although a CephNFS is there, to enable rook in spec.mgr.modules'}
@@ -49,8 +49,8 @@ messages:
 - id: ceph-error-enoent-path-does-not-exist
   says: 'Error ENOENT: path {path} does not exist'
   lasts: true
-  means: 'the folder {path}, which shall be exported over NFS, does not exist in the filesystem'
-  cure: 'Give the path from the root of the filesystem. For a volume of a claim it is what `ceph fs subvolume getpath` prints; an empty folder of your own is made by mounting the filesystem.'
+  means: the directory {path}, which is to be exported over NFS, does not exist in the filesystem
+  cure: Give the path from the root of the filesystem. For the volume of a PVC it is what `ceph fs subvolume getpath` prints; an empty directory of your own is created by mounting the filesystem.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs subvolume getpath {filesystem} <subvolume> --group_name csi', if: 'for the path of a volume'}
   seen: 'Error ENOENT: path /exports/data does not exist'
@@ -59,22 +59,22 @@ messages:
   says: 'error opening pool ''.nfs'''
   lasts: true
   means: 'the pool .nfs, where Ceph keeps the NFS exports, is not there yet'
-  cure: 'Create a CephNFS: Rook makes the pool with it. Without one, only the page NFS of the dashboard is affected.'
+  cure: 'Create a CephNFS: Rook creates the pool with it. Without one, only the NFS page of the dashboard is affected.'
   seen: 'rados.ObjectNotFound: [errno 2] RADOS object not found (error opening pool ''.nfs'')'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/nfs/export.py
 - id: ceph-export-fsal-user-id
   says: 'export FSAL user_id must be ''{user}'''
   lasts: true
-  means: 'the export was copied from elsewhere and names a user that does not fit its new number'
-  cure: 'Take user_id out of the part fsal of the export, then apply it again: Ceph makes the user {user} itself.'
+  means: the export was copied from elsewhere and names a user that does not match its new ID
+  cure: 'Remove user_id from the fsal section of the export, then apply it again: Ceph creates the user {user} itself.'
   seen: 'Error EINVAL: export FSAL user_id must be ''nfs.my-nfs.1'''
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/nfs/export.py
 - id: ceph-failed-connect-cluster
   says: 'Failed to connect to cluster: -{code}'
   in: [rook-ceph-nfs]
   lasts: true
-  means: 'this NFS server does not get into the Ceph cluster (error {code}); with 13 its key is refused, with 110 no monitor answers'
-  cure: 'Restart the operator if the code is 13 or 2, which writes key and configuration of the server again. With 110 bring the monitors into quorum and open ports 3300 and 6789 to them.'
+  means: this NFS server cannot connect to the Ceph cluster (error {code}); with 13 its key is rejected, with 110 no monitor answers
+  cure: Restart the operator if the code is 13 or 2, which rewrites the server's key and configuration. With 110 bring the monitors into quorum and open ports 3300 and 6789 to them.
   look: ['Pods {ns} app=rook-ceph-mon']
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if the code is 13 or 2'}
@@ -86,7 +86,7 @@ messages:
   cure: Use an official image quay.io/ceph/ceph for the architecture of the node, or set spec.server.image of the CephNFS to an image with nfs-ganesha.
   look: ['CephCluster spec.cephVersion.image']
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v<release>"}}}''', if: 'if the image is not the official one, with the release that runs'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v<release>"}}}''', if: 'if the image is not the official one, with the running version'}
   seen: 'exec: "ganesha.nfsd": executable file not found in $PATH: unknown'
   source: https://github.com/rook/rook/issues/7671
 - id: ceph-manual-restart-nfs-pods-required
@@ -101,7 +101,7 @@ messages:
   says: 'NoOrchestrator: No orchestrator configured'
   in: [rook-ceph-mgr]
   lasts: true
-  means: 'a page of the dashboard (NFS, for example) asks the orchestrator module, and the module rook is not switched on'
+  means: a page of the dashboard (NFS, for example) calls the orchestrator module, and the module rook is not switched on
   cure: 'Switch the module rook on in the CephCluster (spec.mgr.modules: name rook, enabled true), and make it the orchestrator with "ceph orch set backend rook". Then archive the reports with "ceph crash archive-all"; the data is not touched by any of this.'
   look: ['CephCluster spec.mgr.modules']
   run:
@@ -115,7 +115,7 @@ messages:
   in: [rook-ceph-nfs]
   weak: true
   means: 'this NFS server waits until all others of its list are there, so clients cannot open files yet'
-  cure: 'Bring back the other pods of this CephNFS. If one was removed for good, take it out of the list with "ganesha-rados-grace --pool .nfs --ns NAME remove ID", run in the pod of an NFS server.'
+  cure: Bring back the other pods of this CephNFS. If one was removed for good, remove it from the list with "ganesha-rados-grace --pool .nfs --ns NAME remove ID", run in the pod of an NFS server.
   look: ['Pods {ns} app=rook-ceph-nfs']
   run:
   - {changes: 'kubectl -n {ns} exec <nfs-pod> -c nfs-ganesha -- ganesha-rados-grace --pool .nfs --ns <cephnfs> remove <id>', if: 'if a server was removed for good'}
@@ -125,20 +125,20 @@ messages:
   says: 'Unable to mount Ceph cluster for {path}'
   in: [rook-ceph-nfs]
   lasts: true
-  means: 'the folder {path} of an NFS export does not exist in the filesystem, or the user of the export may not mount it'
-  cure: 'Bring the CephFS to the state active. Then see whether the folder exists and whether the user of the export is still there ("ceph nfs export info", "ceph auth ls"). Delete the export and create it again if one of them is gone; the files stay.'
+  means: the directory {path} of an NFS export does not exist in the filesystem, or the user of the export may not mount it
+  cure: Bring the CephFS to the active state. Then see whether the directory exists and whether the user of the export is still there ("ceph nfs export info", "ceph auth ls"). Delete the export and create it again if one of them is gone; the files stay.
   look: ['Pods {ns} app=rook-ceph-mds']
   run:
-  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph nfs export info <cephnfs> <pseudo-path>', if: 'to see folder and user of the export'}
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph nfs export info <cephnfs> <pseudo-path>', if: 'to see the directory and user of the export'}
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph nfs export rm <cephnfs> <pseudo-path>', if: 'if one of them is gone (the files stay)'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph nfs export create cephfs --cluster-id <cephnfs> --pseudo-path <pseudo-path> --fsname {filesystem} --path {path}', if: 'then, when the folder exists'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph nfs export create cephfs --cluster-id <cephnfs> --pseudo-path <pseudo-path> --fsname {filesystem} --path {path}', if: 'then, when the directory exists'}
   seen: 'nfs-ganesha-1[main] create_export :FSAL :CRIT :Unable to mount Ceph cluster for /volumes/csi/x : Permission denied'
   source: https://github.com/nfs-ganesha/nfs-ganesha/blob/next/src/FSAL/FSAL_CEPH/main.c
 - id: ceph-unable-mount-rgw-cluster
   says: 'Unable to mount RGW cluster for'
   in: [rook-ceph-nfs]
   lasts: true
-  means: 'the NFS server cannot open the object store behind an export, mostly as its user or bucket was deleted'
+  means: the NFS server cannot open the object store behind an export, usually because its user or bucket was deleted
   cure: 'Delete the export ("ceph nfs export rm") and create it again with a user that exists. One such export keeps the whole NFS server from starting.'
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph nfs export rm <cephnfs> <pseudo-path>', if: 'for that export (the objects stay)'}

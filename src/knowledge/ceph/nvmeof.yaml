@@ -2,7 +2,7 @@ messages:
 - id: ceph-cannot-get-hugepage-information
   says: 'Cannot get hugepage information'
   means: the node has no free huge pages, which the NVMe-oF gateway needs
-  cure: Reserve huge pages of 2 MiB on the node (vm.nr_hugepages, 2048 for a start), restart the kubelet, and delete the gateway pod.
+  cure: Reserve huge pages of 2 MiB on the node (vm.nr_hugepages, 2048 to start with), restart the kubelet, and delete the gateway pod.
   look: ['Node status.allocatable.hugepages-2Mi']
   run:
   - {disrupts: 'echo ''vm.nr_hugepages = 2048'' > /etc/sysctl.d/90-hugepages.conf && sysctl -p /etc/sysctl.d/90-hugepages.conf && systemctl restart kubelet', on: '{node}', if: 'if the node can spare 4 GiB'}
@@ -12,7 +12,7 @@ messages:
 - id: ceph-no-free-kb-hugepages-reported-node
   says: 'No free {size} kB hugepages reported on node'
   means: the node has no free huge pages, which the NVMe-oF gateway needs
-  cure: Reserve huge pages on the node (vm.nr_hugepages, 2048 for a start), restart the kubelet, and delete the gateway pod.
+  cure: Reserve huge pages on the node (vm.nr_hugepages, 2048 to start with), restart the kubelet, and delete the gateway pod.
   look: ['Node status.allocatable.hugepages-2Mi']
   run:
   - {disrupts: 'echo ''vm.nr_hugepages = 2048'' > /etc/sysctl.d/90-hugepages.conf && sysctl -p /etc/sysctl.d/90-hugepages.conf && systemctl restart kubelet', on: '{node}', if: 'if the node can spare 4 GiB'}

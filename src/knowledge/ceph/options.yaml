@@ -10,7 +10,7 @@ options:
   while: [backfill, recover]
   releases: 'ceph >=17'
   default: balanced
-  means: the copying of data comes before the requests of clients
+  means: recovery takes priority over client requests
 - id: ceph-option-osd-max-backfills
   option: osd_max_backfills
   explains: [SLOW_OPS]
@@ -18,7 +18,7 @@ options:
   while: [backfill, recover]
   mclock: override
   default: '1'
-  means: each OSD copies so many PGs at once that its disk has little time for clients
+  means: each OSD backfills so many PGs at once that its disk has little time for clients
 - id: ceph-option-osd-recovery-max-active
   option: osd_recovery_max_active
   explains: [SLOW_OPS]
@@ -26,7 +26,7 @@ options:
   while: [backfill, recover]
   mclock: override
   default: 3 on hard disks, 10 on SSDs
-  means: each OSD copies so many objects at once that its disk has little time for clients
+  means: each OSD recovers so many objects at once that its disk has little time for clients
 - id: ceph-option-osd-recovery-max-active-hdd
   option: osd_recovery_max_active_hdd
   explains: [SLOW_OPS]
@@ -34,7 +34,7 @@ options:
   while: [backfill, recover]
   mclock: override
   default: '3'
-  means: each hard disk copies so many objects at once that it has little time for clients
+  means: each hard disk recovers so many objects at once that it has little time for clients
 - id: ceph-option-osd-recovery-max-active-ssd
   option: osd_recovery_max_active_ssd
   explains: [SLOW_OPS]
@@ -42,7 +42,7 @@ options:
   while: [backfill, recover]
   mclock: override
   default: '10'
-  means: each SSD copies so many objects at once that it has little time for clients
+  means: each SSD recovers so many objects at once that it has little time for clients
 - id: ceph-option-osd-recovery-op-priority
   option: osd_recovery_op_priority
   explains: [SLOW_OPS]
@@ -50,7 +50,7 @@ options:
   while: [backfill, recover]
   mclock: ignored
   default: '3'
-  means: the copying of data comes nearly level with the requests of clients
+  means: recovery has nearly the same priority as client requests
 - id: ceph-option-osd-recovery-sleep-hdd
   option: osd_recovery_sleep_hdd
   explains: [SLOW_OPS]
@@ -58,7 +58,7 @@ options:
   while: [backfill, recover]
   mclock: ignored
   default: '0.1'
-  means: the copying of data leaves hard disks no pause for clients
+  means: recovery leaves hard disks no pause for clients
 - id: ceph-option-osd-max-scrubs
   option: osd_max_scrubs
   explains: [SLOW_OPS]
@@ -93,26 +93,26 @@ options:
   explains: [SLOW_OPS, PG_SLOW_SNAP_TRIMMING]
   value: '= false'
   default: 'true'
-  means: OSDs read the same metadata from their disks again and again, most of all while they remove snapshots
+  means: OSDs keep rereading the same metadata from their disks, especially while they remove snapshots
 - id: ceph-option-bluestore-cache-autotune
   option: bluestore_cache_autotune
   explains: [SLOW_OPS]
   value: '= false'
   default: 'true'
-  means: the caches of the OSDs leave memory unused, and metadata is read from the disks again and again
+  means: the caches of the OSDs leave memory unused, and metadata is read from the disks repeatedly
 - id: ceph-option-osd-memory-target
   option: osd_memory_target
   explains: [SLOW_OPS]
   value: '< 1800000000'
   applies: without-request
   default: 4 GiB, or 80 % of the memory limit
-  means: the caches of the OSDs are tiny, and metadata is read from the disks again and again
+  means: the caches of the OSDs are tiny, and metadata is read from the disks repeatedly
 - id: ceph-option-osd-op-queue-cut-off
   option: osd_op_queue_cut_off
   explains: [SLOW_OPS]
   value: '= low'
   default: high
-  means: the copying of data passes the requests of clients
+  means: recovery overtakes client requests
 - id: ceph-option-debug-osd
   option: debug_osd
   explains: [SLOW_OPS]
@@ -136,21 +136,21 @@ options:
   explains: [SLOW_OPS]
   value: '< 10'
   default: '30'
-  means: Ceph calls a request slow after so few seconds
+  means: Ceph considers a request slow after only that many seconds
 - id: ceph-option-osd-mclock-max-capacity-iops-ssd
   option: osd_mclock_max_capacity_iops_ssd
   explains: [SLOW_OPS, PG_DEGRADED]
   value: '< 1000'
   releases: 'ceph >=17'
   default: '21500'
-  means: the OSD takes its SSD for that slow, as it measured when it first started, and lets no more requests pass each second
+  means: the OSD assumes its SSD is that slow, as it measured when it first started, and allows no more requests per second than that
 - id: ceph-option-osd-mclock-max-capacity-iops-hdd
   option: osd_mclock_max_capacity_iops_hdd
   explains: [SLOW_OPS, PG_DEGRADED]
   value: '< 50'
   releases: 'ceph >=17'
   default: '315'
-  means: the OSD takes its disk for that slow, as it measured when it first started, and lets no more requests pass each second
+  means: the OSD assumes its disk is that slow, as it measured when it first started, and allows no more requests per second than that
 
 # PG_DEGRADED: copies are missing, and making them takes more than half a day, or does not begin.
 - id: ceph-option-osd-mclock-profile-pg-degraded
@@ -160,14 +160,14 @@ options:
   while: [backfill, recover]
   releases: 'ceph >=17'
   default: balanced
-  means: the copying of data gets only what clients leave
+  means: recovery gets only what clients leave unused
 - id: ceph-option-osd-max-backfills-pg-degraded
   option: osd_max_backfills
   explains: [PG_DEGRADED]
   value: '< 1'
   while: [backfill, recover]
   default: '1'
-  means: no PG may be copied as a whole
+  means: no PG may be backfilled
 - id: ceph-option-osd-recovery-sleep
   option: osd_recovery_sleep
   explains: [PG_DEGRADED]
@@ -175,7 +175,7 @@ options:
   while: [backfill, recover]
   mclock: ignored
   default: '0'
-  means: OSDs pause so many seconds after each object that they copy
+  means: OSDs pause that many seconds after each object that they recover
 - id: ceph-option-osd-recovery-sleep-hdd-pg-degraded
   option: osd_recovery_sleep_hdd
   explains: [PG_DEGRADED]
@@ -183,7 +183,7 @@ options:
   while: [backfill, recover]
   mclock: ignored
   default: '0.1'
-  means: hard disks pause so many seconds after each object that they copy
+  means: hard disks pause that many seconds after each object that they recover
 - id: ceph-option-osd-recovery-sleep-ssd
   option: osd_recovery_sleep_ssd
   explains: [PG_DEGRADED]
@@ -191,28 +191,28 @@ options:
   while: [backfill, recover]
   mclock: ignored
   default: '0'
-  means: SSDs pause so many seconds after each object that they copy
+  means: SSDs pause that many seconds after each object that they recover
 - id: ceph-option-osd-recovery-delay-start
   option: osd_recovery_delay_start
   explains: [PG_DEGRADED]
   value: '> 60'
   while: [backfill, recover]
   default: '0'
-  means: OSDs wait so many seconds before they begin to copy
+  means: OSDs wait that many seconds before they begin recovery
 - id: ceph-option-osd-min-recovery-priority
   option: osd_min_recovery_priority
   explains: [PG_DEGRADED]
   value: '> 0'
   while: [backfill, recover]
   default: '0'
-  means: what has a lower priority than that is never copied
+  means: anything with a lower priority than that is never recovered
 - id: ceph-option-mon-osd-down-out-interval
   option: mon_osd_down_out_interval
   explains: [PG_DEGRADED]
   value: '> 3600'
   while: [undersized]
   default: '600'
-  means: Ceph waits so many seconds for an OSD that is down before it copies its data elsewhere
+  means: Ceph waits that many seconds for an OSD that is down before it copies its data elsewhere
 
 # Scrubs are late. The mgr gives these warnings, and reckons with the intervals that are set for the mgr.
 - id: ceph-option-osd-deep-scrub-interval
@@ -220,19 +220,19 @@ options:
   explains: [PG_NOT_DEEP_SCRUBBED]
   unlike: mgr
   default: '604800'
-  means: OSDs read a PG as a whole only after that many seconds, while the mgr, which gives the warning, expects it after {other}
+  means: OSDs deep-scrub a PG only after that many seconds, while the mgr, which raises the warning, expects it after {other}
 - id: ceph-option-osd-scrub-max-interval
   option: osd_scrub_max_interval
   explains: [PG_NOT_SCRUBBED]
   unlike: mgr
   default: '604800'
-  means: OSDs may scrub a PG only after that many seconds, while the mgr, which gives the warning, expects it after {other}
+  means: OSDs may scrub a PG only after that many seconds, while the mgr, which raises the warning, expects it after {other}
 - id: ceph-option-osd-deep-scrub-interval-pg-not-deep-scrubbed
   option: osd_deep_scrub_interval
   explains: [PG_NOT_DEEP_SCRUBBED]
   value: '< 300000'
   default: '604800'
-  means: every PG is to be read as a whole so often that the disks do not keep up
+  means: every PG is to be deep-scrubbed so often that the disks do not keep up
 - id: ceph-option-osd-scrub-begin-hour
   option: osd_scrub_begin_hour
   explains: [PG_NOT_SCRUBBED, PG_NOT_DEEP_SCRUBBED]
@@ -262,7 +262,7 @@ options:
   explains: [PG_NOT_SCRUBBED, PG_NOT_DEEP_SCRUBBED]
   value: '< 0.5'
   default: 10, or 0.5 before Ceph 20
-  means: no scrub begins while the node has more load than that for each CPU
+  means: no scrub begins while the node has a higher load per CPU than that
 - id: ceph-option-osd-max-scrubs-pg-not-scrubbed
   option: osd_max_scrubs
   explains: [PG_NOT_SCRUBBED, PG_NOT_DEEP_SCRUBBED]
@@ -275,13 +275,13 @@ options:
   value: '> 0.3'
   mclock: ignored
   default: '0'
-  means: each scrub pauses so many seconds after every few objects
+  means: each scrub pauses that many seconds after every few objects
 - id: ceph-option-mon-warn-pg-not-deep-scrubbed-ratio
   option: mon_warn_pg_not_deep_scrubbed_ratio
   explains: [PG_NOT_DEEP_SCRUBBED]
   value: '> 0, < 0.5'
   default: '0.75'
-  means: the warning comes after a small part of the interval more
+  means: the warning comes only a small fraction past the interval
 
 # PG_SLOW_SNAP_TRIMMING: the space of old snapshots is not freed as fast as they are deleted.
 - id: ceph-option-osd-snap-trim-sleep
@@ -290,21 +290,21 @@ options:
   value: '> 0.5'
   mclock: ignored
   default: '0'
-  means: OSDs pause so many seconds after every few objects that they remove
+  means: OSDs pause that many seconds after every few objects that they remove
 - id: ceph-option-osd-snap-trim-sleep-hdd-pg-slow-snap-trimming
   option: osd_snap_trim_sleep_hdd
   explains: [PG_SLOW_SNAP_TRIMMING]
   value: '> 5'
   mclock: ignored
   default: '5'
-  means: hard disks pause so many seconds after every few objects that they remove
+  means: hard disks pause that many seconds after every few objects that they remove
 - id: ceph-option-osd-snap-trim-sleep-ssd
   option: osd_snap_trim_sleep_ssd
   explains: [PG_SLOW_SNAP_TRIMMING]
   value: '> 0.5'
   mclock: ignored
   default: '0'
-  means: SSDs pause so many seconds after every few objects that they remove
+  means: SSDs pause that many seconds after every few objects that they remove
 - id: ceph-option-osd-max-trimming-pgs-pg-slow-snap-trimming
   option: osd_max_trimming_pgs
   explains: [PG_SLOW_SNAP_TRIMMING]
@@ -316,7 +316,7 @@ options:
   explains: [PG_SLOW_SNAP_TRIMMING]
   value: '< 10000'
   default: '32768'
-  means: the warning comes when so few snapshots wait
+  means: the warning comes when only that many snapshots are queued
 
 # OSD_NEARFULL: some OSDs are full, and others are not.
 - id: ceph-option-mgr-balancer-active
@@ -342,7 +342,7 @@ options:
   explains: [OSD_NEARFULL]
   value: '> -0.5, < 0.01'
   default: the size of the disk
-  means: new OSDs get no data until somebody gives them a weight
+  means: new OSDs get no data until someone gives them a weight
 
 # OOMKilled: an OSD takes more memory than its container may have. osd_memory_target is no cause: with a limit the pod
 # has a request, and the OSD takes its target from that.
@@ -352,7 +352,7 @@ options:
   value: '> 0.9'
   applies: in-file
   default: '0.8'
-  means: the caches of each OSD leave nothing of the memory limit for all else that it does
+  means: the caches of each OSD leave nothing of the memory limit for everything else it does
 - id: ceph-option-osd-max-pg-log-entries
   option: osd_max_pg_log_entries
   explains: [OOMKilled]
@@ -370,4 +370,4 @@ options:
   explains: [MON_DISK_LOW]
   value: '!= 30'
   default: '30'
-  means: Ceph warns as soon as less than so many percent are free; the value is no size
+  means: Ceph warns as soon as less than that percentage is free; the value is not a size

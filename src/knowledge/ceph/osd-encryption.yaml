@@ -4,18 +4,18 @@ messages:
   in: [rook-ceph-osd]
   lasts: true
   means: 'the program cryptsetup is missing or does not run, and encrypted OSDs need it'
-  cure: 'Use the official image quay.io/ceph/ceph in spec.cephVersion.image of the CephCluster; it brings cryptsetup along. If this is the official image, read the error behind the message.'
+  cure: Use the official image quay.io/ceph/ceph in spec.cephVersion.image of the CephCluster; it includes cryptsetup. If this is the official image, read the error after the message.
   look: ['CephCluster spec.cephVersion.image']
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v<release>"}}}''', if: 'if the image is not the official one, with the wanted release'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v<release>"}}}''', if: 'if the image is not the official one, with the desired version'}
   seen: 'RuntimeError: Can''t retrieve cryptsetup version: [''cryptsetup: not found'']'
   source: https://github.com/ceph/ceph/blob/v20.2.0/src/ceph-volume/ceph_volume/util/encryption.py
 - id: ceph-ca-not-set-luks2-config
   says: 'Can''t set luks2 config to {device}'
   in: [rook-ceph-osd]
   lasts: true
-  means: 'the disk {device} was encrypted in the old form LUKS1, and this release of Ceph needs LUKS2'
-  cure: 'Use the official image quay.io/ceph/ceph, whose cryptsetup makes LUKS2, and look with "cryptsetup luksDump" on the node which version the disk has. Without encryptedDevice the OSD can be made at once, but not encrypted.'
+  means: the disk {device} was encrypted in the old LUKS1 format, and this Ceph version needs LUKS2
+  cure: Use the official image quay.io/ceph/ceph, whose cryptsetup creates LUKS2, and check with "cryptsetup luksDump" on the node which version the disk has. Without encryptedDevice the OSD can be created at once, but not encrypted.
   run:
   - {reads: 'cryptsetup luksDump {device}', on: '{node}'}
   seen: 'RuntimeError: Can''t set luks2 config to /dev/ceph-5f1c/osd-block-27a1:'
@@ -24,7 +24,7 @@ messages:
   says: 'Cannot format device {device} in use'
   lasts: true
   means: 'the disk {device} is mounted or held open by another program, so it cannot be encrypted for an OSD'
-  cure: 'Look with "lsblk" and "fuser" what uses it: a mount, LVM, a RAID or an earlier OSD. Free the disk if that is not needed any more, or name another one.'
+  cure: 'Check with "lsblk" and "fuser" what uses it: a mount, LVM, a RAID or an earlier OSD. Free the disk if that is not needed any more, or name another one.'
   run:
   - {reads: 'lsblk {device}; fuser -v {device}', on: '{node}'}
   seen: ' stderr: Cannot format device /dev/sdb in use.'
@@ -33,7 +33,7 @@ messages:
   says: 'Check that kernel supports {cipher} cipher'
   lasts: true
   means: 'the kernel of the node lacks a module that encrypted disks need (dm_crypt or {cipher})'
-  cure: 'Load it on the node (modprobe dm_crypt aes xts) and let it load at each start. On a small cloud or container kernel install the package with the extra modules of that kernel. The data on the disk is whole.'
+  cure: Load it on the node (modprobe dm_crypt aes xts) and have it load at every boot. On a small cloud or container kernel install the package with the extra modules of that kernel. The data on the disk is intact.
   run:
   - {changes: 'modprobe -a dm_crypt aes xts', on: '{node}'}
   - {changes: 'printf ''%s\n'' dm_crypt xts > /etc/modules-load.d/ceph-crypt.conf', on: '{node}'}
@@ -43,8 +43,8 @@ messages:
   says: 'did not find any matching OSD to activate'
   in: [rook-ceph-osd]
   lasts: true
-  means: 'no disk of this node carries the OSD that shall start here: it is gone, has moved, or is encrypted and still closed'
-  cure: 'See with lsblk whether the disk is there. If it is, restart the operator, which writes its present path into the Deployment. If it is gone, repair or replace it; purge the OSD only when all PGs are active+clean without it.'
+  means: 'no disk of this node carries the OSD that should start here: it is gone, has moved, or is encrypted and still locked'
+  cure: Check with lsblk whether the disk is there. If it is, restart the operator, which writes its current path into the Deployment. If it is gone, repair or replace it; purge the OSD only when all PGs are active+clean without it.
   run:
   - {reads: 'lsblk -o NAME,SIZE,SERIAL,FSTYPE', on: '{node}'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if the disk is there'}
@@ -53,8 +53,8 @@ messages:
 - id: ceph-dm-crypt-key-already-exists-does-not-match
   says: 'dm-crypt key already exists and does not match'
   lasts: true
-  means: 'the mons still keep the key for encryption of an earlier OSD with the same identity'
-  cure: 'Do not delete the key while a disk is encrypted with it. If the old OSD is gone for good, purge it with "ceph osd purge"; its key goes as well. Then let the operator create the new one.'
+  means: the mons still keep the encryption key of an earlier OSD with the same identity
+  cure: Do not delete the key while a disk is encrypted with it. If the old OSD is gone for good, purge it with "ceph osd purge"; its key is removed as well. Then let the operator create the new one.
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the old OSD is removed'}
   seen: 'Error EEXIST: dm-crypt key already exists and does not match'
@@ -65,7 +65,7 @@ messages:
   - 'Failure to communicate with kernel device-mapper driver'
   lasts: true
   means: 'the kernel of the node does not give access to its device mapper, which encrypted and LVM disks need'
-  cure: 'Load the module on the node (modprobe dm_mod dm_crypt) and let it load at each start (/etc/modules-load.d). If it is loaded, the pod lacks the right to use it: see that nothing takes privileged away from the OSD pods.'
+  cure: 'Load the module on the node (modprobe dm_mod dm_crypt) and have it load at every boot (/etc/modules-load.d). If it is loaded, the pod lacks permission to use it: make sure that nothing removes privileged from the OSD pods.'
   run:
   - {changes: 'modprobe -a dm_mod dm_crypt', on: '{node}'}
   - {changes: 'printf ''%s\n'' dm_mod dm_crypt > /etc/modules-load.d/ceph-dm.conf', on: '{node}'}
@@ -89,17 +89,17 @@ messages:
   says: 'Error while checking cryptsetup version'
   releases: 'ceph =18.2.5'
   lasts: true
-  means: 'ceph-volume of Ceph 18.2.5 misreads the version of cryptsetup, so it stops at every encrypted OSD; the disks are well'
+  means: ceph-volume of Ceph 18.2.5 misreads the version of cryptsetup, so it fails on every encrypted OSD; the disks are healthy
   cure: 'Set spec.cephVersion.image of the CephCluster to v18.2.6 or newer, or back to v18.2.4. Do not wipe or recreate the OSDs.'
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v18.2.8"}}}''', if: 'to a release with the fix'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v18.2.8"}}}''', if: 'to a version with the fix'}
   seen: 'RuntimeError: (''Error while checking cryptsetup version.\n'', ''`cryptsetup --version` output:\n'', ''cryptsetup 2.7.2'')'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/releases/reef.rst
 - id: ceph-key-error-kname
   says: 'KeyError: ''KNAME'''
   releases: 'ceph >=16.2.11, ceph <17.2.6'
   lasts: true
-  means: 'ceph-volume of Ceph 16.2.11 and 17.2.0 to 17.2.5 does not find the name of a disk behind a PVC, so no encrypted OSD can be made on it'
+  means: ceph-volume of Ceph 16.2.11 and 17.2.0 to 17.2.5 does not find the name of a disk behind a PVC, so no encrypted OSD can be created on it
   cure: 'Set spec.cephVersion.image of the CephCluster to v17.2.6 or newer (v16.2.12 for Pacific), then restart the operator. The disk needs no cleaning for that.'
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v17.2.6"}}}''', if: 'on Ceph 17'}
@@ -111,8 +111,8 @@ messages:
   says: 'No key available with this passphrase.'
   in: [rook-ceph-osd]
   lasts: true
-  means: 'the disk of this OSD is encrypted with another passphrase than the one that its Secret or the key store holds now'
-  cure: 'Bring the old passphrase back from a backup: the Secret rook-ceph-osd-encryption-key of the PVC, the entry in the key store, or "ceph config-key get dm-crypt/osd/UUID/luks". Never delete or renew it. If it is lost, replace the OSD once all PGs are active+clean without it.'
+  means: the disk of this OSD is encrypted with a different passphrase than the one that its Secret or the key store holds now
+  cure: 'Restore the old passphrase from a backup: the Secret rook-ceph-osd-encryption-key of the PVC, the entry in the key store, or "ceph config-key get dm-crypt/osd/UUID/luks". Never delete or renew it. If it is lost, replace the OSD once all PGs are active+clean without it.'
   seen: 'No key available with this passphrase.'
   source: https://github.com/rook/rook/pull/11338
 - id: ceph-not-enough-available-memory-open-keyslot
@@ -130,7 +130,7 @@ messages:
   says: 'failed to pick con mode from client''s [1] and our [2]'
   lasts: true
   means: 'this daemon accepts encrypted connections only, and a client came without encryption'
-  cure: 'Mount with the option ms_mode=secure (kernel 5.11 or later) where Rook does not mount itself, and give clients outside Rook ms_client_mode = secure. Or turn off spec.network.connections.encryption of the CephCluster.'
+  cure: Mount with the option ms_mode=secure (kernel 5.11 or later) where Rook does not do the mounting, and give clients outside Rook ms_client_mode = secure. Or turn off spec.network.connections.encryption of the CephCluster.
   look: ['CephCluster spec.network.connections']
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"network":{"connections":{"encryption":{"enabled":false}}}}}''', if: 'only if the client cannot encrypt, and all traffic may go unencrypted'}
@@ -140,7 +140,7 @@ messages:
   says: 'failed to pick con mode from client''s [2] and our [1]'
   lasts: true
   means: 'a client insists on encryption, but this daemon offers none'
-  cure: 'Set spec.network.connections.encryption.enabled of the CephCluster to true, or take ms_mode=secure out of the mount options of the client or StorageClass.'
+  cure: Set spec.network.connections.encryption.enabled of the CephCluster to true, or remove ms_mode=secure from the mount options of the client or StorageClass.
   look: ['CephCluster spec.network.connections', 'StorageClass/{storageclass} mountOptions']
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"network":{"connections":{"encryption":{"enabled":true}}}}}''', if: 'if all nodes have Linux 5.11 or newer (all daemons restart)'}
@@ -150,18 +150,18 @@ messages:
   says: 'Raw device {device} might already be in use for a dmcrypt OSD, skipping'
   in: [rook-ceph-osd-prepare]
   lasts: true
-  means: 'the volume {device} still carries the encryption header of an earlier OSD, so no new one is made on it'
-  cure: 'If an OSD of this cluster used this volume, its data may be whole: bring back that OSD and its key instead. If the volume comes from a cluster that is gone, delete its PersistentVolumeClaim, or wipe it, and restart the operator.'
+  means: the volume {device} still carries the encryption header of an earlier OSD, so no new one is created on it
+  cure: 'If an OSD of this cluster used this volume, its data may be intact: bring back that OSD and its key instead. If the volume comes from a cluster that is gone, delete its PVC, or wipe it, and restart the operator.'
   seen: '--> Raw device /mnt/set1-data-0abcde might already be in use for a dmcrypt OSD, skipping.'
   source: https://github.com/ceph/ceph/blob/v20.2.0/src/ceph-volume/ceph_volume/util/arg_validators.py
 - id: ceph-use-already-mapped-mounted
   says: 'which is in use (already mapped or mounted)'
   in: [rook-ceph-osd]
   means: 'the encrypted disk of this OSD is still open on the node, held by its former pod'
-  cure: 'Wait until the former pod has ended, then delete the new one. If it stays, close the mapping that lsblk shows below the disk with "cryptsetup close NAME", but only if no OSD process runs there; a reboot of the drained node does the same.'
+  cure: Wait until the former pod has terminated, then delete the new one. If it persists, close the mapping that lsblk shows below the disk with "cryptsetup close NAME", but only if no OSD process runs there; a reboot of the drained node does the same.
   run:
   - {reads: 'lsblk', on: '{node}'}
-  - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'when the former pod has ended'}
+  - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'when the former pod has terminated'}
   - {disrupts: 'cryptsetup close <mapping>', on: '{node}', if: 'if it stays, and no OSD process uses the mapping'}
   seen: 'Cannot use device /dev/sdb which is in use (already mapped or mounted).'
   source: https://github.com/mbroz/cryptsetup/blob/main/lib/utils_device.c

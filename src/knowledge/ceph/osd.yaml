@@ -2,8 +2,8 @@ messages:
 - id: ceph-already-bound-class
   says: 'has already bound to class'
   weak: true
-  means: the OSD keeps its old device class although another one was found or asked for; it starts all the same
-  cure: Leave it, if the class is right. To change it, set spec.storage.allowDeviceClassUpdate of the CephCluster to true and name the deviceClass there. Data moves then.
+  means: the OSD keeps its old device class although another one was found or requested; it starts anyway
+  cure: Leave it, if the class is right. To change it, set spec.storage.allowDeviceClassUpdate of the CephCluster to true and name the deviceClass there. Data then moves.
   look: ['CephCluster spec.storage.allowDeviceClassUpdate']
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"storage":{"allowDeviceClassUpdate":true}}}''', if: 'to change the class, when spec.storage names the wanted deviceClass (data moves)'}
@@ -12,8 +12,8 @@ messages:
 - id: ceph-another-ceph-osd-still-running
   says: 'is another ceph-osd still running?'
   in: [rook-ceph-osd]
-  means: another pod on this node still works with the disk of this OSD, so the new one must not touch it
-  cure: 'Delete the second pod of the same OSD number: an old one that hangs in Terminating, or one of another Rook cluster. If its node is gone, delete it by force only after the node is off. The OSD then starts by itself.'
+  means: another pod on this node is still using the disk of this OSD, so the new one must not touch it
+  cure: 'Delete the second pod with the same OSD ID: an old one that is stuck in Terminating, or one of another Rook cluster. If its node is gone, force-delete it only after the node is off. The OSD then starts automatically.'
   look: ['Pods {ns} app=rook-ceph-osd']
   run:
   - {disrupts: 'kubectl -n {ns} delete pod <old-pod>', if: 'for the old pod of this OSD'}
@@ -23,8 +23,8 @@ messages:
 - id: ceph-bad-crc32c-osd-superblock
   says: 'bad crc32c{...}osd_superblock'
   in: [rook-ceph-osd]
-  means: 'the first record of this OSD is damaged on its disk, mostly by a power cut or a failing disk, so it can never start'
-  cure: 'Rebuild this OSD: when all PGs are active+clean without it, purge it by Rook''s procedure, wipe the disk, and restart the operator. Replace the disk if SMART or the kernel log show errors. While PGs are down, keep it untouched.'
+  means: the superblock of this OSD is damaged on its disk, usually due to a power cut or a failing disk, so it can never start
+  cure: 'Rebuild this OSD: when all PGs are active+clean without it, purge it following Rook''s procedure, wipe the disk, and restart the operator. Replace the disk if SMART or the kernel log show errors. While PGs are down, keep it untouched.'
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy osd.{osd}'}
   - {reads: 'dmesg -T | grep -iE "i/o error|medium error|nvme|ata[0-9]|blocked for"', on: '{node}'}
@@ -32,8 +32,8 @@ messages:
   source: https://github.com/rook/rook/issues/15085
 - id: ceph-below-minimum-939524096
   says: 'is below minimum 939524096'
-  means: the memory limit of the OSD is so small that its osd_memory_target falls below the least value of 896 MiB
-  cure: Set spec.resources.osd.limits.memory of the CephCluster to 4Gi (2Gi at least), or remove the limit.
+  means: the memory limit of the OSD is so small that its osd_memory_target falls below the minimum of 896 MiB
+  cure: Set spec.resources.osd.limits.memory of the CephCluster to 4Gi (at least 2Gi), or remove the limit.
   look: ['CephCluster spec.resources.osd']
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"resources":{"osd":{"limits":{"memory":"4Gi"}}}}}''', if: 'unless a device set has resources of its own'}
@@ -54,7 +54,7 @@ messages:
   says: '/block.db symlink exists but target unusable'
   lasts: true
   means: 'this OSD keeps its database on a second disk, and that disk is missing on the node or cannot be opened'
-  cure: 'Look with "lsblk" and "lvs" on {node} for the metadata disk, bring it back and delete the pod. Never remove the link block.db: the OSD would then work with half of its data. If the metadata disk is dead, all OSDs that had their database there are lost; replace them once all PGs are active+clean without them.'
+  cure: 'Look for the metadata disk with "lsblk" and "lvs" on {node}, bring it back and delete the pod. Never remove the link block.db: the OSD would then work with half of its data. If the metadata disk is dead, all OSDs that had their database there are lost; replace them once all PGs are active+clean without them.'
   run:
   - {reads: 'lsblk -o NAME,SIZE,SERIAL,FSTYPE; lvs', on: '{node}'}
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'when that disk is back'}
@@ -64,7 +64,7 @@ messages:
   says: 'but missing map.  Crashing'
   in: ['rook-ceph-osd']
   lasts: true
-  means: 'this OSD has lost one of the cluster maps that it had stored, mostly by a power loss or a disk without a safe cache'
+  means: this OSD has lost one of the cluster maps that it had stored, usually due to a power loss or a disk without a safe cache
   cure: 'Let the PGs recover from the other OSDs first, if they can. If this OSD is needed, stop it with `kubectl rook-ceph maintenance start`, fetch the missing map with `ceph osd getmap` and write it with ceph-objectstore-tool, --op set-osdmap. Otherwise replace the OSD when `ceph osd safe-to-destroy` agrees.'
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy osd.{osd}'}
@@ -74,8 +74,8 @@ messages:
 - id: ceph-change-did-not-take-effect-enable-osd
   says: 'Change to {option} on {osd} did not take effect. Enable osd_mclock_override_recovery_settings'
   lasts: true
-  means: 'the mClock scheduler of the OSDs keeps its own values for recovery, and takes {option} out of the settings again'
-  cure: 'To speed recovery up, set osd_mclock_profile to high_recovery_ops, and take it out when it is done. Only if that is not enough, set osd_mclock_override_recovery_settings to true for the OSDs first, and the option after it. Take the option out of spec.cephConfig of the CephCluster otherwise, or Rook sets it again and again.'
+  means: the mClock scheduler of the OSDs keeps its own values for recovery, and removes {option} from the settings again
+  cure: To speed recovery up, set osd_mclock_profile to high_recovery_ops, and remove it when it is done. Only if that is not enough, set osd_mclock_override_recovery_settings to true for the OSDs first, and the option after it. Remove the option from spec.cephConfig of the CephCluster otherwise, or Rook keeps setting it.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set osd osd_mclock_profile high_recovery_ops', if: 'to speed recovery up'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config rm osd osd_mclock_profile', if: 'when it is done'}
@@ -86,8 +86,8 @@ messages:
   source: https://docs.ceph.com/en/latest/rados/configuration/mclock-config-ref/
 - id: ceph-currently-use-ceph-osd-already-running
   says: 'is currently in use. (Is ceph-osd already running?)'
-  means: 'another pod on this node still works with the disk of this OSD, so the new one must not touch it'
-  cure: 'Delete the second pod of the same OSD number: an old one that hangs in Terminating, or one of another Rook cluster. If its node is gone, delete it by force only after the node is off. The OSD then starts by itself.'
+  means: another pod on this node is still using the disk of this OSD, so the new one must not touch it
+  cure: 'Delete the second pod with the same OSD ID: an old one that is stuck in Terminating, or one of another Rook cluster. If its node is gone, force-delete it only after the node is off. The OSD then starts automatically.'
   look: ['Pods {ns} app=rook-ceph-osd']
   run:
   - {disrupts: 'kubectl -n {ns} delete pod <old-pod>', if: 'for the old pod of this OSD'}
@@ -98,7 +98,7 @@ messages:
   says: 'currently waiting for blocked object'
   weak: true
   means: 'a request waits for an object that another request is still copying or flushing'
-  cure: 'Wait while the cluster recovers. If it stays when all PGs are clean, restart the OSD that reports it.'
+  cure: Wait while the cluster recovers. If it persists when all PGs are clean, restart the OSD that reports it.
   run:
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'if it stays when all PGs are clean'}
   seen: 'log_channel(cluster) log [WRN] : slow request osd_op(client.4152.0:77 2.1a) initiated 2025-03-01T08:00:00.000000+0000 currently waiting for blocked object'
@@ -106,8 +106,8 @@ messages:
 - id: ceph-currently-waiting-degraded-object
   says: 'currently waiting for degraded object'
   weak: true
-  means: 'a write waits until the object has enough copies again, as it is just being recovered'
-  cure: 'Bring back the OSDs that are down, and let the recovery go on. If clients suffer from it for long, let it yield to them: set osd_mclock_profile to high_client_ops.'
+  means: a write waits until the object has enough replicas again, as it is currently being recovered
+  cure: 'Bring back the OSDs that are down, and let the recovery continue. If clients suffer from it for long, let it yield to them: set osd_mclock_profile to high_client_ops.'
   look: ['Pods {ns} app=rook-ceph-osd']
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set osd osd_mclock_profile high_client_ops', if: 'if clients suffer for long'}
@@ -116,7 +116,7 @@ messages:
 - id: ceph-currently-waiting-missing-object
   says: 'currently waiting for missing object'
   weak: true
-  means: 'a request needs an object that is just being recovered, or that no running OSD has'
+  means: a request needs an object that is currently being recovered, or that no running OSD has
   cure: 'See whether the health detail names unfound objects; if it does, start the OSDs that are down. Otherwise wait: the object is recovered first.'
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: 'log_channel(cluster) log [WRN] : slow request osd_op(client.4152.0:77 2.1a) initiated 2025-03-01T08:00:00.000000+0000 currently waiting for missing object'
@@ -124,8 +124,8 @@ messages:
 - id: ceph-currently-waiting-readable
   says: 'currently waiting for readable'
   weak: true
-  means: 'a read waits, as the OSD has not heard of the other copies for some seconds and may not answer from its own'
-  cure: 'Repair the network between the OSDs of this PG, or restart the one that hangs. Also compare the clocks of their nodes.'
+  means: a read waits, as the OSD has not heard from the other replicas for some seconds and may not answer from its own
+  cure: Fix the network between the OSDs of this PG, or restart the one that hangs. Also compare the clocks of their nodes.
   run:
   - {disrupts: 'kubectl -n {ns} delete pod -l ''app=rook-ceph-osd,ceph-osd-id=<id>''', if: 'if one OSD of the PG hangs'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd perf'}
@@ -135,7 +135,7 @@ messages:
   says: 'currently waiting for rw locks'
   weak: true
   means: 'many clients write to the same object, and each has to wait for the one before'
-  cure: 'See in the line which object it is, and whose. Bucket indexes need more shards ("radosgw-admin bucket reshard"); a database on one volume needs faster disks. If a single slow OSD holds it up, look at that one.'
+  cure: The line shows which object it is, and whose. Bucket indexes need more shards ("radosgw-admin bucket reshard"); a database on one volume needs faster disks. If a single slow OSD holds it up, look at that one.
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin bucket reshard --bucket=<bucket> --num-shards=<count> --rgw-realm={store} --rgw-zonegroup={store} --rgw-zone={store}', if: 'if the object is the index of a bucket'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd perf'}
@@ -144,8 +144,8 @@ messages:
 - id: ceph-different-then-re-read
   says: 'different then re-read'
   in: [rook-ceph-osd]
-  means: 'the disk gave two different answers for the same place, one after the other, as faulty disks, controllers, memory or swapping nodes do'
-  cure: 'The OSD goes on with the second answer. Read the kernel log and the SMART data of {node}, switch off swap there, and test its memory. Replace the part that is faulty before it writes wrong data.'
+  means: the disk gave two different results for consecutive reads of the same location, as faulty disks, controllers, memory or swapping nodes do
+  cure: The OSD continues with the second result. Read the kernel log and the SMART data of {node}, switch off swap there, and test its memory. Replace the part that is faulty before it writes wrong data.
   run:
   - {reads: 'dmesg -T | grep -iE "i/o error|medium error|nvme|ata[0-9]|blocked for"', on: '{node}'}
   - {reads: 'smartctl -a /dev/<disk>', on: '{node}', if: 'for the SMART values of the disk'}
@@ -157,11 +157,11 @@ messages:
   - The disk uses features unsupported by the executable
   - 'compat_ondisk_format is {disk} but we only understand version'
   lasts: true
-  means: a newer Ceph release has written to this OSD's disk, and the image that now runs is older
-  cure: 'Set spec.cephVersion.image of the CephCluster back to the newer release; Ceph cannot go back to an older major release. The data is whole: do not wipe the disk.'
+  means: a newer Ceph version has written to this OSD's disk, and the image that now runs is older
+  cure: 'Set spec.cephVersion.image of the CephCluster back to the newer version; Ceph cannot go back to an older major version. The data is intact: do not wipe the disk.'
   look: ['CephCluster spec.cephVersion.image']
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v<release>"}}}''', if: 'with the newest release that ran here'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v<release>"}}}''', if: 'with the newest version that ran here'}
   seen:
   - osd.2 0 The disk uses features unsupported by the executable.
   - 'bluestore(/var/lib/ceph/osd/ceph-1) _open_super_meta compat_ondisk_format is 4 but we only understand version 3'
@@ -171,16 +171,16 @@ messages:
 - id: ceph-encountered-watch-error-107
   says: 'encountered watch error: -107'
   weak: true
-  means: 'this node lost its connection to an OSD for a while; it was made again by itself'
-  cure: 'Ignore it if it comes rarely or when an OSD restarts. If it comes often, check this node and its network to the OSDs, since the volume is cut off meanwhile.'
+  means: this node lost its connection to an OSD for a while; it reconnected automatically
+  cure: Ignore it if it happens rarely or when an OSD restarts. If it happens often, check this node and its network to the OSDs, since the volume is cut off meanwhile.
   seen: 'rbd: rbd1: encountered watch error: -107'
   source: https://github.com/ceph/ceph-csi/issues/4050
 - id: ceph-error-exit-code-139
   says: Error exit code 139
   in: [rook-ceph-osd]
   weak: true
-  means: the program of the OSD crashed by a segmentation fault; the Ceph image v18.2.4 does so on arm64 nodes
-  cure: 'If it began with an upgrade, set spec.cephVersion.image of the CephCluster back to the previous release, or to one that fixes it: on arm64 nodes v18.2.2 or v18.2.7. If a single OSD crashes so, check the memory of its node. The disk is well.'
+  means: the OSD process crashed with a segmentation fault; the Ceph image v18.2.4 does so on arm64 nodes
+  cure: 'If it began with an upgrade, set spec.cephVersion.image of the CephCluster back to the previous version, or to one that fixes it: on arm64 nodes v18.2.2 or v18.2.7. If a single OSD crashes this way, check the memory of its node. The disk is healthy.'
   look: ['CephCluster spec.cephVersion.image', 'Node status.nodeInfo.architecture']
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v18.2.7"}}}''', if: 'if it began with v18.2.4 on arm64'}
@@ -193,32 +193,32 @@ messages:
   releases: 'ceph =18.2.4'
   lasts: true
   means: 'ceph-osd of Ceph 18.2.4 crashes on ARM processors'
-  cure: 'Set spec.cephVersion.image of the CephCluster to v18.2.7 or newer. The disk is well: purge and wipe nothing.'
+  cure: 'Set spec.cephVersion.image of the CephCluster to v18.2.7 or newer. The disk is healthy: do not purge or wipe anything.'
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v18.2.7"}}}''', if: 'to this release or a newer one'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v18.2.7"}}}''', if: 'to this version or a newer one'}
   seen: 'Error exit code 139'
   source: 'https://github.com/rook/rook/issues/14502'
 - id: ceph-failed-ceph-assert-cut-off-p-length
   says: 'FAILED ceph_assert(cut_off == p->length)'
   in: [rook-ceph-osd]
   releases: 'ceph >=19.2.0, ceph <19.2.4'
-  means: a bug of Ceph 19.2.0 to 19.2.3 stops the OSD while it replays its database log; the disk is well
+  means: a bug in Ceph 19.2.0 to 19.2.3 stops the OSD while it replays its database log; the disk is healthy
   cure: Set spec.cephVersion.image of the CephCluster to v19.2.4 or newer, and let the OSD start with it. Do not run a repair or remove the OSD first.
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v19.2.4"}}}''', if: 'to this release or a newer one'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v19.2.4"}}}''', if: 'to this version or a newer one'}
   seen: './src/os/bluestore/BlueFS.cc: 3871: FAILED ceph_assert(cut_off == p->length)'
   source: https://github.com/canonical/microceph/issues/795
 - id: ceph-failed-encode-map-expected-crc
   says: 'failed to encode map {epoch} with expected crc'
   weak: true
-  means: 'daemons of different Ceph releases run side by side and write the cluster map in different ways; nothing is broken, but it costs time'
-  cure: 'Finish the upgrade of all mons and OSDs; the lines then stop. Look for a Deployment that the operator left at the old release.'
+  means: daemons of different Ceph versions run side by side and encode the cluster map in different ways; nothing is broken, but it costs time
+  cure: Finish the upgrade of all mons and OSDs; the lines then stop. Look for a Deployment that the operator left at the old version.
   seen: 'log_channel(cluster) log [WRN] : failed to encode map e124 with expected crc'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/osd/OSD.cc
 - id: ceph-failed-load-osd-map-epoch
   says: failed to load OSD map for epoch
   lasts: true
-  means: this OSD has lost one of the cluster maps that it had stored, mostly by a power loss or a disk without a safe cache
+  means: this OSD has lost one of the cluster maps that it had stored, usually due to a power loss or a disk without a safe cache
   cure: Let the PGs recover from the other OSDs first, if they can. If this OSD is needed, stop it with `kubectl rook-ceph maintenance start`, fetch the missing map with `ceph osd getmap` and write it with ceph-objectstore-tool, --op set-osdmap. Otherwise replace the OSD when `ceph osd safe-to-destroy` agrees.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy osd.{osd}'}
@@ -228,8 +228,8 @@ messages:
 - id: ceph-failed-lock-11
   says: 'failed to lock {path}: (11)'
   in: [rook-ceph-osd]
-  means: 'another process holds the disk {path} of this OSD: its former pod has not ended yet, or a second OSD was set up on the same disk'
-  cure: 'Wait a minute, since udev and an ending pod let go of the disk by themselves. If it stays, look for a second pod of an OSD on {node}, and let only the one run that "ceph osd tree" shows. Never let two OSDs write to one disk.'
+  means: 'another process holds the disk {path} of this OSD: its former pod has not terminated yet, or a second OSD was set up on the same disk'
+  cure: Wait a minute, since udev and a terminating pod release the disk on their own. If it persists, look for a second pod of an OSD on {node}, and leave running only the one that "ceph osd tree" shows. Never let two OSDs write to one disk.
   run:
   - {reads: 'pgrep -af ceph-osd', on: '{node}'}
   - {disrupts: 'kubectl -n {ns} scale deployment <other> --replicas=0', if: 'if a second OSD was set up on the disk'}
@@ -238,11 +238,11 @@ messages:
 - id: ceph-full-object-read-crc
   says: 'full-object read crc'
   lasts: true
-  means: 'an object that a client read does not have the checksum which was stored with it, so this copy is damaged'
-  cure: 'Let the PG of the object be scrubbed deeply. If it is then inconsistent and the other copies are good, repair it. Look at the disk and the memory of the node of this OSD.'
+  means: an object that a client read does not match the checksum that was stored with it, so this replica is damaged
+  cure: Deep-scrub the object's PG. If it is then inconsistent and the other replicas are good, repair it. Look at the disk and the memory of the node of this OSD.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg deep-scrub <pg>', if: 'with the PG at the beginning of the line'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>', if: 'if it is then inconsistent and the other copies are good'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>', if: 'if it is then inconsistent and the other replicas are good'}
   seen: 'log_channel(cluster) log [ERR] :  full-object read crc 0x5d3c1b02 != expected 0x1c2ba5f9 on 4:6d1f0a2b:::10000000b1c.00000000:head'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/osd/PrimaryLogPG.cc
 - id: ceph-full-status-failsafe-engaged-dropping-updates
@@ -262,7 +262,7 @@ messages:
   releases: 'ceph >=14.2.0'
   lasts: true
   means: 'an OSD is full, so {count} writes wait here until there is room again'
-  cure: 'Add OSDs or delete data that nobody needs; the requests go on by themselves. Do not restart OSDs, that frees nothing.'
+  cure: Add OSDs or delete data that nobody needs; the requests continue automatically. Do not restart OSDs, that frees nothing.
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when new disks are in the nodes'}
   seen: 'osd.3 412 get_health_metrics reporting 24 slow ops, oldest is osd_op(client.4125.0:1 2.5 2.1f0d9e3 (undecoded) ondisk+write e412)'
@@ -273,7 +273,7 @@ messages:
   releases: 'ceph >=18'
   lasts: true
   means: 'this OSD still uses FileStore, which Ceph no longer has since Reef'
-  cure: 'Set spec.cephVersion.image of the CephCluster back to Quincy, so that the OSD runs again. Replace all FileStore OSDs there by new ones, one at a time, and upgrade only then.'
+  cure: Set spec.cephVersion.image of the CephCluster back to Quincy, so that the OSD runs again. Replace all FileStore OSDs there with new ones, one at a time, and upgrade only then.
   look: ['CephCluster spec.cephVersion.image']
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v17.2.8"}}}''', if: 'only if no mon has run Reef yet'}
@@ -283,7 +283,7 @@ messages:
   says: 'invalid op_file_update_inc, new extents miss end of file'
   lasts: true
   means: 'the log of this OSD''s database has a gap, so the OSD cannot read which pieces of the disk belong to it'
-  cure: 'The disk itself may be well. Leave the OSD down while the other copies recover. When all PGs are active+clean, purge the OSD, wipe its disk and restart the operator, which makes it anew. While PGs are inactive, leave the disk untouched.'
+  cure: The disk itself may be healthy. Leave the OSD down while the other replicas recover. When all PGs are active+clean, purge the OSD, wipe its disk and restart the operator, which recreates it. While PGs are inactive, leave the disk untouched.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy osd.{osd}'}
   seen: 'bluefs _replay invalid op_file_update_inc, new extents miss end of file fnode=file(ino 0 size 0x0 mtime 0.000000 allocated 0 alloc_commit 0 extents [])'
@@ -291,18 +291,18 @@ messages:
 - id: ceph-ln-create-symbolic-link-block-file-exists
   says: 'ln: failed to create symbolic link ''{path}/block'': File exists'
   lasts: true
-  means: 'the folder of this OSD on the node still has the link to its disk under the former name'
-  cure: 'Delete only the link named block in the folder of this OSD on the node, <fsid>_<uuid of the OSD> below dataDirHostPath (/var/lib/rook/{ns}), then delete the pod: it makes the link again. The data lies on the disk and is not touched.'
+  means: the directory of this OSD on the node still has the link to its disk under the former name
+  cure: 'Delete only the link named block in the directory of this OSD on the node, <fsid>_<uuid of the OSD> under dataDirHostPath (/var/lib/rook/{ns}), then delete the pod: it recreates the link. The data is on the disk and is not touched.'
   run:
-  - {changes: 'find /var/lib/rook/{ns}/<fsid>_<uuid> -maxdepth 1 -name block -type l -delete', on: '{node}', if: 'with the folder of this OSD, to remove only the link'}
+  - {changes: 'find /var/lib/rook/{ns}/<fsid>_<uuid> -maxdepth 1 -name block -type l -delete', on: '{node}', if: 'with the directory of this OSD, to remove only the link'}
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'then'}
   seen: "stderr: ln: failed to create symbolic link '/var/lib/ceph/osd/ceph-1/block': File exists"
   source: https://github.com/rook/rook/issues/10860
 - id: ceph-map-says-i-am-stopped-admin
   says: 'map says i am stopped by admin'
   in: [rook-ceph-osd]
-  means: somebody stopped this OSD with "ceph osd stop", and the mark lasts until the OSD is let in again
-  cure: Delete the pod of this OSD if it shall run again; the mark goes away as soon as the new one is up. If it ends with the same line, delete it once more, since it can meet the old mark at its start.
+  means: someone stopped this OSD with "ceph osd stop", and the mark lasts until the OSD is let in again
+  cure: Delete the pod of this OSD if it should run again; the mark goes away as soon as the new one is up. If it exits with the same line, delete it once more, since it can hit the old mark at startup.
   run:
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'if it shall run again'}
   seen: 'osd.3 512 map says i am stopped by admin. shutting down.'
@@ -311,8 +311,8 @@ messages:
   says: 'map says i do not exist'
   in: [rook-ceph-osd]
   lasts: true
-  means: 'this OSD was removed from Ceph (purged), but its Deployment is still there and starts it again and again'
-  cure: 'If it was meant to go, delete its Deployment; the operator does not do that. If its disk shall serve again, wipe it only when all PGs are active+clean, then let the operator make a new OSD. If it was removed by mistake while PGs are not active, leave the disk untouched: its data may be needed.'
+  means: this OSD was removed from Ceph (purged), but its Deployment is still there and keeps restarting it
+  cure: 'If it was meant to be removed, delete its Deployment; the operator does not do that. If its disk is to be reused, wipe it only when all PGs are active+clean, then let the operator create a new OSD. If it was removed by mistake while PGs are not active, leave the disk untouched: its data may be needed.'
   run:
   - {disrupts: 'kubectl -n {ns} delete deployment rook-ceph-osd-{osd}', if: 'if it was meant to go'}
   seen: 'osd.3 1216 map says i do not exist.  shutting down.'
@@ -320,8 +320,8 @@ messages:
 - id: ceph-md-config-set-val-default
   says: md_config_t::set_val_default
   in: [rook-ceph-osd]
-  means: the memory limit of the OSD is so small that its osd_memory_target falls below the least value of 896 MiB
-  cure: Set spec.resources.osd.limits.memory of the CephCluster to 4Gi (2Gi at least), or remove the limit. An OSD of a device set takes it from resources of that set.
+  means: the memory limit of the OSD is so small that its osd_memory_target falls below the minimum of 896 MiB
+  cure: Set spec.resources.osd.limits.memory of the CephCluster to 4Gi (at least 2Gi), or remove the limit. An OSD of a device set takes it from resources of that set.
   look: ['CephCluster spec.resources.osd']
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"resources":{"osd":{"limits":{"memory":"4Gi"}}}}}''', if: 'unless a device set has resources of its own'}
@@ -331,8 +331,8 @@ messages:
 - id: ceph-missing-primary-copy-will-try-copies
   says: 'missing primary copy of {object}, will try copies on'
   weak: true
-  means: 'the disk of an OSD could not read an object, and Ceph takes another copy instead'
-  cure: 'Check the SMART data and kernel log of the node of the OSD that wrote this line. Replace the disk if such lines come again; a single one is repaired by itself.'
+  means: the disk of an OSD could not read an object, and Ceph uses another replica instead
+  cure: Check the SMART data and kernel log of the node of the OSD that logged this line. Replace the disk if such lines recur; a single one is repaired automatically.
   run:
   - {reads: 'dmesg -T | grep -iE "i/o error|medium error|nvme|ata[0-9]|blocked for"', on: '{node}'}
   - {reads: 'smartctl -a /dev/<disk>', on: '{node}', if: 'for the SMART values of the disk'}
@@ -342,8 +342,8 @@ messages:
 - id: ceph-missing-type-file-unable-infer-osd
   says: 'missing ''type'' file and unable to infer osd type'
   in: [rook-ceph-osd]
-  means: 'the folder of this OSD is empty, since its disk was not activated before the OSD started'
-  cure: 'Make the disk visible on the node again: attach it if it is missing, or activate its logical volumes (vgchange -ay). Then delete the pod, so that its init container activate looks for the disk anew. The data on the disk is not touched by that.'
+  means: the directory of this OSD is empty, since its disk was not activated before the OSD started
+  cure: 'Make the disk visible on the node again: attach it if it is missing, or activate its logical volumes (vgchange -ay). Then delete the pod, so that its init container activate looks for the disk again. The data on the disk is not touched.'
   run:
   - {reads: 'lsblk -o NAME,SIZE,SERIAL,FSTYPE', on: '{node}'}
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'when the disk is visible again'}
@@ -351,8 +351,8 @@ messages:
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/ceph_osd.cc
 - id: ceph-mkfs-failed-17-file-exists
   says: 'mkfs failed, (17) File exists'
-  means: the folder or disk for the new OSD still holds a part of an older try or an older cluster
-  cure: Clean the disk and dataDirHostPath by Rook's teardown guide if they are left over from a deleted cluster, then restart the operator. If "ceph osd tree" still lists an OSD on this disk, leave it.
+  means: the directory or disk for the new OSD still holds remnants of an earlier attempt or an older cluster
+  cure: Clean the disk and dataDirHostPath following Rook's teardown guide if they are left over from a deleted cluster, then restart the operator. If "ceph osd tree" still lists an OSD on this disk, leave it.
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the leftover is cleaned'}
   seen: 'bluestore(/var/lib/rook/osd17) mkfs failed, (17) File exists'
@@ -384,7 +384,7 @@ messages:
   in: ['rook-ceph-osd-0', 'rook-ceph-osd-1', 'rook-ceph-osd-2', 'rook-ceph-osd-3', 'rook-ceph-osd-4', 'rook-ceph-osd-5', 'rook-ceph-osd-6', 'rook-ceph-osd-7', 'rook-ceph-osd-8', 'rook-ceph-osd-9']
   weak: true
   means: the OSD needs more memory than its limit allows; recovery after a failure takes the most
-  cure: Raise spec.resources.osd.limits.memory of the CephCluster, to 4Gi at least. Rook sets osd_memory_target from it. Many PGs per OSD also cost memory.
+  cure: Raise spec.resources.osd.limits.memory of the CephCluster to at least 4Gi. Rook sets osd_memory_target from it. Many PGs per OSD also cost memory.
   look: ['CephCluster spec.resources.osd']
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"resources":{"osd":{"limits":{"memory":"8Gi"}}}}}''', if: 'if the limit is lower, and no device set has its own'}
@@ -394,7 +394,7 @@ messages:
   says: 'open open got: (13) Permission denied'
   in: [rook-ceph-osd]
   means: the user ceph may not open the disk of this OSD, since the node gave the device another owner, as after a reboot
-  cure: Delete the pod of this OSD, so that its first containers set the owner again. If it comes back, correct the udev rule or SELinux on the node that takes the device away from uid 167.
+  cure: Delete the pod of this OSD, so that its init containers set the owner again. If it comes back, correct the udev rule or SELinux on the node that takes the device away from uid 167.
   run:
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}'}
   seen: 'bdev(0x55bafd244380 /var/lib/ceph/osd/ceph-9/block) open open got: (13) Permission denied'
@@ -403,8 +403,8 @@ messages:
   says: 'OSD bench result of {iops} IOPS'
   weak: true
   lasts: true
-  means: 'Ceph measured an impossible speed of {iops} IOPS for the disk of an OSD and plans with a default instead, so recovery may be far too slow or push clients aside'
-  cure: 'Measure the disk with fio and set osd_mclock_max_capacity_iops_ssd (or _hdd) of this OSD to the result. To speed up a recovery that is under way, set osd_mclock_profile to high_recovery_ops, and take it out again afterwards.'
+  means: Ceph measured an impossible speed of {iops} IOPS for the disk of an OSD and plans with a default instead, so recovery may be far too slow or starve clients
+  cure: Measure the disk with fio and set osd_mclock_max_capacity_iops_ssd (or _hdd) of this OSD to the result. To speed up a recovery that is under way, set osd_mclock_profile to high_recovery_ops, and remove it again afterwards.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set osd.{osd} osd_mclock_max_capacity_iops_ssd <iops>', if: 'with the result of fio, for an SSD'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set osd.{osd} osd_mclock_max_capacity_iops_hdd <iops>', if: 'for a hard disk'}
@@ -416,8 +416,8 @@ messages:
   says: 'osd_fast_shutdown_timeout)'
   releases: 'ceph <18.2.5'
   restart_cures: true
-  means: 'the OSD needed longer than osd_fast_shutdown_timeout to stop, and this release counts that as a crash'
-  cure: 'Its data is well, and it starts again by itself. Upgrade Ceph to 17.2.8, 18.2.5 or later, which only log it. Archive the crash report afterwards.'
+  means: the OSD needed longer than osd_fast_shutdown_timeout to stop, and this version counts that as a crash
+  cure: Its data is intact, and it restarts automatically. Upgrade Ceph to 17.2.8, 18.2.5 or later, which only log it. Archive the crash report afterwards.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash archive-all', if: 'if the OSD runs again'}
   seen: 'src/osd/OSD.cc: 4340: FAILED ceph_assert(end_time - start_time_func < cct->_conf->osd_fast_shutdown_timeout)'
@@ -425,8 +425,8 @@ messages:
 - id: ceph-osd-id-my
   says: OSD id {found} != my id {wanted}
   in: [rook-ceph-osd]
-  means: 'the disk under osd.{wanted} is that of osd.{found}: device names have changed places'
-  cure: 'Delete the pod, so that its init container looks for the right disk again. If that does not help, restart the operator, which writes the present device into the Deployment. Both disks are whole: wipe nothing.'
+  means: 'the disk under osd.{wanted} is that of osd.{found}: device names have been swapped'
+  cure: 'Delete the pod, so that its init container looks for the right disk again. If that does not help, restart the operator, which writes the current device into the Deployment. Both disks are intact: do not wipe anything.'
   run:
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={wanted}'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if that does not help'}
@@ -437,7 +437,7 @@ messages:
   in: [rook-ceph-osd]
   lasts: true
   means: 'the disk of this OSD is so full that it cannot start'
-  cure: 'Enlarge the disk, or the storage request of its PVC; the OSD grows into it at the next start. If that is impossible, keep it stopped until all PGs are active+clean without it, then replace it by a larger one.'
+  cure: Enlarge the disk, or the storage request of its PVC; the OSD grows into it at the next start. If that is impossible, keep it stopped until all PGs are active+clean without it, then replace it with a larger one.
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for an OSD on a PVC, to raise the storage request of its device set'}
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'when the disk or PVC has grown'}
@@ -448,7 +448,7 @@ messages:
   in: [rook-ceph-osd]
   weak: true
   lasts: true
-  means: 'this OSD cannot read its own data; the lines before tell whether the disk or the database is at fault'
+  means: this OSD cannot read its own data; the lines above show whether the disk or the database is at fault
   cure: 'Look at the kernel log of {node} for errors of the disk. With errors replace the disk, once all PGs are active+clean without it. Without any, the fault is in its database: keep the disk until all PGs are active+clean.'
   run:
   - {reads: 'dmesg -T | grep -iE "i/o error|medium error|nvme|ata[0-9]|blocked for"', on: '{node}'}
@@ -459,8 +459,8 @@ messages:
 - id: ceph-osd-init-unable-read-superblock
   says: 'OSD::init() : unable to read osd superblock'
   in: [rook-ceph-osd]
-  means: the first record of the OSD is damaged on its disk, so this OSD cannot start
-  cure: 'Replace this OSD once all PGs are active+clean without it: remove it and let Rook make a new one. While PGs are inactive or objects unfound, leave the disk untouched.'
+  means: the superblock of the OSD is damaged on its disk, so this OSD cannot start
+  cure: 'Replace this OSD once all PGs are active+clean without it: remove it and let Rook create a new one. While PGs are inactive or objects unfound, leave the disk untouched.'
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy osd.{osd}'}
   seen: 'osd.3 0 OSD::init() : unable to read osd superblock'
@@ -468,8 +468,8 @@ messages:
 - id: ceph-osd-max-markdown-count
   says: 'osd_max_markdown_count'
   in: [rook-ceph-osd]
-  means: the OSD was marked down more than five times in ten minutes and gave up; Rook lets it sleep, mostly for a day
-  cure: Repair its network or disk first. Then delete the OSD pod to start it at once. The sleep is spec.storage.flappingRestartIntervalHours of the CephCluster.
+  means: the OSD was marked down more than five times in ten minutes and gave up; Rook puts it to sleep, usually for a day
+  cure: Fix its network or disk first. Then delete the OSD pod to start it at once. The sleep is spec.storage.flappingRestartIntervalHours of the CephCluster.
   run:
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'when its network or disk is repaired'}
   seen: 'osd.5 412 _committed_osd_maps marked down 6 > osd_max_markdown_count 5 in last 600.000000 seconds, shutting down'
@@ -477,8 +477,8 @@ messages:
 - id: ceph-osd-mkfs-meta-collection-but-no-superblock
   says: 'OSD::mkfs: have meta collection but no superblock'
   lasts: true
-  means: 'the making of this OSD broke off halfway, and what is left on the disk cannot be continued'
-  cure: 'Make sure with "ceph osd tree" that this OSD was never up. Then wipe the disk and restart the operator, which prepares it again. If the OSD once held data, its superblock is lost: replace it once all PGs are active+clean without it. Wipe nothing if Ceph has forgotten OSDs that once ran: the monitors have then lost their store.'
+  means: the creation of this OSD was interrupted halfway, and what is left on the disk cannot be resumed
+  cure: 'Make sure with "ceph osd tree" that this OSD was never up. Then wipe the disk and restart the operator, which prepares it again. If the OSD once held data, its superblock is lost: replace it once all PGs are active+clean without it. Do not wipe anything if Ceph has forgotten OSDs that once ran: the monitors have then lost their store.'
   run:
   - {reads: 'lsblk -o NAME,SIZE,SERIAL,FSTYPE', on: '{node}'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the disk is empty'}
@@ -488,7 +488,7 @@ messages:
   says: 'osdmap NOUP flag is set, waiting for it to clear'
   in: [rook-ceph-osd]
   means: the flag noup is set for the cluster or for this OSD, so no OSD that starts is let in
-  cure: Unset the flag noup when the maintenance is over; the OSD then comes up by itself. If it is set for one OSD or host only, the health detail names it.
+  cure: Unset the flag noup when the maintenance is over; the OSD then comes up on its own. If it is set for one OSD or host only, the health detail names it.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset noup', if: 'when the maintenance is over'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset-group noup osd.{osd}', if: 'if it is set for this OSD only'}
@@ -498,14 +498,14 @@ messages:
   says: 'osdmap says I am destroyed'
   in: [rook-ceph-osd]
   means: this OSD was marked as destroyed, but its pod still starts with the old disk
-  cure: If the OSD was meant to be replaced, finish the replacement as the OSD guide of Rook says. If it was destroyed by mistake, leave the disk untouched and ask for help before anything is recreated, since its data may still be whole.
+  cure: If the OSD was meant to be replaced, finish the replacement as Rook's OSD guide describes. If it was destroyed by mistake, leave the disk untouched and ask for help before anything is recreated, since its data may still be intact.
   seen: 'osd.2 1216 osdmap says I am destroyed'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/osd/OSD.cc
 - id: ceph-provided-cluster-fsid-superblock
   says: 'provided cluster fsid {new} != superblock''s {old}'
   lasts: true
-  means: 'the disk that is to become an OSD holds one of another Ceph cluster ({old})'
-  cure: 'Find out whether the cluster {old} still lives, or whether this is the same cluster that was set up anew. If its data may be needed, take the disk out of spec.storage and keep it. Only if nobody needs it, clean the disk by the teardown guide of Rook; the operator then uses it.'
+  means: the disk that is to become an OSD holds one from another Ceph cluster ({old})
+  cure: Find out whether the cluster {old} still exists, or whether this is the same cluster that was set up again. If its data may be needed, remove the disk from spec.storage and keep it. Only if nobody needs it, clean the disk following Rook's teardown guide; the operator then uses it.
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if its data may be needed, to take the disk out of spec.storage'}
   seen: 'provided cluster fsid 3b6ca5a0-d894-47a0-9c12-d23dfc654e32 != superblock''s 704fb784-0d99-4655-8f69-5950b186390c'
@@ -514,7 +514,7 @@ messages:
   says: 'provided osd id {new} != superblock''s {old}'
   lasts: true
   means: 'the disk that is to become osd.{new} already holds osd.{old}'
-  cure: 'See with "ceph osd tree" whether osd.{old} still belongs to the cluster. If it does, restart the operator, which then takes the disk as osd.{old}. Wipe nothing while the data of osd.{old} may be needed.'
+  cure: Check with "ceph osd tree" whether osd.{old} still belongs to the cluster. If it does, restart the operator, which then adopts the disk as osd.{old}. Do not wipe anything while the data of osd.{old} may be needed.
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if osd.{old} still belongs to the cluster'}
   seen: 'provided osd id 3 != superblock''s 5'
@@ -537,8 +537,8 @@ messages:
   says: 'snap_mapper upgrade from pre-octopus'
   in: [rook-ceph-osd]
   lasts: true
-  means: 'this OSD was last run with a release before Octopus, and the new release no longer converts its records of snapshots'
-  cure: 'Its data is whole. Set spec.cephVersion.image of the CephCluster back to a release of Reef, let every OSD start once with it, and upgrade then.'
+  means: this OSD was last run with a version before Octopus, and the new version no longer converts its snapshot records
+  cure: Its data is intact. Set spec.cephVersion.image of the CephCluster back to a Reef version, let every OSD start once with it, and then upgrade.
   look: ['CephCluster spec.cephVersion.image']
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v18.2.8"}}}''', if: 'only if no mon has run a newer release than Reef'}
@@ -547,8 +547,8 @@ messages:
 - id: ceph-suicide-timed-out-after
   says: 'had suicide timed out after'
   in: [rook-ceph-osd]
-  means: a request to the disk hung for minutes, so the OSD killed itself; the disk, its controller or the node is the fault
-  cure: Reboot the node if its disk hangs (lsblk does not return, or the kernel log shows resets and I/O errors). Replace the disk if it comes again.
+  means: a request to the disk hung for minutes, so the OSD aborted; the disk, its controller or the node is at fault
+  cure: Reboot the node if its disk hangs (lsblk does not return, or the kernel log shows resets and I/O errors). Replace the disk if it recurs.
   run:
   - {reads: 'dmesg -T | grep -iE "i/o error|medium error|nvme|ata[0-9]|blocked for"', on: '{node}'}
   - {disrupts: 'kubectl drain {node} --ignore-daemonsets --delete-emptydir-data', if: 'if the disk hangs, before the reboot'}
@@ -556,8 +556,8 @@ messages:
   source: https://github.com/ceph/ceph/pull/49313
 - id: ceph-superblock-says-osd-but-i-am
   says: 'superblock says osd{found} but I am osd.{wanted}'
-  means: 'the disk under osd.{wanted} is that of osd.{found}: device names have changed places'
-  cure: 'Delete the pod, so that its init container looks for the right disk again. If that does not help, restart the operator, which writes the present device into the Deployment. Both disks are whole: wipe nothing.'
+  means: 'the disk under osd.{wanted} is that of osd.{found}: device names have been swapped'
+  cure: 'Delete the pod, so that its init container looks for the right disk again. If that does not help, restart the operator, which writes the current device into the Deployment. Both disks are intact: do not wipe anything.'
   run:
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={wanted}'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if that does not help'}
@@ -566,8 +566,8 @@ messages:
 - id: ceph-unable-open-osd-superblock
   says: 'unable to open OSD superblock on {path}'
   in: [rook-ceph-osd]
-  means: the OSD found no disk in its folder; the disk is gone, has another name, or the ceph user may not open it
-  cure: 'Delete the pod, so that its first container sets the owner of the device again ("Permission denied" above this line). If it comes back, the disk is gone from the node: repair or replace it.'
+  means: the OSD found no disk in its directory; the disk is gone, has another name, or the ceph user may not open it
+  cure: 'Delete the pod, so that its init container sets the owner of the device again ("Permission denied" above this line). If it comes back, the disk is gone from the node: repair or replace it.'
   run:
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}'}
   seen: ' ** ERROR: unable to open OSD superblock on /var/lib/ceph/osd/ceph-3: (2) No such file or directory'
@@ -576,8 +576,8 @@ messages:
   says: '_verify_csum bad {...} checksum'
   in: [rook-ceph-osd]
   scope: disk
-  means: the disk returned other data than the OSD wrote; the disk is failing or something else wrote to it
-  cure: Replace the disk if its SMART values or the kernel log show errors, after all PGs are active+clean without this OSD. Make sure that no second OSD, mount or VM uses it. A few such errors are repaired from the other copies.
+  means: the disk returned different data than the OSD wrote; the disk is failing or something else wrote to it
+  cure: Replace the disk if its SMART values or the kernel log show errors, after all PGs are active+clean without this OSD. Make sure that no second OSD, mount or VM uses it. A few such errors are repaired from the other replicas.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy osd.{osd}'}
   - {reads: 'dmesg -T | grep -iE "i/o error|medium error|nvme|ata[0-9]|blocked for"', on: '{node}'}

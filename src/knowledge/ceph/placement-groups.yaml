@@ -2,19 +2,19 @@ messages:
 - id: ceph-assert-pg-upmap-primaries-empty
   says: 'ceph_assert(pg_upmap_primaries.empty())'
   lasts: true
-  means: 'the cluster has pg-upmap-primary mappings, and a client older than Reef asks for the map of the OSDs, which cannot carry them for it'
-  cure: 'Remove the mappings: with "ceph osd rm-pg-upmap-primary-all" where the release knows it, or else one by one with "ceph osd rm-pg-upmap-primary" and the PG. Leave the balancer in the mode upmap, and upgrade old clients before you use upmap-read.'
+  means: the cluster has pg-upmap-primary mappings, and a client older than Reef requests the OSD map, which cannot carry them for it
+  cure: 'Remove the mappings: with "ceph osd rm-pg-upmap-primary-all" where the version supports it, or else one by one with "ceph osd rm-pg-upmap-primary" and the PG. Leave the balancer in upmap mode, and upgrade old clients before you use upmap-read.'
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph balancer mode upmap'}
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd rm-pg-upmap-primary-all'}
-  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd rm-pg-upmap-primary <pg>', if: 'if the release does not know that, for each PG'}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd rm-pg-upmap-primary <pg>', if: 'if the version does not support that, for each PG'}
   seen: 'src/osd/OSDMap.cc: 3249: FAILED ceph_assert(pg_upmap_primaries.empty())'
   source: https://github.com/ceph/ceph/pull/55712
 - id: ceph-backfill-unfound
   says: 'backfill_unfound'
   lasts: true
-  means: 'Ceph knows of newer objects in this PG, but no OSD that is up has them, so the data does not move on'
-  cure: 'Start the OSDs that are down; one of them has the objects. Ask the PG which OSDs might have them. Do not mark objects as lost while such an OSD can still be saved.'
+  means: Ceph knows of newer objects in this PG, but no OSD that is up has them, so data movement is stalled
+  cure: Start the OSDs that are down; one of them has the objects. Query the PG for which OSDs might have them. Do not mark objects as lost while such an OSD can still be saved.
   look: ['Pods {ns} app=rook-ceph-osd']
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg <pg> query', if: 'with the PG that is named, for might_have_unfound'}
@@ -22,7 +22,7 @@ messages:
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/pg-states.rst
 - id: ceph-candidate-read-error
   says: 'candidate had a read error'
-  means: the disk of one OSD could not return an object during a scrub; the other copies are whole
+  means: the disk of one OSD could not return an object during a scrub; the other replicas are intact
   cure: 'First check the disk of the OSD that is named as shard, and replace it if it is failing. Then run "ceph pg repair" for the PG at the beginning of the line, which rebuilds the object from the other OSDs.'
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>', if: 'with the PG at the beginning of the line, once no failing disk holds it'}
@@ -30,15 +30,15 @@ messages:
   source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/pg-repair.rst
 - id: ceph-cannot-adjust-pg-num-while-initial-pgs
   says: 'cannot adjust pg_num while initial PGs are being created'
-  means: 'the placement groups of a new pool are not made yet, and their number cannot change meanwhile'
-  cure: 'Wait, it is tried again. If it stays so, there are no OSDs for the pool; see "ceph osd tree" and the device class of the pool.'
+  means: the placement groups of a new pool are not created yet, and their number cannot change meanwhile
+  cure: Wait; it is retried. If it persists, there are no OSDs for the pool; see "ceph osd tree" and the device class of the pool.
   seen: 'Error EBUSY: cannot adjust pg_num while initial PGs are being created'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
 - id: ceph-collection-list-latency
   says: 'collection_list, latency = {seconds>5}s'
   in: [rook-ceph-osd]
-  means: 'the database of this OSD is full of marks of deleted objects, so that listing a PG took {seconds} seconds; the disk itself may be well'
-  cure: 'Compact the database with "ceph tell osd.N compact", one OSD after the other; that often helps at once. Ceph 18.2.5 and newer suffer less from it. Look at the disk if accesses of other names are as slow.'
+  means: the database of this OSD is full of tombstones of deleted objects, so that listing a PG took {seconds} seconds; the disk itself may be healthy
+  cure: Compact the database with "ceph tell osd.N compact", one OSD at a time; that often helps at once. Ceph 18.2.5 and newer suffer less from it. Look at the disk if operations with other names are as slow.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph tell osd.{osd} compact'}
   seen: 'bluestore(/var/lib/ceph/osd/ceph-3) log_latency_fn slow operation observed for collection_list, latency = 12.028621219s, lat = 12s cid =2.1a_head'
@@ -46,10 +46,10 @@ messages:
 - id: ceph-current-state-activating
   says: 'current state activating'
   weak: true
-  means: 'this PG has found its OSDs, but one of them does not take it up: it has too many PGs, or does not answer'
-  cure: 'Look into the logs of the OSDs behind "last acting" for "withhold creation of pg"; then raise osd_max_pg_per_osd_hard_ratio for a time. Otherwise restart the first of these OSDs.'
+  means: 'this PG has found its OSDs, but one of them does not accept it: it has too many PGs, or does not answer'
+  cure: Search the logs of the OSDs listed after "last acting" for "withhold creation of pg"; then raise osd_max_pg_per_osd_hard_ratio temporarily. Otherwise restart the first of these OSDs.
   run:
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set osd osd_max_pg_per_osd_hard_ratio 10', if: 'if an OSD says "withhold creation of pg", for a time'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set osd osd_max_pg_per_osd_hard_ratio 10', if: 'if an OSD logs "withhold creation of pg", temporarily'}
   - {disrupts: 'kubectl -n {ns} delete pod -l ''app=rook-ceph-osd,ceph-osd-id=<id>''', if: 'otherwise, with the first OSD behind "last acting"'}
   seen: 'pg 2.5 is stuck inactive for 5m, current state activating+remapped, last acting [2,0]'
   source: https://github.com/canonical/hotsos/issues/264
@@ -69,7 +69,7 @@ messages:
   says: 'currently waiting for peered'
   weak: true
   means: 'requests wait as the OSDs of the PG have not yet agreed on its state'
-  cure: 'Look at the PG in "ceph health detail". Start OSDs that are down, and repair the network between those in its set. If it hangs in peering for minutes, restart its first OSD.'
+  cure: Look at the PG in "ceph health detail". Start OSDs that are down, and fix the network between those in its set. If it hangs in peering for minutes, restart its first OSD.
   look: ['Pods {ns} app=rook-ceph-osd']
   run:
   - {disrupts: 'kubectl -n {ns} delete pod -l ''app=rook-ceph-osd,ceph-osd-id=<id>''', if: 'if the PG hangs in peering for minutes, with its first OSD'}
@@ -79,7 +79,7 @@ messages:
   says: 'currently waiting for scrub'
   weak: true
   means: 'a write waits while the object that it changes is being scrubbed'
-  cure: 'Let the disks be scrubbed when less is going on: set osd_scrub_begin_hour and osd_scrub_end_hour, and smaller steps with osd_scrub_chunk_max. Do not switch scrubbing off for good.'
+  cure: 'Schedule scrubs for quieter hours: set osd_scrub_begin_hour and osd_scrub_end_hour, and smaller steps with osd_scrub_chunk_max. Do not switch scrubbing off for good.'
   look: ['Setting osd_scrub_begin_hour', 'Setting osd_scrub_chunk_max']
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set osd osd_scrub_begin_hour <hour>', if: 'with the first quiet hour'}
@@ -90,19 +90,19 @@ messages:
 - id: ceph-data-digest-0x
   says: 'data_digest 0x{one} != data_digest 0x{other} from'
   lasts: true
-  means: 'a deep scrub found that the copies of an object hold different data, mostly as one disk has altered it'
-  cure: '"rados list-inconsistent-obj" and the id of the PG tell which copy differs from the others. Repair the PG with "ceph pg repair" and its id if only one does. If two copies are left and none has a checksum, look at the object before, as Ceph may take the wrong one. Check the disk that had the bad copy.'
+  means: a deep scrub found that the replicas of an object hold different data, usually because one disk has altered it
+  cure: '"rados list-inconsistent-obj" with the PG id shows which replica differs from the others. Repair the PG with "ceph pg repair" and its id if only one does. If two replicas are left and none has a checksum, look at the object first, as Ceph may pick the wrong one. Check the disk that had the bad replica.'
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rados list-inconsistent-obj <pg> --format=json-pretty', if: 'with the PG at the beginning of the line'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>', if: 'if only one copy differs'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>', if: 'if only one replica differs'}
   seen: 'log_channel(cluster) log [ERR] : 2.1a shard 3 soid 2:58e3a9c1:::rbd_data.1f2a.0000000000000041:head : data_digest 0x5c1f7d2a != data_digest 0x91b0a2f4 from auth oi 2:58e3a9c1:::rbd_data.1f2a.0000000000000041:head'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/troubleshooting/troubleshooting-pg.rst
 - id: ceph-exceeds-max-mon-pg-per-osd
   says:
   - 'which exceeds max {n} (mon_max_pg_per_osd'
   - 'exceeds the mon_max_pg_per_osd value of'
-  means: no new pool can be made, since the OSDs would carry more PGs than mon_max_pg_per_osd allows
-  cure: Add OSDs, or bring back those that are out. Else delete pools that nobody uses, or lower pg_num of large ones. As a stopgap raise mon_max_pg_per_osd to 300.
+  means: no new pool can be created, since the OSDs would carry more PGs than mon_max_pg_per_osd allows
+  cure: Add OSDs, or bring back those that are out. Otherwise delete pools that nobody uses, or lower pg_num of large ones. As a stopgap raise mon_max_pg_per_osd to 300.
   look: ['Setting mon_max_pg_per_osd']
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set global mon_max_pg_per_osd 300', if: 'as a stopgap, if it is lower'}
@@ -117,8 +117,8 @@ messages:
 - id: ceph-failed-pick-suitable-object-info
   says: 'failed to pick suitable object info'
   lasts: true
-  means: 'scrub found no copy of the object whose own records are whole, so "ceph pg repair" has nothing to start from'
-  cure: 'See with "rados list-inconsistent-obj" what is wrong with each copy. Read the object with "rados get" and write it back with "rados put" if its data is good; else restore it from a backup. Never delete all copies.'
+  means: scrub found no replica of the object whose own metadata is intact, so "ceph pg repair" has nothing to start from
+  cure: Check with "rados list-inconsistent-obj" what is wrong with each replica. Read the object with "rados get" and write it back with "rados put" if its data is good; otherwise restore it from a backup. Never delete all replicas.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rados list-inconsistent-obj <pg> --format=json-pretty', if: 'with the PG at the beginning of the line'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rados -p <pool> get <object> - > object.bin', if: 'to save the object and see whether its data is good'}
@@ -127,8 +127,8 @@ messages:
 - id: ceph-found-snap-mapper-error-pg
   says: 'found snap mapper error on pg {pg}'
   weak: true
-  means: 'the index of snapshots had lost an object, as happened in upgrades to Ceph 15 and 16, and a scrub has just put it right'
-  cure: 'Nothing is to be done for this object. Let all PGs be deep-scrubbed once, so that the space of deleted snapshots comes back everywhere. Upgrade from an older release only to 17.2.4 or later, which converts the index rightly.'
+  means: the snapshot index had lost an object, as happened in upgrades to Ceph 15 and 16, and a scrub has just fixed it
+  cure: No action is needed for this object. Let all PGs be deep-scrubbed once, so that the space of deleted snapshots is reclaimed everywhere. Upgrade from an older version only to 17.2.4 or later, which converts the index correctly.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd deep-scrub all', if: 'at a quiet time'}
   seen: 'log_channel(cluster) log [ERR] : osd.1 found snap mapper error on pg 2.1a oid 2:58e3a9c1:::rbd_data.1f2a.0000000000000041:1b snaps missing in mapper, should be: {1b} ...repaired'
@@ -137,14 +137,14 @@ messages:
   says: 'get_health_metrics reporting {count} slow'
   if: ['Ceph health.checks.PG_AVAILABILITY', 'Ceph no health.checks.OSD_FULL']
   means: 'some placement groups are not active, and {count} requests to them wait here'
-  cure: 'Bring back the OSDs that are down; "ceph health detail" names the placement groups and their OSDs. The requests then go on by themselves.'
+  cure: Bring back the OSDs that are down; "ceph health detail" names the placement groups and their OSDs. The requests then continue automatically.
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: 'osd.3 412 get_health_metrics reporting 24 slow ops, oldest is osd_op(client.4125.0:1 2.5 2.1f0d9e3 (undecoded) ondisk+read e412)'
   source: https://github.com/ceph/ceph/blob/main/doc/rados/troubleshooting/troubleshooting-pg.rst
 - id: ceph-incomplete-acting
   says: 'incomplete, acting'
-  means: the copies that are left of this PG do not hold its whole history; an OSD that had it was removed or is down
-  cure: 'Start every OSD that is down and may hold the PG, also one that was taken out lately; nothing else brings the data back safely. Look in the answer of the query for "down_osds_we_would_probe". Do not recreate the PG and do not mark an OSD lost. Ceph suggests a lower min_size for every incomplete PG; that does not restore the missing history.'
+  means: the remaining replicas of this PG do not hold its whole history; an OSD that had it was removed or is down
+  cure: Start every OSD that is down and may hold the PG, including one that was recently taken out; nothing else brings the data back safely. Look in the query output for "down_osds_we_would_probe". Do not recreate the PG and do not mark an OSD lost. Ceph suggests a lower min_size for every incomplete PG; that does not restore the missing history.
   look: ['Pods {ns} app=rook-ceph-osd']
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg <pg> query', if: 'with the PG that is named'}
@@ -154,17 +154,17 @@ messages:
   says: 'have no reported stats, and not all PGs are active+clean'
   refuted_by: ['OSDs up']
   means: the OSD is down, and Ceph cannot tell whether others hold all of its data before the placement groups are clean
-  cure: Wait until all placement groups are active+clean, then ask again; the removal goes on by itself. If they never become clean, bring back OSDs that are down or make room first. Do not force the removal meanwhile.
+  cure: Wait until all placement groups are active+clean, then check again; the removal continues automatically. If they never become clean, bring back OSDs that are down or make room first. Do not force the removal meanwhile.
   seen: 'Error EAGAIN: OSD(s) 143 have no reported stats, and not all PGs are active+clean; we cannot draw any conclusions.'
   source: https://github.com/rook/rook/issues/14247
 - id: ceph-omap-digest-0x
   says: 'omap_digest 0x{one} != omap_digest 0x{other} from'
   lasts: true
-  means: 'a deep scrub found that the copies of an object have different lists (omap), as they stand in the databases of the OSDs'
-  cure: '"rados list-inconsistent-obj" and the id of the PG tell which copy differs from the others. Repair the PG with "ceph pg repair" and its id. If the same OSD is named again and again, replace it once all PGs are active+clean without it.'
+  means: a deep scrub found that the replicas of an object have different lists (omap), as stored in the databases of the OSDs
+  cure: '"rados list-inconsistent-obj" with the PG id shows which replica differs from the others. Repair the PG with "ceph pg repair" and its id. If the same OSD is named repeatedly, replace it once all PGs are active+clean without it.'
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rados list-inconsistent-obj <pg> --format=json-pretty', if: 'with the PG at the beginning of the line'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>', if: 'if only one copy differs'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>', if: 'if only one replica differs'}
   seen: 'log_channel(cluster) log [ERR] : 5.3 shard 1 soid 5:c1b2d3e4:::.dir.7c1d.4125.1:head : omap_digest 0x1f2e3d4c != omap_digest 0x99aa88bb from shard 0'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/troubleshooting/troubleshooting-pg.rst
 - id: ceph-pg-down-acting
@@ -172,7 +172,7 @@ messages:
   lasts: true
   refuted_by: ['OSDs up']
   means: 'an OSD that may hold the newest data of PG {pg} is down, so the others do not serve the PG without it'
-  cure: 'Start that OSD: the answer of the query names it under "blocked_by" or "down_osds_we_would_probe". Mark it as lost only if its disk is destroyed for good, since its last writes are then gone.'
+  cure: 'Start that OSD: the query output names it under "blocked_by" or "down_osds_we_would_probe". Mark it as lost only if its disk is destroyed for good, since its last writes are then gone.'
   look: ['Pods {ns} app=rook-ceph-osd']
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg {pg} query'}
@@ -181,18 +181,18 @@ messages:
 - id: ceph-pg-needs-upgrade-but-disk-data-too
   says: 'PG needs upgrade, but on-disk data is too old'
   lasts: true
-  means: 'this OSD still holds data in a form that only older releases of Ceph can convert, because one was left out in the upgrade'
-  cure: 'Set spec.cephVersion.image of the CephCluster back to the release before, wait until all OSDs are up and all PGs are active+clean there, and upgrade then by no more than two releases at once. Delete nothing on the disk.'
+  means: this OSD still holds data in a form that only older Ceph versions can convert, because one was skipped in the upgrade
+  cure: Set spec.cephVersion.image of the CephCluster back to the previous version, wait until all OSDs are up and all PGs are active+clean there, and then upgrade by no more than two versions at once. Delete nothing on the disk.
   look: ['CephCluster spec.cephVersion.image']
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v<release>"}}}''', if: 'with the release before, if the mons can still run it'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v<release>"}}}''', if: 'with the previous version, if the mons can still run it'}
   seen: 'osd.3 pg_epoch: 900 pg[2.1f] PG needs upgrade, but on-disk data is too old; upgrade to an older version first.'
   source: https://github.com/ceph/ceph/blob/v20.2.0/src/osd/PG.cc
 - id: ceph-pg-num-must-greater-than-0-less
   says: '''pg_num'' must be greater than 0 and less than or equal to {most}'
   lasts: true
-  means: 'pg_num under spec.parameters of the pool is 0 or above {most}, the most that Ceph allows'
-  cure: 'Take pg_num out of spec.parameters and let the autoscaler choose it, or set a power of two that fits the number of OSDs, such as 32 or 128.'
+  means: pg_num under spec.parameters of the pool is 0 or above {most}, the maximum that Ceph allows
+  cure: Remove pg_num from spec.parameters and let the autoscaler choose it, or set a power of two that fits the number of OSDs, such as 32 or 128.
   look: ['CephBlockPool/{pool} spec.parameters']
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"parameters":{"pg_num":null}}}''', if: 'for a CephBlockPool'}
@@ -201,16 +201,16 @@ messages:
 - id: ceph-pgs-would-become
   says: 'PGs are or would become'
   if: ['Ceph health.checks.OSD_DOWN', 'Ceph no health.checks.POOL_NO_REDUNDANCY']
-  means: 'an OSD is down already, and if another one stopped now, some data would have too few copies'
-  cure: 'Bring the OSD that is down back first, or let Ceph restore its copies elsewhere. The update goes on by itself when the PGs are active+clean.'
+  means: an OSD is down already, and if another one stopped now, some data would have too few replicas
+  cure: Bring the OSD that is down back first, or let Ceph restore its replicas elsewhere. The update continues automatically when the PGs are active+clean.
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: 'Error EBUSY: 12 PGs are or would become offline'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-pool-pg-num-change-disabled-you
   says: 'pool pg_num change is disabled; you must unset nopgchange'
   lasts: true
-  means: 'somebody locked the number of placement groups of this pool with the flag nopgchange'
-  cure: 'Find out why it was locked. Then unset the flag with "ceph osd pool set POOL nopgchange false", or take pg_num out of spec.parameters of the pool.'
+  means: someone locked the number of placement groups of this pool with the flag nopgchange
+  cure: Find out why it was locked. Then unset the flag with "ceph osd pool set POOL nopgchange false", or remove pg_num from spec.parameters of the pool.
   look: ['CephBlockPool/{pool} spec.parameters']
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool set {pool} nopgchange false', if: 'if the lock may go'}
@@ -221,7 +221,7 @@ messages:
   says: 'premerge+peered'
   weak: true
   means: 'the number of PGs of a pool is being lowered, and this PG waits for the one that it is merged with'
-  cure: 'Wait some minutes. If it stays, restart the first OSD behind "last acting", or bring the other PGs of the pool to active+clean, since only clean ones are merged.'
+  cure: Wait a few minutes. If it persists, restart the first OSD listed after "last acting", or bring the other PGs of the pool to active+clean, since only clean ones are merged.
   run:
   - {disrupts: 'kubectl -n {ns} delete pod -l ''app=rook-ceph-osd,ceph-osd-id=<id>''', if: 'if it stays, with the first OSD behind "last acting"'}
   seen: 'pg 2.5 is stuck inactive for 5m, current state clean+premerge+peered, last acting [2,0]'
@@ -229,7 +229,7 @@ messages:
 - id: ceph-recovery-unfound
   says: 'recovery_unfound'
   means: Ceph knows of newer objects in this PG, but no OSD that is up has them
-  cure: Start the OSDs that are down; one of them has the objects. Ask the PG which OSDs might have them. Do not mark objects as lost while such an OSD can still be saved.
+  cure: Start the OSDs that are down; one of them has the objects. Query the PG for which OSDs might have them. Do not mark objects as lost while such an OSD can still be saved.
   look: ['Pods {ns} app=rook-ceph-osd']
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg <pg> query', if: 'with the PG that is named, for might_have_unfound'}
@@ -237,8 +237,8 @@ messages:
   source: https://github.com/ceph/ceph/blob/main/doc/rados/troubleshooting/troubleshooting-pg.rst
 - id: ceph-required-pg-upmap-primary
   says: 'which is required for pg-upmap-primary'
-  means: 'the balancer may not move primaries, as the cluster still admits clients older than reef'
-  cure: 'Use the balancer mode upmap. Do not raise the limit to reef while volumes are mounted by the kernel: kernel clients do not know pg-upmap-primary and would lose the cluster.'
+  means: the balancer may not move primaries, as the cluster still allows clients older than reef
+  cure: 'Use the balancer mode upmap. Do not raise the limit to reef while volumes are mounted by the kernel: kernel clients do not support pg-upmap-primary and would lose access to the cluster.'
   look: ['CephCluster spec.mgr.modules']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if spec.mgr.modules sets balancerMode, to make it upmap'}
@@ -248,11 +248,11 @@ messages:
 - id: ceph-size-copy-object-bytes
   says: ': size {bytes} != size {wanted} from'
   lasts: true
-  means: 'a copy of an object has {bytes} bytes where the others have {wanted}'
-  cure: '"rados list-inconsistent-obj" and the id of the PG tell which OSD has the short copy. Repair the PG with "ceph pg repair" and its id, and check the disk of that OSD.'
+  means: a replica of an object has {bytes} bytes where the others have {wanted}
+  cure: '"rados list-inconsistent-obj" with the PG id shows which OSD has the short replica. Repair the PG with "ceph pg repair" and its id, and check the disk of that OSD.'
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rados list-inconsistent-obj <pg> --format=json-pretty', if: 'with the PG at the beginning of the line'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>', if: 'if only one copy differs'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>', if: 'if only one replica differs'}
   seen: '0.6 shard 2 soid 0:602f83fe:::foo:head : size 0 != size 968 from auth oi 0:602f83fe:::foo:head'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/troubleshooting/troubleshooting-pg.rst
 - id: ceph-snaptrim-error
@@ -260,8 +260,8 @@ messages:
   - 'snaptrim_error'
   - 'Can not trim {object} repair needed'
   lasts: true
-  means: 'Ceph could not free the space of deleted snapshots in this PG, since their index does not fit the objects'
-  cure: 'Deep-scrub the PG with "ceph pg deep-scrub" and its id, and repair it if the scrub finds errors. Then restart its first OSD, which tries again. The data in use is not concerned.'
+  means: Ceph could not free the space of deleted snapshots in this PG, since their index does not match the objects
+  cure: Deep-scrub the PG with "ceph pg deep-scrub" and its id, and repair it if the scrub finds errors. Then restart its first OSD, which tries again. The data in use is not affected.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg deep-scrub <pg>', if: 'with the PG that is named'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>', if: 'if the scrub finds errors, once no failing disk holds it'}
@@ -276,7 +276,7 @@ messages:
   says: 'specified pg_num {wanted} < pg_num_max {most}'
   lasts: true
   means: 'pg_num {wanted} of the pool is above the limit pg_num_max {most} that the pool has'
-  cure: 'Raise pg_num_max of the pool, or set it to 0 for no limit, before pg_num; or lower pg_num in spec.parameters. The word "<" in the message is a slip of Ceph.'
+  cure: Raise pg_num_max of the pool, or set it to 0 for no limit, before pg_num; or lower pg_num in spec.parameters. The "<" in the message is a mistake in Ceph.
   look: ['CephBlockPool/{pool} spec.parameters']
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"parameters":{"pg_num_max":"0"}}}''', if: 'for a CephBlockPool, to lift the limit'}
@@ -297,7 +297,7 @@ messages:
 - id: ceph-specified-pg-num-min
   says: 'specified pg_num {wanted} < pg_num_min {least}'
   lasts: true
-  means: 'the pool is to get {wanted} PGs, and its pg_num_min demands at least {least}'
+  means: the pool is to get {wanted} PGs, and its pg_num_min requires at least {least}
   cure: 'Lower pg_num_min of the pool first (spec.parameters of the pool in Rook), or leave the number as it is.'
   look: ['CephBlockPool/{pool} spec.parameters']
   run:
@@ -308,7 +308,7 @@ messages:
   says: 'specified pgp_num {wanted} > pg_num {now}'
   lasts: true
   means: 'pgp_num under spec.parameters of the pool is {wanted}, and the pool has only {now} placement groups'
-  cure: 'Take pgp_num out of spec.parameters; Ceph keeps it equal to pg_num by itself.'
+  cure: Remove pgp_num from spec.parameters; Ceph keeps it equal to pg_num automatically.
   look: ['CephBlockPool/{pool} spec.parameters']
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"parameters":{"pgp_num":null}}}''', if: 'for a CephBlockPool'}
@@ -318,8 +318,8 @@ messages:
   says: 'start interval does not contain the required bound'
   in: [rook-ceph-osd]
   lasts: true
-  means: 'this OSD has an older history of a PG than its peers ask for, and a check in Ceph stops it for that; the data is whole'
-  cure: 'Upgrade Ceph to 16.2.14, 17.2.7, 18.2.5 or newer. If an OSD of 18.2.5 or newer still stops there, set osd_skip_check_past_interval_bounds to true for the OSDs until all PGs are clean, then take it out again. Do not purge the OSD.'
+  means: this OSD has an older history of a PG than its peers request, and a check in Ceph stops it for that; the data is intact
+  cure: Upgrade Ceph to 16.2.14, 17.2.7, 18.2.5 or newer. If an OSD of 18.2.5 or newer still stops there, set osd_skip_check_past_interval_bounds to true for the OSDs until all PGs are clean, then remove it again. Do not purge the OSD.
   look: ['CephCluster spec.cephVersion.image']
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set osd osd_skip_check_past_interval_bounds true', if: 'if an OSD of 18.2.5 or newer stops there'}
@@ -330,8 +330,8 @@ messages:
   says: ': stat mismatch, got'
   weak: true
   lasts: true
-  means: 'the counters of a PG do not fit its objects; the objects themselves are whole'
-  cure: 'Repair the PG that stands at the beginning of the line, with "ceph pg repair" and its id; that corrects the counters.'
+  means: the counters of a PG do not match its objects; the objects themselves are intact
+  cure: Repair the PG at the beginning of the line, with "ceph pg repair" and its id; that corrects the counters.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>', if: 'with the PG at the beginning of the line'}
   seen: 'log_channel(cluster) log [ERR] : 2.1a scrub : stat mismatch, got 3/4 objects, 0/0 clones, 3/4 dirty'
@@ -339,8 +339,8 @@ messages:
 - id: ceph-stuck-peering
   says: 'is stuck peering'
   weak: true
-  means: 'the OSDs that hold this PG cannot agree on its state, mostly as two of them do not reach each other or one of them hangs'
-  cure: 'Repair the network between the nodes of the OSDs behind "last acting": ports 6800 to 7568, the same MTU on every hop, also on the cluster network. If that is well, restart the first of these OSDs; the PG then begins anew.'
+  means: the OSDs that hold this PG cannot agree on its state, usually because two of them cannot reach each other or one of them hangs
+  cure: 'Fix the network between the nodes of the OSDs listed after "last acting": ports 6800 to 7568, the same MTU on every hop, also on the cluster network. If that is healthy, restart the first of these OSDs; the PG then restarts peering.'
   run:
   - {changes: 'firewall-cmd --add-port=6800-7568/tcp && firewall-cmd --permanent --add-port=6800-7568/tcp', on: 'each node with OSDs', if: 'if firewalld closes them'}
   - {disrupts: 'kubectl -n {ns} delete pod -l ''app=rook-ceph-osd,ceph-osd-id=<id>''', if: 'if the network is healthy, with the first OSD behind "last acting"'}
@@ -350,23 +350,23 @@ messages:
   says: 'stuck stale'
   refuted_by: ['OSDs up']
   means: no OSD has reported this PG for a while; all that hold it are down
-  cure: Start the OSDs that the line names behind "last acting"; the PG then comes back by itself.
+  cure: Start the OSDs that the line names after "last acting"; the PG then comes back on its own.
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: 'pg 2.5 is stuck stale for 12m, current state stale+active+undersized, last acting [2,0]'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/troubleshooting/troubleshooting-pg.rst
 - id: ceph-undersized-peered
   says: 'undersized+peered'
-  means: fewer copies of the PG are up than min_size asks for, so its data can neither be read nor written
-  cure: Bring back the OSDs that are down; the PG then serves by itself. If the cluster never had enough hosts, add some or set failureDomain of the pool to osd.
+  means: fewer replicas of the PG are up than min_size requires, so its data can neither be read nor written
+  cure: Bring back the OSDs that are down; the PG then resumes serving on its own. If the cluster never had enough hosts, add some or set failureDomain of the pool to osd.
   look: ['Pods {ns} app=rook-ceph-osd']
   run:
-  - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"failureDomain":"osd","enableCrushUpdates":true}}''', if: 'if there will never be enough hosts (copies may then share one)'}
+  - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"failureDomain":"osd","enableCrushUpdates":true}}''', if: 'if there will never be enough hosts (replicas may then share one)'}
   seen: 'pg 2.5 is stuck undersized for 5m, current state undersized+peered, last acting [2]'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/pg-states.rst
 - id: ceph-will-not-scale-due-overlapping-roots
   says: 'won''t scale due to overlapping roots'
   means: some pools are bound to a device class and others are not, so the autoscaler leaves the number of PGs of all of them alone
-  cure: 'Give every pool a deviceClass, also the pools of filesystems and object stores, and .mgr by a CephBlockPool with spec.name .mgr (pool-builtin-mgr.yaml of Rook). Some data moves then. The autoscaler goes on when no pool without a class is left.'
+  cure: Give every pool a deviceClass, also the pools of filesystems and object stores, and .mgr through a CephBlockPool with spec.name .mgr (pool-builtin-mgr.yaml of Rook). Some data then moves. The autoscaler resumes when no pool without a class is left.
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool <name> --type merge -p ''{"spec":{"deviceClass":"<class>","enableCrushUpdates":true}}''', if: 'for each CephBlockPool without a class (data moves)'}
   - {changes: 'kubectl -n {ns} edit cephfilesystem <name>', if: 'for the pools of each filesystem'}
@@ -377,8 +377,8 @@ messages:
   says: 'withhold creation of pg {pg}: {have} >= {most}'
   in: [rook-ceph-osd]
   lasts: true
-  means: 'this OSD already carries {have} PGs, the most it may have is {most}, so it does not take PG {pg} and its data stays inactive'
-  cure: 'Bring back OSDs that are down or out, or add some. To get the data back first, raise osd_max_pg_per_osd_hard_ratio from 3 to 10 for a time and restart this OSD. Lower pg_num of large pools afterwards.'
+  means: this OSD already carries {have} PGs, the most it may have is {most}, so it does not accept PG {pg} and its data stays inactive
+  cure: Bring back OSDs that are down or out, or add some. To get the data back first, raise osd_max_pg_per_osd_hard_ratio from 3 to 10 temporarily and restart this OSD. Lower pg_num of large pools afterwards.
   look: ['Setting osd_max_pg_per_osd_hard_ratio']
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set osd osd_max_pg_per_osd_hard_ratio 10', if: 'if no OSD can be brought back or added, and the OSDs have the memory for more PGs'}
@@ -389,8 +389,8 @@ messages:
 - id: ceph-you-can-hit-dups-bug
   says: You can be hit by THE DUPS BUG
   lasts: true
-  means: an older Ceph release let the logs of this OSD's PGs grow without bound, so that it needs very much memory and time to start
-  cure: 'Give the OSD more memory for now (spec.resources.osd of the CephCluster) and a Ceph release of 17.2.4 or later, which shortens the logs while it runs. If it still cannot start, stop it with `kubectl rook-ceph maintenance start` and run ceph-objectstore-tool with --op trim-pg-log-dups for each of its PGs. The data is whole: do not purge the OSD.'
+  means: an older Ceph version let the logs of this OSD's PGs grow without bound, so that it needs a lot of memory and time to start
+  cure: 'Give the OSD more memory for now (spec.resources.osd of the CephCluster) and Ceph 17.2.4 or later, which trims the logs while it runs. If it still cannot start, stop it with `kubectl rook-ceph maintenance start` and run ceph-objectstore-tool with --op trim-pg-log-dups for each of its PGs. The data is intact: do not purge the OSD.'
   look: ['CephCluster spec.resources.osd']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to raise spec.resources.osd.limits.memory'}

@@ -2,7 +2,7 @@ messages:
 - id: ceph-already-mon-managed-snaps-cannot-attach-pool
   says: 'already has mon-managed snaps; can''t attach pool to fs'
   lasts: true
-  means: 'somebody took snapshots of this whole pool (ceph osd pool mksnap), and such a pool cannot belong to a filesystem'
+  means: someone took snapshots of this whole pool (ceph osd pool mksnap), and such a pool cannot belong to a filesystem
   cure: 'Use a new pool for the filesystem.'
   seen: 'Error EOPNOTSUPP: pool(7) already has mon-managed snaps; can''t attach pool to fs'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/FSCommands.cc
@@ -16,8 +16,8 @@ messages:
 - id: ceph-cannot-remove-default-data-pool
   says: 'cannot remove default data pool'
   lasts: true
-  means: 'the first data pool of a filesystem keeps a record of every file, so it can never be taken away'
-  cure: 'Leave it as the first one under dataPools of the CephFilesystem. New files can go to another pool, by the layout of a folder or the key pool of the StorageClass. To be rid of it, copy the files to a new filesystem.'
+  means: the first data pool of a filesystem keeps a record of every file, so it can never be removed
+  cure: Leave it as the first one under dataPools of the CephFilesystem. New files can go to another pool, through a directory layout or the pool parameter of the StorageClass. To get rid of it, copy the files to a new filesystem.
   look: ['CephFilesystem/{filesystem} spec.dataPools.*.name']
   run:
   - {changes: 'kubectl -n {ns} edit cephfilesystem {filesystem}', if: 'if it was taken out of spec.dataPools, to put it first again'}
@@ -26,7 +26,7 @@ messages:
 - id: ceph-compression-required-ratio-out-range
   says: 'compression_required_ratio is out of range'
   lasts: true
-  means: 'compression_required_ratio of the pool is a share between 0 and 1, and the value given is not'
+  means: compression_required_ratio of the pool must be a fraction between 0 and 1, and the value given is not
   cure: 'Write it under spec.parameters as a fraction, such as "0.875", not as a percentage.'
   look: ['CephBlockPool/{pool} spec.parameters']
   run:
@@ -37,8 +37,8 @@ messages:
   says: 'current state unknown, last acting'
   if: ['Ceph no osdmap.num_osds']
   lasts: true
-  means: 'the cluster has no OSD yet, so its pools have no place'
-  cure: Give the nodes empty disks, select them in spec.storage of the CephCluster, then restart the operator. Clear a used disk only once its content is proved worthless. The logs of the pods rook-ceph-osd-prepare name the reason for each skipped disk.
+  means: the cluster has no OSD yet, so its pools have nowhere to store data
+  cure: Give the nodes empty disks, select them in spec.storage of the CephCluster, then restart the operator. Wipe a used disk only once its content is confirmed to be unneeded. The logs of the pods rook-ceph-osd-prepare name the reason for each skipped disk.
   look: ['Pods {ns} app=rook-ceph-osd-prepare']
   seen: 'pg 2.5 is stuck inactive for 5m, current state unknown, last acting []'
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Troubleshooting/ceph-common-issues.md
@@ -47,7 +47,7 @@ messages:
   weak: true
   lasts: true
   means: 'the cache pool in front of the pool is full, and its content is not written back fast enough'
-  cure: 'Set target_max_bytes of the cache pool to less than its disks hold, and look for errors of the pool behind. Cache tiering is deprecated: plan to remove it as the Ceph documentation tells.'
+  cure: 'Set target_max_bytes of the cache pool to less than its disks hold, and look for errors in the backing pool. Cache tiering is deprecated: plan to remove it as the Ceph documentation describes.'
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool set <cache-pool> target_max_bytes <bytes>', if: 'with less than its disks hold'}
   seen: 'log_channel(cluster) log [WRN] : slow request osd_op(client.4152.0:77 2.1a) initiated 2025-03-01T08:00:00.000000+0000 currently waiting for cache not full'
@@ -56,7 +56,7 @@ messages:
   says: 'ec overwrites cannot be disabled once enabled'
   lasts: true
   means: 'allow_ec_overwrites is false under spec.parameters of the pool, and Ceph cannot switch it off any more'
-  cure: 'Take allow_ec_overwrites out of spec.parameters of the pool; block volumes and files in it need it.'
+  cure: Remove allow_ec_overwrites from spec.parameters of the pool; block volumes and files in it need it.
   look: ['CephBlockPool/{pool} spec.parameters']
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"parameters":{"allow_ec_overwrites":null}}}''', if: 'for a CephBlockPool'}
@@ -75,7 +75,7 @@ messages:
 - id: ceph-error-parsing-unit-value
   says: 'error parsing unit value ''{value}'''
   lasts: true
-  means: 'target_size_bytes of the pool is {value}, which is no size'
+  means: target_size_bytes of the pool is {value}, which is not a size
   cure: 'Write it in spec.parameters as bytes or with one of the units K, M, G, T, P, such as "500G".'
   look: ['CephBlockPool/{pool} spec.parameters']
   run:
@@ -87,7 +87,7 @@ messages:
 - id: ceph-expecting-value-true-false-0-1
   says: 'expecting value ''true'', ''false'', ''0'', or ''1'''
   lasts: true
-  means: 'this setting of the pool is a switch, and the value given is neither true nor false'
+  means: this setting of the pool is a boolean, and the value given is neither true nor false
   cure: 'Write "true" or "false" for it in spec.parameters of the pool, in lower case and in quotes.'
   look: ['CephBlockPool/{pool} spec.parameters']
   run:
@@ -99,8 +99,8 @@ messages:
 - id: ceph-full-reached-quota-max-bytes
   says: 'is full (reached quota''s max_bytes: {...})'
   lasts: true
-  means: 'the pool has reached the number of bytes that its quota allows, and takes no more writes'
-  cure: 'Raise the quota (spec.quotas.maxSize of the CephBlockPool), or delete data that nobody needs. Writes then go on by themselves.'
+  means: the pool has reached the number of bytes that its quota allows, and accepts no more writes
+  cure: Raise the quota (spec.quotas.maxSize of the CephBlockPool), or delete data that nobody needs. Writes then continue automatically.
   look: ['CephBlockPool/{pool} spec.quotas']
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"quotas":{"maxSize":"<size>"}}}''', if: 'for a CephBlockPool, with a larger size such as 200Gi'}
@@ -109,8 +109,8 @@ messages:
 - id: ceph-full-reached-quota-max-objects
   says: 'is full (reached quota''s max_objects: {...})'
   lasts: true
-  means: 'the pool has reached the number of objects that its quota allows, and takes no more writes'
-  cure: 'Raise the quota (spec.quotas.maxObjects of the CephBlockPool), or delete data that nobody needs. Writes then go on by themselves.'
+  means: the pool has reached the number of objects that its quota allows, and accepts no more writes
+  cure: Raise the quota (spec.quotas.maxObjects of the CephBlockPool), or delete data that nobody needs. Writes then continue automatically.
   look: ['CephBlockPool/{pool} spec.quotas']
   run:
   - {changes: 'kubectl -n {ns} edit cephblockpool {pool}', if: 'for a CephBlockPool, to raise spec.quotas.maxObjects'}
@@ -119,8 +119,8 @@ messages:
 - id: ceph-invalid-command-not-size-min
   says: 'Invalid command: {option} not in size|min_size|'
   lasts: true
-  means: 'spec.parameters of the pool names {option}, which no pool setting is called'
-  cure: 'Correct the name under spec.parameters of the CephBlockPool, CephFilesystem or CephObjectStore, or take it out. The message itself lists all names that this release takes.'
+  means: spec.parameters of the pool names {option}, which is not a pool setting
+  cure: Correct the name under spec.parameters of the CephBlockPool, CephFilesystem or CephObjectStore, or remove it. The message itself lists all names that this version accepts.
   look: ['CephBlockPool/{pool} spec.parameters']
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"parameters":{"{option}":null}}}''', if: 'for a CephBlockPool, to take it out'}
@@ -131,14 +131,14 @@ messages:
 - id: ceph-pool-already-contains-some-objects-use-empty
   says: pool '{pool}' already contains some objects. Use an empty pool instead
   lasts: true
-  means: the metadata pool {pool} is left over from a former filesystem of this name, and Ceph makes no new one in it
-  cure: If the files of the former filesystem are wanted, follow Ceph's guide to recreate it from its pools; do not delete them. Otherwise give the CephFilesystem another name, or delete the old pools once nobody needs them.
+  means: the metadata pool {pool} is left over from a former filesystem of this name, and Ceph does not create a new one in it
+  cure: If the files of the former filesystem are needed, follow Ceph's guide to recreate it from its pools; do not delete them. Otherwise give the CephFilesystem another name, or delete the old pools once nobody needs them.
   seen: 'Error EINVAL: pool ''myfs-metadata'' already contains some objects. Use an empty pool instead.'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/FSCommands.cc
 - id: ceph-pool-deletion-disabled-you-must-first-set
   says: pool deletion is disabled; you must first set the mon_allow_pool_delete
   lasts: true
-  means: the mons of this cluster are told not to delete pools
+  means: the mons of this cluster are configured not to delete pools
   cure: 'Make sure that nobody needs the pool: its data cannot be brought back. Then set mon_allow_pool_delete to true for the mons, let Rook delete the pool, and set it back.'
   look: ['Setting mon_allow_pool_delete']
   seen: 'Error EPERM: pool deletion is disabled; you must first set the mon_allow_pool_delete config option to true before you can destroy a pool'
@@ -146,8 +146,8 @@ messages:
 - id: ceph-pool-min-size-must-between-set
   says: 'pool min_size must be between {least} and size, which is set to {size}'
   lasts: true
-  means: 'min_size under spec.parameters of the pool does not fit its {size} copies or parts'
-  cure: 'Take min_size out of spec.parameters, so that Ceph takes its default; or set a value from {least} to {size}. A value of 1 risks data.'
+  means: min_size under spec.parameters of the pool does not fit its {size} replicas or chunks
+  cure: Remove min_size from spec.parameters, so that Ceph uses its default; or set a value from {least} to {size}. A value of 1 risks data.
   look: ['CephBlockPool/{pool} spec.parameters']
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"parameters":{"min_size":null}}}''', if: 'for a CephBlockPool'}
@@ -156,7 +156,7 @@ messages:
 - id: ceph-pool-recovery-priority-must-between
   says: 'pool recovery_priority must be between'
   lasts: true
-  means: 'recovery_priority of a pool goes only from -10 to 10'
+  means: recovery_priority of a pool must be from -10 to 10
   cure: 'Correct recovery_priority in spec.parameters of the pool.'
   look: ['CephBlockPool/{pool} spec.parameters']
   run:
@@ -170,8 +170,8 @@ messages:
   - 'pool size change is disabled; you must unset nosizechange'
   - 'pool min size change is disabled; you must unset nosizechange'
   lasts: true
-  means: 'somebody locked the number of copies of this pool with the flag nosizechange'
-  cure: 'Find out why it was locked. Then unset the flag with "ceph osd pool set POOL nosizechange false", and take nosizechange out of spec.parameters of the pool if it stands there.'
+  means: someone locked the number of replicas of this pool with the flag nosizechange
+  cure: Find out why it was locked. Then unset the flag with "ceph osd pool set POOL nosizechange false", and remove nosizechange from spec.parameters of the pool if it is set there.
   look: ['CephBlockPool/{pool} spec.parameters']
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"parameters":{"nosizechange":null}}}''', if: 'if the lock may go and spec.parameters has it'}
@@ -201,8 +201,8 @@ messages:
   says: 'are or would become offline'
   if: ['Ceph health.checks.POOL_NO_REDUNDANCY']
   lasts: true
-  means: 'a pool keeps a single copy of its data, so no OSD can be stopped without making some of it unavailable'
-  cure: 'Set replicated.size of that pool to 3 (2 at least) and wait until all PGs are active+clean; the update then goes on. If the data may be away for a moment, set spec.skipUpgradeChecks to true until the update is done.'
+  means: a pool keeps a single replica of its data, so no OSD can be stopped without making some of it unavailable
+  cure: Set replicated.size of that pool to 3 (at least 2) and wait until all PGs are active+clean; the update then continues. If the data may be unavailable for a moment, set spec.skipUpgradeChecks to true until the update is done.
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"replicated":{"size":3}}}''', if: 'for a CephBlockPool, with three hosts or more'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"skipUpgradeChecks":true}}''', if: 'if the data may be away for a moment'}
@@ -213,6 +213,6 @@ messages:
   says: 'you must unset nodelete flag for the pool first'
   lasts: true
   means: 'the pool is protected by its flag nodelete'
-  cure: 'Somebody protected this pool, so make sure that it may go and that nothing uses it. Then set nodelete of the pool to false; the operator deletes it at its next try. If osd_pool_default_flag_nodelete is set, every new pool gets the flag.'
+  cure: Someone protected this pool, so make sure that it can be deleted and that nothing uses it. Then set nodelete of the pool to false; the operator deletes it on its next attempt. If osd_pool_default_flag_nodelete is set, every new pool gets the flag.
   seen: 'failed to delete pool "replicapool". . Error EPERM: pool deletion is disabled; you must unset nodelete flag for the pool first'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc

@@ -3,7 +3,7 @@ messages:
   says: 'breaking header lock owned by {client}'
   weak: true
   means: 'this node takes over a volume from {client}, which no longer answers, and blocks that client so that it cannot write any more'
-  cure: 'That is right after the death of a node. If the former node still lives, its pods now get I/O errors: delete them there, and mend its network.'
+  cure: 'That is expected after a node dies. If the former node is still alive, its pods now get I/O errors: delete them there, and fix its network.'
   run:
   - {disrupts: 'kubectl -n {claim_ns} delete pod <pod>', if: 'if the former node still lives, for its pod with this volume'}
   seen: 'rbd: rbd0: breaking header lock owned by client24204'
@@ -12,24 +12,24 @@ messages:
   says: '{device}: failed to acquire lock: -13'
   lasts: true
   means: 'a dead client still holds the lock of the volume, and the key of this node may not block that client'
-  cure: 'Give the key the mon right "profile rbd", as Rook does for csi-rbd-node, with "ceph auth caps". Name all its other rights in the same command, since it replaces them.'
+  cure: Give the key the mon cap "profile rbd", as Rook does for csi-rbd-node, with "ceph auth caps". List all its other caps in the same command, since it replaces them.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.csi-rbd-node | grep caps'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps client.csi-rbd-node mon ''profile rbd'' mgr ''allow rw'' osd ''profile rbd''', if: 'if that is the user of the node, with the rights that Rook gives'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps client.csi-rbd-node mon ''profile rbd'' mgr ''allow rw'' osd ''profile rbd''', if: 'if that is the user of the node, with the caps that Rook gives'}
   seen: 'rbd: rbd0: failed to acquire lock: -13'
   source: https://github.com/torvalds/linux/blob/master/drivers/block/rbd.c
 - id: ceph-image-operations-disabled-due-unsupported-op
   says: 'image operations disabled due to unsupported op features'
   lasts: true
-  means: 'a newer client has used a function on this image that the Ceph release of this one does not know'
-  cure: 'Upgrade the program that shows this line (the CSI driver or the toolbox) to the release of the cluster. The image can still be read.'
+  means: a newer client has used a feature on this image that the Ceph version of this one does not support
+  cure: Upgrade the program that logs this line (the CSI driver or the toolbox) to the version of the cluster. The image can still be read.
   seen: 'librbd::image::PreRemoveRequest: 0x5581 send: image operations disabled due to unsupported op features'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/librbd/image/PreRemoveRequest.cc
 - id: ceph-image-snapshots-not-removing
   says: 'image has snapshots - not removing'
   lasts: true
   means: 'the image still has snapshots, and Ceph deletes only images without any'
-  cure: 'List them with "rbd snap ls --all". Delete the VolumeSnapshots, clones and mirrorings that they belong to, if nobody needs them; the image then goes.'
+  cure: List them with "rbd snap ls --all". Delete the VolumeSnapshots, clones and mirrors that they belong to, if nobody needs them; the image is then deleted.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd snap ls --all {pool}/<image>', if: 'with the image that is named'}
   seen: 'librbd::api::Image: remove: image has snapshots - not removing'
@@ -37,8 +37,8 @@ messages:
 - id: ceph-locked-external-mechanism
   says: 'locked by external mechanism'
   lasts: true
-  means: 'somebody has locked the image by hand or with another program ("rbd lock add"), and the kernel does not touch such a lock'
-  cure: 'See with "rbd lock ls" who holds it. If that program or backup is no longer at work on the image, remove the lock with "rbd lock rm"; the volume then goes on.'
+  means: someone has locked the image by hand or with another program ("rbd lock add"), and the kernel does not touch such a lock
+  cure: Check with "rbd lock ls" who holds it. If that program or backup is no longer working on the image, remove the lock with "rbd lock rm"; the volume then resumes.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd lock ls {pool}/<image>', if: 'to see who holds it'}
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd lock rm {pool}/<image> ''<lock-id>'' <locker>', if: 'if that program is no longer at work on the image'}
@@ -46,8 +46,8 @@ messages:
   source: https://github.com/torvalds/linux/blob/master/drivers/block/rbd.c
 - id: ceph-module-experienced-error-cannot-handle-commands
   says: 'Module ''{module}'' has experienced an error and cannot handle commands'
-  means: 'the mgr module {module} has failed and stands still until the mgr starts again; with volumes or rbd_support no volume is made or deleted'
-  cure: 'Read the reason after the last colon and remove it first. Then let a standby take over, which starts the module anew.'
+  means: the mgr module {module} has failed and is stopped until the mgr restarts; with volumes or rbd_support no volume is created or deleted
+  cure: Read the reason after the last colon and fix it first. Then let a standby take over, which restarts the module.
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mgr fail', if: 'when the reason is removed'}
   seen: 'Error EIO: Module ''volumes'' has experienced an error and cannot handle commands: disk I/O error'
@@ -56,7 +56,7 @@ messages:
   says: 'no lock owners detected'
   weak: true
   means: 'the volume is locked, and the client that locked it does not answer, as it has just died or lost its network'
-  cure: 'Wait half a minute: the lock is then taken over. If it goes on, this client may lack the right to block others: its key needs mon "profile rbd".'
+  cure: 'Wait half a minute: the lock is then taken over. If it persists, this client may lack the cap to block others: its key needs mon "profile rbd".'
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<user> | grep caps', if: 'if it goes on, with the user of the node'}
   seen: 'rbd: rbd0: no lock owners detected'
@@ -74,11 +74,11 @@ messages:
 - id: ceph-pool-missing-required-overwrite-support
   says: 'pool missing required overwrite support'
   lasts: true
-  means: 'the images are to lie in an erasure-coded pool which does not allow that data is overwritten'
+  means: the images are to be stored in an erasure-coded pool which does not allow overwrites
   cure: 'Keep the images in a replicated pool and give the erasure-coded one as dataPool of the StorageClass. Allow overwrites for that with "ceph osd pool set", the pool, allow_ec_overwrites true.'
   look: ['StorageClass/{storageclass} parameters.pool', 'StorageClass/{storageclass} parameters.dataPool']
   run:
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool set <data-pool> allow_ec_overwrites true', if: 'with the erasure-coded pool (it cannot be taken back)'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool set <data-pool> allow_ec_overwrites true', if: 'with the erasure-coded pool (it cannot be undone)'}
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'if pool or dataPool had to be corrected in the file'}
   seen: 'librbd::image::ValidatePoolRequest: handle_overwrite_rbd_info: pool missing required overwrite support'
@@ -86,15 +86,15 @@ messages:
 - id: ceph-pool-not-configured-self-managed-rbd-snapshot
   says: 'pool not configured for self-managed RBD snapshot support'
   lasts: true
-  means: 'a snapshot of the whole pool was once made with "ceph osd pool mksnap", and such a pool cannot hold snapshots of single images'
-  cure: 'This cannot be taken back. Create another CephBlockPool, point the StorageClass to it, and move the images there. Never use mksnap on pools of RBD.'
+  means: a snapshot of the whole pool was once taken with "ceph osd pool mksnap", and such a pool cannot hold snapshots of single images
+  cure: This cannot be undone. Create another CephBlockPool, point the StorageClass to it, and move the images there. Never use mksnap on RBD pools.
   seen: 'librbd::image::ValidatePoolRequest: pool not configured for self-managed RBD snapshot support'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/librbd/image/ValidatePoolRequest.cc
 - id: ceph-rbd-result-108
   says: 'rbd: rbd{device}: {...}result -108'
   lasts: true
   means: 'Ceph has put this node on its blocklist, so every access to the mounted volume rbd{device} fails'
-  cure: 'Scale the pods that use the volume on this node to 0, wait until its VolumeAttachment is gone, and scale them up again; the volume is then mapped anew. If it was fenced on purpose, reboot the node first. Look why the node was cut off.'
+  cure: Scale the pods that use the volume on this node to 0, wait until its VolumeAttachment is gone, and scale them up again; the volume is then remapped. If it was fenced on purpose, reboot the node first. Find out why the node was cut off.
   run:
   - {disrupts: 'kubectl -n {claim_ns} scale <workload> --replicas=0', if: 'for the workload that uses the volume'}
   - {changes: 'kubectl -n {claim_ns} scale <workload> --replicas=<count>', if: 'when its VolumeAttachment is gone'}
@@ -109,6 +109,6 @@ messages:
   cure: Set spec.cephVersion.image to v20.2.4 or newer, and spec.csi.readAffinity.enabled to false until then. Restart the applications, since mounted volumes keep the old setting. Check the file system only after that.
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"csi":{"readAffinity":{"enabled":false}}}}'''}
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v20.2.4"}}}''', if: 'to this release or a newer one'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v20.2.4"}}}''', if: 'to this version or a newer one'}
   seen: 'ls: cannot access ''/data'': Structure needs cleaning'
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Upgrade/ceph-upgrade.md

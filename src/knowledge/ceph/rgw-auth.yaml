@@ -3,8 +3,8 @@ messages:
   says: 'conf rgw_barbican_url is not set'
   in: [rook-ceph-rgw]
   lasts: true
-  means: 'a client wants its objects encrypted with a key of a key store (aws:kms), but the object store has none'
-  cure: 'Describe your Vault under spec.security.kms of the CephObjectStore, or turn off aws:kms in the client or in the default encryption of the bucket.'
+  means: a client wants its objects encrypted with a key from a key store (aws:kms), but the object store has none
+  cure: Configure your Vault under spec.security.kms of the CephObjectStore, or turn off aws:kms in the client or in the default encryption of the bucket.
   run:
   - {changes: 'kubectl -n {ns} edit cephobjectstore {store}', if: 'to describe your Vault under spec.security.kms'}
   seen: 'ERROR: conf rgw_barbican_url is not set'
@@ -20,8 +20,8 @@ messages:
 - id: ceph-existing-s3-key-rgw-system
   says: 'existing S3 key in RGW system:'
   lasts: true
-  means: 'another user already has the wanted access key'
-  cure: 'Choose another access key, or take it from that user with "radosgw-admin key rm". In Rook the keys stand in the Secret that spec.keys of the CephObjectStoreUser names.'
+  means: another user already has the requested access key
+  cure: Choose another access key, or remove it from that user with "radosgw-admin key rm". In Rook the keys are in the Secret that spec.keys of the CephObjectStoreUser names.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin user info --access-key=<access-key> --rgw-realm={store} --rgw-zonegroup={store} --rgw-zone={store} | grep user_id', if: 'to see whose key it is'}
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin key rm --uid=<user> --key-type=s3 --access-key=<access-key> --rgw-realm={store} --rgw-zonegroup={store} --rgw-zone={store}', if: 'if that user no longer needs it'}
@@ -39,7 +39,7 @@ messages:
   says: 'Failed to retrieve the actual key'
   lasts: true
   means: 'the gateway cannot get the encryption key of an object from the key store'
-  cure: 'Bring the key store back, or give the gateway access again (token, policy, address in spec.security of the CephObjectStore). The log of the gateway says which. The object is whole as long as its key exists.'
+  cure: Bring the key store back, or give the gateway access again (token, policy, address in spec.security of the CephObjectStore). The log of the gateway shows which. The object is intact as long as its key exists.
   look: ['CephObjectStore/{store} spec.security.*.connectionDetails.VAULT_ADDR']
   run:
   - {changes: 'kubectl -n {ns} edit cephobjectstore {store}', if: 'if the address or the token in spec.security is wrong'}
@@ -49,7 +49,7 @@ messages:
   says: 'failed to use ssl_certificate={file} as a private key'
   in: [rook-ceph-rgw]
   lasts: true
-  means: the certificate of the object store holds no private key that fits, so its gateway does not start
+  means: the certificate of the object store holds no matching private key, so its gateway does not start
   cure: Write certificate, chain and private key in PEM form, in this order, into the Secret of spec.gateway.sslCertificateRef under the key cert; or use a Secret of type kubernetes.io/tls. Then delete the gateway pod.
   look: ['CephObjectStore/{store} spec.gateway.sslCertificateRef']
   run:
@@ -61,7 +61,7 @@ messages:
   says: 'InvalidAccessKeyId'
   lasts: true
   means: 'the object store does not know the access key of the client: its user was deleted, or the key belongs to another object store'
-  cure: 'Take the keys from the Secret of the CephObjectStoreUser or ObjectBucketClaim anew, and compare the address of the object store. With multisite see that the user is copied to this zone ("radosgw-admin sync status").'
+  cure: Take the keys from the Secret of the CephObjectStoreUser or OBC again, and compare the address of the object store. With multisite make sure that the user is synced to this zone ("radosgw-admin sync status").
   seen: 'An error occurred (InvalidAccessKeyId) when calling the ListBuckets operation: Unknown'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_common.cc
 - id: ceph-kafka-connect-user-password-only-allowed-over
@@ -79,7 +79,7 @@ messages:
   says: 'KeyExists tx'
   lasts: true
   means: 'the access key that was given for the user of the object store belongs to another user already'
-  cure: 'Take another access key in the Secret that spec.keys of the CephObjectStoreUser names, or take the key from the other user first.'
+  cure: Use another access key in the Secret that spec.keys of the CephObjectStoreUser names, or remove the key from the other user first.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin user info --access-key=<access-key> --rgw-realm={store} --rgw-zonegroup={store} --rgw-zone={store} | grep user_id', if: 'to see whose key it is'}
   - {changes: 'kubectl -n {ns} edit secret <secret>', if: 'to give this user another one'}
@@ -99,7 +99,7 @@ messages:
   says: 'Keystone token parse error: malformed json'
   in: [rook-ceph-rgw]
   lasts: true
-  means: 'what answers under the Keystone address is not Keystone: mostly an error page or a proxy'
+  means: 'what answers at the Keystone address is not Keystone: usually an error page or a proxy'
   cure: 'Check auth.keystone.url of the CephObjectStore: it is the address of the identity service without /v3 at its end. Open it from the pod of the gateway with curl.'
   look: ['CephObjectStore/{store} spec.auth.keystone.url']
   run:
@@ -110,13 +110,13 @@ messages:
   says: 'MalformedPolicy'
   lasts: true
   means: 'the gateway does not understand the bucket policy: it has an error in its JSON, or names a user, action or condition that Ceph does not know'
-  cure: 'Write users as arn:aws:iam:::user/NAME and buckets as arn:aws:s3:::BUCKET, and leave out what only AWS has. The log of the gateway names the wrong word. The former policy stays in force until then.'
+  cure: Write users as arn:aws:iam:::user/NAME and buckets as arn:aws:s3:::BUCKET, and leave out what only AWS has. The log of the gateway names the offending word. The previous policy stays in force until then.
   seen: 'failed to set bucket policy: operation error S3: PutBucketPolicy, https response error StatusCode: 400, api error MalformedPolicy: UnknownError'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_common.cc
 - id: ceph-missing-content-length
   says: 'MissingContentLength'
   lasts: true
-  means: 'the S3 client uses an AWS SDK from 2025 or later, which sends objects in pieces with a checksum at the end, and this gateway of Ceph does not understand that'
+  means: the S3 client uses an AWS SDK from 2025 or later, which sends objects in chunks with a checksum at the end, and this Ceph gateway does not understand that
   cure: 'Set AWS_REQUEST_CHECKSUM_CALCULATION=when_required and AWS_RESPONSE_CHECKSUM_VALIDATION=when_required in the environment of the client, or request_checksum_calculation="when_required" in the Config of boto3.'
   run:
   - {disrupts: 'kubectl -n <namespace> set env <workload> AWS_REQUEST_CHECKSUM_CALCULATION=when_required AWS_RESPONSE_CHECKSUM_VALIDATION=when_required', if: 'for a client in the cluster'}
@@ -126,7 +126,7 @@ messages:
   says: 'Missing or invalid secret engine'
   in: [rook-ceph-rgw]
   lasts: true
-  means: 'the object store names an engine of Vault that the gateway does not know'
+  means: the object store names a Vault engine that the gateway does not know
   cure: 'Set VAULT_SECRET_ENGINE in spec.security.kms.connectionDetails of the CephObjectStore to kv or transit.'
   look: ['CephObjectStore/{store} spec.security.kms.connectionDetails.VAULT_SECRET_ENGINE']
   run:
@@ -137,18 +137,18 @@ messages:
   says: no ssl_certificate configured for ssl_port
   lasts: true
   means: the object store has a securePort, but its gateway finds no usable certificate in its Secret
-  cure: 'Restart rook-ceph-operator if the Secret was made after the object store: Rook looks at its type only once. Otherwise the lines above this one say what is wrong with the certificate. The Secret in spec.gateway.sslCertificateRef of the CephObjectStore must be of type kubernetes.io/tls, or hold certificate, chain and private key together under the key cert.'
+  cure: 'Restart rook-ceph-operator if the Secret was created after the object store: Rook looks at its type only once. Otherwise the lines above this one show what is wrong with the certificate. The Secret in spec.gateway.sslCertificateRef of the CephObjectStore must be of type kubernetes.io/tls, or hold certificate, chain and private key together under the key cert.'
   look: ['CephObjectStore/{store} spec.gateway.sslCertificateRef']
   run:
-  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if the Secret was made after the object store'}
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if the Secret was created after the object store'}
   seen: debug 2025-03-01T08:00:00.000+0000 7f1c2d3e4f00 -1 no ssl_certificate configured for ssl_port
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_asio_frontend.cc
 - id: ceph-no-ssl-certificate-configured-private-key
   says: 'no ssl_certificate configured for ssl_private_key'
   in: [rook-ceph-rgw]
   lasts: true
-  means: 'the gateway got a private key but no certificate to it'
-  cure: 'Let gateway.sslCertificateRef of the CephObjectStore name a Secret with both (type kubernetes.io/tls), and take ssl_private_key out of any rgw_frontends that you set yourself.'
+  means: the gateway got a private key but no certificate for it
+  cure: Point gateway.sslCertificateRef of the CephObjectStore to a Secret with both (type kubernetes.io/tls), and remove ssl_private_key from any rgw_frontends that you set yourself.
   look: ['CephObjectStore/{store} spec.gateway.sslCertificateRef']
   run:
   - {changes: 'kubectl -n {ns} create secret tls <secret> --cert=<cert-file> --key=<key-file>', if: 'with certificate and key in files'}
@@ -159,8 +159,8 @@ messages:
   says: 'Request to Vault failed with error'
   in: [rook-ceph-rgw]
   lasts: true
-  means: 'the gateway does not reach Vault, so encrypted objects cannot be read or written'
-  cure: 'Correct VAULT_ADDR under spec.security of the CephObjectStore, and let the gateway reach it. With a certificate of your own add its CA (VAULT_CACERT). The objects are whole; never delete the keys.'
+  means: the gateway cannot reach Vault, so encrypted objects cannot be read or written
+  cure: Correct VAULT_ADDR under spec.security of the CephObjectStore, and let the gateway reach it. With a certificate of your own add its CA (VAULT_CACERT). The objects are intact; never delete the keys.
   look: ['CephObjectStore/{store} spec.security.*.connectionDetails.VAULT_ADDR']
   run:
   - {changes: 'kubectl -n {ns} edit cephobjectstore {store}'}
@@ -170,18 +170,18 @@ messages:
   says: 'Requests including encryption key headers must be sent over ssl'
   lasts: true
   means: 'the program asks the gateway to encrypt objects, but reaches it over plain HTTP'
-  cure: 'Use the https address of the object store. If an Ingress ends TLS before the gateway, let it send X-Forwarded-Proto and set rgw_trust_forwarded_https to true; then nobody must reach the gateway past the Ingress.'
+  cure: Use the https address of the object store. If an Ingress terminates TLS in front of the gateway, have it send X-Forwarded-Proto and set rgw_trust_forwarded_https to true; then nobody must be able to bypass the Ingress to reach the gateway.
   look: ['CephObjectStore/{store} spec.gateway.securePort']
   run:
-  - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"rgwConfig":{"rgw_trust_forwarded_https":"true"}}}}''', if: 'only if an Ingress ends TLS and nobody reaches the gateway past it'}
+  - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"rgwConfig":{"rgw_trust_forwarded_https":"true"}}}}''', if: 'only if an Ingress terminates TLS and nobody can bypass it to reach the gateway'}
   seen: 'An error occurred (InvalidRequest) when calling the PutObject operation: Requests including encryption key headers must be sent over ssl.'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_crypt.cc
 - id: ceph-rgw-sts-key-not-set
   says: 'rgw sts key not set'
   in: [rook-ceph-rgw]
   lasts: true
-  means: 'temporary keys (STS) are asked of the object store, and no key to sign them is set'
-  cure: 'Set rgw_sts_key to a random text of exactly 16 characters and rgw_s3_auth_use_sts to "true" under spec.gateway.rgwConfig (better rgwConfigFromSecret) of the CephObjectStore.'
+  means: temporary keys (STS) are requested from the object store, and no key to sign them is set
+  cure: Set rgw_sts_key to a random string of exactly 16 characters and rgw_s3_auth_use_sts to "true" under spec.gateway.rgwConfig (better rgwConfigFromSecret) of the CephObjectStore.
   run:
   - {changes: 'kubectl -n {ns} create secret generic {store}-sts --from-literal=key="$(openssl rand -hex 8)"', if: 'if this object store shall give out temporary keys'}
   - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"rgwConfigFromSecret":{"rgw_sts_key":{"name":"{store}-sts","key":"key"}},"rgwConfig":{"rgw_s3_auth_use_sts":"true"}}}}''', if: 'then'}
@@ -190,15 +190,15 @@ messages:
 - id: ceph-signature-does-not-match
   says: 'SignatureDoesNotMatch'
   lasts: true
-  means: 'the secret key of the client is wrong, or a proxy before the gateway changes the host name or path that the client has signed'
-  cure: 'Compare the secret key with the Secret of the user or claim; beware of a line break at its end. If it is right, let the Ingress or load balancer pass the Host header on unchanged, and use path-style addresses.'
+  means: the secret key of the client is wrong, or a proxy in front of the gateway changes the host name or path that the client has signed
+  cure: Compare the secret key with the Secret of the user or OBC; beware of a trailing newline. If it is right, let the Ingress or load balancer pass the Host header on unchanged, and use path-style addresses.
   seen: 'An error occurred (SignatureDoesNotMatch) when calling the ListBuckets operation: Unknown'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_common.cc
 - id: ceph-sorry-cannot-allow-keyid
   says: 'sorry, can''t allow / in keyid'
   in: [rook-ceph-rgw]
   lasts: true
-  means: 'a client names its encryption key by a path, but the transit engine of Vault wants the bare name'
+  means: a client names its encryption key by a path, but the transit engine of Vault expects the bare name
   cure: 'Give only the name of the key as SSEKMSKeyId (--sse-kms-key-id), without any slash.'
   seen: 'sorry, can''t allow / in keyid'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_kms.cc
@@ -207,8 +207,8 @@ messages:
   in: ['rook-ceph-rgw']
   releases: 'rook >=1.15.7, rook <1.16.3'
   lasts: true
-  means: 'the Secret with the certificate was created after the object store asked for it; this release of Rook then mounts it under wrong file names and does not look again'
-  cure: 'Restart the Rook operator: it sees the Secret now and corrects the Deployment of the gateway. Rook 1.16.3 and later wait for the Secret by themselves.'
+  means: the Secret with the certificate was created after the object store asked for it; this Rook version then mounts it under wrong file names and does not look again
+  cure: 'Restart the Rook operator: it sees the Secret now and corrects the Deployment of the gateway. Rook 1.16.3 and later wait for the Secret automatically.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deploy/rook-ceph-operator'}
   seen: 'failed to use ssl_certificate=/etc/ceph/private/rgw-cert.pem: No such file or directory'
@@ -217,16 +217,16 @@ messages:
   says: 'ssl handshake failed: {...}alert unknown ca'
   in: ['rook-ceph-rgw']
   weak: true
-  means: 'a client does not know the authority that signed the certificate of the object store, and hangs up'
-  cure: 'Give the client the bundle of that authority (AWS_CA_BUNDLE for many S3 programs), or use a certificate that it trusts in spec.gateway.sslCertificateRef. If intermediate certificates are missing, put the whole chain into the Secret.'
+  means: a client does not recognize the CA that signed the certificate of the object store, and hangs up
+  cure: Give the client the bundle of that CA (AWS_CA_BUNDLE for many S3 programs), or use a certificate that it trusts in spec.gateway.sslCertificateRef. If intermediate certificates are missing, put the whole chain into the Secret.
   seen: 'ssl handshake failed: tlsv1 alert unknown ca (SSL routines)'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_asio_frontend.cc
 - id: ceph-ssl-handshake-failed-http-request
   says: 'ssl handshake failed: http request'
   in: ['rook-ceph-rgw']
   weak: true
-  means: 'somebody speaks plain HTTP to the HTTPS port of the gateway'
-  cure: 'Let that client use https:// in its address, or the port that spec.gateway.port of the CephObjectStore names. An Ingress or load balancer in front needs to be told that its backend speaks HTTPS. The gateway itself is well.'
+  means: someone is speaking plain HTTP to the HTTPS port of the gateway
+  cure: Have that client use https:// in its address, or the port that spec.gateway.port of the CephObjectStore names. An Ingress or load balancer in front needs to be told that its backend speaks HTTPS. The gateway itself is healthy.
   look: ['CephObjectStore/{store} spec.gateway.port', 'CephObjectStore/{store} spec.gateway.securePort']
   run:
   - {changes: 'kubectl -n {ns} annotate ingress <name> nginx.ingress.kubernetes.io/backend-protocol=HTTPS --overwrite', if: 'behind ingress-nginx'}
@@ -236,7 +236,7 @@ messages:
   says: 'Vault address not set in rgw_crypt_'
   in: [rook-ceph-rgw]
   lasts: true
-  means: 'the gateway shall take encryption keys from Vault, but was not told where Vault is'
+  means: the gateway is set to get encryption keys from Vault, but was not told where Vault is
   cure: 'Set VAULT_ADDR in spec.security of the CephObjectStore: under kms for aws:kms, under s3 for AES256.'
   look: ['CephObjectStore/{store} spec.security.*.connectionDetails.VAULT_ADDR']
   run:
@@ -248,8 +248,8 @@ messages:
   says: 'Vault request failed authorization'
   in: [rook-ceph-rgw]
   lasts: true
-  means: 'Vault refuses the token of the gateway: it has expired, or its policy does not allow the key'
-  cure: 'Write a valid token into the Secret of spec.security.kms.tokenSecretName (or s3) of the CephObjectStore, and delete the gateway pods. The policy must allow read on the path of the keys. The objects are whole; never delete the keys.'
+  means: 'Vault rejects the token of the gateway: it has expired, or its policy does not allow the key'
+  cure: Write a valid token into the Secret of spec.security.kms.tokenSecretName (or s3) of the CephObjectStore, and delete the gateway pods. The policy must allow read on the path of the keys. The objects are intact; never delete the keys.
   look: ['CephObjectStore/{store} spec.security.*.tokenSecretName']
   run:
   - {changes: 'kubectl -n {ns} create secret generic <secret> --from-file=token=<file> --dry-run=client -o yaml | kubectl apply -f -', if: 'with that name, and a valid token in a file'}
@@ -272,8 +272,8 @@ messages:
   says: 'Vault token file ''{file}'' permissions are too open'
   in: [rook-ceph-rgw]
   lasts: true
-  means: 'the gateway refuses the token for Vault, as others than its own user may read {file}'
-  cure: 'Restart the gateway: Rook copies the token with the right permissions at the start. If you mount the token yourself, only its owner, the user ceph, may read it (mode 0400).'
+  means: the gateway rejects the token for Vault, as users other than its own can read {file}
+  cure: 'Restart the gateway: Rook copies the token with the right permissions at startup. If you mount the token yourself, only its owner, the user ceph, may read it (mode 0400).'
   run:
   - {disrupts: 'kubectl -n {ns} rollout restart deployment -l app=rook-ceph-rgw,rook_object_store={store}'}
   seen: 'ERROR: Vault token file ''/etc/vault/rgw/vault.token'' permissions are too open, it must not be accessible by other users'

@@ -2,8 +2,8 @@ messages:
 - id: ceph-access-denied-pool-fix-permissions-your-client
   says: 'access denied to pool {pool}. Fix the pool access permissions of your client'
   lasts: true
-  means: 'the key of the gateway may not read the pool {pool}, so buckets are not divided anew when they grow'
-  cure: 'Give the key the rights that Rook gives: osd "allow rwx". See with "ceph auth ls" what the client of the gateway has, and correct it with "ceph auth caps".'
+  means: the key of the gateway may not read the pool {pool}, so buckets are not resharded when they grow
+  cure: 'Give the key the caps that Rook gives: osd "allow rwx". Check with "ceph auth ls" what the client of the gateway has, and correct it with "ceph auth caps".'
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps client.rgw.<name> mon ''allow rw'' osd ''allow rwx''', if: 'with the user of the gateway'}
   seen: 'ERROR: access denied to pool my-store.rgw.log:reshard. Fix the pool access permissions of your client'
@@ -11,8 +11,8 @@ messages:
 - id: ceph-already-too-many-log-generations
   says: 'already has too many log generations'
   lasts: true
-  means: 'the bucket was divided anew several times, and the other zones have not yet copied what was written before'
-  cure: 'Let the other zones catch up first ("radosgw-admin bucket sync status"), and mend what holds them up. Use --yes-i-really-mean-it only if a zone is gone for good.'
+  means: the bucket was resharded several times, and the other zones have not yet synced what was written before
+  cure: Let the other zones catch up first ("radosgw-admin bucket sync status"), and fix what holds them up. Use --yes-i-really-mean-it only if a zone is gone for good.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin bucket sync status --bucket=<bucket> --rgw-realm=<realm> --rgw-zonegroup=<zonegroup> --rgw-zone=<zone>', if: 'to see what holds them up'}
   seen: 'Bucket ''photos'' already has too many log generations (4) from previous reshards that peer zones haven''t finished syncing.'
@@ -20,8 +20,8 @@ messages:
 - id: ceph-api-error-bucketnotempty
   says: 'api error BucketNotEmpty'
   lasts: true
-  means: 'the bucket still holds objects, old versions of objects, or uploads that were broken off, so it cannot be deleted'
-  cure: 'Look what is left, also with the versions ("aws s3api list-object-versions"), and delete it only if nobody needs it. "radosgw-admin bucket rm" with --purge-objects deletes a bucket with all that is in it.'
+  means: the bucket still holds objects, old versions of objects, or interrupted uploads, so it cannot be deleted
+  cure: Check what is left, including versions ("aws s3api list-object-versions"), and delete it only if nobody needs it. "radosgw-admin bucket rm" with --purge-objects deletes a bucket with everything in it.
   run:
   - {reads: 'aws --endpoint-url <endpoint> s3api list-object-versions --bucket <bucket>', if: 'to see what is left'}
   - {reads: 'aws --endpoint-url <endpoint> s3api list-multipart-uploads --bucket <bucket>', if: 'and the uploads that were broken off'}
@@ -38,32 +38,32 @@ messages:
   says: 'BucketAlreadyExists'
   weak: true
   means: 'the name of the bucket is taken: all users of an object store share the names'
-  cure: 'If the program makes its bucket at each start and goes on, this is harmless. Otherwise use another name, or generateBucketName in the ObjectBucketClaim; or take the keys of the user who owns the bucket.'
+  cure: If the program creates its bucket at each start and carries on, this is harmless. Otherwise use another name, or generateBucketName in the OBC; or use the keys of the user who owns the bucket.
   seen: 'An error occurred (BucketAlreadyExists) when calling the CreateBucket operation: Unknown'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_common.cc
 - id: ceph-bucket-still-resharding-retry
   says: 'bucket is still resharding, please retry'
   in: [rook-ceph-rgw]
   weak: true
-  means: 'the index of a large bucket is being split, and writes to this bucket wait meanwhile'
-  cure: 'Wait; "radosgw-admin reshard status" tells how far it is. If it never ends, cancel it and reshard at a quiet time. A gateway that is restarted meanwhile begins again.'
+  means: the index of a large bucket is being resharded, and writes to this bucket wait meanwhile
+  cure: Wait; "radosgw-admin reshard status" shows the progress. If it never finishes, cancel it and reshard at a quiet time. A gateway that is restarted meanwhile starts over.
   run:
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin reshard cancel --bucket <bucket>', if: 'if it never ends'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin reshard cancel --bucket <bucket>', if: 'if it never finishes'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin reshard list'}
   seen: 'block_while_resharding ERROR: bucket is still resharding, please retry'
   source: https://github.com/rook/rook/issues/6304
 - id: ceph-cannot-modify-existing-bucket-placement-rule
   says: 'Cannot modify existing bucket''s placement rule'
   lasts: true
-  means: 'the bucket exists already, and it was made for other pools (placement) than the request asks for'
-  cure: 'Leave the placement as it is, or make a new bucket with the new one and copy the objects. A bucket cannot move between placements.'
+  means: the bucket exists already, and it was created for other pools (placement) than the request asks for
+  cure: Leave the placement as it is, or create a new bucket with the new one and copy the objects. A bucket cannot move between placements.
   seen: 'BucketAlreadyExists: Cannot modify existing bucket''s placement rule'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_op.cc
 - id: ceph-dividing-bucket-stretch-mode-pass-yes-i
   says: 'dividing bucket for stretch mode. Pass --yes-i-really-mean-it'
   lasts: true
-  means: 'the monitor that shall become the tiebreaker stands in a zone that has other monitors'
-  cure: 'Do not force it: if that zone fails, the cluster has no quorum. Bring back the node of the arbiter zone, or label another node of a third place with it, so that the operator puts the new monitor there.'
+  means: the monitor that is to become the tiebreaker is in a zone that has other monitors
+  cure: 'Do not force it: if that zone fails, the cluster has no quorum. Bring back the node of the arbiter zone, or label another node in a third location with it, so that the operator puts the new monitor there.'
   look: ['CephCluster spec.mon.stretchCluster.zones']
   run:
   - {changes: 'kubectl label node <node> topology.kubernetes.io/zone=<arbiter-zone> --overwrite', if: 'for another node in a third place'}
@@ -90,7 +90,7 @@ messages:
   says: 'failed to create push endpoint: {endpoint}'
   lasts: true
   means: 'the address {endpoint} of a bucket notification cannot be used, so no events are sent'
-  cure: 'Correct spec.endpoint of the CephBucketTopic: the URI needs the scheme of its kind (http, amqp, kafka) and a host, and user and password only over TLS, unless rgw_allow_notification_secrets_in_cleartext is true.'
+  cure: 'Correct spec.endpoint of the CephBucketTopic: the URI needs the scheme of its type (http, amqp, kafka) and a host, and user and password only over TLS, unless rgw_allow_notification_secrets_in_cleartext is true.'
   run:
   - {changes: 'kubectl -n <namespace> edit cephbuckettopic <name>', if: 'to correct spec.endpoint'}
   seen: 'WARNING: failed to create push endpoint: kafka://user:pw@kafka:9092. error: user/password are only allowed over secure connection'
@@ -99,8 +99,8 @@ messages:
   says: 'InsufficientCapacity'
   in: ['rook-ceph-rgw', 'cephobjectstore', 'objectbucketclaim', 'rook-ceph-operator']
   lasts: true
-  means: 'the data pool of the object store is full or has reached its quota, so the gateway takes no more objects'
-  cure: 'See with "ceph df" whether the pool has a quota or the OSDs are full. Raise the quota, add OSDs, or delete objects that nobody needs; their space comes back when the garbage collection has run, mostly within some hours.'
+  means: the data pool of the object store is full or has reached its quota, so the gateway accepts no more objects
+  cure: Check with "ceph df" whether the pool has a quota or the OSDs are full. Raise the quota, add OSDs, or delete objects that nobody needs; their space is reclaimed once garbage collection has run, usually within a few hours.
   look: ['CephObjectStore/{store} spec.dataPool.quotas']
   run:
   - {changes: 'kubectl -n {ns} edit cephobjectstore {store}', if: 'if the pool has a quota, to raise spec.dataPool.quotas'}
@@ -109,8 +109,8 @@ messages:
 - id: ceph-invalid-bucket-name
   says: 'InvalidBucketName'
   lasts: true
-  means: 'the name of the bucket has capital letters, underscores or another sign that S3 does not allow'
-  cure: 'Use a name of 3 to 63 small letters, digits, dots and hyphens. For an old bucket with such a name set rgw_relaxed_s3_bucket_names to true.'
+  means: the name of the bucket has capital letters, underscores or another character that S3 does not allow
+  cure: Use a name of 3 to 63 lowercase letters, digits, dots and hyphens. For an old bucket with such a name set rgw_relaxed_s3_bucket_names to true.
   run:
   - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"rgwConfig":{"rgw_relaxed_s3_bucket_names":"true"}}}}''', if: 'for an old bucket with such a name'}
   seen: 'An error occurred (InvalidBucketName) when calling the CreateBucket operation: Unknown'
@@ -118,7 +118,7 @@ messages:
 - id: ceph-malformed-url-push-endpoint
   says: 'Malformed URL for push-endpoint'
   lasts: true
-  means: 'the gateway cannot read the address in a CephBucketTopic'
+  means: the gateway cannot parse the address in a CephBucketTopic
   cure: 'Write it as amqp://USER:PASSWORD@HOST:PORT, with both user and password or neither. There may be no @ or space in the password, and no underscore in the host.'
   run:
   - {changes: 'kubectl -n <namespace> edit cephbuckettopic <name>', if: 'to correct the uri in spec.endpoint'}
@@ -128,7 +128,7 @@ messages:
   says: 'must specify purge data to remove user with buckets'
   lasts: true
   means: 'the user still owns buckets, and is not deleted with them'
-  cure: 'See with "radosgw-admin bucket list --uid" which they are. Give those that are needed to another user with "radosgw-admin bucket link", and delete the others. Use --purge-data only if nobody needs any of them.'
+  cure: Check with "radosgw-admin bucket list --uid" which they are. Give those that are needed to another user with "radosgw-admin bucket link", and delete the others. Use --purge-data only if nobody needs any of them.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin bucket list --uid=<user> --rgw-realm={store} --rgw-zonegroup={store} --rgw-zone={store}', if: 'to see its buckets'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin bucket link --bucket=<bucket> --uid=<new-owner> --rgw-realm={store} --rgw-zonegroup={store} --rgw-zone={store}', if: 'for each that is needed'}
@@ -137,7 +137,7 @@ messages:
 - id: ceph-objects-exist-bucket-another-zone
   says: 'objects exist in the bucket on another zone'
   lasts: true
-  means: 'the bucket is empty here, and another zone still has objects in it which are not copied to this one'
+  means: the bucket is empty here, and another zone still has objects in it which are not synced to this one
   cure: 'List the bucket in the other zone. Delete what nobody needs there, or let the zones catch up ("radosgw-admin sync status"), and delete the bucket then.'
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin sync status --rgw-realm=<realm> --rgw-zonegroup=<zonegroup> --rgw-zone=<zone>', if: 'to see whether the zones have caught up'}
@@ -147,18 +147,18 @@ messages:
   says: 'QuotaExceeded'
   in: [rook-ceph, cephobjectstore, objectbucketclaim]
   lasts: true
-  means: 'the quota of the bucket or of its owner is used up, so the gateway takes no more objects'
-  cure: 'Raise maxSize or maxObjects under spec.additionalConfig of the ObjectBucketClaim, or spec.quotas of the CephObjectStoreUser, or delete objects.'
+  means: the quota of the bucket or of its owner is used up, so the gateway accepts no more objects
+  cure: Raise maxSize or maxObjects under spec.additionalConfig of the OBC, or spec.quotas of the CephObjectStoreUser, or delete objects.
   run:
-  - {changes: 'kubectl -n <namespace> edit objectbucketclaim <name>', if: 'for the bucket of a claim, to raise spec.additionalConfig'}
+  - {changes: 'kubectl -n <namespace> edit objectbucketclaim <name>', if: 'for the bucket of an OBC, to raise spec.additionalConfig'}
   - {changes: 'kubectl -n {ns} edit cephobjectstoreuser <user>', if: 'for a user, to raise spec.quotas'}
   seen: 'An error occurred (QuotaExceeded) when calling the PutObject operation: Unknown'
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Storage-Configuration/Object-Storage-RGW/ceph-object-bucket-claim.md
 - id: ceph-same-crush-bucket-other-monitors
   says: 'is in the same CRUSH bucket {bucket} as other monitors'
   lasts: true
-  means: 'the tiebreaker monitor stands in {bucket}, where other monitors stand too, so it cannot decide when that place is cut off'
-  cure: 'Let one zone of mon.stretchCluster.zones of the CephCluster have arbiter true, and label only the node of the arbiter with it. The two others hold the data.'
+  means: the tiebreaker monitor is in {bucket}, where other monitors are too, so it cannot decide when that location is cut off
+  cure: Set arbiter true on one zone in mon.stretchCluster.zones of the CephCluster, and label only the node of the arbiter with it. The other two hold the data.
   look: ['CephCluster spec.mon.stretchCluster.zones']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
@@ -169,17 +169,17 @@ messages:
   says: 'be set if bucket object lock not'
   lasts: true
   means: 'object lock is off for this bucket, so its objects cannot get a retention date or a legal hold'
-  cure: 'Switch versioning on for the bucket, and then object lock with "aws s3api put-object-lock-configuration". A release of Ceph that refuses this takes object lock only at the creation of a bucket: make a new one with --object-lock-enabled-for-bucket and copy the objects.'
+  cure: 'Switch versioning on for the bucket, and then object lock with "aws s3api put-object-lock-configuration". A Ceph version that refuses this accepts object lock only at bucket creation: create a new one with --object-lock-enabled-for-bucket and copy the objects.'
   run:
   - {changes: 'aws --endpoint-url <endpoint> s3api put-bucket-versioning --bucket <bucket> --versioning-configuration Status=Enabled', if: 'with the keys of its owner'}
-  - {changes: 'aws --endpoint-url <endpoint> s3api put-object-lock-configuration --bucket <bucket> --object-lock-configuration ObjectLockEnabled=Enabled', if: 'then (it cannot be taken back)'}
+  - {changes: 'aws --endpoint-url <endpoint> s3api put-object-lock-configuration --bucket <bucket> --object-lock-configuration ObjectLockEnabled=Enabled', if: 'then (it cannot be undone)'}
   seen: 'InvalidRequest: object retention can''t be set if bucket object lock not configured'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_op.cc
 - id: ceph-slow-down
   says:
   - '(SlowDown)'
   - 'api error SlowDown'
-  means: 'the gateway has more requests at once than it takes, or the user or bucket has reached its rate limit'
+  means: the gateway has more concurrent requests than it accepts, or the user or bucket has reached its rate limit
   cure: 'Look at the limits with "radosgw-admin ratelimit get". Without one, raise spec.gateway.instances of the CephObjectStore, and see whether slow OSDs make the requests pile up.'
   look: ['CephObjectStore/{store} spec.gateway.instances']
   run:
@@ -194,8 +194,8 @@ messages:
   says: 'Swift API placed in the root of hierarchy'
   in: ['rook-ceph-rgw']
   lasts: true
-  means: 'the Swift interface of the object store lies at "/", so its S3 interface is switched off'
-  cure: 'Take spec.protocols.swift.urlPrefix "/" out of the CephObjectStore; Swift then answers below /swift and S3 works again. If both need the root, make a second object store.'
+  means: the Swift interface of the object store is at "/", so its S3 interface is switched off
+  cure: Remove spec.protocols.swift.urlPrefix "/" from the CephObjectStore; Swift then answers under /swift and S3 works again. If both need the root, create a second object store.
   run:
   - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"protocols":{"swift":{"urlPrefix":null}}}}'''}
   seen: 'Cannot have the S3 or S3 Website enabled together with Swift API placed in the root of hierarchy'
@@ -203,7 +203,7 @@ messages:
 - id: ceph-there-not-enough-monitor-buckets-stretch-mode
   says: 'There are not enough monitor buckets for stretch mode'
   lasts: true
-  means: 'the mons do not stand in two sites and an arbiter zone, as a stretch cluster needs it'
+  means: the mons are not in two sites and an arbiter zone, as a stretch cluster requires
   cure: 'Label the nodes of both sites and of the arbiter with their zone, and name the three zones under spec.mon.stretchCluster with one of them as arbiter. Rook then spreads the mons and tries again.'
   look: ['CephCluster spec.mon.stretchCluster.zones']
   run:
@@ -214,8 +214,8 @@ messages:
 - id: ceph-there-too-many-monitor-buckets-stretch-mode
   says: 'There are too many monitor buckets for stretch mode'
   lasts: true
-  means: 'the monitors stand in more than two data zones and the arbiter, and stretch mode works only with two'
-  cure: 'Let the CephCluster name exactly two data zones and one arbiter under mon.stretchCluster.zones, and see that no monitor is left in another zone.'
+  means: the monitors are in more than two data zones and the arbiter, and stretch mode works only with two
+  cure: In the CephCluster list exactly two data zones and one arbiter under mon.stretchCluster.zones, and make sure that no monitor is left in another zone.
   look: ['CephCluster spec.mon.stretchCluster.zones']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
@@ -226,7 +226,7 @@ messages:
   says: 'TooManyBuckets'
   in: [rook-ceph, cephobjectstore, objectbucketclaim]
   lasts: true
-  means: 'the owner of the bucket already has as many buckets as it may have (1000 if nothing else is set)'
+  means: the owner of the bucket already has as many buckets as it may have (1000 by default)
   cure: 'Raise spec.quotas.maxBuckets of the CephObjectStoreUser, or delete buckets that nobody needs.'
   run:
   - {changes: 'kubectl -n {ns} edit cephobjectstoreuser <user>', if: 'to raise spec.quotas.maxBuckets of the owner'}
@@ -235,7 +235,7 @@ messages:
 - id: ceph-topic-contains-secrets-must-transmitted-over-secure
   says: 'Topic contains secrets that must be transmitted over a secure transport'
   lasts: true
-  means: 'the address of a CephBucketTopic holds a password, and the gateway takes it over HTTPS only'
+  means: the address of a CephBucketTopic holds a password, and the gateway accepts it over HTTPS only
   cure: 'Give the gateway a certificate (spec.gateway.securePort and sslCertificateRef of the CephObjectStore), or, in a network that you trust, set rgw_allow_notification_secrets_in_cleartext to true.'
   look: ['CephObjectStore/{store} spec.gateway.securePort']
   run:
@@ -246,7 +246,7 @@ messages:
 - id: ceph-xamz-contentsha256mismatch
   says: 'XAmzContentSHA256Mismatch'
   lasts: true
-  means: 'the S3 client uses an AWS SDK from 2025 or later, which adds checksums that this gateway of Ceph does not understand'
+  means: the S3 client uses an AWS SDK from 2025 or later, which adds checksums that this Ceph gateway does not understand
   cure: 'Set AWS_REQUEST_CHECKSUM_CALCULATION=when_required and AWS_RESPONSE_CHECKSUM_VALIDATION=when_required in the environment of the client. For Velero set checksumAlgorithm: "" in spec.config of the BackupStorageLocation.'
   run:
   - {disrupts: 'kubectl -n <namespace> set env <workload> AWS_REQUEST_CHECKSUM_CALCULATION=when_required AWS_RESPONSE_CHECKSUM_VALIDATION=when_required', if: 'for a client in the cluster'}

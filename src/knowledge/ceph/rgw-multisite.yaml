@@ -24,8 +24,8 @@ messages:
 - id: ceph-cannot-enable-unrecognized-zone-feature
   says: 'Cannot enable unrecognized zone feature'
   lasts: true
-  means: 'the function is not known to this release of Ceph, or its name is misspelt'
-  cure: 'Compare the name with the table "Zone Features" of the multisite documentation, which also tells the release. Upgrade the cluster first if it is older.'
+  means: the feature is not known to this Ceph version, or its name is misspelt
+  cure: Compare the name with the table "Zone Features" of the multisite documentation, which also gives the version. Upgrade the cluster first if it is older.
   seen: 'ERROR: Cannot enable unrecognized zone feature "notification_v2"'
   source: https://github.com/ceph/ceph/blob/main/doc/radosgw/multisite.rst
 - id: ceph-cannot-find-zone-id-name
@@ -33,7 +33,7 @@ messages:
   in: [rook-ceph-rgw]
   unless: 'switching to local'
   means: 'the zone {zone} of this object store is not part of its zone group, as the period was never committed'
-  cure: 'Bring all placement groups to active+clean, then restart the operator, which adds the zone and commits the period again. Compare "radosgw-admin zonegroup get" with "zone get" if it stays.'
+  cure: Bring all placement groups to active+clean, then restart the operator, which adds the zone and commits the period again. Compare "radosgw-admin zonegroup get" with "zone get" if it persists.
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when all PGs are active+clean'}
   seen: 'debug 2026-03-01T15:29:25.669+0000 7f670b0a1700 -1 Cannot find zone id=84592722-4f81-47ab-a0d4-06f946477a57 (name=us-west)'
@@ -52,8 +52,8 @@ messages:
   says: 'can''t sync, mismatch between num shards, master num_shards={master}'
   in: [rook-ceph-rgw]
   lasts: true
-  means: 'this zone divides the log of metadata into another number of parts than the {master} of the master zone, so it copies no users and buckets'
-  cure: 'Set rgw_md_log_max_shards here to {master}, as in the master zone. Then start the copying anew with "radosgw-admin metadata sync init", and restart the gateways of this zone.'
+  means: this zone splits the metadata log into a different number of shards than the {master} of the master zone, so it does not sync users or buckets
+  cure: Set rgw_md_log_max_shards here to {master}, as in the master zone. Then restart the sync with "radosgw-admin metadata sync init", and restart the gateways of this zone.
   look: ['Setting rgw_md_log_max_shards']
   run:
   - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"rgwConfig":{"rgw_md_log_max_shards":"{master}"}}}}'''}
@@ -63,8 +63,8 @@ messages:
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/driver/rados/rgw_sync.cc
 - id: ceph-could-not-find-zonegroup
   says: 'could not find zonegroup'
-  means: the object store is only half made; its zone group is missing in Ceph, mostly as the cluster was unhealthy when it was created
-  cure: Bring the cluster to active+clean, then restart the operator, which makes realm, zone group and zone again. See with radosgw-admin which of them exist.
+  means: the object store is only partly created; its zone group is missing in Ceph, usually because the cluster was unhealthy when it was created
+  cure: Bring the cluster to active+clean, then restart the operator, which recreates the realm, zone group and zone. Check with radosgw-admin which of them exist.
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when all PGs are active+clean'}
   seen: '0 ERROR: could not find zonegroup (ceph-objectstore)'
@@ -72,7 +72,7 @@ messages:
 - id: ceph-does-not-come-directly-after-current-realm
   says: 'does not come directly after current realm epoch'
   lasts: true
-  means: 'this cluster has an old state of the realm, so its change cannot follow the present one'
+  means: this cluster has an old state of the realm, so its change cannot follow the current one
   cure: 'Run `radosgw-admin realm pull` with the address and the keys of the master zone in the toolbox, make the change again and commit it.'
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin realm pull --rgw-realm=<realm> --url=<endpoint> --access-key=<access-key> --secret=<secret-key>', if: 'with the address of the master zone and the keys of the system user'}
@@ -82,8 +82,8 @@ messages:
 - id: ceph-does-not-contain-placement-target-present-zonegroup
   says: 'does not contain the placement target {target} present in zonegroup'
   lasts: true
-  means: 'the zone group offers a place for buckets named {target}, and this zone has no pools for it'
-  cure: 'Buckets that were placed there cannot be copied to this zone. Add pools for {target} with "radosgw-admin zone placement add" (in Rook under sharedPools.poolPlacements of the CephObjectStore or CephObjectZone), or remove the target from the zone group if no bucket uses it.'
+  means: the zone group offers a placement target named {target}, and this zone has no pools for it
+  cure: Buckets that were placed there cannot be synced to this zone. Add pools for {target} with "radosgw-admin zone placement add" (in Rook under sharedPools.poolPlacements of the CephObjectStore or CephObjectZone), or remove the target from the zone group if no bucket uses it.
   look: ['CephObjectStore/{store} spec.sharedPools.poolPlacements.*.name']
   run:
   - {changes: 'kubectl -n {ns} edit cephobjectstore {store}', if: 'without a CephObjectZone, to add {target} to the poolPlacements'}
@@ -102,8 +102,8 @@ messages:
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/driver/rados/rgw_zone.cc
 - id: ceph-does-not-match-predecessor-epoch
   says: 'does not match predecessor epoch'
-  means: 'somebody else committed a change to the multisite configuration just before'
-  cure: 'Run `radosgw-admin period pull` in the toolbox, make the change again and commit it. The operator repeats its own changes by itself.'
+  means: someone else committed a change to the multisite configuration just before
+  cure: Run `radosgw-admin period pull` in the toolbox, make the change again and commit it. The operator retries its own changes automatically.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin period pull --rgw-realm=<realm> --rgw-zonegroup=<zonegroup> --rgw-zone=<zone>', if: 'with the names of this zone'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin period update --commit --rgw-realm=<realm> --rgw-zonegroup=<zonegroup> --rgw-zone=<zone>', if: 'when the change is made again'}
@@ -112,7 +112,7 @@ messages:
 - id: ceph-does-not-support-feature-required-zonegroup
   says: 'does not support feature "{feature}" required by zonegroup'
   lasts: true
-  means: 'the zone group uses the function "{feature}", which the gateways of the new zone do not know or have not enabled'
+  means: the zone group uses the feature "{feature}", which the gateways of the new zone do not support or have not enabled
   cure: 'Upgrade Ceph in the cluster of that zone. If it is new enough, add --enable-feature={feature} to "radosgw-admin zone modify" there, and commit the period.'
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin zone modify --enable-feature={feature} --rgw-realm=<realm> --rgw-zonegroup=<zonegroup> --rgw-zone=<zone>', if: 'in the cluster of that zone, if its Ceph is new enough'}
@@ -122,7 +122,7 @@ messages:
 - id: ceph-does-not-zone-configured
   says: 'does not have zone {zone} configured'
   means: the zone of the object store was never committed to the current period
-  cure: Restart the operator, which commits the period again, when all PGs are active+clean. If it fails, look whether the pool .rgw.root holds a realm of the same name from an older store.
+  cure: Restart the operator, which commits the period again, when all PGs are active+clean. If it fails, check whether the pool .rgw.root holds a realm of the same name from an older store.
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when all PGs are active+clean'}
   seen: 'period (0de8e13b-1cd3-4743-8601-6c9b538847be does not have zone 15b21aae-3dfd-4d7a-9a22-2c332c60d901 configured.'
@@ -130,8 +130,8 @@ messages:
 - id: ceph-fail-fetch-master-log-info
   says: 'fail to fetch master log info'
   in: [rook-ceph-rgw]
-  means: 'this zone gets no answer from the master zone, so users and buckets are not copied'
-  cure: 'See whether this cluster reaches the endpoints of the master zone ("radosgw-admin period get"), and whether it has the system user of the realm. Then restart the gateways of this zone, since the first attempt is not always repeated.'
+  means: this zone gets no answer from the master zone, so users and buckets are not synced
+  cure: See whether this cluster can reach the endpoints of the master zone ("radosgw-admin period get"), and whether it has the system user of the realm. Then restart the gateways of this zone, since the first attempt is not always retried.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin period get --rgw-realm=<realm>', if: 'for the endpoints of the master zone'}
   - {disrupts: 'kubectl -n {ns} rollout restart deployment -l app=rook-ceph-rgw,rook_object_store={store}', if: 'when they answer and the system user is there'}
@@ -141,8 +141,8 @@ messages:
   says: 'failed to decode obj from .rgw.root:periods.'
   in: ['rook-ceph-rgw', 'rook-ceph-operator', 'cephobjectstore']
   lasts: true
-  means: 'this Ceph image cannot read how another one has written the multisite setup of the gateways, as after a change from an image of Red Hat to the upstream one'
-  cure: 'Set spec.cephVersion.image of the CephCluster back to the former image. Write the setup anew from there with "radosgw-admin period update --commit", see that "radosgw-admin period get" shows realm_name, and then change the image again.'
+  means: this Ceph image cannot read how another one has written the multisite setup of the gateways, as after a change from a Red Hat image to the upstream one
+  cure: Set spec.cephVersion.image of the CephCluster back to the previous image. Rewrite the setup from there with "radosgw-admin period update --commit", verify that "radosgw-admin period get" shows realm_name, and then change the image again.
   look: ['CephCluster spec.cephVersion.image']
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"<image>"}}}''', if: 'with the former image'}
@@ -155,7 +155,7 @@ messages:
   releases: 'ceph >=19.2.0'
   lasts: true
   means: 'the realm that this gateway is told to use (rgw_realm) does not exist or cannot be read; since Ceph 19 it then does not start'
-  cure: 'Bring all placement groups to active+clean, and restart the operator, which makes a missing realm again. Remove rgw_realm from spec.gateway.rgwConfig, from rook-config-override and from "ceph config dump", if somebody set it there.'
+  cure: Bring all placement groups to active+clean, and restart the operator, which recreates a missing realm. Remove rgw_realm from spec.gateway.rgwConfig, from rook-config-override and from "ceph config dump", if someone set it there.
   look: ['Setting rgw_realm', 'CephObjectStore/{store} spec.gateway.rgwConfig.rgw_realm']
   run:
   - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"rgwConfig":{"rgw_realm":null}}}}''', if: 'if rgwConfig sets it'}
@@ -168,7 +168,7 @@ messages:
   says: 'failed to pull period {period}'
   in: [rook-ceph-rgw]
   means: 'this zone cannot fetch the configuration {period} from the master zone, so it works with an old one'
-  cure: 'See whether this cluster reaches the endpoints of the master zone, and whether both have the same system user. Then run "radosgw-admin period pull" with the address and keys of the master, and restart the gateways.'
+  cure: See whether this cluster can reach the endpoints of the master zone, and whether both have the same system user. Then run "radosgw-admin period pull" with the address and keys of the master, and restart the gateways.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin period pull --rgw-realm=<realm> --url=<endpoint> --access-key=<access-key> --secret=<secret-key>', if: 'with the address of the master zone and the keys of the system user'}
   - {disrupts: 'kubectl -n {ns} rollout restart deployment -l app=rook-ceph-rgw,rook_object_store={store}', if: 'then'}
@@ -176,8 +176,8 @@ messages:
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_period_puller.cc
 - id: ceph-gateway-may-need-restarted-recognize
   says: 'gateway may need to be restarted to recognize'
-  means: 'the master zone refuses the keys with which the realm is pulled: the system user does not exist there, or its gateways do not know it yet'
-  cure: 'In the master cluster see whether "radosgw-admin user list" has the system user of the realm; if not, restart the operator there, which makes it. Then restart the gateways there, and compare the Secret <realm>-keys of both clusters.'
+  means: 'the master zone rejects the keys with which the realm is pulled: the system user does not exist there, or its gateways do not know it yet'
+  cure: In the master cluster see whether "radosgw-admin user list" has the system user of the realm; if not, restart the operator there, which creates it. Then restart the gateways there, and compare the Secret <realm>-keys of both clusters.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin user list --rgw-realm=<realm> --rgw-zonegroup=<zonegroup> --rgw-zone=<zone>', if: 'in the master cluster, to look for the system user'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'there, if it is missing'}
@@ -188,8 +188,8 @@ messages:
   says: 'InvalidAccessKeyId'
   in: [rook-ceph-operator, cephobjectstore]
   lasts: true
-  means: 'the object store no longer knows the key of the operator''s own user, rgw-admin-ops-user, as after zones or zone groups were made anew'
-  cure: 'Delete the user rgw-admin-ops-user in the realm, zone group and zone of the object store, then restart the operator: it makes the user anew with a fresh key. Buckets and other users are not touched.'
+  means: the object store no longer knows the key of the operator's own user, rgw-admin-ops-user, as after zones or zone groups were recreated
+  cure: 'Delete the user rgw-admin-ops-user in the realm, zone group and zone of the object store, then restart the operator: it recreates the user with a fresh key. Buckets and other users are not touched.'
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin user rm --uid=rgw-admin-ops-user --rgw-realm={store} --rgw-zonegroup={store} --rgw-zone={store}', if: 'for an object store without spec.zone'}
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin user rm --uid=rgw-admin-ops-user --rgw-realm=<realm> --rgw-zonegroup=<zonegroup> --rgw-zone=<zone>', if: 'for one with it'}
@@ -200,7 +200,7 @@ messages:
   says: 'location constraint ({zone}) can''t be found'
   lasts: true
   means: 'a client asks for a bucket in the region {zone}, and this object store has no zone group of that name'
-  cure: 'Let the client leave the region empty, or name the zone group; with Rook it is called like the object store unless spec.zone is set. Clients that insist on a region take us-east-1.'
+  cure: Let the client leave the region empty, or name the zone group; with Rook it is named after the object store unless spec.zone is set. Clients that insist on a region can use us-east-1.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin zonegroup list'}
   seen: 'location constraint (eu-central-1) can''t be found.'
@@ -208,8 +208,8 @@ messages:
 - id: ceph-location-constraint-incompatible-region-specific
   says: 'location constraint is incompatible for the region specific endpoint'
   lasts: true
-  means: 'the client asks for a bucket in another region than the zone group of this object store'
-  cure: 'Let the client leave the region empty, or name the zone group; with Rook it is called like the object store unless spec.zone is set. Clients that insist on a region take us-east-1.'
+  means: the client asks for a bucket in a different region than the zone group of this object store
+  cure: Let the client leave the region empty, or name the zone group; with Rook it is named after the object store unless spec.zone is set. Clients that insist on a region can use us-east-1.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin zonegroup list'}
   seen: 'IllegalLocationConstraintException: The eu-west-1 location constraint is incompatible for the region specific endpoint this request was sent to.'
@@ -231,7 +231,7 @@ messages:
   says: 'multiple master zonegroups configured'
   lasts: true
   means: 'two zone groups of the realm are both marked as the master, so no change of the setup can be committed'
-  cure: 'The next line names both. Take the mark from the one that came later with "radosgw-admin zonegroup modify --master=false", and commit with "radosgw-admin period update --commit".'
+  cure: The next line names both. Remove the master flag from the one that came later with "radosgw-admin zonegroup modify --master=false", and commit with "radosgw-admin period update --commit".
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin zonegroup modify --master=false --rgw-realm=<realm> --rgw-zonegroup=<zonegroup>', if: 'with the zone group that came later'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin period update --commit --rgw-realm=<realm> --rgw-zonegroup=<zonegroup> --rgw-zone=<zone>', if: 'then, with those of the master'}
@@ -241,14 +241,14 @@ messages:
   says: 'it must be sent to the period''s master zone'
   lasts: true
   means: 'this zone is not the master of its realm, and only the master may change the multisite configuration'
-  cure: 'Make the change on the cluster that has the master zone; the others receive it by themselves. If that site is lost for good, promote this zone there first, as the Ceph guide on multisite failover tells.'
+  cure: Make the change on the cluster that has the master zone; the others receive it automatically. If that site is lost for good, promote this zone there first, as the Ceph guide on multisite failover describes.
   seen: 'Cannot commit period on zone 1f7d0c3a, it must be sent to the period''s master zone 5e2c9b11.'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/driver/rados/rgw_zone.cc
 - id: ceph-no-endpoints-trimming-impossible
   says: has no endpoints! Trimming is impossible
   weak: true
   means: a zone of this multisite setup has no address at which the others can reach it, so its logs grow and nothing is trimmed
-  cure: Set spec.customEndpoints of the CephObjectZone to an address that the other zones reach, in each cluster. Rook then commits it to the period.
+  cure: Set spec.customEndpoints of the CephObjectZone to an address that the other zones can reach, in each cluster. Rook then commits it to the period.
   run:
   - {changes: 'kubectl -n {ns} edit cephobjectzone <zone>', if: 'in each cluster, to set spec.customEndpoints'}
   seen: 'ERROR: Cluster is is misconfigured!  Zone zone-b (9acfb13c) in Zonegroup zonegroup-a ( 9fa31092) in Realm id ( 82f3d4a4)  has no endpoints! Trimming is impossible.'
@@ -257,7 +257,7 @@ messages:
   says: 'no REST connection to master zone'
   lasts: true
   means: 'the setup of the object stores names no address at which this zone could reach the gateways of the master zone'
-  cure: 'On the cluster of the master zone, set spec.customEndpoints of the CephObjectZone to an address that this cluster reaches. When the operator has committed it, the zones take it over.'
+  cure: On the cluster of the master zone, set spec.customEndpoints of the CephObjectZone to an address that this cluster can reach. When the operator has committed it, the zones pick it up.
   run:
   - {changes: 'kubectl -n <namespace> edit cephobjectzone <zone>', if: 'in the cluster of the master zone, to set spec.customEndpoints'}
   seen: 'no REST connection to master zone'
@@ -265,7 +265,7 @@ messages:
 - id: ceph-no-rgw-zone-configured-selected-realm
   says: 'No rgw_zone configured, and the selected realm'
   lasts: true
-  means: 'the command does not say for which zone it is, and the realm has no zone by default'
+  means: the command does not say which zone it is for, and the realm has no default zone
   cure: 'Add --rgw-realm, --rgw-zonegroup and --rgw-zone to radosgw-admin. With Rook all three have the name of the CephObjectStore, if it has no zone of its own.'
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin zone list'}
@@ -276,7 +276,7 @@ messages:
   says: 'has a non existent master zone'
   lasts: true
   means: 'the zone that was the master of the zone group has been deleted, so no change of the setup can be committed'
-  cure: 'Make a zone that still exists the master with "radosgw-admin zone modify --master", and commit with "radosgw-admin period update --commit". Take the one with all users and buckets.'
+  cure: Make a zone that still exists the master with "radosgw-admin zone modify --master", and commit with "radosgw-admin period update --commit". Choose the one with all users and buckets.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin zone list'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin zone modify --master --rgw-realm=<realm> --rgw-zonegroup=<zonegroup> --rgw-zone=<zone>', if: 'with the zone that has all users and buckets'}
@@ -305,8 +305,8 @@ messages:
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_common.cc
 - id: ceph-reading-obj-info-rgw-root-2-no-such
   says: 'failed reading obj info from .rgw.root:{...}(2) No such file or directory'
-  means: 'the realm names a zone that does not exist, mostly that of an object store that was deleted, so a new store of the same name gets stuck'
-  cure: 'Compare master_zone in "radosgw-admin period get" with the id in "radosgw-admin zone get" of the new store. If they differ and no object store with data uses this realm, make the CephObjectStore under another name; that needs no repair. If data must be kept, set the zone as master and commit the period by the steps of the Ceph multisite guide.'
+  means: the realm names a zone that does not exist, usually that of an object store that was deleted, so a new store of the same name gets stuck
+  cure: Compare master_zone in "radosgw-admin period get" with the id in "radosgw-admin zone get" of the new store. If they differ and no object store with data uses this realm, create the CephObjectStore under another name; that needs no repair. If data must be kept, set the zone as master and commit the period following the Ceph multisite guide.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin period get --rgw-realm={store}'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin zone get --rgw-realm={store} --rgw-zonegroup={store} --rgw-zone={store} | grep ''"id"'''}
@@ -317,19 +317,19 @@ messages:
   in: ['rook-ceph-rgw']
   releases: 'ceph >=20.2.0, ceph <20.2.3'
   restart_cures: true
-  means: 'the settings of the realm changed, and the gateway of this release crashes when it reads them again'
-  cure: 'The gateway comes back with the new settings by itself. Upgrade Ceph to 20.2.3 or later, and run two gateways or more until then (gateway.instances of the CephObjectStore).'
+  means: the settings of the realm changed, and the gateway of this version crashes when it reloads them
+  cure: The gateway comes back with the new settings on its own. Upgrade Ceph to 20.2.3 or later, and run two gateways or more until then (gateway.instances of the CephObjectStore).
   look: ['CephObjectStore/{store} spec.gateway.instances']
   run:
   - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"instances":2}}}''', if: 'if there is only one gateway'}
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v20.2.4"}}}''', if: 'to a release with the fix'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v20.2.4"}}}''', if: 'to a version with the fix'}
   seen: ' 9: (RGWRealmReloader::reload()+0x2ac) [0x55a0b1]'
   source: https://github.com/ceph/ceph/pull/70262
 - id: ceph-zone-does-not-contain-placement-rule
   says: 'This zone does not contain placement rule {rule}'
   in: [rook-ceph-rgw]
   lasts: true
-  means: 'a bucket or user asks for the placement {rule}, which the zone group has but this zone has not'
+  means: a bucket or user asks for the placement {rule}, which the zone group has but this zone lacks
   cure: 'Add a placement of that name to spec.sharedPools.poolPlacements of the CephObjectStore or CephObjectZone, so that the zone gets pools for it.'
   look: ['CephObjectStore/{store} spec.sharedPools.poolPlacements.*.name']
   run:
@@ -349,7 +349,7 @@ messages:
 - id: ceph-zonegroup-default-placement-misconfiguration
   says: 'ZonegroupDefaultPlacementMisconfiguration'
   means: the zone group has no default placement, so no bucket can be created
-  cure: Mark one entry of spec.sharedPools.poolPlacements of the CephObjectStore with default true. Where Rook does not keep the placements, set default_placement of the zone group and commit the period.
+  cure: Mark one entry of spec.sharedPools.poolPlacements of the CephObjectStore with default true. Where Rook does not manage the placements, set default_placement of the zone group and commit the period.
   look: ['CephObjectStore/{store} spec.sharedPools.poolPlacements.*.name']
   run:
   - {changes: 'kubectl -n {ns} edit cephobjectstore {store}'}

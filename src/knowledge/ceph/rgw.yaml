@@ -2,7 +2,7 @@ messages:
 - id: ceph-accept-failed-too-many-open-files
   says: 'accept failed: Too many open files'
   in: [rook-ceph-rgw]
-  means: the gateway has as many connections open as it may have files
+  means: the gateway has as many connections open as its open file limit allows
   cure: Raise spec.gateway.instances of the CephObjectStore so that more gateways share the clients, and let clients reuse their connections. LimitNOFILE of the container runtime sets the limit of each pod.
   look: ['CephObjectStore/{store} spec.gateway.instances']
   run:
@@ -23,7 +23,7 @@ messages:
   - 'account id must be 20 bytes long'
   lasts: true
   means: 'the ID of an account of the object store has a fixed form: RGW and 17 digits'
-  cure: 'Write such an ID, for example RGW00889737169837717, or leave it out, so that the gateway makes one.'
+  cure: Write such an ID, for example RGW00889737169837717, or leave it out, so that the gateway generates one.
   seen:
   - 'account id must start with RGW'
   - 'account id must be 20 bytes long'
@@ -32,7 +32,7 @@ messages:
   says: 'cannot add duplicate email'
   lasts: true
   means: 'another user of the object store already has this email address'
-  cure: 'Take another address, or remove it from the other user. Ceph allows each address only once.'
+  cure: Use another address, or remove it from the other user. Ceph allows each address only once.
   seen: 'could not modify user: unable to modify user, cannot add duplicate email'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/driver/rados/rgw_user.cc
 - id: ceph-could-not-found-sync-module-pubsub
@@ -40,8 +40,8 @@ messages:
   in: [rook-ceph-rgw]
   releases: 'ceph >=18'
   lasts: true
-  means: 'the zone is of the kind pubsub, which Ceph no longer has since Reef, so its gateway cannot start'
-  cure: 'Delete the zone for pubsub, and commit the period; it holds no objects of users. Bucket notifications do its work: CephBucketTopic and CephBucketNotification.'
+  means: the zone is of type pubsub, which Ceph no longer has since Reef, so its gateway cannot start
+  cure: 'Delete the zone for pubsub, and commit the period; it holds no user objects. Bucket notifications replace it: CephBucketTopic and CephBucketNotification.'
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin zonegroup remove --rgw-realm=<realm> --rgw-zonegroup=<zonegroup> --rgw-zone=<zone>', if: 'with the zone for pubsub, to take it out of its zone group'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin period update --commit --rgw-realm=<realm> --rgw-zonegroup=<zonegroup> --rgw-zone=<zone>', if: 'then, with the master zone'}
@@ -51,23 +51,23 @@ messages:
   says: 'Couldn''t init storage provider'
   if: ['Ceph health.checks.PG_AVAILABILITY']
   means: 'the gateway cannot read its settings from the pools, because some placement groups are not active'
-  cure: 'Get all placement groups active first; "ceph health detail" names the OSDs that are missing. The gateway then starts by itself.'
+  cure: Get all placement groups active first; "ceph health detail" names the OSDs that are missing. The gateway then starts automatically.
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: 'debug -1 Couldn''t init storage provider (RADOS)'
   source: 'https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_main.cc'
 - id: ceph-could-not-init-storage-provider-rados
   says: 'Couldn''t init storage provider (RADOS)'
   weak: true
-  means: the gateway does not reach its pools; the lines before tell why
-  cure: 'Bring all placement groups to active+clean, and see that the pools of the object store and .rgw.root exist. The gateway then starts by itself.'
+  means: the gateway cannot reach its pools; the lines above show why
+  cure: Bring all placement groups to active+clean, and make sure that the pools of the object store and .rgw.root exist. The gateway then starts automatically.
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: 'debug -1 Couldn''t init storage provider (RADOS)'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_main.cc
 - id: ceph-credentials-not-found-rgw-daemon
   says: 'Credentials not found for RGW Daemon'
   lasts: true
-  means: 'the dashboard has no keys for this object store, so its pages on objects stay empty; the object store itself works'
-  cure: 'Let the dashboard make its own user for each object store, with "ceph dashboard set-rgw-credentials". With several realms give the keys of each by hand.'
+  means: the dashboard has no keys for this object store, so its object pages stay empty; the object store itself works
+  cure: Let the dashboard create its own user for each object store, with "ceph dashboard set-rgw-credentials". With several realms give the keys of each by hand.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph dashboard set-rgw-credentials'}
   seen: 'DashboardException: Credentials not found for RGW Daemon: my-store.a'
@@ -77,7 +77,7 @@ messages:
   unless: 'RequestEntityTooLarge'
   lasts: true
   means: 'the client uploads an object larger than rgw_max_put_size in one request, which the gateway rejects'
-  cure: 'Let the program upload in parts (multipart), as most S3 clients do by themselves. Only if it cannot, raise rgw_max_put_size.'
+  cure: Let the program upload in parts (multipart), as most S3 clients do automatically. Only if it cannot, raise rgw_max_put_size.
   look: ['Setting rgw_max_put_size']
   run:
   - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"rgwConfig":{"rgw_max_put_size":"10737418240"}}}}''', if: 'only if the program cannot upload in parts, for 10 GiB'}
@@ -87,8 +87,8 @@ messages:
   says: 'ERROR: tier type not found: {type}'
   in: [rook-ceph-rgw]
   lasts: true
-  means: 'the zone is of the type {type}, which this release of the gateway does not have'
-  cure: 'Set the type of the zone back with `radosgw-admin zone modify --tier-type=""` and commit the period, or go back to the former Ceph release if the zone still needs the type.'
+  means: the zone is of the type {type}, which this version of the gateway does not have
+  cure: Set the type of the zone back with `radosgw-admin zone modify --tier-type=""` and commit the period, or go back to the previous Ceph version if the zone still needs the type.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin zone modify --tier-type="" --rgw-realm=<realm> --rgw-zonegroup=<zonegroup> --rgw-zone=<zone>', if: 'if the zone no longer needs the type'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin period update --commit --rgw-realm=<realm> --rgw-zonegroup=<zonegroup> --rgw-zone=<zone>', if: 'then'}
@@ -98,7 +98,7 @@ messages:
   says: 'failed to bind address {address}: Address already in use'
   in: [rook-ceph-rgw]
   lasts: true
-  means: 'another program of the node has {address}, mostly a second gateway: on the host network two of them cannot be on one node'
+  means: 'another program on the node is using {address}, usually a second gateway: on the host network two of them cannot be on one node'
   cure: 'Keep the gateways apart with a podAntiAffinity (topologyKey kubernetes.io/hostname) in spec.gateway.placement of the CephObjectStore, lower spec.gateway.instances to the number of nodes, or give this object store another port.'
   look: ['CephObjectStore/{store} spec.gateway.instances', 'CephObjectStore/{store} spec.gateway.port']
   run:
@@ -120,11 +120,11 @@ messages:
   says: 'failed to distribute cache for'
   in: [rook-ceph-rgw]
   weak: true
-  means: 'another gateway did not answer in time when this one told it of a change, so it may serve old data for a while'
-  cure: 'Delete gateway pods that hang or that run an older Ceph release than the others. If the line names no one in particular and comes often, look for slow OSDs below the pool rgw.control.'
+  means: another gateway did not answer in time when this one notified it of a change, so it may serve stale data for a while
+  cure: Delete gateway pods that hang or that run an older Ceph version than the others. If the line names no one in particular and appears often, look for slow OSDs backing the pool rgw.control.
   look: ['Pods {ns} app=rook-ceph-rgw']
   run:
-  - {disrupts: 'kubectl -n {ns} delete pod <pod>', if: 'for a gateway that hangs or runs an older release'}
+  - {disrupts: 'kubectl -n {ns} delete pod <pod>', if: 'for a gateway that hangs or runs an older version'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd perf'}
   seen: 'ERROR: failed to distribute cache for my-store.rgw.meta:users.uid:app'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/services/svc_sys_obj_cache.cc
@@ -132,8 +132,8 @@ messages:
   says: 'failed to parse endpoint={endpoint}'
   in: [rook-ceph-rgw]
   lasts: true
-  means: 'rgw_frontends was set by hand, and {endpoint} in it is no address'
-  cure: 'Take rgw_frontends out of the ConfigMap rook-config-override and of gateway.rgwConfig, as Rook sets it. If you need it, write an IP address and a port: names are not allowed there.'
+  means: rgw_frontends was set by hand, and {endpoint} in it is not an address
+  cure: 'Remove rgw_frontends from the ConfigMap rook-config-override and gateway.rgwConfig, as Rook sets it. If you need it, write an IP address and a port: names are not allowed there.'
   look: ['Setting rgw_frontends']
   run:
   - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"rgwConfig":{"rgw_frontends":null}}}}''', if: 'if rgwConfig has it'}
@@ -144,8 +144,8 @@ messages:
 - id: ceph-failed-reserve-notification-queue-error-28
   says: 'failed to reserve notification on queue{...}error: -28'
   lasts: true
-  means: 'the queue of a persistent notification topic is full, so the gateway tells clients to slow down: the receiver takes nothing, or (before Ceph 19.2.4 and 20.2.3) free room in the queue was miscounted'
-  cure: 'Look how many entries the topic has. If there are many, repair its receiver, and the queue empties by itself. If there are none, upgrade Ceph, or delete the CephBucketTopic and make it again.'
+  means: 'the queue of a persistent notification topic is full, so the gateway tells clients to slow down: the receiver accepts nothing, or (before Ceph 19.2.4 and 20.2.3) free space in the queue was miscounted'
+  cure: Check how many entries the topic has. If there are many, fix its receiver, and the queue empties on its own. If there are none, upgrade Ceph, or delete the CephBucketTopic and recreate it.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin topic list --rgw-realm={store} --rgw-zonegroup={store} --rgw-zone={store}', if: 'to find the topic'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin topic stats --topic=<topic> --rgw-realm={store} --rgw-zonegroup={store} --rgw-zone={store}', if: 'for its number of entries'}
@@ -154,19 +154,19 @@ messages:
 - id: ceph-forbidden-object-lock
   says: 'forbidden by object lock'
   lasts: true
-  means: 'the object is under a retention date or a legal hold, and may not be deleted or overwritten before'
-  cure: 'Wait until the date that "aws s3api get-object-retention" shows. In the mode GOVERNANCE a user with s3:BypassGovernanceRetention can delete it earlier; in the mode COMPLIANCE nobody can. Take a legal hold away with put-object-legal-hold.'
+  means: the object is under a retention date or a legal hold, and may not be deleted or overwritten until then
+  cure: Wait until the date that "aws s3api get-object-retention" shows. In GOVERNANCE mode a user with s3:BypassGovernanceRetention can delete it earlier; in COMPLIANCE mode nobody can. Remove a legal hold with put-object-legal-hold.
   run:
   - {reads: 'aws --endpoint-url <endpoint> s3api get-object-retention --bucket <bucket> --key <key>', if: 'for the date and the mode'}
-  - {changes: 'aws --endpoint-url <endpoint> s3api put-object-legal-hold --bucket <bucket> --key <key> --legal-hold Status=OFF', if: 'if a legal hold may end'}
+  - {changes: 'aws --endpoint-url <endpoint> s3api put-object-legal-hold --bucket <bucket> --key <key> --legal-hold Status=OFF', if: 'if a legal hold can be lifted'}
   seen: 'AccessDenied: forbidden by object lock'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_op.cc
 - id: ceph-frontend-config-found-unexpected-spacing-around-port
   says: 'frontend config found unexpected spacing around ''port'''
   in: [rook-ceph-rgw]
   lasts: true
-  means: 'rgw_frontends was set by hand with blanks around the port, so the gateway does not listen where it should'
-  cure: 'Take rgw_frontends out of the ConfigMap rook-config-override and of gateway.rgwConfig: Rook sets it from gateway.port and gateway.securePort of the CephObjectStore.'
+  means: rgw_frontends was set by hand with spaces around the port, so the gateway does not listen where it should
+  cure: 'Remove rgw_frontends from the ConfigMap rook-config-override and gateway.rgwConfig: Rook sets it from gateway.port and gateway.securePort of the CephObjectStore.'
   look: ['Setting rgw_frontends']
   run:
   - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"rgwConfig":{"rgw_frontends":null}}}}''', if: 'if rgwConfig has it'}
@@ -180,7 +180,7 @@ messages:
   if: ['Ceph health.checks.OSD_FULL']
   lasts: true
   means: 'an OSD is full, so the gateway cannot write to its pools and does not start'
-  cure: 'Make room first, by more OSDs or by deleting data that nobody needs. The gateway then starts by itself.'
+  cure: Make room first, by adding OSDs or by deleting data that nobody needs. The gateway then starts automatically.
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when new disks are in the nodes'}
   seen: 'debug 2026-03-01T15:29:25.669+0000 7f670b0a1700 -1 Initialization timeout, failed to initialize'
@@ -190,7 +190,7 @@ messages:
   in: [rook-ceph-rgw]
   if: ['Ceph health.checks.PG_AVAILABILITY']
   means: 'the gateway cannot read its settings from the pools, because some placement groups are not active'
-  cure: 'Get all placement groups active first; "ceph health detail" names the OSDs that are missing. The gateway then starts by itself.'
+  cure: Get all placement groups active first; "ceph health detail" names the OSDs that are missing. The gateway then starts automatically.
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: 'debug 2024-05-16T07:13:07.715+0000 7f0c0b7fe640 -1 Initialization timeout, failed to initialize'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_main.cc
@@ -198,7 +198,7 @@ messages:
   says: 'Initialization timeout, failed to initialize'
   in: [rook-ceph-rgw]
   means: 'the gateway could not read its pools within rgw_init_timeout, usually because PGs are inactive or the OSDs are full'
-  cure: Bring the PGs of the rgw pools to active+clean, and make room if OSDs are full. The gateway then starts by itself.
+  cure: Bring the PGs of the rgw pools to active+clean, and make room if OSDs are full. The gateway then starts automatically.
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: 'debug 2026-03-01T15:29:25.669+0000 7f670b0a1700 -1 Initialization timeout, failed to initialize'
   source: https://github.com/rook/rook/issues/9817
@@ -207,7 +207,7 @@ messages:
   in: ['rook-ceph-rgw']
   unless: 'iterate_obj() failed with -2{digit}'
   weak: true
-  means: 'parts of the object that a client reads are missing in the data pool: it was overwritten or deleted at that moment, or it is damaged'
+  means: 'parts of the object that a client reads are missing from the data pool: it was overwritten or deleted at that moment, or it is damaged'
   cure: 'Read the object again. If that works, nothing is wrong. If it fails every time, restore the object from a backup, and look for others with rgw-gap-list.'
   seen: 'req 1182 0.012s s3:get_obj iterate_obj() failed with -2'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/releases/squid.rst
@@ -218,23 +218,23 @@ messages:
   releases: 'ceph =19.2.1'
   lasts: true
   means: 'parts of the object are missing, as Ceph 19.2.1 deletes them after an object was copied onto itself, which clients do to change its metadata'
-  cure: 'Upgrade Ceph to 19.2.2 or later at once, and let no client change metadata before that. Then look for damaged objects with rgw-gap-list, and restore them from a backup.'
+  cure: Upgrade Ceph to 19.2.2 or later at once, and do not let any client change metadata before that. Then look for damaged objects with rgw-gap-list, and restore them from a backup.
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v19.2.6"}}}''', if: 'at once, to this or another release from 19.2.2 on'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v19.2.6"}}}''', if: 'at once, to this or another version from 19.2.2 on'}
   seen: 'req 1182 0.012s s3:get_obj iterate_obj() failed with -2'
   source: https://github.com/ceph/ceph/pull/62711
 - id: ceph-name-must-made-up-only-uppercase-lowercase
   says: 'Name must be made up of only uppercase and lowercase ASCII letters, numbers, underscores, and hyphens'
   lasts: true
-  means: 'a notification topic has a character in its name that the gateway does not allow, mostly a dot'
+  means: a notification topic has a character in its name that the gateway does not allow, usually a dot
   cure: 'Create the CephBucketTopic under a name of letters, digits and hyphens, and name that one in the CephBucketNotification.'
   seen: 'InvalidArgument: Name must be made up of only uppercase and lowercase ASCII letters, numbers, underscores, and hyphens'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_rest_pubsub.cc
 - id: ceph-osd-cluster-overloaded-struggling-complete-ops
   says: 'The OSD cluster is overloaded and struggling to complete ops'
   in: ['rook-ceph-rgw']
-  means: 'the OSDs answer the gateway so slowly that it slows down the copying between the zones'
-  cure: 'Find the slow OSDs, and replace their disks or move load away from them. The pools of the log and the index belong on SSDs.'
+  means: the OSDs answer the gateway so slowly that it slows down sync between zones
+  cure: Find the slow OSDs, and replace their disks or move load away from them. The log and index pools belong on SSDs.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd perf'}
   seen: 'WARNING: The OSD cluster is overloaded and struggling to complete ops. You need more capacity to serve this level of demand.'
@@ -243,7 +243,7 @@ messages:
   says: 'The OSD cluster is overloaded and struggling to complete ops'
   in: ['rook-ceph-rgw']
   releases: 'ceph >=20.2.0, ceph <20.2.2'
-  means: 'the gateway of Ceph 20.2.0 and 20.2.1 starts with a wrong measured latency, and then copies fewer objects between the zones at once'
+  means: the gateway of Ceph 20.2.0 and 20.2.1 starts with a wrong measured latency, and then syncs fewer objects between the zones at once
   cure: 'Look at the latency of the OSDs; if it is low, the line means nothing. Upgrade Ceph to 20.2.2 or later.'
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd perf'}
@@ -264,7 +264,7 @@ messages:
 - id: ceph-request-time-too-skewed
   says: 'RequestTimeTooSkewed'
   means: 'the clocks of the client and of the gateway are more than 15 minutes apart, so the gateway refuses the request'
-  cure: 'Synchronize the clocks of all nodes by NTP (chrony). The requests then work at once.'
+  cure: Synchronize the clocks of all nodes with NTP (chrony). The requests then work at once.
   run:
   - {changes: 'timedatectl set-ntp true', on: '{node}', if: 'if no time service runs there'}
   - {reads: 'chronyc tracking', on: '{node}'}
@@ -274,8 +274,8 @@ messages:
   says: 'RGWWatcher::handle_error cookie {cookie} err'
   in: [rook-ceph-rgw]
   weak: true
-  means: 'the gateway lost its connection to an OSD for a while, and is told of changes again as soon as that is back'
-  cure: 'Ignore it if it comes when an OSD restarts. If it comes often, look for OSDs below the pool rgw.control that are slow or go down.'
+  means: the gateway lost its connection to an OSD for a while, and is notified of changes again as soon as that is back
+  cure: Ignore it if it appears when an OSD restarts. If it appears often, look for OSDs backing the pool rgw.control that are slow or go down.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd perf'}
   seen: 'RGWWatcher::handle_error cookie 94238 err (107) Transport endpoint is not connected'
@@ -285,7 +285,7 @@ messages:
   in: [rook-ceph-rgw]
   lasts: true
   means: 'the gateway was given no port, or a port that it cannot open'
-  cure: 'Set spec.gateway.port (or securePort with a certificate) of the CephObjectStore. Remove rgw_frontends from spec.gateway.rgwCommandFlags, if it is set there: it replaces the ports of Rook.'
+  cure: 'Set spec.gateway.port (or securePort with a certificate) of the CephObjectStore. Remove rgw_frontends from spec.gateway.rgwCommandFlags, if it is set there: it replaces Rook''s ports.'
   look:
   - 'CephObjectStore/{store} spec.gateway.port'
   - 'CephObjectStore/{store} spec.gateway.rgwCommandFlags.rgw_frontends'
@@ -297,7 +297,7 @@ messages:
 - id: ceph-user-suspended
   says: 'UserSuspended'
   lasts: true
-  means: 'the user of the object store was suspended, so his keys are refused'
+  means: the user of the object store was suspended, so their keys are rejected
   cure: 'Find out who suspended the user and why. Then enable the user again; the keys stay the same.'
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin user enable --uid=<user> --rgw-realm={store} --rgw-zonegroup={store} --rgw-zone={store}', if: 'if the user may work again'}

@@ -2,7 +2,7 @@ messages:
 - id: ceph-abort-msg-bluefs-enospc
   says: 'ceph_abort_msg("bluefs enospc")'
   lasts: true
-  means: 'the OSD''s disk has no free piece left that is large enough for its database, so the OSD cannot start'
+  means: the OSD's disk has no free extent left that is large enough for its database, so the OSD cannot start
   cure: 'Enlarge the disk, or the storage request of its PVC; the OSD grows into it at the next start. Small disks of 20 GB fill up long before 100 %. If the disk cannot grow, keep the OSD as it is until all PGs are active+clean without it.'
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for an OSD on a PVC, to raise the storage request of its device set'}
@@ -14,8 +14,8 @@ messages:
   - 'FAILED ceph_assert(0 == p2phase(shared_alloc_size, unit))'
   - 'bluefs_shared_alloc_size 0x{size} is not a multiple of'
   lasts: true
-  means: 'bluefs_shared_alloc_size is set to a value that is no multiple of the smallest piece in which this OSD stores data'
-  cure: 'Take bluefs_shared_alloc_size out of spec.cephConfig of the CephCluster, of the ConfigMap rook-config-override and of "ceph config"; or set it to 65536, its default. Then delete the pod. The data is not touched.'
+  means: bluefs_shared_alloc_size is set to a value that is not a multiple of this OSD's minimum allocation size
+  cure: Remove bluefs_shared_alloc_size from spec.cephConfig of the CephCluster, the ConfigMap rook-config-override and "ceph config"; or set it to 65536, its default. Then delete the pod. The data is not touched.
   look: ['Setting bluefs_shared_alloc_size']
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephConfig":{"global":{"bluefs_shared_alloc_size":null},"osd":{"bluefs_shared_alloc_size":null}}}}''', if: 'if spec.cephConfig has it'}
@@ -34,7 +34,7 @@ messages:
   releases: 'ceph >=20.2.3'
   lasts: true
   means: 'the memory pages of this node are larger than 4 KiB, as on some ARM machines, and BlueFS of Ceph 20.2.3 and later cannot write its log there'
-  cure: 'Set bluefs_wal_envelope_mode to false for the OSDs until a release mends it; only this mode has the fault. Or start the node with a kernel with pages of 4 KiB. Do not wipe or recreate the OSD: its data is well.'
+  cure: 'Set bluefs_wal_envelope_mode to false for the OSDs until a release fixes it; only this mode has the bug. Or boot the node with a kernel that uses 4 KiB pages. Do not wipe or recreate the OSD: its data is intact.'
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set osd bluefs_wal_envelope_mode false'}
   seen: 'BlueFS.cc: FAILED ceph_assert(p2aligned(pos1 ^ pos2, ceph::_page_size))'
@@ -42,8 +42,8 @@ messages:
 - id: ceph-backend-must-rocksdb-use-bluefs
   says: 'backend must be rocksdb to use bluefs'
   lasts: true
-  means: 'bluestore_kvbackend is set to something else than rocksdb, the only database that an OSD can use'
-  cure: 'Take bluestore_kvbackend out of spec.cephConfig of the CephCluster and of the ConfigMap rook-config-override. Then restart the operator, which prepares the disk again.'
+  means: bluestore_kvbackend is set to something other than rocksdb, the only database that an OSD can use
+  cure: Remove bluestore_kvbackend from spec.cephConfig of the CephCluster and the ConfigMap rook-config-override. Then restart the operator, which prepares the disk again.
   look: ['Setting bluestore_kvbackend']
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephConfig":{"global":{"bluestore_kvbackend":null},"osd":{"bluestore_kvbackend":null}}}}''', if: 'if spec.cephConfig has it'}
@@ -57,8 +57,8 @@ messages:
   says: 'bad crc on superblock, expected'
   in: [rook-ceph-osd]
   lasts: true
-  means: 'the first block of BlueFS on the disk is damaged or overwritten, so the OSD finds its database no more'
-  cure: 'Look for what wrote to the disk (another program, a partition tool, a failing disk). If all PGs are active without this OSD, replace it by a new one. If PGs are incomplete, leave the disk untouched and ask for help.'
+  means: the first block of BlueFS on the disk is damaged or overwritten, so the OSD can no longer find its database
+  cure: Look for what wrote to the disk (another program, a partition tool, a failing disk). If all PGs are active without this OSD, replace it with a new one. If PGs are incomplete, leave the disk untouched and ask for help.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy osd.{osd}'}
   seen: 'bluefs _open_super bad crc on superblock, expected 0x1c2ba5f9 != actual 0x5a0f11c3'
@@ -66,7 +66,7 @@ messages:
 - id: ceph-bluefs-allocate-allocation-failed-needed
   says: 'bluefs _allocate allocation failed, needed {bytes}'
   in: [rook-ceph-osd]
-  means: the OSD's disk has no free piece left that is large enough for its database, so the OSD cannot start
+  means: the OSD's disk has no free extent left that is large enough for its database, so the OSD cannot start
   cure: Enlarge the disk, or the storage request of its PVC; the OSD grows into it at the next start. Small disks of 20 GB fill up long before 100 %. If the disk cannot grow, keep the OSD as it is until all PGs are active+clean without it.
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for an OSD on a PVC, to raise the storage request of its device set'}
@@ -76,7 +76,7 @@ messages:
 - id: ceph-bluefs-allocate-unable
   says: 'bluefs _allocate unable to allocate {bytes}'
   in: [rook-ceph-osd]
-  means: the OSD's disk has no free piece left that is large enough for its database
+  means: the OSD's disk has no free extent left that is large enough for its database
   cure: Enlarge the disk, or the storage request of its PVC; the OSD grows into it at the next start. Then add OSDs, and keep disks below 85 %.
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for an OSD on a PVC, to raise the storage request of its device set'}
@@ -88,7 +88,7 @@ messages:
   in: [rook-ceph-osd]
   lasts: true
   means: 'BlueFS finds no superblock where it looks for it: the separate metadata disk (block.db) of this OSD is not linked, or the first blocks of the disk were overwritten'
-  cure: 'Look in "ceph osd metadata" whether this OSD had a database disk (bluefs_dedicated_db 1). If so, bring that disk back to {node} and delete the pod: the data is whole. If not, something wrote over the start of the disk; replace the OSD once all PGs are active+clean without it, and leave the disk untouched until then.'
+  cure: 'Check in "ceph osd metadata" whether this OSD had a database disk (bluefs_dedicated_db 1). If so, bring that disk back to {node} and delete the pod: the data is intact. If not, something overwrote the start of the disk; replace the OSD once all PGs are active+clean without it, and leave the disk untouched until then.'
   run:
   - {reads: 'lsblk -o NAME,SIZE,SERIAL,FSTYPE', on: '{node}'}
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'when its database disk is back'}
@@ -107,7 +107,7 @@ messages:
   says: 'bluefs _replay 0x0: stop: uuid'
   in: [rook-ceph-osd]
   means: 'the journal of the file system inside this OSD does not begin as it should: the kernel once returned wrong data for it, or it was overwritten'
-  cure: 'Delete the pod once; if it was a wrong read, the OSD starts then. Set bluefs_buffered_io to false for OSDs that show this again and again. If it stays, the disk was overwritten: replace the OSD once all PGs are active+clean without it.'
+  cure: 'Delete the pod once; if it was a bad read, the OSD starts then. Set bluefs_buffered_io to false for OSDs that show this repeatedly. If it persists, the disk was overwritten: replace the OSD once all PGs are active+clean without it.'
   run:
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set osd.{osd} bluefs_buffered_io false', if: 'if this OSD shows it again and again'}
@@ -116,8 +116,8 @@ messages:
 - id: ceph-compression-type-not-linked-binary
   says: 'Compression type {type} is not linked with the binary'
   lasts: true
-  means: 'the database of the OSD is to be compressed with {type}, which this image of Ceph cannot do'
-  cure: 'Set compression=kLZ4Compression in bluestore_rocksdb_options, or remove that setting and bluestore_rocksdb_options_annex from spec.cephConfig and the ConfigMap rook-config-override. If it is not set at all, the image is a home-made one: use quay.io/ceph/ceph.'
+  means: the database of the OSD is to be compressed with {type}, which this Ceph image cannot do
+  cure: 'Set compression=kLZ4Compression in bluestore_rocksdb_options, or remove that setting and bluestore_rocksdb_options_annex from spec.cephConfig and the ConfigMap rook-config-override. If it is not set at all, the image is a custom build: use quay.io/ceph/ceph.'
   look: ['Setting bluestore_rocksdb_options', 'Setting bluestore_rocksdb_options_annex']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if spec.cephConfig has them'}
@@ -147,8 +147,8 @@ messages:
   says: 'Corruption: SST file is ahead of WALs'
   in: [rook-ceph-osd, rook-ceph-mon]
   lasts: true
-  means: the database of this daemon lost its last writes, mostly by a power loss with a disk that promises more than it keeps
-  cure: 'If the rest of the cluster is healthy, replace only this daemon: scale a mon to 0 and the operator makes a new one after 10 minutes; remove an OSD when `ceph osd safe-to-destroy` agrees. If its PGs have no other copy, keep the disk as it is and get help with recovery.'
+  means: the database of this daemon lost its last writes, usually due to a power loss with a disk that acknowledges writes before they are durable
+  cure: 'If the rest of the cluster is healthy, replace only this daemon: scale a mon to 0 and the operator creates a new one after 10 minutes; remove an OSD when `ceph osd safe-to-destroy` agrees. If its PGs have no other replica, keep the disk as it is and get help with recovery.'
   run:
   - {disrupts: 'kubectl -n {ns} scale deployment rook-ceph-mon-{mon} --replicas=0', if: 'for a mon, if the others have quorum'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy osd.{osd}', if: 'for an OSD, before it is replaced'}
@@ -158,11 +158,11 @@ messages:
   says: 'Corruption: unknown checksum type {type} in'
   releases: 'ceph <18.0.0'
   lasts: true
-  means: 'a newer release of Ceph (18 or later) has written to the database of this daemon, and the image that now runs is too old to read it'
-  cure: 'Set spec.cephVersion.image of the CephCluster back to the newer release; the data is whole. Ceph cannot go back to an older major release. Look for a chart, GitOps or image-update tool that wrote the old tag.'
+  means: a newer Ceph version (18 or later) has written to the database of this daemon, and the image that now runs is too old to read it
+  cure: Set spec.cephVersion.image of the CephCluster back to the newer version; the data is intact. Ceph cannot go back to an older major version. Look for a chart, GitOps or image-update tool that wrote the old tag.
   look: ['CephCluster spec.cephVersion.image']
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v<release>"}}}''', if: 'with the newest release that ran here'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v<release>"}}}''', if: 'with the newest version that ran here'}
   seen: 'rocksdb: Corruption: unknown checksum type 4 in db/000035.sst offset 1127 size 80'
   source: https://github.com/facebook/rocksdb/pull/10778
 - id: ceph-current-file-does-not-end-newline
@@ -173,8 +173,8 @@ messages:
   - 'Corruption: Bad table magic number'
   in: [rook-ceph-mon]
   lasts: true
-  means: 'the store of this mon is damaged, mostly by a power loss or a full disk; the other mons have the same data'
-  cure: 'Leave the mon down, if the others have a quorum; Rook replaces it after 10 minutes with an empty one that copies the data. Without a quorum keep all folders below dataDirHostPath and follow the disaster recovery guide.'
+  means: the store of this mon is damaged, usually due to a power loss or a full disk; the other mons have the same data
+  cure: Leave the mon down, if the others have a quorum; Rook replaces it after 10 minutes with an empty one that copies the data. Without a quorum keep all directories under dataDirHostPath and follow the disaster recovery guide.
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"daemonHealth":{"mon":{"timeout":"60s"}}}}}''', if: 'if the others have a quorum, to have it replaced after one minute'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"daemonHealth":{"mon":{"timeout":"600s"}}}}}''', if: 'when the new mon is in quorum, back to the default'}
@@ -192,8 +192,8 @@ messages:
   says: ': duplicate reference, ino'
   in: [rook-ceph-osd]
   lasts: true
-  means: 'the journal of BlueFS gives the same place of the disk to two files, so the database of the OSD is damaged'
-  cure: 'Restarts do not help. Make sure first that no second OSD uses the same disk. If all its PGs are active without it, replace the OSD by a new one. If PGs are down or incomplete, leave the disk as it is and ask the Ceph community before you touch it.'
+  means: the journal of BlueFS allocates the same area of the disk to two files, so the database of the OSD is damaged
+  cure: Restarts do not help. Make sure first that no second OSD uses the same disk. If all its PGs are active without it, replace the OSD with a new one. If PGs are down or incomplete, leave the disk as it is and ask the Ceph community before you touch it.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy osd.{osd}'}
   seen: 'bluefs _check_allocations OP_FILE_UPDATE_INC invalid extent 1: 0x6d2d70000~400000: duplicate reference, ino 27'
@@ -202,8 +202,8 @@ messages:
   says: 'extra columns in rocksdb'
   in: [rook-ceph-osd]
   lasts: true
-  means: 'the change of the sharding of this OSD''s database was broken off halfway, so it cannot be opened'
-  cure: 'Leave this OSD stopped until all PGs are active+clean without it, then replace it. Do not start the resharding again and run no repair: that can overwrite data. If PGs have no other copy, keep the disk as it is and get help.'
+  means: the resharding of this OSD's database was interrupted halfway, so it cannot be opened
+  cure: 'Leave this OSD stopped until all PGs are active+clean without it, then replace it. Do not start the resharding again and do not run a repair: that can overwrite data. If PGs have no other replica, keep the disk as it is and get help.'
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy osd.{osd}'}
   seen: 'rocksdb: verify_sharding extra columns in rocksdb. rocksdb columns = [default,O-0] target columns = [default]'
@@ -214,7 +214,7 @@ messages:
   lasts: true
   scope: disk
   means: 'the first record of this OSD''s database cannot be read: the disk is failing, or something else has written to it'
-  cure: 'Look at the kernel log and the SMART data of the disk. If all PGs are active+clean without this OSD, replace it. If PGs have no other copy, keep the disk untouched and get help.'
+  cure: Look at the kernel log and the SMART data of the disk. If all PGs are active+clean without this OSD, replace it. If PGs have no other replica, keep the disk untouched and get help.
   run:
   - {reads: 'dmesg -T | grep -iE "i/o error|medium error|nvme|ata[0-9]|blocked for"', on: '{node}'}
   - {reads: 'smartctl -a /dev/<disk>', on: '{node}', if: 'for the SMART values of the disk'}
@@ -226,8 +226,8 @@ messages:
   - 'Invalid argument: Could not find option: : {option}'
   - 'rocksdb: Invalid argument: Can''t parse option {option}'
   lasts: true
-  means: 'the settings for the database of the OSD name an option {option} that this release of Ceph does not have'
-  cure: 'Take {option} out of bluestore_rocksdb_options and bluestore_rocksdb_options_annex, in spec.cephConfig of the CephCluster, in the ConfigMap rook-config-override or in "ceph config"; best remove both settings, as Ceph''s own are tuned. Then delete the pod. The data is not touched.'
+  means: the settings for the database of the OSD name an option {option} that this Ceph version does not have
+  cure: Remove {option} from bluestore_rocksdb_options and bluestore_rocksdb_options_annex, in spec.cephConfig of the CephCluster, in the ConfigMap rook-config-override or in "ceph config"; preferably remove both settings, as Ceph's own are tuned. Then delete the pod. The data is not touched.
   look: ['Setting bluestore_rocksdb_options', 'Setting bluestore_rocksdb_options_annex']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if spec.cephConfig has them'}
@@ -255,19 +255,19 @@ messages:
 - id: ceph-maybe-file-created-newer-version-rocksdb
   says: 'Maybe this file was created with newer version of RocksDB'
   lasts: true
-  means: 'a newer release of Ceph has written to this database, and the image that now runs is too old to read it'
-  cure: 'Set spec.cephVersion.image of the CephCluster back to the newer release; the data is whole. If no newer image ever ran here, the file is damaged: replace this daemon once all others are healthy without it.'
+  means: a newer Ceph version has written to this database, and the image that now runs is too old to read it
+  cure: 'Set spec.cephVersion.image of the CephCluster back to the newer version; the data is intact. If no newer image ever ran here, the file is damaged: replace this daemon once all others are healthy without it.'
   look: ['CephCluster spec.cephVersion.image']
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v<release>"}}}''', if: 'with the newest release that ran here'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v<release>"}}}''', if: 'with the newest version that ran here'}
   seen: 'rocksdb: Corruption: Unknown Footer version. Maybe this file was created with newer version of RocksDB?'
   source: https://github.com/facebook/rocksdb/blob/v7.9.2/table/format.cc
 - id: ceph-memorized-layout-does-not-fit-current-one
   says: 'memorized layout doesn''t fit current one'
   in: [rook-ceph-osd]
   lasts: true
-  means: 'this OSD was made with other disks for its database than those that are linked now (block.db, block.wal)'
-  cure: 'Compare the links in the folder of this OSD with bluefs_dedicated_db and bluefs_dedicated_wal in "ceph osd metadata". Bring back the disk that is missing, or take away the link that was added by hand; to give an OSD a database disk later, ceph-bluestore-tool bluefs-bdev-new-db is needed.'
+  means: this OSD was created with different disks for its database than those that are linked now (block.db, block.wal)
+  cure: Compare the links in the directory of this OSD with bluefs_dedicated_db and bluefs_dedicated_wal in "ceph osd metadata". Bring back the disk that is missing, or remove the link that was added by hand; to give an OSD a database disk later, ceph-bluestore-tool bluefs-bdev-new-db is needed.
   run:
   - {reads: 'lsblk -o NAME,SIZE,SERIAL,FSTYPE', on: '{node}'}
   seen: 'bluefs maybe_verify_layout memorized layout doesn''t fit current one'
@@ -277,12 +277,12 @@ messages:
   in: [rook-ceph-osd]
   releases: 'ceph <20.0.0'
   lasts: true
-  means: 'the database of this OSD lacks its first records, as it looks when an older image opens an OSD that Ceph 20 wrote: Ceph 20 keeps its write-ahead log in a new form'
-  cure: 'If Ceph 20 ever ran here, set spec.cephVersion.image of the CephCluster back to it at once. Stop the operator first if it goes on putting the old image on other OSDs: each one that starts with it loses its last writes. Replace this OSD once all PGs are active+clean without it. A planned way back needs "ceph-bluestore-tool revert-wal-to-plain" of Ceph 20 on every stopped OSD first.'
+  means: 'the database of this OSD lacks its first records, as happens when an older image opens an OSD that Ceph 20 wrote: Ceph 20 keeps its write-ahead log in a new format'
+  cure: 'If Ceph 20 ever ran here, set spec.cephVersion.image of the CephCluster back to it at once. Stop the operator first if it keeps putting the old image on other OSDs: each one that starts with it loses its last writes. Replace this OSD once all PGs are active+clean without it. A planned downgrade needs "ceph-bluestore-tool revert-wal-to-plain" of Ceph 20 on every stopped OSD first.'
   look: ['CephCluster spec.cephVersion.image']
   run:
   - {disrupts: 'kubectl -n {operator_ns} scale deployment rook-ceph-operator --replicas=0', if: 'if the operator goes on putting the old image on other OSDs'}
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v<release>"}}}''', if: 'if Ceph 20 ever ran here, with that release'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v<release>"}}}''', if: 'if Ceph 20 ever ran here, with that version'}
   - {changes: 'kubectl -n {operator_ns} scale deployment rook-ceph-operator --replicas=1', if: 'then'}
   seen: 'osd.0 0 OSD:init: unable to open meta collection'
   source: https://github.com/ceph/ceph/blob/v20.2.0/src/os/bluestore/BlueFS.cc
@@ -290,7 +290,7 @@ messages:
   says: 'rocksdb: Invalid argument: Error parsing:: {option}'
   lasts: true
   means: 'the option {option} in the settings for the database of the OSD has a value that RocksDB does not know'
-  cure: 'Take {option} out of bluestore_rocksdb_options and bluestore_rocksdb_options_annex, in spec.cephConfig of the CephCluster, in the ConfigMap rook-config-override or in "ceph config"; best remove both settings, as Ceph''s own are tuned. Then delete the pod. The data is not touched.'
+  cure: Remove {option} from bluestore_rocksdb_options and bluestore_rocksdb_options_annex, in spec.cephConfig of the CephCluster, in the ConfigMap rook-config-override or in "ceph config"; preferably remove both settings, as Ceph's own are tuned. Then delete the pod. The data is not touched.
   look: ['Setting bluestore_rocksdb_options', 'Setting bluestore_rocksdb_options_annex']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if spec.cephConfig has them'}
@@ -304,11 +304,11 @@ messages:
   says: ': stop: unrecognized op {op}'
   in: [rook-ceph-osd]
   lasts: true
-  means: 'the file system inside this OSD has an entry that the running image does not know, mostly because a newer release of Ceph wrote it'
-  cure: 'Set spec.cephVersion.image of the CephCluster back to the newest release that ever ran here, and let the pod start again. If it was always this one, the entry is damaged: replace the OSD once all PGs are active+clean without it.'
+  means: the file system inside this OSD has an entry that the running image does not know, usually because a newer Ceph version wrote it
+  cure: 'Set spec.cephVersion.image of the CephCluster back to the newest version that ever ran here, and let the pod start again. If it was always this one, the entry is damaged: replace the OSD once all PGs are active+clean without it.'
   look: ['CephCluster spec.cephVersion.image']
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v<release>"}}}''', if: 'with the newest release that ran here'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v<release>"}}}''', if: 'with the newest version that ran here'}
   seen: 'bluefs _replay 0x2000: stop: unrecognized op 12'
   source: https://github.com/ceph/ceph/blob/v16.2.15/src/os/bluestore/BlueFS.cc
 - id: ceph-verify-sharding-unable-list-column-families
@@ -325,7 +325,7 @@ messages:
   says: 'void bluefs_super_t::decode({...}Malformed input'
   in: [rook-ceph-osd]
   lasts: true
-  means: 'something else has written over the second block of the disk, where BlueFS keeps its superblock'
+  means: something else has overwritten the second block of the disk, where BlueFS keeps its superblock
   cure: 'Find out what writes to this disk: another operating system, a partition tool, a RAID controller, or a second cluster that uses it. Leave the disk untouched while PGs are inactive. Replace the OSD once all PGs are active+clean without it.'
   run:
   - {reads: 'lsblk -o NAME,SIZE,SERIAL,FSTYPE', on: '{node}'}

@@ -4,8 +4,8 @@ messages:
   - 'attempted to join from {...}but lacks a crush_location for stretch mode'
   - 'but lacks a crush_location for stretch mode'
   lasts: true
-  means: 'the cluster runs in stretch mode, and this monitor came without its zone'
-  cure: 'Let the operator make the monitors of a stretch cluster: it gives each one the option --set-crush-location. See that mon.stretchCluster.zones of the CephCluster is still there, and that the node of this monitor carries the label of one of these zones.'
+  means: the cluster runs in stretch mode, and this monitor started without its zone
+  cure: 'Let the operator create the monitors of a stretch cluster: it gives each one the option --set-crush-location. Make sure that mon.stretchCluster.zones of the CephCluster is still there, and that the node of this monitor carries the label of one of these zones.'
   look: ['CephCluster spec.mon.stretchCluster.zones']
   run:
   - {changes: 'kubectl label node <node> topology.kubernetes.io/zone=<zone>', if: 'if the node of this monitor lacks its zone'}
@@ -16,8 +16,8 @@ messages:
 - id: ceph-cluster-but-stretch-mode-currently-only-works
   says: 'in the cluster but stretch mode currently only works with 2'
   lasts: true
-  means: 'the CRUSH map has more than two sites with OSDs, and a stretch cluster takes exactly two beside the arbiter'
-  cure: 'Keep OSDs out of the arbiter zone with spec.storage.nodes or spec.placement.osd, and remove those that were made there once Ceph reports that they are safe to destroy. For three full sites use a normal cluster with failureDomain zone.'
+  means: the CRUSH map has more than two sites with OSDs, and a stretch cluster needs exactly two besides the arbiter
+  cure: Keep OSDs out of the arbiter zone with spec.storage.nodes or spec.placement.osd, and remove those that were created there once Ceph reports that they are safe to destroy. For three full sites use a normal cluster with failureDomain zone.
   look: ['CephCluster spec.placement.osd']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
@@ -28,8 +28,8 @@ messages:
 - id: ceph-could-not-find-location-entry-monitor
   says: 'Could not find location entry for {domain} on monitor {mon}'
   lasts: true
-  means: 'monitor {mon} does not know in which {domain} it stands, so stretch mode cannot be enabled'
-  cure: 'Tell Ceph the place with `ceph mon set_location {mon} {domain}=NAME`, where NAME is the one of its node. The operator then tries again. Give the node the label of mon.stretchCluster.failureDomainLabel, so that later monitors get their place by themselves.'
+  means: monitor {mon} does not know which {domain} it is in, so stretch mode cannot be enabled
+  cure: Tell Ceph the location with `ceph mon set_location {mon} {domain}=NAME`, where NAME is that of its node. The operator then tries again. Give the node the label of mon.stretchCluster.failureDomainLabel, so that later monitors get their location automatically.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mon set_location {mon} {domain}=<name>', if: 'with the {domain} of its node'}
   seen: 'stretch mode failed to be enabled. . Error EINVAL: Could not find location entry for zone on monitor c'
@@ -37,8 +37,8 @@ messages:
 - id: ceph-does-not-location-specified
   says: '{mon} does not have a location specified'
   lasts: true
-  means: 'the cluster is stretched over several zones, and nobody told Ceph in which one {mon} stands'
-  cure: 'Name the zone with "ceph mon set_location". In Rook the label of the node must match spec.mon.stretchCluster.failureDomainLabel; correct that, so that new mons get it by themselves.'
+  means: the cluster is stretched over several zones, and nobody told Ceph which one {mon} is in
+  cure: Name the zone with "ceph mon set_location". In Rook the label of the node must match spec.mon.stretchCluster.failureDomainLabel; correct that, so that new mons get it automatically.
   look: ['CephCluster spec.mon.stretchCluster.failureDomainLabel']
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mon set_location <name> zone=<zone>', if: 'with the letter of the mon and the zone of its node'}
@@ -47,13 +47,13 @@ messages:
 - id: ceph-instances-cluster-differing-weights
   says: 'instances in the cluster have differing weights'
   lasts: true
-  means: 'the two data zones of the stretch cluster do not have the same amount of disk space, which stretch mode wants'
+  means: the two data zones of the stretch cluster do not have the same amount of disk space, which stretch mode requires
   cure: 'Make the OSDs of both zones equal in number and size: see the weights of the two zones in `ceph osd tree`. The operator enables stretch mode at its next reconcile.'
   seen: 'stretch mode failed to be enabled. . Error EINVAL: the 2 zoneinstances in the cluster have differing weights 393216 and 262144 but stretch mode currently requires they be the same!'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
 - id: ceph-monitors-must-use-connectivity-strategy-enable
   says: 'Monitors must use the connectivity strategy to enable stretch mode'
-  means: 'the mons still choose their leader in the classic way, which stretch mode does not allow'
+  means: the mons still use the classic election strategy, which stretch mode does not allow
   cure: 'Run "ceph mon set election_strategy connectivity", and repeat the command. Rook does this itself for spec.mon.stretchCluster, as soon as all mons are in quorum.'
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mon set election_strategy connectivity'}
@@ -62,8 +62,8 @@ messages:
 - id: ceph-start-out-default-size-min
   says: 'start out with the default size/min_size, which ''{pool}'' does not'
   lasts: true
-  means: 'the cluster is to become a stretch cluster, and the pool {pool} has another number of copies than the default'
-  cure: 'Set size and min_size of the pool {pool} to the defaults of the cluster (3 and 2) for the moment; Ceph raises all pools to 4 copies itself when it engages stretch mode. Do not lower the copies while PGs are degraded.'
+  means: the cluster is to become a stretch cluster, and the pool {pool} has a different number of replicas than the default
+  cure: Set size and min_size of the pool {pool} to the defaults of the cluster (3 and 2) for the moment; Ceph raises all pools to 4 replicas itself when it engages stretch mode. Do not lower the replica count while PGs are degraded.
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool set {pool} size 3', if: 'while no PG is degraded, and only if no resource of Rook sets another size'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool set {pool} min_size 2', if: 'and'}
@@ -73,13 +73,13 @@ messages:
   says: 'stretched pools must be replicated; ''{pool}'' is erasure-coded'
   lasts: true
   means: 'the cluster cannot go into stretch mode, since pool {pool} is erasure coded'
-  cure: 'Move the data of this pool to a replicated pool, then delete it. A stretch cluster holds four copies of everything, two in each zone, and no erasure-coded pools.'
+  cure: Move the data of this pool to a replicated pool, then delete it. A stretch cluster holds four replicas of everything, two in each zone, and no erasure-coded pools.
   seen: 'stretch mode failed to be enabled. . Error EINVAL: stretched pools must be replicated; ''ec-pool'' is erasure-coded'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
 - id: ceph-we-stretch-mode-but-size-does-not-match
   says: 'we are in stretch mode but size {size} does not match'
   lasts: true
-  means: 'the pool asks for {size} copies, and in a stretch cluster each pool keeps 4, two in each site'
+  means: the pool requests {size} replicas, and in a stretch cluster each pool keeps 4, two in each site
   cure: 'Set replicated.size of the pool to 4, also for the pools of filesystems and object stores.'
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"replicated":{"size":4}}}''', if: 'for a CephBlockPool'}
@@ -99,8 +99,8 @@ messages:
 - id: ceph-you-cannot-remove-stretch-mode-tiebreaker-monitor
   says: 'you cannot remove stretch mode''s tiebreaker monitor'
   lasts: true
-  means: 'the mon that shall go is the arbiter of the stretch cluster, and Ceph keeps it until another one has its role'
-  cure: 'Let a new mon start in the arbiter zone first, then give it the role with "ceph mon set_new_tiebreaker" and its name. The old one can go then. Rook does so by itself while its operator runs and the arbiter zone has a node that is free.'
+  means: the mon to be removed is the arbiter of the stretch cluster, and Ceph keeps it until another one has its role
+  cure: Let a new mon start in the arbiter zone first, then give it the role with "ceph mon set_new_tiebreaker" and its name. The old one can then be removed. Rook does so automatically while its operator runs and the arbiter zone has a node that is free.
   look: ['Pods {ns} app=rook-ceph-mon']
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mon set_new_tiebreaker <name>', if: 'when a new mon runs in the arbiter zone'}

@@ -9,7 +9,7 @@ messages:
   source: https://github.com/rook/rook/issues/11329
 - id: csi-cannot-proceed-mount-recovery
   says: 'cannot proceed with mount recovery because NodeStageMountinfo record is missing'
-  means: 'the CephFS mount of this volume is dead, mostly since a break of the network, and the driver has no record with which it could renew it'
+  means: the CephFS mount of this volume is dead, usually after a network outage, and the driver has no record to restore it from
   cure: 'Scale down all pods on this node that use the volume, so that it is unmounted, then start them again. If the mount stays, drain and reboot the node. Look for the cause in the network between this node and the MDS.'
   run:
   - {disrupts: 'kubectl -n {claim_ns} scale <workload> --replicas=0', if: 'for each workload that uses the volume on {node}'}
@@ -20,8 +20,8 @@ messages:
 - id: csi-ceph-mount-2-no-such-file-directory
   says: 'ceph mount failed with (2) No such file or directory'
   lasts: true
-  means: 'the folder that the volume names does not exist in this CephFS filesystem'
-  cure: 'Compare rootPath of the PersistentVolume with what "ceph fs subvolume getpath" tells or with the folders of the file system, and correct it in a new PersistentVolume; or create the folder, if the volume is new.'
+  means: the directory that the volume names does not exist in this CephFS filesystem
+  cure: Compare rootPath of the PersistentVolume with what "ceph fs subvolume getpath" prints or with the directories of the file system, and correct it in a new PersistentVolume; or create the directory, if the volume is new.
   look: ['PersistentVolume/{pv} spec.csi.volumeAttributes.rootPath']
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs subvolume getpath {filesystem} <subvolume> --group_name <group>', if: 'for the real path'}
@@ -30,18 +30,18 @@ messages:
 - id: csi-ceph-mount-failed-1-operation-not-permitted
   says: 'ceph mount failed with (1) Operation not permitted'
   lasts: true
-  means: 'Ceph does not let the user of the volume mount this path or file system: its rights name another one'
-  cure: 'Give the user the rights for this file system and path with "ceph fs authorize <filesystem> client.<user> <path> rw", or mount the path that "ceph auth get" allows. Rook''s own user client.csi-cephfs-node may mount all.'
+  means: 'Ceph does not let the user of the volume mount this path or file system: its caps name another one'
+  cure: Give the user the caps for this file system and path with "ceph fs authorize <filesystem> client.<user> <path> rw", or mount the path that "ceph auth get" allows. Rook's own user client.csi-cephfs-node may mount everything.
   look: ['PersistentVolume/{pv} spec.csi.volumeAttributes.rootPath']
   run:
-  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<user>', if: 'for the rights of the user'}
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<user>', if: 'for the caps of the user'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs authorize {filesystem} client.<user> <path> rw', if: 'if it shall have this path'}
   seen: 'ceph-fuse[5668]: ceph mount failed with (1) Operation not permitted'
   source: https://docs.ceph.com/en/latest/cephfs/client-auth/
 - id: csi-ceph-mount-failed-110-connection-timed-out
   says: 'ceph mount failed with (110) Connection timed out'
   means: 'ceph-fuse got no answer from the monitors or from the MDS of the file system'
-  cure: 'See in "ceph status" whether an MDS is active; if so, open ports 3300, 6789 and 6800-7568 from this node to the storage nodes.'
+  cure: Check in "ceph status" whether an MDS is active; if so, open ports 3300, 6789 and 6800-7568 from this node to the storage nodes.
   look: ['Pods {ns} app=rook-ceph-mds']
   run:
   - {changes: 'firewall-cmd --permanent --add-service=ceph-mon --add-service=ceph && firewall-cmd --reload', on: 'each host of Ceph, if it is on the host network', if: 'if an MDS is active and firewalld closes the ports'}
@@ -52,8 +52,8 @@ messages:
   if: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_ENABLE_CEPHFS = false']
   releases: 'rook <1.20'
   lasts: true
-  means: 'the CephFS driver is switched off, so no node can mount volumes of CephFS'
-  cure: 'Set ROOK_CSI_ENABLE_CEPHFS to "true" in ConfigMap rook-ceph-operator-config. The operator then starts the driver on all nodes by itself.'
+  means: the CephFS driver is switched off, so no node can mount CephFS volumes
+  cure: Set ROOK_CSI_ENABLE_CEPHFS to "true" in ConfigMap rook-ceph-operator-config. The operator then starts the driver on all nodes automatically.
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_ENABLE_CEPHFS":"true"}}'''}
   fix: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_ENABLE_CEPHFS = true']
@@ -63,7 +63,7 @@ messages:
   says: 'CephFS: mount failed'
   lasts: true
   means: 'this volume is of the old kind that the kubelet mounts itself: it names fixed monitors, which no longer exist or do not answer'
-  cure: 'Compare the addresses in the message with those of the monitors now, and write the new ones into the volume (cephfs.monitors). Better move to a CSI volume, which follows the monitors.'
+  cure: Compare the addresses in the message with those of the monitors now, and write the new ones into the volume (cephfs.monitors). Better yet, move to a CSI volume, which follows the monitors.
   look: ['ConfigMap/rook-ceph-mon-endpoints data.data']
   run:
   - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'if the volume stands in the template of the pod, for cephfs.monitors'}
@@ -73,15 +73,15 @@ messages:
   says: 'desc = context deadline exceeded'
   in: ['csi-cephfsplugin', 'rook-ceph.cephfs', 'ceph-csi-cephfs']
   if: ['Ceph health.checks.MDS_ALL_DOWN']
-  means: 'no MDS of this file system is active, so nothing of it can be mounted'
-  cure: 'Bring the rook-ceph-mds pods back to Ready: read why they restart or cannot be scheduled. The mount is repeated by itself.'
+  means: no MDS of this file system is active, so nothing on it can be mounted
+  cure: 'Bring the rook-ceph-mds pods back to Ready: find out why they restart or cannot be scheduled. The mount is retried automatically.'
   look: ['Pods {ns} app=rook-ceph-mds']
   seen: 'failed to provision volume with StorageClass "rook-cephfs": rpc error: code = DeadlineExceeded desc = context deadline exceeded'
   source: 'https://github.com/ceph/ceph-csi/issues/2104'
 - id: csi-error-calling-ceph-mount-connection-timed-out
   says: 'error calling ceph_mount: Connection timed out'
-  means: 'the mgr makes the volumes of CephFS, and it gets no answer from the MDS of the filesystem'
-  cure: 'Bring the rook-ceph-mds pods to Ready, so that "ceph fs status" shows an active MDS. If there is one, let another mgr take over with "ceph mgr fail". The claim is tried again by itself.'
+  means: the mgr creates CephFS volumes, and it gets no answer from the MDS of the filesystem
+  cure: Bring the rook-ceph-mds pods to Ready, so that "ceph fs status" shows an active MDS. If there is one, fail over to another mgr with "ceph mgr fail". The PVC is retried automatically.
   look: ['Pods {ns} app=rook-ceph-mds']
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mgr fail', if: 'if an MDS is active'}
@@ -91,7 +91,7 @@ messages:
   says: 'fuse: device not found, try ''modprobe fuse'' first'
   lasts: true
   means: 'ceph-fuse mounts the volume, and the node has no /dev/fuse or does not let the pod use it'
-  cure: 'Load the kernel module fuse on the node, and keep the CSI node plugin privileged. Better mount with the kernel: leave out mounter: fuse in the StorageClass and load the module ceph.'
+  cure: 'Load the kernel module fuse on the node, and keep the CSI node plugin privileged. Better yet, mount with the kernel: leave out mounter: fuse in the StorageClass and load the module ceph.'
   look: ['StorageClass/{storageclass} parameters.mounter']
   run:
   - {changes: 'modprobe fuse', on: '{node}'}
@@ -102,8 +102,8 @@ messages:
 - id: csi-fuse-unknown-option
   says: 'fuse: unknown option `{option}'
   lasts: true
-  means: 'fuseMountOptions has {option}, which is no mount option of ceph-fuse'
-  cure: 'Remove {option} from fuseMountOptions of the StorageClass or of the configuration of the CSI driver. Options stand there without dashes, with commas between them. Volumes that exist keep what their StorageClass had: see spec.csi.volumeAttributes of the PersistentVolume.'
+  means: fuseMountOptions has {option}, which is not a ceph-fuse mount option
+  cure: 'Remove {option} from fuseMountOptions of the StorageClass or of the configuration of the CSI driver. Options are written there without dashes, separated by commas. Existing volumes keep what their StorageClass had: see spec.csi.volumeAttributes of the PersistentVolume.'
   look: ['StorageClass/{storageclass} parameters.fuseMountOptions', 'CephCluster spec.csi.cephfs.fuseMountOptions']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if the CephCluster has {option}'}
@@ -114,8 +114,8 @@ messages:
 - id: csi-globalmount-file-exists
   says: 'globalmount: file exists'
   lasts: true
-  means: 'the old mount of the volume on this node is dead, since its client was blocklisted or its ceph-fuse process ended, and it blocks the folder'
-  cure: 'End all pods that use the volume on this node; the dead mount then goes with them, and new pods mount afresh. If it stays, drain the node and reboot it.'
+  means: the old mount of the volume on this node is dead, since its client was blocklisted or its ceph-fuse process exited, and it blocks the directory
+  cure: Stop all pods that use the volume on this node; the dead mount then goes away with them, and new pods mount it again. If it persists, drain the node and reboot it.
   run:
   - {disrupts: 'kubectl -n {claim_ns} delete pod <pods>', if: 'for all pods on {node} that use the volume'}
   - {disrupts: 'kubectl drain {node} --ignore-daemonsets', if: 'if the mount stays, before the reboot'}
@@ -124,7 +124,7 @@ messages:
 - id: csi-globalmount-permission-denied
   says: 'globalmount: permission denied'
   lasts: true
-  means: 'the CephFS mount on this node is dead: after a long break of the network Ceph evicted the client of the node'
+  means: 'the CephFS mount on this node is dead: after a long network outage Ceph evicted the client of the node'
   cure: 'Scale down all pods on this node that use the volume, so that it is unmounted, then start them again. If the mount stays, drain and reboot the node. Look for the cause in the network between this node and the MDS.'
   run:
   - {disrupts: 'kubectl -n {claim_ns} scale <workload> --replicas=0', if: 'for each workload that uses the volume on {node}'}
@@ -135,18 +135,18 @@ messages:
 - id: csi-kubernetes-csi-mount-file-exists
   says: 'kubernetes.io~csi/{volume}/mount: file exists'
   lasts: true
-  means: 'the mount of {volume} on this node is dead: its ceph-fuse process ended, mostly because the node plugin pod was restarted'
+  means: 'the mount of {volume} on this node is dead: its ceph-fuse process exited, usually because the node plugin pod was restarted'
   cure: 'Delete the application pods that use the volume on this node; they mount it again. Use the kernel client to avoid it: cephFsClientType kernel (Rook 1.19 and earlier: CSI_FORCE_CEPHFS_KERNEL_CLIENT "true").'
   run:
   - {disrupts: 'kubectl -n {claim_ns} delete pod <pod>', if: 'for each pod on {node} that uses the volume'}
-  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_FORCE_CEPHFS_KERNEL_CLIENT":"true"}}''', if: 'to avoid it, up to Rook 1.19 (the node plugins restart, which ends other mounts of ceph-fuse)'}
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_FORCE_CEPHFS_KERNEL_CLIENT":"true"}}''', if: 'to avoid it, up to Rook 1.19 (the node plugins restart, which kills other ceph-fuse mounts)'}
   - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io {operator_ns}.cephfs.csi.ceph.com --type merge -p ''{"spec":{"cephFsClientType":"kernel"}}''', if: 'the same from Rook 1.20'}
   seen: 'error while creating mount source path ''/var/lib/kubelet/pods/1/volumes/kubernetes.io~csi/pvc-1/mount'': mkdir /var/lib/kubelet/pods/1/volumes/kubernetes.io~csi/pvc-1/mount: file exists'
   source: 'https://github.com/ceph/ceph-csi/pull/2634'
 - id: csi-kubernetes-csi-mount-permission-denied
   says: 'kubernetes.io~csi/{volume}/mount: permission denied'
   lasts: true
-  means: 'the CephFS mount of {volume} on this node is dead: after a long break of the network Ceph evicted the client of the node'
+  means: 'the CephFS mount of {volume} on this node is dead: after a long network outage Ceph evicted the client of the node'
   cure: 'Scale down all pods on this node that use the volume, so that it is unmounted, then start them again. If the mount stays, drain and reboot the node. Look for the cause in the network between this node and the MDS.'
   run:
   - {disrupts: 'kubectl -n {claim_ns} scale <workload> --replicas=0', if: 'for each workload that uses the volume on {node}'}
@@ -158,8 +158,8 @@ messages:
   says: 'missing required field fsName'
   releases: 'ceph-csi <3.10.2'
   lasts: true
-  means: 'this release of ceph-csi wants fsName also in a CephFS volume that was made by hand, though the mount does not need it'
-  cure: 'Make the PersistentVolume again with fsName, the name of the filesystem, in spec.csi.volumeAttributes and with persistentVolumeReclaimPolicy: Retain; the folder in Ceph is not touched. Or upgrade ceph-csi to 3.10.2 or later (Rook 1.13.5).'
+  means: this ceph-csi version requires fsName even in a CephFS volume that was created by hand, though the mount does not need it
+  cure: 'Recreate the PersistentVolume with fsName, the name of the filesystem, in spec.csi.volumeAttributes and with persistentVolumeReclaimPolicy: Retain; the directory in Ceph is not touched. Or upgrade ceph-csi to 3.10.2 or later (Rook 1.13.5).'
   run:
   - {changes: 'kubectl patch pv {pv} --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'''}
   - {reads: 'kubectl get pv {pv} -o yaml > {pv}.yaml'}
@@ -168,7 +168,7 @@ messages:
 - id: csi-module-ceph-not-found-directory
   says: 'Module ceph not found in directory'
   means: the kernel of the node has no ceph module, so CephFS cannot be mounted by the kernel
-  cure: 'Install the package with the extra modules of your kernel (linux-modules-extra on Ubuntu), or another kernel; then restart the node plugin pod. Until then set cephFsClientType of the CephFS Driver to autodetect (Rook 1.19 and earlier: CSI_FORCE_CEPHFS_KERNEL_CLIENT "false"). On NixOS and in k3d the modules lie elsewhere: mount their folder into the plugin as volume lib-modules (NixOS: /run/current-system/kernel-modules/lib/modules, and /nix).'
+  cure: 'Install the package with the extra modules of your kernel (linux-modules-extra on Ubuntu), or another kernel; then restart the node plugin pod. Until then set cephFsClientType of the CephFS Driver to autodetect (Rook 1.19 and earlier: CSI_FORCE_CEPHFS_KERNEL_CLIENT "false"). On NixOS and in k3d the modules are elsewhere: mount their directory into the plugin as volume lib-modules (NixOS: /run/current-system/kernel-modules/lib/modules, and /nix).'
   look: ['Node status.nodeInfo.kernelVersion', 'Node status.nodeInfo.osImage']
   run:
   - {changes: 'apt-get install linux-modules-extra-$(uname -r)', on: '{node}', if: 'on Ubuntu'}
@@ -182,7 +182,7 @@ messages:
   if: ['Node status.nodeInfo.osImage has NixOS', 'ConfigMap/rook-ceph-operator-config data.CSI_CEPHFS_PLUGIN_VOLUME']
   releases: 'rook >=1.18.0, rook <1.18.3'
   lasts: true
-  means: 'Rook 1.18.0 to 1.18.2 ignores CSI_CEPHFS_PLUGIN_VOLUME, by which the plugin finds the kernel modules of NixOS'
+  means: Rook 1.18.0 to 1.18.2 ignores CSI_CEPHFS_PLUGIN_VOLUME, through which the plugin finds the kernel modules of NixOS
   cure: 'Upgrade Rook to 1.18.3 or later. Until then set ROOK_USE_CSI_OPERATOR: "false" in the ConfigMap rook-ceph-operator-config.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.18.11', if: 'on Rook 1.18, without Helm'}
@@ -214,7 +214,7 @@ messages:
   overrides: [csi-mount-error-no-mds]
   lasts: true
   means: 'this CephFS mount goes to port 6789 of the monitors, where only the older protocol is spoken, but asks with ms_mode for the newer one'
-  cure: 'Remove ms_mode from spec.csi.cephfs.kernelMountOptions of the CephCluster and from mountOptions of the StorageClass. If the cluster has requireMsgr2 or encryption, keep it: then the monitors must stand with port 3300 in ConfigMap rook-ceph-mon-endpoints, which Rook writes when a monitor is replaced.'
+  cure: 'Remove ms_mode from spec.csi.cephfs.kernelMountOptions of the CephCluster and from mountOptions of the StorageClass. If the cluster has requireMsgr2 or encryption, keep it: then the monitors must be listed with port 3300 in ConfigMap rook-ceph-mon-endpoints, which Rook writes when a monitor is replaced.'
   look: ['CephCluster spec.csi.cephfs.kernelMountOptions', 'CephCluster spec.network.connections']
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"csi":{"cephfs":{"kernelMountOptions":null}}}}''', if: 'without requireMsgr2 and encryption, if ms_mode is the only option there'}
@@ -243,8 +243,8 @@ messages:
   if: ['CephCluster spec.csi.cephfs.kernelMountOptions has ms_mode']
   releases: 'rook >=1.20'
   lasts: true
-  means: 'the ClientProfile for this volume lacks the mount options that spec.csi.cephfs.kernelMountOptions of the CephCluster asks for ({value}): Rook 1.20 does not write them into profiles that exist'
-  cure: 'Set ms_mode in the ClientProfile of the filesystem and of its subvolume groups: spec.cephFs.kernelMountOptions, for example ms_mode: prefer-crc. With the chart ceph-csi-drivers set kernelMountOptions in its values too. The mount is tried again by itself.'
+  means: 'the ClientProfile for this volume lacks the mount options that spec.csi.cephfs.kernelMountOptions of the CephCluster asks for ({value}): Rook 1.20 does not write them into existing profiles'
+  cure: 'Set ms_mode in the ClientProfile of the filesystem and of its subvolume groups: spec.cephFs.kernelMountOptions, for example ms_mode: prefer-crc. With the chart ceph-csi-drivers set kernelMountOptions in its values too. The mount is retried automatically.'
   look: ['PersistentVolume/{pv} spec.csi.volumeAttributes.clusterID']
   run:
   - {changes: 'kubectl -n {operator_ns} patch clientprofiles.csi.ceph.io <name> --type merge -p ''{"spec":{"cephFs":{"kernelMountOptions":{"ms_mode":"<mode>"}}}}''', if: 'for the ClientProfile of this clusterID, with the mode in {value}'}
@@ -254,8 +254,8 @@ messages:
   says: 'mount args: [-t ceph {...},debug,'
   overrides: [csi-mount-error-22-invalid-argument]
   lasts: true
-  means: 'the mount options of the volume have debug, which the CephFS client of the kernel does not know'
-  cure: Remove debug from spec.mountOptions of the PersistentVolume and from mountOptions of its StorageClass; both can be changed in place. ceph-csi passes these options on since release 3.9.
+  means: the mount options of the volume have debug, which the kernel CephFS client does not support
+  cure: Remove debug from spec.mountOptions of the PersistentVolume and from mountOptions of its StorageClass; both can be changed in place. ceph-csi passes these options on since version 3.9.
   look: ['PersistentVolume/{pv} spec.mountOptions']
   run:
   - {changes: 'kubectl edit pv/{pv} storageclass/{storageclass}'}
@@ -265,8 +265,8 @@ messages:
   says: 'mount args: [-t ceph {...},discard'
   overrides: [csi-mount-error-22-invalid-argument]
   lasts: true
-  means: 'the mount options of the volume have discard, which is for disks; CephFS does not know it'
-  cure: Remove discard from spec.mountOptions of the PersistentVolume and from mountOptions of its StorageClass; both can be changed in place. ceph-csi passes these options on since release 3.9.
+  means: the mount options of the volume have discard, which is for disks; CephFS does not support it
+  cure: Remove discard from spec.mountOptions of the PersistentVolume and from mountOptions of its StorageClass; both can be changed in place. ceph-csi passes these options on since version 3.9.
   look: ['PersistentVolume/{pv} spec.mountOptions']
   run:
   - {changes: 'kubectl edit pv/{pv} storageclass/{storageclass}'}
@@ -278,8 +278,8 @@ messages:
   - 'mount error 5 ='
   - 'error calling ceph_mount: Connection timed'
   if: ['Ceph health.checks.MDS_ALL_DOWN']
-  means: 'no MDS of this file system is active, so nothing of it can be mounted'
-  cure: 'Bring the rook-ceph-mds pods back to Ready: read why they restart or cannot be scheduled. The mount is repeated by itself.'
+  means: no MDS of this file system is active, so nothing on it can be mounted
+  cure: 'Bring the rook-ceph-mds pods back to Ready: find out why they restart or cannot be scheduled. The mount is retried automatically.'
   look: ['Pods {ns} app=rook-ceph-mds']
   seen:
   - 'mount error 110 = Connection timed out'
@@ -292,7 +292,7 @@ messages:
 - id: csi-mount-error-110-connection-timed-out
   says: 'mount error 110 = Connection timed out'
   means: the kernel of this node gets no answer from the monitors or the MDS
-  cure: 'Open ports 3300, 6789 and 6800-7568 from this node to monitors, MDS and OSDs, and look whether they run. If the message has port 3300 without ms_mode, set spec.csi.cephfs.kernelMountOptions: ms_mode=prefer-crc.'
+  cure: 'Open ports 3300, 6789 and 6800-7568 from this node to monitors, MDS and OSDs, and check whether they are running. If the message has port 3300 without ms_mode, set spec.csi.cephfs.kernelMountOptions: ms_mode=prefer-crc.'
   look: ['Pods {ns} app=rook-ceph-mds', 'CephCluster spec.csi.cephfs.kernelMountOptions']
   run:
   - {changes: 'firewall-cmd --permanent --add-service=ceph-mon --add-service=ceph && firewall-cmd --reload', on: 'each host of Ceph, if it is on the host network', if: 'if firewalld closes them'}
@@ -304,8 +304,8 @@ messages:
   unless: '-o name=client.'
   if: ['CephCluster spec.external.enable = true']
   lasts: true
-  means: 'the external Ceph cluster refuses the CephFS user of the node plugin: its key or its rights were changed there'
-  cure: 'Run create-external-cluster-resources.py on the external cluster again and import its output, which writes the CSI secrets anew. The mount is repeated by itself.'
+  means: 'the external Ceph cluster rejects the CephFS user of the node plugin: its key or its caps were changed there'
+  cure: Run create-external-cluster-resources.py on the external cluster again and import its output, which rewrites the CSI secrets. The mount is retried automatically.
   run:
   - {changes: 'python3 create-external-cluster-resources.py --rbd-data-pool-name <pool> --cephfs-filesystem-name <filesystem> --namespace {ns} --format bash', on: 'external-ceph', if: 'with the flags of the first import'}
   - {changes: '. import-external-cluster.sh', if: 'here, after pasting what that prints'}
@@ -314,18 +314,18 @@ messages:
   source: 'https://github.com/ceph/ceph-csi/issues/4086'
 - id: csi-mount-error-13-permission-denied
   says: 'mount error 13 = Permission denied'
-  means: 'Ceph refuses the CephFS user of the node plugin: wrong key, or no rights on this path or file system'
+  means: 'Ceph rejects the CephFS user of the node plugin: wrong key, or no caps on this path or file system'
   cure: Restart rook-ceph-operator, which repairs its own CSI users. Give a user of your own (name= in the message) mds "allow rw", osd "allow rw tag cephfs *=*" and mon "allow r". After a restore or an import put its key into the secret again.
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if the user is one of Rook''s'}
-  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<user>', if: 'for the key and the rights of a user of your own'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps client.<user> mon ''allow r'' mgr ''allow rw'' mds ''allow rw'' osd ''allow rw tag cephfs *=*''', if: 'if it lacks rights, repeating the others that it has'}
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<user>', if: 'for the key and the caps of a user of your own'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps client.<user> mon ''allow r'' mgr ''allow rw'' mds ''allow rw'' osd ''allow rw tag cephfs *=*''', if: 'if it lacks caps, repeating the others that it has'}
   - {changes: 'kubectl -n <namespace> patch secret <name> --type merge -p ''{"stringData":{"userKey":"<key>"}}''', if: 'after a restore or an import'}
   seen: 'mount error 13 = Permission denied'
   source: https://github.com/ceph/ceph-csi/issues/4086
 - id: csi-mount-error-5-input-output
   says: 'mount error 5 = Input/output error'
-  means: 'the MDS of the file system does not answer: it crashed, is overloaded or still starts'
+  means: 'the MDS of the file system does not answer: it crashed, is overloaded or is still starting'
   cure: 'Bring the rook-ceph-mds pods back to Ready, so that "ceph fs status" shows an active MDS. If it does, open the ports 6800-7568 from this node to the MDS.'
   look: ['Pods {ns} app=rook-ceph-mds']
   run:
@@ -334,7 +334,7 @@ messages:
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/cephfs/troubleshooting.rst
 - id: csi-mount-error-no-mds
   says: 'mount error: no mds'
-  means: no MDS of the file system is active, or the mount uses a protocol that does not fit the monitor port
+  means: no MDS of the file system is active, or the mount uses a protocol that does not match the monitor port
   cure: 'Bring the rook-ceph-mds pods back to Ready. If "ceph fs status" shows an active MDS, correct spec.csi.cephfs.kernelMountOptions of the CephCluster: port 3300 needs ms_mode=prefer-crc (or secure), port 6789 must have no ms_mode.'
   look: ['Pods {ns} app=rook-ceph-mds', 'CephCluster spec.csi.cephfs.kernelMountOptions']
   run:
@@ -355,19 +355,19 @@ messages:
   in: [pod, csi-cephfsplugin, csi-rbdplugin]
   if: ['Ceph health.status = HEALTH_OK', 'Object spec.nodeName']
   lasts: true
-  means: 'the first try to mount this volume on the node never ended, though Ceph is well: mostly it hangs in the kernel of the node'
+  means: 'the first attempt to mount this volume on the node never finished, though Ceph is healthy: usually it hangs in the kernel of the node'
   cure: 'Delete the pod of the driver''s node plugin on this node, which drops the old request. If the next mount hangs as well, while other nodes mount volumes, drain and reboot the node: only that ends a mount that hangs in the kernel. Until then let the pod run on another node.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-rbdplugin,{operator_ns}.rbd.csi.ceph.com-nodeplugin)''', if: 'for RBD, unless rbd-nbd is in use'}
   - {disrupts: 'kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-cephfsplugin,{operator_ns}.cephfs.csi.ceph.com-nodeplugin)''', if: 'for CephFS, unless ceph-fuse is in use'}
-  - {disrupts: 'kubectl drain {node} --ignore-daemonsets --delete-emptydir-data', if: 'if the next mount hangs as well, before the reboot (what pods keep in emptyDir is lost)'}
+  - {disrupts: 'kubectl drain {node} --ignore-daemonsets --delete-emptydir-data', if: 'if the next mount hangs as well, before the reboot (emptyDir data is lost)'}
   - {changes: 'kubectl uncordon {node}', if: 'after the reboot'}
   seen: 'MountVolume.MountDevice failed for volume "pvc-1" : rpc error: code = Aborted desc = an operation with the given Volume ID 0001-0009-rook-ceph-0000000000000001-11111111 already exists'
   source: https://github.com/rook/rook/issues/15226
 - id: csi-staging-path-volume-not-mountpoint
   says: 'staging path {path} for volume {volume} is not a mountpoint'
-  means: 'the node forgot the first mount of this CephFS volume, mostly because ceph-fuse ended with the pod of the node plugin or somebody unmounted it'
-  cure: 'Delete all pods on {node} that use this volume and wait until they are gone: the kubelet then mounts it from the beginning. If other pods keep it in use there, drain the node.'
+  means: the node forgot the first mount of this CephFS volume, usually because ceph-fuse exited with the pod of the node plugin or someone unmounted it
+  cure: 'Delete all pods on {node} that use this volume and wait until they are gone: the kubelet then mounts it from scratch. If other pods keep it in use there, drain the node.'
   run:
   - {disrupts: 'kubectl -n {claim_ns} delete pod <pods>', if: 'for all pods on {node} that use the volume'}
   - {disrupts: 'kubectl drain {node} --ignore-daemonsets', if: 'if other pods keep it in use there'}
@@ -376,11 +376,11 @@ messages:
 - id: csi-transport-endpoint-not-connected
   says: 'transport endpoint is not connected'
   unless: 'RGWWatcher'
-  means: the ceph-fuse process of the volume died, mostly because the node plugin pod was restarted
+  means: the ceph-fuse process of the volume died, usually because the node plugin pod was restarted
   cure: 'Delete the application pods that use the volume on this node; they mount it again. Use the kernel client to avoid it: cephFsClientType kernel (Rook 1.19 and earlier: CSI_FORCE_CEPHFS_KERNEL_CLIENT "true").'
   run:
   - {disrupts: 'kubectl -n {claim_ns} delete pod <pod>', if: 'for each pod on {node} that uses the volume'}
-  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_FORCE_CEPHFS_KERNEL_CLIENT":"true"}}''', if: 'to avoid it, up to Rook 1.19 (the node plugins restart, which ends other mounts of ceph-fuse)'}
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_FORCE_CEPHFS_KERNEL_CLIENT":"true"}}''', if: 'to avoid it, up to Rook 1.19 (the node plugins restart, which kills other ceph-fuse mounts)'}
   - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io {operator_ns}.cephfs.csi.ceph.com --type merge -p ''{"spec":{"cephFsClientType":"kernel"}}''', if: 'the same from Rook 1.20'}
   seen: 'stat /var/lib/kubelet/pods/1111/volumes/kubernetes.io~csi/pvc-1/mount: transport endpoint is not connected'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/docs/ceph-mount-corruption.md
@@ -388,7 +388,7 @@ messages:
   says: 'unknown mounter ''{mounter}''. Valid options are'
   lasts: true
   means: 'parameter mounter of the CephFS StorageClass is {mounter}, which ceph-csi does not know'
-  cure: 'Make the StorageClass again with mounter kernel or fuse, or without it, and then the waiting claims.'
+  cure: Recreate the StorageClass with mounter kernel or fuse, or without it, and then the waiting PVCs.
   run:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with kernel or fuse as mounter, or without it'}

@@ -2,8 +2,8 @@ messages:
 - id: csi-block-volume-not-supported
   says: 'desc = block volume not supported'
   lasts: true
-  means: 'the claim wants a raw block device, and CephFS has only folders'
-  cure: 'Make the claim again with volumeMode: Filesystem, or with a StorageClass of RBD.'
+  means: the PVC requests a raw block device, and CephFS has only directories
+  cure: 'Recreate the PVC with volumeMode: Filesystem, or with an RBD StorageClass.'
   look: ['PersistentVolumeClaim/{claim_ns}/{claim} spec.volumeMode']
   seen: 'rpc error: code = Unimplemented desc = block volume not supported'
   source: 'https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/cephfs/validator.go'
@@ -30,8 +30,8 @@ messages:
   releases: 'rook >=1.20'
   weak: true
   lasts: true
-  means: 'the kubelet does not hand CephFS volumes to the group of the pod (fsGroup), since Rook 1.20 no longer sets fsGroupPolicy for their driver'
-  cure: 'Set spec.fsGroupPolicy: File in the Driver of CephFS (chart ceph-csi-drivers: drivers.cephfs.fsGroupPolicy), then start the pod again. If the operator cannot change the CSIDriver object, delete that object, which it makes anew.'
+  means: the kubelet does not change the ownership of CephFS volumes to the pod's group (fsGroup), since Rook 1.20 no longer sets fsGroupPolicy for their driver
+  cure: 'Set spec.fsGroupPolicy: File in the CephFS Driver (chart ceph-csi-drivers: drivers.cephfs.fsGroupPolicy), then start the pod again. If the operator cannot change the CSIDriver object, delete that object, which it recreates.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io rook-ceph.cephfs.csi.ceph.com --type merge -p ''{"spec":{"fsGroupPolicy":"File"}}''', if: 'if the path lies on CephFS (all its volumes then get the fsGroup of their pods when mounted)'}
   - {changes: 'kubectl delete csidriver rook-ceph.cephfs.csi.ceph.com', if: 'if the CSIDriver does not follow'}
@@ -42,16 +42,16 @@ messages:
   says: 'created volume capacity {got} less than requested capacity {wanted}'
   releases: 'ceph-csi >=3.7.0, ceph-csi <3.10.0'
   lasts: true
-  means: 'this release of ceph-csi rounds the size of a CephFS volume down if it is not a whole number of MiB, so the volume gets smaller than the {wanted} bytes of the claim'
-  cure: 'Make the claim again with a size in Gi or Mi, such as 10Gi in place of 10G. Or upgrade ceph-csi to 3.10 or later (Rook 1.13); the claim is then tried again by itself.'
+  means: this ceph-csi version rounds the size of a CephFS volume down if it is not a whole number of MiB, so the volume ends up smaller than the {wanted} bytes of the PVC
+  cure: Recreate the PVC with a size in Gi or Mi, such as 10Gi in place of 10G. Or upgrade ceph-csi to 3.10 or later (Rook 1.13); the PVC is then retried automatically.
   look: ['PersistentVolumeClaim/{claim_ns}/{claim} spec.resources.requests.storage']
   seen: 'created volume capacity 9999220736 less than requested capacity 10000000000'
   source: https://github.com/ceph/ceph-csi/issues/4179
 - id: csi-errno-22-error-setxattr
   says: '[Errno 22] error in setxattr'
   lasts: true
-  means: 'the pool that the StorageClass names is no data pool of the CephFS filesystem'
-  cure: 'Make the StorageClass again with one of the data pools of the filesystem in parameter pool (Rook names them <filesystem>-<name> or <filesystem>-data0), or without pool. Pending claims follow when they are made again.'
+  means: the pool that the StorageClass names is not a data pool of the CephFS filesystem
+  cure: Recreate the StorageClass with one of the data pools of the filesystem in parameter pool (Rook names them <filesystem>-<name> or <filesystem>-data0), or without pool. Pending PVCs follow when they are recreated.
   look: ['StorageClass/{storageclass} parameters.pool']
   run:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
@@ -64,8 +64,8 @@ messages:
   if: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_ENABLE_CEPHFS = false']
   releases: 'rook <1.20'
   lasts: true
-  means: 'the CephFS driver is switched off, so nobody creates this volume'
-  cure: 'Set ROOK_CSI_ENABLE_CEPHFS to "true" in ConfigMap rook-ceph-operator-config. The claim is served as soon as the driver runs.'
+  means: the CephFS driver is switched off, so nothing creates this volume
+  cure: Set ROOK_CSI_ENABLE_CEPHFS to "true" in ConfigMap rook-ceph-operator-config. The PVC is provisioned as soon as the driver runs.
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_ENABLE_CEPHFS":"true"}}'''}
   fix: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_ENABLE_CEPHFS = true']
@@ -75,7 +75,7 @@ messages:
   says: 'failed to extract IP address, incorrect format:'
   releases: 'ceph-csi =3.10.0'
   lasts: true
-  means: 'ceph-csi 3.10.0 cannot read the addresses of CephFS clients that connect by the newer protocol or by IPv6, so it locks nobody out'
+  means: ceph-csi 3.10.0 cannot read the addresses of CephFS clients that connect over the newer protocol or IPv6, so it cannot lock any of them out
   cure: 'Upgrade ceph-csi to 3.10.1 or later (Rook 1.13.1). Until then lock the dead node out by hand with "ceph osd blocklist add <address>", once it is certain that it is down.'
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist add <address> <seconds>', if: 'once it is certain that the node is down, with a time that outlasts the repair (else one hour)'}
@@ -86,7 +86,7 @@ messages:
   says: 'failed to get subvolume info'
   in: [csi-cephfsplugin, rook-ceph.cephfs, ceph-csi-cephfs]
   weak: true
-  means: Ceph does not know the subvolume of the claim, or does not answer
+  means: Ceph does not know the subvolume of the PVC, or does not answer
   cure: 'Look at "ceph fs subvolume ls <file system> --group_name csi". If it is missing, find out who removed it; if it is there, look at the health of mgr and MDS.'
   look: ['PersistentVolume/{pv} spec.csi.volumeAttributes.subvolumeName', 'Pods {ns} app=rook-ceph-mds']
   run:
@@ -96,8 +96,8 @@ messages:
 - id: csi-failed-parse-preprovisionedvolume-strconv-parsebool
   says: 'failed to parse preProvisionedVolume: strconv.ParseBool: parsing "{word}"'
   lasts: true
-  means: 'staticVolume of a volume that was made by hand is {word}, and ceph-csi takes only true and false'
-  cure: 'Make the PersistentVolume again with staticVolume: "true" in spec.csi.volumeAttributes. With reclaim policy Retain nothing in Ceph is touched by that.'
+  means: staticVolume of a volume that was created by hand is {word}, and ceph-csi accepts only true and false
+  cure: 'Recreate the PersistentVolume with staticVolume: "true" in spec.csi.volumeAttributes. With reclaim policy Retain nothing in Ceph is affected.'
   look: ['PersistentVolume/{pv} spec.persistentVolumeReclaimPolicy']
   run:
   - {changes: 'kubectl patch pv {pv} --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'''}
@@ -107,13 +107,13 @@ messages:
 - id: csi-fscid-not-found-ceph-cluster
   says: 'fscID ({id}) not found in Ceph cluster'
   lasts: true
-  means: 'the volume lies in the CephFS filesystem with number {id}, which no longer exists'
-  cure: 'Find out who deleted the filesystem: one that was made again under the same name has another number and none of the old volumes. Restore the data from a backup into a new volume.'
+  means: the volume is in the CephFS filesystem with ID {id}, which no longer exists
+  cure: 'Find out who deleted the filesystem: one that was recreated under the same name has a different ID and none of the old volumes. Restore the data from a backup into a new volume.'
   seen: 'pool not found: fscID (1) not found in Ceph cluster'
   source: 'https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/cephfs/core/filesystem.go'
 - id: csi-invalid-value-specified-ceph-dir-subvolume
   says: 'invalid value specified for ceph.dir.subvolume'
-  means: the directory /volumes/csi was itself marked as a subvolume, so no volume can be made below it
+  means: the directory /volumes/csi was itself marked as a subvolume, so no volume can be created under it
   cure: 'Mount the file system and clear the mark with "setfattr -n ceph.dir.subvolume -v 0 /volumes/csi"; then restart the CephFS provisioner.'
   run:
   - {changes: 'setfattr -n ceph.dir.subvolume -v 0 <mount point>/volumes/csi', on: 'a host that mounts the filesystem', if: 'where the root of the file system is mounted'}
@@ -122,18 +122,18 @@ messages:
   source: https://github.com/ceph/ceph-csi/issues/1939
 - id: csi-missing-required-field
   says: 'missing required field {field}'
-  means: '{field} is missing in the StorageClass of CephFS, or in volumeAttributes of a PersistentVolume that was made by hand'
-  cure: 'Recreate the StorageClass with {field}. In a PersistentVolume made by hand clusterID, rootPath and staticVolume: "true" must stand in spec.csi.volumeAttributes.'
+  means: '{field} is missing from the CephFS StorageClass, or from volumeAttributes of a PersistentVolume that was created by hand'
+  cure: 'Recreate the StorageClass with {field}. In a PersistentVolume created by hand clusterID, rootPath and staticVolume: "true" must be set in spec.csi.volumeAttributes.'
   run:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
-  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'unless the volume was made by hand, with {field} in the parameters'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'unless the volume was created by hand, with {field} in the parameters'}
   seen: 'rpc error: code = InvalidArgument desc = missing required field fsName'
   source: 'https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/cephfs/store/volumeoptions.go'
 - id: csi-missing-required-field-monitors
   says: 'missing required field monitors'
   lasts: true
-  means: 'the PersistentVolume was made by hand and does not say that it is, so the CephFS driver takes it for one of its oldest kind'
-  cure: 'Make it again with staticVolume: "true", clusterID, fsName and rootPath in spec.csi.volumeAttributes, and a volumeHandle of its own; the folder in Ceph is not touched. To use an existing CSI volume a second time, take clusterID, fsName and its subvolumePath as rootPath from there.'
+  means: the PersistentVolume was created by hand and does not say that it is, so the CephFS driver treats it as its oldest volume type
+  cure: 'Recreate it with staticVolume: "true", clusterID, fsName and rootPath in spec.csi.volumeAttributes, and a volumeHandle of its own; the directory in Ceph is not touched. To use an existing CSI volume a second time, take clusterID, fsName and its subvolumePath as rootPath from there.'
   look:
   - 'PersistentVolume/{pv} spec.csi.volumeAttributes.staticVolume'
   - 'PersistentVolume/{pv} spec.persistentVolumeReclaimPolicy'
@@ -143,8 +143,8 @@ messages:
   source: 'https://github.com/rook/rook/issues/11504'
 - id: csi-need-valid-data-pool
   says: 'need a valid data pool'
-  means: 'the pool that the StorageClass names is no data pool of the CephFS filesystem'
-  cure: 'Make the StorageClass again with one of the data pools of the filesystem in parameter pool (Rook names them <filesystem>-<name> or <filesystem>-data0), or without pool. Pending claims follow when they are made again.'
+  means: the pool that the StorageClass names is not a data pool of the CephFS filesystem
+  cure: Recreate the StorageClass with one of the data pools of the filesystem in parameter pool (Rook names them <filesystem>-<name> or <filesystem>-data0), or without pool. Pending PVCs follow when they are recreated.
   look: ['StorageClass/{storageclass} parameters.pool']
   run:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
@@ -155,7 +155,7 @@ messages:
 - id: csi-no-handler-found-fs-subvolume-metadata
   says: 'No handler found for ''fs subvolume metadata'
   lasts: true
-  means: 'ceph-csi writes the names of claim and namespace to each CephFS volume, and this Ceph cluster is too old for that'
+  means: ceph-csi writes the PVC and namespace names to each CephFS volume, and this Ceph cluster is too old for that
   cure: 'Set CSI_ENABLE_METADATA to false in the ConfigMap rook-ceph-operator-config (chart ceph-csi-cephfs: provisioner.setmetadata), or upgrade the Ceph cluster.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_METADATA":"false"}}''', if: 'up to Rook 1.19'}
@@ -165,8 +165,8 @@ messages:
   says: 'No handler found for ''fs subvolume metadata'
   releases: 'ceph-csi >=3.7.0, ceph-csi <3.7.2'
   lasts: true
-  means: 'this release of ceph-csi gives up a CephFS volume if the Ceph cluster is too old to keep the name of its claim'
-  cure: 'Upgrade ceph-csi to 3.7.2 or later (Rook 1.10.4), which goes on without the name. Until then set CSI_ENABLE_METADATA to "false" in the ConfigMap rook-ceph-operator-config (manifests: --setmetadata=false).'
+  means: this ceph-csi version gives up on a CephFS volume if the Ceph cluster is too old to store the name of its PVC
+  cure: 'Upgrade ceph-csi to 3.7.2 or later (Rook 1.10.4), which continues without the name. Until then set CSI_ENABLE_METADATA to "false" in the ConfigMap rook-ceph-operator-config (manifests: --setmetadata=false).'
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_METADATA":"false"}}'''}
   seen: 'API call not implemented server-side: No handler found for ''fs subvolume metadata set'''
@@ -174,7 +174,7 @@ messages:
 - id: csi-no-such-file-directory-error-open-volumes
   says: 'No such file or directory: "error in open /volumes/'
   lasts: true
-  means: 'CephFS has no folder for the subvolume group that the CSI driver is told to use, often since a path was written where its name belongs'
+  means: CephFS has no directory for the subvolume group that the CSI driver is told to use, often because a path was written where its name belongs
   cure: 'Write only the name of the subvolume group, such as csi, into the configuration of the driver (subvolumeGroup), not /volumes/csi. With Rook create the CephFilesystemSubVolumeGroup and use its status.info.clusterID in the StorageClass.'
   look: ['StorageClass/{storageclass} parameters.clusterID']
   run:
@@ -184,38 +184,38 @@ messages:
 - id: csi-not-ready-operation
   says: 'is not ready for operation {operation}'
   in: [csi-, rook-ceph., ceph-csi]
-  means: 'CephFS still copies data into this subvolume, or gave the copy up, so it takes no other order ({operation})'
-  cure: 'Wait until "ceph fs clone status <filesystem> <subvolume> csi" says complete; the request is repeated by itself. If it says failed and the claim is still Pending, delete the claim and make it again.'
+  means: CephFS is still copying data into this subvolume, or gave up on the copy, so it accepts no other operation ({operation})
+  cure: Wait until "ceph fs clone status <filesystem> <subvolume> csi" says complete; the request is retried automatically. If it says failed and the PVC is still Pending, delete the PVC and recreate it.
   run:
-  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs clone status {filesystem} <subvolume> csi', if: 'for the state of the copy'}
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs clone status {filesystem} <subvolume> csi', if: 'for the state of the clone'}
   seen: 'rados: ret=-11, Resource temporarily unavailable: "subvolume ''csi-vol-1'' is not ready for operation snap-create"'
   source: 'https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/volumes/fs/operations/versions/subvolume_v1.py'
 - id: csi-parameter-cannot-empty
   says: 'parameter ''{field}'' cannot be empty'
   lasts: true
-  means: 'parameter {field} stands in the StorageClass, or in the volume if it was made by hand, but is empty'
-  cure: 'Recreate the StorageClass with a value for {field}, or without the line. In a PersistentVolume that was made by hand, it stands in spec.csi.volumeAttributes, and the volume must be made anew with reclaim policy Retain.'
+  means: parameter {field} is in the StorageClass, or in the volume if it was created by hand, but is empty
+  cure: Recreate the StorageClass with a value for {field}, or without the line. In a PersistentVolume that was created by hand, it is in spec.csi.volumeAttributes, and the volume must be recreated with reclaim policy Retain.
   run:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
-  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'unless the volume was made by hand, with a value for {field} or without it'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'unless the volume was created by hand, with a value for {field} or without it'}
   seen: 'rpc error: code = InvalidArgument desc = parameter ''pool'' cannot be empty'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/cephfs/store/volumeoptions.go
 - id: csi-rados-ret-1-operation-not-permitted
   says: 'desc = rados: ret=-1, Operation not permitted'
-  means: the CSI user may log in, but has no right to write to these pools; for CephFS the rights ask for a tag that the pools lack
+  means: the CSI user may log in, but has no caps to write to these pools; for CephFS the caps require a tag that the pools lack
   cure: 'CephFS: set the tags with "ceph osd pool application set <metadata pool> cephfs metadata <filesystem>" and "... <data pool> cephfs data <filesystem>"; "tag cephfs metadata=" in the caps must name the filesystem, not the pool. RBD: give the user osd "profile rbd" for this pool with "ceph auth caps".'
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool application set <metadata pool> cephfs metadata {filesystem}', if: 'for CephFS'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool application set <data pool> cephfs data {filesystem}', if: 'and for each of its data pools'}
-  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<user>', if: 'for RBD, to see the rights that the user has'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps client.<user> mon ''profile rbd'' mgr ''allow rw'' osd ''profile rbd pool={pool}''', if: 'for RBD, repeating the other rights that it needs'}
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<user>', if: 'for RBD, to see the caps that the user has'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps client.<user> mon ''profile rbd'' mgr ''allow rw'' osd ''profile rbd pool={pool}''', if: 'for RBD, repeating the other caps that it needs'}
   seen: 'failed to provision volume with StorageClass "cephfs": rpc error: code = Internal desc = rados: ret=-1, Operation not permitted'
   source: https://github.com/ceph/ceph-csi/issues/5195
 - id: csi-rados-ret-18-invalid-cross-device-link
   says: 'rados: ret=-18, Invalid cross-device link'
   lasts: true
-  means: 'the subvolume group has a quota, and CephFS does not move a deleted subvolume over the border of a quota'
-  cure: 'Take the quota off the subvolume group: remove spec.quota of the CephFilesystemSubVolumeGroup if it is set, then run "ceph fs subvolumegroup resize <file system> <group> inf". The deletion is repeated by itself.'
+  means: the subvolume group has a quota, and CephFS does not move a deleted subvolume across a quota boundary
+  cure: 'Remove the quota from the subvolume group: remove spec.quota of the CephFilesystemSubVolumeGroup if it is set, then run "ceph fs subvolumegroup resize <file system> <group> inf". The deletion is retried automatically.'
   run:
   - {changes: 'kubectl -n {ns} patch cephfilesystemsubvolumegroup <name> --type merge -p ''{"spec":{"quota":null}}''', if: 'if its resource sets the quota'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs subvolumegroup resize {filesystem} <group> inf', if: 'then, in any case'}
@@ -225,7 +225,7 @@ messages:
   says: 'ret=-122, Disk quota exceeded'
   lasts: true
   means: 'the pool or the subvolume group has a quota, and it is used up'
-  cure: 'Raise spec.quotas of the CephBlockPool, or spec.quota of the CephFilesystemSubVolumeGroup, or free space below it by deleting claims that nobody needs.'
+  cure: Raise spec.quotas of the CephBlockPool, or spec.quota of the CephFilesystemSubVolumeGroup, or free space under it by deleting PVCs that nobody needs.
   look: ['CephBlockPool/{pool} spec.quotas']
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"quotas":{"maxSize":"<size>"}}}''', if: 'for the quota of a pool'}
@@ -235,7 +235,7 @@ messages:
 - id: csi-subvolume-group-does-not-exist
   says: 'subvolume group ''{group}'' does not exist'
   means: 'CephFS has no subvolume group {group}, in which the CSI driver puts its volumes'
-  cure: 'Create a CephFilesystemSubVolumeGroup {group} for this file system, or look why the operator has not made it. Volumes that lay in a deleted group are gone with it.'
+  cure: Create a CephFilesystemSubVolumeGroup {group} for this file system, or find out why the operator has not created it. Volumes that were in a deleted group are gone with it.
   seen: 'Error ENOENT: subvolume group ''csi'' does not exist'
   source: https://github.com/rook/rook/issues/6183
 - id: csi-subvolume-group-missing-in-external-cluster
@@ -243,7 +243,7 @@ messages:
   if: ['CephCluster spec.external.enable']
   lasts: true
   means: the filesystem of the external cluster has no subvolume group {group}, and neither Rook nor ceph-csi 3.10 and later creates it there
-  cure: Create the subvolume group on the external Ceph cluster. The PVCs are then provisioned by themselves.
+  cure: Create the subvolume group on the external Ceph cluster. The PVCs are then provisioned automatically.
   run:
   - {changes: 'ceph fs subvolumegroup create {filesystem} {group}', on: external-ceph}
   seen: 'Error ENOENT: subvolume group ''csi'' does not exist'
@@ -253,8 +253,8 @@ messages:
   if: ['CephCluster no spec']
   releases: 'ceph-csi >=3.10.0'
   lasts: true
-  means: 'since 3.10 ceph-csi no longer makes the subvolume group {group} itself, and this filesystem does not have it'
-  cure: 'Make the group once on the Ceph cluster with the command below; waiting claims are then tried again. If another group shall be used, name it in cephFS.subvolumeGroup of config.json in the ConfigMap ceph-csi-config.'
+  means: since 3.10 ceph-csi no longer creates the subvolume group {group} itself, and this filesystem does not have it
+  cure: Create the group once on the Ceph cluster with the command below; waiting PVCs are then retried. If another group should be used, name it in cephFS.subvolumeGroup of config.json in the ConfigMap ceph-csi-config.
   look: ['StorageClass/{storageclass} parameters.fsName']
   run:
   - {changes: 'ceph fs subvolumegroup create {filesystem} {group}', on: 'a host of Ceph'}
@@ -264,8 +264,8 @@ messages:
   says: 'subvolume group ''{group}'' does not exist'
   releases: 'ceph-csi <3.7.1'
   lasts: true
-  means: 'this release of ceph-csi makes the subvolume group {group} only once for a Ceph cluster, so a second filesystem, or one that was made anew, lacks it'
-  cure: 'Make the group with the command below, once for each filesystem; waiting claims are then tried again. ceph-csi 3.7.1 and later make it by themselves (Rook 1.10.3).'
+  means: this ceph-csi version creates the subvolume group {group} only once for a Ceph cluster, so a second filesystem, or one that was recreated, lacks it
+  cure: Create the group with the command below, once for each filesystem; waiting PVCs are then retried. ceph-csi 3.7.1 and later create it automatically (Rook 1.10.3).
   look: ['StorageClass/{storageclass} parameters.fsName']
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs subvolumegroup create {filesystem} {group}'}
@@ -276,10 +276,10 @@ messages:
   if: ['CephCluster no spec', 'CSIDriver/cephfs.csi.ceph.com no metadata.name']
   releases: 'ceph-csi >=3.7.0, ceph-csi <3.15.0'
   lasts: true
-  means: 'the object CSIDriver cephfs.csi.ceph.com is missing, so Kubernetes waits for a csi-attacher, which this release of ceph-csi does not have for CephFS'
-  cure: 'Apply deploy/cephfs/kubernetes/csidriver.yaml of the release of ceph-csi that runs, then delete the waiting pods.'
+  means: the CSIDriver object cephfs.csi.ceph.com is missing, so Kubernetes waits for a csi-attacher, which this ceph-csi version does not have for CephFS
+  cure: Apply deploy/cephfs/kubernetes/csidriver.yaml of the running ceph-csi version, then delete the waiting pods.
   run:
-  - {changes: 'kubectl apply -f https://raw.githubusercontent.com/ceph/ceph-csi/<release>/deploy/cephfs/kubernetes/csidriver.yaml', if: 'in the release of ceph-csi that runs'}
+  - {changes: 'kubectl apply -f https://raw.githubusercontent.com/ceph/ceph-csi/<release>/deploy/cephfs/kubernetes/csidriver.yaml', if: 'in the running ceph-csi version'}
   - {disrupts: 'kubectl -n {claim_ns} delete pod <waiting pods>', if: 'then'}
   seen: 'AttachVolume.Attach failed for volume "pvc-1" : timed out waiting for external-attacher of cephfs.csi.ceph.com CSI driver to attach volume 0001-0024-1'
   source: https://github.com/ceph/ceph-csi/issues/3476
@@ -288,20 +288,20 @@ messages:
   if: ['CephCluster no spec', 'CSIDriver/cephfs.csi.ceph.com spec.attachRequired = true']
   releases: 'ceph-csi >=3.7.0, ceph-csi <3.15.0'
   lasts: true
-  means: 'ceph-csi 3.7 to 3.14 has no csi-attacher for CephFS, and the CSIDriver object of an older release still asks for one'
-  cure: 'Delete the CSIDriver cephfs.csi.ceph.com and install the chart or the manifest csidriver.yaml of the release that runs again, which makes it with attachRequired: false. Then delete the waiting pods. Mounted volumes are not touched.'
+  means: ceph-csi 3.7 to 3.14 has no csi-attacher for CephFS, and the CSIDriver object of an older version still requires one
+  cure: 'Delete the CSIDriver cephfs.csi.ceph.com and reinstall the chart or the manifest csidriver.yaml of the running version, which creates it with attachRequired: false. Then delete the waiting pods. Mounted volumes are not touched.'
   run:
   - {reads: 'kubectl get csidriver cephfs.csi.ceph.com -o yaml > cephfs.csi.ceph.com.yaml'}
-  - {changes: 'kubectl delete csidriver cephfs.csi.ceph.com', if: 'right before it is installed again'}
-  - {changes: 'kubectl apply -f https://raw.githubusercontent.com/ceph/ceph-csi/<release>/deploy/cephfs/kubernetes/csidriver.yaml', if: 'without Helm, in the release that runs'}
+  - {changes: 'kubectl delete csidriver cephfs.csi.ceph.com', if: 'right before it is reinstalled'}
+  - {changes: 'kubectl apply -f https://raw.githubusercontent.com/ceph/ceph-csi/<release>/deploy/cephfs/kubernetes/csidriver.yaml', if: 'without Helm, in the running version'}
   - {disrupts: 'kubectl -n {claim_ns} delete pod <waiting pods>', if: 'then'}
   seen: 'AttachVolume.Attach failed for volume "pvc-1" : timed out waiting for external-attacher of cephfs.csi.ceph.com CSI driver to attach volume 0001-0024-1'
   source: https://github.com/ceph/ceph-csi/issues/3390
 - id: csi-topology-based-provisioning-not-supported-cephfs
   says: 'topology based provisioning is not supported for CephFS'
   lasts: true
-  means: 'the StorageClass of CephFS has topologyConstrainedPools, which only RBD knows'
-  cure: 'Make the StorageClass again without topologyConstrainedPools and with volumeBindingMode: Immediate.'
+  means: the CephFS StorageClass has topologyConstrainedPools, which only RBD supports
+  cure: 'Recreate the StorageClass without topologyConstrainedPools and with volumeBindingMode: Immediate.'
   run:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'without topologyConstrainedPools, and with volumeBindingMode Immediate'}

@@ -2,8 +2,8 @@ messages:
 - id: csi-ailed-lock-volume-id-rados-ret-36
   says: 'ailed to lock volume ID {volume}: rados: ret=-36'
   lasts: true
-  means: 'this release of ceph-csi makes the name of its lock out of the whole volume ID, which is too long for Ceph when clusterID is an fsid or a long namespace'
-  cure: 'Upgrade to ceph-csi 3.17 or later, which Rook 1.20 has. Only encrypted CephFS volumes are concerned, and their data is whole.'
+  means: this version of ceph-csi builds its lock name from the whole volume ID, which is too long for Ceph when clusterID is an fsid or a long namespace
+  cure: Upgrade to ceph-csi 3.17 or later, which Rook 1.20 has. Only encrypted CephFS volumes are affected, and their data is intact.
   look: ['PersistentVolume/{pv} spec.csi.volumeAttributes.clusterID']
   seen: 'rpc error: code = Internal desc = failed to lock volume ID 0001-0024-23fcac3f-1dd2-11b2-8000-080027b246c3-0000000000000001-5554c604: rados: ret=-36, File name too long'
   source: https://github.com/ceph/ceph-csi/pull/6204
@@ -20,7 +20,7 @@ messages:
   says: 'connecting failed: rados: ret=-110'
   if: ['CephCluster spec.external.enable']
   lasts: true
-  means: 'the pods of this cluster do not reach the monitors of the external Ceph cluster'
+  means: the pods of this cluster cannot reach the monitors of the external Ceph cluster
   cure: 'Open ports 3300 and 6789 (monitors) and 6800-7568 (OSDs, MDS, mgr) of the Ceph nodes for the addresses of the Kubernetes nodes. If monitors of the external cluster were moved, correct their addresses in the ConfigMap rook-ceph-mon-endpoints, which the import script does not overwrite, and restart the operator.'
   look: ['ConfigMap/rook-ceph-mon-endpoints data.data']
   run:
@@ -42,15 +42,15 @@ messages:
   says: 'context deadline exceeded'
   in: [csi-, rook-ceph., ceph-csi]
   weak: true
-  means: 'Ceph did not answer the CSI driver in time: monitors or OSDs out of reach, or data not available'
-  cure: 'Look at the health of Ceph first: inactive placement groups block every request. If it is healthy, the way from the CSI pod to monitors (3300, 6789) and OSDs (6800-7568) is blocked.'
+  means: 'Ceph did not answer the CSI driver in time: monitors or OSDs unreachable, or data not available'
+  cure: 'Check Ceph health first: inactive placement groups block every request. If it is healthy, the path from the CSI pod to monitors (3300, 6789) and OSDs (6800-7568) is blocked.'
   seen: 'rpc error: code = DeadlineExceeded desc = context deadline exceeded'
   source: https://github.com/ceph/ceph-csi/issues/2104
 - id: csi-could-not-insert-operation-not-permitted
   says: 'could not insert ''{module}'': Operation not permitted'
   if: ['Node status.nodeInfo.osImage has Talos']
   lasts: true
-  means: 'Talos lets no container load kernel modules, so {module} must be loaded by the machine configuration'
+  means: Talos does not let containers load kernel modules, so {module} must be loaded by the machine configuration
   cure: 'Add {module} to machine.kernel.modules of the node with talosctl patch machineconfig; most modules for Ceph are part of Talos. The node loads it without a reboot, then restart the pod.'
   run:
   - {disrupts: 'talosctl -n <address> patch machineconfig --mode no-reboot --patch ''{"machine":{"kernel":{"modules":[{"name":"{module}"}]}}}''', if: 'with the address by which talosctl knows {node}'}
@@ -61,7 +61,7 @@ messages:
   says: 'empty cluster ID to provision volume from'
   lasts: true
   means: 'the StorageClass has no parameter clusterID, or an empty one'
-  cure: 'Recreate the StorageClass with clusterID set to the namespace of the CephCluster. Deleting a StorageClass touches no volume, and waiting claims are tried again by themselves.'
+  cure: Recreate the StorageClass with clusterID set to the namespace of the CephCluster. Deleting a StorageClass touches no volume, and waiting PVCs are retried automatically.
   run:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with clusterID set to {ns} in the parameters'}
@@ -99,8 +99,8 @@ messages:
 - id: csi-failed-get-stat-net-ns
   says: 'failed to get stat for {path}.net.ns'
   lasts: true
-  means: 'the configuration of the CSI driver still sends it into the network of a holder pod, which Rook no longer starts'
-  cure: 'Restart rook-ceph-operator, which writes the configuration anew. If netNamespaceFilePath is still in it, take it out of the ConfigMap by hand. Without holder pods the nodes themselves must reach the Ceph daemons, so with Multus give each node a way into the public network.'
+  means: the configuration of the CSI driver still points it at the network of a holder pod, which Rook no longer starts
+  cure: Restart rook-ceph-operator, which rewrites the configuration. If netNamespaceFilePath is still in it, remove it from the ConfigMap by hand. Without holder pods the nodes themselves must reach the Ceph daemons, so with Multus give each node a route to the public network.
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'}
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-csi-config', if: 'if netNamespaceFilePath stays in it'}
@@ -136,8 +136,8 @@ messages:
   if: ['CephCluster spec.network.provider = multus']
   releases: 'rook >=1.18.0, rook <1.18.2'
   lasts: true
-  means: 'Rook 1.18.0 and 1.18.1 start the CSI controller pods without the Multus network in which the monitors are'
-  cure: 'Upgrade Rook to 1.18.2 or later. Until then set ROOK_USE_CSI_OPERATOR: "false" in the ConfigMap rook-ceph-operator-config, which brings back the older CSI pods. Waiting claims go on by themselves.'
+  means: Rook 1.18.0 and 1.18.1 start the CSI controller pods without the Multus network that the monitors are on
+  cure: 'Upgrade Rook to 1.18.2 or later. Until then set ROOK_USE_CSI_OPERATOR: "false" in the ConfigMap rook-ceph-operator-config, which brings back the older CSI pods. Waiting PVCs continue automatically.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.18.11', if: 'on Rook 1.18, without Helm'}
   - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_USE_CSI_OPERATOR":"false"}}''', if: 'or until the upgrade (all CSI pods are replaced)'}
@@ -148,8 +148,8 @@ messages:
   if: ['ConfigMap/rook-ceph-operator-config data.CSI_ENABLE_HOST_NETWORK = true', 'CephCluster spec.external.enable = true']
   releases: 'rook >=1.18.0, rook <1.19.1'
   lasts: true
-  means: 'Rook before 1.19.1 puts only the CSI node plugins on the host network, and the controller pods stay in the pod network, from which the monitors are out of reach'
-  cure: 'Upgrade Rook to 1.19.1 or later. With 1.18.2 or later ROOK_ENFORCE_HOST_NETWORK: "true" in the ConfigMap rook-ceph-operator-config helps too. Waiting claims go on by themselves.'
+  means: Rook before 1.19.1 puts only the CSI node plugins on the host network, and the controller pods stay in the pod network, from which the monitors are unreachable
+  cure: 'Upgrade Rook to 1.19.1 or later. With 1.18.2 or later ROOK_ENFORCE_HOST_NETWORK: "true" in the ConfigMap rook-ceph-operator-config helps too. Waiting PVCs continue automatically.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.19.10', if: 'on Rook 1.19, without Helm'}
   - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_ENFORCE_HOST_NETWORK":"true"}}''', if: 'from Rook 1.18.2, if all pods of Rook may run on the host network'}
@@ -159,7 +159,7 @@ messages:
   says: 'failed to provision volume with StorageClass "{class}": {...}failed to create rbd image: rbd: ret=-2, No such file'
   lasts: true
   means: 'Ceph lacks something that a new image needs: the pool in dataPool of StorageClass {class}, or the RADOS namespace that the CSI configuration names'
-  cure: 'Compare dataPool of the StorageClass with "ceph osd lspools", and radosNamespace in the CSI configuration with "rbd namespace ls" of the pool. Create what is missing (CephBlockPool, CephBlockPoolRadosNamespace); waiting claims are then tried again by themselves.'
+  cure: Compare dataPool of the StorageClass with "ceph osd lspools", and radosNamespace in the CSI configuration with "rbd namespace ls" of the pool. Create what is missing (CephBlockPool, CephBlockPoolRadosNamespace); waiting PVCs are then retried automatically.
   look: ['StorageClass/{class} parameters.dataPool', 'StorageClass/{class} parameters.clusterID']
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd namespace ls {pool}'}
@@ -170,7 +170,7 @@ messages:
   if: ['StorageClass/{class} parameters.pool', 'StorageClass/{class} no parameters.dataPool']
   lasts: true
   means: 'the RADOS namespace that the CSI configuration names for this cluster does not exist in pool {value}'
-  cure: 'Create it with a CephBlockPoolRadosNamespace, or "rbd namespace create" in an external cluster. Waiting claims are then tried again by themselves. If no namespace is meant, set clusterID of the StorageClass to the cluster itself.'
+  cure: Create it with a CephBlockPoolRadosNamespace, or "rbd namespace create" in an external cluster. Waiting PVCs are then retried automatically. If no namespace is meant, set clusterID of the StorageClass to the cluster itself.
   look: ['StorageClass/{class} parameters.clusterID']
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd namespace ls {value}'}

@@ -2,8 +2,8 @@ messages:
 - id: csi-claim-reference-does-not-exists-volume-proceeding
   says: 'claim reference does not exists in volume: {volume}, proceeding to delete without secrets'
   lasts: true
-  means: 'volume {volume} no longer says to which claim it belonged, and names no secret for its deletion, so the driver is asked to delete it without one'
-  cure: 'If you still need the data, set its reclaim policy to Retain first. To let the deletion go on, give the volume the annotations volume.kubernetes.io/provisioner-deletion-secret-name and volume.kubernetes.io/provisioner-deletion-secret-namespace (Rook: rook-csi-rbd-provisioner or rook-csi-cephfs-provisioner, in the namespace of the CephCluster).'
+  means: volume {volume} no longer records which PVC it belonged to, and names no secret for its deletion, so the driver is asked to delete it without one
+  cure: 'If you still need the data, set its reclaim policy to Retain first. To let the deletion proceed, give the volume the annotations volume.kubernetes.io/provisioner-deletion-secret-name and volume.kubernetes.io/provisioner-deletion-secret-namespace (Rook: rook-csi-rbd-provisioner or rook-csi-cephfs-provisioner, in the namespace of the CephCluster).'
   look: ['PersistentVolume/{volume} spec.persistentVolumeReclaimPolicy']
   run:
   - {changes: 'kubectl patch pv {volume} --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}''', if: 'if you still need the data'}
@@ -15,12 +15,12 @@ messages:
   if: ['CephCluster spec.external.enable = true']
   lasts: true
   means: 'the key in the CSI secret is not the one that Ceph has for this user'
-  cure: 'Run create-external-cluster-resources.py on the external cluster again and import its output, which writes the CSI secrets anew. Then delete the CSI pod.'
+  cure: Run create-external-cluster-resources.py on the external cluster again and import its output, which rewrites the CSI secrets. Then delete the CSI pod.
   run:
   - {changes: 'python3 create-external-cluster-resources.py --rbd-data-pool-name <pool> --namespace {ns} --format bash', on: 'external-ceph', if: 'with the flags of the first import'}
   - {changes: '. import-external-cluster.sh', if: 'here, after pasting what that prints'}
   - {changes: 'kubectl -n <namespace> patch secret <name> -p ''{"stringData":{"userKey":"<key>"}}''', if: 'if the import says that the secret exists, and leaves it'}
-  - {disrupts: 'kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin-provisioner,{operator_ns}.rbd.csi.ceph.com-ctrlplugin,csi-cephfsplugin-provisioner,{operator_ns}.cephfs.csi.ceph.com-ctrlplugin)''', if: 'then, if a claim waits'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin-provisioner,{operator_ns}.rbd.csi.ceph.com-ctrlplugin,csi-cephfsplugin-provisioner,{operator_ns}.cephfs.csi.ceph.com-ctrlplugin)''', if: 'then, if a PVC is pending'}
   - {disrupts: 'kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-rbdplugin,{operator_ns}.rbd.csi.ceph.com-nodeplugin,csi-cephfsplugin,{operator_ns}.cephfs.csi.ceph.com-nodeplugin)''', if: 'or if a mount waits, unless ceph-fuse or rbd-nbd is in use'}
   seen: 'failed to get connection: connecting failed: rados: ret=-13, Permission denied'
   source: 'https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/conn_pool.go'
@@ -33,7 +33,7 @@ messages:
   - 'StorageClass/{storageclass} parameters.csi\.storage\.k8s\.io/provisioner-secret-name'
   - 'StorageClass/{storageclass} parameters.csi\.storage\.k8s\.io/node-stage-secret-name'
   run:
-  - {reads: 'ceph auth get client.<user>', on: 'a host of Ceph', if: 'for the key and the rights of the user'}
+  - {reads: 'ceph auth get client.<user>', on: 'a host of Ceph', if: 'for the key and the caps of the user'}
   - {changes: 'kubectl -n <namespace> patch secret <name> --type merge -p ''{"stringData":{"userID":"<user>","userKey":"<key>"}}''', if: 'with that key'}
   - {disrupts: 'kubectl -n {ns} delete pod <pod>', if: 'then, for the pod of the driver that fails'}
   seen: 'failed to get connection: connecting failed: rados: ret=-13, Permission denied'
@@ -41,18 +41,18 @@ messages:
 - id: csi-connecting-failed-rados-ret-13-permission-denied
   says: 'connecting failed: rados: ret=-13, Permission denied'
   means: the key in the CSI secret is not the one that Ceph has for this user
-  cure: Restart rook-ceph-operator, which writes the secrets rook-csi-* again, then delete the CSI pod. For an external cluster run the import script again. A secret of your own needs the key from "ceph auth get-key".
+  cure: Restart rook-ceph-operator, which rewrites the rook-csi-* secrets, then delete the CSI pod. For an external cluster run the import script again. A secret of your own needs the key from "ceph auth get-key".
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if the StorageClass names Rook''s secrets'}
   - {changes: 'kubectl -n <namespace> patch secret <name> -p ''{"stringData":{"userKey":"<key>"}}''', if: 'for a secret of your own'}
-  - {disrupts: 'kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin-provisioner,{operator_ns}.rbd.csi.ceph.com-ctrlplugin,csi-cephfsplugin-provisioner,{operator_ns}.cephfs.csi.ceph.com-ctrlplugin)''', if: 'then, if a claim waits'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin-provisioner,{operator_ns}.rbd.csi.ceph.com-ctrlplugin,csi-cephfsplugin-provisioner,{operator_ns}.cephfs.csi.ceph.com-ctrlplugin)''', if: 'then, if a PVC is pending'}
   - {disrupts: 'kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-rbdplugin,{operator_ns}.rbd.csi.ceph.com-nodeplugin,csi-cephfsplugin,{operator_ns}.cephfs.csi.ceph.com-nodeplugin)''', if: 'or if a mount waits, unless ceph-fuse or rbd-nbd is in use'}
   seen: 'failed to get connection: connecting failed: rados: ret=-13, Permission denied'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/conn_pool.go
 - id: csi-connecting-failed-rados-ret-22-invalid-argument
   says: 'connecting failed: rados: ret=-22, Invalid argument'
   lasts: true
-  means: 'this release of ceph-csi cannot read the key of its Ceph user: the key has the newer type aes256k, or was not copied whole'
+  means: 'this version of ceph-csi cannot read the key of its Ceph user: the key has the newer type aes256k, or was not copied in full'
   cure: 'For keys of type aes256k use ceph-csi 3.17.1 or later (Rook 1.20.7) and kernel 7.0 on all nodes. Otherwise set spec.security.cephx.csi of the CephCluster to keyType: aes with keyRotationPolicy: KeyGeneration and a keyGeneration that is one higher. A secret of your own needs exactly what "ceph auth get-key" prints.'
   look: ['CephCluster spec.security.cephx.csi', 'ConfigMap/rook-csi-operator-image-set-configmap data.plugin']
   run:
@@ -63,32 +63,32 @@ messages:
 - id: csi-connecting-rados-ret-1-operation-ceph-refuses-user
   says: 'connecting failed: rados: ret=-1, Operation not permitted'
   if: ['CephCluster no spec']
-  means: 'Ceph refuses the user named in the CSI secret: wrong name, wrong key or too few rights'
-  cure: 'Write userID (without the prefix client.) and userKey into the Secret that the StorageClass names, as "ceph auth get" prints them, and give the user the rights that ceph-csi documents. Then restart the pods of the driver.'
+  means: 'Ceph refuses the user named in the CSI secret: wrong name, wrong key or insufficient caps'
+  cure: Write userID (without the prefix client.) and userKey into the Secret that the StorageClass names, as "ceph auth get" prints them, and give the user the caps that ceph-csi documents. Then restart the pods of the driver.
   look:
   - 'StorageClass/{storageclass} parameters.csi\.storage\.k8s\.io/provisioner-secret-name'
   - 'StorageClass/{storageclass} parameters.csi\.storage\.k8s\.io/node-stage-secret-name'
   run:
-  - {reads: 'ceph auth get client.<user>', on: 'a host of Ceph', if: 'for the key and the rights of the user'}
+  - {reads: 'ceph auth get client.<user>', on: 'a host of Ceph', if: 'for the key and the caps of the user'}
   - {changes: 'kubectl -n <namespace> patch secret <name> --type merge -p ''{"stringData":{"userID":"<user>","userKey":"<key>"}}''', if: 'with that key'}
   - {disrupts: 'kubectl -n {ns} delete pod <pod>', if: 'then, for the pod of the driver that fails'}
   seen: 'failed to get connection: connecting failed: rados: ret=-1, Operation not permitted'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/docs/capabilities.md
 - id: csi-connecting-rados-ret-1-operation-not-permitted
   says: 'connecting failed: rados: ret=-1, Operation not permitted'
-  means: 'Ceph refuses the user named in the CSI secret: wrong name, wrong key or too few rights'
-  cure: 'Write the user without the prefix client. (admin, not client.admin), with the key from "ceph auth get", not encoded twice. Give it the rights that ceph-csi documents. Rook''s own secrets are rook-csi-rbd-provisioner and rook-csi-cephfs-provisioner; name them in the StorageClass.'
+  means: 'Ceph refuses the user named in the CSI secret: wrong name, wrong key or insufficient caps'
+  cure: Write the user without the prefix client. (admin, not client.admin), with the key from "ceph auth get", not encoded twice. Give it the caps that ceph-csi documents. Rook's own secrets are rook-csi-rbd-provisioner and rook-csi-cephfs-provisioner; name them in the StorageClass.
   look: ['StorageClass/{storageclass} parameters.csi\.storage\.k8s\.io/provisioner-secret-name']
   run:
-  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<user>', if: 'for the key and the rights of the user'}
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<user>', if: 'for the key and the caps of the user'}
   - {changes: 'kubectl -n <namespace> patch secret <name> --type merge -p ''{"stringData":{"userID":"<user>","userKey":"<key>"}}''', if: 'for a secret of your own'}
   seen: 'rpc error: code = InvalidArgument desc = failed to get connection: connecting failed: rados: ret=-1, Operation not permitted'
   source: https://github.com/ceph/ceph-csi/issues/4563
 - id: csi-could-not-find-entity-name-client
   says: 'couldn''t find entity name: client.client.{user}'
   lasts: true
-  means: 'a client of Ceph, mostly the CSI driver, logs in as client.client.{user}: its secret has the user with client. before the name, which is added once more'
-  cure: 'Write only {user} into userID of the CSI secret that the StorageClass names. The volume is tried again by itself.'
+  means: 'a client of Ceph, usually the CSI driver, authenticates as client.client.{user}: the user in its secret already has the client. prefix, which is added again'
+  cure: Write only {user} into userID of the CSI secret that the StorageClass names. The volume is retried automatically.
   run:
   - {changes: 'kubectl -n <namespace> patch secret <name> --type merge -p ''{"stringData":{"userID":"{user}"}}''', if: 'for the secret that the StorageClass names'}
   seen: 'cephx server client.client.kubernetes: couldn''t find entity name: client.client.kubernetes'
@@ -97,18 +97,18 @@ messages:
   says: 'failed to create rbd image: rbd: ret=-1, Operation not permitted'
   lasts: true
   means: 'the Ceph user of the provisioner may not write to this pool, or not to the RADOS namespace that is used in it'
-  cure: 'Give the user osd "profile rbd pool=<pool>" with "ceph auth caps", which replaces all rights at once; add namespace=<name> if it works in a RADOS namespace. In a configuration of your own radosNamespace must stand under rbd: ceph-csi 3.10 and later ignore it anywhere else. Then restart the provisioner pods.'
+  cure: 'Give the user osd "profile rbd pool=<pool>" with "ceph auth caps", which replaces all caps at once; add namespace=<name> if it works in a RADOS namespace. In a custom configuration radosNamespace must be set under rbd: ceph-csi 3.10 and later ignore it anywhere else. Then restart the provisioner pods.'
   look: ['StorageClass/{storageclass} parameters.pool', 'StorageClass/{storageclass} parameters.clusterID']
   run:
-  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<user>', if: 'for the rights of the user'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps client.<user> mon ''profile rbd'' mgr ''allow rw'' osd ''profile rbd pool={pool}''', if: 'repeating the other rights that it has'}
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<user>', if: 'for the caps of the user'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps client.<user> mon ''profile rbd'' mgr ''allow rw'' osd ''profile rbd pool={pool}''', if: 'repeating the other caps that it has'}
   - {disrupts: 'kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin-provisioner,{operator_ns}.rbd.csi.ceph.com-ctrlplugin)''', if: 'then'}
   seen: 'rpc error: code = Internal desc = failed to create rbd image: rbd: ret=-1, Operation not permitted'
   source: 'https://github.com/ceph/ceph-csi/issues/4388'
 - id: csi-error-getting-secret-namespace-secrets
   says: 'error getting secret {secret} in namespace {where}: secrets'
   means: 'the StorageClass names secret {secret} in namespace {where}, which does not exist'
-  cure: 'Recreate the StorageClass with the name and namespace of a Secret that exists: Rook keeps rook-csi-rbd-provisioner, rook-csi-rbd-node and their CephFS siblings in the namespace of the CephCluster. A PersistentVolume that exists keeps the wrong name, so for these create the Secret {secret} as a copy of the right one. If Rook''s own are missing, the CephCluster is not ready yet.'
+  cure: 'Recreate the StorageClass with the name and namespace of a Secret that exists: Rook keeps rook-csi-rbd-provisioner, rook-csi-rbd-node and their CephFS counterparts in the namespace of the CephCluster. An existing PersistentVolume keeps the wrong name, so for these create the Secret {secret} as a copy of the right one. If Rook''s own are missing, the CephCluster is not ready yet.'
   run:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with the right name and namespace in the file'}
@@ -118,8 +118,8 @@ messages:
 - id: csi-error-resolving-value-invalid-tokens
   says: 'error resolving value {...}: invalid tokens: ['
   lasts: true
-  means: 'a secret parameter of the class has a placeholder that cannot be filled, as an annotation that the claim lacks'
-  cure: 'Delete the class and make it again with plain names of the secret and of its namespace in the parameters csi.storage.k8s.io/...-secret-name and -secret-namespace. Existing volumes are not touched.'
+  means: a secret parameter of the class has a placeholder that cannot be filled, such as an annotation that the PVC lacks
+  cure: Delete the class and recreate it with plain names of the secret and of its namespace in the parameters csi.storage.k8s.io/...-secret-name and -secret-namespace. Existing volumes are not touched.
   run:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'if it is the StorageClass, with plain names in secret-name and secret-namespace'}
@@ -127,12 +127,12 @@ messages:
   source: https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/pkg/controller/controller.go
 - id: csi-failed-blocklist-client
   says: 'failed to blocklist client'
-  means: a dead client still owns the exclusive lock of the image, and this Ceph user may not block it
+  means: a dead client still owns the exclusive lock of the image, and this Ceph user is not allowed to blocklist it
   cure: 'Give the user of the node plugin mon "profile rbd"; plain "allow r" is not enough. Until then remove the old lock with "rbd lock rm" after making sure that its owner is dead.'
   look: ['PersistentVolume/{pv} spec.csi.volumeAttributes.imageName']
   run:
-  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<user>', if: 'for the rights of the user of the node plugin'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps client.<user> mon ''profile rbd'' mgr ''allow rw'' osd ''profile rbd''', if: 'repeating the other rights that it has'}
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<user>', if: 'for the caps of the user of the node plugin'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps client.<user> mon ''profile rbd'' mgr ''allow rw'' osd ''profile rbd''', if: 'repeating the other caps that it has'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd lock ls {pool}/<image>', if: 'until then, to see who owns the lock'}
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd lock rm {pool}/<image> ''<lock id>'' <locker>', if: 'if that owner is dead for certain'}
   seen: 'rbd: rbd0: failed to blocklist client3363889: -13'
@@ -140,8 +140,8 @@ messages:
 - id: csi-failed-find-secret-namespace-error-secrets
   says: 'failed to find the secret {secret} in the namespace {where} with error: secrets'
   lasts: true
-  means: 'the volume wants the login for Ceph from secret {secret} in namespace {where}, and it is not there'
-  cure: 'If {where} is the namespace of the CephCluster, restart rook-ceph-operator, which writes the secrets rook-csi-* again. If the cluster has moved to another namespace, copy the secret from there into {where}, since a volume keeps the names with which it was made. Correct the StorageClass for new volumes.'
+  means: the volume needs the Ceph credentials from secret {secret} in namespace {where}, which does not exist
+  cure: If {where} is the namespace of the CephCluster, restart rook-ceph-operator, which rewrites the rook-csi-* secrets. If the cluster has moved to another namespace, copy the secret from there into {where}, since a volume keeps the names it was created with. Correct the StorageClass for new volumes.
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if {where} is the namespace of the CephCluster'}
   - {changes: 'kubectl -n {where} create secret generic {secret} --from-literal=userID=<user> --from-literal=userKey=<key>', if: 'if the cluster has moved, with the values of the secret in {ns}'}
@@ -152,15 +152,15 @@ messages:
   overrides: [kubernetes-storageclass-storage-not-found]
   lasts: true
   means: 'StorageClass {class} was deleted before its volumes, and with it the name of the secret that deletes them'
-  cure: 'If you still need the data, set the reclaim policy of the volumes to Retain first. To let the deletion go on, create StorageClass {class} again as it was.'
+  cure: If you still need the data, set the reclaim policy of the volumes to Retain first. To let the deletion proceed, recreate StorageClass {class} as it was.
   run:
-  - {changes: 'kubectl patch pv <volume> --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}''', if: 'for each volume whose data you still need, before the class is made again'}
+  - {changes: 'kubectl patch pv <volume> --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}''', if: 'for each volume whose data you still need, before the class is recreated'}
   seen: 'failed to get storageclass: rook-ceph-block, proceeding to delete without secrets. storageclass.storage.k8s.io "rook-ceph-block" not found'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/pkg/controller/controller.go
 - id: csi-failed-provision-volume-provided-secret-empty
   says: 'failed to provision volume{...}provided secret is empty'
   means: the StorageClass names no secret for provisioning, or that secret has no data
-  cure: 'Recreate the StorageClass with csi.storage.k8s.io/provisioner-secret-name and -namespace (Rook: rook-csi-rbd-provisioner or rook-csi-cephfs-provisioner in the namespace of the CephCluster). The waiting claim is tried again by itself.'
+  cure: 'Recreate the StorageClass with csi.storage.k8s.io/provisioner-secret-name and -namespace (Rook: rook-csi-rbd-provisioner or rook-csi-cephfs-provisioner in the namespace of the CephCluster). The waiting PVC is retried automatically.'
   look: ['StorageClass/{storageclass} parameters.csi\.storage\.k8s\.io/provisioner-secret-name']
   run:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
@@ -173,8 +173,8 @@ messages:
   - 'fetching NodePublishSecretRef {secret} failed: secrets {...}not found'
   - 'failed to load secret "{secret}": secrets {...}not found'
   lasts: true
-  means: 'the volume was made with the Secret {secret} (namespace/name), and that one is gone'
-  cure: 'The data is whole. Restart the Rook operator first: it writes the Secrets in the namespace of the CephCluster again (external Ceph cluster: run its import script again). If this one lies elsewhere, create it with exactly this namespace and name, and copy userID and userKey from the Secret that Rook keeps now: a volume never changes the name of its Secret.'
+  means: the volume was created with the Secret {secret} (namespace/name), which is gone
+  cure: 'The data is intact. Restart the Rook operator first: it rewrites the Secrets in the namespace of the CephCluster (external Ceph cluster: run its import script again). If this one is elsewhere, create it with exactly this namespace and name, and copy userID and userKey from the Secret that Rook keeps now: a volume never changes the name of its Secret.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'unless the cluster is external'}
   - {changes: 'kubectl -n <namespace> create secret generic <name> --from-literal=userID=<user> --from-literal=userKey=<key>', if: 'if {secret} is none that Rook writes, with the values of the Secret that it keeps now'}
@@ -192,8 +192,8 @@ messages:
   - '-o name=client.{user},secret'
   overrides: [csi-mount-error-13-permission-denied]
   lasts: true
-  means: 'the CSI secret has the Ceph user as client.{user}, and ceph-csi puts client. before it once more'
-  cure: 'Write only {user} into userID of the secret (adminID in those of old CephFS drivers), without a line break at its end. The volume is tried again by itself.'
+  means: the CSI secret has the Ceph user as client.{user}, and ceph-csi prepends client. again
+  cure: Write only {user} into userID of the secret (adminID in those of old CephFS drivers), without a line break at its end. The volume is retried automatically.
   look: ['PersistentVolume/{pv} spec.csi.nodeStageSecretRef']
   run:
   - {changes: 'kubectl -n <namespace> patch secret <name> -p ''{"stringData":{"userID":"{user}"}}''', if: 'for the secret that the StorageClass names'}
@@ -219,7 +219,7 @@ messages:
   if: ['Object spec.fenceState']
   releases: 'ceph-csi =3.10.0'
   lasts: true
-  means: 'ceph-csi 3.10.0 looks for userID and userKey in the Secret when it locks out CephFS clients, and the Secret for that has adminID and adminKey'
+  means: ceph-csi 3.10.0 looks for userID and userKey in the Secret when it fences CephFS clients, and the Secret for that has adminID and adminKey
   cure: 'Upgrade ceph-csi to 3.10.1 or later (Rook 1.13.1). Until then lock the dead node out by hand with "ceph osd blocklist add <address>", once it is certain that it is down.'
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist add <address> <seconds>', if: 'once it is certain that the node is down, with a time that outlasts the repair (else one hour)'}
@@ -237,20 +237,20 @@ messages:
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/credentials.go
 - id: csi-mountvolume-provided-secret-empty
   says: 'MountVolume{...}provided secret is empty'
-  means: the volume names no secret for mounting, since its StorageClass had none when the volume was made
-  cure: 'Recreate the StorageClass with csi.storage.k8s.io/node-stage-secret-name and -namespace (Rook: rook-csi-rbd-node or rook-csi-cephfs-node). A volume that holds data needs a new PersistentVolume object for the same volumeHandle with spec.csi.nodeStageSecretRef; set its reclaim policy to Retain before.'
+  means: the volume names no secret for mounting, since its StorageClass had none when the volume was created
+  cure: 'Recreate the StorageClass with csi.storage.k8s.io/node-stage-secret-name and -namespace (Rook: rook-csi-rbd-node or rook-csi-cephfs-node). A volume that holds data needs a new PersistentVolume object for the same volumeHandle with spec.csi.nodeStageSecretRef; set its reclaim policy to Retain first.'
   look: ['PersistentVolume/{pv} spec.csi.nodeStageSecretRef']
   run:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with node-stage-secret-name and -namespace in the file'}
-  - {changes: 'kubectl patch pv {pv} --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}''', if: 'if the volume holds data, before its object is made anew'}
+  - {changes: 'kubectl patch pv {pv} --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}''', if: 'if the volume holds data, before its object is recreated'}
   seen: 'MountVolume.MountDevice failed for volume "pvc-1" : rpc error: code = InvalidArgument desc = provided secret is empty'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/nodeserver.go
 - id: csi-not-valid-namespace-name
   says: '"{namespace}" is not a valid namespace name'
   unless: 'resolved to'
-  means: 'the class looks for its secret in namespace "{namespace}", which is no possible name of a namespace'
-  cure: 'Delete the class and make it again with the namespace of the CephCluster in the parameters csi.storage.k8s.io/...-secret-namespace. Existing volumes are not touched.'
+  means: the class looks for its secret in namespace "{namespace}", which is not a valid namespace name
+  cure: Delete the class and recreate it with the namespace of the CephCluster in the parameters csi.storage.k8s.io/...-secret-namespace. Existing volumes are not touched.
   run:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'if it is the StorageClass, with {ns} in every secret-namespace'}
@@ -259,7 +259,7 @@ messages:
 - id: csi-not-valid-secret-name
   says: 'which is not a valid secret name'
   lasts: true
-  means: 'a class names its secret with a placeholder, and that gives no valid name here'
+  means: a class names its secret with a placeholder, which does not expand to a valid name here
   cure: 'Recreate the StorageClass or VolumeSnapshotClass with the plain name of the secret, as Rook''s examples have it: rook-csi-rbd-provisioner and rook-csi-rbd-node, for CephFS rook-csi-cephfs-provisioner and rook-csi-cephfs-node.'
   look: ['StorageClass/{storageclass} parameters.csi\.storage\.k8s\.io/provisioner-secret-name']
   run:
@@ -271,8 +271,8 @@ messages:
   says: '"{secret}" is not a valid secret name'
   unless: 'resolved to'
   lasts: true
-  means: 'the class names a secret "{secret}", which is no possible name of one'
-  cure: 'Delete the class and make it again with plain names of the secret and of its namespace in the parameters csi.storage.k8s.io/...-secret-name and -secret-namespace. Existing volumes are not touched.'
+  means: the class names a secret "{secret}", which is not a valid Secret name
+  cure: Delete the class and recreate it with plain names of the secret and of its namespace in the parameters csi.storage.k8s.io/...-secret-name and -secret-namespace. Existing volumes are not touched.
   run:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'if it is the StorageClass, with plain names in secret-name and secret-namespace'}
@@ -281,8 +281,8 @@ messages:
 - id: csi-open-etc-ceph-keyring-read-only-file
   says: 'open /etc/ceph/keyring: read-only file system'
   lasts: true
-  means: 'the ConfigMap that is mounted at /etc/ceph has no key named keyring, so the driver tries to make this file and may not'
-  cure: 'Add the key keyring with an empty value to ConfigMap ceph-config, beside ceph.conf; the pods start with it at their next try.'
+  means: the ConfigMap that is mounted at /etc/ceph has no key named keyring, so the driver tries to create this file and is denied
+  cure: Add the key keyring with an empty value to ConfigMap ceph-config, next to ceph.conf; the pods start with it on their next attempt.
   run:
   - {changes: 'kubectl -n {object_ns} patch configmap ceph-config --type merge -p ''{"data":{"keyring":""}}'''}
   seen: 'F0307 04:14:48.391716 2616501 cephcsi.go:242] failed to write ceph configuration file (open /etc/ceph/keyring: read-only file system)'
@@ -291,7 +291,7 @@ messages:
   says: 'provided secret is empty'
   weak: true
   means: the StorageClass or volume names no secret for this step, or the secret has no data
-  cure: Add the missing pair csi.storage.k8s.io/...-secret-name and -secret-namespace (provisioner, controller-expand, node-stage) to the StorageClass by recreating it. Volumes that exist keep what their PersistentVolume says in spec.csi.
+  cure: Add the missing pair csi.storage.k8s.io/...-secret-name and -secret-namespace (provisioner, controller-expand, node-stage) to the StorageClass by recreating it. Existing volumes keep what their PersistentVolume says in spec.csi.
   run:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with the missing pair of secret-name and secret-namespace in the file'}
@@ -300,8 +300,8 @@ messages:
 - id: csi-rbd-failed-add-secret-kernel
   says: 'rbd: failed to add secret ''{user}'' to kernel'
   lasts: true
-  means: 'the kernel of this node does not know the type of the key of {user}, which is mostly the newer aes256k'
-  cure: 'Upgrade the nodes to Linux 7.0 or a kernel that has it from there (Talos 1.14). Until then set spec.security.cephx.csi of the CephCluster to keyType: aes with keyRotationPolicy: KeyGeneration and a keyGeneration that is one higher. Volumes that are mounted go on.'
+  means: the kernel of this node does not support the key type of {user}, which is usually the newer aes256k
+  cure: 'Upgrade the nodes to Linux 7.0 or a kernel with the backport (Talos 1.14). Until then set spec.security.cephx.csi of the CephCluster to keyType: aes with keyRotationPolicy: KeyGeneration and a keyGeneration that is one higher. Mounted volumes keep working.'
   look: ['Node status.nodeInfo.kernelVersion', 'CephCluster spec.security.cephx.csi']
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"cephx":{"csi":{"keyType":"aes","keyRotationPolicy":"KeyGeneration","keyGeneration":<generation>,"keepPriorKeyCountMax":<count>}}}}}''', if: 'until all nodes have such a kernel, with a generation that is one higher, and a count of at least 1, which keeps the keys in use'}
@@ -309,27 +309,27 @@ messages:
   source: https://github.com/siderolabs/talos/issues/14385
 - id: csi-rbd-map-failed-13-permission-denied
   says: 'rbd: map failed: (13) Permission denied'
-  means: the Ceph user of the node plugin lacks rights, often the right to block the dead owner of an exclusive lock
-  cure: 'Give the user mon "profile rbd" and osd "profile rbd". Rook''s own user client.csi-rbd-node has them. If the kernel log says "failed to blocklist client", only images with the feature exclusive-lock are hit.'
+  means: the Ceph user of the node plugin lacks caps, often the cap needed to blocklist the dead owner of an exclusive lock
+  cure: Give the user mon "profile rbd" and osd "profile rbd". Rook's own user client.csi-rbd-node has them. If the kernel log says "failed to blocklist client", only images with the feature exclusive-lock are affected.
   run:
-  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<user>', if: 'for the rights of the user of the node plugin'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps client.<user> mon ''profile rbd'' mgr ''allow rw'' osd ''profile rbd''', if: 'if it lacks them, repeating the other rights that it has'}
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<user>', if: 'for the caps of the user of the node plugin'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps client.<user> mon ''profile rbd'' mgr ''allow rw'' osd ''profile rbd''', if: 'if it lacks them, repeating the other caps that it has'}
   seen: 'rbd: sysfs write failed rbd: map failed: (13) Permission denied'
   source: https://github.com/ceph/ceph-csi/issues/5150
 - id: csi-rejected-us-non-allowable-root
   says: 'rejected us (non-allowable root ''{path}'')'
   lasts: true
-  means: 'the Ceph user may not mount {path}: its rights on the MDS end in another folder'
-  cure: 'Give the user in the message mds "allow rw path=/volumes/csi", or "allow rw", with "ceph auth caps", which replaces all rights at once. Rook''s own user client.csi-cephfs-node has them.'
+  means: 'the Ceph user may not mount {path}: its MDS caps are limited to another directory'
+  cure: Give the user in the message mds "allow rw path=/volumes/csi", or "allow rw", with "ceph auth caps", which replaces all caps at once. Rook's own user client.csi-cephfs-node has them.
   run:
-  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<user>', if: 'for the rights of the user'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps client.<user> mon ''allow r'' mgr ''allow rw'' mds ''allow rw path=/volumes/csi'' osd ''allow rw tag cephfs *=*''', if: 'repeating the other rights that it has'}
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<user>', if: 'for the caps of the user'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps client.<user> mon ''allow r'' mgr ''allow rw'' mds ''allow rw path=/volumes/csi'' osd ''allow rw tag cephfs *=*''', if: 'repeating the other caps that it has'}
   seen: 'client.6071113 mds.0 rejected us (non-allowable root ''/volumes/csi/csi-vol-1'')'
   source: 'https://github.com/rook/rook/issues/4494'
 - id: csi-resolved-not-valid-namespace-name
   says: '"{template}" resolved to "{namespace}" which is not a valid namespace name'
-  means: 'a class takes the namespace of its secret from the placeholder {template}, and that gives "{namespace}" here, which is no possible name'
-  cure: 'Make the class again with a fixed namespace, which for Rook is that of the CephCluster. Existing volumes are not touched.'
+  means: a class takes the namespace of its secret from the placeholder {template}, which expands to "{namespace}" here, an invalid name
+  cure: Recreate the class with a fixed namespace, which for Rook is that of the CephCluster. Existing volumes are not touched.
   run:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'if it is the StorageClass, with {ns} in place of the placeholder'}
@@ -339,7 +339,7 @@ messages:
   says: 'secrets specified, Both must be specified'
   lasts: true
   means: 'the StorageClass gives only the name or only the namespace of a CSI secret'
-  cure: 'Make the StorageClass again with both parameters of the pair, csi.storage.k8s.io/...-secret-name and ...-secret-namespace.'
+  cure: Recreate the StorageClass with both parameters of the pair, csi.storage.k8s.io/...-secret-name and ...-secret-namespace.
   run:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with both secret-name and secret-namespace in the file'}
@@ -348,7 +348,7 @@ messages:
 - id: csi-secrets-specified-parameters-both-csi
   says: 'secrets specified in parameters with both "csi" and'
   means: 'the class names the same secret twice, with the old parameters csi...SecretName and the new ones csi.storage.k8s.io/...-secret-name'
-  cure: 'Delete the class and make it again with the csi.storage.k8s.io/ parameters alone. Existing volumes are not touched.'
+  cure: Delete the class and recreate it with the csi.storage.k8s.io/ parameters alone. Existing volumes are not touched.
   run:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'if it is the StorageClass, with the csi.storage.k8s.io/ parameters alone'}
@@ -358,7 +358,7 @@ messages:
   says: 'secrets specified in parameters but value of either namespace or name is empty'
   lasts: true
   means: 'the class has a parameter for a secret whose value is empty'
-  cure: 'Delete the class and make it again with plain names of the secret and of its namespace in the parameters csi.storage.k8s.io/...-secret-name and -secret-namespace. Existing volumes are not touched.'
+  cure: Delete the class and recreate it with plain names of the secret and of its namespace in the parameters csi.storage.k8s.io/...-secret-name and -secret-namespace. Existing volumes are not touched.
   run:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'if it is the StorageClass, with plain names in secret-name and secret-namespace'}

@@ -2,7 +2,7 @@ messages:
 - id: csi-because-unknown-namespace-cache
   says: 'because of unknown namespace for the cache'
   lasts: true
-  means: 'the operator of the CSI drivers does not watch the namespace in which this object lies'
+  means: the operator of the CSI drivers does not watch the namespace in which this object is
   cure: 'Set the variable WATCH_NAMESPACE of the Deployment ceph-csi-controller-manager to the namespace of the Driver resources. With the chart rook-ceph it is ceph-csi-operator.controllerManager.manager.env.watchNamespace.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} set env deployment/ceph-csi-controller-manager -c manager WATCH_NAMESPACE=<namespace>', if: 'without Helm, with the namespace of the Driver resources'}
@@ -11,7 +11,7 @@ messages:
 - id: csi-bind-address-already-use
   says: 'bind: address already in use'
   in: [csi-, rook-ceph., ceph-csi]
-  means: another process on the node has the port of this CSI container, often a second CSI pod on the host network
+  means: another process on the node is using the port of this CSI container, often a second CSI pod on the host network
   cure: 'Give the drivers different ports: metricsPort in spec.liveness of each Driver, or turn liveness off. For port 9070 set controllerPlugin.hostNetwork: false, or in Rook 1.19 and earlier another CSIADDONS_PORT. Remove the old csi-* DaemonSets if both layouts run.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_LIVENESS":"false"}}''', if: 'for a port of liveness, up to Rook 1.19'}
@@ -26,15 +26,15 @@ messages:
   in: [csi-, rook-ceph., ceph-csi]
   if: ['Ceph health.checks.PG_AVAILABILITY']
   means: 'placement groups of Ceph are inactive, so every request that touches them hangs'
-  cure: 'Bring the OSDs back that hold the inactive placement groups; the request is repeated by itself.'
+  cure: Bring back the OSDs that hold the inactive placement groups; the request is retried automatically.
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: 'failed to provision volume with StorageClass "rook-ceph-block": rpc error: code = DeadlineExceeded desc = context deadline exceeded'
   source: https://github.com/ceph/ceph-csi/issues/2104
 - id: csi-code-unavailable-error-reading-server-eof
   says: 'code = Unavailable desc = error reading from server: EOF'
   weak: true
-  means: 'the driver container ended while it worked on this request: it crashed or hit its memory limit'
-  cure: If the driver container in the same pod was OOMKilled, raise its memory limit; after a panic upgrade ceph-csi with Rook. The request is repeated by itself.
+  means: 'the driver container exited while handling this request: it crashed or hit its memory limit'
+  cure: If the driver container in the same pod was OOMKilled, raise its memory limit; after a panic upgrade ceph-csi with Rook. The request is retried automatically.
   look:
   - 'Pods {operator_ns} app={operator_ns}.rbd.csi.ceph.com-ctrlplugin'
   - 'Pods {operator_ns} app={operator_ns}.cephfs.csi.ceph.com-ctrlplugin'
@@ -43,10 +43,10 @@ messages:
 - id: csi-configmap-ceph-config-not-found
   says: 'configmap "ceph-config" not found'
   lasts: true
-  means: 'the pods of ceph-csi need ConfigMap ceph-config with a ceph.conf, which its manifests do not bring'
-  cure: 'Apply examples/ceph-conf.yaml of ceph-csi in the namespace of these pods; they start by themselves.'
+  means: the pods of ceph-csi need ConfigMap ceph-config with a ceph.conf, which its manifests do not include
+  cure: Apply examples/ceph-conf.yaml of ceph-csi in the namespace of these pods; they start automatically.
   run:
-  - {changes: 'kubectl -n {object_ns} apply -f https://raw.githubusercontent.com/ceph/ceph-csi/<release>/examples/ceph-conf.yaml', if: 'in the release of ceph-csi that runs'}
+  - {changes: 'kubectl -n {object_ns} apply -f https://raw.githubusercontent.com/ceph/ceph-csi/<release>/examples/ceph-conf.yaml', if: 'in the running ceph-csi version'}
   seen: 'MountVolume.SetUp failed for volume "ceph-config" : configmap "ceph-config" not found'
   source: 'https://github.com/ceph/ceph-csi/issues/3285'
 - id: csi-connecting-failed-rados-ret-110-connection
@@ -57,7 +57,7 @@ messages:
   if: ['CephCluster spec.network.provider = multus', 'Ceph no health.checks.PG_AVAILABILITY']
   releases: 'rook >=1.16'
   lasts: true
-  means: 'the Ceph daemons are reached through a Multus network, into which this node itself has no way'
+  means: the Ceph daemons are reached through a Multus network, to which this node itself has no route
   cure: 'Give every node an address on the public network of Multus, or a route to the addresses of its pods: volumes are mounted by the node, not by a pod. With macvlan the node needs a macvlan interface of its own, since it does not reach pods through the master interface.'
   look: ['CephCluster spec.network.selectors.public', 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
@@ -75,8 +75,8 @@ messages:
   in: ['csi-', 'rook-ceph.', 'ceph-csi']
   if: ['Ceph health.checks.OSD_FULL']
   lasts: true
-  means: 'an OSD is full, so Ceph takes no more writes, and every request of the CSI driver that writes hangs'
-  cure: 'Make room first, by more OSDs or by deleting data that nobody needs. The request is repeated by itself; if it stays, restart the provisioner pods, which drops the old one.'
+  means: an OSD is full, so Ceph accepts no more writes, and every request of the CSI driver that writes hangs
+  cure: Free up space first, by adding OSDs or deleting data that nobody needs. The request is retried automatically; if it persists, restart the provisioner pods, which drops the old one.
   run:
   - {disrupts: 'kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin-provisioner,{operator_ns}.rbd.csi.ceph.com-ctrlplugin,csi-cephfsplugin-provisioner,{operator_ns}.cephfs.csi.ceph.com-ctrlplugin)''', if: 'if it still hangs when there is room'}
   seen: 'failed to provision volume with StorageClass "rook-ceph-block": rpc error: code = DeadlineExceeded desc = context deadline exceeded'
@@ -95,17 +95,17 @@ messages:
   says: 'driver name length should be less than 63 chars'
   lasts: true
   means: 'the name of the CSI driver is too long: it begins with the namespace of the operator'
-  cure: 'Give the driver a shorter prefix before you make volumes, which keep its name: CSI_DRIVER_NAME_PREFIX in ConfigMap rook-ceph-operator-config, from Rook 1.20 the name of the Driver. Write the new name as provisioner into the StorageClasses.'
+  cure: 'Give the driver a shorter prefix before you create volumes, which keep its name: CSI_DRIVER_NAME_PREFIX in ConfigMap rook-ceph-operator-config, from Rook 1.20 the name of the Driver. Write the new name as provisioner into the StorageClasses.'
   look: ['ConfigMap/rook-ceph-operator-config data.CSI_DRIVER_NAME_PREFIX']
   run:
-  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_DRIVER_NAME_PREFIX":"<prefix>"}}''', if: 'up to Rook 1.19, before any volume is made'}
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_DRIVER_NAME_PREFIX":"<prefix>"}}''', if: 'up to Rook 1.19, before any volume is created'}
   seen: 'driver name length should be less than 63 chars'
   source: 'https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/util.go'
 - id: csi-failed-read-config-file-rados-ret-22
   says: 'failed to read config file "{file}": rados: ret=-22'
   lasts: true
-  means: 'the ceph.conf that the CSI pods are given has an error in it, so they reach no Ceph cluster'
-  cure: 'Correct the ConfigMap csi-ceph-conf-override (without Rook: ceph-config), or delete it to have the default again. Then restart the Rook operator, which gives the CSI pods the new file.'
+  means: the ceph.conf that the CSI pods are given has an error in it, so they cannot reach any Ceph cluster
+  cure: 'Correct the ConfigMap csi-ceph-conf-override (without Rook: ceph-config), or delete it to restore the default. Then restart the Rook operator, which gives the CSI pods the new file.'
   run:
   - {changes: 'kubectl -n {operator_ns} edit configmap csi-ceph-conf-override'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when it is corrected'}
@@ -115,8 +115,8 @@ messages:
 - id: csi-fuse-unknown-option-o-nonempty
   says: 'fuse: unknown option(s): `-o nonempty'
   lasts: true
-  means: 'ceph-csi hands ceph-fuse an option that ceph-fuse from Ceph 19.2.2 on no longer knows'
-  cure: 'Update ceph-csi to 3.15 or later (Rook 1.18 brings it). Until then set mounter: kernel in the StorageClass for new volumes, if the nodes have kernel 4.17 or later.'
+  means: ceph-csi passes ceph-fuse an option that it no longer supports as of Ceph 19.2.2
+  cure: 'Update ceph-csi to 3.15 or later (Rook 1.18 ships it). Until then set mounter: kernel in the StorageClass for new volumes, if the nodes have kernel 4.17 or later.'
   look: ['Node status.nodeInfo.kernelVersion', 'StorageClass/{storageclass} parameters.mounter']
   run:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
@@ -128,8 +128,8 @@ messages:
   - 'Lost connection to unix:///csi/'
   - 'Lost connection to CSI driver, exiting'
   weak: true
-  means: the driver container in the same pod ended or stopped answering
-  cure: 'Repair what ends the container csi-rbdplugin or csi-cephfsplugin: after OOMKilled raise its memory limit. The side container restarts by itself.'
+  means: the driver container in the same pod exited or stopped answering
+  cure: 'Fix what terminates the container csi-rbdplugin or csi-cephfsplugin: after OOMKilled raise its memory limit. The sidecar restarts automatically.'
   seen:
   - 'Lost connection to unix:///csi/csi-provisioner.sock.'
   - 'Lost connection to CSI driver, exiting'
@@ -142,8 +142,8 @@ messages:
   - 'running modprobe args: [ceph]'
   if: ['Node status.nodeInfo.osImage has NixOS']
   lasts: true
-  means: 'NixOS keeps its kernel modules in another folder than the one that the CSI plugin sees'
-  cure: 'Mount /run/current-system/kernel-modules/lib/modules and /nix of the host into the plugin, by CSI_CEPHFS_PLUGIN_VOLUME and CSI_CEPHFS_PLUGIN_VOLUME_MOUNT of ConfigMap rook-ceph-operator-config, from Rook 1.20 by nodePlugin.volumes of the Driver. The pods restart by themselves.'
+  means: NixOS keeps its kernel modules in a different directory from the one that the CSI plugin sees
+  cure: Mount /run/current-system/kernel-modules/lib/modules and /nix of the host into the plugin, by CSI_CEPHFS_PLUGIN_VOLUME and CSI_CEPHFS_PLUGIN_VOLUME_MOUNT in ConfigMap rook-ceph-operator-config, from Rook 1.20 by nodePlugin.volumes of the Driver. The pods restart automatically.
   run:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'up to Rook 1.19, for CSI_CEPHFS_PLUGIN_VOLUME and CSI_CEPHFS_PLUGIN_VOLUME_MOUNT'}
   - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io {operator_ns}.cephfs.csi.ceph.com', if: 'from Rook 1.20, for nodePlugin.volumes'}
@@ -155,7 +155,7 @@ messages:
   says: 'occurred while running modprobe args: [ceph]'
   lasts: true
   means: 'the CSI plugin cannot load the kernel module ceph on this node: the kernel lacks it, the node hides it (k3d, strict snaps), or it is built in, which ceph-csi before 3.10.2 does not see'
-  cure: 'Run "modprobe ceph" on the node itself. If that works, add ceph to /etc/modules-load.d, so that it is loaded at every start. If the module does not exist, install the package with the further kernel modules (linux-modules-extra on Ubuntu) or another kernel. If it is built in, update ceph-csi.'
+  cure: Run "modprobe ceph" on the node itself. If that works, add ceph to /etc/modules-load.d, so that it is loaded at every boot. If the module does not exist, install the package with the extra kernel modules (linux-modules-extra on Ubuntu) or another kernel. If it is built in, update ceph-csi.
   look: ['Node status.nodeInfo.kernelVersion']
   run:
   - {changes: 'modprobe ceph && echo ceph >> /etc/modules-load.d/ceph.conf', on: '{node}'}
@@ -169,7 +169,7 @@ messages:
   releases: 'rook >=1.18.0, rook <1.18.8'
   lasts: true
   means: 'Rook before 1.18.8 gives the CSI controller pods the limits that were meant for the node plugins, and the other way round'
-  cure: 'Upgrade Rook to 1.18.8 or later. Until then raise the memory limits in both CSI_*_PLUGIN_RESOURCE and CSI_*_PROVISIONER_RESOURCE of the ConfigMap rook-ceph-operator-config. Mounted volumes stay mounted.'
+  cure: Upgrade Rook to 1.18.8 or later. Until then raise the memory limits in both CSI_*_PLUGIN_RESOURCE and CSI_*_PROVISIONER_RESOURCE in the ConfigMap rook-ceph-operator-config. Mounted volumes stay mounted.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.18.11', if: 'on Rook 1.18, without Helm'}
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'until then, for the keys that end in _RESOURCE'}
@@ -177,23 +177,23 @@ messages:
   source: https://github.com/rook/rook/commit/23840defd
 - id: csi-panic-runtime-error
   says: 'desc = panic runtime error'
-  means: 'the CSI driver met a fault of its own while it worked on this request; it goes on running, and the request is tried again'
-  cure: 'Upgrade ceph-csi to the newest patch release. If that does not help, read what stands below "panic occurred" in the log of the container csi-rbdplugin or csi-cephfsplugin: the first line with ceph-csi/internal names the place, for a report.'
+  means: the CSI driver hit an internal error while handling this request; it keeps running, and the request is retried
+  cure: 'Upgrade ceph-csi to the newest patch release. If that does not help, read what follows "panic occurred" in the log of the container csi-rbdplugin or csi-cephfsplugin: the first line with ceph-csi/internal names the location, for a bug report.'
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_CEPH_IMAGE']
   seen: 'failed to provision volume with StorageClass "rook-ceph-block": rpc error: code = Internal desc = panic runtime error: invalid memory address or nil pointer dereference'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/csi-common/utils.go
 - id: csi-ret-28-no-space-left-device
   says: 'ret=-28, No space left on device'
   lasts: true
-  means: 'Ceph takes no more data: the pool or an OSD under it is full'
-  cure: 'Look with "ceph df" and "ceph health detail" at what is full. Add OSDs or delete claims that nobody needs through Kubernetes; never remove images by hand. The request is repeated by itself.'
+  means: 'Ceph accepts no more data: the pool or an OSD under it is full'
+  cure: Check what is full with "ceph df" and "ceph health detail". Add OSDs or delete PVCs that nobody needs through Kubernetes; never remove images by hand. The request is retried automatically.
   seen: 'rpc error: code = Internal desc = failed to create rbd image: rbd: ret=-28, No space left on device'
   source: 'https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst'
 - id: csi-slow-grpc-call
   says: 'Slow GRPC call {method} ('
   weak: true
-  means: 'a request of Kubernetes ({method}) hangs in the driver, mostly since Ceph does not answer'
-  cure: 'Look for inactive placement groups, a missing MDS or a network fault between the CSI pods and Ceph. When Ceph answers, the request ends by itself.'
+  means: a Kubernetes request ({method}) hangs in the driver, usually because Ceph does not answer
+  cure: Look for inactive placement groups, a missing MDS or a network fault between the CSI pods and Ceph. When Ceph answers, the request completes on its own.
   look: ['Pods {ns} app=rook-ceph-osd', 'Pods {ns} app=rook-ceph-mds']
   seen: 'Slow GRPC call /csi.v1.Controller/CreateVolume (3m0s)'
   source: https://github.com/ceph/ceph-csi/pull/4847
@@ -201,16 +201,16 @@ messages:
   says: 'Slow GRPC call {method} (9m'
   releases: 'rook >=1.20'
   lasts: true
-  means: 'a request ({method}) hung for 10 minutes, mostly since Ceph did not answer, and since ceph-csi 3.17 the driver then ends itself'
-  cure: 'Make Ceph answer first: look for inactive placement groups, a missing MDS or a network fault. The driver then stays up by itself. If one volume hangs for good and disturbs the others on its node, start the driver with --feature-gates=SlowGRPCRestart=false until it is mended.'
+  means: a request ({method}) hung for 10 minutes, usually because Ceph did not answer, and since ceph-csi 3.17 the driver then exits
+  cure: 'Get Ceph responding first: look for inactive placement groups, a missing MDS or a network fault. The driver then stays up on its own. If one volume hangs permanently and disrupts the others on its node, start the driver with --feature-gates=SlowGRPCRestart=false until it is fixed.'
   look: ['Pods {ns} app=rook-ceph-osd', 'Pods {ns} app=rook-ceph-mds']
   seen: 'Slow GRPC call /csi.v1.Node/NodeStageVolume (9m30s)'
   source: https://github.com/ceph/ceph-csi/pull/6286
 - id: csi-spec-read-affinity-crush-location-labels
   says: 'spec.readAffinity.crushLocationLabels'
   lasts: true
-  means: 'readAffinity is switched on in the CephCluster without crushLocationLabels, which Rook 1.18.0 does not fill in, so the CSI drivers get no connection to Ceph'
-  cure: 'Write labels such as kubernetes.io/hostname and topology.kubernetes.io/zone into spec.csi.readAffinity.crushLocationLabels of the CephCluster, or switch readAffinity off there. Later releases of Rook fill them in.'
+  means: readAffinity is enabled in the CephCluster without crushLocationLabels, which Rook 1.18.0 does not fill in, so the CSI drivers cannot connect to Ceph
+  cure: Write labels such as kubernetes.io/hostname and topology.kubernetes.io/zone into spec.csi.readAffinity.crushLocationLabels of the CephCluster, or disable readAffinity there. Later versions of Rook fill them in.
   look: ['CephCluster spec.csi.readAffinity']
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type json -p ''[{"op":"add","path":"/spec/csi/readAffinity/crushLocationLabels","value":["kubernetes.io/hostname","topology.kubernetes.io/zone"]}]'''}
@@ -220,8 +220,8 @@ messages:
 - id: csi-spec-template-priorityclassname-invalid-value
   says: 'spec.template.spec.priorityClassName: Invalid value: "{class}"'
   lasts: true
-  means: 'the settings name a priority class "{class}", which can be no name in Kubernetes'
-  cure: 'Correct CSI_PLUGIN_PRIORITY_CLASSNAME and CSI_PROVISIONER_PRIORITY_CLASSNAME in ConfigMap rook-ceph-operator-config, or priorityClassNames of the CephCluster. A value such as <nil> comes from a template that got none: write "" or leave the key out.'
+  means: the settings name a priority class "{class}", which is not a valid name in Kubernetes
+  cure: 'Correct CSI_PLUGIN_PRIORITY_CLASSNAME and CSI_PROVISIONER_PRIORITY_CLASSNAME in ConfigMap rook-ceph-operator-config, or priorityClassNames of the CephCluster. A value such as <nil> comes from a template that was given no value: write "" or leave the key out.'
   look:
   - 'ConfigMap/rook-ceph-operator-config data.CSI_PLUGIN_PRIORITY_CLASSNAME'
   - 'ConfigMap/rook-ceph-operator-config data.CSI_PROVISIONER_PRIORITY_CLASSNAME'
@@ -234,8 +234,8 @@ messages:
 - id: csi-spec-template-tolerations-invalid-value
   says: 'spec.template.spec.tolerations[{number}].{field}: Invalid value'
   lasts: true
-  means: 'a toleration in the settings is not written as Kubernetes wants it: its {field} is wrong'
-  cure: 'Write key and value apart, not as key=value, and quote true and numbers; with operator: Exists there is no value. The toleration stands in placement of the CephCluster, in CSI_PLUGIN_TOLERATIONS, CSI_PROVISIONER_TOLERATIONS or DISCOVER_TOLERATIONS, or from Rook 1.20 in the Driver.'
+  means: 'a toleration in the settings is not in the format Kubernetes expects: its {field} is wrong'
+  cure: 'Write key and value separately, not as key=value, and quote true and numbers; with operator: Exists there is no value. The toleration is set in placement of the CephCluster, in CSI_PLUGIN_TOLERATIONS, CSI_PROVISIONER_TOLERATIONS or DISCOVER_TOLERATIONS, or from Rook 1.20 in the Driver.'
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for the daemons of Ceph'}
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'for the discovery, and for CSI up to Rook 1.19'}
@@ -245,8 +245,8 @@ messages:
 - id: csi-unmarshal-failed-raw-buffer-response
   says: 'unmarshal failed ({...}), raw buffer response'
   lasts: true
-  means: 'config.json, the list of Ceph clusters of the CSI driver, is no valid JSON or has another form than the driver expects'
-  cure: 'If Rook manages the driver, restart rook-ceph-operator, which writes the list again. If you wrote the ConfigMap yourself, make it a list of objects with clusterID and monitors, and check it with jq; a comma too many is enough.'
+  means: config.json, the list of Ceph clusters of the CSI driver, is not valid JSON or not in the format the driver expects
+  cure: If Rook manages the driver, restart rook-ceph-operator, which writes the list again. If you wrote the ConfigMap yourself, make it a list of objects with clusterID and monitors, and check it with jq; one extra comma breaks it.
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if Rook manages the driver'}
   - {changes: 'kubectl -n {operator_ns} edit configmap ceph-csi-config', if: 'if you wrote the ConfigMap yourself'}
@@ -257,8 +257,8 @@ messages:
   - 'wrong peer, want {wanted}, got {got}'
   - 'bad peer addr/nonce, want {wanted}, got {got}'
   lasts: true
-  means: 'the kernel client of this node finds another daemon at address {wanted} than the one it looks for: the address was given to another daemon, or something translates addresses on the way'
-  cure: 'Ignore single lines just after a daemon restarted. If they go on, this node gets no new maps of the cluster: open ports 3300 and 6789 from it to all monitors, and let no address translation or load balancer stand between clients and Ceph. A mount from before a rebuild of the cluster goes only with a reboot of the node.'
+  means: 'the kernel client of this node finds a different daemon at address {wanted} than the one it expects: the address was given to another daemon, or something translates addresses along the path'
+  cure: 'Ignore isolated lines just after a daemon restarted. If they persist, this node gets no new cluster maps: open ports 3300 and 6789 from it to all monitors, and allow no NAT or load balancer between clients and Ceph. A mount from before a rebuild of the cluster is only cleared by rebooting the node.'
   seen:
   - 'libceph: wrong peer, want (1)10.244.3.17:6801/123456, got (1)10.244.3.17:6801/654321'
   - 'libceph: bad peer addr/nonce, want (2)10.244.3.17:6800/123456, got (2)10.244.3.17:6800/654321'

@@ -3,23 +3,23 @@ messages:
   says: 'ailed to lock volume ID {volume}: rados: ret=-1,'
   lasts: true
   means: 'the Ceph user of the node plugin may not lock objects in the metadata pool, which encrypted CephFS volumes need'
-  cure: 'Give client.csi-cephfs-node the capability osd "allow rwx tag cephfs metadata=*, allow rw tag cephfs data=*". Rook 1.18 and later does so by itself in its own cluster, but not for an external one. "ceph auth caps" replaces all capabilities, so repeat the others that "ceph auth get" shows.'
+  cure: Give client.csi-cephfs-node the capability osd "allow rwx tag cephfs metadata=*, allow rw tag cephfs data=*". Rook 1.18 and later does so automatically in its own cluster, but not for an external one. "ceph auth caps" replaces all capabilities, so repeat the others that "ceph auth get" shows.
   run:
   - {reads: 'ceph auth get client.csi-cephfs-node | grep caps', on: 'a host of Ceph, or in the toolbox'}
-  - {changes: 'ceph auth caps client.csi-cephfs-node mon ''allow r'' mgr ''allow rw'' mds ''allow rw'' osd ''allow rwx tag cephfs metadata=*, allow rw tag cephfs data=*''', on: 'a host of Ceph, or in the toolbox', if: 'repeating the other rights that it shows'}
+  - {changes: 'ceph auth caps client.csi-cephfs-node mon ''allow r'' mgr ''allow rw'' mds ''allow rw'' osd ''allow rwx tag cephfs metadata=*, allow rw tag cephfs data=*''', on: 'a host of Ceph, or in the toolbox', if: 'repeating the other caps that it shows'}
   seen: 'MountVolume.MountDevice failed for volume "pvc-1" : rpc error: code = Internal desc = Failed to lock volume ID 0001-0009-rook-ceph-0000000000000001-d71d2949: rados: ret=-1, Operation not permitted'
   source: https://github.com/ceph/ceph-csi/issues/4728
 - id: csi-can-not-encrypt-rbdimage-already-file-system
   says: 'can not encrypt rbdImage {image} that already has file system: {fs}'
   means: the volume is marked as encrypted but its image already holds an unencrypted file system
-  cure: Do not format it. Create a new claim from an encrypted StorageClass and copy the files, or clear encrypted in the static PersistentVolume if the image was never meant to be encrypted.
+  cure: Do not format it. Create a new PVC from an encrypted StorageClass and copy the files, or clear encrypted in the static PersistentVolume if the image was never meant to be encrypted.
   look: ['PersistentVolume/{pv} spec.csi.volumeAttributes.encrypted']
   seen: 'can not encrypt rbdImage replicapool/image-1 that already has file system: ext4'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/nodeserver.go
 - id: csi-cannot-create-encrypted-volume-unencrypted
   says: 'cannot create encrypted volume from unencrypted volume'
   lasts: true
-  means: 'the new claim is for a StorageClass with encryption, but its source is not encrypted'
+  means: the new PVC is for a StorageClass with encryption, but its source is not encrypted
   cure: 'Clone or restore with a StorageClass without encryption, then copy the files into a new encrypted volume with a pod that mounts both.'
   look:
   - 'StorageClass/{storageclass} parameters.encrypted'
@@ -29,8 +29,8 @@ messages:
 - id: csi-cannot-create-resource-serviceaccounts-token
   says: 'cannot create resource "serviceaccounts/token"'
   lasts: true
-  means: 'the pod may not ask for a token of the ServiceAccount with which it fetches the keys of encrypted volumes'
-  cure: 'Allow create on serviceaccounts/token in the ClusterRole of the ServiceAccount in the message, best by applying the roles of the release that runs. Provisioner and node plugin both need it.'
+  means: the pod is not allowed to request a token for the ServiceAccount with which it fetches the keys of encrypted volumes
+  cure: Allow create on serviceaccounts/token in the ClusterRole of the ServiceAccount in the message, ideally by applying the roles of the running version. Provisioner and node plugin both need it.
   run:
   - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml', if: 'with Rook in the namespace rook-ceph, without Helm'}
   - {disrupts: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml', if: 'the same if the ServiceAccount begins with ceph-csi-'}
@@ -40,8 +40,8 @@ messages:
 - id: csi-cannot-create-unencrypted-volume-encrypted
   says: 'cannot create unencrypted volume from encrypted volume'
   lasts: true
-  means: 'the source of the new claim is encrypted, but its StorageClass is without encryption'
-  cure: 'Name a StorageClass with encrypted: "true" and the same encryptionKMSID as that of the source in the new claim.'
+  means: the source of the new PVC is encrypted, but its StorageClass has no encryption
+  cure: 'Name a StorageClass with encrypted: "true" and the same encryptionKMSID as that of the source in the new PVC.'
   look:
   - 'StorageClass/{storageclass} parameters.encrypted'
   - 'PersistentVolumeClaim/{claim_ns}/{claim} spec.dataSource'
@@ -52,8 +52,8 @@ messages:
   - 'code = InvalidArgument desc = strconv.ParseBool: parsing "{word}": invalid syntax'
   - 'invalid value set in ''encrypted'': {word} (should be'
   lasts: true
-  means: 'parameter encrypted of the StorageClass is {word}, and ceph-csi takes only true and false'
-  cure: 'Recreate the StorageClass with encrypted: "true" or "false". Deleting a StorageClass touches no volume, and waiting claims are tried again by themselves.'
+  means: parameter encrypted of the StorageClass is {word}, and ceph-csi accepts only true and false
+  cure: 'Recreate the StorageClass with encrypted: "true" or "false". Deleting a StorageClass touches no volume, and waiting PVCs are retried automatically.'
   run:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with "true" or "false" for encrypted'}
@@ -66,7 +66,7 @@ messages:
 - id: csi-device-luks-still-use
   says: 'Device luks-{...}is still in use'
   means: 'the encrypted volume cannot be closed, since something on this node still has it mounted or open'
-  cure: 'Delete the pods on this node that use the volume. If none is left, "lsblk" and "grep luks /proc/*/mountinfo" on the node show the process that keeps it; end that, or drain and reboot the node.'
+  cure: Delete the pods on this node that use the volume. If none is left, "lsblk" and "grep luks /proc/*/mountinfo" on the node show the process that holds it; kill it, or drain and reboot the node.
   run:
   - {disrupts: 'kubectl -n {claim_ns} delete pod <pods>', if: 'for all pods on {node} that use the volume'}
   - {disrupts: 'kubectl drain {node} --ignore-daemonsets', if: 'if nothing else frees it, before the reboot'}
@@ -87,31 +87,31 @@ messages:
 - id: csi-discard-operation-not-supported
   says: 'the discard operation is not supported'
   lasts: true
-  means: 'the disk under this volume takes no discards, so its free space cannot be given back to Ceph: above all, ceph-csi opens encrypted RBD volumes without them'
-  cure: 'Nothing is broken: the volume only keeps the space that it has ever used. Take the ReclaimSpaceJob away for encrypted volumes. To get the space back, copy the data into a new claim.'
+  means: 'the disk under this volume does not accept discards, so its free space cannot be returned to Ceph: notably, ceph-csi opens encrypted RBD volumes without them'
+  cure: 'Nothing is broken: the volume only keeps the space that it has ever used. Remove the ReclaimSpaceJob for encrypted volumes. To get the space back, copy the data into a new PVC.'
   run:
-  - {changes: 'kubectl -n {claim_ns} annotate pvc {claim} reclaimspace.csiaddons.openshift.io/schedule-', if: 'if the claim has a schedule'}
-  - {changes: 'kubectl -n {claim_ns} delete reclaimspacejobs.csiaddons.openshift.io <name>', if: 'for a job that was made by hand'}
+  - {changes: 'kubectl -n {claim_ns} annotate pvc {claim} reclaimspace.csiaddons.openshift.io/schedule-', if: 'if the PVC has a schedule'}
+  - {changes: 'kubectl -n {claim_ns} delete reclaimspacejobs.csiaddons.openshift.io <name>', if: 'for a job that was created by hand'}
   seen: 'fstrim: /var/lib/kubelet/plugins/kubernetes.io/csi/rook-ceph.rbd.csi.ceph.com/1/globalmount: the discard operation is not supported'
   source: https://github.com/ceph/ceph-csi/issues/3563
 - id: csi-does-not-encrypted-inode-flag-set-encryption
   says: 'does not have the encrypted inode flag set. Encryption init must have failed'
   lasts: true
-  means: 'the volume shall be encrypted file by file, but its folder was made without encryption, since an earlier first mount broke off'
-  cure: 'If the claim is new and empty, delete it and make it again. If it holds data, mount nothing over it: take a snapshot first, then copy the data into a new encrypted claim.'
+  means: the volume is meant to be encrypted file by file, but its directory was created without encryption, since an earlier first mount was interrupted
+  cure: 'If the PVC is new and empty, delete it and recreate it. If it holds data, mount nothing over it: take a snapshot first, then copy the data into a new encrypted PVC.'
   seen: 'file encryption setup for volume failed: path /var/lib/kubelet/plugins/x/globalmount/ceph-csi-encrypted does not have the encrypted inode flag set. Encryption init must have failed'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/fscrypt/fscrypt.go
 - id: csi-encrypted-volumes-do-not-support-resize
   says: 'encrypted volumes do not support resize'
   lasts: true
-  means: 'this old release of ceph-csi cannot enlarge encrypted volumes'
-  cure: 'Upgrade Rook to 1.8 or later; the volume is then enlarged by itself. Until then, copy the data into a new claim of the size you need.'
+  means: this old version of ceph-csi cannot expand encrypted volumes
+  cure: Upgrade Rook to 1.8 or later; the volume is then expanded automatically. Until then, copy the data into a new PVC of the size you need.
   seen: 'rpc error: code = InvalidArgument desc = encrypted volumes do not support resize (replicapool/csi-vol-1)'
   source: https://github.com/ceph/ceph-csi/blob/v3.3.1/internal/rbd/controllerserver.go
 - id: csi-failed-get-device-path-w-nil
   says: 'failed to get the device path for "{image}": %!w(<nil>)'
-  means: 'the key of an encrypted volume can only be changed on a node where it is mapped, and image {image} is not mapped there now'
-  cure: 'Nothing is broken: the next job changes the key when a pod uses the volume. If one does, look whether it runs on the node of the message, and delete it once so that the volume is mapped anew.'
+  means: the key of an encrypted volume can only be rotated on a node where it is mapped, and image {image} is not mapped there now
+  cure: 'Nothing is broken: the next job rotates the key when a pod uses the volume. If one does, check whether it runs on the node in the message, and delete it once so that the volume is remapped.'
   run:
   - {disrupts: 'kubectl -n {claim_ns} delete pod <pod>', if: 'if a pod on that node uses the volume'}
   seen: 'rpc error: code = Internal desc = failed to get the device path for "replicapool/csi-vol-1": %!w(<nil>)'
@@ -119,15 +119,15 @@ messages:
 - id: csi-failed-open-key-file
   says: 'Failed to open key file'
   lasts: true
-  means: 'this release of ceph-csi hands the passphrase to cryptsetup in a way that does not work on this node, as on Talos 1.9'
-  cure: 'Upgrade to ceph-csi 3.14.2 or later, which Rook 1.18 has. The volume and its key are whole.'
+  means: this version of ceph-csi passes the passphrase to cryptsetup in a way that does not work on this node, as on Talos 1.9
+  cure: Upgrade to ceph-csi 3.14.2 or later, which Rook 1.18 has. The volume and its key are intact.
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_CEPH_IMAGE']
   seen: 'an error (exit status 1) occurred while running cryptsetup args: [luksOpen /dev/rbd5 luks-rbd-1 --disable-keyring -d /dev/stdin] Failed to open key file.'
   source: https://github.com/ceph/ceph-csi/issues/5306
 - id: csi-found-mounted-unexpected-encryption-status
   says: 'found mounted with unexpected encryption status'
-  means: 'the image lacks the note that it is encrypted, because the provisioner was stopped while it made the volume'
-  cure: 'If the claim is new and nothing was written to it, delete it and make it again. ceph-csi 3.7.2 and later repair this by themselves. Do not delete a claim that was in use.'
+  means: the image lacks the marker that it is encrypted, because the provisioner was stopped while it created the volume
+  cure: If the PVC is new and nothing was written to it, delete it and recreate it. ceph-csi 3.7.2 and later fix this automatically. Do not delete a PVC that was in use.
   seen: 'rbd image replicapool/csi-vol-1 found mounted with unexpected encryption status ""'
   source: https://github.com/ceph/ceph-csi/issues/3402
 - id: csi-fscrypt-filesystem-mount-does-not-support
@@ -135,8 +135,8 @@ messages:
   - 'fscrypt: filesystem mount {path} does not support fscrypt'
   - 'filesystem mount {mount} does not support fscrypt'
   lasts: true
-  means: 'the kernel of this node cannot encrypt folders of CephFS, which an encrypted StorageClass of CephFS needs'
-  cure: 'Run such volumes on nodes with kernel 6.6 or later that has CONFIG_FS_ENCRYPTION; Talos has it only in recent releases. Where that cannot be, use an encrypted StorageClass of RBD.'
+  means: the kernel of this node cannot encrypt CephFS directories, which an encrypted CephFS StorageClass needs
+  cure: Run such volumes on nodes with kernel 6.6 or later that has CONFIG_FS_ENCRYPTION; Talos has it only in recent versions. Where that is not possible, use an encrypted RBD StorageClass.
   look: ['Node status.nodeInfo.kernelVersion']
   seen:
   - 'E0117 10:00:00.000000 1 fscrypt.go:401] ID: 9 fscrypt: filesystem mount /var/lib/kubelet/plugins/kubernetes.io/csi/rook-ceph.cephfs.csi.ceph.com/1/globalmount does not support fscrypt'
@@ -147,18 +147,18 @@ messages:
 - id: csi-fscrypt-unsupported-state-metadata
   says: 'fscrypt: unsupported state metadata='
   lasts: true
-  means: 'the folder of this CephFS volume is half set up for encryption: an earlier try broke off between writing the key data and locking the folder'
-  cure: 'If the volume is new and holds nothing, delete the claim and make it again. If it held data, keep the volume and its key in the key store, and restore a backup into a new claim.'
+  means: 'the directory of this CephFS volume is half set up for encryption: an earlier attempt was interrupted between writing the key data and locking the directory'
+  cure: If the volume is new and holds nothing, delete the PVC and recreate it. If it held data, keep the volume and its key in the KMS, and restore a backup into a new PVC.
   seen: 'fscrypt: unsupported state metadata=true kernel_policy=false'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/fscrypt/fscrypt.go
 - id: csi-fuse-mounter-does-not-support-encryption
   says: 'FUSE mounter does not support encryption'
   lasts: true
   means: 'the volume is encrypted, but this node mounts CephFS with ceph-fuse, which cannot encrypt'
-  cure: 'Recreate the StorageClass with mounter: kernel or without mounter, and let cephFsClientType of the CephFS Driver be kernel (Rook 1.19 and earlier: CSI_FORCE_CEPHFS_KERNEL_CLIENT "true").'
+  cure: 'Recreate the StorageClass with mounter: kernel or without mounter, and set cephFsClientType of the CephFS Driver to kernel (Rook 1.19 and earlier: CSI_FORCE_CEPHFS_KERNEL_CLIENT "true").'
   look: ['StorageClass/{storageclass} parameters.mounter']
   run:
-  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_FORCE_CEPHFS_KERNEL_CLIENT":"true"}}''', if: 'up to Rook 1.19 (the node plugins restart, which ends mounts of ceph-fuse)'}
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_FORCE_CEPHFS_KERNEL_CLIENT":"true"}}''', if: 'up to Rook 1.19 (the node plugins restart, which breaks ceph-fuse mounts)'}
   - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io {operator_ns}.cephfs.csi.ceph.com --type merge -p ''{"spec":{"cephFsClientType":"kernel"}}''', if: 'the same from Rook 1.20'}
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'if mounter is fuse, with kernel there or without it'}
@@ -167,7 +167,7 @@ messages:
 - id: csi-invalid-encryption-type
   says: 'desc = invalid encryption type'
   lasts: true
-  means: 'encryptionType of the StorageClass is a word that ceph-csi does not know'
+  means: encryptionType of the StorageClass is a value that ceph-csi does not recognize
   cure: 'Recreate the StorageClass with encryptionType: block for RBD or file for CephFS.'
   look: ['StorageClass/{storageclass} parameters.encryptionType']
   run:
@@ -178,29 +178,29 @@ messages:
 - id: csi-key-rotation-not-supported-unencrypted-device
   says: 'key rotation not supported for unencrypted device'
   lasts: true
-  means: 'a job changes the keys of a volume that is not encrypted'
-  cure: 'Remove the annotation keyrotation.csiaddons.openshift.io/schedule from such claims, their namespace or StorageClass, so that no more jobs fail. The volume is well.'
+  means: a job rotates the keys of a volume that is not encrypted
+  cure: Remove the annotation keyrotation.csiaddons.openshift.io/schedule from such PVCs, their namespace or StorageClass, so that no more jobs fail. The volume is healthy.
   run:
-  - {changes: 'kubectl -n {claim_ns} annotate pvc {claim} keyrotation.csiaddons.openshift.io/schedule-', if: 'if the claim has the annotation'}
-  - {changes: 'kubectl annotate namespace {claim_ns} keyrotation.csiaddons.openshift.io/schedule-', if: 'if its namespace has it, and no encrypted claim there needs it'}
+  - {changes: 'kubectl -n {claim_ns} annotate pvc {claim} keyrotation.csiaddons.openshift.io/schedule-', if: 'if the PVC has the annotation'}
+  - {changes: 'kubectl annotate namespace {claim_ns} keyrotation.csiaddons.openshift.io/schedule-', if: 'if its namespace has it, and no encrypted PVC there needs it'}
   - {changes: 'kubectl annotate storageclass {storageclass} keyrotation.csiaddons.openshift.io/schedule-', if: 'if its StorageClass has it'}
   seen: 'rpc error: code = Internal desc = key rotation not supported for unencrypted device'
   source: 'https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/encryption.go'
 - id: csi-key-rotation-unsupported-non-block-encrypted-device
   says: 'key rotation unsupported for non block encrypted device'
   lasts: true
-  means: 'a job is to change the key of a volume that is encrypted file by file or not at all, and only volumes with encryptionType block can do that'
-  cure: 'Remove the annotation keyrotation.csiaddons.openshift.io/schedule from such claims, their namespace or StorageClass, so that no more jobs fail. The volume is well.'
+  means: a job tries to rotate the key of a volume that is encrypted file by file or not at all, and only volumes with encryptionType block can do that
+  cure: Remove the annotation keyrotation.csiaddons.openshift.io/schedule from such PVCs, their namespace or StorageClass, so that no more jobs fail. The volume is healthy.
   run:
-  - {changes: 'kubectl -n {claim_ns} annotate pvc {claim} keyrotation.csiaddons.openshift.io/schedule-', if: 'if the claim has the annotation'}
-  - {changes: 'kubectl annotate namespace {claim_ns} keyrotation.csiaddons.openshift.io/schedule-', if: 'if its namespace has it, and no other claim there needs it'}
+  - {changes: 'kubectl -n {claim_ns} annotate pvc {claim} keyrotation.csiaddons.openshift.io/schedule-', if: 'if the PVC has the annotation'}
+  - {changes: 'kubectl annotate namespace {claim_ns} keyrotation.csiaddons.openshift.io/schedule-', if: 'if its namespace has it, and no other PVC there needs it'}
   - {changes: 'kubectl annotate storageclass {storageclass} keyrotation.csiaddons.openshift.io/schedule-', if: 'if its StorageClass has it'}
   seen: 'rpc error: code = Internal desc = key rotation unsupported for non block encrypted device'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/encryption.go
 - id: csi-lock-already-held-another-client-cookie-pair
   says: 'lock is already held by another client and cookie pair for {volume} volume'
-  means: 'another node is setting up the encryption of the same CephFS volume at this moment, or ended while it did'
-  cure: 'Wait a few minutes; the lock runs out by itself and the mount is tried again.'
+  means: another node is setting up the encryption of the same CephFS volume at this moment, or died while doing so
+  cure: Wait a few minutes; the lock expires on its own and the mount is retried.
   seen: 'failed to lock volume ID 0001-0009-rook-ceph-0000000000000001-ab12: lock is already held by another client and cookie pair for 0001-0009-rook-ceph-0000000000000001-ab12 volume'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/lock/lock.go
 - id: csi-map-failed-22-invalid-argument
@@ -209,8 +209,8 @@ messages:
   - 'mount error 22'
   if: ['CephCluster spec.network.connections.encryption.enabled']
   lasts: true
-  means: 'the CephCluster asks for encryption on the wire, and the kernel of this node does not take that option, mostly because it is older than 5.11'
-  cure: 'Install kernel 5.11 or later on every node that mounts volumes (CentOS and RHEL from 8.4 on have it as well). If that cannot be, set spec.network.connections.encryption.enabled of the CephCluster to false.'
+  means: the CephCluster requests encryption on the wire, and the kernel of this node does not support that option, usually because it is older than 5.11
+  cure: Install kernel 5.11 or later on every node that mounts volumes (CentOS and RHEL from 8.4 on have it as well). If that is not possible, set spec.network.connections.encryption.enabled of the CephCluster to false.
   look: ['Node status.nodeInfo.kernelVersion']
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"network":{"connections":{"encryption":{"enabled":false}}}}}''', if: 'if the kernel must stay, and traffic may go unencrypted'}
@@ -223,7 +223,7 @@ messages:
   releases: 'ceph-csi =3.8.0'
   lasts: true
   means: 'ceph-csi 3.8.0 treats volumes as encrypted although their StorageClass says encrypted: "false", and so asks for a passphrase that nobody set'
-  cure: 'Upgrade ceph-csi to 3.8.1 or later: set ROOK_CSI_CEPH_IMAGE to quay.io/cephcsi/cephcsi:v3.8.1, or upgrade Rook. The volume is then mounted by itself, and its data is whole. Only if its StorageClass really says encrypted: "true", add encryptionPassphrase to the Secret of the class instead.'
+  cure: 'Upgrade ceph-csi to 3.8.1 or later: set ROOK_CSI_CEPH_IMAGE to quay.io/cephcsi/cephcsi:v3.8.1, or upgrade Rook. The volume is then mounted automatically, and its data is intact. Only if its StorageClass really says encrypted: "true", add encryptionPassphrase to the Secret of the class instead.'
   look: ['StorageClass/{storageclass} parameters.encrypted']
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_CEPH_IMAGE":"quay.io/cephcsi/cephcsi:v3.8.1"}}''', if: 'if the StorageClass does not ask for encryption, and neither ceph-fuse nor rbd-nbd is in use (all node plugins restart)'}
@@ -234,8 +234,8 @@ messages:
   if: ['StorageClass/{class} parameters.encrypted = false']
   releases: 'ceph-csi =3.8.0'
   lasts: true
-  means: 'ceph-csi 3.8.0 takes encrypted: "false" in the StorageClass {class} for a wish to encrypt'
-  cure: 'Upgrade ceph-csi to 3.8.1 or later (Rook 1.12). Until then make the StorageClass {class} again without the parameter encrypted; its volumes are not touched by that.'
+  means: 'ceph-csi 3.8.0 treats encrypted: "false" in the StorageClass {class} as a request to encrypt'
+  cure: Upgrade ceph-csi to 3.8.1 or later (Rook 1.12). Until then recreate the StorageClass {class} without the parameter encrypted; its volumes are not touched by that.
   run:
   - {reads: 'kubectl get storageclass {class} -o yaml > {class}.yaml'}
   - {changes: 'kubectl replace --force -f {class}.yaml', if: 'until the upgrade, without the parameter encrypted'}
@@ -245,7 +245,7 @@ messages:
   says: '.rbd.csi.ceph.com-nodeplugin" is invalid: {...}volumes[{number}].name: Required value'
   releases: 'rook <1.17'
   lasts: true
-  means: 'encryption of volumes is switched on, and the ceph-csi-operator 0.1.0 of this release of Rook forgets the name of a volume then, so Kubernetes refuses the pods of the CSI drivers as invalid'
+  means: encryption of volumes is enabled, and the ceph-csi-operator 0.1.0 of this version of Rook omits the name of a volume then, so Kubernetes rejects the pods of the CSI drivers as invalid
   cure: 'If no volume is encrypted, set CSI_ENABLE_ENCRYPTION to "false" in ConfigMap rook-ceph-operator-config. Otherwise update Rook to 1.17 or later, which has a newer ceph-csi-operator; until then set ROOK_USE_CSI_OPERATOR to "false" there, and Rook deploys the drivers itself.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_ENCRYPTION":"false"}}''', if: 'if no volume is encrypted'}
@@ -255,8 +255,8 @@ messages:
 - id: csi-resize2fs-bad-magic-number-super-block
   says: 'resize2fs: Bad magic number in super-block'
   lasts: true
-  means: 'the volume was to grow, and what lies on it is no ext4 file system, for example an encrypted disk or a damaged one'
-  cure: 'See with "blkid <device>" in the node plugin what it is. Do not format it. If it should be ext4, take a snapshot of the image first, then try "e2fsck -b 32768 <device>", which uses the copy of the lost beginning.'
+  means: the volume was to grow, and what is on it is not an ext4 file system, for example an encrypted disk or a damaged one
+  cure: Check what it is with "blkid <device>" in the node plugin. Do not format it. If it should be ext4, take a snapshot of the image first, then try "e2fsck -b 32768 <device>", which uses the backup of the lost superblock.
   look: ['PersistentVolume/{pv} spec.csi.volumeAttributes.imageName']
   run:
   - {reads: 'blkid <device>', on: '{node}', if: 'to see what it is'}
@@ -268,16 +268,16 @@ messages:
   says: 'running cryptsetup args: [luksOpen {...} -d /dev/stdin]'
   if: ['Node status.nodeInfo.osImage has Talos']
   lasts: true
-  means: 'this release of ceph-csi hands the passphrase to cryptsetup through /dev/stdin, which fails on Talos 1.9 and later'
-  cure: 'Upgrade to ceph-csi 3.14.2 or later (Rook 1.17.7). The volume and its key are whole; do not format it anew.'
+  means: this version of ceph-csi passes the passphrase to cryptsetup through /dev/stdin, which fails on Talos 1.9 and later
+  cure: Upgrade to ceph-csi 3.14.2 or later (Rook 1.17.7). The volume and its key are intact; do not reformat it.
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_CEPH_IMAGE']
   seen: 'MountVolume.MountDevice failed for volume "pvc-1" : rpc error: code = Internal desc = an error (exit status 1) occurred while running cryptsetup args: [luksOpen /dev/rbd4 luks-rbd-0001-0009-rook-ceph-1 --disable-keyring -d /dev/stdin]'
   source: https://github.com/siderolabs/talos/issues/10473
 - id: csi-signal-killed-occurred-while-running-cryptsetup-args
   says: '(signal: killed) occurred while running cryptsetup args: [luksOpen'
   lasts: true
-  means: 'opening this encrypted volume needs more memory than the container may take, as ceph-csi before 3.8.1 encrypted it on a node with much memory'
-  cure: 'Raise the memory limit of the container csi-rbdplugin in the node plugin to 2Gi: in spec.nodePlugin.resources.plugin of the Driver (Rook 1.19 and earlier: CSI_RBD_PLUGIN_RESOURCE in the ConfigMap rook-ceph-operator-config). The data and the key are whole; do not format the volume.'
+  means: opening this encrypted volume needs more memory than the container is allowed, as ceph-csi before 3.8.1 encrypted it on a node with a lot of memory
+  cure: 'Raise the memory limit of the container csi-rbdplugin in the node plugin to 2Gi: in spec.nodePlugin.resources.plugin of the Driver (Rook 1.19 and earlier: CSI_RBD_PLUGIN_RESOURCE in the ConfigMap rook-ceph-operator-config). The data and the key are intact; do not format the volume.'
   run:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'up to Rook 1.19, for CSI_RBD_PLUGIN_RESOURCE'}
   - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io {operator_ns}.rbd.csi.ceph.com --type merge -p ''{"spec":{"nodePlugin":{"resources":{"plugin":{"limits":{"memory":"2Gi"}}}}}}''', if: 'from Rook 1.20'}
@@ -287,8 +287,8 @@ messages:
   says: '(signal: killed) occurred while running cryptsetup args: [-q luksFormat'
   releases: 'ceph-csi <3.8.1'
   lasts: true
-  means: 'this release of ceph-csi lets cryptsetup take memory after the size of the node when it encrypts a new volume, which is more than the limit of its container'
-  cure: 'Upgrade ceph-csi to 3.8.1 or later (Rook 1.12), which needs 32 MiB. Until then raise the memory limit of csi-rbdplugin to 2Gi in CSI_RBD_PLUGIN_RESOURCE of the ConfigMap rook-ceph-operator-config. The volume is new and has no data yet.'
+  means: this version of ceph-csi lets cryptsetup allocate memory based on the size of the node when it encrypts a new volume, which is more than the limit of its container
+  cure: Upgrade ceph-csi to 3.8.1 or later (Rook 1.12), which needs 32 MiB. Until then raise the memory limit of csi-rbdplugin to 2Gi in CSI_RBD_PLUGIN_RESOURCE in the ConfigMap rook-ceph-operator-config. The volume is new and has no data yet.
   run:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'until the upgrade, for CSI_RBD_PLUGIN_RESOURCE'}
   seen: 'an error (signal: killed) occurred while running cryptsetup args: [-q luksFormat --type luks2 --hash sha256 /dev/rbd0 -d /dev/stdin]'

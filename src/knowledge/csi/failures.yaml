@@ -4,7 +4,7 @@ failures:
   step: addons-connection
   says: ['failed to review token']
   means: 'the sidecar may not review the controller''s token'
-  cure: 'let the sidecar''s ServiceAccount create tokenreviews.authentication.k8s.io (Rook''s common.yaml of this release)'
+  cure: let the sidecar's ServiceAccount create tokenreviews.authentication.k8s.io (Rook's common.yaml of this version)
   run:
   - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml', if: 'with Rook in the namespace rook-ceph, without Helm'}
   seen: 'Connection failed: rpc error: code = Unknown desc = failed to review token tokenreviews is forbidden. Retrying attempt 2/3.'
@@ -12,36 +12,36 @@ failures:
 - id: csi-addons-connection-unauthenticated
   step: addons-connection
   says: [Unauthenticated]
-  means: 'the sidecar refuses the controller''s token'
-  cure: use one release for controller and sidecars, with authentication on both sides or on none
+  means: the sidecar rejects the controller's token
+  cure: use one version for controller and sidecars, with authentication on both sides or on none
   seen: 'Connection failed: rpc error: code = Unauthenticated desc = invalid token. Retrying attempt 1/3.'
   source: https://github.com/csi-addons/kubernetes-csi-addons/blob/v0.14.0/internal/controller/csiaddons/csiaddonsnode_controller.go
 - id: csi-addons-connection-authentication-handshake-failed
   step: addons-connection
   says: ['authentication handshake failed']
   means: only one side of the connection speaks TLS
-  cure: use one release for controller and sidecars, with authentication on both sides or on none
+  cure: use one version for controller and sidecars, with authentication on both sides or on none
   seen: 'ERROR Failed to establish connection with sidecar {"error": "rpc error: code = Unavailable desc = connection error: desc = transport: authentication handshake failed: tls: first record does not look like a TLS handshake"}'
   source: https://github.com/csi-addons/kubernetes-csi-addons/issues/750
 - id: csi-addons-connection-connection-refused
   step: addons-connection
   says: ['connection refused']
   means: 'nothing listens on the sidecar''s port'
-  cure: bring container csi-addons of that pod to run; if it runs, let it listen on the port that the CSIAddonsNode names
+  cure: get container csi-addons of that pod running; if it runs, have it listen on the port that the CSIAddonsNode names
   seen: 'Failed to establish connection with sidecar: dial tcp 10.0.0.3:9070: connect: connection refused'
   source: https://github.com/csi-addons/kubernetes-csi-addons/blob/v0.14.0/internal/controller/csiaddons/csiaddonsnode_controller.go
 - id: csi-addons-connection-deadline-exceeded
   step: addons-connection
   says: ['deadline exceeded', 'i/o timeout']
   means: its packets do not arrive
-  cure: 'let the NetworkPolicies and firewalls admit the controller to the sidecar''s port'
+  cure: allow the controller through NetworkPolicies and firewalls to the sidecar's port
   seen: 'Failed to establish connection with sidecar: context deadline exceeded'
   source: https://github.com/csi-addons/kubernetes-csi-addons/blob/v0.14.0/internal/controller/csiaddons/csiaddonsnode_controller.go
 - id: csi-addons-connection-failed-resolve-endpoint
   step: addons-connection
   says: ['failed to resolve endpoint']
   means: the pod that it names is gone
-  cure: delete the CSIAddonsNode; the sidecar of the pod that runs now makes its own
+  cure: delete the CSIAddonsNode; the sidecar of the current pod creates its own
   run:
   - {changes: 'kubectl -n {operator_ns} delete csiaddonsnode <name>', if: 'for the one whose pod is gone'}
   seen: 'failed to resolve endpoint "pod://csi-rbdplugin-x7k2p.rook-ceph:9070"'
@@ -59,8 +59,8 @@ failures:
   step: volume-call
   says: ['is forbidden: User']
   name: forbidden
-  means: 'the driver''s ServiceAccount lacks a right'
-  cure: 'apply the roles of the installed Rook release again: common.yaml and, from Rook 1.18 on, csi-operator.yaml; with Helm the chart of the operator and, from Rook 1.20 on, ceph-csi-drivers'
+  means: the driver's ServiceAccount lacks a permission
+  cure: 'apply the roles of the installed Rook version again: common.yaml and, from Rook 1.18 on, csi-operator.yaml; with Helm the chart of the operator and, from Rook 1.20 on, ceph-csi-drivers'
   lacks: []
   seen: 'failed to mark as attached: volumeattachments.storage.k8s.io "csi-1" is forbidden: User "system:serviceaccount:rook-ceph:rook-csi-rbd-provisioner-sa" cannot patch resource "volumeattachments/status" in API group "storage.k8s.io" at the cluster scope'
   source: https://github.com/rook/rook/issues/6457
@@ -69,7 +69,7 @@ failures:
   says: ['error getting secret', 'provided secret is empty', 'missing ID field ''', 'missing key field ''']
   name: secret
   means: a Secret that the StorageClass names is missing or incomplete
-  cure: 'recreate the StorageClass with the names and the namespace of Secrets that exist; Rook''s own (rook-csi-*) are written again by a restart of the operator, or by the import of an external cluster'
+  cure: recreate the StorageClass with the names and the namespace of Secrets that exist; Rook's own (rook-csi-*) are rewritten by a restart of the operator, or by the import of an external cluster
   lacks: [Keys]
   seen: 'failed to provision volume with StorageClass "ceph-block": error getting secret rook-csi-rbd-provisioner in namespace rook-ceph: secrets "rook-csi-rbd-provisioner" not found'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/pkg/controller/controller.go
@@ -95,7 +95,7 @@ failures:
   step: volume-call
   says: ['rados: ret=-13', 'rados: ret=-1,', 'mount error 13 ']
   name: denied
-  means: Ceph refuses the key or its capabilities
+  means: Ceph rejects the key or its capabilities
   cure: 'renew key and capabilities of the CSI user: a restart of the operator does so for Rook''s own users, a new import for those of an external cluster. A Secret of your own needs the key that `ceph auth get-key` prints'
   lacks: [Keys, Backend]
   seen: 'failed to get connection: connecting failed: rados: ret=-13, Permission denied'
@@ -105,7 +105,7 @@ failures:
   says: ['Cannot send after transport endpoint shutdown', 'blocklisted']
   name: fenced
   means: Ceph has blocklisted the client
-  cure: reboot the node, so that none of its old mounts can write; only then take its address off the blocklist, or set its NetworkFence to Unfenced
+  cure: reboot the node, so that none of its old mounts can write; only then remove its address from the blocklist, or set its NetworkFence to Unfenced
   lacks: [Client]
   seen: 'rbd: sysfs write failed rbd: map failed: (108) Cannot send after transport endpoint shutdown'
   source: https://github.com/red-hat-storage/ocs-ci/issues/13690
@@ -123,7 +123,7 @@ failures:
   says: ['no mds (Metadata Server) is up']
   name: no-mds
   means: no MDS is active
-  cure: 'bring an MDS of the filesystem back: the mount succeeds by itself once one is active'
+  cure: 'bring an MDS of the filesystem back: the mount succeeds automatically once one is active'
   lacks: [Mds]
   seen: 'mount error: no mds (Metadata Server) is up. The cluster might be laggy, or you may not be authorized'
   source: https://github.com/rook/rook/issues/15223
@@ -141,7 +141,7 @@ failures:
   says: ['is still being used']
   name: in-use
   means: the image is still in use elsewhere
-  cure: end the pod that holds the image, on the node that `rbd status <pool>/<image>` names as watcher; if that node is powered off for certain, taint it out-of-service
+  cure: stop the pod that holds the image, on the node that `rbd status <pool>/<image>` names as watcher; if that node is definitely powered off, taint it out-of-service
   seen: 'rpc error: code = Internal desc = rbd image replicapool/csi-vol-11111111-2222-3333-4444-555555555555 is still being used'
   source: https://github.com/ceph/ceph-csi/issues/4375
 - id: csi-volume-call-unreachable
@@ -158,7 +158,7 @@ failures:
   name: not-attached
   weak: true
   means: 'the driver''s csi-attacher does not attach the volume'
-  cure: 'bring the pods of the driver''s controller back to Ready; if they are, restart them, so that another csi-attacher takes the lead'
+  cure: bring the pods of the driver's controller back to Ready; if they are, restart them, so that another csi-attacher becomes leader
   lacks: [Controller, Driver]
   seen: 'AttachVolume.Attach failed for volume "pvc-1" : timed out waiting for external-attacher of cephfs.csi.ceph.com CSI driver to attach volume 0001-0024-1'
   source: https://github.com/ceph/ceph-csi/issues/3390
@@ -168,15 +168,15 @@ failures:
   name: hangs
   weak: true
   means: Ceph does not answer in time
-  cure: 'repair what does not answer: monitors without quorum, inactive PGs, or the network between the plugin and the OSDs. If all is well again and it still hangs, restart the plugin: it keeps the lock of a call that never ended'
+  cure: 'fix what does not answer: monitors without quorum, inactive PGs, or the network between the plugin and the OSDs. If all is healthy again and it still hangs, restart the plugin: it keeps the lock of a call that never finished'
   seen: 'failed to provision volume with StorageClass "rook-ceph-block": rpc error: code = DeadlineExceeded desc = context deadline exceeded'
   source: https://github.com/ceph/ceph-csi/issues/2104
 - id: csi-file-access-lost-and-found
   step: file-access
   says: ['lost+found']
   name: lost-and-found
-  means: it wants an empty folder, and a new ext4 file system has lost+found at its top
-  cure: 'give the container a folder within the volume (subPath), so that it sees nothing else. Leave lost+found: the file system needs it'
+  means: it needs an empty directory, and a new ext4 file system has lost+found at its root
+  cure: 'give the container a directory within the volume (subPath), so that it sees nothing else. Leave lost+found: the file system needs it'
   lacks: []
   seen: 'initdb: detail: It contains a lost+found directory, perhaps due to it being a mount point.'
   source: https://github.com/postgres/postgres/blob/master/src/bin/initdb/initdb.c
@@ -184,8 +184,8 @@ failures:
   step: file-access
   says: ['not empty', 'has files in it']
   name: not-empty
-  means: it wants an empty folder, and something lies there already
-  cure: 'see what lies in the volume. If it is left from a first start that was cut off, or from another application, give this one a folder of its own within the volume (subPath): nothing has to be deleted'
+  means: it needs an empty directory, and something is already there
+  cure: 'see what is in the volume. If it is left from a first start that was interrupted, or from another application, give this one a directory of its own within the volume (subPath): nothing has to be deleted'
   lacks: []
   seen: 'initdb: error: directory "/var/lib/postgresql/data" exists but is not empty'
   source: https://github.com/postgres/postgres/blob/master/src/bin/initdb/initdb.c
@@ -193,8 +193,8 @@ failures:
   step: file-access
   says: ['invalid permissions']
   name: open-to-group
-  means: it refuses files that its group may read, and the kubelet opens them for the fsGroup of the pod at every mount
-  cure: set fsGroupChangePolicy to OnRootMismatch, so that files keep their mode, and set the mode of the data folder back once, with chmod 0700 in an init container. The folder has to be one within the volume, not its top
+  means: it refuses files that its group may read, and the kubelet makes them accessible to the fsGroup of the pod at every mount
+  cure: set fsGroupChangePolicy to OnRootMismatch, so that files keep their mode, and set the mode of the data directory back once, with chmod 0700 in an init container. The directory has to be one within the volume, not its root
   lacks: []
   seen: 'FATAL:  data directory "/home/postgres/pgdata/pgroot/data" has invalid permissions'
   source: https://github.com/zalando/postgres-operator/issues/834
@@ -202,8 +202,8 @@ failures:
   step: file-access
   says: ['wrong ownership', 'not owned by']
   name: other-owner
-  means: the files belong to another user than the one that it runs as
-  cure: let the pod run as the user who owns the files (runAsUser), as it did before. Or give the files to its present user once, with an init container that runs chown -R as root
+  means: the files belong to a different user from the one that it runs as
+  cure: let the pod run as the user who owns the files (runAsUser), as it did before. Or give the files to its current user once, with an init container that runs chown -R as root
   lacks: []
   seen: 'FATAL:  data directory "/data" has wrong ownership'
   source: https://github.com/Painted-Fox/docker-postgresql/issues/32
@@ -212,7 +212,7 @@ failures:
   says: ['no space left on device', 'no free disk space', 'disk is full', 'disk full', 'enospc', 'quota exceeded']
   name: full
   means: its volume is full
-  cure: 'make the claim larger: its file system grows with it, if the StorageClass allows that. It can never be made smaller again'
+  cure: 'expand the PVC: its file system grows with it, if the StorageClass allows that. It can never be shrunk again'
   lacks: []
   seen: 'write /cache/index: no space left on device'
   source: https://github.com/golang/go/blob/master/src/syscall/zerrors_linux_amd64.go
@@ -221,15 +221,15 @@ failures:
   says: ['read-only file system', 'erofs']
   name: read-only
   means: the file system went read-only, as it does after a write that failed
-  cure: 'see that Ceph serves all data again, then delete the pod: a new one gets the volume checked and mounted anew. A restart of the container alone keeps the mount as it is'
+  cure: 'make sure that Ceph serves all data again, then delete the pod: a new one gets the volume checked and remounted. A restart of the container alone keeps the mount as it is'
   seen: 'open /data/x: read-only file system'
   source: https://github.com/golang/go/blob/master/src/syscall/zerrors_linux_amd64.go
 - id: csi-file-access-cut-off
   step: file-access
   says: ['transport endpoint', 'stale file handle', 'stale nfs file handle', 'socket not connected', 'host is down', 'software caused connection abort']
   name: cut-off
-  means: 'the mount of its node is dead: Ceph has shut that client out, or the process that served the mount has ended'
-  cure: 'delete the pod and all others on that node that use the volume: a new pod then mounts it anew. A restart of the container alone keeps the dead mount'
+  means: 'the mount of its node is dead: Ceph has evicted that client, or the process that served the mount has exited'
+  cure: 'delete the pod and all others on that node that use the volume: a new pod then remounts it. A restart of the container alone keeps the dead mount'
   seen: 'stat /var/lib/kubelet/pods/1111/volumes/kubernetes.io~csi/pvc-1/mount: transport endpoint is not connected'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/docs/ceph-mount-corruption.md
 - id: csi-file-access-damaged
@@ -237,7 +237,7 @@ failures:
   says: ['structure needs cleaning', 'input/output error', 'i/o error']
   name: damaged
   means: the file system of the volume reports errors
-  cure: 'see first that Ceph serves all data again: an error may be no more than a read that failed. If it stays, stop the application, take a snapshot of the volume, and start it again: the kubelet checks an ext4 file system at the mount. One of type xfs needs xfs_repair'
+  cure: 'first make sure that Ceph serves all data again: an error may be no more than a read that failed. If it persists, stop the application, take a snapshot of the volume, and start it again: the kubelet checks an ext4 file system at mount time. One of type xfs needs xfs_repair'
   seen: 'open /data/x: structure needs cleaning'
   source: https://github.com/golang/go/blob/master/src/syscall/zerrors_linux_amd64.go
 - id: csi-file-access-locked
@@ -245,7 +245,7 @@ failures:
   says: ['resource temporarily unavailable']
   name: locked
   means: another process still holds the lock of its files
-  cure: 'let the old pod end before a new one starts: strategy type Recreate for a Deployment, and one replica for each volume. If no other pod uses the claim, the lock goes with the node that held it'
+  cure: 'let the old pod terminate before a new one starts: strategy type Recreate for a Deployment, and one replica for each volume. If no other pod uses the PVC, the lock goes with the node that held it'
   lacks: []
   seen: 'open /data/lock: resource temporarily unavailable'
   source: https://github.com/golang/go/blob/master/src/syscall/zerrors_linux_amd64.go
@@ -254,7 +254,7 @@ failures:
   says: ['permission denied', 'read-only directory', 'operation not permitted', 'accessdenied', 'eacces', 'eperm', 'writable', 'writeable']
   name: denied
   means: 'its user may not write there: a new volume belongs to root, and the pod has no fsGroup'
-  cure: 'set fsGroup in the securityContext of the pod template: the kubelet then opens the volume for that group, and all processes of the pod belong to it'
+  cure: 'set fsGroup in the securityContext of the pod template: the kubelet then makes the volume accessible to that group, and all processes of the pod belong to it'
   lacks: []
   seen: 'mkdir /data/db: permission denied'
   source: https://github.com/golang/go/blob/master/src/syscall/zerrors_linux_amd64.go
@@ -263,7 +263,7 @@ failures:
   says: ['unable to open database file']
   name: unopened
   means: 'its user may not write there: a new volume belongs to root, and the pod has no fsGroup'
-  cure: 'set fsGroup in the securityContext of the pod template: the kubelet then opens the volume for that group, and all processes of the pod belong to it'
+  cure: 'set fsGroup in the securityContext of the pod template: the kubelet then makes the volume accessible to that group, and all processes of the pod belong to it'
   lacks: []
   seen: unable to open database file
   source: https://github.com/sqlite/sqlite/blob/master/src/main.c
@@ -271,8 +271,8 @@ failures:
   step: file-access
   says: ['cross-device link', 'exdev']
   name: other-mount
-  means: it links or moves files from one mount to another, and each claim and each subPath is a mount of its own
-  cure: mount the claim once, without subPath, and let the program use folders within it. Where there are two claims, it has to copy
+  means: it links or moves files from one mount to another, and each PVC and each subPath is a mount of its own
+  cure: mount the PVC once, without subPath, and let the program use directories within it. Where there are two PVCs, it has to copy
   lacks: []
   seen: 'ln: failed to create hard link ''/usr/myfind'' => ''/usr/bin/find'': Invalid cross-device link'
   source: https://github.com/NVIDIA/libnvidia-container/issues/9
@@ -280,7 +280,7 @@ failures:
   step: file-access
   says: ['file too large', 'efbig']
   name: too-large
-  means: 'the file system of the volume allows no file so large: ext4 ends at 16 TiB'
+  means: 'the file system of the volume does not allow a file this large: ext4 is limited to 16 TiB'
   cure: 'use several files, or a volume of a StorageClass with csi.storage.k8s.io/fstype: xfs. If the file would be smaller, the limit is the program''s own (ulimit -f)'
   lacks: []
   seen: 'write /data/x: file too large'
@@ -289,8 +289,8 @@ failures:
   step: file-access
   says: ['too many links', 'emlink']
   name: links
-  means: 'the file system of the volume allows no more links to one file: ext4 ends at 65000'
-  cure: let the program copy such files in place of linking them, or use a volume with xfs
+  means: 'the file system of the volume allows no more links to one file: ext4 is limited to 65000'
+  cure: let the program copy such files instead of linking them, or use a volume with xfs
   lacks: []
   seen: 'link /data/x /data/y: too many links'
   source: https://github.com/golang/go/blob/master/src/syscall/zerrors_linux_amd64.go
@@ -298,7 +298,7 @@ failures:
   step: file-access
   says: ['value too large for defined data type', 'value too large for data type', 'eoverflow']
   name: wide
-  means: CephFS numbers its files with 64 bits, which this 32-bit program cannot read
+  means: CephFS uses 64-bit inode numbers, which this 32-bit program cannot read
   cure: use a 64-bit build of the program, or one that was built for large files. Or add ino32 to kernelMountOptions in a new StorageClass, and move the data to a volume of it
   lacks: []
   seen: Unable to stat() directory. Value too large for defined data type (errno=75)
@@ -308,7 +308,7 @@ failures:
   says: ['alloc{...}operation not supported', 'operation not supported{...}alloc', 'alloc{...}eopnotsupp', 'eopnotsupp{...}alloc']
   name: unsupported
   means: it wants to reserve space for a file (fallocate), which CephFS does not offer
-  cure: switch off preallocation in the settings of the program. If it needs it, move its data to a block volume (RBD)
+  cure: disable preallocation in the settings of the program. If it needs it, move its data to a block volume (RBD)
   lacks: []
   seen: 'fallocate: fallocate failed: Operation not supported'
   source: https://github.com/nfs-ganesha/nfs-ganesha/issues/446

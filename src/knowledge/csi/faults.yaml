@@ -3,8 +3,8 @@ faults:
   releases: 'rook >=1.16.0, rook <1.20.0'
   if: ['ConfigMap/rook-ceph-operator-config data.CSI_CEPHFS_ATTACH_REQUIRED = false', 'DaemonSet/{operator_ns}.cephfs.csi.ceph.com-nodeplugin metadata.name', 'CSIDriver/{operator_ns}.cephfs.csi.ceph.com spec.attachRequired']
   explains: [CSI012]
-  means: 'CephFS volumes are still attached to nodes although CSI_CEPHFS_ATTACH_REQUIRED is false, as Rook does not hand this setting to the CSI operator'
-  cure: 'Upgrade Rook to 1.20, and set spec.attachRequired of the Driver for CephFS to false. Rook 1.19 and earlier take such a change of the Driver back; there only ROOK_USE_CSI_OPERATOR "false" in the ConfigMap rook-ceph-operator-config makes the setting work.'
+  means: CephFS volumes are still attached to nodes although CSI_CEPHFS_ATTACH_REQUIRED is false, as Rook does not pass this setting to the CSI operator
+  cure: Upgrade Rook to 1.20, and set spec.attachRequired of the Driver for CephFS to false. Rook 1.19 and earlier revert such a change to the Driver; there only ROOK_USE_CSI_OPERATOR "false" in the ConfigMap rook-ceph-operator-config makes the setting work.
   run:
   - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_USE_CSI_OPERATOR":"false"}}''', if: 'until the upgrade (all CSI pods are replaced)'}
   source: https://github.com/rook/rook/blob/v1.19.10/pkg/operator/ceph/csi/operator_driver.go
@@ -12,7 +12,7 @@ faults:
   releases: 'rook >=1.16.0, rook <1.20.0'
   if: ['ConfigMap/rook-ceph-operator-config data.CSI_RBD_FSGROUPPOLICY != File', 'DaemonSet/{operator_ns}.rbd.csi.ceph.com-nodeplugin metadata.name', 'CSIDriver/{operator_ns}.rbd.csi.ceph.com spec.fsGroupPolicy = File']
   explains: [CSI021]
-  means: 'the kubelet still changes the owner of all files in RBD volumes although CSI_RBD_FSGROUPPOLICY says otherwise, as Rook always tells the CSI operator File'
+  means: the kubelet still changes the owner of all files in RBD volumes although CSI_RBD_FSGROUPPOLICY says otherwise, as Rook always passes File to the CSI operator
   cure: 'Upgrade Rook to 1.20, and set spec.fsGroupPolicy of the Driver for RBD. Until then set fsGroupChangePolicy to OnRootMismatch in the pods that start slowly.'
   run:
   - {changes: 'kubectl -n <namespace> patch <workload> --type merge -p ''{"spec":{"template":{"spec":{"securityContext":{"fsGroupChangePolicy":"OnRootMismatch"}}}}}''', if: 'until the upgrade, for each workload that starts slowly'}
@@ -21,7 +21,7 @@ faults:
   releases: 'rook >=1.16.0, rook <1.20.0'
   if: ['ConfigMap/rook-ceph-operator-config data.CSI_CEPHFS_FSGROUPPOLICY != File', 'DaemonSet/{operator_ns}.cephfs.csi.ceph.com-nodeplugin metadata.name', 'CSIDriver/{operator_ns}.cephfs.csi.ceph.com spec.fsGroupPolicy = File']
   explains: [CSI021]
-  means: 'the kubelet still changes the owner of all files in CephFS volumes although CSI_CEPHFS_FSGROUPPOLICY says otherwise, as Rook always tells the CSI operator File'
+  means: the kubelet still changes the owner of all files in CephFS volumes although CSI_CEPHFS_FSGROUPPOLICY says otherwise, as Rook always passes File to the CSI operator
   cure: 'Upgrade Rook to 1.20, and set spec.fsGroupPolicy of the Driver for CephFS. Until then set fsGroupChangePolicy to OnRootMismatch in the pods that start slowly.'
   run:
   - {changes: 'kubectl -n <namespace> patch <workload> --type merge -p ''{"spec":{"template":{"spec":{"securityContext":{"fsGroupChangePolicy":"OnRootMismatch"}}}}}''', if: 'until the upgrade, for each workload that starts slowly'}
@@ -30,8 +30,8 @@ faults:
   releases: 'rook >=1.16.0, rook <1.20.0'
   if: ['ConfigMap/rook-ceph-operator-config data.CSI_ENABLE_CROSS_NAMESPACE_VOLUME_DATA_SOURCE = true', 'Deployment/{operator_ns}.rbd.csi.ceph.com-ctrlplugin metadata.name']
   explains: [CSI010]
-  means: 'claims cannot be made from sources in other namespaces although CSI_ENABLE_CROSS_NAMESPACE_VOLUME_DATA_SOURCE is true, as Rook does not hand this setting to the CSI operator'
-  cure: 'Upgrade Rook to 1.20, and give the provisioner --feature-gates=CrossNamespaceVolumeDataSource=true with spec.controllerPlugin.containerExtraArgs of the Drivers. Until then make the copy in the namespace of its source, or set ROOK_USE_CSI_OPERATOR to "false" in the ConfigMap rook-ceph-operator-config.'
+  means: PVCs cannot be created from sources in other namespaces although CSI_ENABLE_CROSS_NAMESPACE_VOLUME_DATA_SOURCE is true, as Rook does not pass this setting to the CSI operator
+  cure: Upgrade Rook to 1.20, and give the provisioner --feature-gates=CrossNamespaceVolumeDataSource=true with spec.controllerPlugin.containerExtraArgs of the Drivers. Until then create the copy in the namespace of its source, or set ROOK_USE_CSI_OPERATOR to "false" in the ConfigMap rook-ceph-operator-config.
   run:
   - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_USE_CSI_OPERATOR":"false"}}''', if: 'until the upgrade (all CSI pods are replaced)'}
   source: https://github.com/rook/rook/blob/v1.19.10/pkg/operator/ceph/csi/operator_driver.go
@@ -39,8 +39,8 @@ faults:
   releases: 'rook >=1.16.0, rook <1.20.0'
   if: ['ConfigMap/rook-ceph-operator-config data.CSI_RBD_PLUGIN_TOLERATIONS', 'DaemonSet/{operator_ns}.rbd.csi.ceph.com-nodeplugin metadata.name', 'DaemonSet/{operator_ns}.rbd.csi.ceph.com-nodeplugin no spec.template.spec.tolerations']
   explains: [CSI006, CSI011]
-  means: 'no RBD node plugin runs on tainted nodes although CSI_RBD_PLUGIN_TOLERATIONS is set, as Rook hands only CSI_PLUGIN_TOLERATIONS to the CSI operator'
-  cure: 'Put the tolerations into CSI_PLUGIN_TOLERATIONS of the ConfigMap rook-ceph-operator-config, which counts for all drivers. From Rook 1.20 on set spec.nodePlugin.tolerations of the Driver.'
+  means: no RBD node plugin runs on tainted nodes although CSI_RBD_PLUGIN_TOLERATIONS is set, as Rook passes only CSI_PLUGIN_TOLERATIONS to the CSI operator
+  cure: Put the tolerations into CSI_PLUGIN_TOLERATIONS in the ConfigMap rook-ceph-operator-config, which applies to all drivers. From Rook 1.20 on set spec.nodePlugin.tolerations of the Driver.
   run:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config'}
   source: https://github.com/rook/rook/blob/v1.19.10/pkg/operator/ceph/csi/operator_driver.go
@@ -48,8 +48,8 @@ faults:
   releases: 'rook >=1.16.0, rook <1.20.0'
   if: ['ConfigMap/rook-ceph-operator-config data.CSI_CEPHFS_PLUGIN_TOLERATIONS', 'DaemonSet/{operator_ns}.cephfs.csi.ceph.com-nodeplugin metadata.name', 'DaemonSet/{operator_ns}.cephfs.csi.ceph.com-nodeplugin no spec.template.spec.tolerations']
   explains: [CSI006, CSI011]
-  means: 'no CephFS node plugin runs on tainted nodes although CSI_CEPHFS_PLUGIN_TOLERATIONS is set, as Rook hands only CSI_PLUGIN_TOLERATIONS to the CSI operator'
-  cure: 'Put the tolerations into CSI_PLUGIN_TOLERATIONS of the ConfigMap rook-ceph-operator-config, which counts for all drivers. From Rook 1.20 on set spec.nodePlugin.tolerations of the Driver.'
+  means: no CephFS node plugin runs on tainted nodes although CSI_CEPHFS_PLUGIN_TOLERATIONS is set, as Rook passes only CSI_PLUGIN_TOLERATIONS to the CSI operator
+  cure: Put the tolerations into CSI_PLUGIN_TOLERATIONS in the ConfigMap rook-ceph-operator-config, which applies to all drivers. From Rook 1.20 on set spec.nodePlugin.tolerations of the Driver.
   run:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config'}
   source: https://github.com/rook/rook/blob/v1.19.10/pkg/operator/ceph/csi/operator_driver.go
@@ -58,13 +58,13 @@ faults:
   if: ['ConfigMap/rook-ceph-operator-config data.CSI_PLUGIN_NODE_AFFINITY', 'DaemonSet/{operator_ns}.rbd.csi.ceph.com-nodeplugin metadata.name', 'DaemonSet/{operator_ns}.rbd.csi.ceph.com-nodeplugin no spec.template.spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution']
   explains: [CSI003]
   means: 'the CSI node plugins run on all nodes although CSI_PLUGIN_NODE_AFFINITY names some, as ceph-csi-operator before 0.5.0 leaves the affinity out of their DaemonSets'
-  cure: 'Upgrade Rook to 1.19.1 or later, which brings ceph-csi-operator 0.5.0. Until then keep the plugins away from a node with a taint.'
+  cure: Upgrade Rook to 1.19.1 or later, which ships ceph-csi-operator 0.5.0. Until then keep the plugins away from a node with a taint.
   source: https://github.com/ceph/ceph-csi-operator/commit/d2971b53e656a3465ea50312ca08928e7fb76f2f
 - id: csi-rbd-plugin-volumes-ignored
   releases: 'rook >=1.16.0, rook <1.18.3'
   if: ['ConfigMap/rook-ceph-operator-config data.CSI_RBD_PLUGIN_VOLUME', 'Driver/{operator_ns}.rbd.csi.ceph.com spec', 'Driver/{operator_ns}.rbd.csi.ceph.com no spec.nodePlugin.volumes']
   explains: [CSI003, CSI011]
-  means: 'the RBD node plugin lacks the volumes of CSI_RBD_PLUGIN_VOLUME, as Rook before 1.18.3 does not hand them to the CSI operator'
+  means: the RBD node plugin lacks the volumes of CSI_RBD_PLUGIN_VOLUME, as Rook before 1.18.3 does not pass them to the CSI operator
   cure: 'Upgrade Rook to 1.18.3 or later. Until then set ROOK_USE_CSI_OPERATOR to "false" in the ConfigMap rook-ceph-operator-config: Rook runs the drivers itself again.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.18.11', if: 'on Rook 1.18, without Helm'}
@@ -74,7 +74,7 @@ faults:
   releases: 'rook >=1.16.0, rook <1.18.3'
   if: ['ConfigMap/rook-ceph-operator-config data.CSI_CEPHFS_PLUGIN_VOLUME', 'Driver/{operator_ns}.cephfs.csi.ceph.com spec', 'Driver/{operator_ns}.cephfs.csi.ceph.com no spec.nodePlugin.volumes']
   explains: [CSI003, CSI011]
-  means: 'the CephFS node plugin lacks the volumes of CSI_CEPHFS_PLUGIN_VOLUME, as Rook before 1.18.3 does not hand them to the CSI operator'
+  means: the CephFS node plugin lacks the volumes of CSI_CEPHFS_PLUGIN_VOLUME, as Rook before 1.18.3 does not pass them to the CSI operator
   cure: 'Upgrade Rook to 1.18.3 or later. Until then set ROOK_USE_CSI_OPERATOR to "false" in the ConfigMap rook-ceph-operator-config: Rook runs the drivers itself again.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.18.11', if: 'on Rook 1.18, without Helm'}
@@ -84,7 +84,7 @@ faults:
   releases: 'rook >=1.16.0, rook <1.18.2'
   if: ['ConfigMap/rook-ceph-operator-config data.ROOK_ENFORCE_HOST_NETWORK = true', 'Deployment/{operator_ns}.rbd.csi.ceph.com-ctrlplugin metadata.name', 'Deployment/{operator_ns}.rbd.csi.ceph.com-ctrlplugin no spec.template.spec.hostNetwork']
   explains: [CSI002, CSI010]
-  means: 'the CSI provisioners run on the pod network although ROOK_ENFORCE_HOST_NETWORK is true, as Rook before 1.18.2 does not tell the CSI operator'
+  means: the CSI provisioners run on the pod network although ROOK_ENFORCE_HOST_NETWORK is true, as Rook before 1.18.2 does not pass it to the CSI operator
   cure: 'Upgrade Rook to 1.18.2 or later. Until then set ROOK_USE_CSI_OPERATOR to "false" in the ConfigMap rook-ceph-operator-config: Rook runs the drivers itself again.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.18.11', if: 'on Rook 1.18, without Helm'}
@@ -94,7 +94,7 @@ faults:
   releases: 'rook >=1.19.1, rook <1.20.0'
   if: ['ConfigMap/rook-ceph-operator-config data.ROOK_ENFORCE_HOST_NETWORK = true', 'Deployment/{operator_ns}.rbd.csi.ceph.com-ctrlplugin metadata.name', 'Deployment/{operator_ns}.rbd.csi.ceph.com-ctrlplugin no spec.template.spec.hostNetwork']
   explains: [CSI002, CSI010]
-  means: 'the CSI provisioners run on the pod network although ROOK_ENFORCE_HOST_NETWORK is true, as Rook 1.19 says so only in the OperatorConfig, from where the CSI operator does not take it'
+  means: the CSI provisioners run on the pod network although ROOK_ENFORCE_HOST_NETWORK is true, as Rook 1.19 sets it only in the OperatorConfig, where the CSI operator does not read it
   cure: 'Upgrade Rook to 1.20, and set spec.controllerPlugin.hostNetwork of each Driver to true. Until then set ROOK_USE_CSI_OPERATOR to "false" in the ConfigMap rook-ceph-operator-config: Rook runs the drivers itself again.'
   run:
   - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_USE_CSI_OPERATOR":"false"}}''', if: 'until the upgrade (all CSI pods are replaced)'}
@@ -103,7 +103,7 @@ faults:
   releases: 'rook >=1.16.0, rook <1.18.5'
   if: ['CephCluster spec.network.connections.requireMsgr2', 'DaemonSet/{operator_ns}.rbd.csi.ceph.com-nodeplugin metadata.name', 'CephConnection/{ns} spec.monitors.* has :6789']
   explains: [CSI010, CSI011, CSI020]
-  means: 'the CSI drivers ask the monitors at port 6789, which requireMsgr2 has switched off, as Rook before 1.18.5 writes the old port into the CephConnection'
+  means: the CSI drivers contact the monitors on port 6789, which requireMsgr2 has disabled, as Rook before 1.18.5 writes the old port into the CephConnection
   cure: 'Upgrade Rook to 1.18.5 or later. Until then set ROOK_USE_CSI_OPERATOR to "false" in the ConfigMap rook-ceph-operator-config: Rook runs the drivers itself again, and gives them the right port.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.18.11', if: 'on Rook 1.18, without Helm'}
@@ -123,8 +123,8 @@ faults:
   releases: 'rook >=1.18.2, rook <1.19.1'
   if: ['ConfigMap/rook-ceph-operator-config data.CSI_ENABLE_ENCRYPTION = true', 'ConfigMap/rook-ceph-csi-kms-config data.* has .svc', 'Deployment/{operator_ns}.rbd.csi.ceph.com-ctrlplugin spec.template.spec.hostNetwork', 'Deployment/{operator_ns}.rbd.csi.ceph.com-ctrlplugin spec.template.spec.dnsPolicy = ClusterFirst']
   explains: [CSI010]
-  means: 'the CSI provisioner cannot resolve the Service of the KMS, as it runs on the host network with the DNS of the node, so no encrypted volume can be made'
-  cure: 'Give the KMS by an address that the nodes can resolve. Or upgrade Rook to 1.20, whose ceph-csi-operator 1.0 uses the DNS of the cluster there. If pods reach Ceph without the host network, ROOK_ENFORCE_HOST_NETWORK can go instead.'
+  means: the CSI provisioner cannot resolve the Service of the KMS, as it runs on the host network with the DNS of the node, so no encrypted volume can be created
+  cure: Specify the KMS by an address that the nodes can resolve. Or upgrade Rook to 1.20, whose ceph-csi-operator 1.0 uses the DNS of the cluster there. If pods reach Ceph without the host network, ROOK_ENFORCE_HOST_NETWORK can be removed instead.
   run:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config', if: 'to give an address that the nodes can resolve'}
   - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_ENFORCE_HOST_NETWORK":"false"}}''', if: 'or if pods reach Ceph without the host network'}

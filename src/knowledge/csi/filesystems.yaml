@@ -2,8 +2,8 @@ messages:
 - id: csi-because-unsupported-optional-features
   says: 'because of unsupported optional features ('
   lasts: true
-  means: 'the file system of this volume was made with features that the kernel of this node is too old for'
-  cure: 'Let the pod run on a node with a newer kernel, or upgrade the kernel of this one. The data is whole; do not format the volume.'
+  means: the file system of this volume was created with features that the kernel of this node is too old for
+  cure: Let the pod run on a node with a newer kernel, or upgrade the kernel of this one. The data is intact; do not format the volume.
   look: ['Node status.nodeInfo.kernelVersion']
   run:
   - {changes: 'kubectl cordon {node}', if: 'so that a new pod goes to another node'}
@@ -11,8 +11,8 @@ messages:
   source: https://github.com/torvalds/linux/blob/master/fs/ext4/super.c
 - id: csi-cannot-read-superblock
   says: 'can''t read superblock on {device}'
-  means: 'the beginning of the volume cannot be read: Ceph does not answer for it, or its file system was never made or is damaged'
-  cure: 'Look at "ceph health detail" first: with inactive PGs or full OSDs mend those, and the mount works again. Only if Ceph is well, check the file system with fsck while no pod uses the volume, on a snapshot or clone of it.'
+  means: 'the start of the volume cannot be read: Ceph does not answer for it, or its file system was never created or is damaged'
+  cure: 'Check "ceph health detail" first: with inactive PGs or full OSDs fix those, and the mount works again. Only if Ceph is healthy, check the file system with fsck while no pod uses the volume, on a snapshot or clone of it.'
   run:
   - {reads: 'dmesg -T | tail -30', on: '{node}'}
   seen: 'mount: /var/lib/kubelet/plugins/kubernetes.io/csi/rook-ceph.rbd.csi.ceph.com/0a1b/globalmount: can''t read superblock on /dev/rbd0.'
@@ -20,8 +20,8 @@ messages:
 - id: csi-cannot-read-superblock-placement-groups-ceph
   says: 'can''t read superblock on'
   if: ['Ceph health.checks.PG_AVAILABILITY']
-  means: 'placement groups of Ceph are inactive, so the beginning of the volume cannot be read'
-  cure: 'Bring the OSDs back that hold the inactive placement groups; the request is repeated by itself.'
+  means: placement groups of Ceph are inactive, so the start of the volume cannot be read
+  cure: Bring back the OSDs that hold the inactive placement groups; the request is retried automatically.
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: 'mount: /var/lib/kubelet/plugins/kubernetes.io/csi/rook-ceph.rbd.csi.ceph.com/0a1b/globalmount: can''t read superblock on /dev/rbd0.'
   source: 'https://www.kernel.org/pub/linux/utils/util-linux/'
@@ -29,7 +29,7 @@ messages:
   says: 'failed to run mkfs.{fs} ({...}unknown option'
   lasts: true
   means: 'mkfsOptions of the StorageClass has an option that mkfs.{fs} does not know, so the new volume cannot be formatted'
-  cure: 'Recreate the StorageClass with mkfsOptions that fit the file system in csi.storage.k8s.io/fstype, or without them, and make the claim again; it is still empty.'
+  cure: Recreate the StorageClass with mkfsOptions that fit the file system in csi.storage.k8s.io/fstype, or without them, and recreate the PVC; it is still empty.
   look: ['StorageClass/{storageclass} parameters.mkfsOptions']
   run:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
@@ -39,16 +39,16 @@ messages:
 - id: csi-filesystem-must-larger-than-300m
   says: 'Filesystem must be larger than 300M'
   lasts: true
-  means: 'the volume is smaller than 300 MB, and mkfs.xfs makes no file system on less'
-  cure: 'Make the claim anew with 1Gi or more; the present one holds no data yet, since it was never formatted. Or use a StorageClass with csi.storage.k8s.io/fstype: ext4.'
+  means: the volume is smaller than 300 MB, and mkfs.xfs does not format anything smaller
+  cure: 'Recreate the PVC with 1Gi or more; the current one holds no data yet, since it was never formatted. Or use a StorageClass with csi.storage.k8s.io/fstype: ext4.'
   look: ['PersistentVolumeClaim/{claim_ns}/{claim} spec.resources.requests.storage']
   seen: 'MountVolume.MountDevice failed for volume "pvc-1" : rpc error: code = Internal desc = exit status 1, stderr: Filesystem must be larger than 300MB.'
   source: https://github.com/xfs/xfsprogs-dev/blob/master/mkfs/xfs_mkfs.c
 - id: csi-get-newer-version-e2fsck
   says: 'Get a newer version of e2fsck'
   lasts: true
-  means: 'the file system of this volume was made by a newer mkfs.ext4 than the CSI plugin of this node has, so it cannot be checked or grown here'
-  cure: 'Bring the CSI plugins of all nodes to the newest release that wrote volumes here; do not go back to an older one. The data is whole. To stay with the older plugin, take the feature that the line above names away with tune2fs of the newer release while the volume is not mounted.'
+  means: the file system of this volume was created by a newer mkfs.ext4 than the CSI plugin of this node has, so it cannot be checked or grown here
+  cure: Upgrade the CSI plugins of all nodes to the newest version that wrote volumes here; do not go back to an older one. The data is intact. To stay with the older plugin, remove the feature that the line above names with tune2fs of the newer version while the volume is not mounted.
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_CEPH_IMAGE']
   seen: '/dev/rbd0 has unsupported feature(s): FEATURE_C12  e2fsck: Get a newer version of e2fsck!'
   source: http://e2fsprogs.sourceforge.net
@@ -58,7 +58,7 @@ messages:
   - 'XFS ({device}): Metadata corruption detected at'
   lasts: true
   means: 'the kernel read a part of the XFS file system of this volume that is damaged'
-  cure: 'Stop the pods of the volume and take a snapshot of the image first. Let the kernel mount it once, so that its log is replayed, unmount it and run "xfs_repair -n <device>" to see the damage, then "xfs_repair <device>". Look at the health of Ceph and the memory of the node too.'
+  cure: Stop the pods of the volume and take a snapshot of the image first. Let the kernel mount it once, so that its log is replayed, unmount it and run "xfs_repair -n <device>" to see the damage, then "xfs_repair <device>". Check Ceph health and the memory of the node too.
   look: ['PersistentVolume/{pv} spec.csi.volumeAttributes.imageName']
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd snap create {pool}/<image>@before-repair', if: 'when all pods of the volume are stopped'}
@@ -71,7 +71,7 @@ messages:
 - id: csi-unexpected-inconsistency-run-fsck-manually
   says: 'UNEXPECTED INCONSISTENCY; RUN fsck MANUALLY'
   lasts: true
-  means: 'the file system of this volume is damaged in a way that is not repaired without asking, mostly after a node or the network broke off in the middle of writing'
+  means: the file system of this volume is damaged in a way that is not repaired automatically, usually after a node or the network failed mid-write
   cure: 'Stop all pods of the volume and take a snapshot of the image first ("rbd snap create"). Then map it in the direct-mount pod of Rook and run "e2fsck -f <device>" there; look at what it puts into lost+found. Never format the volume.'
   look:
   - 'PersistentVolume/{pv} spec.csi.volumeAttributes.imageName'
@@ -86,7 +86,7 @@ messages:
 - id: csi-warning-mounting-fs-errors-running-e2fsck
   says: 'warning: mounting fs with errors, running e2fsck is recommended'
   lasts: true
-  means: 'the ext4 file system of this volume noted errors earlier and was mounted all the same, so they may grow'
+  means: the ext4 file system of this volume recorded errors earlier and was mounted anyway, so they may get worse
   cure: 'Plan a stop of the pod: take a snapshot of the image, then run "e2fsck -f <device>" while the volume is not mounted, for example in the direct-mount pod of Rook.'
   look:
   - 'PersistentVolume/{pv} spec.csi.volumeAttributes.imageName'
@@ -101,15 +101,15 @@ messages:
 - id: csi-write-access-unavailable-cannot-proceed-try-mounting
   says: 'write access unavailable, cannot proceed (try mounting with noload)'
   lasts: true
-  means: 'the volume is a copy of a disk that was being written, and its ext4 must first finish its journal, which it cannot do read-only'
-  cure: 'Make the claim as ReadWriteOnce from the same snapshot, mount it once in a pod, end the pod, and clone that claim for reading. Or add the mount option noload, if the last writes may be missing.'
+  means: the volume is a copy of a disk that was being written, and its ext4 must first replay its journal, which it cannot do read-only
+  cure: Create the PVC as ReadWriteOnce from the same snapshot, mount it once in a pod, stop the pod, and clone that PVC for reading. Or add the mount option noload, if the last writes can be left out.
   run:
   - {changes: 'kubectl edit pv {pv}', if: 'if the last writes may be missing, to add noload to mountOptions'}
   seen: 'EXT4-fs (rbd2): write access unavailable, cannot proceed (try mounting with noload)'
   source: https://github.com/kubernetes-csi/external-provisioner/pull/469
 - id: csi-wrong-fs-type-bad-option-superblock-dev
   says: 'wrong fs type, bad option, bad superblock on /dev/{device}'
-  means: 'the kernel of this node cannot read the file system of the volume: it was made by newer XFS tools than the kernel knows, or it is damaged'
+  means: 'the kernel of this node cannot read the file system of the volume: it was created by newer XFS tools than the kernel supports, or it is damaged'
   cure: 'Upgrade the kernel of this node, or run the pod on a newer one, if its kernel log (dmesg) says "Superblock has unknown ... features"; for new volumes ext4 helps too (csi.storage.k8s.io/fstype). Otherwise take a snapshot first, then repair with fsck or xfs_repair. Never format the volume.'
   look: ['Node status.nodeInfo.kernelVersion']
   run:
@@ -120,8 +120,8 @@ messages:
 - id: csi-xfs-repair-found-errors-device
   says: "xfs_repair' found errors on device {device} but could not correct them"
   lasts: true
-  means: 'the XFS of the volume still has writes in its log, as after a loss of power, and xfs_repair refuses such a log; only a mount replays it'
-  cure: 'Map the image on a node where nobody uses it, mount it once by hand, and unmount and unmap it again: the mount replays the log, and the pod then starts. Never use xfs_repair -L before that, which throws the last writes away. Ceph-CSI 2.0.1 and later mount first by themselves: update if an older one runs.'
+  means: the XFS of the volume still has writes in its log, as after a power loss, and xfs_repair refuses such a log; only a mount replays it
+  cure: 'Map the image on a node where nothing uses it, mount it once by hand, and unmount and unmap it again: the mount replays the log, and the pod then starts. Never use xfs_repair -L before that, which discards the last writes. Ceph-CSI 2.0.1 and later mount first automatically: update if an older one runs.'
   look: ['PersistentVolume/{pv} spec.csi.volumeAttributes.imageName']
   run:
   - {disrupts: 'mount <device> <empty folder> && umount <empty folder>', on: 'the node that maps it', if: 'with the image mapped where nobody uses it'}

@@ -2,8 +2,8 @@ messages:
 - id: csi-add-curr-key-luksslot1-exit-status-2
   says: 'failed to add curr key to luksSlot1: {...}exit status 2'
   lasts: true
-  means: 'the key in the key store does not open this encrypted volume, mostly since an earlier change of its key broke off'
-  cure: 'While a pod still has the volume mounted, copy its data into a new claim: once released, it cannot be opened with this key. Then look in the key store for an earlier version of the key, and keep the volume until the data is safe.'
+  means: the key in the KMS does not open this encrypted volume, usually because an earlier key rotation was interrupted
+  cure: 'While a pod still has the volume mounted, copy its data into a new PVC: once released, it cannot be opened with this key. Then look in the KMS for an earlier version of the key, and keep the volume until the data is safe.'
   seen: 'failed to add curr key to luksSlot1: an error (exit status 2) occurred while running cryptsetup args: [--verbose]: exit status 2'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/encryption.go
 - id: csi-ceph-csi-cephfs-cannot-get-resource-configmaps
@@ -11,15 +11,15 @@ messages:
   if: ['CephCluster no spec']
   releases: 'ceph-csi <3.11.0'
   lasts: true
-  means: 'the chart ceph-csi-cephfs before 3.11 does not let the driver read the settings of the key store, which encrypted volumes need'
-  cure: 'Upgrade the chart to 3.11 or later. Until then allow get on configmaps and secrets in the ClusterRole of the ServiceAccount in the message. Waiting volumes are then tried again by themselves.'
+  means: the chart ceph-csi-cephfs before 3.11 does not let the driver read the settings of the KMS, which encrypted volumes need
+  cure: Upgrade the chart to 3.11 or later. Until then allow get on configmaps and secrets in the ClusterRole of the ServiceAccount in the message. Waiting volumes are then retried automatically.
   run:
   - {changes: 'kubectl edit clusterrole ceph-csi-cephfs-{account}', if: 'until the upgrade'}
   seen: 'configmaps "ceph-csi-encryption-kms-config" is forbidden: User "system:serviceaccount:ceph-csi-cephfs:ceph-csi-cephfs-nodeplugin" cannot get resource "configmaps" in API group "" in the namespace "ceph-csi-cephfs"'
   source: https://github.com/ceph/ceph-csi/commit/585325ac4
 - id: csi-configmap-rook-ceph-csi-kms-config-not-found
   says: 'configmap "rook-ceph-csi-kms-config" not found'
-  means: encryption is turned on for the CSI driver, but its ConfigMap with the key stores is missing
+  means: encryption is turned on for the CSI driver, but its KMS ConfigMap is missing
   cure: 'Create ConfigMap rook-ceph-csi-kms-config in the namespace of the operator, even with an empty config.json "{}". If no volume is encrypted, turn encryption off instead (spec.encryption of the Driver; Rook 1.19 and earlier: CSI_ENABLE_ENCRYPTION "false").'
   run:
   - {changes: 'kubectl -n {operator_ns} create configmap rook-ceph-csi-kms-config --from-literal=config.json=''{}'''}
@@ -31,8 +31,8 @@ messages:
   says: 'configuration option not set: {option}'
   unless: 'not set: CLIENT_CERT'
   lasts: true
-  means: 'the key store for encrypted volumes lacks the setting {option}'
-  cure: 'Add {option} to its entry in the ConfigMap rook-ceph-csi-kms-config; a login, such as an access key or a certificate, belongs into the secret that the entry names. Waiting volumes are tried again by themselves.'
+  means: the KMS for encrypted volumes lacks the setting {option}
+  cure: Add {option} to its entry in the ConfigMap rook-ceph-csi-kms-config; credentials, such as an access key or a certificate, belong in the secret that the entry names. Waiting volumes are retried automatically.
   run:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config', if: 'for a setting'}
   - {changes: 'kubectl -n {operator_ns} patch secret <name> --type merge -p ''{"stringData":{"{option}":"<value>"}}''', if: 'for a login, in the secret that the entry names'}
@@ -41,8 +41,8 @@ messages:
 - id: csi-configuration-option-not-set-client-cert
   says: 'configuration option not set: CLIENT_CERT'
   lasts: true
-  means: 'the secret with the login for the key store has no CLIENT_CERT, or for KMIP no CLIENT_KEY, which ceph-csi reports by the same name'
-  cure: 'Add what is missing to the secret ceph-csi-kmip-credentials or ceph-csi-azure-credentials in the namespace of the CSI pods, or to the one that the entry in rook-ceph-csi-kms-config names. Waiting volumes are tried again by themselves.'
+  means: the secret with the credentials for the KMS has no CLIENT_CERT, or for KMIP no CLIENT_KEY, which ceph-csi reports by the same name
+  cure: Add what is missing to the secret ceph-csi-kmip-credentials or ceph-csi-azure-credentials in the namespace of the CSI pods, or to the one that the entry in rook-ceph-csi-kms-config names. Waiting volumes are retried automatically.
   run:
   - {changes: 'kubectl -n {operator_ns} edit secret <name>', if: 'to add CLIENT_CERT or CLIENT_KEY'}
   seen: 'invalid encryption kms configuration: configuration option not set: CLIENT_CERT'
@@ -50,8 +50,8 @@ messages:
 - id: csi-configuration-option-not-valid-expected-float64
   says: 'configuration option not valid: expected float64 for "{option}"'
   lasts: true
-  means: '{option} of the key store for encrypted volumes stands in quotes, and must be a number'
-  cure: 'Take the quotes away from {option} in the ConfigMap rook-ceph-csi-kms-config. Waiting volumes are tried again by themselves.'
+  means: '{option} of the KMS for encrypted volumes is quoted, but must be a number'
+  cure: Remove the quotes from {option} in the ConfigMap rook-ceph-csi-kms-config. Waiting volumes are retried automatically.
   run:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config'}
   seen: 'configuration option not valid: expected float64 for "READ_TIMEOUT", but got string'
@@ -59,8 +59,8 @@ messages:
 - id: csi-configuration-option-not-valid-expected-string
   says: 'configuration option not valid: expected string for "{option}"'
   lasts: true
-  means: '{option} of the key store for encrypted volumes stands without quotes, and ceph-csi takes only text there'
-  cure: 'Put the value of {option} in the ConfigMap rook-ceph-csi-kms-config into quotes, "true" instead of true. Waiting volumes are tried again by themselves.'
+  means: '{option} of the KMS for encrypted volumes is unquoted, and ceph-csi accepts only a string there'
+  cure: Put the value of {option} in the ConfigMap rook-ceph-csi-kms-config in quotes, "true" instead of true. Waiting volumes are retried automatically.
   run:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config'}
   seen: 'configuration option not valid: expected string for "vaultCAVerify", but got bool'
@@ -68,24 +68,24 @@ messages:
 - id: csi-could-not-convert-contents
   says: 'could not convert contents of "{id}" to'
   lasts: true
-  means: 'the key {id} of the ConfigMap with the key stores does not hold valid JSON'
-  cure: 'Put all key stores into one key config.json of the ConfigMap rook-ceph-csi-kms-config, as the documentation of Rook has it, or correct the JSON under {id}.'
+  means: the key {id} of the KMS ConfigMap does not hold valid JSON
+  cure: Put all KMS entries into one key config.json of the ConfigMap rook-ceph-csi-kms-config, as the documentation of Rook has it, or correct the JSON under {id}.
   run:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config'}
   seen: 'could not convert contents of "vault-test" to s config section'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/kms/kms.go
 - id: csi-could-not-find-kms-provider
   says: 'could not find KMS provider "{name}"'
-  means: 'the key store configuration names a type {name} that ceph-csi does not know'
-  cure: 'Correct KMS_PROVIDER or encryptionKMSType in the key store ConfigMap: vault, vaulttokens, vaulttenantsa, metadata, kmip, aws-metadata, aws-sts-metadata, azure-kv, ibmkeyprotect.'
+  means: the KMS configuration names a type {name} that ceph-csi does not know
+  cure: 'Correct KMS_PROVIDER or encryptionKMSType in the KMS ConfigMap: vault, vaulttokens, vaulttenantsa, metadata, kmip, aws-metadata, aws-sts-metadata, azure-kv, ibmkeyprotect.'
   run:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config'}
   seen: 'invalid encryption kms configuration: could not find KMS provider "vaults"'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/kms/kms.go
 - id: csi-could-not-get-kms-configuration
   says: 'could not get KMS configuration for "{id}"'
-  means: encryptionKMSID of the StorageClass is not in the key store ConfigMap
-  cure: Add an entry {id} to ConfigMap rook-ceph-csi-kms-config, or recreate the StorageClass with an ID that exists. Volumes that exist need the very store they were made with.
+  means: encryptionKMSID of the StorageClass is not in the KMS ConfigMap
+  cure: Add an entry {id} to ConfigMap rook-ceph-csi-kms-config, or recreate the StorageClass with an ID that exists. Existing volumes need the same KMS they were created with.
   look: ['StorageClass/{storageclass} parameters.encryptionKMSID']
   run:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config', if: 'to add the entry {id}'}
@@ -96,16 +96,16 @@ messages:
 - id: csi-encryption-kms-configuration-failed-get-secret
   says: 'encryption kms configuration: {...}failed to get Secret {where}/{secret}: secrets'
   lasts: true
-  means: 'the key store of encrypted volumes takes its passphrase or login from secret {secret} in namespace {where}, which does not exist'
-  cure: 'Create secret {secret} in namespace {where}; waiting volumes are then tried again by themselves. If volumes were made with it before, bring the old one back from a backup: a new passphrase opens none of them.'
+  means: the KMS of encrypted volumes takes its passphrase or credentials from secret {secret} in namespace {where}, which does not exist
+  cure: 'Create secret {secret} in namespace {where}; waiting volumes are then retried automatically. If volumes were created with it before, restore the old one from a backup: a new passphrase opens none of them.'
   run:
-  - {changes: 'kubectl -n {where} create secret generic {secret} --from-literal=encryptionPassphrase=<passphrase>', if: 'for a passphrase, with the old one if volumes were made with it'}
+  - {changes: 'kubectl -n {where} create secret generic {secret} --from-literal=encryptionPassphrase=<passphrase>', if: 'for a passphrase, with the old one if volumes were created with it'}
   seen: 'invalid encryption kms configuration: failed to get Secret default/storage-encryption-secret: secrets "storage-encryption-secret" not found'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/kms/secretskms.go
 - id: csi-encryption-kms-configuration-lookup-no-such-host
   says: 'encryption kms configuration: {...}lookup {name} on {server}: no such host'
   if: ['ConfigMap/rook-ceph-csi-kms-config data']
-  means: 'the address of the key management service, {name}, is that of no Service and no host'
+  means: the address of the key management service, {name}, matches no Service or host
   cure: 'Correct the address of this KMS in the ConfigMap rook-ceph-csi-kms-config (vaultAddress or VAULT_ADDR): <service>.<namespace>.svc for one in the cluster. Then restart the CSI provisioner.'
   run:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config'}
@@ -115,14 +115,14 @@ messages:
 - id: csi-failed-assume-role-web-identity-token-accessdenied
   says: 'failed to assume role with web identity token: {...}AccessDenied'
   lasts: true
-  means: 'Amazon does not let the CSI pods take the role awsRoleARN, since its trust policy does not name their ServiceAccount or this cluster as identity provider'
-  cure: 'Add the identity provider of this cluster and the ServiceAccounts of the CSI pods to the trust policy of the role in Amazon IAM. Waiting volumes are tried again by themselves.'
+  means: Amazon does not let the CSI pods assume the role awsRoleARN, since its trust policy does not name their ServiceAccount or this cluster as identity provider
+  cure: Add the identity provider of this cluster and the ServiceAccounts of the CSI pods to the trust policy of the role in Amazon IAM. Waiting volumes are retried automatically.
   seen: 'failed to assume role with web identity token: AccessDenied: Not authorized to perform sts:AssumeRoleWithWebIdentity'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/kms/aws_sts_metadata.go
 - id: csi-failed-connecting-vault
   says: 'failed connecting to Vault'
-  means: the key store Vault cannot be reached from the CSI pod
-  cure: 'Correct vaultAddress (VAULT_ADDR) in the key store ConfigMap and look whether Vault runs. Node plugins use the host network: give an address that hosts can resolve and reach.'
+  means: the KMS Vault cannot be reached from the CSI pod
+  cure: 'Correct vaultAddress (VAULT_ADDR) in the KMS ConfigMap and check whether Vault runs. Node plugins use the host network: give an address that hosts can resolve and reach.'
   run:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config'}
   seen: 'failed connecting to Vault …'
@@ -130,7 +130,7 @@ messages:
 - id: csi-failed-convert-kms-configuration-section
   says: 'failed to convert KMS configuration section: {id}'
   lasts: true
-  means: 'the entry {id} in the list of key stores is plain text, and must be an object with settings'
+  means: the entry {id} in the list of KMS entries is a plain string, but must be an object with settings
   cure: 'Write the entry {id} in the ConfigMap rook-ceph-csi-kms-config as a JSON object with encryptionKMSType and the settings of that kind.'
   run:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config'}
@@ -139,8 +139,8 @@ messages:
 - id: csi-failed-decrypt-dek-cipher-message-authentication
   says: 'failed to decrypt DEK: cipher: message authentication failed'
   lasts: true
-  means: 'encryptionPassphrase in the secret is not the one with which this volume was made, so its own key cannot be read'
-  cure: 'Do not format or recreate anything: the data are whole. Put the old value of encryptionPassphrase back into the secret that the key store names (type metadata), from a backup or from the configuration tool that wrote it. Volumes that were made since then need the new value, so give each StorageClass a secret of its own.'
+  means: encryptionPassphrase in the secret is not the one with which this volume was created, so its own key cannot be read
+  cure: 'Do not format or recreate anything: the data is intact. Put the old value of encryptionPassphrase back into the secret that the KMS names (type metadata), from a backup or from the configuration tool that wrote it. Volumes that were created since then need the new value, so give each StorageClass a secret of its own.'
   look: ['PersistentVolume/{pv} spec.csi.volumeAttributes.encryptionKMSID']
   run:
   - {reads: 'kubectl -n <namespace> get secret <name> -o yaml > passphrase-now.yaml', if: 'first, since newer volumes need the present value'}
@@ -150,8 +150,8 @@ messages:
 - id: csi-failed-decrypt-dek-kmsinvalidstateexception
   says: 'failed to decrypt DEK: {...}KMSInvalidStateException'
   lasts: true
-  means: 'the key in Amazon KMS that opens these volumes is marked for deletion or otherwise out of use'
-  cure: 'Cancel its deletion at once ("aws kms cancel-key-deletion", then "aws kms enable-key"): when the key is gone, all data of these volumes is lost. Pods then mount them again by themselves.'
+  means: the key in Amazon KMS that opens these volumes is marked for deletion or otherwise unusable
+  cure: 'Cancel its deletion immediately ("aws kms cancel-key-deletion", then "aws kms enable-key"): when the key is gone, all data of these volumes is lost. Pods then mount them again automatically.'
   run:
   - {changes: 'aws kms cancel-key-deletion --key-id <key>', if: 'at once'}
   - {changes: 'aws kms enable-key --key-id <key>', if: 'then'}
@@ -161,7 +161,7 @@ messages:
   says: 'failed to dial kmip connection endpoint'
   lasts: true
   means: 'the CSI pod cannot open a TLS connection to the KMIP key server'
-  cure: 'Correct KMIP_ENDPOINT and TLS_SERVER_NAME in the key store ConfigMap, and CA_CERT, CLIENT_CERT and CLIENT_KEY in the Secret that KMIP_SECRET_NAME names. Node plugins use the network of the host: it must reach the server too.'
+  cure: 'Correct KMIP_ENDPOINT and TLS_SERVER_NAME in the KMS ConfigMap, and CA_CERT, CLIENT_CERT and CLIENT_KEY in the Secret that KMIP_SECRET_NAME names. Node plugins use the network of the host: it must reach the server too.'
   run:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config'}
   - {changes: 'kubectl -n {operator_ns} edit secret <name>', if: 'if a certificate is wrong, for the Secret in KMIP_SECRET_NAME'}
@@ -171,7 +171,7 @@ messages:
   says: 'failed fetching token from {tenant}/{secret}:'
   lasts: true
   means: 'Secret {secret} with the Vault token, which every namespace with encrypted volumes needs, cannot be read in namespace {tenant}'
-  cure: 'Create Secret {secret} in namespace {tenant} with the Vault token under the key token. The volume is tried again by itself.'
+  cure: Create Secret {secret} in namespace {tenant} with the Vault token under the key token. The volume is retried automatically.
   run:
   - {changes: 'kubectl -n {tenant} create secret generic {secret} --from-literal=token=<vault token>', if: 'if the Secret does not exist'}
   seen: 'failed fetching token from default/ceph-csi-kms-token: secrets "ceph-csi-kms-token" not found'
@@ -179,8 +179,8 @@ messages:
 - id: csi-failed-get-ca-certificate-secret-secrets
   says: 'failed to get CA certificate from secret {secret}: secrets'
   lasts: true
-  means: 'vaultCAFromSecret names secret {secret} with the certificate authority of Vault, which exists neither in the namespace of the claim nor in that of the CSI pods'
-  cure: 'Create secret {secret} in the namespace of the CSI pods, with the certificate in PEM form under the key cert. Waiting volumes are tried again by themselves.'
+  means: vaultCAFromSecret names secret {secret} with the certificate authority of Vault, which exists neither in the namespace of the PVC nor in that of the CSI pods
+  cure: Create secret {secret} in the namespace of the CSI pods, with the certificate in PEM form under the key cert. Waiting volumes are retried automatically.
   run:
   - {changes: 'kubectl -n {operator_ns} create secret generic {secret} --from-file=cert=<pem file>', if: 'with the certificate authority of Vault'}
   seen: 'failed to initialize Vault certificates: failed to get CA certificate from secret vault-ca: secrets "vault-ca" not found'
@@ -188,8 +188,8 @@ messages:
 - id: csi-failed-get-kms-provider-missing
   says: 'failed to get KMS provider, missing'
   lasts: true
-  means: 'the key store that encryptionKMSID names has no line encryptionKMSType, so ceph-csi does not know of what kind it is'
-  cure: 'Add encryptionKMSType to its entry in the ConfigMap rook-ceph-csi-kms-config, for example vault, vaulttokens or metadata. For volumes that exist it must be the kind that they were made with.'
+  means: the KMS that encryptionKMSID names has no encryptionKMSType, so ceph-csi does not know its type
+  cure: Add encryptionKMSType to its entry in the ConfigMap rook-ceph-csi-kms-config, for example vault, vaulttokens or metadata. For existing volumes it must be the type that they were created with.
   run:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config'}
   seen: 'failed to get KMS provider, missingconfiguration option "encryptionKMSType" or "KMS_PROVIDER"'
@@ -197,8 +197,8 @@ messages:
 - id: csi-failed-get-serviceaccount-serviceaccounts
   says: 'failed to get ServiceAccount {where}/{account}: serviceaccounts'
   lasts: true
-  means: 'ceph-csi logs in at Vault as the ServiceAccount {account} of the namespace of the claim, and {where} has none of that name'
-  cure: 'Create ServiceAccount {account} in namespace {where}, and allow it in the Vault role for the CSI driver. Waiting volumes are tried again by themselves.'
+  means: ceph-csi logs in to Vault as the ServiceAccount {account} of the namespace of the PVC, and {where} has none of that name
+  cure: Create ServiceAccount {account} in namespace {where}, and allow it in the Vault role for the CSI driver. Waiting volumes are retried automatically.
   run:
   - {changes: 'kubectl -n {where} create serviceaccount {account}'}
   seen: 'failed setting up token for default/ceph-csi-vault-sa: failed to get ServiceAccount default/ceph-csi-vault-sa: serviceaccounts "ceph-csi-vault-sa" not found'
@@ -206,8 +206,8 @@ messages:
 - id: csi-failed-parse-kms-configuration
   says: 'failed to parse KMS configuration:'
   lasts: true
-  means: 'the list of key stores for encrypted volumes is no valid JSON, mostly for a comma or quote too much or too few'
-  cure: 'Correct config.json in the ConfigMap rook-ceph-csi-kms-config (without Rook: ceph-csi-encryption-kms-config). The pods read it anew after a minute, and waiting volumes are tried again by themselves.'
+  means: the list of KMS entries for encrypted volumes is not valid JSON, usually due to an extra or missing comma or quote
+  cure: 'Correct config.json in the ConfigMap rook-ceph-csi-kms-config (without Rook: ceph-csi-encryption-kms-config). The pods reread it after a minute, and waiting volumes are retried automatically.'
   run:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config'}
   - {changes: 'kubectl -n {operator_ns} edit configmap ceph-csi-encryption-kms-config', if: 'instead, without Rook'}
@@ -216,26 +216,26 @@ messages:
 - id: csi-failed-parse-vaultcaverify
   says: 'failed to parse ''vaultCAVerify'''
   lasts: true
-  means: 'vaultCAVerify of the key store for encrypted volumes is neither "true" nor "false"'
+  means: vaultCAVerify of the KMS for encrypted volumes is neither "true" nor "false"
   cure: 'Set vaultCAVerify to "true" or "false" in the ConfigMap rook-ceph-csi-kms-config, or in the ConfigMap ceph-csi-kms-config of the namespace that has its own. With "false" the certificate of Vault is not checked.'
   run:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config'}
-  - {changes: 'kubectl -n {claim_ns} edit configmap ceph-csi-kms-config', if: 'if the namespace of the claim has its own'}
+  - {changes: 'kubectl -n {claim_ns} edit configmap ceph-csi-kms-config', if: 'if the namespace of the PVC has its own'}
   seen: 'failed to parse ''vaultCAVerify'': strconv.ParseBool: parsing "yes": invalid syntax'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/kms/vault.go
 - id: csi-get-ca-certificate-secret-parse-certificates
   says: 'failed to get CA certificate from secret {secret}: failed to parse certificates'
   lasts: true
   means: 'secret {secret} with the certificate authority of Vault has no key cert'
-  cure: 'Put the certificate in PEM form under the key cert of secret {secret}, in the namespace of the claim if it has one of that name, else in that of the CSI pods.'
+  cure: Put the certificate in PEM form under the key cert of secret {secret}, in the namespace of the PVC if it has one of that name, else in that of the CSI pods.
   run:
-  - {changes: 'kubectl -n <namespace> patch secret {secret} -p "{\"data\":{\"cert\":\"$(base64 -w0 <pem file>)\"}}"', if: 'in the namespace of the claim if it has this secret, else in {operator_ns}'}
+  - {changes: 'kubectl -n <namespace> patch secret {secret} -p "{\"data\":{\"cert\":\"$(base64 -w0 <pem file>)\"}}"', if: 'in the namespace of the PVC if it has this secret, else in {operator_ns}'}
   seen: 'failed to initialize Vault certificates: failed to get CA certificate from secret vault-ca: failed to parse certificates'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/kms/vault_tokens.go
 - id: csi-get-client-certificate-key-secret-parse-certificates
   says: 'failed to get client certificate key from secret {secret}: failed to parse certificates'
   lasts: true
-  means: 'the secret that vaultClientCertKeyFromSecret names for the login at Vault has no key named "key"'
+  means: the secret that vaultClientCertKeyFromSecret names for logging in to Vault has no key named "key"
   cure: 'Put the private key of the client certificate in PEM form under the key "key" of the secret that vaultClientCertKeyFromSecret names. The message itself may name the wrong secret: {secret}.'
   run:
   - {changes: 'kubectl -n <namespace> patch secret <name> -p "{\"data\":{\"key\":\"$(base64 -w0 <pem file>)\"}}"', if: 'for the secret in vaultClientCertKeyFromSecret'}
@@ -244,7 +244,7 @@ messages:
 - id: csi-get-client-certificate-secret-parse-certificates
   says: 'failed to get client certificate from secret {secret}: failed to parse certificates'
   lasts: true
-  means: 'the secret that vaultClientCertFromSecret names for the login at Vault has no key cert'
+  means: the secret that vaultClientCertFromSecret names for logging in to Vault has no key cert
   cure: 'Put the client certificate in PEM form under the key cert of the secret that vaultClientCertFromSecret names, and its private key under the key "key" of the one that vaultClientCertKeyFromSecret names. The message itself may name the wrong secret: {secret}.'
   run:
   - {changes: 'kubectl -n <namespace> patch secret <name> -p "{\"data\":{\"cert\":\"$(base64 -w0 <pem file>)\"}}"', if: 'for the secret in vaultClientCertFromSecret'}
@@ -254,7 +254,7 @@ messages:
   says: 'invalid role name "{role}"'
   lasts: true
   means: 'Vault has no role {role} for logins from Kubernetes'
-  cure: 'Create role {role} in the auth method of Vault that the configuration names, or correct the role there: vaultRole in the key store ConfigMap of the CSI driver, VAULT_AUTH_KUBERNETES_ROLE in spec.security.kms of the CephCluster.'
+  cure: 'Create role {role} in the auth method of Vault that the configuration names, or correct the role there: vaultRole in the KMS ConfigMap of the CSI driver, VAULT_AUTH_KUBERNETES_ROLE in spec.security.kms of the CephCluster.'
   look: ['CephCluster spec.security.kms.connectionDetails.VAULT_AUTH_KUBERNETES_ROLE']
   run:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config', if: 'if the CSI driver names the wrong role'}
@@ -265,8 +265,8 @@ messages:
   says: 'key authentication check failed'
   unless: 'retry using a null padded passphrase'
   lasts: true
-  means: 'the passphrase or key that the key store gives now is not the one that this encrypted volume was made with'
-  cure: 'Bring the old one back: from a backup of the secret with encryptionPassphrase, or as the earlier version of the key in Vault. Do not delete the volume, for with the right key all its data is there again.'
+  means: the passphrase or key that the KMS returns now is not the one that this encrypted volume was created with
+  cure: 'Restore the old one: from a backup of the secret with encryptionPassphrase, or as the earlier version of the key in Vault. Do not delete the volume, since the right key makes all its data accessible again.'
   look: ['PersistentVolume/{pv} spec.csi.volumeAttributes.encryptionKMSID']
   run:
   - {changes: 'kubectl -n <namespace> patch secret <name> --type merge -p ''{"stringData":{"encryptionPassphrase":"<passphrase>"}}''', if: 'if the passphrase comes from a secret, with the old one from a backup'}
@@ -275,7 +275,7 @@ messages:
 - id: csi-kms-does-not-support-access-user-provided
   says: 'KMS does not support access to user provided secret'
   lasts: true
-  means: 'the volume is to be encrypted file by file, and this key store (Amazon, IBM Key Protect or KMIP) only serves volumes that are encrypted as a whole'
+  means: the volume is to be encrypted file by file, and this KMS (Amazon, IBM Key Protect or KMIP) only serves volumes that are encrypted as a whole
   cure: 'For RBD, recreate the StorageClass with encryptionType: block. For CephFS, choose another encryptionKMSID: Vault or a passphrase from a secret (metadata) can do it.'
   look:
   - 'StorageClass/{storageclass} parameters.encryptionType'
@@ -288,7 +288,7 @@ messages:
 - id: csi-missing-encryption-passphrase-secrets
   says: 'missing encryption passphrase in secrets'
   means: the volume is encrypted with a passphrase from the CSI secret, and that secret has none
-  cure: Add encryptionPassphrase to the secret that the StorageClass names for provisioner and node-stage. For volumes that exist it must be the very passphrase they were made with. If another key store is meant, set encryptionKMSID in the StorageClass.
+  cure: Add encryptionPassphrase to the secret that the StorageClass names for provisioner and node-stage. For existing volumes it must be the same passphrase they were created with. If another KMS is meant, set encryptionKMSID in the StorageClass.
   look:
   - 'StorageClass/{storageclass} parameters.csi\.storage\.k8s\.io/node-stage-secret-name'
   - 'StorageClass/{storageclass} parameters.encryptionKMSID'
@@ -300,7 +300,7 @@ messages:
   says: 'missing "encryptionPassphrase" in storageclass secret'
   lasts: true
   means: 'the keys of these volumes are locked with a passphrase from the CSI secret, and that secret has none'
-  cure: 'Name a secret of your own under secretName in the entry of rook-ceph-csi-kms-config, with encryptionPassphrase in it, or add encryptionPassphrase to the secret that the StorageClass names. For volumes that exist it must be the very passphrase that they were made with.'
+  cure: Name a secret of your own under secretName in the entry of rook-ceph-csi-kms-config, with encryptionPassphrase in it, or add encryptionPassphrase to the secret that the StorageClass names. For existing volumes it must be the same passphrase that they were created with.
   run:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config', if: 'to name a secret of your own under secretName'}
   - {changes: 'kubectl -n <namespace> patch secret <name> --type merge -p ''{"stringData":{"encryptionPassphrase":"<passphrase>"}}''', if: 'for that secret or that of the StorageClass, with the very passphrase of the volumes that exist'}
@@ -310,7 +310,7 @@ messages:
   says: 'missing "{key}" in Secret {secret}'
   lasts: true
   means: 'Secret {secret}, from which the passphrase of this encrypted volume comes, has no key {key}'
-  cure: 'Add {key} to Secret {secret}. For volumes that exist it must be the very passphrase that they were made with: take it from a backup, and never make up a new one.'
+  cure: 'Add {key} to Secret {secret}. For existing volumes it must be the same passphrase that they were created with: take it from a backup, and never invent a new one.'
   run:
   - {changes: 'kubectl -n <namespace> patch secret <name> --type merge -p ''{"stringData":{"{key}":"<passphrase>"}}''', if: 'with the very passphrase of the volumes that exist'}
   seen: 'failed to get passphrase: missing "encryptionPassphrase" in Secret default/storage-encryption-secret'
@@ -318,8 +318,8 @@ messages:
 - id: csi-missing-vault-ca-secret
   says: 'missing vault CA in secret {secret}'
   lasts: true
-  means: 'the certificate authority for the key store Vault shall come from key {secret} of the CSI secret (vaultCAFromSecret), which has no such key'
-  cure: 'Add key {secret} with the certificate in PEM form to the secret that the StorageClass names, or correct vaultCAFromSecret in the configuration of the key store. Volumes that wait are tried again by themselves.'
+  means: the certificate authority for the KMS Vault should come from key {secret} of the CSI secret (vaultCAFromSecret), which has no such key
+  cure: Add key {secret} with the certificate in PEM form to the secret that the StorageClass names, or correct vaultCAFromSecret in the configuration of the KMS. Waiting volumes are retried automatically.
   run:
   - {changes: 'kubectl -n <namespace> patch secret <name> -p "{\"data\":{\"{secret}\":\"$(base64 -w0 <pem file>)\"}}"', if: 'for the secret that the StorageClass names'}
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config', if: 'or if vaultCAFromSecret is wrong'}
@@ -328,8 +328,8 @@ messages:
 - id: csi-no-key-available-passphrase
   says: 'No key available with this passphrase'
   lasts: true
-  means: 'the disk is encrypted with another passphrase than the one that the secret or the key store holds now'
-  cure: 'Bring the old passphrase back: encryptionPassphrase of the CSI secret, or the entry of this volume in the key store, from a backup. Never format the volume and never delete its key; without it the data is lost.'
+  means: the disk is encrypted with a different passphrase from the one that the secret or the KMS holds now
+  cure: 'Restore the old passphrase: encryptionPassphrase of the CSI secret, or the entry of this volume in the KMS, from a backup. Never format the volume and never delete its key; without it the data is lost.'
   look:
   - 'PersistentVolume/{pv} spec.csi.volumeAttributes.encryptionKMSID'
   - 'PersistentVolume/{pv} spec.csi.nodeStageSecretRef'
@@ -347,8 +347,8 @@ messages:
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/kms/kms.go
 - id: csi-request-vault-failed
   says: 'request to vault failed'
-  means: the key store Vault refused or did not answer the request for the key of a volume
-  cure: Unseal Vault if the words after it say "sealed"; "permission denied" means that its policy or role lacks this path; a certificate error a wrong VAULT_CACERT. The volumes mount by themselves afterwards.
+  means: the KMS Vault refused or did not answer the request for the key of a volume
+  cure: Unseal Vault if the message says "sealed"; "permission denied" means that its policy or role lacks this path; a certificate error a wrong VAULT_CACERT. The volumes mount automatically afterwards.
   run:
   - {changes: 'vault operator unseal', if: 'if Vault is sealed, once for each key share'}
   seen: 'saving passphrase at rook/csi-vol-1 request to vault failed: Error making API request. Code: 503. Errors: * Vault is sealed'
@@ -356,8 +356,8 @@ messages:
 - id: csi-service-account-name-not-authorized
   says: 'service account name not authorized'
   lasts: true
-  means: 'the role in Vault does not allow the ServiceAccount that asks for the key'
-  cure: 'Add the ServiceAccounts of the CSI pods, or of the OSDs if those ask, to bound_service_account_names of the role in Vault. They have other names since Rook 1.20.'
+  means: the role in Vault does not allow the ServiceAccount that requests the key
+  cure: Add the ServiceAccounts of the CSI pods, or of the OSDs if they make the request, to bound_service_account_names of the role in Vault. They have different names since Rook 1.20.
   look: ['Object spec.serviceAccountName']
   run:
   - {changes: 'vault write auth/kubernetes/role/<role> bound_service_account_names=<accounts>', if: 'in Vault, with the accounts that it has now and the new ones'}
@@ -367,15 +367,15 @@ messages:
   says: 'unexpected result status {status} expected success'
   releases: 'ceph-csi =3.7.0'
   lasts: true
-  means: 'ceph-csi 3.7.0 sends the KMIP key store a wrong value when it asks for the key of a volume, so volumes are made but never mounted'
-  cure: 'Upgrade ceph-csi to 3.7.1 or later (Rook 1.10.3). The keys and the data are whole: do not make the volumes again.'
+  means: ceph-csi 3.7.0 sends the KMIP server a wrong value when it requests the key of a volume, so volumes are created but never mounted
+  cure: 'Upgrade ceph-csi to 3.7.1 or later (Rook 1.10.3). The keys and the data are intact: do not recreate the volumes.'
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_CEPH_IMAGE']
   seen: 'unexpected result status OperationFailed expected success Success'
   source: https://github.com/ceph/ceph-csi/commit/f3675f4f2
 - id: csi-unsupported-option-kms-provider
   says: 'unsupported option for KMS provider "{kind}": {key}'
-  means: 'the secret with the login for the key store {kind} has a key {key} that ceph-csi does not know, and it takes no other keys there'
-  cure: 'Remove {key} from the secret, or correct its name after the example of ceph-csi for this key store. Waiting volumes are tried again.'
+  means: the secret with the credentials for the KMS {kind} has a key {key} that ceph-csi does not know, and it accepts no other keys there
+  cure: Remove {key} from the secret, or correct its name to match the ceph-csi example for this KMS. Waiting volumes are retried.
   run:
   - {changes: 'kubectl -n <namespace> patch secret <name> --type merge -p ''{"data":{"{key}":null}}''', if: 'for the secret of the key store'}
   seen: 'failed to get secrets: unsupported option for KMS provider "azure-kv": PASSWORD'

@@ -2,8 +2,8 @@ messages:
 - id: csi-already-mounted-mount-point-busy
   says: 'already mounted or mount point busy'
   lasts: true
-  means: 'another program on the node holds the device of the volume: mostly multipathd, which takes every new disk, or a mount that was left behind'
-  cure: 'Look with lsblk who holds the device. If it has a child of type mpath: add the device to the blacklist in /etc/multipath.conf, restart multipathd, and remove the map with multipath -f. If an old mount is left, unmount it once no pod uses it.'
+  means: 'another program on the node holds the device of the volume: usually multipathd, which grabs every new disk, or a mount that was left behind'
+  cure: 'Check with lsblk what holds the device. If it has a child of type mpath: add the device to the blacklist in /etc/multipath.conf, restart multipathd, and remove the map with multipath -f. If an old mount is left, unmount it once no pod uses it.'
   run:
   - {reads: 'lsblk -o NAME,TYPE,SIZE,MOUNTPOINTS', on: '{node}'}
   - {disrupts: 'systemctl restart multipathd && multipath -f <map>', on: '{node}', if: 'for a child of type mpath, when the blacklist is in /etc/multipath.conf'}
@@ -13,8 +13,8 @@ messages:
 - id: csi-blkid-error-dev-operation-not-permitted
   says: 'blkid: error: /dev/{device}: Operation not permitted'
   lasts: true
-  means: 'the node plugin lost its right to read devices: crun before 1.19 takes it away when the kubelet changes the resources of a running container'
-  cure: 'Upgrade crun on all nodes to 1.19.1 or later; the CRI-O packages bring their own copy in /usr/libexec/crio. Until then restart the node plugin on this node. The volume is whole; do not format it.'
+  means: 'the node plugin lost its permission to read devices: crun before 1.19 removes it when the kubelet changes the resources of a running container'
+  cure: Upgrade crun on all nodes to 1.19.1 or later; the CRI-O packages ship their own copy in /usr/libexec/crio. Until then restart the node plugin on this node. The volume is intact; do not format it.
   look: ['Node status.nodeInfo.containerRuntimeVersion']
   run:
   - {disrupts: 'kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-rbdplugin,{operator_ns}.rbd.csi.ceph.com-nodeplugin)''', if: 'until crun is upgraded, unless rbd-nbd is in use'}
@@ -24,8 +24,8 @@ messages:
 - id: csi-cannot-mount-read-only
   says: 'cannot mount {device} read-only'
   lasts: true
-  means: 'the volume is a copy of a disk that was being written, and its file system must first finish its journal, which it cannot do read-only'
-  cure: 'Make the claim as ReadWriteOnce from the same snapshot, mount it once in a pod, end the pod, and clone that claim for reading. Or add the mount option noload (ext4) or norecovery (XFS), if the last writes may be missing.'
+  means: the volume is a copy of a disk that was being written, and its file system must first replay its journal, which it cannot do read-only
+  cure: Create the PVC as ReadWriteOnce from the same snapshot, mount it once in a pod, stop the pod, and clone that PVC for reading. Or add the mount option noload (ext4) or norecovery (XFS), if the last writes can be left out.
   run:
   - {changes: 'kubectl edit pv {pv}', if: 'if the last writes may be missing, to add noload (ext4) or norecovery (XFS) to mountOptions'}
   seen: 'mount: /var/lib/kubelet/plugins/kubernetes.io/csi/1/globalmount: cannot mount /dev/rbd0 read-only.'
@@ -33,8 +33,8 @@ messages:
 - id: csi-cannot-mount-unformatted-disk-we-manipulating-read
   says: 'cannot mount unformatted disk {device} as we are manipulating it in read-only mode'
   lasts: true
-  means: 'the volume has no file system yet, and none may be made, since the claim or the pod asks for read-only use'
-  cure: 'If the claim never held data, make it again with ReadWriteOnce alone in accessModes: with ReadOnlyMany beside it ceph-csi mounts read-only. Remove readOnly: true from the volume in the pod template, if it stands there.'
+  means: the volume has no file system yet, and none may be created, since the PVC or the pod requests read-only use
+  cure: 'If the PVC never held data, recreate it with ReadWriteOnce alone in accessModes: with ReadOnlyMany also listed ceph-csi mounts read-only. Remove readOnly: true from the volume in the pod template, if it is set there.'
   look: ['PersistentVolumeClaim/{claim_ns}/{claim} spec.accessModes']
   run:
   - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'if readOnly stands at the volume in the template of the pod'}
@@ -43,8 +43,8 @@ messages:
 - id: csi-cannot-patch-resource-volumeattachments-status
   says: 'cannot patch resource "volumeattachments/status"'
   lasts: true
-  means: 'csi-attacher may not write down that a volume is attached, so the pods wait for it'
-  cure: 'Apply common.yaml of the very release of Rook that runs, or upgrade its chart. For a ceph-csi of its own allow patch on volumeattachments/status (storage.k8s.io) in the ClusterRole of the provisioner. The pods go on by themselves.'
+  means: csi-attacher is not allowed to record that a volume is attached, so the pods wait for it
+  cure: Apply common.yaml of the exact Rook version that is running, or upgrade its chart. For a standalone ceph-csi allow patch on volumeattachments/status (storage.k8s.io) in the ClusterRole of the provisioner. The pods continue automatically.
   run:
   - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml', if: 'with Rook in the namespace rook-ceph, without Helm'}
   - {changes: 'kubectl edit clusterrole <role of the provisioner>', if: 'for a ceph-csi of its own, to allow patch on volumeattachments/status'}
@@ -53,7 +53,7 @@ messages:
 - id: csi-ceph-csi-internal-rbd-run-volume-healer
   says: 'ceph-csi/internal/rbd.RunVolumeHealer'
   lasts: true
-  means: 'the RBD node plugin ends with an error in ceph-csi before 3.13: a volume that no CSI driver made is attached somewhere, and it does not expect that'
+  means: 'the RBD node plugin exits with an error in ceph-csi before 3.13: a volume that no CSI driver created is attached somewhere, and it does not expect that'
   cure: 'Upgrade ceph-csi to 3.13 or later. Until then detach the volume without CSI source, or move its pod away, and the plugin starts.'
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_CEPH_IMAGE']
   seen: 'github.com/ceph/ceph-csi/internal/rbd.RunVolumeHealer(0xc0006c5208, 0xc0003f4460)'
@@ -62,7 +62,7 @@ messages:
   says: 'ceph-csi/internal/rbd.RunVolumeHealer'
   releases: 'ceph-csi >=3.4.0, ceph-csi <3.12.2'
   lasts: true
-  means: 'a volume that is no CSI volume is attached to a node, and this release of ceph-csi breaks off at that each time its RBD node plugin starts'
+  means: a volume that is not a CSI volume is attached to a node, and this version of ceph-csi crashes on it each time its RBD node plugin starts
   cure: 'Upgrade ceph-csi to 3.12.2 or later (Rook 1.15.2). Until then find the VolumeAttachment whose PersistentVolume has no CSI driver, and move the pod that uses it to another node; the plugin then starts.'
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_CEPH_IMAGE']
   seen: 'github.com/ceph/ceph-csi/internal/rbd.RunVolumeHealer(0xc0006c5208, 0xc0003f4460)'
@@ -81,8 +81,8 @@ messages:
 - id: csi-configured-mount-disk-but-current-format
   says: 'Configured to mount disk {device} as {one} but current format is {other},'
   lasts: true
-  means: 'the file system on the image is not the one that its PersistentVolume names in spec.csi.fsType ({one} and {other} do not agree)'
-  cure: 'Format nothing: the data is whole. Set the reclaim policy of the PersistentVolume to Retain and save it and its claim as YAML. Then delete both and make them again with the right spec.csi.fsType, without uid and resourceVersion in spec.claimRef.'
+  means: the file system on the image is not the one that its PersistentVolume names in spec.csi.fsType ({one} and {other} do not match)
+  cure: 'Do not format anything: the data is intact. Set the reclaim policy of the PersistentVolume to Retain and save it and its PVC as YAML. Then delete both and recreate them with the right spec.csi.fsType, without uid and resourceVersion in spec.claimRef.'
   look: ['PersistentVolume/{pv} spec.csi.fsType']
   run:
   - {changes: 'kubectl patch pv {pv} --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'''}
@@ -104,8 +104,8 @@ messages:
 - id: csi-device-resource-busy-while-opening-dev-rbd
   says: 'Device or resource busy while opening /dev/rbd'
   lasts: true
-  means: 'the kernel of this node forbids to write to a disk that is mounted (CONFIG_BLK_DEV_WRITE_MOUNTED=n), so the file system cannot grow'
-  cure: 'Boot the node with the kernel parameter bdev_allow_write_mounted=1, or with a kernel that allows it. Until then the pod can run on another node, or with the image of ceph-csi 3.14. The data is whole; do not format anything.'
+  means: the kernel of this node forbids writing to a disk that is mounted (CONFIG_BLK_DEV_WRITE_MOUNTED=n), so the file system cannot grow
+  cure: Boot the node with the kernel parameter bdev_allow_write_mounted=1, or with a kernel that allows it. Until then the pod can run on another node, or with the image of ceph-csi 3.14. The data is intact; do not format anything.
   look: ['Node status.nodeInfo.kernelVersion']
   run:
   - {changes: 'kubectl cordon {node}', if: 'until the node is booted so, to let a new pod go elsewhere'}
@@ -115,7 +115,7 @@ messages:
   says: 'error mounting ceph root: {...}modprobe [ceph]'
   lasts: true
   means: 'the provisioner mounts the filesystem itself, and cannot load the kernel module ceph from its pod'
-  cure: 'Mount /lib/modules of the host into the container csi-cephfsplugin of the provisioner, as the node plugin has it, or load the module on the nodes with "modprobe ceph". Better upgrade ceph-csi: later releases make volumes without a mount.'
+  cure: 'Mount /lib/modules of the host into the container csi-cephfsplugin of the provisioner, as the node plugin has it, or load the module on the nodes with "modprobe ceph". Better still, upgrade ceph-csi: later versions create volumes without a mount.'
   run:
   - {changes: 'modprobe ceph', on: '{node}', if: 'on each node that may run the provisioner'}
   seen: 'error mounting ceph root: an error occurred while running (45) modprobe [ceph]: exit status 1: '
@@ -124,7 +124,7 @@ messages:
   says: 'failed to check for STAGE_UNSTAGE_VOLUME capability'
   weak: true
   means: 'the CSI driver on this node does not answer the kubelet: its pod is starting, was stopped, or hangs'
-  cure: 'See whether the node plugin of the driver runs on this node, and restart it there if it hangs. The pod is mounted by itself afterwards.'
+  cure: See whether the node plugin of the driver runs on this node, and restart it there if it hangs. The pod is mounted automatically afterwards.
   look:
   - 'Pods {operator_ns} app={operator_ns}.rbd.csi.ceph.com-nodeplugin'
   - 'Pods {operator_ns} app={operator_ns}.cephfs.csi.ceph.com-nodeplugin'
@@ -137,8 +137,8 @@ messages:
   releases: 'rook <1.11.0'
   overrides: [csi-failed-get-device-stagingtarget-path]
   lasts: true
-  means: 'the kubelet of newer Kubernetes does not tell ceph-csi where the volume is staged, and ceph-csi before 3.8 needs that to make its file system larger'
-  cure: 'Upgrade Rook to 1.11 or later, which brings ceph-csi 3.8; the file system then grows by itself. The image of the volume is large enough already: until then its file system can be made larger by hand on the node, with resize2fs (ext4) or xfs_growfs (xfs), while the pod runs.'
+  means: the kubelet of newer Kubernetes does not tell ceph-csi where the volume is staged, and ceph-csi before 3.8 needs that to expand its file system
+  cure: 'Upgrade Rook to 1.11 or later, which ships ceph-csi 3.8; the file system then grows automatically. The image of the volume is large enough already: until then its file system can be expanded by hand on the node, with resize2fs (ext4) or xfs_growfs (xfs), while the pod runs.'
   run:
   - {changes: 'resize2fs <device>', on: '{node}', if: 'until the upgrade, for ext4'}
   - {changes: 'xfs_growfs <mount point>', on: '{node}', if: 'for XFS'}
@@ -149,7 +149,7 @@ messages:
   weak: true
   lasts: true
   means: 'the kernel of this node has no module ceph, or the container may not load it'
-  cure: 'Run "modprobe ceph" on the node itself and write ceph into a file below /etc/modules-load.d. If the volume is mounted all the same, the module was there already and the line means nothing.'
+  cure: Run "modprobe ceph" on the node itself and write ceph into a file below /etc/modules-load.d. If the volume is mounted anyway, the module was there already and the line is harmless.
   look: ['Node status.nodeInfo.kernelVersion']
   run:
   - {changes: 'modprobe ceph && echo ceph >> /etc/modules-load.d/ceph.conf', on: '{node}'}
@@ -158,8 +158,8 @@ messages:
 - id: csi-failed-remove-dir-directory-not-empty
   says: 'failed to remove dir [{path}]: remove {...}: directory not empty'
   lasts: true
-  means: 'files lie in the folder where the volume was mounted: something wrote there while it was not mounted, so the pod does not end'
-  cure: 'Look with "findmnt" on the node that nothing is mounted at or below {path}: deleting below a mount deletes the data in Ceph. Then move the files elsewhere. The kubelet removes the empty folder by itself, and the pod ends.'
+  means: 'there are files in the directory where the volume was mounted: something wrote there while it was not mounted, so the pod does not terminate'
+  cure: 'Check with "findmnt" on the node that nothing is mounted at or below {path}: deleting below a mount deletes the data in Ceph. Then move the files elsewhere. The kubelet removes the empty directory automatically, and the pod terminates.'
   run:
   - {reads: 'findmnt -l | grep -F {path}', on: '{node}'}
   - {changes: 'mkdir <new folder> && find {path} -mindepth 1 -maxdepth 1 -exec mv -t <new folder> {} +', on: '{node}', if: 'only if that prints nothing'}
@@ -169,7 +169,7 @@ messages:
   says: 'failed: Structure needs cleaning'
   lasts: true
   means: 'the file system on the volume is damaged, as happens when two nodes wrote to it or writes were lost'
-  cure: 'Stop all pods that use the volume, so that it is mounted nowhere, and take a snapshot. Map the image on one node and let xfs_repair -n or e2fsck -n tell what is broken. Repair it only after that, and look in lost+found.'
+  cure: Stop all pods that use the volume, so that it is not mounted anywhere, and take a snapshot. Map the image on one node and let xfs_repair -n or e2fsck -n report what is broken. Repair it only after that, and look in lost+found.
   look:
   - 'PersistentVolume/{pv} spec.csi.volumeAttributes.imageName'
   - 'PersistentVolume/{pv} spec.csi.volumeAttributes.pool'
@@ -184,8 +184,8 @@ messages:
   - 'found, but error occurred when trying to remove the volumes dir: not a directory'
   releases: 'kubernetes <1.27'
   lasts: true
-  means: 'the node went down hard while a pod used a volume, and kubelets before 1.27 cannot clear away the file vol_data.json that was left behind'
-  cure: 'It only fills the log. Look with "findmnt" on the node that nothing is mounted in the folder of that pod below /var/lib/kubelet/pods. Then delete the one file vol_data.json there, never the whole folder: below a mount that would delete the data in Ceph. Kubernetes 1.27 and later clear it away by themselves.'
+  means: the node went down hard while a pod used a volume, and kubelets before 1.27 cannot clean up the file vol_data.json that was left behind
+  cure: 'It only fills the log. Check with "findmnt" on the node that nothing is mounted in the directory of that pod below /var/lib/kubelet/pods. Then delete the one file vol_data.json there, never the whole directory: below a mount that would delete the data in Ceph. Kubernetes 1.27 and later clean it up automatically.'
   run:
   - {reads: 'findmnt -l | grep <uid>', on: '{node}', if: 'with the uid of the pod in the message'}
   - {changes: 'rm /var/lib/kubelet/pods/<uid>/volumes/kubernetes.io~csi/<volume>/vol_data.json', on: '{node}', if: 'only if that prints nothing'}
@@ -198,8 +198,8 @@ messages:
 - id: csi-found-but-rmdir-volume-path-directory-not-empty
   says: 'found, but failed to rmdir() volume at path {path}: directory not empty'
   lasts: true
-  means: 'a pod is gone from the node, but files lie in the folder of its volume, left by a hard shutdown or written while it was not mounted'
-  cure: 'It does no harm and only fills the log. Look with "findmnt" on the node that nothing is mounted at or below {path}: deleting below a mount deletes the data in Ceph. Move files that you need elsewhere, and delete the rest.'
+  means: a pod is gone from the node, but there are files in the directory of its volume, left by a hard shutdown or written while it was not mounted
+  cure: 'It does no harm and only fills the log. Check with "findmnt" on the node that nothing is mounted at or below {path}: deleting below a mount deletes the data in Ceph. Move files that you need elsewhere, and delete the rest.'
   run:
   - {reads: 'findmnt -l | grep -F {path}', on: '{node}'}
   - {changes: 'mkdir <new folder> && find {path} -mindepth 1 -maxdepth 1 -exec mv -t <new folder> {} +', on: '{node}', if: 'only if that prints nothing'}
@@ -207,8 +207,8 @@ messages:
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/kubelet_volumes.go
 - id: csi-globalmount-does-not-exist-node
   says: 'globalmount does not exist on node'
-  means: the CSI driver looks for volumes in another directory than the kubelet of this node
-  cure: 'Set the kubelet directory: nodePlugin.kubeletDirPath of OperatorConfig ceph-csi-operator-config; in Rook 1.19 and earlier ROOK_CSI_KUBELET_DIR_PATH of ConfigMap rook-ceph-operator-config. It is /var/snap/microk8s/common/var/lib/kubelet on MicroK8s, /var/lib/k0s/kubelet on k0s.'
+  means: the CSI driver looks for volumes in a different directory from the kubelet of this node
+  cure: 'Set the kubelet directory: nodePlugin.kubeletDirPath of OperatorConfig ceph-csi-operator-config; in Rook 1.19 and earlier ROOK_CSI_KUBELET_DIR_PATH in ConfigMap rook-ceph-operator-config. It is /var/snap/microk8s/common/var/lib/kubelet on MicroK8s, /var/lib/k0s/kubelet on k0s.'
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_KUBELET_DIR_PATH']
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_KUBELET_DIR_PATH":"<directory>"}}''', if: 'up to Rook 1.19'}
@@ -218,10 +218,10 @@ messages:
 - id: csi-globalmount-input-output-error
   says: 'globalmount: input/output error'
   lasts: true
-  means: 'the disk of the volume broke off on this node: Ceph was out of reach for too long, or has blocked the address of the node'
-  cure: 'Bring Ceph to health and the network of this node in order first. Then delete all pods on this node that use the volume, so that it is unmapped and mapped anew; if that hangs, drain and reboot the node. The data in Ceph is whole.'
+  means: 'the disk of the volume failed on this node: Ceph was unreachable for too long, or has blocklisted the address of the node'
+  cure: Restore Ceph health and the network of this node first. Then delete all pods on this node that use the volume, so that it is unmapped and remapped; if that hangs, drain and reboot the node. The data in Ceph is intact.
   run:
-  - {disrupts: 'kubectl -n {claim_ns} delete pod <pods>', if: 'when Ceph and the network are well, for all pods on {node} that use the volume'}
+  - {disrupts: 'kubectl -n {claim_ns} delete pod <pods>', if: 'when Ceph and the network are healthy, for all pods on {node} that use the volume'}
   - {disrupts: 'kubectl drain {node} --ignore-daemonsets', if: 'if that hangs, before the reboot'}
   seen: 'MountVolume.MountDevice failed for volume "pvc-1" : stat /var/lib/kubelet/plugins/kubernetes.io/csi/pv/pvc-1/globalmount: input/output error'
   source: https://github.com/ceph/ceph-csi/issues/568
@@ -229,7 +229,7 @@ messages:
   says: 'globalmount/{image}: read-only file system'
   lasts: true
   means: 'mountOptions of the StorageClass has ro, and the driver must write once to a new volume'
-  cure: 'Take ro out of mountOptions of the StorageClass, and of the PersistentVolume if it exists; both can be changed in place. To read only, set readOnly: true at volumeMounts or persistentVolumeClaim of the pod.'
+  cure: 'Remove ro from mountOptions of the StorageClass, and from the PersistentVolume if it exists; both can be changed in place. For read-only use, set readOnly: true in volumeMounts or persistentVolumeClaim of the pod.'
   look: ['PersistentVolume/{pv} spec.mountOptions']
   run:
   - {changes: 'kubectl edit pv/{pv} storageclass/{storageclass}'}
@@ -238,11 +238,11 @@ messages:
 - id: csi-health-check-not-responded-seconds
   says: 'health-check has not responded for {seconds} seconds'
   means: 'the mount of a volume on this node hangs: Ceph does not answer it, or closed the session of the node'
-  cure: 'Look at the health of Ceph and at the network of this node first. If both are well, scale down the pods on this node that use the volume, so that it is mounted anew; if they do not end, drain and reboot the node.'
+  cure: Check Ceph health and the network of this node first. If both are healthy, scale down the pods on this node that use the volume, so that it is remounted; if they do not terminate, drain and reboot the node.
   run:
-  - {disrupts: 'kubectl -n {claim_ns} scale <workload> --replicas=0', if: 'when Ceph and the network are well, for each workload that uses the volume on {node}'}
+  - {disrupts: 'kubectl -n {claim_ns} scale <workload> --replicas=0', if: 'when Ceph and the network are healthy, for each workload that uses the volume on {node}'}
   - {changes: 'kubectl -n {claim_ns} scale <workload> --replicas=<count>', if: 'when its pods are gone'}
-  - {disrupts: 'kubectl drain {node} --ignore-daemonsets', if: 'if they do not end, before the reboot'}
+  - {disrupts: 'kubectl drain {node} --ignore-daemonsets', if: 'if they do not terminate, before the reboot'}
   seen: 'GRPC response: {"volume_condition":{"abnormal":true,"message":"health-check has not responded for 114.585046 seconds"}}'
   source: https://github.com/rook/rook/issues/13818
 - id: csi-mount-args-ceph-rook-1-18
@@ -261,7 +261,7 @@ messages:
   source: https://github.com/rook/rook/pull/16399
 - id: csi-mount-error-16-device-resource-busy
   says: 'mount error 16 = Device or resource busy'
-  means: the mount option fsc is in use on this node for the same file system already
+  means: the mount option fsc is already in use on this node for the same file system
   cure: Remove fsc from mountOptions, or from the mount that the host itself has; the file cache allows one per file system.
   look: ['PersistentVolume/{pv} spec.mountOptions']
   run:
@@ -287,7 +287,7 @@ messages:
   if: ['CephCluster spec.csi.cephfs.kernelMountOptions has ,']
   releases: 'rook >=1.18.0, rook <1.18.9'
   lasts: true
-  means: 'Rook before 1.18.9 takes several mount options ({value}) for one and cuts off the last letter, so the kernel refuses them'
+  means: Rook before 1.18.9 mistakes several mount options ({value}) for one and cuts off the last letter, so the kernel rejects them
   cure: 'Upgrade Rook to 1.18.9 or later. Until then leave a single option in spec.csi.cephfs.kernelMountOptions of the CephCluster and write the others into mountOptions of the StorageClass.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.18.11', if: 'on Rook 1.18, without Helm'}
@@ -297,8 +297,8 @@ messages:
   source: https://github.com/rook/rook/commit/0901eeb65
 - id: csi-mount-error-22-invalid-argument
   says: 'mount error 22 = Invalid argument'
-  means: the kernel of the node does not know a mount option, often ms_mode (kernel 5.11) or a mistyped one
-  cure: Remove the wrong option from mountOptions of the StorageClass; volumes that exist keep it in spec.mountOptions of the PersistentVolume. For ms_mode install kernel 5.11 or later.
+  means: the kernel of the node does not support a mount option, often ms_mode (kernel 5.11) or a mistyped one
+  cure: Remove the wrong option from mountOptions of the StorageClass; existing volumes keep it in spec.mountOptions of the PersistentVolume. For ms_mode install kernel 5.11 or later.
   look: ['Node status.nodeInfo.kernelVersion', 'PersistentVolume/{pv} spec.mountOptions']
   run:
   - {changes: 'kubectl edit pv {pv}', if: 'if an option is wrong, for this volume'}
@@ -309,7 +309,7 @@ messages:
   says: 'mount error 3 = No such process'
   lasts: true
   means: 'the monitors are given by name, and the kernel of this node, which mounts the volume, cannot resolve names of Kubernetes services'
-  cure: 'Name the monitors by their addresses in the configuration of the CSI driver (spec.monitors of the CephConnection, or ConfigMap ceph-csi-config) or in the volume.'
+  cure: Specify the monitors by IP address in the configuration of the CSI driver (spec.monitors of the CephConnection, or ConfigMap ceph-csi-config) or in the volume.
   look: ['ConfigMap/rook-ceph-mon-endpoints data.data']
   run:
   - {changes: 'kubectl -n {operator_ns} edit cephconnections.csi.ceph.io <name>', if: 'for a CephConnection of your own'}
@@ -319,7 +319,7 @@ messages:
 - id: csi-mountpath-invalid-value-must-unique
   says: 'mountPath: Invalid value: "{path}": must be unique'
   lasts: true
-  means: 'two volumes are to be mounted at {path} in one container, mostly one of the settings beside one that the operator adds itself'
+  means: two volumes are to be mounted at {path} in one container, usually one from the settings and one that the operator adds itself
   cure: 'Remove the mount at {path} from the settings, or give it another path: volumes of the Driver, in Rook 1.19 and earlier the keys CSI_*_PLUGIN_VOLUME_MOUNT of ConfigMap rook-ceph-operator-config.'
   run:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'up to Rook 1.19'}
@@ -331,8 +331,8 @@ messages:
   if: ['CephCluster spec.network.provider = multus', 'Ceph no health.checks.PG_AVAILABILITY']
   releases: 'rook >=1.16'
   lasts: true
-  means: 'Ceph runs in a Multus network, and this node has no way into it, so its first try to mount the volume hangs'
-  cure: 'Newer releases of Rook mount from the host network: give every node an address on the public network of Multus, or a route to the addresses of its pods, and set CSI_ENABLE_HOST_NETWORK to "true". The docs of Rook tell how, and "rook multus validation run" tests it. Then restart the nodes one by one.'
+  means: Ceph runs in a Multus network, and this node has no route to it, so its first attempt to mount the volume hangs
+  cure: 'Newer versions of Rook mount from the host network: give every node an address on the public network of Multus, or a route to the addresses of its pods, and set CSI_ENABLE_HOST_NETWORK to "true". The Rook docs explain how, and "rook multus validation run" tests it. Then restart the nodes one by one.'
   look:
   - 'ConfigMap/rook-ceph-operator-config data.CSI_ENABLE_HOST_NETWORK'
   - 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'
@@ -343,8 +343,8 @@ messages:
 - id: csi-not-attached-volume-attachment
   says: 'is not attached for volume attachment {attachment}'
   weak: true
-  means: 'nobody has marked the VolumeAttachment {attachment} as attached, which is the work of csi-attacher'
-  cure: A moment is normal. If it lasts, bring the controller pod of the driver to run, with a container csi-attacher.
+  means: nothing has marked the VolumeAttachment {attachment} as attached, which is the job of csi-attacher
+  cure: A short delay is normal. If it persists, get the controller pod of the driver running, with a container csi-attacher.
   look:
   - 'Pods {operator_ns} app={operator_ns}.rbd.csi.ceph.com-ctrlplugin'
   - 'Pods {operator_ns} app=csi-rbdplugin-provisioner'
@@ -353,8 +353,8 @@ messages:
 - id: csi-persistentvolume-marked-deletion
   says: 'PersistentVolume "{volume}" is marked for deletion'
   lasts: true
-  means: 'PersistentVolume {volume} is being deleted, so no node gets it any more'
-  cure: 'Set its reclaim policy to Retain at once if its data is still needed. Then end the pods that use it, let it go, and make a new PersistentVolume and claim with the same volumeHandle.'
+  means: PersistentVolume {volume} is being deleted, so no node can attach it any more
+  cure: Set its reclaim policy to Retain immediately if its data is still needed. Then stop the pods that use it, let the deletion finish, and create a new PersistentVolume and PVC with the same volumeHandle.
   look: ['PersistentVolume/{volume} spec.persistentVolumeReclaimPolicy']
   run:
   - {reads: 'kubectl get pv {volume} -o yaml > {volume}.yaml'}
@@ -364,8 +364,8 @@ messages:
 - id: csi-persistentvolume-not-found
   says: 'persistentvolume "{volume}" not found'
   lasts: true
-  means: 'PersistentVolume {volume} was deleted, but a claim or a VolumeAttachment still names it'
-  cure: 'If a claim names it, make the PersistentVolume again from a backup with the same volumeHandle; the image is still in Ceph if its reclaim policy was Retain. If only a VolumeAttachment names it and no pod uses it, delete that VolumeAttachment.'
+  means: PersistentVolume {volume} was deleted, but a PVC or a VolumeAttachment still names it
+  cure: If a PVC names it, recreate the PersistentVolume from a backup with the same volumeHandle; the image is still in Ceph if its reclaim policy was Retain. If only a VolumeAttachment names it and no pod uses it, delete that VolumeAttachment.
   run:
   - {disrupts: 'kubectl delete volumeattachment <name>', if: 'if only a VolumeAttachment names it and no pod uses it'}
   seen: 'persistentvolume "pvc-1" not found'
@@ -377,8 +377,8 @@ messages:
   - 'read_from_replica=localize,crush_location={labels}:,'
   releases: 'ceph-csi >=3.8.0, ceph-csi <3.12.0'
   lasts: true
-  means: 'a topology label of the node is empty, and this release of ceph-csi hands it on to the kernel, which refuses the mount'
-  cure: 'Give the label a value or take it off the node ("kubectl label node {node} <label>-"), then delete the CSI node plugin pod there. Or switch read affinity off (spec.csi.readAffinity.enabled of the CephCluster). ceph-csi 3.12 and later leave empty labels out (Rook 1.15).'
+  means: a topology label of the node is empty, and this version of ceph-csi passes it on to the kernel, which rejects the mount
+  cure: Give the label a value or remove it from the node ("kubectl label node {node} <label>-"), then delete the CSI node plugin pod there. Or disable read affinity (spec.csi.readAffinity.enabled of the CephCluster). ceph-csi 3.12 and later leave empty labels out (Rook 1.15).
   run:
   - {changes: 'kubectl label node {node} --overwrite <label>=<value>', if: 'to give the label a value'}
   - {changes: 'kubectl label node {node} <label>-', if: 'or to take it off'}
@@ -392,16 +392,16 @@ messages:
 - id: csi-requested-read-only-file-system
   says: 'requested read-only file system'
   lasts: true
-  means: 'the pod mounts the claim read-only, and a file system can grow only where it is mounted writable'
-  cure: 'Nothing is lost. Stop the pods that mount the claim read-only, let a pod mount it writable until "kubectl get pvc" shows the new size, and start the others again.'
+  means: the pod mounts the PVC read-only, and a file system can grow only where it is mounted writable
+  cure: Nothing is lost. Stop the pods that mount the PVC read-only, let a pod mount it writable until "kubectl get pvc" shows the new size, and start the others again.
   look: ['PersistentVolumeClaim/{claim_ns}/{claim} status.capacity.storage']
   seen: 'MountVolume.NodeExpandVolume failed for volume "pvc-1" requested read-only file system'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/volume/util/operationexecutor/operation_generator.go
 - id: csi-running-mount-args-ceph-v2
   says: 'running mount args: [-t ceph v2:'
   lasts: true
-  means: 'the mount was given no monitor address that it understands: it knows plain ones, and none with a prefix such as v2:'
-  cure: 'Write plain addresses into monitors of config.json in the ConfigMap ceph-csi-config, one for each monitor, such as 192.0.2.1:6789, without v2: before and /0 behind. Then restart the pods of the driver.'
+  means: 'the mount was given no monitor address that it understands: it accepts plain addresses, but none with a prefix such as v2:'
+  cure: 'Write plain addresses into monitors of config.json in the ConfigMap ceph-csi-config, one for each monitor, such as 192.0.2.1:6789, without the v2: prefix and /0 suffix. Then restart the pods of the driver.'
   run:
   - {changes: 'kubectl -n {operator_ns} edit configmap ceph-csi-config'}
   - {disrupts: 'kubectl -n {operator_ns} delete pod <pod>', if: 'then, for the node plugin on {node}'}
@@ -412,8 +412,8 @@ messages:
   if: ['Node metadata.labels.* has microk8s-', 'ConfigMap/rook-ceph-operator-config no data.ROOK_CSI_KUBELET_DIR_PATH']
   releases: 'rook <1.20'
   lasts: true
-  means: 'this is MicroK8s, whose kubelet does not work in /var/lib/kubelet, and the CSI driver was not told so'
-  cure: 'Set ROOK_CSI_KUBELET_DIR_PATH of ConfigMap rook-ceph-operator-config (csi.kubeletDirPath of the chart) to /var/snap/microk8s/common/var/lib/kubelet. The CSI pods follow by themselves.'
+  means: this is MicroK8s, whose kubelet does not use /var/lib/kubelet, and the CSI driver was not configured for that
+  cure: Set ROOK_CSI_KUBELET_DIR_PATH in ConfigMap rook-ceph-operator-config (csi.kubeletDirPath of the chart) to /var/snap/microk8s/common/var/lib/kubelet. The CSI pods update automatically.
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_KUBELET_DIR_PATH":"/var/snap/microk8s/common/var/lib/kubelet"}}'''}
   fix: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_KUBELET_DIR_PATH = /var/snap/microk8s/common/var/lib/kubelet']
@@ -424,8 +424,8 @@ messages:
   if: ['Node metadata.labels.* has microk8s-', 'ConfigMap/rook-ceph-operator-config no data.ROOK_CSI_KUBELET_DIR_PATH']
   releases: 'rook >=1.20'
   lasts: true
-  means: 'this is MicroK8s, whose kubelet does not work in /var/lib/kubelet, and the CSI driver was not told so'
-  cure: 'Set the directory of the kubelet to /var/snap/microk8s/common/var/lib/kubelet: nodePlugin.kubeletDirPath of OperatorConfig ceph-csi-operator-config, or in Rook 1.19 and earlier ROOK_CSI_KUBELET_DIR_PATH of ConfigMap rook-ceph-operator-config (csi.kubeletDirPath of the chart). The pods follow by themselves.'
+  means: this is MicroK8s, whose kubelet does not use /var/lib/kubelet, and the CSI driver was not configured for that
+  cure: 'Set the kubelet directory to /var/snap/microk8s/common/var/lib/kubelet: nodePlugin.kubeletDirPath of OperatorConfig ceph-csi-operator-config, or in Rook 1.19 and earlier ROOK_CSI_KUBELET_DIR_PATH of ConfigMap rook-ceph-operator-config (csi.kubeletDirPath of the chart). The pods update automatically.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch operatorconfigs.csi.ceph.io ceph-csi-operator-config --type merge -p ''{"spec":{"driverSpecDefaults":{"nodePlugin":{"kubeletDirPath":"/var/snap/microk8s/common/var/lib/kubelet"}}}}'''}
   seen: 'MountVolume.MountDevice failed for volume "pvc-1" : rpc error: code = InvalidArgument desc = staging path /var/snap/microk8s/common/var/lib/kubelet/plugins/kubernetes.io/csi/pv/pvc-1/globalmount does not exist on node'
@@ -434,7 +434,7 @@ messages:
   says: 'failed to stash JSON image metadata for image ({image}) at path ({path}): {...}no space left on device'
   lasts: true
   means: 'the disk of this node that holds /var/lib/kubelet is full, so no volume can be mounted there'
-  cure: 'Free space on that disk: remove unused container images ("crictl rmi --prune") and old logs, or enlarge it. Volumes are then mounted by themselves; nothing in Ceph is affected.'
+  cure: 'Free space on that disk: remove unused container images ("crictl rmi --prune") and old logs, or enlarge it. Volumes are then mounted automatically; nothing in Ceph is affected.'
   run:
   - {changes: 'crictl rmi --prune', on: '{node}', if: 'if the node can pull its images again'}
   - {reads: 'df -h /var/lib/kubelet', on: '{node}'}
@@ -443,8 +443,8 @@ messages:
 - id: csi-stash-json-image-metadata-path-read-only
   says: 'failed to stash JSON image metadata for image ({image}) at path ({path}): {...}read-only file system'
   lasts: true
-  means: 'the disk of this node that holds /var/lib/kubelet has become read-only, mostly after an error of the disk'
-  cure: 'Look in the kernel log of the node for errors of that disk, move its pods away (kubectl drain), and check its file system or replace the disk. Volumes in Ceph are not affected.'
+  means: the disk of this node that holds /var/lib/kubelet has become read-only, usually after a disk error
+  cure: Check the kernel log of the node for errors of that disk, move its pods away (kubectl drain), and check its file system or replace the disk. Volumes in Ceph are not affected.
   run:
   - {disrupts: 'kubectl drain {node} --ignore-daemonsets', if: 'before the disk is checked or replaced'}
   - {reads: 'dmesg -T | grep -i -e error -e remount', on: '{node}'}
@@ -453,7 +453,7 @@ messages:
 - id: csi-still-attached-node
   says: 'is still attached to node'
   means: the volume cannot be deleted while a node still has it attached
-  cure: Delete the pod that uses it. If that node is gone for good, delete its VolumeAttachment after making sure that it no longer writes; the deletion is repeated by itself.
+  cure: Delete the pod that uses it. If that node is gone for good, delete its VolumeAttachment after making sure that it no longer writes; the deletion is retried automatically.
   run:
   - {disrupts: 'kubectl -n <namespace> delete pod <pod>', if: 'for the pod that uses it'}
   - {disrupts: 'kubectl delete volumeattachment <name>', if: 'if that node is gone for good and writes no more'}
@@ -462,8 +462,8 @@ messages:
 - id: csi-still-mounted-other-references
   says: 'is still mounted by other references ['
   lasts: true
-  means: 'the volume is mounted a second time on this node, so the kubelet does not let it go: by another PersistentVolume for the same folder, or because the directory of the kubelet is also reached by a second path (bind mount)'
-  cure: 'Look at the paths in the message. Another PersistentVolume: end its pods on this node too, and let new pods share one claim. A second path to the kubelet: drain the node, mount that disk at /var/lib/kubelet itself instead of a bind mount, and reboot.'
+  means: 'the volume is mounted a second time on this node, so the kubelet does not release it: by another PersistentVolume for the same directory, or because the kubelet directory is also reached by a second path (bind mount)'
+  cure: 'Look at the paths in the message. Another PersistentVolume: stop its pods on this node too, and let new pods share one PVC. A second path to the kubelet: drain the node, mount that disk at /var/lib/kubelet itself instead of a bind mount, and reboot.'
   run:
   - {disrupts: 'kubectl -n <namespace> delete pod <pods>', if: 'for another PersistentVolume, its pods on {node}'}
   - {disrupts: 'kubectl drain {node} --ignore-daemonsets', if: 'for a second path to the kubelet, before the mount is changed'}
@@ -472,8 +472,8 @@ messages:
 - id: csi-timestamp-read-file-does-not-match-what
   says: 'timestamp read from file does not match what was written'
   in: [csi-, rook-ceph., ceph-csi, VolumeConditionAbnormal, Pod]
-  means: 'the check of ceph-csi reads other data from the volume than it wrote a moment ago: Ceph or the mount on this node does not work rightly'
-  cure: 'Stop writing programs on this volume if you can, and look at ceph health detail and at the kernel log of the node. Move the pod to another node, which mounts the volume anew; compare the data with a backup before you go on.'
+  means: 'the ceph-csi health check reads different data from the volume than it wrote a moment ago: Ceph or the mount on this node is not working correctly'
+  cure: Stop programs that write to this volume if you can, and check ceph health detail and the kernel log of the node. Move the pod to another node, which remounts the volume; compare the data with a backup before you continue.
   run:
   - {disrupts: 'kubectl cordon {node} && kubectl -n {claim_ns} delete pod <pod>', if: 'to move the pod to another node'}
   - {reads: 'dmesg -T | tail -30', on: '{node}'}
@@ -481,8 +481,8 @@ messages:
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/health-checker/filechecker.go
 - id: csi-umount-target-busy
   says: 'umount: {path}: target is busy'
-  means: 'a process on the node still has a file of this volume open, so the volume cannot be taken off and its pod does not end'
-  cure: 'Find the process with fuser or lsof on {node} and end it: often a shell, a backup or a monitoring agent that sees the folders of the kubelet. Do not unmount with -l: the volume would then be used twice.'
+  means: a process on the node still has a file of this volume open, so the volume cannot be unmounted and its pod does not terminate
+  cure: 'Find the process with fuser or lsof on {node} and kill it: often a shell, a backup or a monitoring agent that sees the kubelet directories. Do not unmount with -l: the volume would then be used twice.'
   run:
   - {reads: 'fuser -vm {path}', on: '{node}'}
   seen: 'umount: /var/lib/kubelet/plugins/kubernetes.io/csi/rook-ceph.rbd.csi.ceph.com/0a1b/globalmount/0001-0009-rook-ceph: target is busy.'
@@ -501,8 +501,8 @@ messages:
   says: 'UnmountDevice failed to load volume data file'
   releases: 'kubernetes >=1.24, kubernetes <1.27.2'
   lasts: true
-  means: 'the kubelets of Kubernetes 1.24.0 to 1.27.1 sometimes unmount a volume twice; the second time fails, and the node never gives the volume free'
-  cure: 'Restart the kubelet of this node; running pods go on. Kubernetes 1.24.14, 1.25.10, 1.26.5, 1.27.2 and later do not have this fault.'
+  means: the kubelets of Kubernetes 1.24.0 to 1.27.1 sometimes unmount a volume twice; the second time fails, and the node never releases the volume
+  cure: Restart the kubelet of this node; running pods are not affected. Kubernetes 1.24.14, 1.25.10, 1.26.5, 1.27.2 and later do not have this bug.
   run:
   - {disrupts: 'systemctl restart kubelet', on: '{node}'}
   seen: 'kubernetes.io/csi: UnmountDevice failed to load volume data file [/var/lib/kubelet/plugins/kubernetes.io/csi/rook-ceph.rbd.csi.ceph.com/9ea2]: kubernetes.io/csi: failed to open volume data file'
@@ -510,40 +510,40 @@ messages:
 - id: csi-unmounter-failed-load-volume-data-file
   says: 'unmounter failed to load volume data file'
   lasts: true
-  means: 'the kubelet of this node still looks after a volume of a pod whose folder is half removed, so the pod does not end'
-  cure: 'Look with "findmnt" on the node that nothing is mounted below the folder in the message. Then restart the kubelet of this node; running pods go on. If it comes back, upgrade Kubernetes.'
+  means: the kubelet of this node still tracks a volume of a pod whose directory is half removed, so the pod does not terminate
+  cure: Check with "findmnt" on the node that nothing is mounted below the directory in the message. Then restart the kubelet of this node; running pods are not affected. If it recurs, upgrade Kubernetes.
   run:
   - {reads: 'findmnt -l | grep kubernetes.io~csi', on: '{node}'}
-  - {disrupts: 'systemctl restart kubelet', on: '{node}', if: 'if nothing is mounted below the folder in the message'}
+  - {disrupts: 'systemctl restart kubelet', on: '{node}', if: 'if nothing is mounted below the directory in the message'}
   seen: 'kubernetes.io/csi: unmounter failed to load volume data file [/var/lib/kubelet/pods/1/volumes/kubernetes.io~csi/pvc-1/mount]: kubernetes.io/csi: failed to open volume data file [/var/lib/kubelet/pods/1/volumes/kubernetes.io~csi/pvc-1/vol_data.json]: open /var/lib/kubelet/pods/1/volumes/kubernetes.io~csi/pvc-1/vol_data.json: no such file or directory'
   source: 'https://github.com/kubernetes/kubernetes/issues/101378'
 - id: csi-volume-mode-ephemeral-not-supported-driver-only
   says: 'volume mode "Ephemeral" not supported by driver {driver} (only supports'
   lasts: true
-  means: 'the pod names the driver {driver} directly among its volumes (csi:), and that driver serves only volumes of claims'
-  cure: 'Use a claim instead. If the volume should live and die with the pod, write ephemeral.volumeClaimTemplate with a StorageClass of Rook into that volume of the pod.'
+  means: the pod names the driver {driver} directly among its volumes (csi:), and that driver serves only PVC-backed volumes
+  cure: Use a PVC instead. If the volume should live and die with the pod, write ephemeral.volumeClaimTemplate with a Rook StorageClass into that volume of the pod.
   run:
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'to put a claim in its place'}
+  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'to put a PVC in its place'}
   seen: 'MountVolume.SetUp failed for volume "data" : volume mode "Ephemeral" not supported by driver rook-ceph.rbd.csi.ceph.com (only supports ["Persistent"])'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/volume/csi/csi_mounter.go
 - id: csi-volume-not-safe-detach-but-maxwaitforunmountduration
   says: 'volume is not safe to detach, but maxWaitForUnmountDuration'
   weak: true
-  means: 'the node did not unmount the volume within six minutes, mostly because it is down, and Kubernetes then took it away by force'
+  means: the node did not unmount the volume within six minutes, usually because it is down, and Kubernetes then force-detached it
   cure: 'Make sure that the old node is really off, or reboot it before it takes pods again: two nodes that write to one RBD image destroy its file system.'
   seen: 'attacherDetacher.DetachVolume started for volume "pvc-1" on node "10.0.0.2" This volume is not safe to detach, but maxWaitForUnmountDuration 6m0s expired, force detaching'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/controller/volume/attachdetach/reconciler/reconciler.go
 - id: csi-volume-still-use-node-according-status
   says: 'volume is still in use by node, according to Node status'
   weak: true
-  means: 'the node that had the volume last still lists it as in use: its pod has not ended there, or the unmount fails'
-  cure: A moment is normal. If it lasts, end the pods of that node that hang in Terminating, and bring its node plugin to run.
+  means: 'the node that had the volume last still lists it as in use: its pod has not terminated there, or the unmount fails'
+  cure: A short delay is normal. If it persists, delete the pods of that node that are stuck in Terminating, and get its node plugin running.
   seen: 'DetachVolume failed for volume "pvc-1" (UniqueName: "kubernetes.io/csi/rook-ceph.rbd.csi.ceph.com^0001") on node "node-1" : volume is still in use by node, according to Node status'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/volume/util/operationexecutor/operation_generator.go
 - id: csi-volumemounts-name-not-found
   says: 'volumeMounts[{number}].name: Not found: "{volume}"'
   lasts: true
-  means: 'a container is to mount volume {volume}, but nothing says what this volume is'
+  means: a container mounts volume {volume}, but that volume is not defined
   cure: 'Add {volume} to the volumes as well. For the CSI drivers CSI_RBD_PLUGIN_VOLUME belongs to CSI_RBD_PLUGIN_VOLUME_MOUNT (CephFS: CSI_CEPHFS_PLUGIN_VOLUME); from Rook 1.20 each entry of nodePlugin.volumes in the Driver needs volume and mount.'
   run:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'up to Rook 1.19'}
@@ -553,8 +553,8 @@ messages:
 - id: csi-write-ceph-configuration-read-only-file-system
   says: 'failed to write ceph configuration file (open /etc/ceph/ceph.conf: read-only file system)'
   lasts: true
-  means: 'image and manifests of ceph-csi are of different releases: these mount a ceph.conf, which that image wants to write itself'
-  cure: 'Take image and manifests, or the chart, of the same release of ceph-csi.'
+  means: 'the ceph-csi image and manifests are from different versions: the manifests mount a ceph.conf, which that image wants to write itself'
+  cure: Use the image and the manifests, or the chart, from the same ceph-csi version.
   look: ['Object spec.containers.*.image']
   seen: 'F0304 12:23:20.689566 1 cephcsi.go:217] failed to write ceph configuration file (open /etc/ceph/ceph.conf: read-only file system)'
   source: 'https://github.com/ceph/ceph-csi/issues/2918'

@@ -4,8 +4,8 @@ messages:
   in: ['rook-ceph.rbd.csi.ceph.com-ctrlplugin', 'rook-ceph.cephfs.csi.ceph.com-ctrlplugin', 'rook-ceph.nfs.csi.ceph.com-ctrlplugin']
   releases: 'rook >=1.20'
   lasts: true
-  means: 'the CSI controller shall run twice, each time on a node of its own, and this cluster has only one node'
-  cure: 'Volumes work with the one that runs. To get rid of the waiting pod set spec.controllerPlugin.replicas: 1 in the Driver, or in the values of the chart ceph-csi-drivers if that made it.'
+  means: the CSI controller is set to run two replicas, each on its own node, and this cluster has only one node
+  cure: 'Volumes work with the one that runs. To get rid of the pending pod set spec.controllerPlugin.replicas: 1 in the Driver, or in the values of the chart ceph-csi-drivers if that created it.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"controllerPlugin":{"replicas":1}}}''', if: 'without Helm, for each Driver'}
   seen: '0/1 nodes are available: 1 node(s) didn''t match pod anti-affinity rules.'
@@ -14,7 +14,7 @@ messages:
   says: 'access denied by server while mounting {export}'
   lasts: true
   means: 'the NFS server has no export {export} for the address of this node'
-  cure: 'Compare the path with "ceph nfs export ls", and its clients and access type with "ceph nfs export info". If the export is missing after a restart of the server, make it again with the same pseudo path; the data is not touched.'
+  cure: Compare the path with "ceph nfs export ls", and its clients and access type with "ceph nfs export info". If the export is missing after a restart of the server, recreate it with the same pseudo path; the data is not touched.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph nfs export ls <cephnfs> --detailed', if: 'with the name of the CephNFS'}
   seen: 'mount.nfs: access denied by server while mounting rook-ceph-nfs-my-nfs-a:/0001-0009-rook-ceph-0000000000000001-aa'
@@ -23,7 +23,7 @@ messages:
   says: 'AttachVolume.Attach failed for volume "{volume}" : rpc error: {...}provided secret is empty'
   lasts: true
   means: 'volume {volume} names no secret for attaching, which NVMe-oF volumes need since ceph-csi 3.17'
-  cure: 'Recreate the StorageClass with csi.storage.k8s.io/controller-publish-secret-name and -namespace, set like those of the provisioner. Volumes that exist need it in spec.csi.controllerPublishSecretRef: set their reclaim policy to Retain, then make the PersistentVolume again with it.'
+  cure: 'Recreate the StorageClass with csi.storage.k8s.io/controller-publish-secret-name and -namespace, set like those of the provisioner. Existing volumes need it in spec.csi.controllerPublishSecretRef: set their reclaim policy to Retain, then recreate the PersistentVolume with it.'
   run:
   - {changes: 'kubectl patch pv {volume} --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'''}
   - {reads: 'kubectl get pv {volume} -o yaml > {volume}.yaml'}
@@ -35,8 +35,8 @@ messages:
   says: 'cannot watch resource "volumesnapshots"'
   weak: true
   lasts: true
-  means: 'the ClusterRole of the CephFS or NFS controller, as ceph-csi-operator 1.0.4 and older bring it, lacks the right to watch snapshots'
-  cure: 'Volumes are made all the same, only the log fills up. Add the verb watch for volumesnapshots to the ClusterRole that the message names, or upgrade the operator or the chart ceph-csi-drivers.'
+  means: the ClusterRole of the CephFS or NFS controller, as ceph-csi-operator 1.0.4 and older ship it, lacks the permission to watch snapshots
+  cure: Volumes are created anyway; only the log fills up. Add the verb watch for volumesnapshots to the ClusterRole that the message names, or upgrade the operator or the chart ceph-csi-drivers.
   run:
   - {changes: 'kubectl edit clusterrole ceph-csi-cephfs-ctrlplugin-cr', if: 'for CephFS, to add watch for volumesnapshots'}
   - {changes: 'kubectl edit clusterrole ceph-csi-nfs-ctrlplugin-cr', if: 'for NFS'}
@@ -45,8 +45,8 @@ messages:
 - id: csi-error-connecting-csi-driver-context-deadline
   says: '"Error connecting to CSI driver" err="context deadline exceeded"'
   weak: true
-  means: 'the driver container in the same pod opened its socket later than the registrar waited, as on a slow or busy node'
-  cure: Wait for the next restart of the container; it mostly finds the socket then. If it does not, repair what keeps the driver container from starting.
+  means: the driver container in the same pod opened its socket after the registrar stopped waiting, as on a slow or busy node
+  cure: Wait for the next restart of the container; it usually finds the socket then. If it does not, fix what keeps the driver container from starting.
   seen: 'E0310 12:03:09.075600 1 main.go:180] "Error connecting to CSI driver" err="context deadline exceeded"'
   source: https://github.com/kubernetes-csi/csi-driver-nfs/issues/1065
 - id: csi-external-provisioner-nfs-csi-ceph
@@ -54,8 +54,8 @@ messages:
   if: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_ENABLE_NFS = false']
   releases: 'rook <1.20'
   lasts: true
-  means: 'the NFS driver is switched off, as it is by default, so nobody creates this volume'
-  cure: 'Set ROOK_CSI_ENABLE_NFS to "true" in ConfigMap rook-ceph-operator-config. The claim is served as soon as the driver runs.'
+  means: the NFS driver is disabled, as it is by default, so nothing creates this volume
+  cure: Set ROOK_CSI_ENABLE_NFS to "true" in ConfigMap rook-ceph-operator-config. The PVC is provisioned as soon as the driver runs.
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_ENABLE_NFS":"true"}}'''}
   fix: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_ENABLE_NFS = true']
@@ -64,8 +64,8 @@ messages:
 - id: csi-failed-connect-any-gateway-address-subsystem
   says: 'failed to connect to any gateway address for subsystem {nqn}'
   lasts: true
-  means: 'this node reaches none of the NVMe-oF gateways that the StorageClass names'
-  cure: 'Look whether the gateway pods run, and let the nodes reach them on port 4420 (firewall, NetworkPolicy). The addresses come from listeners of the StorageClass; a pod that got a new one needs a claim made anew, or a fixed address.'
+  means: this node cannot reach any of the NVMe-oF gateways that the StorageClass names
+  cure: Check whether the gateway pods run, and let the nodes reach them on port 4420 (firewall, NetworkPolicy). The addresses come from listeners of the StorageClass; a pod that got a new one needs a recreated PVC, or a fixed address.
   look: ['Pods {ns} app=rook-ceph-nvmeof']
   run:
   - {reads: 'nc -zv -w 5 <address> 4420', on: '{node}', if: 'to see whether the node reaches a gateway'}
@@ -73,8 +73,8 @@ messages:
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/nvmeof/nvmeof_initiator.go
 - id: csi-failed-create-export-nfs-cluster
   says: 'failed to create export "{export}" in NFS-cluster'
-  means: the NFS cluster of the StorageClass did not take the export
-  cure: Switch on the mgr module nfs, and let nfsCluster of the StorageClass name a CephNFS that runs.
+  means: the NFS cluster of the StorageClass did not accept the export
+  cure: Enable the mgr module nfs, and set nfsCluster of the StorageClass to a running CephNFS.
   look: ['StorageClass/{storageclass} parameters.nfsCluster', 'Pods {ns} app=rook-ceph-nfs']
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mgr module enable nfs'}
@@ -85,8 +85,8 @@ messages:
 - id: csi-failed-resolve-any-listener-hostnames
   says: 'failed to resolve any listener hostnames:'
   lasts: true
-  means: 'this node cannot find the addresses of the NVMe-oF gateways, whose names stand in listeners of the StorageClass'
-  cure: 'Look whether the gateways run and have a Service of that name. The node plugin is on the host network: let it ask the DNS of the cluster (dnsPolicy ClusterFirstWithHostNet), or give each listener an address.'
+  means: this node cannot resolve the addresses of the NVMe-oF gateways, whose names are in listeners of the StorageClass
+  cure: 'Check whether the gateways run and have a Service of that name. The node plugin is on the host network: have it use the cluster DNS (dnsPolicy ClusterFirstWithHostNet), or give each listener an address.'
   look: ['Pods {ns} app=rook-ceph-nvmeof']
   run:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
@@ -95,8 +95,8 @@ messages:
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/nvmeof/nvmeof_initiator.go
 - id: csi-get-namespace-device-path-uuid-not-found
   says: 'failed to get namespace device: {...}device path with uuid: {uuid} not found'
-  means: 'the node is connected to the NVMe-oF gateway, but the gateway does not show it the disk of this volume'
-  cure: 'Look whether the pods of the gateway run and whether the node reaches all of their listeners on port 4420, then delete the pod so that the volume is connected anew. The image in Ceph is whole; do not format anything.'
+  means: the node is connected to the NVMe-oF gateway, but the gateway does not expose the disk of this volume to it
+  cure: Check whether the pods of the gateway run and whether the node reaches all of their listeners on port 4420, then delete the pod so that the volume is reconnected. The image in Ceph is intact; do not format anything.
   look: ['Pods {ns} app=rook-ceph-nvmeof']
   run:
   - {disrupts: 'kubectl -n {claim_ns} delete pod <pod>', if: 'when the node reaches all listeners'}
@@ -106,8 +106,8 @@ messages:
 - id: csi-invalid-listeners-parameter-failed-parse-json
   says: 'invalid listeners parameter: failed to parse listeners JSON'
   lasts: true
-  means: 'listeners of the StorageClass for NVMe-oF is no valid JSON list, mostly for a missing comma, quote or bracket'
-  cure: 'Correct the list and recreate the StorageClass with it. Each entry needs hostname, the name of a gateway pod; waiting claims are tried again by themselves.'
+  means: listeners of the StorageClass for NVMe-oF is not a valid JSON list, usually due to a missing comma, quote or bracket
+  cure: Correct the list and recreate the StorageClass with it. Each entry needs hostname, the name of a gateway pod; waiting PVCs are retried automatically.
   run:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with valid JSON in listeners'}
@@ -117,7 +117,7 @@ messages:
   says: 'listener {number}: missing required fields ({fields})'
   lasts: true
   means: 'an entry in listeners of the StorageClass for NVMe-oF lacks one of these: {fields}'
-  cure: 'Recreate the StorageClass with all of them in each entry of listeners; counted from 0, number {number} is the incomplete one. Waiting claims are tried again by themselves.'
+  cure: Recreate the StorageClass with all of them in each entry of listeners; counted from 0, number {number} is the incomplete one. Waiting PVCs are retried automatically.
   run:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with entry {number} of listeners completed'}
@@ -127,7 +127,7 @@ messages:
   says: 'Module nvme_{module} not found in directory'
   lasts: true
   means: 'the NVMe-oF driver wants to load the kernel module nvme_{module}, which this node has built into its kernel or does not have at all'
-  cure: 'On Talos and other systems that have it built in, upgrade ceph-csi beyond 3.16.1, which gives up there. On others install the package with the extra modules of the running kernel, then delete the node plugin pod.'
+  cure: On Talos and other systems that have it built in, upgrade ceph-csi beyond 3.16.1, which fails there. On others install the package with the extra modules of the running kernel, then delete the node plugin pod.
   look: ['Node status.nodeInfo.kernelVersion', 'Node status.nodeInfo.osImage']
   run:
   - {changes: 'apt-get install linux-modules-extra-$(uname -r)', on: '{node}', if: 'on Ubuntu'}
@@ -137,16 +137,16 @@ messages:
 - id: csi-mount-nfs-connection-refused
   says: 'mount.nfs: Connection refused'
   weak: true
-  means: 'nothing listens at the address of the NFS server: its pod does not run, or the volume names an old address'
-  cure: 'Bring the NFS pods up first. Compare the server address in the volume with the service of the CephNFS; an address that was written by hand changes when the service is made again.'
+  means: 'nothing listens at the address of the NFS server: its pod is not running, or the volume names an old address'
+  cure: Bring the NFS pods up first. Compare the server address in the volume with the service of the CephNFS; an address that was written by hand changes when the service is recreated.
   look: ['Pods {ns} app=rook-ceph-nfs', 'PersistentVolume/{pv} spec.csi.volumeAttributes.server']
   seen: 'Output: mount.nfs: Connection refused'
   source: https://github.com/rook/rook/issues/2623
 - id: csi-mount-nfs-connection-timed-out
   says: 'mount.nfs: Connection timed out'
   weak: true
-  means: 'the node gets no answer from the NFS server: it is down, a firewall stands between, or the node asks by NFS version 3, which needs more ports than 2049'
-  cure: 'See whether the NFS pods run and whether the node reaches port 2049 of their service. Set mountOptions: [nfsvers=4.1] in the StorageClass or volume, as CephNFS speaks only version 4.'
+  means: 'the node gets no answer from the NFS server: it is down, a firewall is in between, or the node uses NFS version 3, which needs more ports than 2049'
+  cure: 'Check whether the NFS pods run and whether the node reaches port 2049 of their service. Set mountOptions: [nfsvers=4.1] in the StorageClass or volume, as CephNFS speaks only version 4.'
   look: ['Pods {ns} app=rook-ceph-nfs', 'PersistentVolume/{pv} spec.mountOptions']
   run:
   - {changes: 'kubectl edit pv {pv}', if: 'if nfsvers=4.1 is not set, for this volume'}
@@ -157,8 +157,8 @@ messages:
 - id: csi-mount-nfs-failed-resolve-server
   says: 'mount.nfs: Failed to resolve server {server}:'
   lasts: true
-  means: 'the node mounts NFS itself and asks its own name servers, which do not know {server}'
-  cure: 'Write the IP address of the server where the volume or StorageClass names {server}; for a Service of the cluster that is its ClusterIP. Names that end in svc.cluster.local are known to pods only.'
+  means: the node mounts NFS itself and queries its own name servers, which do not resolve {server}
+  cure: Write the IP address of the server where the volume or StorageClass names {server}; for a Service of the cluster that is its ClusterIP. Names that end in svc.cluster.local resolve only in pods.
   look: ['StorageClass/{storageclass} parameters.server']
   run:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
@@ -168,8 +168,8 @@ messages:
 - id: csi-mount-stale-nfs-file-handle
   says: 'mount: stale NFS file handle'
   lasts: true
-  means: 'the folder behind this mount was deleted or its server replaced while the volume was mounted on this node'
-  cure: 'Delete all pods on this node that use the volume, so that it is mounted anew; a new pod alone gets the old mount again. If the mount stays, drain and reboot the node.'
+  means: the directory behind this mount was deleted or its server replaced while the volume was mounted on this node
+  cure: Delete all pods on this node that use the volume, so that it is remounted; a new pod alone gets the old mount again. If the mount stays, drain and reboot the node.
   run:
   - {disrupts: 'kubectl -n {claim_ns} delete pod <pods>', if: 'for all pods on {node} that use the volume'}
   - {disrupts: 'kubectl drain {node} --ignore-daemonsets', if: 'if the mount stays, before the reboot'}
@@ -179,14 +179,14 @@ messages:
   says: 'must match: ''[<prefix>.](rbd'
   lasts: true
   means: 'the name of a Driver resource must end in rbd.csi.ceph.com, cephfs.csi.ceph.com, nfs.csi.ceph.com or nvmeof.csi.ceph.com'
-  cure: 'Make the Driver under such a name, for example rook-ceph.rbd.csi.ceph.com, and name it as provisioner in the StorageClasses.'
+  cure: Create the Driver under such a name, for example rook-ceph.rbd.csi.ceph.com, and name it as provisioner in the StorageClasses.
   seen: 'The Driver "rbd-driver" is invalid: <nil>: Invalid value: "object": .metadata.name must match: ''[<prefix>.](rbd|cephfs|nfs|nvmeof).csi.ceph.com'''
   source: 'https://github.com/ceph/ceph-csi-operator/blob/v1.0.4/api/v1/driver_types.go'
 - id: csi-must-specify-either-listeners-xor-networkmask
   says: 'must specify either ''listeners'' xor ''networkMask'''
   lasts: true
-  means: 'the StorageClass for NVMe-oF must say in exactly one way where nodes connect: by listeners or by networkMask'
-  cure: 'Recreate the StorageClass with only one of them: listeners with the names of all gateway pods, or networkMask with the network that the gateways listen on. Waiting claims are tried again by themselves.'
+  means: 'the StorageClass for NVMe-oF must specify in exactly one way where nodes connect: by listeners or by networkMask'
+  cure: 'Recreate the StorageClass with only one of them: listeners with the names of all gateway pods, or networkMask with the network that the gateways listen on. Waiting PVCs are retried automatically.'
   look: ['StorageClass/{storageclass} parameters.networkMask']
   run:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
@@ -196,8 +196,8 @@ messages:
 - id: csi-nfs-cluster
   says: 'NFS-cluster ""'
   lasts: true
-  means: 'the StorageClass for NFS has no parameter nfsCluster, so Ceph does not know which server is to export the volume'
-  cure: 'Recreate the StorageClass with nfsCluster set to the name of the CephNFS. Waiting claims are tried again by themselves.'
+  means: the StorageClass for NFS has no parameter nfsCluster, so Ceph does not know which server should export the volume
+  cure: Recreate the StorageClass with nfsCluster set to the name of the CephNFS. Waiting PVCs are retried automatically.
   run:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with the name of the CephNFS in nfsCluster'}
@@ -217,7 +217,7 @@ messages:
   says: 'nvme_fabrics is not functional, /dev/nvme-fabrics not found'
   lasts: true
   means: 'the kernel of this node has no NVMe over fabrics, or the node plugin does not see /dev of the host'
-  cure: 'Load the module on every node with "modprobe nvme-tcp", and name it in /etc/modules-load.d so that it stays. If /dev/nvme-fabrics is there on the node, mount the /dev of the host into the node plugin.'
+  cure: Load the module on every node with "modprobe nvme-tcp", and list it in /etc/modules-load.d so that it persists. If /dev/nvme-fabrics is there on the node, mount the /dev of the host into the node plugin.
   run:
   - {changes: 'modprobe nvme-tcp && echo nvme-tcp >> /etc/modules-load.d/ceph.conf', on: '{node}'}
   - {reads: 'ls -l /dev/nvme-fabrics', on: '{node}'}
@@ -236,8 +236,8 @@ messages:
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/nvmeof/controller/controllerserver.go
 - id: csi-reason-given-server-no-such-file-directory
   says: 'failed, reason given by server: No such file or directory'
-  means: 'the NFS server answers, but has no export of this path; with NFS version 4 the name of the export (pseudo path) counts, not the folder behind it'
-  cure: 'List the exports and write the pseudo path into share of the volume. If the export was deleted, create it again with the same path in CephFS; the files are still there.'
+  means: the NFS server answers, but has no export of this path; with NFS version 4 the name of the export (pseudo path) counts, not the directory behind it
+  cure: List the exports and write the pseudo path into share of the volume. If the export was deleted, recreate it with the same path in CephFS; the files are still there.
   look: ['PersistentVolume/{pv} spec.csi.volumeAttributes.share']
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph nfs export ls <cephnfs> --detailed', if: 'with the name of the CephNFS'}
@@ -248,7 +248,7 @@ messages:
   says: 'request validation failed: missing required parameter: {field}'
   lasts: true
   means: 'the StorageClass for NVMe-oF lacks the parameter {field}'
-  cure: 'Recreate the StorageClass with {field}, as in storageclass.yaml of deploy/examples/csi/nvmeof of Rook. Waiting claims are tried again by themselves.'
+  cure: Recreate the StorageClass with {field}, as in storageclass.yaml of deploy/examples/csi/nvmeof of Rook. Waiting PVCs are retried automatically.
   run:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with {field} in the parameters'}
@@ -257,8 +257,8 @@ messages:
 - id: csi-requested-nfs-version-transport-protocol-not-supported
   says: 'requested NFS version or transport protocol is not supported'
   lasts: true
-  means: 'the NFS server does not speak the version that the mount asks for, or no server listens at that address'
-  cure: 'Use nfsvers=4.1 in mountOptions for the NFS server of Ceph. If it is set already, see that the pods of the CephNFS run and that its Service has endpoints.'
+  means: the NFS server does not speak the version that the mount requests, or no server listens at that address
+  cure: Use nfsvers=4.1 in mountOptions for the NFS server of Ceph. If it is set already, check that the pods of the CephNFS run and that its Service has endpoints.
   look: ['PersistentVolume/{pv} spec.mountOptions', 'Pods {ns} app=rook-ceph-nfs']
   run:
   - {changes: 'kubectl edit pv {pv}', if: 'if nfsvers=4.1 is not set, for this volume'}
@@ -268,8 +268,8 @@ messages:
 - id: csi-setting-rbd-qos-parameters-nvme-volumes-not-supported
   says: 'setting RBD QoS parameters on NVMe-oF volumes is not supported'
   lasts: true
-  means: 'the StorageClass or VolumeAttributesClass limits the speed by the parameters of RBD, and volumes over NVMe-oF have others'
-  cure: 'Recreate the class without them. Over NVMe-oF, limits stand in a VolumeAttributesClass and are kept by the gateway.'
+  means: the StorageClass or VolumeAttributesClass limits throughput with RBD parameters, and volumes over NVMe-oF use different ones
+  cure: Recreate the class without them. Over NVMe-oF, limits are set in a VolumeAttributesClass and are enforced by the gateway.
   run:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'if the StorageClass has the limits, without them'}
@@ -278,7 +278,7 @@ messages:
 - id: csi-statd-not-running-but-required-remote-locking
   says: 'rpc.statd is not running but is required for remote locking'
   lasts: true
-  means: 'the volume is mounted by NFS version 3, which needs a service that the node does not run'
+  means: the volume is mounted with NFS version 3, which needs a service that the node does not run
   cure: 'Add nfsvers=4.1 to mountOptions of the StorageClass or PersistentVolume; the NFS server of Ceph speaks only version 4. For another server start rpc-statd on the nodes, or add nolock.'
   look: ['PersistentVolume/{pv} spec.mountOptions']
   run:
@@ -290,8 +290,8 @@ messages:
 - id: csi-you-might-need-sbin-mount-type-helper
   says: 'you might need a /sbin/mount.<type> helper program'
   lasts: true
-  means: 'this node lacks the program that mounts volumes of this kind, mostly that of NFS'
-  cure: 'Install nfs-common (Debian, Ubuntu) or nfs-utils (others) on all nodes; for SMB cifs-utils. The pod goes on by itself.'
+  means: this node lacks the program that mounts volumes of this kind, usually the NFS one
+  cure: Install nfs-common (Debian, Ubuntu) or nfs-utils (others) on all nodes; for SMB cifs-utils. The pod continues automatically.
   look: ['Node status.nodeInfo.osImage']
   run:
   - {changes: 'apt-get install nfs-common', on: '{node}', if: 'for NFS on Debian or Ubuntu'}

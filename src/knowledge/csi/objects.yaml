@@ -5,7 +5,7 @@ objects:
   object: ConfigMap ceph-csi-config
   made_by: the ceph-csi-operator, from the ClientProfiles in its namespace
   needed_by: every CSI pod in the layout of the ceph-csi-operator
-  cure: 'Restart the Deployment ceph-csi-controller-manager, which writes it again. If it stays away, no ClientProfile is valid: restart rook-ceph-operator.'
+  cure: 'Restart the Deployment ceph-csi-controller-manager, which writes it again. If it does not come back, no ClientProfile is valid: restart rook-ceph-operator.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deploy/ceph-csi-controller-manager'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if it stays away'}
@@ -22,13 +22,13 @@ objects:
   object: ConfigMap rook-ceph-operator-config
   made_by: the Helm chart rook-ceph, or operator.yaml
   needed_by: rook-ceph-operator, which reads its settings there
-  cure: Upgrade or reinstall the chart rook-ceph, or apply the ConfigMap from operator.yaml of your release; compare it with your own settings first.
+  cure: Upgrade or reinstall the chart rook-ceph, or apply the ConfigMap from operator.yaml of your version; compare it with your own settings first.
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/operator.yaml
 - id: csi-object-configmap-rook-csi-operator-image-set-configmap
   object: ConfigMap rook-csi-operator-image-set-configmap
   made_by: the Helm chart rook-ceph or operator.yaml since Rook 1.20, rook-ceph-operator in 1.18 and 1.19
   needed_by: the ceph-csi-operator, which reads the images of the CSI pods there
-  cure: Upgrade the chart rook-ceph, or apply this ConfigMap from operator.yaml of your release.
+  cure: Upgrade the chart rook-ceph, or apply this ConfigMap from operator.yaml of your version.
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/operator.yaml
 - id: csi-object-configmap-rook-ceph-csi-kms-config
   object: ConfigMap rook-ceph-csi-kms-config
@@ -50,7 +50,7 @@ objects:
   object: ConfigMap ceph-csi-encryption-kms-config
   made_by: the chart of ceph-csi, or you with kms-config.yaml of its manifests
   needed_by: every pod of drivers that were installed without Rook, encryption or not
-  cure: 'Create it beside ceph-csi-config, empty if no volume is encrypted. The pods then start by themselves.'
+  cure: Create it next to ceph-csi-config, empty if no volume is encrypted. The pods then start automatically.
   run:
   - {changes: 'kubectl -n {object_ns} create configmap ceph-csi-encryption-kms-config --from-literal=''config.json={ }''', if: 'if no volume is encrypted'}
   source: https://github.com/ceph/ceph-csi/issues/834
@@ -58,9 +58,9 @@ objects:
   object: ConfigMap ceph-config
   made_by: the chart of ceph-csi, or you with ceph-conf.yaml of its manifests
   needed_by: every pod of drivers that were installed without Rook, as their /etc/ceph
-  cure: 'Apply ceph-conf.yaml of the release of ceph-csi that runs, in the namespace of the drivers. The pods then start by themselves.'
+  cure: Apply ceph-conf.yaml of the running ceph-csi version, in the namespace of the drivers. The pods then start automatically.
   run:
-  - {changes: 'kubectl -n {object_ns} apply -f https://raw.githubusercontent.com/ceph/ceph-csi/<release>/examples/ceph-conf.yaml', if: 'in the release of ceph-csi that runs'}
+  - {changes: 'kubectl -n {object_ns} apply -f https://raw.githubusercontent.com/ceph/ceph-csi/<release>/examples/ceph-conf.yaml', if: 'in the running ceph-csi version'}
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/deploy/ceph-conf.yaml
 - id: csi-object-configmap-rook-ceph-csi-mapping-config
   object: ConfigMap rook-ceph-csi-mapping-config
@@ -110,7 +110,7 @@ objects:
   object: 'ServiceAccount *-ctrlplugin-sa'
   made_by: the Helm chart ceph-csi-drivers since Rook 1.20, or csi-operator.yaml
   needed_by: 'the controller pods of the CSI drivers (*-ctrlplugin)'
-  cure: 'Install the chart ceph-csi-drivers with Rook''s values in the namespace of the operator, or apply csi-operator.yaml of your release. The pods follow by themselves.'
+  cure: Install the chart ceph-csi-drivers with Rook's values in the namespace of the operator, or apply csi-operator.yaml of your version. The pods then start automatically.
   run:
   - {disrupts: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml', if: 'with Rook in the namespace rook-ceph, without Helm'}
   - {changes: 'helm -n {operator_ns} install ceph-csi-drivers ceph-csi-drivers --repo https://ceph.github.io/ceph-csi-operator -f https://raw.githubusercontent.com/rook/rook/v1.20.6/deploy/charts/ceph-csi-drivers/values.yaml --set operatorConfig.namespace={operator_ns} --set drivers.rbd.name={operator_ns}.rbd.csi.ceph.com --set drivers.cephfs.name={operator_ns}.cephfs.csi.ceph.com', if: 'with Helm from Rook 1.20, if that chart is not installed, and these driver names are the provisioners of your StorageClasses'}
@@ -119,7 +119,7 @@ objects:
   object: 'ServiceAccount *-nodeplugin-sa'
   made_by: the Helm chart ceph-csi-drivers since Rook 1.20, or csi-operator.yaml
   needed_by: 'the node pods of the CSI drivers (*-nodeplugin)'
-  cure: 'Install the chart ceph-csi-drivers with Rook''s values in the namespace of the operator, or apply csi-operator.yaml of your release. The pods follow by themselves.'
+  cure: Install the chart ceph-csi-drivers with Rook's values in the namespace of the operator, or apply csi-operator.yaml of your version. The pods then start automatically.
   run:
   - {disrupts: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml', if: 'with Rook in the namespace rook-ceph, without Helm'}
   - {changes: 'helm -n {operator_ns} install ceph-csi-drivers ceph-csi-drivers --repo https://ceph.github.io/ceph-csi-operator -f https://raw.githubusercontent.com/rook/rook/v1.20.6/deploy/charts/ceph-csi-drivers/values.yaml --set operatorConfig.namespace={operator_ns} --set drivers.rbd.name={operator_ns}.rbd.csi.ceph.com --set drivers.cephfs.name={operator_ns}.cephfs.csi.ceph.com', if: 'with Helm from Rook 1.20, if that chart is not installed, and these driver names are the provisioners of your StorageClasses'}
@@ -128,7 +128,7 @@ objects:
   object: ServiceAccount ceph-csi-controller-manager
   made_by: the Helm chart rook-ceph (part ceph-csi-operator), or csi-operator.yaml
   needed_by: the ceph-csi-operator itself
-  cure: 'Upgrade the chart rook-ceph with csi.installCsiOperator: true, or apply csi-operator.yaml of your release.'
+  cure: 'Upgrade the chart rook-ceph with csi.installCsiOperator: true, or apply csi-operator.yaml of your version.'
   run:
   - {disrupts: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml', if: 'with Rook in the namespace rook-ceph, without Helm'}
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/csi-operator.yaml
@@ -136,7 +136,7 @@ objects:
   object: 'ServiceAccount rook-csi-*-provisioner-sa'
   made_by: common.yaml or the Helm chart rook-ceph, up to Rook 1.19
   needed_by: the provisioner pods of the classic layout
-  cure: Apply common.yaml of your release, or upgrade the chart rook-ceph.
+  cure: Apply common.yaml of your version, or upgrade the chart rook-ceph.
   run:
   - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml', if: 'with Rook in the namespace rook-ceph, without Helm'}
   source: https://github.com/rook/rook/blob/v1.19.5/deploy/examples/common.yaml
@@ -144,7 +144,7 @@ objects:
   object: 'ServiceAccount rook-csi-*-plugin-sa'
   made_by: common.yaml or the Helm chart rook-ceph, up to Rook 1.19
   needed_by: the node plugin pods of the classic layout
-  cure: Apply common.yaml of your release, or upgrade the chart rook-ceph.
+  cure: Apply common.yaml of your version, or upgrade the chart rook-ceph.
   run:
   - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml', if: 'with Rook in the namespace rook-ceph, without Helm'}
   source: https://github.com/rook/rook/blob/v1.19.5/deploy/examples/common.yaml
@@ -152,7 +152,7 @@ objects:
   object: 'ClusterRole *-ctrlplugin-cr'
   made_by: the Helm chart ceph-csi-drivers since Rook 1.20, or csi-operator.yaml
   needed_by: the rights of provisioner, attacher, resizer and snapshotter
-  cure: 'Install the chart ceph-csi-drivers with Rook''s values, or apply csi-operator.yaml of your release; then restart the controller pods.'
+  cure: Install the chart ceph-csi-drivers with Rook's values, or apply csi-operator.yaml of your version; then restart the controller pods.
   run:
   - {disrupts: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml', if: 'with Rook in the namespace rook-ceph, without Helm'}
   - {changes: 'helm -n {operator_ns} install ceph-csi-drivers ceph-csi-drivers --repo https://ceph.github.io/ceph-csi-operator -f https://raw.githubusercontent.com/rook/rook/v1.20.6/deploy/charts/ceph-csi-drivers/values.yaml --set operatorConfig.namespace={operator_ns} --set drivers.rbd.name={operator_ns}.rbd.csi.ceph.com --set drivers.cephfs.name={operator_ns}.cephfs.csi.ceph.com', if: 'with Helm from Rook 1.20, if that chart is not installed, and these driver names are the provisioners of your StorageClasses'}
@@ -162,7 +162,7 @@ objects:
   object: 'ClusterRole *-nodeplugin-cr'
   made_by: the Helm chart ceph-csi-drivers since Rook 1.20, or csi-operator.yaml
   needed_by: the rights of the node plugins
-  cure: 'Install the chart ceph-csi-drivers with Rook''s values, or apply csi-operator.yaml of your release.'
+  cure: Install the chart ceph-csi-drivers with Rook's values, or apply csi-operator.yaml of your version.
   run:
   - {disrupts: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml', if: 'with Rook in the namespace rook-ceph, without Helm'}
   - {changes: 'helm -n {operator_ns} install ceph-csi-drivers ceph-csi-drivers --repo https://ceph.github.io/ceph-csi-operator -f https://raw.githubusercontent.com/rook/rook/v1.20.6/deploy/charts/ceph-csi-drivers/values.yaml --set operatorConfig.namespace={operator_ns} --set drivers.rbd.name={operator_ns}.rbd.csi.ceph.com --set drivers.cephfs.name={operator_ns}.cephfs.csi.ceph.com', if: 'with Helm from Rook 1.20, if that chart is not installed, and these driver names are the provisioners of your StorageClasses'}
@@ -171,7 +171,7 @@ objects:
   object: ClusterRole ceph-csi-manager-role
   made_by: the Helm chart rook-ceph (part ceph-csi-operator), or csi-operator.yaml
   needed_by: the rights of the ceph-csi-operator
-  cure: Upgrade the chart rook-ceph, or apply csi-operator.yaml of your release.
+  cure: Upgrade the chart rook-ceph, or apply csi-operator.yaml of your version.
   run:
   - {disrupts: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml', if: 'with Rook in the namespace rook-ceph, without Helm'}
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/csi-operator.yaml
@@ -179,7 +179,7 @@ objects:
   object: 'ClusterRole *-external-provisioner-runner'
   made_by: common.yaml or the Helm chart rook-ceph, up to Rook 1.19
   needed_by: the rights of provisioner, attacher, resizer and snapshotter in the classic layout
-  cure: Apply common.yaml of your release, or upgrade the chart rook-ceph; then restart the provisioner pods.
+  cure: Apply common.yaml of your version, or upgrade the chart rook-ceph; then restart the provisioner pods.
   run:
   - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml', if: 'with Rook in the namespace rook-ceph, without Helm'}
   - {disrupts: 'kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin-provisioner,{operator_ns}.rbd.csi.ceph.com-ctrlplugin,csi-cephfsplugin-provisioner,{operator_ns}.cephfs.csi.ceph.com-ctrlplugin)''', if: 'then'}
@@ -188,7 +188,7 @@ objects:
   object: 'ClusterRole *-csi-nodeplugin'
   made_by: common.yaml or the Helm chart rook-ceph, up to Rook 1.19
   needed_by: the rights of the node plugins in the classic layout
-  cure: Apply common.yaml of your release, or upgrade the chart rook-ceph.
+  cure: Apply common.yaml of your version, or upgrade the chart rook-ceph.
   run:
   - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml', if: 'with Rook in the namespace rook-ceph, without Helm'}
   source: https://github.com/rook/rook/blob/v1.19.5/deploy/examples/common.yaml
@@ -196,7 +196,7 @@ objects:
   object: SecurityContextConstraints rook-ceph-csi
   made_by: operator-openshift.yaml or the Helm chart
   needed_by: the CSI pods on OpenShift, which need host paths and privileged containers
-  cure: Apply operator-openshift.yaml of your release, or install the chart ceph-csi-drivers with openshift turned on; compare its users with the ServiceAccounts of the CSI pods.
+  cure: Apply operator-openshift.yaml of your version, or install the chart ceph-csi-drivers with openshift turned on; compare its users with the ServiceAccounts of the CSI pods.
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/operator-openshift.yaml
 
 # Definitions of custom resources
@@ -204,7 +204,7 @@ objects:
   object: CustomResourceDefinition drivers.csi.ceph.io
   made_by: the Helm chart rook-ceph (part ceph-csi-operator), or csi-operator.yaml
   needed_by: the ceph-csi-operator, which deploys a CSI driver for each Driver
-  cure: 'Upgrade the chart rook-ceph with csi.installCsiOperator: true, or apply csi-operator.yaml of your release.'
+  cure: 'Upgrade the chart rook-ceph with csi.installCsiOperator: true, or apply csi-operator.yaml of your version.'
   run:
   - {disrupts: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml', if: 'with Rook in the namespace rook-ceph, without Helm'}
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/csi-operator.yaml
@@ -212,7 +212,7 @@ objects:
   object: CustomResourceDefinition operatorconfigs.csi.ceph.io
   made_by: the Helm chart rook-ceph (part ceph-csi-operator), or csi-operator.yaml
   needed_by: the ceph-csi-operator, for the defaults of all drivers
-  cure: 'Upgrade the chart rook-ceph with csi.installCsiOperator: true, or apply csi-operator.yaml of your release.'
+  cure: 'Upgrade the chart rook-ceph with csi.installCsiOperator: true, or apply csi-operator.yaml of your version.'
   run:
   - {disrupts: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml', if: 'with Rook in the namespace rook-ceph, without Helm'}
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/csi-operator.yaml
@@ -220,7 +220,7 @@ objects:
   object: CustomResourceDefinition cephconnections.csi.ceph.io
   made_by: the Helm chart rook-ceph (part ceph-csi-operator), or csi-operator.yaml
   needed_by: rook-ceph-operator, which writes the monitor addresses there
-  cure: 'Upgrade the chart rook-ceph with csi.installCsiOperator: true, or apply csi-operator.yaml of your release; then restart rook-ceph-operator.'
+  cure: 'Upgrade the chart rook-ceph with csi.installCsiOperator: true, or apply csi-operator.yaml of your version; then restart rook-ceph-operator.'
   run:
   - {disrupts: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml', if: 'with Rook in the namespace rook-ceph, without Helm'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the CRD is there'}
@@ -229,7 +229,7 @@ objects:
   object: CustomResourceDefinition clientprofiles.csi.ceph.io
   made_by: the Helm chart rook-ceph (part ceph-csi-operator), or csi-operator.yaml
   needed_by: rook-ceph-operator, which writes a clusterID for the CSI drivers there
-  cure: 'Upgrade the chart rook-ceph with csi.installCsiOperator: true, or apply csi-operator.yaml of your release; then restart rook-ceph-operator.'
+  cure: 'Upgrade the chart rook-ceph with csi.installCsiOperator: true, or apply csi-operator.yaml of your version; then restart rook-ceph-operator.'
   run:
   - {disrupts: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml', if: 'with Rook in the namespace rook-ceph, without Helm'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the CRD is there'}
@@ -238,7 +238,7 @@ objects:
   object: CustomResourceDefinition clientprofilemappings.csi.ceph.io
   made_by: the Helm chart rook-ceph (part ceph-csi-operator), or csi-operator.yaml
   needed_by: mirrored volumes, to map the numbers of pools and clusters
-  cure: 'Upgrade the chart rook-ceph with csi.installCsiOperator: true, or apply csi-operator.yaml of your release.'
+  cure: 'Upgrade the chart rook-ceph with csi.installCsiOperator: true, or apply csi-operator.yaml of your version.'
   run:
   - {disrupts: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml', if: 'with Rook in the namespace rook-ceph, without Helm'}
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/csi-operator.yaml
@@ -248,7 +248,7 @@ objects:
   needed_by: the container csi-snapshotter and every VolumeSnapshot
   cure: Apply client/config/crd and deploy/kubernetes/snapshot-controller of kubernetes-csi/external-snapshotter.
   run:
-  - {changes: 'kubectl apply -k ''https://github.com/kubernetes-csi/external-snapshotter//client/config/crd?ref=<release>''', if: 'in the release of the image csi-snapshotter'}
+  - {changes: 'kubectl apply -k ''https://github.com/kubernetes-csi/external-snapshotter//client/config/crd?ref=<release>''', if: 'in the version of the image csi-snapshotter'}
   - {changes: 'kubectl apply -k ''https://github.com/kubernetes-csi/external-snapshotter//deploy/kubernetes/snapshot-controller?ref=<release>''', if: 'then'}
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Troubleshooting/ceph-csi-common-issues.md
 - id: csi-object-customresourcedefinition-volumegroupsnapshot-groupsnapshot-storage-k8s-io
@@ -257,7 +257,7 @@ objects:
   needed_by: the container csi-snapshotter when snapshots of volume groups are turned on
   cure: 'Apply client/config/crd of kubernetes-csi/external-snapshotter, or set snapshotPolicy: volumeSnapshot (Rook 1.19 and earlier: CSI_ENABLE_VOLUME_GROUP_SNAPSHOT "false").'
   run:
-  - {changes: 'kubectl apply -k ''https://github.com/kubernetes-csi/external-snapshotter//client/config/crd?ref=<release>''', if: 'in the release of the image csi-snapshotter'}
+  - {changes: 'kubectl apply -k ''https://github.com/kubernetes-csi/external-snapshotter//client/config/crd?ref=<release>''', if: 'in the version of the image csi-snapshotter'}
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_VOLUME_GROUP_SNAPSHOT":"false"}}''', if: 'or without group snapshots, up to Rook 1.19'}
   - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"snapshotPolicy":"volumeSnapshot"}}''', if: 'the same from Rook 1.20'}
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Storage-Configuration/Ceph-CSI/ceph-csi-volume-group-snapshot.md
@@ -265,9 +265,9 @@ objects:
   object: CustomResourceDefinition csiaddonsnodes.csiaddons.openshift.io
   made_by: you, with the CSI-Addons controller
   needed_by: the container csi-addons in the CSI pods
-  cure: 'Install the CSI-Addons controller and its CRDs, or turn the container off with deployCsiAddons: false (Rook 1.19 and earlier: CSI_ENABLE_CSIADDONS "false").'
+  cure: 'Install the CSI-Addons controller and its CRDs, or disable the container with deployCsiAddons: false (Rook 1.19 and earlier: CSI_ENABLE_CSIADDONS "false").'
   run:
-  - {changes: 'kubectl create -f https://github.com/csi-addons/kubernetes-csi-addons/releases/download/<release>/crds.yaml', if: 'in the release of the containers csi-addons'}
+  - {changes: 'kubectl create -f https://github.com/csi-addons/kubernetes-csi-addons/releases/download/<release>/crds.yaml', if: 'in the version of the containers csi-addons'}
   - {changes: 'kubectl create -f https://github.com/csi-addons/kubernetes-csi-addons/releases/download/<release>/rbac.yaml -f https://github.com/csi-addons/kubernetes-csi-addons/releases/download/<release>/setup-controller.yaml', if: 'then, if there is no controller'}
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_CSIADDONS":"false"}}''', if: 'or without CSI-Addons, up to Rook 1.19'}
   - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"deployCsiAddons":false}}''', if: 'the same from Rook 1.20'}
@@ -278,7 +278,7 @@ objects:
   needed_by: fencing of lost nodes
   cure: Install the CSI-Addons controller and its CRDs.
   run:
-  - {changes: 'kubectl create -f https://github.com/csi-addons/kubernetes-csi-addons/releases/download/<release>/crds.yaml', if: 'in the release of the containers csi-addons'}
+  - {changes: 'kubectl create -f https://github.com/csi-addons/kubernetes-csi-addons/releases/download/<release>/crds.yaml', if: 'in the version of the containers csi-addons'}
   - {changes: 'kubectl create -f https://github.com/csi-addons/kubernetes-csi-addons/releases/download/<release>/rbac.yaml -f https://github.com/csi-addons/kubernetes-csi-addons/releases/download/<release>/setup-controller.yaml', if: 'then, if there is no controller'}
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Storage-Configuration/Ceph-CSI/ceph-csi-drivers.md
 - id: csi-object-customresourcedefinition-volumereplication-replication-storage-openshift-io
@@ -287,7 +287,7 @@ objects:
   needed_by: moving mirrored volumes between sites
   cure: Install the CSI-Addons controller and its CRDs.
   run:
-  - {changes: 'kubectl create -f https://github.com/csi-addons/kubernetes-csi-addons/releases/download/<release>/crds.yaml', if: 'in the release of the containers csi-addons'}
+  - {changes: 'kubectl create -f https://github.com/csi-addons/kubernetes-csi-addons/releases/download/<release>/crds.yaml', if: 'in the version of the containers csi-addons'}
   - {changes: 'kubectl create -f https://github.com/csi-addons/kubernetes-csi-addons/releases/download/<release>/rbac.yaml -f https://github.com/csi-addons/kubernetes-csi-addons/releases/download/<release>/setup-controller.yaml', if: 'then, if there is no controller'}
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Storage-Configuration/Ceph-CSI/ceph-csi-drivers.md
 
@@ -296,7 +296,7 @@ objects:
   object: 'CSIDriver *.rbd.csi.ceph.com'
   made_by: the ceph-csi-operator from the Driver of that name; rook-ceph-operator in the classic layout
   needed_by: attaching and mounting RBD volumes
-  cure: 'Look whether the Driver exists; if not, install the chart ceph-csi-drivers or apply the Drivers in operator.yaml (Rook 1.19 and earlier: set ROOK_CSI_ENABLE_RBD "true").'
+  cure: 'Check whether the Driver exists; if not, install the chart ceph-csi-drivers or apply the Drivers in operator.yaml (Rook 1.19 and earlier: set ROOK_CSI_ENABLE_RBD "true").'
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_ENABLE_RBD":"true"}}''', if: 'up to Rook 1.19'}
   - {changes: 'helm -n {operator_ns} install ceph-csi-drivers ceph-csi-drivers --repo https://ceph.github.io/ceph-csi-operator -f https://raw.githubusercontent.com/rook/rook/v1.20.6/deploy/charts/ceph-csi-drivers/values.yaml --set operatorConfig.namespace={operator_ns} --set drivers.rbd.name={operator_ns}.rbd.csi.ceph.com --set drivers.cephfs.name={operator_ns}.cephfs.csi.ceph.com', if: 'with Helm from Rook 1.20, if that chart is not installed, and these driver names are the provisioners of your StorageClasses'}
@@ -305,7 +305,7 @@ objects:
   object: 'CSIDriver *.cephfs.csi.ceph.com'
   made_by: the ceph-csi-operator from the Driver of that name; rook-ceph-operator in the classic layout
   needed_by: attaching and mounting CephFS volumes
-  cure: 'Look whether the Driver exists; if not, install the chart ceph-csi-drivers or apply the Drivers in operator.yaml (Rook 1.19 and earlier: set ROOK_CSI_ENABLE_CEPHFS "true").'
+  cure: 'Check whether the Driver exists; if not, install the chart ceph-csi-drivers or apply the Drivers in operator.yaml (Rook 1.19 and earlier: set ROOK_CSI_ENABLE_CEPHFS "true").'
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_ENABLE_CEPHFS":"true"}}''', if: 'up to Rook 1.19'}
   - {changes: 'helm -n {operator_ns} install ceph-csi-drivers ceph-csi-drivers --repo https://ceph.github.io/ceph-csi-operator -f https://raw.githubusercontent.com/rook/rook/v1.20.6/deploy/charts/ceph-csi-drivers/values.yaml --set operatorConfig.namespace={operator_ns} --set drivers.rbd.name={operator_ns}.rbd.csi.ceph.com --set drivers.cephfs.name={operator_ns}.cephfs.csi.ceph.com', if: 'with Helm from Rook 1.20, if that chart is not installed, and these driver names are the provisioners of your StorageClasses'}
@@ -331,7 +331,7 @@ objects:
   object: OperatorConfig ceph-csi-operator-config
   made_by: the Helm chart ceph-csi-drivers or operator.yaml since Rook 1.20, rook-ceph-operator in 1.18 and 1.19
   needed_by: the ceph-csi-operator, for the defaults of all drivers
-  cure: 'Install the chart ceph-csi-drivers with Rook''s values, or apply this object from operator.yaml of your release.'
+  cure: Install the chart ceph-csi-drivers with Rook's values, or apply this object from operator.yaml of your version.
   run:
   - {changes: 'helm -n {operator_ns} install ceph-csi-drivers ceph-csi-drivers --repo https://ceph.github.io/ceph-csi-operator -f https://raw.githubusercontent.com/rook/rook/v1.20.6/deploy/charts/ceph-csi-drivers/values.yaml --set operatorConfig.namespace={operator_ns} --set drivers.rbd.name={operator_ns}.rbd.csi.ceph.com --set drivers.cephfs.name={operator_ns}.cephfs.csi.ceph.com', if: 'with Helm from Rook 1.20, if that chart is not installed, and these driver names are the provisioners of your StorageClasses'}
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/operator.yaml

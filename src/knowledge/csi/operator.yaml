@@ -3,7 +3,7 @@ messages:
   says: 'csi.ceph.io {...}''.name'' cannot be empty'
   lasts: true
   means: 'a reference to another object has no name'
-  cure: 'Write the name into the field that the message gives: a ConfigMap in spec.imageSet and spec.encryption.configMapName, a CephConnection in spec.cephConnectionRef. Or leave out spec.imageSet or spec.encryption as a whole.'
+  cure: 'Write the name into the field that the message gives: a ConfigMap in spec.imageSet and spec.encryption.configMapName, a CephConnection in spec.cephConnectionRef. Or leave out spec.imageSet or spec.encryption entirely.'
   seen: 'Driver.csi.ceph.io "rook-ceph.rbd.csi.ceph.com" is invalid: spec.imageSet: Invalid value: "object": ''.name'' cannot be empty'
   source: https://github.com/ceph/ceph-csi-operator/blob/v1.0.4/api/v1/driver_types.go
 - id: csi-desired-name-already-use-different-csi-driver
@@ -17,8 +17,8 @@ messages:
 - id: csi-driver-csi-ceph-not-found
   says: 'Driver.csi.ceph.io "{driver}" not found'
   releases: 'rook >=1.20'
-  means: 'Driver {driver}, which the StorageClasses name, was removed: the chart ceph-csi-drivers was installed with its own names, without the namespace of the operator in front'
-  cure: 'Set drivers.rbd.name and drivers.cephfs.name in the values of the chart ceph-csi-drivers to the provisioners of your StorageClasses, such as rook-ceph.rbd.csi.ceph.com, and upgrade the chart. Volumes attach again by themselves.'
+  means: 'Driver {driver}, which the StorageClasses name, was removed: the chart ceph-csi-drivers was installed with its own names, without the namespace of the operator as a prefix'
+  cure: Set drivers.rbd.name and drivers.cephfs.name in the values of the chart ceph-csi-drivers to the provisioners of your StorageClasses, such as rook-ceph.rbd.csi.ceph.com, and upgrade the chart. Volumes attach again automatically.
   run:
   - {disrupts: 'helm -n {operator_ns} upgrade ceph-csi-drivers ceph-csi-drivers --repo https://ceph.github.io/ceph-csi-operator --version <version> --reuse-values --set drivers.rbd.name={operator_ns}.rbd.csi.ceph.com --set drivers.cephfs.name={operator_ns}.cephfs.csi.ceph.com', if: 'with the provisioners of your StorageClasses, and the version of the chart that is installed'}
   seen: 'CSI Driver reconciliation failed {"controller": "driver", "error": "Driver.csi.ceph.io \"rook-ceph.rbd.csi.ceph.com\" not found"}'
@@ -26,8 +26,8 @@ messages:
 - id: csi-either-maxlogsize-periodicity-must-set
   says: 'Either maxLogSize or periodicity must be set'
   lasts: true
-  means: 'log.rotation of the Driver or OperatorConfig does not say when log files are to be changed'
-  cure: 'Set periodicity: daily or maxLogSize: 500M there, or remove the part rotation.'
+  means: log.rotation of the Driver or OperatorConfig does not specify when log files are rotated
+  cure: 'Set periodicity: daily or maxLogSize: 500M there, or remove the rotation section.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"log":{"rotation":{"periodicity":"daily"}}}}''', if: 'in a Driver'}
   - {disrupts: 'kubectl -n {operator_ns} patch operatorconfigs.csi.ceph.io ceph-csi-operator-config --type merge -p ''{"spec":{"driverSpecDefaults":{"log":{"rotation":{"periodicity":"daily"}}}}}''', if: 'in the OperatorConfig'}
@@ -35,7 +35,7 @@ messages:
   source: 'https://github.com/ceph/ceph-csi-operator/blob/v1.0.4/api/v1/driver_types.go'
 - id: csi-enablemetadata-body-must-type-boolean-null
   says: 'enableMetadata in body must be of type boolean: "null"'
-  means: 'the chart ceph-csi-drivers writes enableMetadata without a value, which the CSI operator refuses'
+  means: the chart ceph-csi-drivers writes enableMetadata without a value, which the CSI operator rejects
   cure: 'Set enableMetadata: false for the operator configuration and for each driver in the values of the chart, or use a newer chart. Then install again.'
   seen: 'Driver.csi.ceph.io "rook-ceph.rbd.csi.ceph.com" is invalid: spec.enableMetadata: Invalid value: "null": spec.enableMetadata in body must be of type boolean: "null"'
   source: https://github.com/ceph/ceph-csi-operator/issues/473
@@ -51,7 +51,7 @@ messages:
 - id: csi-failed-parse-cluster-info-list-under
   says: 'Failed to parse cluster info list under'
   lasts: true
-  means: 'config.json in ConfigMap ceph-csi-config is no valid JSON, as after a change by hand, so the operator can add no cluster to it'
+  means: config.json in ConfigMap ceph-csi-config is not valid JSON, as after a manual edit, so the operator cannot add any cluster to it
   cure: 'Save ConfigMap ceph-csi-config, delete it and restart ceph-csi-controller-manager, which writes it again from the ClientProfiles. Put entries of your own into ClientProfiles.'
   run:
   - {reads: 'kubectl -n {operator_ns} get configmap ceph-csi-config -o yaml > ceph-csi-config.yaml'}
@@ -62,8 +62,8 @@ messages:
 - id: csi-failed-parse-owner-ref-annotation-csi-driver
   says: 'Failed to parse owner ref annotation on CSI Driver'
   lasts: true
-  means: 'the annotation by which the operator knows its CSIDriver was changed by hand'
-  cure: 'Delete that CSIDriver; the operator writes it again. Volumes that are mounted stay so; only new mounts wait until it is back.'
+  means: the annotation by which the operator recognizes its CSIDriver was changed by hand
+  cure: Delete that CSIDriver; the operator writes it again. Mounted volumes stay mounted; only new mounts wait until it is back.
   run:
   - {changes: 'kubectl delete csidriver <name>', if: 'for the CSIDriver of this Driver'}
   seen: 'Failed to parse owner ref annotation on CSI Driver'
@@ -71,7 +71,7 @@ messages:
 - id: csi-image-set-config-map
   says: 'image set config map'
   means: the ConfigMap with the CSI images, named by OperatorConfig or Driver, does not exist
-  cure: 'Create ConfigMap rook-csi-operator-image-set-configmap: it is in operator.yaml of Rook 1.20, the chart rook-ceph makes it too. Or remove imageSet from the OperatorConfig to use the default images.'
+  cure: 'Create ConfigMap rook-csi-operator-image-set-configmap: it is in operator.yaml of Rook 1.20, the chart rook-ceph creates it too. Or remove imageSet from the OperatorConfig to use the default images.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch operatorconfigs.csi.ceph.io ceph-csi-operator-config --type merge -p ''{"spec":{"driverSpecDefaults":{"imageSet":null}}}''', if: 'to use the default images instead'}
   seen: 'Unable to load operator config specified image set config map'
@@ -80,7 +80,7 @@ messages:
   says: 'invalid driver name {driver}'
   lasts: true
   means: 'the Driver resource is called {driver}, but its name must end in rbd.csi.ceph.com, cephfs.csi.ceph.com or another kind that the operator knows'
-  cure: 'Make the Driver again under a valid name, such as rook-ceph.rbd.csi.ceph.com, and delete the wrong one. StorageClasses name it as provisioner.'
+  cure: Recreate the Driver under a valid name, such as rook-ceph.rbd.csi.ceph.com, and delete the wrong one. StorageClasses name it as provisioner.
   run:
   - {reads: 'kubectl -n {operator_ns} get drivers.csi.ceph.io {driver} -o yaml > driver.yaml'}
   - {changes: 'kubectl create -f driver.yaml', if: 'with a valid name in the file'}
@@ -90,16 +90,16 @@ messages:
 - id: csi-missing-spec-ceph-connection-ref-name
   says: 'missing .spec.cephConnectionRef.name'
   means: 'the ClientProfile does not say which CephConnection it uses'
-  cure: 'Set spec.cephConnectionRef.name of the ClientProfile to a CephConnection in the same namespace. If Rook made the ClientProfile, restart rook-ceph-operator, which writes it again.'
+  cure: Set spec.cephConnectionRef.name of the ClientProfile to a CephConnection in the same namespace. If Rook created the ClientProfile, restart rook-ceph-operator, which writes it again.
   run:
-  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if Rook made the ClientProfile'}
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if Rook created the ClientProfile'}
   - {changes: 'kubectl -n {operator_ns} patch clientprofiles.csi.ceph.io <name> --type merge -p ''{"spec":{"cephConnectionRef":{"name":"<connection>"}}}''', if: 'for one of your own'}
   seen: 'Invalid ClientProfile, missing .spec.cephConnectionRef.name'
   source: https://github.com/ceph/ceph-csi-operator/blob/v1.0.4/internal/controller/clientprofile_controller.go
 - id: csi-no-matches-kind-version-csi-ceph
   says: 'no matches for kind "{kind}" in version "csi.ceph.io/'
   means: the definitions (CRDs) of the CSI operator are missing or older than Rook expects
-  cure: 'Apply csi-operator.yaml of your Rook release, or let the Helm chart rook-ceph install them (csi.installCsiOperator: true); then restart rook-ceph-operator.'
+  cure: 'Apply csi-operator.yaml of your Rook version, or let the Helm chart rook-ceph install them (csi.installCsiOperator: true); then restart rook-ceph-operator.'
   run:
   - {disrupts: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml', if: 'with Rook in the namespace rook-ceph, without Helm'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the CRDs are there'}
@@ -110,8 +110,8 @@ messages:
   if: ['ConfigMap/rook-ceph-operator-config data.ROOK_USE_CSI_OPERATOR = true']
   releases: 'rook >=1.16.0, rook <1.16.2'
   lasts: true
-  means: 'with ROOK_USE_CSI_OPERATOR Rook 1.16.0 and 1.16.1 name the drivers after another namespace than the volumes do, if operator and cluster have namespaces of their own'
-  cure: 'Upgrade Rook to 1.16.2 or later, which names them after the namespace of the operator again. Do not rename the driver in volumes that exist.'
+  means: with ROOK_USE_CSI_OPERATOR Rook 1.16.0 and 1.16.1 name the drivers after a different namespace than the volumes do, if operator and cluster have separate namespaces
+  cure: Upgrade Rook to 1.16.2 or later, which names them after the namespace of the operator again. Do not rename the driver in existing volumes.
   look: ['PersistentVolume/{pv} spec.csi.driver']
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.16.9', if: 'on Rook 1.16, without Helm'}
@@ -121,7 +121,7 @@ messages:
   says: 'OOMKilled'
   in: ['ceph-csi-controller-manager']
   means: the ceph-csi-operator needs more memory than its limit allows
-  cure: Raise the memory limit of its container manager, also in the chart or manifest that installs it. Drivers that run go on meanwhile.
+  cure: Raise the memory limit of its container manager, also in the chart or manifest that installs it. Running drivers keep working meanwhile.
   look: ['Deployment/ceph-csi-controller-manager spec.template.spec.containers.*.resources.limits.memory']
   run:
   - {disrupts: 'kubectl -n {operator_ns} set resources deployment ceph-csi-controller-manager -c manager --limits=memory=512Mi', if: 'if the limit is lower than that'}
@@ -131,8 +131,8 @@ messages:
 - id: csi-operator-namespace-must-set
   says: 'OPERATOR_NAMESPACE must be set'
   lasts: true
-  means: 'the operator of the CSI drivers was not told its own namespace'
-  cure: 'Set the variable OPERATOR_NAMESPACE of its Deployment to the namespace where it runs, or apply csi-operator.yaml of your Rook release again.'
+  means: the CSI operator was not given its own namespace
+  cure: Set the variable OPERATOR_NAMESPACE of its Deployment to the namespace where it runs, or apply csi-operator.yaml of your Rook version again.
   run:
   - {disrupts: 'kubectl -n {object_ns} set env deployment/ceph-csi-controller-manager -c manager OPERATOR_NAMESPACE={object_ns}'}
   seen: 'manager requires namespace to be registered for controllers to reconcile {"error": "OPERATOR_NAMESPACE must be set"}'
@@ -141,15 +141,15 @@ messages:
   says: 'resources.{container}: Invalid value: "null"'
   releases: 'rook >=1.20'
   lasts: true
-  means: 'the chart ceph-csi-drivers writes an empty value for {container}, a sidecar whose resources are not set in the values, and the API server refuses the Driver'
-  cure: 'Set every sidecar that you give no resources to {} in the values of the chart: addons, liveness, logRotator and omapGenerator. The drivers that run go on as they are.'
+  means: the chart ceph-csi-drivers writes an empty value for {container}, a sidecar whose resources are not set in the values, and the API server rejects the Driver
+  cure: 'Set every sidecar that you give no resources to {} in the values of the chart: addons, liveness, logRotator and omapGenerator. Running drivers are not affected.'
   seen: 'Driver.csi.ceph.io "rook-ceph.rbd.csi.ceph.com" is invalid: spec.controllerPlugin.resources.addons: Invalid value: "null": must be of type object'
   source: https://github.com/rwlove/home-ops/pull/12299
 - id: csi-spec-template-volumes-name-duplicate-value
   says: 'spec.template.spec.volumes[{number}].name: Duplicate value: "{volume}"'
   lasts: true
-  means: 'the settings add volume {volume}, but the operator mounts one of that name itself, and Kubernetes takes a name only once'
-  cure: 'Upgrade Rook with its ceph-csi-operator: in later releases your volume takes the place of the built-in one, as NixOS needs it for lib-modules. Or give your volume another name, if it shall stand beside it.'
+  means: the settings add volume {volume}, but the operator mounts one of that name itself, and Kubernetes allows a name only once
+  cure: 'Upgrade Rook with its ceph-csi-operator: in later versions your volume replaces the built-in one, as NixOS needs for lib-modules. Or give your volume another name, if both should exist.'
   run:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'to rename your volume, up to Rook 1.19'}
   - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io <driver>', if: 'to rename your volume, from Rook 1.20'}
@@ -158,7 +158,7 @@ messages:
 - id: csi-unknown-unit-i
   says: 'unknown unit ''i'''
   lasts: true
-  means: 'maxLogSize of the CSI logs has a unit that logrotate does not know, so the logs grow without end'
+  means: maxLogSize of the CSI logs has a unit that logrotate does not know, so the logs grow without limit
   cure: 'Write it with a single letter, such as 500M instead of 500Mi, in spec.log.rotation.maxLogSize of the Driver or in the OperatorConfig.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"log":{"rotation":{"maxLogSize":"500M"}}}}''', if: 'if it stands in a Driver'}
@@ -167,8 +167,8 @@ messages:
   source: https://github.com/ceph/ceph-csi-operator/blob/v1.0.4/api/v1/driver_types.go
 - id: csi-watch-namespace-must-set
   says: 'WATCH_NAMESPACE must be set'
-  means: 'the operator of the CSI drivers was not told which namespaces to watch'
-  cure: 'Set the variable WATCH_NAMESPACE of its Deployment to the namespace of the Driver resources, or apply csi-operator.yaml of your Rook release again.'
+  means: the CSI operator was not told which namespaces to watch
+  cure: Set the variable WATCH_NAMESPACE of its Deployment to the namespace of the Driver resources, or apply csi-operator.yaml of your Rook version again.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set env deployment/ceph-csi-controller-manager -c manager WATCH_NAMESPACE={operator_ns}', if: 'if the Driver resources lie in {operator_ns}, as those of Rook do'}
   seen: 'unable to get WatchNamespace error WATCH_NAMESPACE must be set'
@@ -177,7 +177,7 @@ messages:
   says: 'YAML parse error on ceph-csi-drivers/templates/'
   releases: 'rook >=1.20'
   lasts: true
-  means: 'the first releases of the chart ceph-csi-drivers write some values with a wrong indentation: resources under operatorConfig.driverSpecDefaults, and topology'
-  cure: 'Upgrade the chart ceph-csi-drivers to its newest release. Until then set the resources under drivers.rbd and drivers.cephfs in place of operatorConfig. The drivers that run go on as they are.'
+  means: 'the first versions of the chart ceph-csi-drivers write some values with wrong indentation: resources under operatorConfig.driverSpecDefaults, and topology'
+  cure: Upgrade the chart ceph-csi-drivers to its newest version. Until then set the resources under drivers.rbd and drivers.cephfs instead of operatorConfig. Running drivers are not affected.
   seen: 'Error: YAML parse error on ceph-csi-drivers/templates/operatorConfig.yaml: error converting YAML to JSON: yaml: line 40: did not find expected key'
   source: https://github.com/ceph/ceph-csi-operator/issues/497

@@ -2,8 +2,8 @@ messages:
 - id: csi-cannot-list-resource-csinodes
   says: 'cannot list resource "csinodes"'
   lasts: true
-  means: 'the side container wants to read the CSINodes, which its ClusterRole does not allow, and handles no volume until it can'
-  cure: 'Allow get, list and watch on csinodes (storage.k8s.io) and nodes in the ClusterRole of the ServiceAccount in the message: apply common.yaml of the release of Rook that runs, or take a newer chart of ceph-csi than 3.12.1. The claims go on by themselves.'
+  means: the sidecar wants to read the CSINodes, which its ClusterRole does not allow, and handles no volume until it can
+  cure: 'Allow get, list and watch on csinodes (storage.k8s.io) and nodes in the ClusterRole of the ServiceAccount in the message: apply common.yaml of the running Rook version, or use a ceph-csi chart newer than 3.12.1. The PVCs continue automatically.'
   run:
   - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml', if: 'with Rook in the namespace rook-ceph, without Helm'}
   - {changes: 'kubectl edit clusterrole <role of the service account>', if: 'for any other installation'}
@@ -12,7 +12,7 @@ messages:
 - id: csi-error-looking-up-service-account-serviceaccount
   says: 'error looking up service account {where}/{account}: serviceaccount'
   means: 'ServiceAccount {account}, which the pods need, does not exist in namespace {where}'
-  cure: 'For names with ctrlplugin-sa or nodeplugin-sa install the Helm chart ceph-csi-drivers with Rook''s values (Rook 1.20), or apply csi-operator.yaml. For names with rook-csi- or rook-ceph- apply common.yaml of your release or upgrade the chart rook-ceph or rook-ceph-cluster. The pods follow by themselves.'
+  cure: For names with ctrlplugin-sa or nodeplugin-sa install the Helm chart ceph-csi-drivers with Rook's values (Rook 1.20), or apply csi-operator.yaml. For names with rook-csi- or rook-ceph- apply common.yaml of your version or upgrade the chart rook-ceph or rook-ceph-cluster. The pods then start automatically.
   run:
   - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml', if: 'without Helm, in the namespace rook-ceph, for rook-csi- and rook-ceph-'}
   - {disrupts: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml', if: 'the same for ctrlplugin-sa and nodeplugin-sa'}
@@ -23,7 +23,7 @@ messages:
   says: 'failed to get node "{node_name}" information: nodes{...}is forbidden'
   lasts: true
   means: 'the CSI driver reads the labels of its node when it starts, and its ClusterRole does not allow that'
-  cure: 'Allow get on nodes in the ClusterRole of the ServiceAccount in the message. For ceph-csi on its own take a newer chart than 3.10.0, with Rook apply common.yaml of the release that runs. The pod starts by itself.'
+  cure: Allow get on nodes in the ClusterRole of the ServiceAccount in the message. For standalone ceph-csi use a chart newer than 3.10.0; with Rook apply common.yaml of the running version. The pod starts automatically.
   run:
   - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml', if: 'with Rook in the namespace rook-ceph, without Helm'}
   - {changes: 'kubectl edit clusterrole <role of the service account>', if: 'for any other installation'}
@@ -32,11 +32,11 @@ messages:
 - id: csi-failed-get-target-node-nodes-forbidden
   says: 'failed to get target node: nodes "{node_name}" is forbidden'
   lasts: true
-  means: 'the provisioner may not read nodes, as it must for a StorageClass with volumeBindingMode: WaitForFirstConsumer'
-  cure: 'Allow get on nodes in the ClusterRole of the provisioner: apply common.yaml of the newest patch release of Rook, or upgrade its chart (1.10.11 lacks this right for CephFS). The claim is tried again by itself.'
+  means: 'the provisioner is not allowed to read nodes, as it must for a StorageClass with volumeBindingMode: WaitForFirstConsumer'
+  cure: 'Allow get on nodes in the ClusterRole of the provisioner: apply common.yaml of the newest patch release of Rook, or upgrade its chart (1.10.11 lacks this permission for CephFS). The PVC is retried automatically.'
   run:
   - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/<release>/deploy/examples/common.yaml', if: 'with Rook in the namespace rook-ceph, without Helm, for the newest patch release of {rook}'}
-  - {changes: 'kubectl edit clusterrole <role of the provisioner>', if: 'or to add the right by hand'}
+  - {changes: 'kubectl edit clusterrole <role of the provisioner>', if: 'or to add the permission by hand'}
   seen: 'error syncing claim "1": failed to get target node: nodes "worker-1" is forbidden: User "system:serviceaccount:rook-ceph:rook-csi-cephfs-provisioner-sa" cannot get resource "nodes" in API group "" at the cluster scope'
   source: 'https://github.com/rook/rook/issues/11694'
 - id: csi-invalid-parameters-forbidden-updates
@@ -44,7 +44,7 @@ messages:
   if: ['CephCluster no spec', 'StorageClass/{class} provisioner has csi.ceph.com', 'StorageClass/{class} no parameters.csi\.storage\.k8s\.io/controller-publish-secret-name']
   lasts: true
   means: 'the charts of ceph-csi want to add a secret for attaching to the StorageClass {class} since 3.15.1, and a StorageClass cannot be changed'
-  cure: 'Delete the StorageClass {class} and upgrade the chart again, which makes it anew; volumes and claims that exist are not touched. Or set storageClass.create: false in the values and keep the old one.'
+  cure: 'Delete the StorageClass {class} and upgrade the chart again, which recreates it; existing volumes and PVCs are not touched. Or set storageClass.create: false in the values and keep the old one.'
   run:
   - {reads: 'kubectl get storageclass {class} -o yaml > {class}.yaml'}
   - {changes: 'kubectl delete storageclass {class}', if: 'right before the chart is upgraded again'}
@@ -53,8 +53,8 @@ messages:
 - id: csi-service-account-restriction-does-not-match-pod
   says: 'service account restriction does not match pod''s service account'
   lasts: true
-  means: 'the image or subvolume of this volume lists the ServiceAccounts that may mount it, and the one of the pod is not among them'
-  cure: 'Run the pod with an allowed ServiceAccount, or add its own to the list: for RBD with "rbd image-meta set" under .rbd.csi.ceph.com/serviceaccount, for CephFS with "ceph fs subvolume metadata set" under .cephfs.csi.ceph.com/serviceaccount. The volume must then be attached anew.'
+  means: the image or subvolume of this volume lists the ServiceAccounts that may mount it, and the pod's is not among them
+  cure: 'Run the pod with an allowed ServiceAccount, or add its own to the list: for RBD with "rbd image-meta set" under .rbd.csi.ceph.com/serviceaccount, for CephFS with "ceph fs subvolume metadata set" under .cephfs.csi.ceph.com/serviceaccount. The volume must then be reattached.'
   look: ['Object spec.serviceAccountName']
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd image-meta get {pool}/<image> .rbd.csi.ceph.com/serviceaccount', if: 'for RBD, to see who is allowed'}
@@ -67,7 +67,7 @@ messages:
   says: 'failed to write ceph configuration file (open /etc/ceph/ceph.conf: permission denied)'
   lasts: true
   means: 'OpenShift runs this CSI pod under a policy (SCC) that does not let it run as root'
-  cure: 'Apply the SecurityContextConstraints of your Rook release again (operator-openshift.yaml), with the ServiceAccounts of the CSI pods in users. Look which SCC the pod got: a broader one of your own with a higher priority may have taken its place. Then delete the pod.'
+  cure: 'Apply the SecurityContextConstraints of your Rook version again (operator-openshift.yaml), with the ServiceAccounts of the CSI pods in users. Check which SCC the pod got: a broader one of your own with a higher priority may have taken its place. Then delete the pod.'
   look: ['Object metadata.annotations.openshift\.io/scc', 'Object spec.serviceAccountName']
   run:
   - {changes: 'kubectl edit scc rook-ceph-csi', if: 'to add the ServiceAccounts of the CSI pods to users'}

@@ -2,11 +2,11 @@ messages:
 - id: csi-configmap-namespace-exists-cannot-imported-into
   says: 'ConfigMap "{map}" in namespace "{where}" exists and cannot be imported into the current release'
   releases: 'rook >=1.20'
-  means: 'ConfigMap {map} was made by the operator before the upgrade and does not belong to Helm'
-  cure: Upgrade to the newest 1.19 release first, which marks these objects for Helm. Or save ConfigMap {map}, delete it, and run the Helm upgrade again, which writes it again.
+  means: ConfigMap {map} was created by the operator before the upgrade and does not belong to Helm
+  cure: Upgrade to the newest 1.19 release first, which marks these objects for Helm. Or save ConfigMap {map}, delete it, and run the Helm upgrade again, which recreates it.
   run:
   - {reads: 'kubectl -n {where} get configmap {map} -o yaml > {map}.yaml'}
-  - {changes: 'kubectl -n {where} delete configmap {map}', if: 'unless you go by way of the newest 1.19, right before the Helm upgrade is run again'}
+  - {changes: 'kubectl -n {where} delete configmap {map}', if: 'unless you go via the newest 1.19, right before the Helm upgrade is run again'}
   seen: 'UPGRADE FAILED: ConfigMap "rook-csi-operator-image-set-configmap" in namespace "rook-ceph" exists and cannot be imported into the current release: invalid ownership metadata'
   source: https://github.com/rook/rook/issues/17696
 - id: csi-does-not-exist-no-size-specified
@@ -20,7 +20,7 @@ messages:
 - id: csi-feature-requires-rbd-nbd-mounter
   says: 'feature {feature} requires rbd-nbd for mounter'
   lasts: true
-  means: 'imageFeatures of the StorageClass has {feature}, which the RBD client in the kernel does not know'
+  means: imageFeatures of the StorageClass has {feature}, which the RBD client in the kernel does not support
   cure: 'Recreate the StorageClass without {feature}. Only if you need it, set mounter: rbd-nbd there instead; the nodes then need the kernel module nbd.'
   look: ['StorageClass/{storageclass} parameters.imageFeatures']
   run:
@@ -32,8 +32,8 @@ messages:
   says: 'formatStagingTargetPath failed volID:'
   releases: 'ceph-csi >=3.7.0'
   lasts: true
-  means: 'the release number of this Kubernetes cluster has a plus sign, as with many cloud providers, which ceph-csi cannot read, so volumes with the mounter rbd-nbd are not connected again after a restart of the node plugin'
-  cure: 'Delete the pods on this node that use such volumes, so that they are mounted anew. For the future leave mounter out of the StorageClass: volumes that the kernel maps do not depend on the plugin.'
+  means: the version number of this Kubernetes cluster has a plus sign, as with many cloud providers, which ceph-csi cannot read, so volumes with the mounter rbd-nbd are not reconnected after a restart of the node plugin
+  cure: 'Delete the pods on this node that use such volumes, so that they are remounted. Going forward, leave mounter out of the StorageClass: volumes that the kernel maps do not depend on the plugin.'
   run:
   - {disrupts: 'kubectl -n <namespace> delete pod <pods>', if: 'for all pods on {node} whose volumes use rbd-nbd'}
   seen: 'formatStagingTargetPath failed volID: 0001-0009-rook-ceph-0000000000000001-1111, err: failed to get server version: failed to convert Kubernetes minor version "27+" to int: strconv.Atoi: parsing "27+": invalid syntax'
@@ -42,8 +42,8 @@ messages:
   says: 'list volumeAttachments failed, err:'
   weak: true
   overrides: [kubernetes-cannot-resource-api-group]
-  means: 'the RBD node plugin may not list VolumeAttachments, so it does not connect volumes with the mounter rbd-nbd again after it was restarted'
-  cure: 'Apply the roles of the node plugin of the release that runs (for Rook common.yaml or the chart), then delete the pods that use such volumes. Volumes that the kernel maps are not concerned.'
+  means: the RBD node plugin is not allowed to list VolumeAttachments, so it does not reconnect volumes with the mounter rbd-nbd after it was restarted
+  cure: Apply the roles of the node plugin for the running version (for Rook common.yaml or the chart), then delete the pods that use such volumes. Volumes that the kernel maps are not affected.
   run:
   - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml', if: 'with Rook in the namespace rook-ceph, without Helm'}
   - {disrupts: 'kubectl -n <namespace> delete pod <pods>', if: 'then, for all pods on {node} whose volumes use rbd-nbd'}
@@ -54,7 +54,7 @@ messages:
   in: ['ceph-csi']
   lasts: true
   means: 'the charts of ceph-csi before 3.9 write affinity twice if provisioner.affinity is set and the provisioner has more than one replica'
-  cure: 'Take the chart 3.9.0 or later. Until then leave provisioner.affinity empty and choose the nodes with provisioner.nodeSelector, or set provisioner.replicaCount to 1.'
+  cure: Use chart 3.9.0 or later. Until then leave provisioner.affinity empty and choose the nodes with provisioner.nodeSelector, or set provisioner.replicaCount to 1.
   seen: 'error while running post render on files: yaml: unmarshal errors: line 218: mapping key "affinity" already defined at line 35'
   source: https://github.com/ceph/ceph-csi/commit/9df4634fd
 - id: csi-mapping-succeeded-but-not-accessible-host-dev
@@ -62,15 +62,15 @@ messages:
   overrides: [csi-rbd-map-failed-22-invalid-argument]
   lasts: true
   means: 'the image was mapped, but {device} does not show up in /dev of the node plugin: the node is itself a container (kind, k3d, LXC), or the /dev of the host is not mounted in the pod'
-  cure: 'Run the node on the host or as a virtual machine. For a test in kind or k3d mount a devtmpfs on /dev of the node container. On a real node it can happen once, as the device comes late, and goes by itself.'
+  cure: Run the node on the host or as a virtual machine. For a test in kind or k3d mount a devtmpfs on /dev of the node container. On a real node it can happen once, when the device appears late, and clears on its own.
   seen: 'rbd: mapping succeeded but /dev/rbd0 is not accessible, is host /dev mounted? rbd: map failed: (22) Invalid argument'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/krbd.cc
 - id: csi-possible-ms-mode-mismatch
   says: 'possible ms_mode mismatch'
   lasts: true
   refuted_by: ['StorageClass/{storageclass} no parameters.mapOptions']
-  means: 'the kernel of the node and the monitors do not agree how to talk: mapOptions of the StorageClass ask for another ms_mode than the monitors offer at the address in use'
-  cure: 'If the monitors speak only msgr2 (requireMsgr2 or encryption in spec.network of the CephCluster), set mapOptions: "krbd:ms_mode=prefer-crc" (with encryption ms_mode=secure) in the StorageClass; the kernel must be 5.11 or newer. If they listen on port 6789 only, take ms_mode out. A StorageClass cannot be changed, so delete it and make it again; volumes that exist keep the old options.'
+  means: 'the kernel of the node and the monitors do not agree on the protocol: mapOptions of the StorageClass request a different ms_mode than the monitors offer at the address in use'
+  cure: 'If the monitors speak only msgr2 (requireMsgr2 or encryption in spec.network of the CephCluster), set mapOptions: "krbd:ms_mode=prefer-crc" (with encryption ms_mode=secure) in the StorageClass; the kernel must be 5.11 or newer. If they listen on port 6789 only, remove ms_mode. A StorageClass cannot be changed, so delete it and recreate it; existing volumes keep the old options.'
   look: ['StorageClass/{storageclass} parameters.mapOptions', 'CephCluster spec.network.connections']
   run:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
@@ -82,7 +82,7 @@ messages:
   if: ['CephCluster spec.network.connections.requireMsgr2', 'StorageClass/{storageclass} no parameters.mapOptions']
   lasts: true
   means: requireMsgr2 is set, so the mons offer only msgr2, but the volume is mapped without ms_mode and the kernel looks for a msgr1 address
-  cure: Set rbd_default_map_options to ms_mode=prefer-crc. Unlike a new StorageClass, that also applies to existing volumes, and the kubelet retries by itself. The kernel must be 5.11 or newer.
+  cure: Set rbd_default_map_options to ms_mode=prefer-crc. Unlike a new StorageClass, that also applies to existing volumes, and the kubelet retries automatically. The kernel must be 5.11 or newer.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set global rbd_default_map_options ms_mode=prefer-crc'}
   seen: 'rbd: failed to get mon address (possible ms_mode mismatch)'
@@ -93,7 +93,7 @@ messages:
   lasts: true
   overrides: [csi-ms-mode-unset-with-msgr2]
   means: encryption is on, so the mons offer only msgr2, but the volume is mapped without ms_mode and the kernel looks for a msgr1 address
-  cure: Set rbd_default_map_options to ms_mode=secure. Unlike a new StorageClass, that also applies to existing volumes, and the kubelet retries by itself. The kernel must be 5.11 or newer.
+  cure: Set rbd_default_map_options to ms_mode=secure. Unlike a new StorageClass, that also applies to existing volumes, and the kubelet retries automatically. The kernel must be 5.11 or newer.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set global rbd_default_map_options ms_mode=secure'}
   seen: 'rbd: failed to get mon address (possible ms_mode mismatch)'
@@ -101,7 +101,7 @@ messages:
 - id: csi-rbd-map-2-no-such-file-directory
   says: 'rbd: map failed: (2) No such file or directory'
   means: the image or its pool does not exist for the user of the node plugin, or the kernel has no rbd module
-  cure: Load the module on the node ("modprobe rbd") if "rbd info" shows the image. If the image does not exist, find out who deleted it; a new claim will not bring the data back.
+  cure: Load the module on the node ("modprobe rbd") if "rbd info" shows the image. If the image does not exist, find out who deleted it; a new PVC will not bring the data back.
   look: ['PersistentVolume/{pv} spec.csi.volumeAttributes.imageName']
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd info {pool}/<image>', if: 'to see whether the image exists'}
@@ -111,13 +111,13 @@ messages:
 - id: csi-rbd-map-30-read-only-file-system
   says: 'rbd: map failed: (30) Read-only file system'
   means: '/sys is mounted read-only in the plugin pod, as in kind, minikube with Docker and other clusters inside containers'
-  cure: Run the node as a virtual machine, or on the host; krbd does not work from a nested container. On other nodes look whether the image is a mirror that is not primary, and promote it only after the other side was demoted.
+  cure: Run the node as a virtual machine, or on the host; krbd does not work from a nested container. On other nodes check whether the image is a mirror that is not primary, and promote it only after the other side was demoted.
   seen: 'rbd: sysfs write failed rbd: map failed: (30) Read-only file system'
   source: https://github.com/rook/rook/issues/9466
 - id: csi-rbd-map-6-no-such-device-address
   says: 'rbd: map failed: (6) No such device or address'
-  means: the kernel of the node does not know a feature of this RBD image
-  cure: 'Install kernel 5.4 or later on the node, or take the features that the kernel log names off the image with "rbd feature disable". For new volumes set imageFeatures: layering in the StorageClass.'
+  means: the kernel of the node does not support a feature of this RBD image
+  cure: 'Install kernel 5.4 or later on the node, or disable the image features that the kernel log names with "rbd feature disable". For new volumes set imageFeatures: layering in the StorageClass.'
   look: ['Node status.nodeInfo.kernelVersion', 'PersistentVolume/{pv} spec.csi.volumeAttributes.imageName']
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd feature disable {pool}/<image> <features>', if: 'if the kernel stays, for each image that exists'}
@@ -127,11 +127,11 @@ messages:
   source: https://github.com/ceph/ceph/pull/13812
 - id: csi-rbd-map-failed-1-operation-not-permitted
   says: 'rbd: map failed: (1) Operation not permitted'
-  means: Ceph refuses the user of the node plugin for this pool
-  cure: Give the user behind --id in the message mon "profile rbd" and osd "profile rbd" for this pool (with erasure coding also for the data pool) by "ceph auth caps". If the external cluster script made its key with limited pools, run it again with this pool.
+  means: Ceph rejects the user of the node plugin for this pool
+  cure: Give the user behind --id in the message mon "profile rbd" and osd "profile rbd" for this pool (with erasure coding also for the data pool) with "ceph auth caps". If the external cluster script created its key with limited pools, run it again with this pool.
   run:
-  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<user>', if: 'for the rights of the user of the node plugin'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps client.<user> mon ''profile rbd'' mgr ''allow rw'' osd ''profile rbd''', if: 'if it lacks them, repeating the other rights that it has'}
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<user>', if: 'for the caps of the user of the node plugin'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps client.<user> mon ''profile rbd'' mgr ''allow rw'' osd ''profile rbd''', if: 'if it lacks them, repeating the other caps that it has'}
   seen: 'rbd: sysfs write failed rbd: map failed: (1) Operation not permitted'
   source: https://github.com/rook/rook/issues/12991
 - id: csi-rbd-map-failed-110-connection-timed-out
@@ -146,7 +146,7 @@ messages:
 - id: csi-rbd-map-failed-12-cannot-allocate-memory
   says: 'rbd: map failed: (12) Cannot allocate memory'
   weak: true
-  means: 'the kernel of this node cannot use the key of the CSI user, which has mostly the newer type aes256k'
+  means: the kernel of this node cannot use the key of the CSI user, which usually has the newer type aes256k
   cure: 'Install kernel 7.0 or later on all nodes. Until then set spec.security.cephx.csi of the CephCluster to keyType: aes with keyRotationPolicy: KeyGeneration and a keyGeneration that is one higher.'
   look: ['Node status.nodeInfo.kernelVersion', 'CephCluster spec.security.cephx.csi']
   run:
@@ -155,8 +155,8 @@ messages:
   source: https://github.com/ceph/ceph-csi/pull/6487
 - id: csi-rbd-map-failed-22-invalid-argument
   says: 'rbd: map failed: (22) Invalid argument'
-  means: the kernel of the node does not understand a map option, mostly ms_mode, which needs kernel 5.11
-  cure: 'Install kernel 5.11 or later on the node. If that cannot be, set spec.network.connections.requireMsgr2, encryption and compression of the CephCluster to false, so that clients use port 6789. Read the kernel log of the node: it names the option.'
+  means: the kernel of the node does not understand a map option, usually ms_mode, which needs kernel 5.11
+  cure: 'Install kernel 5.11 or later on the node. If that is not possible, set spec.network.connections.requireMsgr2, encryption and compression of the CephCluster to false, so that clients use port 6789. Read the kernel log of the node: it names the option.'
   look: ['Node status.nodeInfo.kernelVersion', 'CephCluster spec.network.connections']
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"network":{"connections":{"requireMsgr2":false,"encryption":{"enabled":false},"compression":{"enabled":false}}}}}''', if: 'if the kernel must stay below 5.11, and traffic may go unencrypted'}
@@ -167,7 +167,7 @@ messages:
   says: 'rbd: map failed: (3) No such process'
   lasts: true
   means: 'the monitors are given by name, and the kernel of this node, which maps the image, cannot resolve names of Kubernetes services'
-  cure: 'Name the monitors by their addresses in the configuration of the CSI driver (spec.monitors of the CephConnection, or ConfigMap ceph-csi-config).'
+  cure: Specify the monitors by IP address in the configuration of the CSI driver (spec.monitors of the CephConnection, or ConfigMap ceph-csi-config).
   look: ['ConfigMap/rook-ceph-mon-endpoints data.data']
   run:
   - {changes: 'kubectl -n {operator_ns} edit cephconnections.csi.ceph.io <name>', if: 'for a CephConnection of your own'}
@@ -178,7 +178,7 @@ messages:
   says: 'rbd: map failed: (5) Input/output error'
   if: ['Node status.nodeInfo.kernelVersion has 6.']
   lasts: true
-  means: 'the kernel of the node refuses to map images, though it ({value}) is new enough for this Ceph: its client is stuck, or does not reach the monitors and OSDs'
+  means: 'the kernel of the node refuses to map images, though it ({value}) is new enough for this Ceph: its client is stuck, or cannot reach the monitors and OSDs'
   cure: 'Cordon the node and delete the pod, so that it starts on another node, where images are mapped. Then drain and reboot this node; uncordon it when it maps images again. If all nodes refuse, their kernel logs name the reason.'
   run:
   - {disrupts: 'kubectl cordon {node} && kubectl -n {claim_ns} delete pod <pod>', if: 'so that the pod starts on another node'}
@@ -189,8 +189,8 @@ messages:
   source: https://github.com/ceph/ceph-csi/issues/2397
 - id: csi-rbd-map-failed-5-input-output-error
   says: 'rbd: map failed: (5) Input/output error'
-  means: 'the kernel of the node cannot speak with this Ceph cluster, mostly because it is too old or lacks a feature'
-  cure: Install a kernel of 4.17 or later on the node, or lower the CRUSH tunables and the required client release of Ceph. The kernel log of the node names the lacking feature ("feature set mismatch").
+  means: the kernel of the node cannot talk to this Ceph cluster, usually because it is too old or lacks a feature
+  cure: Install kernel 4.17 or later on the node, or lower the CRUSH tunables and the required client release of Ceph. The kernel log of the node names the missing feature ("feature set mismatch").
   look: ['Node status.nodeInfo.kernelVersion']
   run:
   - {reads: 'dmesg -T | grep -E ''libceph|rbd'' | tail -20', on: '{node}'}
@@ -199,7 +199,7 @@ messages:
 - id: csi-rbd-unmap-failed-16-device-resource-busy
   says: 'rbd: unmap failed: (16) Device or resource busy'
   means: 'something on the node still holds the device: a leftover mount, another container with host mounts, or LVM'
-  cure: Restart the container that keeps the mount, often a monitoring agent that mounts / without HostToContainer; "grep rbd /proc/*/mountinfo" on the node shows it. If LVM took the device, exclude /dev/rbd* in lvm.conf. A drain and reboot of the node also frees it.
+  cure: Restart the container that holds the mount, often a monitoring agent that mounts / without HostToContainer; "grep rbd /proc/*/mountinfo" on the node shows it. If LVM grabbed the device, exclude /dev/rbd* in lvm.conf. A drain and reboot of the node also frees it.
   run:
   - {reads: 'grep /dev/rbd /proc/*/mountinfo', on: '{node}'}
   - {disrupts: 'kubectl -n <namespace> delete pod <pod>', if: 'for the pod whose container keeps the mount'}
@@ -209,8 +209,8 @@ messages:
 - id: csi-unknown-mounter-type-specify
   says: 'unknown mounter type: "{type}", please specify mounter type'
   lasts: true
-  means: 'mapOptions or unmapOptions of the StorageClass has a colon in an option, and ceph-csi takes {type} before it for the kind of the driver'
-  cure: 'Make the StorageClass again with krbd: in front of all options (for example krbd:read_from_replica=localize,crush_location=zone:a). Volumes that exist already carry the old text in volumeAttributes of their PersistentVolume.'
+  means: mapOptions or unmapOptions of the StorageClass has a colon in an option, and ceph-csi reads {type} before it as the driver type
+  cure: 'Recreate the StorageClass with krbd: in front of all options (for example krbd:read_from_replica=localize,crush_location=zone:a). Existing volumes keep the old text in volumeAttributes of their PersistentVolume.'
   look: ['StorageClass/{storageclass} parameters.mapOptions', 'StorageClass/{storageclass} parameters.unmapOptions']
   run:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
@@ -219,7 +219,7 @@ messages:
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/rbd_attach.go
 - id: csi-unsupported-krbd-feature
   says: 'unsupported krbd Feature'
-  means: the kernel of the node lacks a feature that the StorageClass asks for in imageFeatures
+  means: the kernel of the node lacks a feature that the StorageClass requests in imageFeatures
   cure: 'Install a newer kernel (5.4 or later has all features of Rook''s examples), or recreate the StorageClass with imageFeatures: layering, or with tryOtherMounters: "true" to fall back to rbd-nbd. For existing volumes, turn the feature off with "rbd feature disable".'
   look: ['Node status.nodeInfo.kernelVersion', 'PersistentVolume/{pv} spec.csi.volumeAttributes.imageName']
   run:

@@ -4,8 +4,8 @@ messages:
   - '{device} is apparently in use by the system'
   - 'mkfs.xfs: cannot open {device}: Device or resource busy'
   lasts: true
-  means: 'something on the node already holds {device}, so no file system can be made on it; mostly multipathd, which takes new rbd devices for itself'
-  cure: 'Add a blacklist with devnode "^rbd" to /etc/multipath.conf on all nodes, restart multipathd, and remove the map that it made (multipath -f). If lsblk shows another holder, release that one. The volume is then set up by itself.'
+  means: something on the node already holds {device}, so no file system can be created on it; usually multipathd, which grabs new rbd devices
+  cure: Add a blacklist with devnode "^rbd" to /etc/multipath.conf on all nodes, restart multipathd, and remove the map that it created (multipath -f). If lsblk shows another holder, release that one. The volume is then set up automatically.
   run:
   - {reads: 'lsblk {device}; multipath -ll', on: '{node}'}
   - {disrupts: 'systemctl restart multipathd && multipath -f <map>', on: '{node}', if: 'if multipathd holds it, when the blacklist is in /etc/multipath.conf'}
@@ -19,8 +19,8 @@ messages:
   says: 'ceph CSI image needs to be at least version'
   in: [rook-ceph-operator]
   lasts: true
-  means: 'this release of Rook does not support the version of the ceph-csi image that it is told to use: it is older than Rook wants, or newer than Rook knows'
-  cure: 'Remove ROOK_CSI_CEPH_IMAGE from the ConfigMap rook-ceph-operator-config or the chart values, so that Rook takes the version that fits, or upgrade Rook to a release that knows the image.'
+  means: 'this Rook version does not support the version of the ceph-csi image that it is told to use: it is older than Rook requires, or newer than Rook knows'
+  cure: Remove ROOK_CSI_CEPH_IMAGE from the ConfigMap rook-ceph-operator-config or the chart values, so that Rook uses the matching version, or upgrade Rook to a version that supports the image.
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_CEPH_IMAGE']
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_CEPH_IMAGE":null}}''', if: 'if the nodes reach quay.io, and neither ceph-fuse nor rbd-nbd is in use (all node plugins restart)'}
@@ -29,8 +29,8 @@ messages:
 - id: csi-cephcsi-error-while-loading-shared-libraries
   says: 'cephcsi: error while loading shared libraries: {library}:'
   lasts: true
-  means: 'the ceph-csi image on this node is damaged: {library} is missing in it, as after a full disk or a power failure'
-  cure: 'Remove the image on the node with "crictl rmi", then delete the pod, so that it is pulled again. If it comes back, look at the disk of the container runtime.'
+  means: 'the ceph-csi image on this node is damaged: {library} is missing from it, as after a full disk or a power failure'
+  cure: Remove the image on the node with "crictl rmi", then delete the pod, so that it is pulled again. If it recurs, check the disk of the container runtime.
   look: ['Object spec.containers.*.image']
   run:
   - {changes: 'crictl rmi <image>', on: '{node}', if: 'for the image of ceph-csi'}
@@ -50,8 +50,8 @@ messages:
 - id: csi-create-rbd-image-ret-22-invalid-argument
   says: 'failed to create rbd image: rbd: ret=-22, Invalid argument'
   lasts: true
-  means: 'Ceph refuses the image with these options, mostly because the erasure coded pool in dataPool does not allow overwrites'
-  cure: 'Allow overwrites for the erasure coded pool of the StorageClass ("ceph osd pool set <pool> allow_ec_overwrites true"). If it has no dataPool, look at imageFeatures, stripeUnit and objectSize.'
+  means: Ceph rejects the image with these options, usually because the erasure coded pool in dataPool does not allow overwrites
+  cure: Allow overwrites for the erasure coded pool of the StorageClass ("ceph osd pool set <pool> allow_ec_overwrites true"). If it has no dataPool, check imageFeatures, stripeUnit and objectSize.
   look: ['StorageClass/{storageclass} parameters.dataPool', 'StorageClass/{storageclass} parameters.imageFeatures']
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool set <data pool> allow_ec_overwrites true', if: 'for the erasure coded pool in dataPool'}
@@ -60,8 +60,8 @@ messages:
 - id: csi-creating-temporary-keyfile-tmp-csi-keys-no-such
   says: 'error creating a temporary keyfile{...}/tmp/csi/keys/{file}: no such file'
   lasts: true
-  means: 'the CSI pods lack the folder /tmp/csi/keys, since their manifests are older than the ceph-csi image'
-  cure: 'Take the image that belongs to this release: with Rook, remove ROOK_CSI_CEPH_IMAGE or upgrade Rook. Without Rook, apply the manifests of the release of the image, which have an emptyDir at /tmp/csi/keys.'
+  means: the CSI pods lack the directory /tmp/csi/keys, since their manifests are older than the ceph-csi image
+  cure: 'Use the image that belongs to this version: with Rook, remove ROOK_CSI_CEPH_IMAGE or upgrade Rook. Without Rook, apply the manifests of the version of the image, which have an emptyDir at /tmp/csi/keys.'
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_CEPH_IMAGE']
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_CEPH_IMAGE":null}}''', if: 'with Rook'}
@@ -72,8 +72,8 @@ messages:
   if: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_ENABLE_RBD = false']
   releases: 'rook <1.20'
   lasts: true
-  means: 'the RBD driver is switched off, so nobody creates this volume'
-  cure: 'Set ROOK_CSI_ENABLE_RBD to "true" in ConfigMap rook-ceph-operator-config. The claim is served as soon as the driver runs.'
+  means: the RBD driver is disabled, so nothing creates this volume
+  cure: Set ROOK_CSI_ENABLE_RBD to "true" in ConfigMap rook-ceph-operator-config. The PVC is provisioned as soon as the driver runs.
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_ENABLE_RBD":"true"}}'''}
   fix: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_ENABLE_RBD = true']
@@ -83,7 +83,7 @@ messages:
   says: 'Failed as image not found'
   lasts: true
   means: 'the RBD image of this volume is not in its pool: it was deleted, or the volume belongs to another Ceph cluster'
-  cure: 'Look with "rbd trash ls" in that pool at once: a deleted image can come back with "rbd trash restore". If the cluster was rebuilt or the PersistentVolume copied from another one, restore the data from a backup into a new volume.'
+  cure: 'Run "rbd trash ls" in that pool immediately: a deleted image can be recovered with "rbd trash restore". If the cluster was rebuilt or the PersistentVolume copied from another one, restore the data from a backup into a new volume.'
   look:
   - 'PersistentVolume/{pv} spec.csi.volumeAttributes.imageName'
   - 'PersistentVolume/{pv} spec.csi.volumeAttributes.pool'
@@ -105,16 +105,16 @@ messages:
 - id: csi-failed-volume-orphaned
   says: 'failed, volume is orphaned'
   weak: true
-  means: 'a request for a volume failed, and the half-made image could not be removed again, so it stays in Ceph without a PersistentVolume'
-  cure: 'Cure the first error in this line, then look at the health of Ceph. Remove such an image later only if no PersistentVolume names it.'
+  means: a request for a volume failed, and the partly created image could not be removed, so it stays in Ceph without a PersistentVolume
+  cure: Fix the first error in this line, then check Ceph health. Remove such an image later only if no PersistentVolume names it.
   seen: 'created volume capacity 1073741824 less than requested capacity 2147483648. Cleanup of volume pvc-1 failed, volume is orphaned: rpc error: code = DeadlineExceeded desc = context deadline exceeded'
   source: 'https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/pkg/controller/controller.go'
 - id: csi-flag-provided-but-not-defined-enablegrpcmetrics
   says: 'flag provided but not defined: -enablegrpcmetrics'
   releases: 'ceph-csi >=3.10.0'
   lasts: true
-  means: 'the image of ceph-csi is newer than what starts it: ceph-csi 3.10 dropped this flag, and Rook before 1.13 still gives it'
-  cure: 'Remove ROOK_CSI_CEPH_IMAGE from the ConfigMap rook-ceph-operator-config or the chart values, so that Rook takes the image of its release; or upgrade Rook to 1.13 or later. Without Rook apply the manifests or the chart of the same release as the image.'
+  means: 'the ceph-csi image is newer than what starts it: ceph-csi 3.10 dropped this flag, and Rook before 1.13 still passes it'
+  cure: Remove ROOK_CSI_CEPH_IMAGE from the ConfigMap rook-ceph-operator-config or the chart values, so that Rook uses the image of its version; or upgrade Rook to 1.13 or later. Without Rook apply the manifests or the chart of the same version as the image.
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_CEPH_IMAGE']
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_CEPH_IMAGE":null}}'''}
@@ -124,8 +124,8 @@ messages:
   says: 'flag provided but not defined: -logslowopinterval'
   releases: 'ceph-csi <3.13.0'
   lasts: true
-  means: 'the image of ceph-csi is older than the chart that starts it: this flag came with ceph-csi 3.13'
-  cure: 'Take your own image tag for the CSI plugin (nodeplugin.plugin.image.tag) out of the values of the chart, so that it uses the image of its release, or install the chart in the release of the image.'
+  means: 'the ceph-csi image is older than the chart that starts it: this flag was added in ceph-csi 3.13'
+  cure: Remove your own image tag for the CSI plugin (nodeplugin.plugin.image.tag) from the values of the chart, so that it uses the image of its version, or install the chart version that matches the image.
   look: ['Object spec.containers.*.image']
   seen: 'flag provided but not defined: -logslowopinterval'
   source: https://github.com/ceph/ceph-csi/commit/7a727c2a4
@@ -133,8 +133,8 @@ messages:
   says: 'flag provided but not defined: -setmetadata'
   releases: 'ceph-csi >=3.17.0'
   lasts: true
-  means: 'the image of ceph-csi is newer than what starts it: ceph-csi 3.17 dropped this flag, and Rook before 1.20 still gives it'
-  cure: 'Remove ROOK_CSI_CEPH_IMAGE from the ConfigMap rook-ceph-operator-config or the chart values, so that Rook takes the image of its release; or upgrade Rook to 1.20 or later. With the CSI operator alone take enableMetadata out of the Driver and the OperatorConfig.'
+  means: 'the ceph-csi image is newer than what starts it: ceph-csi 3.17 dropped this flag, and Rook before 1.20 still passes it'
+  cure: Remove ROOK_CSI_CEPH_IMAGE from the ConfigMap rook-ceph-operator-config or the chart values, so that Rook uses the image of its version; or upgrade Rook to 1.20 or later. With the CSI operator alone remove enableMetadata from the Driver and the OperatorConfig.
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_CEPH_IMAGE']
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_CEPH_IMAGE":null}}''', if: 'up to Rook 1.19'}
@@ -145,8 +145,8 @@ messages:
 - id: csi-image-does-not-exist
   says: 'desc = {volume} image does not exist'
   lasts: true
-  means: 'the volume to copy is not in Ceph any more: its image was deleted, renamed or moved to the trash outside of Kubernetes'
-  cure: 'Do not delete the source claim. Look for its image (spec.csi.volumeAttributes.imageName of its PersistentVolume) with "rbd ls" and "rbd trash ls"; "rbd trash restore" brings it back while it lies in the trash. If it is gone, fill the new claim from a VolumeSnapshot or a backup.'
+  means: 'the volume to clone is not in Ceph any more: its image was deleted, renamed or moved to the trash outside of Kubernetes'
+  cure: Do not delete the source PVC. Look for its image (spec.csi.volumeAttributes.imageName of its PersistentVolume) with "rbd ls" and "rbd trash ls"; "rbd trash restore" brings it back while it is in the trash. If it is gone, fill the new PVC from a VolumeSnapshot or a backup.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd trash ls <pool>', if: 'with the pool of the source volume'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd trash restore <pool>/<id>', if: 'if its image is listed there'}
@@ -157,7 +157,7 @@ messages:
   says: 'image not found: RBD image not found'
   lasts: true
   means: 'the RBD image of this volume is no longer in its pool: it was deleted, renamed or moved to the trash outside of Kubernetes'
-  cure: 'Do not delete the claim. Look for the image (spec.csi.volumeAttributes.imageName of the PersistentVolume) with "rbd ls" and "rbd trash ls"; "rbd trash restore" brings it back while it lies in the trash, "rbd rename" gives it its name again. If it is gone, restore a backup into a new claim.'
+  cure: Do not delete the PVC. Look for the image (spec.csi.volumeAttributes.imageName of the PersistentVolume) with "rbd ls" and "rbd trash ls"; "rbd trash restore" brings it back while it is in the trash, "rbd rename" restores its name. If it is gone, restore a backup into a new PVC.
   look:
   - 'PersistentVolume/{pv} spec.csi.volumeAttributes.imageName'
   - 'PersistentVolume/{pv} spec.csi.volumeAttributes.pool'
@@ -170,15 +170,15 @@ messages:
   source: https://github.com/rook/rook/issues/9986
 - id: csi-image-same-name-but-different-size-already
   says: 'image with the same name ({image}) but with different size already exists'
-  means: an earlier try made the volume with another size
-  cure: Delete the claim and create it under a new name. The old image goes when its PersistentVolume is deleted.
+  means: an earlier attempt created the volume with a different size
+  cure: Delete the PVC and create it under a new name. The old image is removed when its PersistentVolume is deleted.
   seen: 'volume name conflict: image with the same name (csi-vol-1) but with different size already exists'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/rbd_journal.go
 - id: csi-image-uses-unsupported-features
   says: 'image uses unsupported features: {features}'
   lasts: true
-  means: 'the kernel of this node does not know some features of this RBD image (bits {features})'
-  cure: 'Install kernel 5.4 or later on the node, or take the features off the image with "rbd feature disable": 0x38 stands for object-map, fast-diff and deep-flatten, 0x40 for journaling. For new volumes set imageFeatures: layering in the StorageClass.'
+  means: the kernel of this node does not support some features of this RBD image (bits {features})
+  cure: 'Install kernel 5.4 or later on the node, or disable the features on the image with "rbd feature disable": 0x38 stands for object-map, fast-diff and deep-flatten, 0x40 for journaling. For new volumes set imageFeatures: layering in the StorageClass.'
   look: ['Node status.nodeInfo.kernelVersion', 'PersistentVolume/{pv} spec.csi.volumeAttributes.imageName']
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd feature disable {pool}/<image> object-map fast-diff deep-flatten', if: 'if the kernel stays, for the bits 0x38'}
@@ -191,18 +191,18 @@ messages:
   says: 'invalid value for Max{kind}: {word}, must be a positive integer'
   lasts: true
   means: 'Max{kind} of the VolumeAttributesClass is {word}, and must be a plain number without a unit'
-  cure: 'Make a VolumeAttributesClass with Max{kind} as a number (speeds in bytes per second), and name it in the claim. The parameters of a class cannot be changed.'
+  cure: Create a VolumeAttributesClass with Max{kind} as a number (speeds in bytes per second), and name it in the PVC. The parameters of a class cannot be changed.
   look: ['PersistentVolumeClaim/{claim_ns}/{claim} spec.volumeAttributesClassName']
   run:
-  - {changes: 'kubectl -n {claim_ns} patch pvc {claim} --type merge -p ''{"spec":{"volumeAttributesClassName":"<class>"}}''', if: 'when the new class is made'}
+  - {changes: 'kubectl -n {claim_ns} patch pvc {claim} --type merge -p ''{"spec":{"volumeAttributesClassName":"<class>"}}''', if: 'when the new class is created'}
   seen: 'invalid value for MaxReadBytesPerSecond: 10M, must be a positive integer'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/rbd/cgroup_qos.go
 - id: csi-module-rbd-not-found
   says: 'Module rbd not found in'
   if: ['Node status.nodeInfo.osImage has NixOS']
   lasts: true
-  means: 'NixOS keeps its kernel modules in another folder than the one that the CSI plugin sees'
-  cure: 'Mount /run/current-system/kernel-modules/lib/modules and /nix of the host into the plugin, by CSI_RBD_PLUGIN_VOLUME and CSI_RBD_PLUGIN_VOLUME_MOUNT of ConfigMap rook-ceph-operator-config, from Rook 1.20 by nodePlugin.volumes of the Driver. The pods restart by themselves.'
+  means: NixOS keeps its kernel modules in a different directory from the one that the CSI plugin sees
+  cure: Mount /run/current-system/kernel-modules/lib/modules and /nix of the host into the plugin, by CSI_RBD_PLUGIN_VOLUME and CSI_RBD_PLUGIN_VOLUME_MOUNT of ConfigMap rook-ceph-operator-config, from Rook 1.20 by nodePlugin.volumes of the Driver. The pods restart automatically.
   run:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'up to Rook 1.19, for CSI_RBD_PLUGIN_VOLUME and CSI_RBD_PLUGIN_VOLUME_MOUNT'}
   - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io {operator_ns}.rbd.csi.ceph.com', if: 'from Rook 1.20, for nodePlugin.volumes'}
@@ -211,7 +211,7 @@ messages:
 - id: csi-module-rbd-not-found-directory
   says: 'Module rbd not found in directory'
   means: the kernel of the node has no rbd module
-  cure: 'Install the package with the extra modules of your kernel (linux-modules-extra on Ubuntu and many ARM boards), or another kernel; then restart the node plugin pod. Without the module use only CephFS. On NixOS and in k3d the modules lie elsewhere: mount their folder into the plugin as volume lib-modules (NixOS: /run/current-system/kernel-modules/lib/modules, and /nix).'
+  cure: 'Install the package with the extra modules of your kernel (linux-modules-extra on Ubuntu and many ARM boards), or another kernel; then restart the node plugin pod. Without the module use only CephFS. On NixOS and in k3d the modules are elsewhere: mount their directory into the plugin as volume lib-modules (NixOS: /run/current-system/kernel-modules/lib/modules, and /nix).'
   look: ['Node status.nodeInfo.kernelVersion', 'Node status.nodeInfo.osImage']
   run:
   - {changes: 'apt-get install linux-modules-extra-$(uname -r)', on: '{node}', if: 'on Ubuntu'}
@@ -222,7 +222,7 @@ messages:
   says: 'Module rbd not found in directory /lib/modules/{...}-rpi'
   lasts: true
   means: 'kernels of Raspberry Pi OS from before July 2024 were built without the module rbd'
-  cure: 'Update the kernel of the node (apt full-upgrade) and restart it; newer ones bring rbd. Drain the node first.'
+  cure: Update the kernel of the node (apt full-upgrade) and restart it; newer ones ship rbd. Drain the node first.
   look: ['Node status.nodeInfo.kernelVersion']
   run:
   - {disrupts: 'kubectl drain {node} --ignore-daemonsets', if: 'first'}
@@ -244,8 +244,8 @@ messages:
   source: https://github.com/rook/rook/issues/16370
 - id: csi-multi-node-access-modes-only-supported-rbd
   says: 'multi node access modes are only supported on rbd `block` type volumes'
-  means: the claim asks for ReadWriteMany on a block storage class with a file system
-  cure: 'Use a CephFS StorageClass for ReadWriteMany with files, or ReadWriteOnce on RBD. ReadWriteMany on RBD needs volumeMode: Block, as virtual machines use it. The claim must be deleted and recreated.'
+  means: the PVC requests ReadWriteMany on a block storage class with a file system
+  cure: 'Use a CephFS StorageClass for ReadWriteMany with files, or ReadWriteOnce on RBD. ReadWriteMany on RBD needs volumeMode: Block, as virtual machines use it. The PVC must be deleted and recreated.'
   look:
   - 'PersistentVolumeClaim/{claim_ns}/{claim} spec.accessModes'
   - 'PersistentVolumeClaim/{claim_ns}/{claim} spec.volumeMode'
@@ -254,10 +254,10 @@ messages:
 - id: csi-not-all-volumes-belong-same-group
   says: 'not all volumes belong to the same group'
   lasts: true
-  means: 'some of the volumes that are to be handled together are in an RBD group already, and the others are not or are in another one'
-  cure: 'Give labels to the claims so that the selector of the VolumeGroupSnapshot or VolumeGroupReplication fits exactly those of one group, or delete the VolumeGroupReplication that holds some of them.'
+  means: some of the volumes that should be handled together are in an RBD group already, and the others are not or are in another one
+  cure: Label the PVCs so that the selector of the VolumeGroupSnapshot or VolumeGroupReplication matches exactly those of one group, or delete the VolumeGroupReplication that holds some of them.
   run:
-  - {changes: 'kubectl -n {object_ns} label pvc <claim> <label>-', if: 'for each claim that is to leave the selection'}
+  - {changes: 'kubectl -n {object_ns} label pvc <claim> <label>-', if: 'for each PVC that should leave the selection'}
   seen: 'rpc error: code = Internal desc = not all volumes belong to the same group'
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/rbd/group_controllerserver.go
 - id: csi-occurred-while-running-modprobe-args-rbd
@@ -265,7 +265,7 @@ messages:
   unless: 'could not insert'
   lasts: true
   means: 'the CSI plugin cannot load the kernel module rbd: the kernel of the node has no module rbd, or one that the older modprobe of the plugin cannot read'
-  cure: 'Run "modprobe rbd" on the node itself. If that works, write rbd into /etc/modules-load.d/ceph.conf, so that it is loaded at every start, and delete the pod of the node plugin. If the module does not exist, install the package with the further kernel modules (linux-modules-extra on Ubuntu) or another kernel (CONFIG_BLK_DEV_RBD): those of small boards and clouds often lack it. Until then use CephFS, which needs the module ceph.'
+  cure: 'Run "modprobe rbd" on the node itself. If that works, write rbd into /etc/modules-load.d/ceph.conf, so that it is loaded at every boot, and delete the pod of the node plugin. If the module does not exist, install the package with the extra kernel modules (linux-modules-extra on Ubuntu) or another kernel (CONFIG_BLK_DEV_RBD): those of small boards and clouds often lack it. Until then use CephFS, which needs the module ceph.'
   look: ['Node status.nodeInfo.kernelVersion']
   run:
   - {changes: 'modprobe rbd && echo rbd >> /etc/modules-load.d/ceph.conf', on: '{node}'}
@@ -276,8 +276,8 @@ messages:
 - id: csi-operation-given-volume-id-pvc-already-exists
   says: 'an operation with the given Volume ID pvc-{id} already exists'
   if: ['Ceph health.status = HEALTH_OK']
-  means: 'an earlier request for the same volume still hangs in the driver, though Ceph is well: its pool was never initialised for RBD, or a firewall stands between the provisioner and the OSDs'
-  cure: 'Run "rbd pool init" for the pool of the StorageClass, which harms nothing, then restart the provisioner pods, which drops the old request. If it hangs again, open the way from the provisioner to ports 6800 to 7568 of all OSDs.'
+  means: 'an earlier request for the same volume still hangs in the driver, though Ceph is healthy: its pool was never initialised for RBD, or a firewall is between the provisioner and the OSDs'
+  cure: Run "rbd pool init" for the pool of the StorageClass, which is harmless, then restart the provisioner pods, which drops the old request. If it hangs again, open the path from the provisioner to ports 6800 to 7568 of all OSDs.
   look: ['StorageClass/{storageclass} parameters.pool']
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd pool init {pool}', if: 'for a volume of RBD, not of CephFS'}
@@ -286,7 +286,7 @@ messages:
   source: https://github.com/rook/rook/issues/8696
 - id: csi-rbd-image-feature-set-mismatch
   says: 'RBD image feature set mismatch'
-  means: the image has features that the kernel of the node does not know
+  means: the image has features that the kernel of the node does not support
   cure: 'Install a newer kernel on the node, or turn off the features that the message lists with "rbd feature disable". For new volumes set imageFeatures of the StorageClass to layering, which every kernel supports.'
   look: ['Node status.nodeInfo.kernelVersion', 'PersistentVolume/{pv} spec.csi.volumeAttributes.imageName']
   run:
@@ -298,7 +298,7 @@ messages:
 - id: csi-rbd-image-still-being-used
   says: 'rbd image {image} is still being used'
   means: another node still has the image open, often one that crashed or lost its network
-  cure: 'Delete the old pod on the node that "rbd status" shows as watcher. If that node is dead for certain, taint it with node.kubernetes.io/out-of-service or block its address with "ceph osd blocklist add"; never while it may still write. A blocklist entry expires after one hour unless you give a time in seconds.'
+  cure: Delete the old pod on the node that "rbd status" shows as watcher. If that node is definitely dead, taint it with node.kubernetes.io/out-of-service or block its address with "ceph osd blocklist add"; never while it may still write. A blocklist entry expires after one hour unless you give a time in seconds.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd status {image}'}
   - {disrupts: 'kubectl -n {claim_ns} delete pod <pod>', if: 'for the old pod on the node of that watcher'}
@@ -308,17 +308,17 @@ messages:
 - id: csi-rbd-permission-error-retrieving-image-trash
   says: 'RBD permission error (error retrieving image from trash)'
   lasts: true
-  means: 'the mgr of Ceph, which removes deleted images, has itself no rights on the pools; the rights of the CSI user do not matter here'
-  cure: 'See the rights of mgr.<name> with the command below. Give it the usual ones again: ceph auth caps mgr.<name> mon ''allow profile mgr'' osd ''allow *'' mds ''allow *''. The deletion then goes on by itself.'
+  means: the Ceph mgr, which removes deleted images, itself has no caps on the pools; the caps of the CSI user do not matter here
+  cure: 'Check the caps of mgr.<name> with the command below. Give it the usual ones again: ceph auth caps mgr.<name> mon ''allow profile mgr'' osd ''allow *'' mds ''allow *''. The deletion then continues automatically.'
   run:
-  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get mgr.<name>', if: 'for the rights of each mgr'}
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get mgr.<name>', if: 'for the caps of each mgr'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps mgr.<name> mon ''allow profile mgr'' osd ''allow *'' mds ''allow *''', if: 'if it lacks them'}
   seen: 'volume deletion failed: rpc error: code = Internal desc = rados: ret=-1, Operation not permitted: "[errno 1] RBD permission error (error retrieving image from trash)"'
   source: https://github.com/ceph/ceph-csi/issues/4518
 - id: csi-rbd-still-being-used
   says: 'rbd {image} is still being used'
   means: the image cannot be deleted while a node has it open
-  cure: Delete the pod or VolumeAttachment that still uses the volume; "rbd status" shows its node, and a watcher of a dead node goes after some 30 seconds. The deletion is repeated by itself.
+  cure: Delete the pod or VolumeAttachment that still uses the volume; "rbd status" shows its node, and a watcher of a dead node expires after about 30 seconds. The deletion is retried automatically.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd status {pool}/{image}'}
   - {disrupts: 'kubectl -n <namespace> delete pod <pod>', if: 'for the pod that still uses it on the node of that watcher'}
@@ -336,16 +336,16 @@ messages:
 - id: csi-size-mismatches-requested-volume-source
   says: 'size mismatches, requested volume size {size} and source {kind} size {wanted}'
   lasts: true
-  means: 'this old release of ceph-csi makes copies only of exactly the size of their source, which is {wanted} bytes'
-  cure: 'Make the claim again with {wanted} bytes, and enlarge it when it is bound; or upgrade Rook to 1.8 or later, which makes larger copies.'
+  means: this old version of ceph-csi only creates clones of exactly the size of their source, which is {wanted} bytes
+  cure: Recreate the PVC with {wanted} bytes, and expand it when it is bound; or upgrade Rook to 1.8 or later, which supports larger clones.
   seen: 'rpc error: code = InvalidArgument desc = size mismatches, requested volume size 2147483648 and source snapshot size 1073741824'
   source: https://github.com/ceph/ceph-csi/blob/v3.4.0/internal/rbd/controllerserver.go
 - id: csi-unrecognized-feature-gate
   says: 'unrecognized feature gate: {gate}'
   in: [csi-, rook-ceph., ceph-csi]
   lasts: true
-  means: 'this side container does not know the function {gate} that it is told to switch on: its image belongs to another release than the operator'
-  cure: 'Remove images of your own (ROOK_CSI_PROVISIONER_IMAGE, ROOK_CSI_SNAPSHOTTER_IMAGE and the like) from ConfigMap rook-ceph-operator-config or from rook-csi-operator-image-set-configmap, so that Rook takes those that fit.'
+  means: 'this sidecar does not recognize the feature gate {gate} that it is told to enable: its image belongs to a different version than the operator'
+  cure: Remove your custom images (ROOK_CSI_PROVISIONER_IMAGE, ROOK_CSI_SNAPSHOTTER_IMAGE and the like) from ConfigMap rook-ceph-operator-config or from rook-csi-operator-image-set-configmap, so that Rook uses the matching ones.
   look:
   - 'ConfigMap/rook-ceph-operator-config data.ROOK_CSI_PROVISIONER_IMAGE'
   - 'ConfigMap/rook-ceph-operator-config data.ROOK_CSI_SNAPSHOTTER_IMAGE'
@@ -358,7 +358,7 @@ messages:
   says: 'volume deletion failed{...}rbd: ret=-95, Operation not supported'
   lasts: true
   means: 'the Ceph cluster is too old for this ceph-csi: it has no trash for RBD images'
-  cure: 'Upgrade Ceph to a release that this ceph-csi supports; the deletion is then repeated by itself. Until then set the reclaim policy of the volume to Retain.'
+  cure: Upgrade Ceph to a version that this ceph-csi supports; the deletion is then repeated automatically. Until then set the reclaim policy of the volume to Retain.
   run:
   - {changes: 'kubectl patch pv {pv} --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}''', if: 'until Ceph is upgraded'}
   seen: 'volume deletion failed: rpc error: code = Internal desc = rbd: ret=-95, Operation not supported'
@@ -367,7 +367,7 @@ messages:
   says: 'desc = volume ID {volume} not found'
   lasts: true
   means: 'the image of this volume is not in its pool any more: it was deleted, renamed or moved to the trash outside of Kubernetes'
-  cure: 'Do not delete the claim. Look for the image (spec.csi.volumeAttributes.imageName of the PersistentVolume) with "rbd ls" and "rbd trash ls"; "rbd trash restore" brings it back while it lies in the trash.'
+  cure: Do not delete the PVC. Look for the image (spec.csi.volumeAttributes.imageName of the PersistentVolume) with "rbd ls" and "rbd trash ls"; "rbd trash restore" brings it back while it is in the trash.
   look:
   - 'PersistentVolume/{pv} spec.csi.volumeAttributes.imageName'
   - 'PersistentVolume/{pv} spec.csi.volumeAttributes.pool'

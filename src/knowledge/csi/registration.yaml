@@ -3,7 +3,7 @@ messages:
   says: 'CSIDriver.storage.k8s.io "{driver}" is invalid: spec{...}field is immutable'
   lasts: true
   means: 'CSIDriver {driver} exists with other settings, and Kubernetes does not let them be changed'
-  cure: 'Delete CSIDriver {driver} and repeat the upgrade at once, which makes it again. Volumes that are mounted stay so; only new mounts wait until it is back.'
+  cure: Delete CSIDriver {driver} and repeat the upgrade immediately, which recreates it. Mounted volumes stay mounted; only new mounts wait until it is back.
   run:
   - {reads: 'kubectl get csidriver {driver} -o yaml > {driver}.yaml'}
   - {changes: 'kubectl delete csidriver {driver}', if: 'right before the upgrade is repeated'}
@@ -25,7 +25,7 @@ messages:
   if: ['Node status.nodeInfo.kubeletVersion has +k0s', 'ConfigMap/rook-ceph-operator-config no data.ROOK_CSI_KUBELET_DIR_PATH']
   lasts: true
   means: 'the kubelet of k0s on {node_name} keeps its files in /var/lib/k0s/kubelet, and the CSI driver registers in another directory'
-  cure: 'Set the directory of the kubelet to /var/lib/k0s/kubelet: nodePlugin.kubeletDirPath of OperatorConfig ceph-csi-operator-config, or in Rook 1.19 and earlier ROOK_CSI_KUBELET_DIR_PATH of ConfigMap rook-ceph-operator-config. If k0s was started with --data-dir or --kubelet-root-dir, take that directory.'
+  cure: 'Set the kubelet directory to /var/lib/k0s/kubelet: nodePlugin.kubeletDirPath of OperatorConfig ceph-csi-operator-config, or in Rook 1.19 and earlier ROOK_CSI_KUBELET_DIR_PATH of ConfigMap rook-ceph-operator-config. If k0s was started with --data-dir or --kubelet-root-dir, use that directory.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_KUBELET_DIR_PATH":"/var/lib/k0s/kubelet"}}''', if: 'up to Rook 1.19, unless k0s was given another directory'}
   - {disrupts: 'kubectl -n {operator_ns} patch operatorconfigs.csi.ceph.io ceph-csi-operator-config --type merge -p ''{"spec":{"driverSpecDefaults":{"nodePlugin":{"kubeletDirPath":"/var/lib/k0s/kubelet"}}}}''', if: 'the same from Rook 1.20'}
@@ -34,8 +34,8 @@ messages:
 - id: csi-csinode-selected-node-not-found
   says: 'CSINode for selected node "{node_name}" not found'
   lasts: true
-  means: 'the claim waits for node {node_name}, which is gone or where no CSI driver has registered'
-  cure: 'If the node is gone for good, remove the annotation volume.kubernetes.io/selected-node from the claim, so that the scheduler chooses another. If it exists, look at its node plugin pods.'
+  means: the PVC waits for node {node_name}, which is gone or where no CSI driver has registered
+  cure: If the node is gone for good, remove the annotation volume.kubernetes.io/selected-node from the PVC, so that the scheduler chooses another. If it exists, check its node plugin pods.
   run:
   - {changes: 'kubectl -n {claim_ns} annotate pvc {claim} volume.kubernetes.io/selected-node-', if: 'if node {node_name} is gone for good'}
   seen: 'error generating accessibility requirements: CSINode for selected node "worker-1" not found'
@@ -43,21 +43,21 @@ messages:
 - id: csi-dial-unix-csi-provisioner-sock-connect
   says: 'dial unix /csi/csi-provisioner.sock: connect:'
   weak: true
-  means: 'the driver container of this controller pod does not run, so the containers beside it have nobody to ask'
-  cure: 'Bring the container csi-rbdplugin or csi-cephfsplugin in the same pod to run: its error is the cause.'
+  means: the driver container of this controller pod is not running, so the sidecars have nothing to call
+  cure: 'Get the container csi-rbdplugin or csi-cephfsplugin in the same pod running: its error is the cause.'
   seen: 'rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing dial unix /csi/csi-provisioner.sock: connect: no such file or directory"'
   source: https://github.com/rook/rook/issues/3312
 - id: csi-driver-another-same-name-already-registered
   says: 'for CSI driver "{driver}" failed. Another driver with the same name is already registered'
-  means: 'a second node plugin on this node wants the same driver name {driver}: ceph-csi is installed twice, or the old pod has not ended'
-  cure: 'A pod that hangs in Terminating must end first. Of two installations only one can serve {driver}: give the newer one another name before it has volumes (Rook 1.13 to 1.19: CSI_DRIVER_NAME_PREFIX in the ConfigMap rook-ceph-operator-config), since a volume keeps the name of its driver.'
+  means: 'a second node plugin on this node wants the same driver name {driver}: ceph-csi is installed twice, or the old pod has not terminated'
+  cure: 'A pod stuck in Terminating must finish terminating first. Of two installations only one can serve {driver}: give the newer one another name before it has volumes (Rook 1.13 to 1.19: CSI_DRIVER_NAME_PREFIX in the ConfigMap rook-ceph-operator-config), since a volume keeps the name of its driver.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_DRIVER_NAME_PREFIX":"<prefix>"}}''', if: 'on Rook 1.13 to 1.19, only if this installation has no volumes yet'}
   seen: 'RegisterPlugin error -- plugin registration failed with err: kubernetes.io/csi: RegisterPlugin for CSI driver "rbd.csi.ceph.com" failed. Another driver with the same name is already registered with a higher supported version: "1.0.0"'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/volume/csi/csi_plugin.go
 - id: csi-driver-name-csi-ceph-not-found-list
   says: 'driver name {prefix}.{family}.csi.ceph.com not found in the list of registered CSI drivers'
-  means: the node plugin of this driver does not run on this node, mostly because of a taint that it does not tolerate, or it is not registered there
+  means: the node plugin of this driver does not run on this node, usually because of a taint that it does not tolerate, or it is not registered there
   cure: 'Add the taint of this node to CSI_PLUGIN_TOLERATIONS in ConfigMap rook-ceph-operator-config (from Rook 1.20: tolerations in the Driver resource), or remove the taint, if no node plugin pod runs there. If one runs, delete it, so that it registers again.'
   look: ['Node spec.taints.*.key']
   run:
@@ -72,7 +72,7 @@ messages:
   if: ['Node status.nodeInfo.kubeletVersion has +k0s', 'ConfigMap/rook-ceph-operator-config no data.ROOK_CSI_KUBELET_DIR_PATH']
   lasts: true
   means: 'the kubelet of k0s keeps its files in /var/lib/k0s/kubelet, and driver {driver} registers in another directory'
-  cure: 'Set the directory of the kubelet to /var/lib/k0s/kubelet: nodePlugin.kubeletDirPath of OperatorConfig ceph-csi-operator-config, or in Rook 1.19 and earlier ROOK_CSI_KUBELET_DIR_PATH of ConfigMap rook-ceph-operator-config. If k0s was started with --data-dir or --kubelet-root-dir, take that directory.'
+  cure: 'Set the kubelet directory to /var/lib/k0s/kubelet: nodePlugin.kubeletDirPath of OperatorConfig ceph-csi-operator-config, or in Rook 1.19 and earlier ROOK_CSI_KUBELET_DIR_PATH of ConfigMap rook-ceph-operator-config. If k0s was started with --data-dir or --kubelet-root-dir, use that directory.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_KUBELET_DIR_PATH":"/var/lib/k0s/kubelet"}}''', if: 'up to Rook 1.19, unless k0s was given another directory'}
   - {disrupts: 'kubectl -n {operator_ns} patch operatorconfigs.csi.ceph.io ceph-csi-operator-config --type merge -p ''{"spec":{"driverSpecDefaults":{"nodePlugin":{"kubeletDirPath":"/var/lib/k0s/kubelet"}}}}''', if: 'the same from Rook 1.20'}
@@ -80,8 +80,8 @@ messages:
   source: https://docs.k0sproject.io/stable/storage/
 - id: csi-driver-not-installed-node
   says: '{driver} CSI driver is not installed on the node'
-  means: 'the node plugin of {driver} has not registered on these nodes, so the scheduler gives them no pod with its volumes'
-  cure: 'See whether a node plugin pod runs on each node that shall take the pod. If none is there, its tolerations or node affinity keep it away: set them under nodePlugin of the Driver (Rook 1.19 and earlier: CSI_PLUGIN_TOLERATIONS and CSI_PLUGIN_NODE_AFFINITY).'
+  means: the node plugin of {driver} has not registered on these nodes, so the scheduler places no pod with its volumes on them
+  cure: 'Check whether a node plugin pod runs on each node that should run the pod. If none is there, its tolerations or node affinity keep it away: set them under nodePlugin of the Driver (Rook 1.19 and earlier: CSI_PLUGIN_TOLERATIONS and CSI_PLUGIN_NODE_AFFINITY).'
   look: ['Pods {operator_ns} app={driver}-nodeplugin']
   run:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'up to Rook 1.19, for CSI_PLUGIN_TOLERATIONS and CSI_PLUGIN_NODE_AFFINITY'}
@@ -91,16 +91,16 @@ messages:
 - id: csi-error-invalid-driver-name
   says: '"error": "invalid driver name"'
   lasts: true
-  means: 'another installation already has a CSI driver of this name: the CSIDriver object exists, and this operator did not make it'
-  cure: 'See who made it: the annotation csi.ceph.io/ownerref names the Driver that owns it. If that one is in use, choose another name. If it is left over from an earlier installation and no other driver pods run, delete the CSIDriver object; that touches no volume, and the operator writes it again.'
+  means: 'another installation already has a CSI driver of this name: the CSIDriver object exists, and this operator did not create it'
+  cure: 'Check what created it: the annotation csi.ceph.io/ownerref names the Driver that owns it. If that one is in use, choose another name. If it is left over from an earlier installation and no other driver pods run, delete the CSIDriver object; that touches no volume, and the operator writes it again.'
   run:
   - {changes: 'kubectl delete csidriver <name>', if: 'only if it is left over and no other driver pods run'}
   seen: '{"level": "error", "msg": "Reconciler error", "controller": "driver", "name": "rook-ceph.rbd.csi.ceph.com", "error": "invalid driver name"}'
   source: https://github.com/rook/rook/issues/17880
 - id: csi-failed-get-selected-csinode
   says: 'failed to get selected CSINode {node_name}: csinode'
-  means: 'the pod was given to node {node_name}, for which Kubernetes has no CSINode: the node was deleted, or its kubelet has not written one'
-  cure: 'If the node is gone, the pod gets another one by itself. If it is there, restart its kubelet, which writes the CSINode; running pods go on.'
+  means: 'the pod was assigned to node {node_name}, for which Kubernetes has no CSINode: the node was deleted, or its kubelet has not written one'
+  cure: If the node is gone, the pod gets another one automatically. If it is there, restart its kubelet, which writes the CSINode; running pods are not affected.
   run:
   - {disrupts: 'systemctl restart kubelet', on: '{node_name}', if: 'if the node is still there'}
   seen: 'failed to provision volume with StorageClass "rook-ceph-block": failed to get selected CSINode worker-1: csinode.storage.k8s.io "worker-1" not found'
@@ -108,7 +108,7 @@ messages:
 - id: csi-failed-pull-image-gcr-staging-sig-storage
   says: 'Failed to pull image "gcr.io/k8s-staging-sig-storage/{sidecar}:'
   lasts: true
-  means: 'the image of {sidecar} is named in a registry for tests, where images are deleted after some months, as in the charts of ceph-csi 3.8, 3.9 and 3.10.0'
+  means: the image of {sidecar} points to a test registry, where images are deleted after a few months, as in the charts of ceph-csi 3.8, 3.9 and 3.10.0
   cure: 'Set the repository of this image to registry.k8s.io/sig-storage/{sidecar} in the values of the chart (provisioner.provisioner.image.repository or provisioner.resizer.image.repository), or upgrade the chart to 3.10.1 or later.'
   run:
   - {disrupts: 'helm -n {object_ns} upgrade <release> <chart> --repo https://ceph.github.io/csi-charts --version <version> --reuse-values --set provisioner.provisioner.image.repository=registry.k8s.io/sig-storage/csi-provisioner', if: 'for csi-provisioner, with the chart and the version that are installed'}
@@ -118,8 +118,8 @@ messages:
 - id: csi-file-exists-socketpath-but-not-socket
   says: 'file exists in socketPath {path} but it''s not a socket'
   lasts: true
-  means: 'something else lies where the node plugin wants its socket ({path})'
-  cure: 'A folder there mostly comes from a hostPath mount with the wrong path. Move it away on the node, and delete the node plugin pod there; volumes that are mounted stay so.'
+  means: something else is where the node plugin wants its socket ({path})
+  cure: A directory there usually comes from a hostPath mount with the wrong path. Move it away on the node, and delete the node plugin pod there; mounted volumes stay mounted.
   run:
   - {changes: 'mv <path> <new place>', on: '{node}', if: 'for the path on the node that the pod sees as {path}'}
   - {disrupts: 'kubectl -n {operator_ns} delete pod <node plugin pod>', if: 'then'}
@@ -130,7 +130,7 @@ messages:
   if: ['Node spec.taints.*.key != node.kubernetes.io/not-ready', 'Node spec.taints.*.effect = NoSchedule', 'Node no spec.unschedulable']
   lasts: true
   means: 'node {node} has the taint {value}, and if the driver does not tolerate it, no pod of its node plugin runs there'
-  cure: 'Give the node plugin a toleration for the taint: drivers.*.nodePlugin.tolerations in the values of the chart ceph-csi-drivers (Rook 1.19 and earlier: CSI_PLUGIN_TOLERATIONS of ConfigMap rook-ceph-operator-config; chart ceph-csi-rbd: nodeplugin.tolerations). A plugin that started before the taint came went on running until its first restart.'
+  cure: 'Give the node plugin a toleration for the taint: drivers.*.nodePlugin.tolerations in the values of the chart ceph-csi-drivers (Rook 1.19 and earlier: CSI_PLUGIN_TOLERATIONS of ConfigMap rook-ceph-operator-config; chart ceph-csi-rbd: nodeplugin.tolerations). A plugin that started before the taint was added kept running until its first restart.'
   run:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'up to Rook 1.19, for CSI_PLUGIN_TOLERATIONS'}
   - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io <driver>', if: 'from Rook 1.20 without Helm, for nodePlugin.tolerations'}
@@ -140,7 +140,7 @@ messages:
 - id: csi-kubelet-plugin-registration-not-succeeded-yet
   says: 'Kubelet plugin registration hasn''t succeeded yet'
   lasts: true
-  means: 'the kubelet of this node has not taken the CSI driver in, mostly since it keeps its files in another directory than the driver thinks'
+  means: the kubelet of this node has not registered the CSI driver, usually because it keeps its files in a different directory than the driver expects
   cure: 'Set the kubelet directory: nodePlugin.kubeletDirPath of OperatorConfig ceph-csi-operator-config; in Rook 1.19 and earlier ROOK_CSI_KUBELET_DIR_PATH of ConfigMap rook-ceph-operator-config. If it is right, restart the kubelet of this node.'
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_KUBELET_DIR_PATH']
   run:
@@ -153,8 +153,8 @@ messages:
   says: 'Lost connection to unix:///csi/csi-provisioner.sock'
   in: [csi-provisioner]
   weak: true
-  means: 'csi-provisioner 3.6.0 to 3.6.2 drops its idle connection to the driver after half an hour (a bug), or the driver container in the same pod ended'
-  cure: 'If the driver container has not restarted, take csi-provisioner v3.6.3 or later: set ROOK_CSI_PROVISIONER_IMAGE in ConfigMap rook-ceph-operator-config, or upgrade Rook to 1.13.3 or later. Otherwise repair what ends csi-rbdplugin or csi-cephfsplugin.'
+  means: csi-provisioner 3.6.0 to 3.6.2 drops its idle connection to the driver after half an hour (a bug), or the driver container in the same pod exited
+  cure: 'If the driver container has not restarted, use csi-provisioner v3.6.3 or later: set ROOK_CSI_PROVISIONER_IMAGE in ConfigMap rook-ceph-operator-config, or upgrade Rook to 1.13.3 or later. Otherwise fix what terminates csi-rbdplugin or csi-cephfsplugin.'
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_PROVISIONER_IMAGE']
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_PROVISIONER_IMAGE":"registry.k8s.io/sig-storage/csi-provisioner:v3.6.3"}}''', if: 'if csi-provisioner is 3.6.0 to 3.6.2 and the driver container has not restarted'}
@@ -165,8 +165,8 @@ messages:
   in: [csi-provisioner]
   releases: 'rook >=1.13.0, rook <1.13.3'
   lasts: true
-  means: 'csi-provisioner 3.6.2, which this Rook release deploys, drops its idle connection to the driver after half an hour and ends at the next claim; the other replica then waits for the lease and does the same'
-  cure: 'Take csi-provisioner v3.6.3: upgrade Rook to 1.13.3 or later, or set ROOK_CSI_PROVISIONER_IMAGE in the ConfigMap rook-ceph-operator-config. Until then a claim is served some minutes late; the driver and Ceph are well.'
+  means: csi-provisioner 3.6.2, which this Rook version deploys, drops its idle connection to the driver after half an hour and exits at the next PVC; the other replica then waits for the lease and does the same
+  cure: 'Use csi-provisioner v3.6.3: upgrade Rook to 1.13.3 or later, or set ROOK_CSI_PROVISIONER_IMAGE in the ConfigMap rook-ceph-operator-config. Until then a PVC is provisioned a few minutes late; the driver and Ceph are healthy.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_PROVISIONER_IMAGE":"registry.k8s.io/sig-storage/csi-provisioner:v3.6.3"}}'''}
   seen: 'Lost connection to unix:///csi/csi-provisioner.sock.'
@@ -199,7 +199,7 @@ messages:
 - id: csi-not-found-list-registered-csi-drivers
   says: 'not found in the list of registered CSI drivers'
   unless: 'driver name {prefix}.{family}.csi.ceph.com not found'
-  means: the node plugin of this driver does not run on this node, mostly because of a taint that it does not tolerate, or it is not registered there
+  means: the node plugin of this driver does not run on this node, usually because of a taint that it does not tolerate, or it is not registered there
   cure: 'Add the taint of this node to CSI_PLUGIN_TOLERATIONS in ConfigMap rook-ceph-operator-config (from Rook 1.20: tolerations in the Driver resource), or remove the taint, if no node plugin pod runs there. If one runs, delete it, so that it registers again.'
   look: ['Node spec.taints.*.key']
   run:
@@ -212,8 +212,8 @@ messages:
 - id: csi-parse-node-csi-volume-kubernetes-nodeid-annotation
   says: 'failed to parse node''s "csi.volume.kubernetes.io/nodeid" annotation value'
   lasts: true
-  means: 'the annotation csi.volume.kubernetes.io/nodeid of the node is no valid JSON, as after a change by hand, so no driver can register there'
-  cure: 'Remove the annotation; volumes that are mounted stay so. Then delete the node plugin pods of this node: the kubelet writes the annotation again when they register.'
+  means: the annotation csi.volume.kubernetes.io/nodeid of the node is not valid JSON, as after a manual edit, so no driver can register there
+  cure: 'Remove the annotation; mounted volumes stay mounted. Then delete the node plugin pods of this node: the kubelet writes the annotation again when they register.'
   run:
   - {changes: 'kubectl annotate node {node} csi.volume.kubernetes.io/nodeid-'}
   - {disrupts: 'kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-rbdplugin,{operator_ns}.rbd.csi.ceph.com-nodeplugin,csi-cephfsplugin,{operator_ns}.cephfs.csi.ceph.com-nodeplugin)''', if: 'then, unless ceph-fuse or rbd-nbd is in use'}
@@ -224,8 +224,8 @@ messages:
   if: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_ENABLE_RBD = false']
   releases: 'rook <1.20'
   lasts: true
-  means: 'the RBD driver is switched off, so no node can mount block volumes'
-  cure: 'Set ROOK_CSI_ENABLE_RBD to "true" in ConfigMap rook-ceph-operator-config. The operator then starts the driver on all nodes by itself.'
+  means: the RBD driver is disabled, so no node can mount block volumes
+  cure: Set ROOK_CSI_ENABLE_RBD to "true" in ConfigMap rook-ceph-operator-config. The operator then starts the driver on all nodes automatically.
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_ENABLE_RBD":"true"}}'''}
   fix: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_ENABLE_RBD = true']
@@ -237,7 +237,7 @@ messages:
   releases: 'rook >=1.20'
   lasts: true
   means: 'the kubelet of MicroK8s keeps its files in /var/snap/microk8s/common/var/lib/kubelet, and the CSI driver registers in another directory'
-  cure: 'Set the directory of the kubelet to /var/snap/microk8s/common/var/lib/kubelet: nodePlugin.kubeletDirPath of OperatorConfig ceph-csi-operator-config, or in Rook 1.19 and earlier ROOK_CSI_KUBELET_DIR_PATH of ConfigMap rook-ceph-operator-config.'
+  cure: 'Set the kubelet directory to /var/snap/microk8s/common/var/lib/kubelet: nodePlugin.kubeletDirPath of OperatorConfig ceph-csi-operator-config, or in Rook 1.19 and earlier ROOK_CSI_KUBELET_DIR_PATH of ConfigMap rook-ceph-operator-config.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch operatorconfigs.csi.ceph.io ceph-csi-operator-config --type merge -p ''{"spec":{"driverSpecDefaults":{"nodePlugin":{"kubeletDirPath":"/var/snap/microk8s/common/var/lib/kubelet"}}}}'''}
   seen: 'driver name rook-ceph.rbd.csi.ceph.com not found in the list of registered CSI drivers'
@@ -248,7 +248,7 @@ messages:
   releases: 'rook <1.20'
   lasts: true
   means: 'the kubelet of MicroK8s keeps its files in /var/snap/microk8s/common/var/lib/kubelet, and the CSI driver registers in another directory'
-  cure: 'Set ROOK_CSI_KUBELET_DIR_PATH of ConfigMap rook-ceph-operator-config (csi.kubeletDirPath of the chart) to /var/snap/microk8s/common/var/lib/kubelet. The CSI pods follow by themselves.'
+  cure: Set ROOK_CSI_KUBELET_DIR_PATH in ConfigMap rook-ceph-operator-config (csi.kubeletDirPath of the chart) to /var/snap/microk8s/common/var/lib/kubelet. The CSI pods update automatically.
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_KUBELET_DIR_PATH":"/var/snap/microk8s/common/var/lib/kubelet"}}'''}
   fix: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_KUBELET_DIR_PATH = /var/snap/microk8s/common/var/lib/kubelet']
@@ -256,8 +256,8 @@ messages:
   source: 'https://github.com/rook/rook/issues/12219'
 - id: csi-registration-process-failed-error-restarting
   says: 'Registration process failed with error, restarting registration container'
-  means: the kubelet refused to register the driver; the next words say why
-  cure: 'Repair what the error names: mostly a kubelet directory that does not fit, or a CSINode that the kubelet may not write. Then delete the node plugin pod.'
+  means: the kubelet refused to register the driver; the message that follows says why
+  cure: 'Fix what the error names: usually a kubelet directory that does not match, or a CSINode that the kubelet may not write. Then delete the node plugin pod.'
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_KUBELET_DIR_PATH']
   run:
   - {disrupts: 'kubectl -n {operator_ns} delete pod <node plugin pod>', if: 'when the cause is repaired'}
@@ -267,8 +267,8 @@ messages:
   says: 'registration socket does not exist'
   in: [csi-, rook-ceph., ceph-csi, driver-registrar]
   restart_cures: true
-  means: 'the socket by which the CSI plugin registers with the kubelet was deleted, by a clean-up of the folder of the kubelet or by a second copy of the plugin'
-  cure: 'Delete the pod of the node plugin on that node: it makes the socket anew. See that only one DaemonSet of this driver runs there. Where ceph-fuse or rbd-nbd is used drain the node first, since their mounts end with the pod.'
+  means: the socket by which the CSI plugin registers with the kubelet was deleted, by a cleanup of the kubelet directory or by a second copy of the plugin
+  cure: 'Delete the pod of the node plugin on that node: it recreates the socket. Make sure that only one DaemonSet of this driver runs there. Where ceph-fuse or rbd-nbd is used drain the node first, since their mounts die with the pod.'
   run:
   - {disrupts: 'kubectl drain {node} --ignore-daemonsets', if: 'first, where ceph-fuse or rbd-nbd is used'}
   - {disrupts: 'kubectl -n {operator_ns} delete pod <node plugin pod>', if: 'then'}
@@ -277,8 +277,8 @@ messages:
 - id: csi-sock-connect
   says: 'csi.sock: connect:'
   weak: true
-  means: 'the CSI plugin does not answer on this node, since its main container is down or was just started again'
-  cure: 'Bring the main container of the CSI plugin on {node} back to run. The mount is tried again by itself once it does.'
+  means: the CSI plugin does not answer on this node, since its main container is down or was just restarted
+  cure: Get the main container of the CSI plugin on {node} running again. The mount is retried automatically once it runs.
   look:
   - 'Pods {operator_ns} app={operator_ns}.rbd.csi.ceph.com-nodeplugin'
   - 'Pods {operator_ns} app={operator_ns}.cephfs.csi.ceph.com-nodeplugin'
@@ -287,14 +287,14 @@ messages:
 - id: csi-still-connecting-unix-csi
   says: 'Still connecting to unix:///csi/'
   weak: true
-  means: 'the driver container in the same pod has not opened its socket: it crashes, still loads kernel modules, or SELinux keeps the other containers away from it'
-  cure: Bring the driver container (csi-rbdplugin or csi-cephfsplugin) in this pod to run first. If it runs well on a node with SELinux, the side containers must be privileged, as Rook has them.
+  means: 'the driver container in the same pod has not opened its socket: it crashes, is still loading kernel modules, or SELinux keeps the other containers away from it'
+  cure: Get the driver container (csi-rbdplugin or csi-cephfsplugin) in this pod running first. If it runs fine on a node with SELinux, the sidecars must be privileged, as Rook has them.
   seen: 'W0101 12:00:00.000000       1 connection.go:232] Still connecting to unix:///csi/csi.sock'
   source: https://github.com/rook/rook/pull/4650
 - id: csi-topology-labels-selected-node-does-not-match
   says: 'topology labels from selected node {...}does not match topology keys from CSINode'
   means: 'the labels of the node were changed after the CSI driver had registered there, so its zone is not known'
-  cure: 'Put the labels back that the driver uses as failure domains, or restart the node plugin pod on this node, so that it registers with the new ones.'
+  cure: Restore the labels that the driver uses as failure domains, or restart the node plugin pod on this node, so that it registers with the new ones.
   run:
   - {changes: 'kubectl label node {node} --overwrite <label>=<value>', if: 'to put a label back'}
   - {disrupts: 'kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-rbdplugin,{operator_ns}.rbd.csi.ceph.com-nodeplugin)''', if: 'or to register with the new labels, unless rbd-nbd is in use'}
@@ -304,8 +304,8 @@ messages:
   says: 'volume mode "Ephemeral" not supported by driver {driver} (no CSIDriver object)'
   lasts: true
   means: 'the pod names the driver {driver} directly among its volumes (csi:), and no driver of this name is installed'
-  cure: 'For Ceph use a claim with a StorageClass of Rook: its volumes cannot be named directly in a pod. For another driver correct its name in the pod, or install the driver.'
+  cure: 'For Ceph use a PVC with a Rook StorageClass: its volumes cannot be named directly in a pod. For another driver correct its name in the pod, or install the driver.'
   run:
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'to put a claim in its place, or to correct the name'}
+  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'to put a PVC in its place, or to correct the name'}
   seen: 'MountVolume.SetUp failed for volume "data" : volume mode "Ephemeral" not supported by driver rbd.csi.ceph.com (no CSIDriver object)'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/volume/csi/csi_mounter.go

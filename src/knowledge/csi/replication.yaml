@@ -2,10 +2,10 @@ messages:
 - id: csi-already-part-volume-group
   says: 'is already part of volume group'
   lasts: true
-  means: 'an RBD image can be in one group only, and this one is in another already, as of a group snapshot or a VolumeGroupReplication'
-  cure: 'Look which VolumeGroupSnapshot or VolumeGroupReplication also takes in the claim, and change the labels of the claim or one of the selectors, so that it fits only one.'
+  means: an RBD image can be in one group only, and this one is in another already, such as that of a group snapshot or a VolumeGroupReplication
+  cure: Check which VolumeGroupSnapshot or VolumeGroupReplication also selects the PVC, and change the labels of the PVC or one of the selectors, so that it matches only one.
   run:
-  - {changes: 'kubectl -n <namespace> label pvc <claim> <label>-', if: 'to take the claim out of one of the groups'}
+  - {changes: 'kubectl -n <namespace> label pvc <claim> <label>-', if: 'to remove the PVC from one of the groups'}
   seen: 'image "replicapool/csi-vol-1" is already part of volume group "csi-vol-group-1"'
   source: 'https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/group.go'
 - id: csi-awaiting-initial-resync-due-split-brain
@@ -18,8 +18,8 @@ messages:
   says: 'awaiting initial resync due to split brain'
   releases: 'ceph-csi <3.10.0'
   lasts: true
-  means: 'both sites wrote to the volume, so this copy is made anew from the other site; this release of ceph-csi does not remember that it asked for that, and may start the copy again at each try'
-  cure: 'See with "rbd mirror image status" whether the copy has begun. If so, set spec.autoResync of the VolumeReplication to false and replicationState to secondary until it is done, so that nobody asks again. Upgrade ceph-csi to 3.10 or later (Rook 1.13). Copy data that exists only here before you let it be overwritten.'
+  means: both sites wrote to the volume, so this copy is recreated from the other site; this version of ceph-csi does not remember that it requested that, and may start the copy again on each attempt
+  cure: Check with "rbd mirror image status" whether the copy has begun. If so, set spec.autoResync of the VolumeReplication to false and replicationState to secondary until it is done, so that nothing requests it again. Upgrade ceph-csi to 3.10 or later (Rook 1.13). Copy data that exists only here before you let it be overwritten.
   look: ['PersistentVolume/{pv} spec.csi.volumeAttributes.imageName']
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror image status {pool}/<image>', if: 'to see whether the copy has begun'}
@@ -29,14 +29,14 @@ messages:
 - id: csi-cannot-delete-volumegroupreplicationcontent-resource
   says: 'cannot delete VolumeGroupReplicationContent resource, until dependent VolumeReplication instance is deleted'
   lasts: true
-  means: 'the group that is mirrored still has a VolumeReplication, which must go first'
-  cure: 'Delete the VolumeGroupReplication, which takes both away in the right order. If it is gone already, delete the VolumeReplication that the content names.'
+  means: the group that is mirrored still has a VolumeReplication, which must be deleted first
+  cure: Delete the VolumeGroupReplication, which removes both in the right order. If it is gone already, delete the VolumeReplication that the content names.
   seen: 'cannot delete VolumeGroupReplicationContent resource, until dependent VolumeReplication instance is deleted'
   source: https://github.com/csi-addons/kubernetes-csi-addons/blob/v0.14.0/internal/controller/replication.storage/volumegroupreplicationcontent_controller.go
 - id: csi-cannot-map-image-not-primary
   says: 'cannot map image {image} it is not primary'
   means: the image is the secondary copy of a mirrored volume and must not be written here
-  cure: 'If this site shall take over, demote the image at the other site first, then promote it here through the VolumeReplication (replicationState: primary). If not, run the application at the other site.'
+  cure: 'If this site should take over, demote the image at the other site first, then promote it here through the VolumeReplication (replicationState: primary). If not, run the application at the other site.'
   run:
   - {changes: 'kubectl -n {claim_ns} patch volumereplication <name> --type merge -p ''{"spec":{"replicationState":"primary"}}''', if: 'if this site shall take over, after the image was demoted at the other'}
   seen: 'cannot map image replicapool/csi-vol-1 it is not primary'
@@ -44,8 +44,8 @@ messages:
 - id: csi-cannot-owned-both-volumereplication
   says: 'can''t be owned by both VolumeReplication and VolumeGroupReplication'
   lasts: true
-  means: 'the claim is mirrored alone and as part of a group, and only one of the two may manage it'
-  cure: 'Take the label of the group off the claim, if it shall be mirrored alone. If the group shall mirror it, delete the VolumeReplication of the claim: that ends its mirroring, and the copy on the other cluster is made anew.'
+  means: the PVC is mirrored alone and as part of a group, and only one of the two may manage it
+  cure: 'Remove the label of the group from the PVC, if it should be mirrored alone. If the group should mirror it, delete the VolumeReplication of the PVC: that ends its mirroring, and the copy on the other cluster is recreated.'
   seen: 'PVC (apps/data) can''t be owned by both VolumeReplication and VolumeGroupReplication'
   source: https://github.com/csi-addons/kubernetes-csi-addons/tree/v0.14.0/internal/controller/replication.storage
 - id: csi-deletion-blocked-referencing
@@ -53,7 +53,7 @@ messages:
   - 'deletion blocked by referencing ClientProfileReplication CRs'
   - 'cannot delete: ClientProfileReplication CRs still reference this profile'
   means: a ClientProfileReplication still names the ClientProfile
-  cure: Delete the ClientProfileReplication objects first; the ClientProfile then goes by itself.
+  cure: Delete the ClientProfileReplication objects first; the ClientProfile then is removed automatically.
   run:
   - {changes: 'kubectl -n {operator_ns} delete clientprofilereplications.csi.ceph.io <name>', if: 'for each one that names this ClientProfile'}
   seen:
@@ -65,29 +65,29 @@ messages:
 - id: csi-different-than-volumegroupreplicationclass-driver
   says: 'is different than the VolumeGroupReplicationClass driver'
   lasts: true
-  means: 'the selector of the VolumeGroupReplication takes in claims of another CSI driver than its class is for'
-  cure: 'Make the selector narrower, so that it fits only claims of the driver in provisioner of the VolumeGroupReplicationClass.'
+  means: the selector of the VolumeGroupReplication selects PVCs of a different CSI driver than its class is for
+  cure: Make the selector narrower, so that it matches only PVCs of the driver in provisioner of the VolumeGroupReplicationClass.
   seen: 'driver (data) of PV for PVC rook-ceph.cephfs.csi.ceph.com is different than the VolumeGroupReplicationClass driver (rook-ceph.rbd.csi.ceph.com)'
   source: 'https://github.com/csi-addons/kubernetes-csi-addons/blob/v0.14.0/internal/controller/replication.storage/volumegroupreplication_controller.go'
 - id: csi-driver-does-not-support-volumegroup
   says: 'for driver "{driver}" does not support VolumeGroup'
-  means: 'the claims shall be mirrored as a group, which the release of ceph-csi behind driver {driver} cannot do, or it has no container csi-addons with that ability'
-  cure: 'Upgrade ceph-csi and CSI-Addons to releases that mirror groups (VolumeGroupReplication), or replicate each claim by its own VolumeReplication.'
+  means: the PVCs are meant to be mirrored as a group, which the version of ceph-csi behind driver {driver} cannot do, or it has no container csi-addons with that capability
+  cure: Upgrade ceph-csi and CSI-Addons to versions that mirror groups (VolumeGroupReplication), or replicate each PVC with its own VolumeReplication.
   seen: 'leading CSIAddonsNode "node-1" for driver "rook-ceph.rbd.csi.ceph.com" does not support VolumeGroup'
   source: https://github.com/csi-addons/kubernetes-csi-addons/blob/v0.14.0/internal/controller/replication.storage/volumegroupreplicationcontent_controller.go
 - id: csi-driver-does-not-support-volumereplication
   says: 'for driver "{driver}" does not support VolumeReplication'
   lasts: true
-  means: 'the CSI-Addons container that leads for {driver} does not offer replication, which Ceph has for RBD volumes only'
-  cure: 'Delete the VolumeReplication if its claim is of CephFS, and protect that volume with snapshots or a backup. For RBD use the release of CSI-Addons that fits your ceph-csi.'
+  means: the CSI-Addons leader container for {driver} does not offer replication, which Ceph has for RBD volumes only
+  cure: Delete the VolumeReplication if its PVC is on CephFS, and protect that volume with snapshots or a backup. For RBD use the version of CSI-Addons that matches your ceph-csi.
   run:
-  - {disrupts: 'kubectl -n <namespace> delete volumereplication <name>', if: 'only if its claim is of CephFS'}
+  - {disrupts: 'kubectl -n <namespace> delete volumereplication <name>', if: 'only if its PVC is on CephFS'}
   seen: 'leading CSIAddonsNode "node-1" for driver "rook-ceph.cephfs.csi.ceph.com" does not support VolumeReplication'
   source: 'https://github.com/csi-addons/kubernetes-csi-addons/blob/v0.14.0/internal/controller/replication.storage/volumereplication_controller.go'
 - id: csi-enable-mirroring-image-parent-not-enabled
   says: 'failed to enable mirroring on image "{image}": parent image "{parent}" is not enabled for mirroring'
   means: 'the volume was cloned from {parent}, which is not mirrored, and Ceph mirrors a clone only together with its parent'
-  cure: 'Create the VolumeReplication of the source claim first. Or make the volume independent with "rbd flatten", which copies the data of the parent into it and needs that much space.'
+  cure: Create the VolumeReplication of the source PVC first. Or make the volume independent with "rbd flatten", which copies the data of the parent into it and needs that much space.
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd flatten {image}', if: 'if the source is not to be mirrored, and the pool has room for the copy'}
   seen: 'system is not in a state required for the operation''s execution: failed to enable mirroring on image "replicapool/csi-vol-2": parent image "replicapool/csi-vol-1" is not enabled for mirroring'
@@ -95,8 +95,8 @@ messages:
 - id: csi-failed-disable-mirroring-error-rbd-ret-16
   says: 'failed to disable mirroring on "{image}" with error: rbd: ret=-16'
   lasts: true
-  means: 'volumes that were copied from this one are still mirrored, and they need it as long as they are'
-  cure: 'Delete the VolumeReplications of the copies first; this one then goes by itself.'
+  means: volumes that were cloned from this one are still mirrored, and they need it as long as they are
+  cure: Delete the VolumeReplications of the clones first; this one then is removed automatically.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd children {image}'}
   seen: 'rpc error: code = Internal desc = failed to disable image mirroring: failed to disable mirroring on "replicapool/csi-vol-1" with error: rbd: ret=-16, Device or resource busy'
@@ -105,8 +105,8 @@ messages:
   says: 'failed to enable mirroring on "{pool}/{image}" with error: rbd: ret=-22'
   if: ['CephBlockPool/{pool} spec.replicated.size', 'CephBlockPool/{pool} no spec.mirroring.enabled']
   lasts: true
-  means: 'mirroring is not switched on for pool {pool}, which holds this volume'
-  cure: 'Set spec.mirroring.enabled: true and mode: image in CephBlockPool {pool}. The VolumeReplication is then tried again by itself.'
+  means: mirroring is not enabled for pool {pool}, which holds this volume
+  cure: 'Set spec.mirroring.enabled: true and mode: image in CephBlockPool {pool}. The VolumeReplication is then retried automatically.'
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"mirroring":{"enabled":true,"mode":"image"}}}'''}
   seen: 'rpc error: code = Internal desc = failed to enable mirroring on "replicapool/csi-vol-1" with error: rbd: ret=-22, Invalid argument'
@@ -115,7 +115,7 @@ messages:
   says: 'failed to enable mirroring on "{pool}/{image}" with error: rbd: ret=-22'
   if: ['CephBlockPool/{pool} spec.mirroring.mode = pool']
   lasts: true
-  means: 'pool {pool} mirrors all its images with journaling by itself (mode pool), and then no single ones can be switched on'
+  means: pool {pool} mirrors all its images with journaling automatically (mode pool), so mirroring cannot be enabled for individual images
   cure: 'Set spec.mirroring.mode of CephBlockPool {pool} to image on both clusters, which VolumeReplications need. Every volume that is to be mirrored then needs its own VolumeReplication.'
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"mirroring":{"mode":"image"}}}''', if: 'on both clusters, as new images are then no longer mirrored by themselves'}
@@ -124,8 +124,8 @@ messages:
 - id: csi-failed-enable-mirroring-error-rbd-ret-22
   says: 'failed to enable mirroring on "{pool}/{image}" with error: rbd: ret=-22'
   lasts: true
-  means: 'pool {pool} does not mirror single images, or the volume is a copy whose source is not mirrored'
-  cure: 'Set spec.mirroring.enabled: true and mode: image in CephBlockPool {pool}; a RADOS namespace needs the same in its CephBlockPoolRadosNamespace. If they are set, add flattenMode: force to the VolumeReplicationClass (Rook 1.15 and later), which first makes the copy independent of its source.'
+  means: pool {pool} does not mirror individual images, or the volume is a clone whose source is not mirrored
+  cure: 'Set spec.mirroring.enabled: true and mode: image in CephBlockPool {pool}; a RADOS namespace needs the same in its CephBlockPoolRadosNamespace. If they are set, add flattenMode: force to the VolumeReplicationClass (Rook 1.15 and later), which first makes the clone independent of its source.'
   look: ['CephBlockPool/{pool} spec.mirroring']
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"mirroring":{"enabled":true,"mode":"image"}}}''', if: 'if they are not set'}
@@ -135,8 +135,8 @@ messages:
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/librbd/api/Mirror.cc
 - id: csi-failed-enable-mirroring-image-parent-trash
   says: 'failed to enable mirroring on image "{image}": parent is in trash'
-  means: 'the volume was cloned from one that is deleted by now, and Ceph mirrors a clone only together with its parent'
-  cure: 'Make the volume independent with "rbd flatten", which copies the data of the parent into it and needs that much space. The replication then goes on by itself.'
+  means: the volume was cloned from one that has since been deleted, and Ceph mirrors a clone only together with its parent
+  cure: Make the volume independent with "rbd flatten", which copies the data of the parent into it and needs that much space. The replication then continues automatically.
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd flatten {image}', if: 'if the pool has room for the data of the parent'}
   seen: 'system is not in a state required for the operation''s execution: failed to enable mirroring on image "replicapool/csi-vol-2": parent is in trash'
@@ -144,8 +144,8 @@ messages:
 - id: csi-flattenmode-not-supported
   says: 'flattenMode"="{word}" is not supported'
   lasts: true
-  means: 'flattenMode of the VolumeReplicationClass is {word}, and ceph-csi takes only never and force'
-  cure: 'Recreate the VolumeReplicationClass with flattenMode: force, or without it. VolumeReplications that wait are tried again by themselves.'
+  means: flattenMode of the VolumeReplicationClass is {word}, and ceph-csi accepts only never and force
+  cure: 'Recreate the VolumeReplicationClass with flattenMode: force, or without it. Waiting VolumeReplications are retried automatically.'
   run:
   - {reads: 'kubectl get volumereplicationclass <class> -o yaml > replicationclass.yaml', if: 'for the class of the VolumeReplication'}
   - {changes: 'kubectl replace --force -f replicationclass.yaml', if: 'with force as flattenMode, or without it'}
@@ -154,8 +154,8 @@ messages:
 - id: csi-force-resync-recover-volume
   says: 'Force resync to recover volume'
   lasts: true
-  means: 'both sides of this mirrored volume were written to (split-brain) or the copy is in error, and it does not catch up by itself'
-  cure: 'Make sure that the other side has the data you need, and copy away what exists only here. Then set replicationState: resync in the VolumeReplication on this side, which makes the copy anew.'
+  means: both sides of this mirrored volume were written to (split-brain) or the copy is in error, and it does not catch up on its own
+  cure: 'Make sure that the other side has the data you need, and copy off what exists only here. Then set replicationState: resync in the VolumeReplication on this side, which recreates the copy.'
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror pool status {pool} --verbose'}
   seen: 'rpc error: code = FailedPrecondition desc = system is not in a state required for the operation''s execution: image is in "error" state, description (split-brain). Force resync to recover volume'
@@ -163,14 +163,14 @@ messages:
 - id: csi-found-unknown-parameter-key-reserved-prefix
   says: 'found unknown parameter key "{key}" with reserved prefix'
   lasts: true
-  means: 'a class of CSI-Addons has the parameter {key}, which the release that runs does not know'
-  cure: 'Correct {key} by the documentation of that release; mostly it is mistyped or belongs to a newer one. Parameters that go to the driver itself stand without this prefix.'
+  means: a CSI-Addons class has the parameter {key}, which the running version does not recognize
+  cure: Correct {key} using the documentation of that version; usually it is mistyped or belongs to a newer one. Parameters that go to the driver itself are written without this prefix.
   seen: 'found unknown parameter key "replication.storage.openshift.io/secret-name" with reserved prefix replication.storage.openshift.io/'
   source: https://github.com/csi-addons/kubernetes-csi-addons/blob/v0.14.0/internal/controller/replication.storage/parameters.go
 - id: csi-image-mirroring-not-enabled
   says: 'image mirroring is not enabled'
   means: a VolumeReplication acts on an image whose pool has no mirroring
-  cure: 'Set spec.mirroring.enabled: true and mode: image in the CephBlockPool, and make a CephRBDMirror.'
+  cure: 'Set spec.mirroring.enabled: true and mode: image in the CephBlockPool, and create a CephRBDMirror.'
   look: ['CephBlockPool/{pool} spec.mirroring.enabled']
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"mirroring":{"enabled":true,"mode":"image"}}}'''}
@@ -180,8 +180,8 @@ messages:
 - id: csi-image-primary-state
   says: 'desc = image is in primary state'
   lasts: true
-  means: 'a VolumeReplication asks to copy this image anew from the other site (resync), but the image is the primary one here'
-  cure: 'Find out which site has the data that count, before anything is overwritten. Then set replicationState of the VolumeReplication here to secondary, which demotes the image; only after that resync.'
+  means: a VolumeReplication asks to re-copy this image from the other site (resync), but the image is the primary one here
+  cure: Find out which site has the authoritative data, before anything is overwritten. Then set replicationState of the VolumeReplication here to secondary, which demotes the image; resync only after that.
   run:
   - {changes: 'kubectl -n <namespace> patch volumereplication <name> --type merge -p ''{"spec":{"replicationState":"secondary"}}''', if: 'only if the data of the other site count, since a resync overwrites those here'}
   seen: 'failed to resync volume: rpc error: code = InvalidArgument desc = image is in primary state'
@@ -190,7 +190,7 @@ messages:
   says: 'interval specified without d, h, m suffix'
   lasts: true
   means: 'schedulingInterval of the VolumeReplicationClass has no unit'
-  cure: 'Make the VolumeReplicationClass again with a schedulingInterval such as 5m, 1h or 1d.'
+  cure: Recreate the VolumeReplicationClass with a schedulingInterval such as 5m, 1h or 1d.
   run:
   - {reads: 'kubectl get volumereplicationclass <class> -o yaml > replicationclass.yaml', if: 'for the class of the VolumeReplication'}
   - {changes: 'kubectl replace --force -f replicationclass.yaml', if: 'with a unit in schedulingInterval'}
@@ -208,8 +208,8 @@ messages:
 - id: csi-last-sync-time-not-found
   says: 'last sync time not found'
   weak: true
-  means: 'this volume has not been copied to the other site completely even once, or it is mirrored by journal, for which ceph-csi knows no time'
-  cure: 'Wait until the first snapshot has been copied; a large volume takes hours. If it stays, see whether the pool or the image has a schedule for mirror snapshots, and whether the rbd-mirror daemon of the other site runs. Do not fail over to the other site before.'
+  means: this volume has not been copied to the other site completely even once, or it is mirrored by journal, for which ceph-csi has no timestamp
+  cure: Wait until the first snapshot has been copied; a large volume takes hours. If it persists, check whether the pool or the image has a schedule for mirror snapshots, and whether the rbd-mirror daemon of the other site runs. Do not fail over to the other site before then.
   look: ['CephBlockPool/{pool} spec.mirroring.snapshotSchedules']
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror snapshot schedule ls --pool {pool} --recursive'}
@@ -218,10 +218,10 @@ messages:
 - id: csi-marked-deletion-cannot-part-volumereplication
   says: 'is marked for deletion, cannot be part of VolumeReplication'
   lasts: true
-  means: 'the claim that is to be replicated is being deleted'
-  cure: 'Set the reclaim policy of its PersistentVolume to Retain at once if its data is still needed. Otherwise delete the VolumeReplication too.'
+  means: the PVC that is to be replicated is being deleted
+  cure: Set the reclaim policy of its PersistentVolume to Retain immediately if its data is still needed. Otherwise delete the VolumeReplication too.
   run:
-  - {changes: 'kubectl patch pv <volume> --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}''', if: 'if its data is still needed, at once, for the volume of that claim'}
+  - {changes: 'kubectl patch pv <volume> --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}''', if: 'if its data is still needed, immediately, for the volume of that PVC'}
   seen: 'PVC "data" is marked for deletion, cannot be part of VolumeReplication'
   source: 'https://github.com/csi-addons/kubernetes-csi-addons/blob/v0.14.0/internal/controller/replication.storage/pvc.go'
 - id: csi-mirroring-not-enabled-image-disabled-mode
@@ -236,8 +236,8 @@ messages:
 - id: csi-mirroringmode-not-supported
   says: 'mirroringMode {word} not supported'
   lasts: true
-  means: 'mirroringMode of the VolumeReplicationClass is {word}, and ceph-csi takes only snapshot and journal'
-  cure: 'Recreate the VolumeReplicationClass with mirroringMode: snapshot. VolumeReplications that wait are tried again by themselves.'
+  means: mirroringMode of the VolumeReplicationClass is {word}, and ceph-csi accepts only snapshot and journal
+  cure: 'Recreate the VolumeReplicationClass with mirroringMode: snapshot. Waiting VolumeReplications are retried automatically.'
   run:
   - {reads: 'kubectl get volumereplicationclass <class> -o yaml > replicationclass.yaml', if: 'for the class of the VolumeReplication'}
   - {changes: 'kubectl replace --force -f replicationclass.yaml', if: 'with snapshot as mirroringMode'}
@@ -246,22 +246,22 @@ messages:
 - id: csi-more-than-pvcs-match-given-selector
   says: 'more than {count} PVCs match the given selector'
   lasts: true
-  means: 'the selector of the VolumeGroupReplication fits more than {count} claims, which is all that one group may have'
+  means: the selector of the VolumeGroupReplication matches more than {count} PVCs, which is the most that one group may have
   cure: 'Make the selector narrower and use several groups. The limit is max-group-pvcs in ConfigMap csi-addons-config; 100 is what was tested with Ceph.'
   seen: 'more than 100 PVCs match the given selector'
   source: 'https://github.com/csi-addons/kubernetes-csi-addons/blob/v0.14.0/docs/csi-addons-config.md'
 - id: csi-not-resyncing-local-status-daemon-up-false
   says: 'not resyncing. Local status: daemon up=false'
   lasts: true
-  means: 'no rbd-mirror daemon of this side works on the volume, so its copy is not made anew'
-  cure: 'Bring the rook-ceph-rbd-mirror pods of this side to Ready, and let them reach the monitors and OSDs of the other one. The VolumeReplication then goes on by itself.'
+  means: no rbd-mirror daemon on this side is handling the volume, so its copy is not recreated
+  cure: Bring the rook-ceph-rbd-mirror pods of this side to Ready, and let them reach the monitors and OSDs of the other one. The VolumeReplication then continues automatically.
   look: ['Pods {ns} app=rook-ceph-rbd-mirror']
   seen: 'rpc error: code = Internal desc = not resyncing. Local status: daemon up=false image is in "unknown" state'
   source: https://github.com/ceph/ceph-csi/blob/v3.9.0/internal/csi-addons/rbd/replication.go
 - id: csi-parameter-supported-only
   says: '"{first}" parameter is supported only with "{second}"'
   means: 'the VolumeReplicationClass has {first} without {second}, to which it belongs'
-  cure: 'Make the VolumeReplicationClass again with {second}, for example 5m, or without {first}.'
+  cure: Recreate the VolumeReplicationClass with {second}, for example 5m, or without {first}.
   run:
   - {reads: 'kubectl get volumereplicationclass <class> -o yaml > replicationclass.yaml', if: 'for the class of the VolumeReplication'}
   - {changes: 'kubectl replace --force -f replicationclass.yaml', if: 'with {second} or without {first} in the file'}
@@ -270,37 +270,37 @@ messages:
 - id: csi-persistentvolumeclaim-part-group
   says: 'PersistentVolumeClaim is part of the group({group})'
   lasts: true
-  means: 'the claim still carries the label by which the VolumeGroupReplication {group} takes volumes in, so it may not be deleted'
-  cure: 'Remove that label from the claim; its deletion then goes on by itself.'
+  means: the PVC still carries the label by which the VolumeGroupReplication {group} selects volumes, so it cannot be deleted
+  cure: Remove that label from the PVC; its deletion then continues automatically.
   run:
-  - {changes: 'kubectl -n {claim_ns} label pvc {claim} <label>-', if: 'if the claim is really to go, as its deletion then goes on'}
+  - {changes: 'kubectl -n {claim_ns} label pvc {claim} <label>-', if: 'if the PVC really should be deleted, as its deletion then proceeds'}
   seen: 'PersistentVolumeClaim is part of the group(db/vgr-1) using matching label selector. Remove label from PersistentVolumeClaim (db/data-0) to allow deletion'
   source: https://github.com/csi-addons/kubernetes-csi-addons/blob/v0.14.0/internal/controller/replication.storage/volumegroupreplication_controller.go
 - id: csi-pvc-not-bound-any-pv
   says: 'PVC "{claim}" is not bound to any PV'
-  means: 'claim {claim}, on which a job or a VolumeReplication is to work, has no volume yet'
-  cure: 'Repair what keeps claim {claim} from being bound. The work is then tried again by itself.'
+  means: PVC {claim}, on which a job or a VolumeReplication is to work, has no volume yet
+  cure: Fix what keeps PVC {claim} from being bound. The work is then retried automatically.
   seen: 'failed to get PVC: PVC "data" is not bound to any PV'
   source: 'https://github.com/csi-addons/kubernetes-csi-addons/blob/v0.14.0/internal/controller/replication.storage/pvc.go'
 - id: csi-pvc-not-owned-correct-volumereplication
   says: 'PVC ({claim}) not owned by correct VolumeReplication/VolumeGroupReplication "{replication}"'
-  means: 'claim {claim} belongs to another VolumeReplication already, and only one may steer its mirroring'
-  cure: 'See in its annotation replication.storage.openshift.io/volume-replication-name who has it, and delete the VolumeReplication that is not wanted.'
+  means: PVC {claim} belongs to another VolumeReplication already, and only one may control its mirroring
+  cure: Check its annotation replication.storage.openshift.io/volume-replication-name for the owner, and delete the VolumeReplication that is not wanted.
   seen: 'PVC (shop/data) not owned by correct VolumeReplication/VolumeGroupReplication "data-new"'
   source: https://github.com/csi-addons/kubernetes-csi-addons/blob/v0.14.0/internal/controller/replication.storage/pvc.go
 - id: csi-rbd-ret-30-read-only-file-system
   says: 'rbd: ret=-30, Read-only file system'
   lasts: true
-  means: 'the image is the secondary copy of a mirrored volume, and Ceph lets nobody change it there'
-  cure: 'Do it on the cluster where the volume is primary. If this cluster is to take over, set replicationState: primary in its VolumeReplication, but only after the other side is demoted or surely down, or both sides get different data.'
+  means: the image is the secondary copy of a mirrored volume, and Ceph does not allow changes to it there
+  cure: 'Do it on the cluster where the volume is primary. If this cluster is to take over, set replicationState: primary in its VolumeReplication, but only after the other side is demoted or definitely down, or the two sides diverge.'
   run:
   - {changes: 'kubectl -n <namespace> patch volumereplication <name> --type merge -p ''{"spec":{"replicationState":"primary"}}''', if: 'if this cluster is to take over, after the other side is demoted or surely down'}
   seen: 'rpc error: code = Internal desc = rbd: ret=-30, Read-only file system'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/librbd/api/Mirror.cc
 - id: csi-rejected-another-clientprofilereplication-already
   says: 'rejected: another ClientProfileReplication ''{other}'' is already active for localClientProfile ''{profile}'''
-  means: 'ClientProfile {profile} has its partner at the other site by {other} already, and one profile can have only one'
-  cure: 'Delete the rejected ClientProfileReplication; or delete {other} first if the new one shall count.'
+  means: ClientProfile {profile} is already paired with the other site by {other}, and one profile can have only one
+  cure: Delete the rejected ClientProfileReplication; or delete {other} first if the new one should apply.
   run:
   - {changes: 'kubectl -n {operator_ns} delete clientprofilereplications.csi.ceph.io <name>', if: 'for the rejected one'}
   - {changes: 'kubectl -n {operator_ns} delete clientprofilereplications.csi.ceph.io {other}', if: 'instead, if the new one shall count'}
@@ -309,7 +309,7 @@ messages:
 - id: csi-rejected-clientprofile-not-found
   says: 'rejected: ClientProfile ''{profile}'' not found'
   means: 'the ClientProfileReplication names the ClientProfile {profile}, which does not exist in its namespace'
-  cure: 'Create the ClientProfile, or correct spec.localClientProfile. Rook makes one for each CephCluster, CephBlockPoolRadosNamespace and CephFilesystemSubVolumeGroup.'
+  cure: Create the ClientProfile, or correct spec.localClientProfile. Rook creates one for each CephCluster, CephBlockPoolRadosNamespace and CephFilesystemSubVolumeGroup.
   run:
   - {changes: 'kubectl -n {operator_ns} patch clientprofilereplications.csi.ceph.io <name> --type merge -p ''{"spec":{"localClientProfile":"<profile>"}}''', if: 'if the name is wrong'}
   seen: 'rejected: ClientProfile ''storage-a'' not found'
@@ -317,15 +317,15 @@ messages:
 - id: csi-replication-storage-openshift-pvc-protection
   says: 'replication.storage.openshift.io/pvc-protection in {count} resource instances'
   lasts: true
-  means: 'claims in this namespace are still protected by a VolumeReplication, which the CSI-Addons controller has not ended'
-  cure: 'Let the CSI-Addons controller run and delete the VolumeReplications first. Look at their status if they hang: replication can be switched off only while the other site answers.'
+  means: PVCs in this namespace are still protected by a VolumeReplication, which the CSI-Addons controller has not finished with
+  cure: 'Let the CSI-Addons controller run and delete the VolumeReplications first. Check their status if they hang: replication can be disabled only while the other site answers.'
   look: ['Pods csi-addons-system app.kubernetes.io/name=csi-addons']
   seen: 'Some content in the namespace has finalizers remaining: replication.storage.openshift.io/pvc-protection in 1 resource instances'
   source: 'https://github.com/csi-addons/kubernetes-csi-addons/blob/v0.14.0/internal/controller/replication.storage/finalizers.go'
 - id: csi-scheduling-interval-cannot-empty
   says: 'scheduling interval cannot be empty'
   lasts: true
-  means: 'schedulingInterval stands in the VolumeReplicationClass, but is empty'
+  means: schedulingInterval is set in the VolumeReplicationClass, but is empty
   cure: 'Recreate the VolumeReplicationClass with a schedulingInterval such as 5m, 1h or 1d, or without it.'
   run:
   - {reads: 'kubectl get volumereplicationclass <class> -o yaml > replicationclass.yaml', if: 'for the class of the VolumeReplication'}
@@ -336,7 +336,7 @@ messages:
   says: 'scheduling is only supported for snapshot mode'
   lasts: true
   means: 'the VolumeReplicationClass has schedulingInterval, but mirrors by journal, which needs no schedule'
-  cure: 'Remove schedulingInterval and schedulingStartTime from the VolumeReplicationClass, or set mirroringMode to snapshot there. The class must be made again, since its parameters are fixed.'
+  cure: Remove schedulingInterval and schedulingStartTime from the VolumeReplicationClass, or set mirroringMode to snapshot there. The class must be recreated, since its parameters are immutable.
   run:
   - {reads: 'kubectl get volumereplicationclass <class> -o yaml > replicationclass.yaml', if: 'for the class of the VolumeReplication'}
   - {changes: 'kubectl replace --force -f replicationclass.yaml', if: 'without the schedule in the file, or with snapshot as mirroringMode'}
@@ -345,24 +345,24 @@ messages:
 - id: csi-secondary-image-status-up-false
   says: 'secondary image status is up=false'
   lasts: true
-  means: 'no rbd-mirror daemon of this site works on the copy of the volume, so its replication cannot be switched off'
-  cure: 'Bring the rook-ceph-rbd-mirror pods of this site to Ready, and let them reach the monitors and OSDs of the other site. The VolumeReplication then goes on by itself.'
+  means: no rbd-mirror daemon at this site is handling the copy of the volume, so its replication cannot be disabled
+  cure: Bring the rook-ceph-rbd-mirror pods of this site to Ready, and let them reach the monitors and OSDs of the other site. The VolumeReplication then continues automatically.
   look: ['Pods {ns} app=rook-ceph-rbd-mirror']
   seen: 'rpc error: code = InvalidArgument desc = secondary image status is up=false and state=unknown'
   source: 'https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/replication.go'
 - id: csi-secondary-image-status-up-true-state-error
   says: 'secondary image status is up=true and state=error'
   lasts: true
-  means: 'the copy of the volume on this side cannot follow its primary, mostly since both sides were written to (split-brain), so its replication cannot be switched off'
-  cure: 'See in "rbd mirror image status" what the error is, and make sure that the other side has the data you need. Then set replicationState: resync in the VolumeReplication here, which makes this copy anew; what was written only here is lost by that.'
+  means: the copy of the volume on this side cannot follow its primary, usually because both sides were written to (split-brain), so its replication cannot be disabled
+  cure: 'Check in "rbd mirror image status" what the error is, and make sure that the other side has the data you need. Then set replicationState: resync in the VolumeReplication here, which recreates this copy; what was written only here is then lost.'
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror pool status {pool} --verbose'}
   seen: 'rpc error: code = InvalidArgument desc = invalid arguments provided: secondary image status is up=true and state=error'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/replication.go
 - id: csi-secondary-image-status-up-true-state-syncing
   says: 'secondary image status is up=true and state=syncing'
-  means: 'the copy of the volume on this side is still being filled, so its replication cannot be switched off yet'
-  cure: 'Wait until it says replaying; the VolumeReplication then goes on by itself. "rbd mirror pool status" shows how far it is.'
+  means: the copy of the volume on this side is still being synced, so its replication cannot be disabled yet
+  cure: Wait until it says replaying; the VolumeReplication then continues automatically. "rbd mirror pool status" shows the progress.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror pool status {pool} --verbose'}
   seen: 'rpc error: code = InvalidArgument desc = invalid arguments provided: secondary image status is up=true and state=syncing'
@@ -370,8 +370,8 @@ messages:
 - id: csi-secondary-image-status-up-true-state-unknown
   says: 'secondary image status is up=true and state=unknown'
   lasts: true
-  means: 'the volume is secondary on both sides, so no one leads and its replication cannot be switched off'
-  cure: 'Set replicationState: primary in the VolumeReplication of the side that has the newest data, and leave the other one secondary. This one then goes on by itself.'
+  means: the volume is secondary on both sides, so neither is primary and its replication cannot be disabled
+  cure: 'Set replicationState: primary in the VolumeReplication of the side that has the newest data, and leave the other one secondary. This one then continues automatically.'
   run:
   - {changes: 'kubectl -n <namespace> patch volumereplication <name> --type merge -p ''{"spec":{"replicationState":"primary"}}''', if: 'only on the side that has the newest data'}
   seen: 'rpc error: code = InvalidArgument desc = invalid arguments provided: secondary image status is up=true and state=unknown'

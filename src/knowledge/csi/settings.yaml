@@ -76,7 +76,7 @@ settings:
 - id: csi-setting-daemonset-csi-ceph-com-nodeplugin-args
   setting: args
   of: 'DaemonSet *.csi.ceph.com-nodeplugin*'
-  value: field spec.nodePlugin.containerExtraArgs of the Driver of that name, by name of the container
+  value: field spec.nodePlugin.containerExtraArgs of the Driver of that name, by container name
   releases: 'rook >=1.20'
   source: https://github.com/ceph/ceph-csi-operator/blob/v1.0.4/api/v1/driver_types.go
 - id: csi-setting-daemonset-csi-ceph-com-nodeplugin-image
@@ -114,7 +114,7 @@ settings:
 - id: csi-setting-deployment-csi-ceph-com-ctrlplugin-strategy
   setting: strategy
   of: 'Deployment *.csi.ceph.com-ctrlplugin'
-  value: 'by ceph-csi-operator, which takes Recreate since 0.4.1; Rook 1.18.3 brings that release'
+  value: by ceph-csi-operator, which uses Recreate since 0.4.1; Rook 1.18.3 ships that version
   releases: 'rook >=1.15, rook <1.18.3'
   source: https://github.com/ceph/ceph-csi-operator/blob/v0.4.1/internal/controller/defaults.go
 - id: csi-setting-deployment-csi-ceph-com-ctrlplugin-strategy-rook-since-1-20
@@ -198,7 +198,7 @@ settings:
 - id: csi-setting-deployment-csi-ceph-com-ctrlplugin-args
   setting: args
   of: 'Deployment *.csi.ceph.com-ctrlplugin'
-  value: field spec.controllerPlugin.containerExtraArgs of the Driver of that name, by name of the container
+  value: field spec.controllerPlugin.containerExtraArgs of the Driver of that name, by container name
   releases: 'rook >=1.20'
   source: https://github.com/ceph/ceph-csi-operator/blob/v1.0.4/api/v1/driver_types.go
 - id: csi-setting-deployment-csi-ceph-com-ctrlplugin-image

@@ -3,7 +3,7 @@ messages:
   says: 'computed topology label prefix "{prefix}" for node exceeds length limits'
   lasts: true
   means: 'the name of the CSI driver is too long for topology labels: {prefix} has more than 63 characters'
-  cure: 'Switch topology off for this driver, or install it in a namespace (or under a name) that is shorter. Volumes keep the name of the driver that made them, so do not rename a driver in use.'
+  cure: Disable topology for this driver, or install it in a namespace (or under a name) that is shorter. Volumes keep the name of the driver that created them, so do not rename a driver in use.
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_TOPOLOGY":"false"}}''', if: 'to switch topology off, up to Rook 1.19'}
   - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"nodePlugin":{"topology":null}}}''', if: 'to switch topology off, from Rook 1.20'}
@@ -12,7 +12,7 @@ messages:
 - id: csi-create-rbd-image-ret-95-operation-not-supported
   says: 'failed to create rbd image: rbd: ret=-95, Operation not supported'
   lasts: true
-  means: 'parameter pool of the StorageClass names an erasure coded pool, which cannot hold the head of an image'
+  means: parameter pool of the StorageClass names an erasure coded pool, which cannot hold the header of an image
   cure: 'Recreate the StorageClass with a replicated pool in parameter pool, and the erasure coded one in dataPool.'
   look: ['StorageClass/{storageclass} parameters.pool', 'StorageClass/{storageclass} parameters.dataPool']
   run:
@@ -22,8 +22,8 @@ messages:
   source: https://github.com/rook/rook/issues/1500
 - id: csi-does-not-support-block-volume-provisioning
   says: 'does not support block volume provisioning'
-  means: 'the provisioner of this StorageClass makes only volumes with a filesystem, and OSDs need raw block devices'
-  cure: 'Name a StorageClass that can make block volumes in volumeClaimTemplates of the device set, then delete the waiting claims. For disks of the nodes themselves name them in spec.storage.nodes instead, without claims.'
+  means: the provisioner of this StorageClass creates only volumes with a filesystem, and OSDs need raw block devices
+  cure: Name a StorageClass that can create block volumes in volumeClaimTemplates of the device set, then delete the pending PVCs. For disks of the nodes themselves name them in spec.storage.nodes instead, without PVCs.
   look: ['CephCluster spec.storage.storageClassDeviceSets.*.volumeClaimTemplates.*.spec.storageClassName']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
@@ -33,7 +33,7 @@ messages:
   says: 'duplicate label "{label}" found in domain labels'
   lasts: true
   means: 'the driver is told twice to take its topology from the node label {label}, and so does not start'
-  cure: 'Name {label} only once in topology.domainLabels of the Driver (Rook 1.19 and earlier: CSI_TOPOLOGY_DOMAIN_LABELS). The pods then start by themselves.'
+  cure: 'Name {label} only once in topology.domainLabels of the Driver (Rook 1.19 and earlier: CSI_TOPOLOGY_DOMAIN_LABELS). The pods then start automatically.'
   look: ['ConfigMap/rook-ceph-operator-config data.CSI_TOPOLOGY_DOMAIN_LABELS']
   run:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'up to Rook 1.19, for CSI_TOPOLOGY_DOMAIN_LABELS'}
@@ -43,7 +43,7 @@ messages:
 - id: csi-empty-datapool-name-provision-volume
   says: 'empty datapool name to provision volume from'
   lasts: true
-  means: 'dataPool stands in the StorageClass, but is empty'
+  means: dataPool is set in the StorageClass, but is empty
   cure: 'Recreate the StorageClass with the name of an erasure coded pool in dataPool, or leave the parameter out.'
   run:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
@@ -53,7 +53,7 @@ messages:
 - id: csi-empty-imagefeatures-parameter
   says: 'empty imageFeatures parameter'
   lasts: true
-  means: 'imageFeatures stands in the StorageClass, but is empty'
+  means: imageFeatures is set in the StorageClass, but is empty
   cure: 'Recreate the StorageClass with imageFeatures: layering, or leave the parameter out.'
   run:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
@@ -63,8 +63,8 @@ messages:
 - id: csi-empty-namespace-name-provision-volume
   says: 'empty namespace name to provision volume from'
   lasts: true
-  means: 'radosNamespace stands in the StorageClass, but is empty'
-  cure: 'Recreate the StorageClass without radosNamespace. A RADOS namespace is chosen by clusterID: take it from status.info.clusterID of the CephBlockPoolRadosNamespace.'
+  means: radosNamespace is set in the StorageClass, but is empty
+  cure: 'Recreate the StorageClass without radosNamespace. A RADOS namespace is selected by clusterID: take it from status.info.clusterID of the CephBlockPoolRadosNamespace.'
   run:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'without radosNamespace'}
@@ -88,8 +88,8 @@ messages:
 - id: csi-empty-volume-name-prefix-provision
   says: 'empty volume name prefix to provision volume from'
   lasts: true
-  means: 'volumeNamePrefix stands in the StorageClass, but is empty'
-  cure: 'Recreate the StorageClass without volumeNamePrefix; images are then named csi-vol- and a number. Waiting claims are tried again by themselves.'
+  means: volumeNamePrefix is set in the StorageClass, but is empty
+  cure: Recreate the StorageClass without volumeNamePrefix; images are then named csi-vol- and a number. Waiting PVCs are retried automatically.
   run:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'without volumeNamePrefix'}
@@ -99,7 +99,7 @@ messages:
   says: 'desc = failed to parse {field} {word}: strconv.ParseUint'
   lasts: true
   means: '{field} of the StorageClass is {word}, and must be a plain number without a unit'
-  cure: 'Recreate the StorageClass with {field} as a number, sizes in bytes: for example "4194304" instead of 4M. Waiting claims are tried again by themselves.'
+  cure: 'Recreate the StorageClass with {field} as a number, sizes in bytes: for example "4194304" instead of 4M. Waiting PVCs are retried automatically.'
   run:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with a plain number for {field}'}
@@ -118,8 +118,8 @@ messages:
 - id: csi-found-unknown-parameter-key-reserved-namespace-csi
   says: 'found unknown parameter key "{key}" with reserved namespace csi.storage.k8s.io/'
   lasts: true
-  means: 'the StorageClass has the parameter {key}, which no sidecar knows: it is mistyped'
-  cure: 'Make the StorageClass again and correct the name of the parameter. Rook''s examples in deploy/examples/csi have all that are needed.'
+  means: 'the StorageClass has the parameter {key}, which no sidecar recognizes: it is mistyped'
+  cure: Recreate the StorageClass and correct the name of the parameter. Rook's examples in deploy/examples/csi have all that are needed.
   run:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with {key} corrected in the file'}
@@ -128,7 +128,7 @@ messages:
 - id: csi-fstype-specified-parameters-both
   says: 'fstype specified in parameters with both "fstype" and'
   means: 'the StorageClass names the file system twice, with the old parameter fstype and the new csi.storage.k8s.io/fstype'
-  cure: 'Delete the StorageClass and make it again with csi.storage.k8s.io/fstype alone. Existing volumes are not touched.'
+  cure: Delete the StorageClass and recreate it with csi.storage.k8s.io/fstype alone. Existing volumes are not touched.
   run:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'without the old parameter fstype'}
@@ -136,7 +136,7 @@ messages:
   source: https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/pkg/controller/controller.go
 - id: csi-generating-accessibility-requirements-no-available
   says: 'error generating accessibility requirements: no available topology found'
-  means: 'topology is turned on for the driver, but no node says in which zone it is'
+  means: topology is turned on for the driver, but no node reports which zone it is in
   cure: 'Label the nodes with the failure domains that the driver uses, then restart its node plugin pods, which register the zones. Or turn topology off for the driver.'
   look: ['ConfigMap/rook-ceph-operator-config data.CSI_TOPOLOGY_DOMAIN_LABELS']
   run:
@@ -151,8 +151,8 @@ messages:
   if: ['CephCluster no spec']
   releases: 'ceph-csi =3.12.0'
   lasts: true
-  means: 'ceph-csi 3.12.0 brings a csi-provisioner that asks for the zones of the nodes, also where nobody uses them'
-  cure: 'Upgrade the chart or the manifests of ceph-csi to 3.12.1 or later. Until then add --immediate-topology=false to the arguments of the container csi-provisioner. Waiting claims are then tried again.'
+  means: ceph-csi 3.12.0 ships a csi-provisioner that asks for the zones of the nodes, even where nothing uses them
+  cure: Upgrade the chart or the manifests of ceph-csi to 3.12.1 or later. Until then add --immediate-topology=false to the arguments of the container csi-provisioner. Waiting PVCs are then retried.
   run:
   - {disrupts: 'kubectl -n {operator_ns} edit deployment <provisioner>', if: 'until the upgrade, for the arguments of csi-provisioner'}
   seen: 'failed to provision volume with StorageClass "csi-rbd-sc": error generating accessibility requirements: no available topology found'
@@ -160,8 +160,8 @@ messages:
 - id: csi-generating-accessibility-requirements-no-available-rook-before-1-15
   says: 'error generating accessibility requirements: no available topology found'
   releases: 'rook <1.15.0'
-  means: 'csi-provisioner 5 has Topology switched on, which Rook before 1.15 does not switch off, and the nodes have no topology labels'
-  cure: 'Remove the newer images from the settings of the operator (ROOK_CSI_PROVISIONER_IMAGE, ROOK_CSI_CEPH_IMAGE and the like), so that Rook takes those of its release; or upgrade Rook to 1.15 or later. Only if you want topology, set CSI_ENABLE_TOPOLOGY and label the nodes.'
+  means: csi-provisioner 5 has Topology enabled, which Rook before 1.15 does not disable, and the nodes have no topology labels
+  cure: Remove the newer images from the settings of the operator (ROOK_CSI_PROVISIONER_IMAGE, ROOK_CSI_CEPH_IMAGE and the like), so that Rook uses those of its version; or upgrade Rook to 1.15 or later. Only if you want topology, set CSI_ENABLE_TOPOLOGY and label the nodes.
   look:
   - 'ConfigMap/rook-ceph-operator-config data.ROOK_CSI_PROVISIONER_IMAGE'
   - 'ConfigMap/rook-ceph-operator-config data.ROOK_CSI_CEPH_IMAGE'
@@ -174,16 +174,16 @@ messages:
 - id: csi-internal-error-occurred-default-storageclasses-found
   says: 'Internal error occurred: {count} default StorageClasses were found'
   lasts: true
-  means: '{count} StorageClasses are marked as default, and this release of Kubernetes allows only one'
-  cure: 'Take the annotation storageclass.kubernetes.io/is-default-class off all but one. Claims that name their class work meanwhile.'
+  means: '{count} StorageClasses are marked as default, and this version of Kubernetes allows only one'
+  cure: Remove the annotation storageclass.kubernetes.io/is-default-class from all but one. PVCs that name their class work meanwhile.
   run:
   - {changes: 'kubectl annotate storageclass <class> storageclass.kubernetes.io/is-default-class-', if: 'for all of them but one'}
   seen: 'persistentvolumeclaims "data" is forbidden: Internal error occurred: 2 default StorageClasses were found'
   source: https://github.com/kubernetes/kubernetes/blob/release-1.24/plugin/pkg/admission/storage/storageclass/setdefault/admission.go
 - id: csi-invalid-feature
   says: 'desc = invalid feature'
-  means: imageFeatures of the StorageClass has a word that ceph-csi does not know, or blanks between the words
-  cure: Recreate the StorageClass. Allowed are layering, exclusive-lock, object-map, fast-diff, deep-flatten and journaling, with commas and no blanks.
+  means: imageFeatures of the StorageClass has a value that ceph-csi does not recognize, or spaces between the values
+  cure: Recreate the StorageClass. Allowed values are layering, exclusive-lock, object-map, fast-diff, deep-flatten and journaling, with commas and no spaces.
   look: ['StorageClass/{storageclass} parameters.imageFeatures']
   run:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
@@ -194,7 +194,7 @@ messages:
   says: 'missing domain labels [{...}] on node'
   lasts: true
   means: 'the driver is told to take its topology from node labels (--domainlabels) that the node does not have'
-  cure: 'If you want no topology, take the labels out of topology.domainLabels in the values of the chart, or --domainlabels out of the manifest; else give every node these labels. The chart ceph-csi-rbd 3.12.0 sets them unasked: upgrade it to 3.12.1 or later.'
+  cure: 'If you want no topology, remove the labels from topology.domainLabels in the values of the chart, or --domainlabels from the manifest; otherwise give every node these labels. The chart ceph-csi-rbd 3.12.0 sets them by default: upgrade it to 3.12.1 or later.'
   run:
   - {changes: 'kubectl label node {node} <label>=<value>', if: 'if you want topology, for each label and node'}
   - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'if you want none, without Helm, to take --domainlabels out'}
@@ -203,17 +203,17 @@ messages:
 - id: csi-missing-required-parameter-imagefeatures
   says: 'missing required parameter imageFeatures'
   lasts: true
-  means: 'this old release of ceph-csi wants imageFeatures to be named, and the StorageClass, or the volume if it was made by hand, does not name them'
-  cure: 'Recreate the StorageClass with imageFeatures: layering. In a PersistentVolume that was made by hand, add it to spec.csi.volumeAttributes. Rook 1.9 and later (ceph-csi 3.6) no longer need it.'
+  means: this old version of ceph-csi requires imageFeatures to be set, and the StorageClass, or the volume if it was created by hand, does not set them
+  cure: 'Recreate the StorageClass with imageFeatures: layering. In a PersistentVolume that was created by hand, add it to spec.csi.volumeAttributes. Rook 1.9 and later (ceph-csi 3.6) no longer need it.'
   run:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
-  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'unless the volume was made by hand, with layering as imageFeatures'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'unless the volume was created by hand, with layering as imageFeatures'}
   seen: 'rpc error: code = InvalidArgument desc = missing required parameter imageFeatures'
   source: https://github.com/ceph/ceph-csi/blob/v3.5.1/internal/rbd/controllerserver.go
 - id: csi-no-topology-key-found-node
   says: 'no topology key found for node {node_name}'
   means: 'topology is turned on for the driver, but no node plugin has reported a zone for node {node_name}'
-  cure: 'See that a node plugin pod runs on {node_name}. Label the node with the keys in topology.domainLabels of the Driver (Rook 1.19 and earlier: CSI_TOPOLOGY_DOMAIN_LABELS), and delete that pod, so that it reports them.'
+  cure: 'Check that a node plugin pod runs on {node_name}. Label the node with the keys in topology.domainLabels of the Driver (Rook 1.19 and earlier: CSI_TOPOLOGY_DOMAIN_LABELS), and delete that pod, so that it reports them.'
   look: ['ConfigMap/rook-ceph-operator-config data.CSI_TOPOLOGY_DOMAIN_LABELS']
   run:
   - {changes: 'kubectl label node {node_name} <label>=<value>', if: 'for each label that the driver uses'}
@@ -224,7 +224,7 @@ messages:
   says: 'none of the topology constrained pools matched {...}DomainLabel:{prefix}/{label} DomainValue:'
   lasts: true
   means: 'domainLabel in topologyConstrainedPools of the StorageClass has the whole label {prefix}/{label}, and ceph-csi compares only the part after the slash'
-  cure: 'Recreate the StorageClass with domainLabel: {label}, without the prefix, in every entry of topologyConstrainedPools. Its parameters cannot be changed; volumes that exist are not touched, and claims that wait are tried again by themselves.'
+  cure: 'Recreate the StorageClass with domainLabel: {label}, without the prefix, in every entry of topologyConstrainedPools. Its parameters cannot be changed; existing volumes are not touched, and pending PVCs are retried automatically.'
   run:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with only {label} as domainLabel in every entry'}
@@ -232,7 +232,7 @@ messages:
   source: https://github.com/ceph/ceph-csi/issues/5770
 - id: csi-none-topology-constrained-pools-matched-requested
   says: 'none of the topology constrained pools matched requested topology'
-  means: no pool in topologyConstrainedPools of the StorageClass lies in the zone of the pod
+  means: no pool in topologyConstrainedPools of the StorageClass is in the zone of the pod
   cure: Recreate the StorageClass with a pool for this zone in topologyConstrainedPools, or let the pod run in a zone that has one.
   run:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
@@ -242,8 +242,8 @@ messages:
 - id: csi-not-allowed-topologies
   says: 'is not in allowed topologies'
   lasts: true
-  means: 'the pod shall run on a node whose zone is not among allowedTopologies of the StorageClass'
-  cure: 'Let the pod run in one of these zones with a nodeAffinity, or recreate the StorageClass with allowedTopologies that take in the zone of this node.'
+  means: the pod is to run on a node whose zone is not among allowedTopologies of the StorageClass
+  cure: Let the pod run in one of these zones with a nodeAffinity, or recreate the StorageClass with allowedTopologies that include the zone of this node.
   look: ['StorageClass/{storageclass} allowedTopologies']
   run:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
@@ -253,8 +253,8 @@ messages:
 - id: csi-objectsize-not-power-2
   says: 'objectSize {size} is not power of 2'
   lasts: true
-  means: 'objectSize of the StorageClass is {size}, but Ceph wants a power of two'
-  cure: 'Make the StorageClass again with an objectSize such as 4194304 (4 MiB, as without the parameter).'
+  means: objectSize of the StorageClass is {size}, but Ceph requires a power of two
+  cure: Recreate the StorageClass with an objectSize such as 4194304 (4 MiB, as without the parameter).
   run:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with objectSize "4194304" or without it'}
@@ -263,8 +263,8 @@ messages:
 - id: csi-parse-json-encoded-topology-constrained-pools
   says: 'failed to parse JSON encoded topology constrained pools parameter'
   lasts: true
-  means: 'topologyConstrainedPools of the StorageClass is no valid JSON list, mostly for a missing comma, quote or bracket'
-  cure: 'Correct the list and recreate the StorageClass with it. Deleting a StorageClass touches no volume, and waiting claims are tried again by themselves.'
+  means: topologyConstrainedPools of the StorageClass is not a valid JSON list, usually due to a missing comma, quote or bracket
+  cure: Correct the list and recreate the StorageClass with it. Deleting a StorageClass touches no volume, and waiting PVCs are retried automatically.
   run:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with valid JSON in topologyConstrainedPools'}
@@ -285,7 +285,7 @@ messages:
   if: ['StorageClass/{class} parameters.dataPool']
   lasts: true
   means: 'pool {value}, which StorageClass {class} names as dataPool, does not exist in Ceph'
-  cure: 'Create {value} as a CephBlockPool, or recreate StorageClass {class} with a dataPool that exists. Deleting a StorageClass touches no volume, and waiting claims are tried again by themselves.'
+  cure: Create {value} as a CephBlockPool, or recreate StorageClass {class} with a dataPool that exists. Deleting a StorageClass touches no volume, and waiting PVCs are retried automatically.
   run:
   - {reads: 'kubectl get storageclass {class} -o yaml > {class}.yaml'}
   - {changes: 'kubectl replace --force -f {class}.yaml', if: 'if {value} is the wrong name, with a dataPool that exists'}
@@ -296,7 +296,7 @@ messages:
   if: ['CephCluster no spec']
   releases: 'ceph-csi >=3.12.0, ceph-csi <3.12.2'
   lasts: true
-  means: 'the chart of this release of ceph-csi lets csi-provisioner read nodes only if topology is set, and without that right it makes no volumes'
+  means: the chart of this version of ceph-csi lets csi-provisioner read nodes only if topology is set, and without that permission it creates no volumes
   cure: 'Upgrade the chart to 3.12.2 or later. Until then allow get, list and watch on nodes and on csinodes (storage.k8s.io) in the ClusterRole of the ServiceAccount in the message, and delete the provisioner pods.'
   run:
   - {changes: 'kubectl edit clusterrole <role of the service account>', if: 'until the upgrade'}
@@ -308,7 +308,7 @@ messages:
   in: [ProvisioningFailed, csi-provisioner, csi-rbdplugin]
   unless: 'volume deletion failed'
   lasts: true
-  means: 'parameter pool of the StorageClass names an erasure coded pool, which cannot hold the names and heads of images'
+  means: parameter pool of the StorageClass names an erasure coded pool, which cannot hold the names and headers of images
   cure: 'Recreate the StorageClass with a replicated pool in parameter pool, and the erasure coded one in dataPool.'
   look: ['StorageClass/{storageclass} parameters.pool', 'StorageClass/{storageclass} parameters.dataPool']
   run:
@@ -322,7 +322,7 @@ messages:
   unless: 'volume deletion failed'
   releases: 'rook >=1.14.0, rook <1.14.2'
   lasts: true
-  means: 'the chart rook-ceph-cluster of this release swaps the two pools in the StorageClass of an erasure coded pool, and names of images cannot lie in an erasure coded pool'
+  means: the chart rook-ceph-cluster of this version swaps the two pools in the StorageClass of an erasure coded pool, and names of images cannot are in an erasure coded pool
   cure: 'Upgrade the chart rook-ceph-cluster to 1.14.2 or later, and delete the StorageClass first, since its parameters cannot be changed; volumes are not touched by that. Until then create the StorageClass by hand, with the pool that ends in -metadata in parameter pool, and the erasure coded one in dataPool.'
   look: ['StorageClass/{storageclass} parameters.pool', 'StorageClass/{storageclass} parameters.dataPool']
   run:
@@ -334,7 +334,7 @@ messages:
   says: 'required ''pool'' option missing in volume group parameters'
   lasts: true
   means: 'the class of the volume group has no parameter pool, in which Ceph keeps the group'
-  cure: 'Recreate the VolumeGroupSnapshotClass or VolumeGroupReplicationClass with pool set to the pool of the volumes. Groups that exist are not touched.'
+  cure: Recreate the VolumeGroupSnapshotClass or VolumeGroupReplicationClass with pool set to the pool of the volumes. Existing groups are not touched.
   run:
   - {reads: 'kubectl get <kind> <class> -o yaml > groupclass.yaml', if: 'for the class of the group (volumegroupsnapshotclass or volumegroupreplicationclass)'}
   - {changes: 'kubectl replace --force -f groupclass.yaml', if: 'with the pool of the volumes in the parameters'}
@@ -342,28 +342,28 @@ messages:
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/manager.go
 - id: csi-source-pvc-storageclass-cannot-empty
   says: 'the source PVC ({claim}) storageclass cannot be empty'
-  means: 'the claim copies {claim}, which names no StorageClass, so its volume was made by hand and not by the driver'
-  cure: 'Such a volume cannot be cloned by a claim. Create an empty claim with a StorageClass, and copy the files with a pod that mounts both.'
+  means: the PVC clones {claim}, which names no StorageClass, so its volume was created by hand and not by the driver
+  cure: Such a volume cannot be cloned by a PVC. Create an empty PVC with a StorageClass, and copy the files with a pod that mounts both.
   seen: 'failed to provision volume: error getting handle for DataSource Type PersistentVolumeClaim by Name data: the source PVC (data) storageclass cannot be empty'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/pkg/controller/controller.go
 - id: csi-source-volume-pvc-handled-different-csi-driver
   says: 'the source volume {volume} for PVC {claim} is handled by a different CSI driver than requested by StorageClass {class}'
-  means: 'the claim copies {claim}, whose volume belongs to another driver than StorageClass {class}, and a driver copies only its own volumes'
-  cure: 'Name a StorageClass of the same driver in the new claim. To move data between drivers, create an empty claim and copy the files with a pod that mounts both.'
+  means: the PVC clones {claim}, whose volume belongs to a different driver than StorageClass {class}, and a driver clones only its own volumes
+  cure: Name a StorageClass of the same driver in the new PVC. To move data between drivers, create an empty PVC and copy the files with a pod that mounts both.
   look: ['PersistentVolume/{volume} spec.csi.driver', 'StorageClass/{class} provisioner']
   seen: 'the source volume pvc-1 for PVC shop/data is handled by a different CSI driver than requested by StorageClass rook-cephfs'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/pkg/controller/controller.go
 - id: csi-storageclass-not-found
   says: 'storageClass "{class}" not found'
-  means: 'StorageClass {class} of the claim does not exist'
-  cure: 'Create StorageClass {class}, or delete the claim and create it with the name of one that exists.'
+  means: StorageClass {class} of the PVC does not exist
+  cure: Create StorageClass {class}, or delete the PVC and create it with the name of one that exists.
   seen: 'storageClass "rook-ceph-block" not found'
   source: https://github.com/kubernetes-sigs/sig-storage-lib-external-provisioner/blob/master/controller/controller.go
 - id: csi-stripecount-must-specified-when-stripeunit
   says: 'stripeCount must be specified when stripeUnit is specified'
   lasts: true
   means: 'the StorageClass has stripeUnit without stripeCount'
-  cure: 'Make the StorageClass again with both parameters or with neither, and then the waiting claims.'
+  cure: Recreate the StorageClass with both parameters or with neither, and then the waiting PVCs.
   run:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with both stripeUnit and stripeCount, or with neither'}
@@ -373,7 +373,7 @@ messages:
   says: 'stripeUnit must be specified when stripeCount is specified'
   lasts: true
   means: 'the StorageClass has stripeCount without stripeUnit'
-  cure: 'Make the StorageClass again with both parameters or with neither, and then the waiting claims.'
+  cure: Recreate the StorageClass with both parameters or with neither, and then the waiting PVCs.
   run:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with both stripeUnit and stripeCount, or with neither'}
@@ -383,7 +383,7 @@ messages:
   says: 'topologyKeys {...} were not found on any nodes'
   lasts: true
   means: 'no node has the topology labels that the CSI driver reports, so no place can be found for the volume'
-  cure: 'Label the nodes with the topology labels that topology.domainLabels of the Driver (CSI_TOPOLOGY_DOMAIN_LABELS until Rook 1.19) names, then restart the node plugins, which read them only at their start. Or switch topology off.'
+  cure: Label the nodes with the topology labels that topology.domainLabels of the Driver (CSI_TOPOLOGY_DOMAIN_LABELS until Rook 1.19) names, then restart the node plugins, which read them only at startup. Or disable topology.
   look: ['ConfigMap/rook-ceph-operator-config data.CSI_TOPOLOGY_DOMAIN_LABELS']
   run:
   - {changes: 'kubectl label node <node> <label>=<value>', if: 'for each node and label'}

@@ -5,7 +5,7 @@ messages:
   - 'as unknown data, probably partitions but current format is'
   lasts: true
   means: 'the image holds a partition table, like the disk of a virtual machine, and no file system that a pod could mount'
-  cure: 'Format nothing. Use such a volume as volumeMode: Block, as virtual machines do. If it should hold files for pods, copy them out of the partition into a new claim.'
+  cure: 'Do not format anything. Use such a volume as volumeMode: Block, as virtual machines do. If it should hold files for pods, copy them out of the partition into a new PVC.'
   seen:
   - 'Configured to mount disk /dev/rbd0 as ext4 but current format is unknown data, probably partitions, things might break'
   - 'Configured to mount disk /dev/rbd0 as unknown data, probably partitions but current format is ext4, things might break'
@@ -15,16 +15,16 @@ messages:
 - id: csi-devicepath-dev-mapper-could-not-parse-fs
   says: 'on devicePath /dev/mapper/{...}Could not parse fs info on given filesystem format'
   lasts: true
-  means: 'ceph-csi before 3.10 looks for a file system on every encrypted volume, but this raw block volume has partitions, as the disk of a virtual machine has'
-  cure: 'Upgrade ceph-csi to 3.10 or later (Rook 1.13 or later brings it). The data is whole; do not format the volume.'
+  means: ceph-csi before 3.10 looks for a file system on every encrypted volume, but this raw block volume has partitions, like the disk of a virtual machine
+  cure: Upgrade ceph-csi to 3.10 or later (Rook 1.13 or later ships it). The data is intact; do not format the volume.
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_CEPH_IMAGE']
   seen: 'MapVolume.SetUpDevice failed for volume "pvc-1" : need resize check failed on devicePath /dev/mapper/luks-rbd-0001 and staingPath /var/lib/kubelet/x, error: Could not parse fs info on given filesystem format: unknown data, probably partitions. Supported fs types are: xfs, ext3, ext4'
   source: https://github.com/ceph/ceph-csi/issues/3945
 - id: csi-fsconfig-system-call-ca-not-open-blockdev
   says: 'fsconfig system call failed: {device}: Can''t open blockdev'
   lasts: true
-  means: 'something else on this node holds {device}: a mount that was left behind, LVM, or multipathd, which takes new disks of virtual machines'
-  cure: 'See with "lsblk" and "grep rbd /proc/*/mountinfo" on the node who holds it, and end that. If it is multipathd, exclude these disks in the blacklist of /etc/multipath.conf and restart multipathd.'
+  means: 'something else on this node holds {device}: a mount that was left behind, LVM, or multipathd, which grabs new disks of virtual machines'
+  cure: Check with "lsblk" and "grep rbd /proc/*/mountinfo" on the node what holds it, and stop that. If it is multipathd, exclude these disks in the blacklist of /etc/multipath.conf and restart multipathd.
   run:
   - {reads: 'lsblk {device}; grep /dev/rbd /proc/*/mountinfo', on: '{node}'}
   - {disrupts: 'systemctl restart multipathd', on: '{node}', if: 'if multipathd holds it, when the blacklist is in /etc/multipath.conf'}

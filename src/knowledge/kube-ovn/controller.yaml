@@ -3,7 +3,7 @@ messages:
   says: 'is the broadcast ip in cidr {start}:{rest}/{mask}'
   releases: 'kube-ovn <1.15.15'
   lasts: true
-  means: 'this release takes the last address of an IPv6 range for a broadcast address, which IPv6 does not have'
+  means: this version mistakes the last address of an IPv6 range for a broadcast address, which IPv6 does not have
   cure: 'Choose another address of the range as gateway or fixed address, or upgrade to 1.15.15 or later.'
   run:
   - {changes: 'kubectl edit subnets.kubeovn.io {subnet}', if: 'if it is the gateway of the Subnet'}
@@ -13,8 +13,8 @@ messages:
 - id: kube-ovn-cannot-create-regular-file-opt-cni-bin
   says: 'cannot create regular file ''/opt/cni/bin/{file}'': Read-only file system'
   lasts: true
-  means: 'the folder of the host into which Kube-OVN copies its network plugins cannot be written'
-  cure: 'Set cni_conf.CNI_BIN_DIR (chart v1) or cni.binaryDirectory (chart v2) to the folder from which the container runtime of the nodes takes its plugins.'
+  means: the directory of the host into which Kube-OVN copies its network plugins cannot be written
+  cure: Set cni_conf.CNI_BIN_DIR (chart v1) or cni.binaryDirectory (chart v2) to the directory from which the container runtime of the nodes loads its plugins.
   look: ['DaemonSet/kube-ovn-cni spec.template.spec.volumes.*.hostPath.path']
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set cni_conf.CNI_BIN_DIR=<folder>', if: 'with chart v1'}
@@ -24,8 +24,8 @@ messages:
 - id: kube-ovn-database-validation-error
   says: 'database {db} validation error ({count}):'
   lasts: true
-  means: 'this program is newer than the database {db} that it talks to, which lacks columns that it asks for'
-  cure: 'Finish the upgrade, so that both run the same release: for Open_vSwitch the pod of ovs-ovn on that node, which may wait to be deleted before it takes the new image and then cuts the network of the node for some seconds; for OVN_Northbound and OVN_Southbound ovn-central. kube-ovn-cni of 1.15.10 and 1.16.1 no longer asks for the newest columns.'
+  means: this program is newer than the database {db} that it talks to, which lacks columns that it requests
+  cure: 'Finish the upgrade, so that both run the same version: for Open_vSwitch the pod of ovs-ovn on that node, which may wait to be deleted before it picks up the new image and then cuts the network of the node for a few seconds; for OVN_Northbound and OVN_Southbound ovn-central. kube-ovn-cni of 1.15.10 and 1.16.1 no longer requests the newest columns.'
   look:
   - 'DaemonSet/ovs-ovn spec.template.spec.containers.*.image'
   - 'Deployment/ovn-central spec.template.spec.containers.*.image'
@@ -36,7 +36,7 @@ messages:
 - id: kube-ovn-exec-command-arping-i-net1-c-3
   says: 'failed to exec command "arping -I net1 -c 3 -D {ip}'
   means: 'another machine in the external network answers for {ip}, so the NAT gateway does not take the address'
-  cure: 'Find out who has {ip}. A foreign machine: give the IptablesEIP another address and add {ip} to excludeIps of the external Subnet. The old pod of the gateway: wait until it has ended. A router that answers for all addresses (proxy ARP): upgrade to 1.13.15, 1.14.5 or later, which do not ask.'
+  cure: 'Find out who has {ip}. Another machine: give the IptablesEIP another address and add {ip} to excludeIps of the external Subnet. The old pod of the gateway: wait until it has terminated. A router that answers for all addresses (proxy ARP): upgrade to 1.13.15, 1.14.5 or later, which do not check.'
   look: ['Pods kube-system ovn.kubernetes.io/vpc-nat-gw=true']
   run:
   - {changes: 'kubectl edit subnets.kubeovn.io <external subnet>', if: 'if a foreign machine has it, to add {ip} to excludeIps'}
@@ -45,8 +45,8 @@ messages:
 - id: kube-ovn-external-gw-nic-not-configured-ovn-config
   says: 'external-gw-nic not configured in ovn-external-gw-config'
   lasts: true
-  means: 'the external gateway is switched on, but ConfigMap ovn-external-gw-config does not name its network card'
-  cure: 'Set external-gw-nic in that ConfigMap to the card of the gateway nodes that is only for it, or set enable-external-gw to false.'
+  means: the external gateway is enabled, but ConfigMap ovn-external-gw-config does not name its network interface
+  cure: Set external-gw-nic in that ConfigMap to the interface that is dedicated to it on the gateway nodes, or set enable-external-gw to false.
   look: ['ConfigMap/ovn-external-gw-config data']
   run:
   - {changes: 'kubectl -n kube-system patch configmap ovn-external-gw-config --type merge -p ''{"data":{"external-gw-nic":"<card>"}}''', if: 'with the card that is only for the gateway'}
@@ -59,8 +59,8 @@ messages:
   if: ['Deployment/kube-ovn-controller spec.template.spec.containers.*.args has --enable-metrics=false']
   releases: 'kube-ovn >=1.13.0, kube-ovn <1.13.3'
   lasts: true
-  means: 'metrics are switched off for kube-ovn-controller, and this release knocks at their port to see whether it is healthy, so it is never Ready and is restarted again and again'
-  cure: 'Switch the metrics on (networking.ENABLE_METRICS of the chart, or the argument --enable-metrics), or upgrade to 1.13.3 or later.'
+  means: metrics are disabled for kube-ovn-controller, and this version probes their port to see whether it is healthy, so it is never Ready and is restarted repeatedly
+  cure: Enable the metrics (networking.ENABLE_METRICS of the chart, or the argument --enable-metrics), or upgrade to 1.13.3 or later.
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set networking.ENABLE_METRICS=true', if: 'with chart v1'}
   - {disrupts: 'kubectl -n kube-system edit deployment kube-ovn-controller', if: 'without Helm, to set --enable-metrics=true'}
@@ -70,16 +70,16 @@ messages:
   says: 'fatal error: concurrent map'
   in: [kube-ovn-controller]
   releases: kube-ovn <1.16
-  means: two parts of kube-ovn-controller wrote to the same table at once, a fault of this release; it starts again by itself
-  cure: 'Nothing needs repair, but it comes back under load: upgrade Kube-OVN to 1.12.20, 1.14.4, 1.15.9 or later in its line.'
+  means: two parts of kube-ovn-controller wrote to the same table at once, a bug in this version; it restarts automatically
+  cure: 'Nothing needs fixing, but it recurs under load: upgrade Kube-OVN to 1.12.20, 1.14.4, 1.15.9 or later in the same minor version.'
   look: ['Deployment/kube-ovn-controller spec.template.spec.containers.*.image']
   seen: 'fatal error: concurrent map iteration and map write'
   source: https://github.com/kubeovn/kube-ovn/pull/4302
 - id: kube-ovn-insecure-cipher-suite
   says: 'insecure cipher suite: {suite}'
   lasts: true
-  means: 'the settings of Kube-OVN name the cipher {suite}, which is no longer safe and is refused'
-  cure: 'Take it out of TLS_CIPHER_SUITES (chart v1, install.sh) or tlsCipherSuites (chart v2).'
+  means: the settings of Kube-OVN name the cipher {suite}, which is no longer safe and is rejected
+  cure: Remove it from TLS_CIPHER_SUITES (chart v1, install.sh) or tlsCipherSuites (chart v2).
   run:
   - {reads: 'helm -n kube-system get values kube-ovn -o yaml > kube-ovn-values.yaml'}
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <installed release> -f kube-ovn-values.yaml', if: 'with the corrected file'}
@@ -88,7 +88,7 @@ messages:
 - id: kube-ovn-invalid-network-type
   says: 'invalid network type: {type}'
   lasts: true
-  means: '{type} is no kind of tunnel that Kube-OVN knows'
+  means: '{type} is not a tunnel type that Kube-OVN supports'
   cure: 'Set --network-type of DaemonSet kube-ovn-cni and Deployment kube-ovn-controller to the same one of geneve, vxlan, stt or vlan.'
   run:
   - {disrupts: 'kubectl -n {object_ns} edit daemonset kube-ovn-cni', if: 'without a chart, to correct --network-type'}
@@ -98,8 +98,8 @@ messages:
 - id: kube-ovn-ip-can-not-change
   says: 'ip {name} {field} can not change'
   lasts: true
-  means: 'somebody changed {field} in the IP object {name}, which is fixed once the address is given out'
-  cure: 'Write the former value back; the pod keeps its address. For another address correct annotation ovn.kubernetes.io/ip_address in the pod template and let the pod be made again.'
+  means: someone changed {field} in the IP object {name}, which is immutable once the address is allocated
+  cure: Restore the previous value; the pod keeps its address. For another address correct annotation ovn.kubernetes.io/ip_address in the pod template and let the pod be recreated.
   run:
   - {changes: 'kubectl edit ips.kubeovn.io {name}'}
   seen: 'ip db-0.shop v4IPAddress can not change'
@@ -109,7 +109,7 @@ messages:
   - '--leader-elect-lease-duration must be greater than'
   - '--leader-elect-renew-deadline must be greater than'
   lasts: true
-  means: 'the times for the choice of the leading kube-ovn-controller contradict each other, so it does not start'
+  means: the leader election timings of kube-ovn-controller contradict each other, so it does not start
   cure: 'Set leaderElection of kube-ovn-controller in the values of the chart so that leaseDuration is the longest and renewDeadline is more than 1.2 times retryPeriod; or leave them empty for 30s, 20s and 6s.'
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set kube-ovn-controller.leaderElection.leaseDuration=30s --set kube-ovn-controller.leaderElection.renewDeadline=20s --set kube-ovn-controller.leaderElection.retryPeriod=6s', if: 'with chart v1, for the defaults'}
@@ -121,16 +121,16 @@ messages:
 - id: kube-ovn-leader-only-cluster-members-expected
   says: 'leader has only {count} cluster members, expected'
   releases: 'kube-ovn >=1.15.9, kube-ovn <=1.16.1'
-  means: a faulty check of this release takes a member that was removed or is restarting for a broken cluster, and deletes its healthy database
-  cure: 'Upgrade to 1.15.11, 1.16.2 or later, which no longer have this check. Until then keep as many ovn-central pods running as NODE_IPS names, and restart no two of them together.'
+  means: a faulty check in this version mistakes a member that was removed or is restarting for a broken cluster, and deletes its healthy database
+  cure: Upgrade to 1.15.11, 1.16.2 or later, which no longer have this check. Until then keep as many ovn-central pods running as NODE_IPS names, and do not restart two of them together.
   look: ['Pods kube-system app=ovn-central', 'Deployment/ovn-central spec.replicas']
   seen: 'ovn-nb leader has only 2 cluster members, expected 3; cluster may have incomplete membership from a split-brain recovery'
   source: https://github.com/kubeovn/kube-ovn/pull/6722
 - id: kube-ovn-leaderelection-lost
   says: 'leaderelection lost'
   in: [kube-ovn-controller]
-  means: kube-ovn-controller could not renew its lease in time, because the API server was slow or away, and restarts
-  cure: Delete pods that were created in the gap and still have no address; the next controller takes over by itself. The API server or etcd was slow then. Recent releases let you raise the times under leaderElection of the chart.
+  means: kube-ovn-controller could not renew its lease in time, because the API server was slow or unavailable, and restarts
+  cure: Delete pods that were created in the gap and still have no address; the next controller takes over automatically. The API server or etcd was slow then. Recent versions let you raise the timings under leaderElection of the chart.
   run:
   - {disrupts: 'kubectl -n <namespace> delete pod <name>', if: 'for a pod that still has no address'}
   seen: 'leaderelection lost'
@@ -139,8 +139,8 @@ messages:
   says: 'kube-ovn/pkg/controller.(*Controller).getNonKubeovnRouterStatus'
   releases: 'kube-ovn <1.16.2'
   lasts: true
-  means: 'OVN has a router that Kube-OVN did not make and that leads to no logical switch, and this release of kube-ovn-controller ends over it'
-  cure: 'Start kube-ovn-controller with --enable-external-vpc=false if you use no such routers, or delete the router that is left over; or upgrade to 1.15.13, 1.16.2 or later.'
+  means: OVN has a router that Kube-OVN did not create and that leads to no logical switch, and this version of kube-ovn-controller exits because of it
+  cure: Start kube-ovn-controller with --enable-external-vpc=false if you use no such routers, or delete the leftover router; or upgrade to 1.15.13, 1.16.2 or later.
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set func.ENABLE_EXTERNAL_VPC=false', if: 'if you use no such routers, with chart v1'}
   - {disrupts: 'kubectl -n kube-system edit deployment kube-ovn-controller', if: 'or without Helm, to set --enable-external-vpc=false'}
@@ -152,8 +152,8 @@ messages:
   says: 'kube-ovn/pkg/controller.(*Controller).handleAddOrUpdateDNSNameResolver'
   releases: 'kube-ovn <1.15.14'
   lasts: true
-  means: 'kube-ovn-controller runs with --enable-dns-name-resolver=true but --enable-anp=false, and ends when it meets a DNSNameResolver from before'
-  cure: 'Set both flags alike in Deployment kube-ovn-controller, or delete the DNSNameResolver objects that are left over.'
+  means: kube-ovn-controller runs with --enable-dns-name-resolver=true but --enable-anp=false, and exits when it finds a leftover DNSNameResolver
+  cure: Set both flags to the same value in Deployment kube-ovn-controller, or delete the DNSNameResolver objects that are left over.
   run:
   - {disrupts: 'kubectl -n kube-system edit deployment kube-ovn-controller', if: 'to set both flags alike'}
   - {changes: 'kubectl delete dnsnameresolvers.kubeovn.io <name>', if: 'or for each object that is left over'}
@@ -161,16 +161,16 @@ messages:
   source: https://github.com/kubeovn/kube-ovn/pull/6845
 - id: kube-ovn-still-being-used-nat-rules
   says: 'is still being used by NAT rules:'
-  means: a floating address cannot be deleted, because rules still use it
-  cure: 'Delete the rules that the message names (OvnFip, OvnSnatRule, OvnDnatRule); the address then goes by itself.'
+  means: a floating IP cannot be deleted, because rules still use it
+  cure: Delete the rules that the message names (OvnFip, OvnSnatRule, OvnDnatRule); the address then is removed automatically.
   run:
   - {changes: 'kubectl delete <kind of the rule> <name>', if: 'for each rule that uses the address and is no longer needed'}
   seen: 'ovn eip eip-static is still being used by NAT rules: snat, waiting for them to be deleted'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/ovn_eip.go
 - id: kube-ovn-still-use-finalizer-will-not-removed
   says: 'is still in use, finalizer will not be removed'
-  means: a floating address is being deleted while rules still use it
-  cure: 'Delete the rules that name it (OvnFip, OvnSnatRule, OvnDnatRule, or their Iptables kinds); the address then goes by itself.'
+  means: a floating IP is being deleted while rules still use it
+  cure: Delete the rules that name it (OvnFip, OvnSnatRule, OvnDnatRule, or their Iptables kinds); the address then is removed automatically.
   run:
   - {changes: 'kubectl delete <kind of the rule> <name>', if: 'for each rule that uses the address and is no longer needed'}
   seen: "ovn eip 'eip-static' is still in use, finalizer will not be removed"
@@ -179,8 +179,8 @@ messages:
   says: 'is used by nat {type}'
   in: [kube-ovn-controller]
   lasts: true
-  means: 'the address (IptablesEIP) is in use by a rule of kind {type} already, and this release of Kube-OVN allows one kind per address'
-  cure: 'Make another IptablesEIP for the new rule, or upgrade Kube-OVN to 1.12 or later, where SNAT and DNAT rules may share an address.'
+  means: the address (IptablesEIP) is in use by a rule of kind {type} already, and this version of Kube-OVN allows one kind per address
+  cure: Create another IptablesEIP for the new rule, or upgrade Kube-OVN to 1.12 or later, where SNAT and DNAT rules may share an address.
   run:
   - {changes: 'kubectl apply -f <file>', if: 'with another IptablesEIP'}
   - {changes: 'kubectl edit <kind of the rule> <name>', if: 'then, to name it in the new rule'}
@@ -188,7 +188,7 @@ messages:
   source: https://github.com/kubeovn/kube-ovn/issues/2729
 - id: kube-ovn-usr-local-bin-kubectl-ko-read-only
   says: "'/usr/local/bin/kubectl-ko': Read-only file system"
-  means: the init container copies a tool to a folder of the host that cannot be written, as on Talos or Flatcar
+  means: the init container copies a tool to a directory of the host that cannot be written, as on Talos or Flatcar
   cure: 'Set cni_conf.MOUNT_LOCAL_BIN_DIR (chart v1) or cni.mountToolingDirectory (chart v2) to false.'
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set cni_conf.MOUNT_LOCAL_BIN_DIR=false', if: 'with chart v1'}
@@ -198,8 +198,8 @@ messages:
 - id: kube-ovn-v6-ip-address-can-not-contain-upper
   says: 'v6 ip address can not contain upper case'
   lasts: true
-  means: 'an IPv6 address in an object of Kube-OVN is written in capital letters, which Kube-OVN refuses'
-  cure: 'Write the address that the message names in small letters: fd00::a instead of fd00::A.'
+  means: an IPv6 address in a Kube-OVN object is written in uppercase, which Kube-OVN rejects
+  cure: 'Write the address that the message names in lowercase: fd00::a instead of fd00::A.'
   run:
   - {changes: 'kubectl edit <kind> <name>', if: 'for the object that holds the address'}
   seen: 'subnet cidr block FD00:10:16::/112 v6 ip address can not contain upper case'

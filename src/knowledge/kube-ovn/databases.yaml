@@ -5,7 +5,7 @@ messages:
   cure: 'Make sure that the other two members agree (cluster/status). Kick the damaged server with cluster/kick on the leader, move its database file in /etc/origin/ovn aside (do not delete it) and delete its ovn-central pod: it copies the data from the others.'
   look: ['Pods kube-system app=ovn-central']
   run:
-  - {disrupts: 'kubectl ko <nb or sb> kick <server id>', if: 'only if it does not recover and the other members are healthy, with nb or sb as the file says'}
+  - {disrupts: 'kubectl ko <nb or sb> kick <server id>', if: 'only if it does not recover and the other members are healthy, with nb or sb matching the file'}
   - {destroys: 'mv --backup=numbered /etc/origin/ovn/<database file> ~/', on: '{node}', if: 'then'}
   - {disrupts: 'kubectl -n kube-system delete pod -l app=ovn-central --field-selector spec.nodeName={node}', if: 'then'}
   - {reads: 'kubectl ko nb status'}
@@ -35,8 +35,8 @@ messages:
   source: https://github.com/kubeovn/kube-ovn/issues/3919
 - id: kube-ovn-cache-inconsistent-row-uuid
   says: 'cache inconsistent: row with uuid'
-  means: the copy of the OVN database in kube-ovn-controller broke while it was being read, and the controller may hang
-  cure: 'Restart Deployment kube-ovn-controller if pods wait for an address. Upgrade to the last patch of your line; later ones give up and start again by themselves.'
+  means: the copy of the OVN database in kube-ovn-controller was corrupted while it was being read, and the controller may hang
+  cure: Restart Deployment kube-ovn-controller if pods wait for an address. Upgrade to the latest patch of your minor version; later ones give up and restart on their own.
   run:
   - {disrupts: 'kubectl -n kube-system rollout restart deployment kube-ovn-controller', if: 'if pods wait for an address'}
   seen: 'libovsdb: cache inconsistent: row with uuid 9b596796-d378-4047-a47e-86ed44c311fe does not exist'
@@ -44,8 +44,8 @@ messages:
 - id: kube-ovn-cannot-rejoin-cluster-raft-header-file-without
   says: 'cannot rejoin cluster from raft header file {file} without a remote address'
   lasts: true
-  means: the database file of the only ovn-central is gone, and no other member has a copy, so it begins an empty database
-  cure: 'Restore the last backup of the northbound database if you have one. Otherwise restart Deployment kube-ovn-controller, which writes subnets and ports anew from the objects in Kubernetes. Do not restart ovs-ovn before that is done: running pods keep their network meanwhile.'
+  means: the database file of the only ovn-central is gone, and no other member has a copy, so it starts with an empty database
+  cure: 'Restore the last backup of the northbound database if you have one. Otherwise restart Deployment kube-ovn-controller, which recreates subnets and ports from the objects in Kubernetes. Do not restart ovs-ovn before that is done: running pods keep their network meanwhile.'
   run:
   - {disrupts: 'kubectl -n kube-system rollout restart deployment kube-ovn-controller', if: 'if there is no backup to restore'}
   seen: cannot rejoin cluster from raft header file /etc/ovn/ovnnb_db.hdr without a remote address
@@ -53,8 +53,8 @@ messages:
 - id: kube-ovn-chassis-not-found-node
   says: 'chassis {chassis} not found for node {node_name}'
   in: [kube-ovn-controller]
-  means: 'node {node_name} is not registered in the southbound database of OVN under the identity that its annotation names: its Open vSwitch does not run, or was set up anew'
-  cure: 'See that the ovs-ovn pod of node {node_name} is Ready. If it is, delete the kube-ovn-cni pod there, which writes the present identity into the annotation ovn.kubernetes.io/chassis.'
+  means: 'node {node_name} is not registered in the southbound database of OVN under the identity that its annotation names: its Open vSwitch is not running, or was reinitialized'
+  cure: Check that the ovs-ovn pod of node {node_name} is Ready. If it is, delete the kube-ovn-cni pod there, which writes the current identity into the annotation ovn.kubernetes.io/chassis.
   look: ['Pods kube-system app=ovs', 'Node/{node_name} metadata.annotations.ovn\.kubernetes\.io/chassis']
   run:
   - {disrupts: 'kubectl -n kube-system delete pod -l app=kube-ovn-cni --field-selector spec.nodeName={node_name}', if: 'if ovs-ovn of that node is Ready'}
@@ -66,8 +66,8 @@ messages:
   in: [kube-ovn-controller]
   releases: 'kube-ovn <1.12.19'
   lasts: true
-  means: 'node {node_name} has not registered in the southbound database of OVN, and this release of kube-ovn-controller does not start without it'
-  cure: 'Start the ovs-ovn pod of node {node_name}, which registers it. If the node stays away, take the annotation ovn.kubernetes.io/chassis from it: the controller then passes over it, and kube-ovn-cni writes the annotation again when the node is back. Releases from 1.12.19 start without it.'
+  means: node {node_name} has not registered in the southbound database of OVN, and this version of kube-ovn-controller does not start without it
+  cure: 'Start the ovs-ovn pod of node {node_name}, which registers it. If the node stays down, remove the annotation ovn.kubernetes.io/chassis from it: the controller then skips it, and kube-ovn-cni writes the annotation again when the node is back. Versions from 1.12.19 start without it.'
   look: ['Pods kube-system app=ovs']
   run:
   - {changes: 'kubectl annotate node {node_name} ovn.kubernetes.io/chassis-', if: 'if the node stays away'}
@@ -75,8 +75,8 @@ messages:
   source: https://github.com/kubeovn/kube-ovn/pull/4246
 - id: kube-ovn-checkovnisalive-not-alive
   says: 'CheckOvnIsAlive: {component} is not alive'
-  means: 'the process {component} of this ovn-central pod does not run'
-  cure: 'Look at the end of the log of {component} in /var/log/ovn on this node: a full disk, a damaged database file or too little memory. The pod restarts by itself.'
+  means: the process {component} of this ovn-central pod is not running
+  cure: 'Check the end of the log of {component} in /var/log/ovn on this node: a full disk, a damaged database file or too little memory. The pod restarts automatically.'
   run:
   - {reads: 'df -h /etc/origin/ovn; tail -n 20 /var/log/ovn/ovsdb-server-?b.log /var/log/ovn/ovn-northd.log', on: '{node}'}
   seen: 'ovn.go:210] CheckOvnIsAlive: ovn-northd is not alive'
@@ -84,8 +84,8 @@ messages:
 - id: kube-ovn-cluster-found-continue-clean-bootstrap
   says: 'cluster found; continue with clean bootstrap'
   lasts: true
-  means: 'this ovn-central found neither its database file nor another member, and began an empty database'
-  cure: 'Restart Deployment kube-ovn-controller, which writes subnets and ports anew from the objects in Kubernetes. Do not restart ovs-ovn before that is done: running pods keep their network meanwhile. If another member still has the old data, let this one join it instead.'
+  means: this ovn-central found neither its database file nor another member, and started with an empty database
+  cure: 'Restart Deployment kube-ovn-controller, which recreates subnets and ports from the objects in Kubernetes. Do not restart ovs-ovn before that is done: running pods keep their network meanwhile. If another member still has the old data, let this one join it instead.'
   look: ['Pods kube-system app=ovn-central']
   run:
   - {disrupts: 'kubectl -n kube-system rollout restart deployment kube-ovn-controller', if: 'if no other member has the old data'}
@@ -94,7 +94,7 @@ messages:
 - id: kube-ovn-cluster-found-retrying-live-id-lookup
   says: 'cluster found, retrying live cluster ID lookup'
   means: 'this ovn-central starts without its database file, and no other member answers yet from which it could copy the data'
-  cure: 'Bring another ovn-central pod to Ready at once; this one then joins it by itself. If none has a database any more, save /etc/origin/ovn of all control-plane nodes first: after seven tries this pod begins an empty database.'
+  cure: 'Bring another ovn-central pod to Ready immediately; this one then joins it automatically. If none has a database any more, save /etc/origin/ovn of all control-plane nodes first: after seven attempts this pod starts with an empty database.'
   look: ['Pods kube-system app=ovn-central']
   run:
   - {changes: 'cp -a /etc/origin/ovn ~/ovn-$(date +%s)', on: 'a node of ovn-central', if: 'if no member has a database any more, at once on every control-plane node'}
@@ -102,7 +102,7 @@ messages:
   source: 'https://github.com/kubeovn/kube-ovn/blob/1533681d7a6b3dbdd7e8870fa70f0dc6aa49a82a/dist/images/start-db.sh'
 - id: kube-ovn-clustered-database-server-disconnected-cluster
   says: 'clustered database server is disconnected from cluster'
-  means: this member of the OVN database has lost the majority of its partners
+  means: this member of the OVN database has lost contact with the majority of its peers
   cure: 'Bring at least two of three ovn-central pods to Ready and check ports 6643 and 6644 between the control-plane nodes. With two members both must be up: use one or three.'
   look: ['Pods kube-system app=ovn-central']
   seen: 'ovsdb_cs|INFO|tcp:10.0.0.11:6642: clustered database server is disconnected from cluster; trying another server'
@@ -111,7 +111,7 @@ messages:
   says: 'conflicting live cluster IDs {one} and {other} for'
   lasts: true
   means: 'the members of ovn-central have split into two clusters, {one} and {other}, and this one does not know which to join'
-  cure: 'Save /etc/origin/ovn of all control-plane nodes first. See by cluster/status on every member which cluster has the majority and the ports of your pods. On the other side move the database file aside, then delete that pod, so that it joins.'
+  cure: Save /etc/origin/ovn of all control-plane nodes first. Check with cluster/status on every member which cluster has the majority and the ports of your pods. On the other side move the database file aside, then delete that pod, so that it joins.
   look: ['Pods kube-system app=ovn-central']
   run:
   - {changes: 'cp -a /etc/origin/ovn ~/ovn-$(date +%s)', on: 'a node of ovn-central', if: 'first, on every control-plane node'}
@@ -124,8 +124,8 @@ messages:
   says: 'database model contains a model for table {table} that does not exist in schema'
   in: [kube-ovn-c]
   lasts: true
-  means: 'the database of OVN or Open vSwitch is still of an older release than this program and lacks the table {table}'
-  cure: 'Let ovn-central and ovs-ovn run the same release as the rest of Kube-OVN: look at the images of their pods, and delete the pods that still have the old one, first those of ovn-central.'
+  means: the database of OVN or Open vSwitch is still at an older version than this program and lacks the table {table}
+  cure: 'Let ovn-central and ovs-ovn run the same version as the rest of Kube-OVN: check the images of their pods, and delete the pods that still have the old one, first those of ovn-central.'
   look:
   - 'Deployment/ovn-central spec.template.spec.containers.*.image'
   - 'DaemonSet/ovs-ovn spec.template.spec.containers.*.image'
@@ -136,8 +136,8 @@ messages:
   source: https://github.com/kubeovn/kube-ovn/pull/6614
 - id: kube-ovn-db-write-failed-no-space-left-device
   says: '{file}.db: write failed (No space left on device)'
-  means: the disk with the OVN database is full on the node of the ovn-central pod that leads, so no pod gets an address
-  cure: 'Free space on the file system of /etc/origin/ovn of that node, then delete its ovn-central pod, which does not recover by itself. If it does not start, its file is damaged: move it aside while the other members are healthy, and the pod copies it again.'
+  means: the disk with the OVN database is full on the node of the ovn-central leader, so no pod gets an address
+  cure: 'Free space on the file system of /etc/origin/ovn of that node, then delete its ovn-central pod, which does not recover on its own. If it does not start, its file is damaged: move it aside while the other members are healthy, and the pod copies it again.'
   look: ['Pods kube-system app=ovn-central']
   run:
   - {disrupts: 'kubectl -n kube-system delete pod -l app=ovn-central --field-selector spec.nodeName={node}', if: 'once the disk has room'}
@@ -147,8 +147,8 @@ messages:
   source: https://github.com/kubeovn/kube-ovn/issues/1968
 - id: kube-ovn-details-inconsistent-data
   says: '"details":"inconsistent data"'
-  means: the members of the OVN database disagree since a hard stop of the control plane
-  cure: Save /etc/origin/ovn of all control-plane nodes first. Then run kubectl ko nb restore (plugin of Kube-OVN), which builds the northbound database again from one member. Running pods keep their network, as long as no ovs-ovn pod restarts meanwhile.
+  means: the members of the OVN database have disagreed since a hard stop of the control plane
+  cure: Save /etc/origin/ovn of all control-plane nodes first. Then run kubectl ko nb restore (Kube-OVN plugin), which rebuilds the northbound database from one member. Running pods keep their network, as long as no ovs-ovn pod restarts meanwhile.
   run:
   - {changes: 'cp -a /etc/origin/ovn ~/ovn-$(date +%s)', on: 'a node of ovn-central', if: 'first, on every control-plane node'}
   - {destroys: 'kubectl ko nb restore', if: 'once all are saved'}
@@ -158,10 +158,10 @@ messages:
 - id: kube-ovn-detected-database-corruption-file-try-fix
   says: 'detected database corruption for file {file}, try to fix it'
   means: 'the database file {file} of this ovn-central is damaged, as after a power failure or a full disk; it repairs the file or takes a copy from the other members'
-  cure: 'Wait until the pod is Ready. If it fails again and the other members are healthy, kick this one out ("kubectl ko nb status" shows its ID, "kubectl ko nb kick" removes it; sb for the southbound database), move the file away on the node and delete the pod. Never do that on the last healthy member.'
+  cure: Wait until the pod is Ready. If it fails again and the other members are healthy, kick this one out ("kubectl ko nb status" shows its ID, "kubectl ko nb kick" removes it; sb for the southbound database), move the file aside on the node and delete the pod. Never do that on the last healthy member.
   look: ['Pods kube-system app=ovn-central']
   run:
-  - {disrupts: 'kubectl ko <nb or sb> kick <server id>', if: 'only if it does not recover and the other members are healthy, with nb or sb as the file says'}
+  - {disrupts: 'kubectl ko <nb or sb> kick <server id>', if: 'only if it does not recover and the other members are healthy, with nb or sb matching the file'}
   - {destroys: 'mv --backup=numbered /etc/origin/ovn/<database file> ~/', on: '{node}', if: 'then'}
   - {disrupts: 'kubectl -n kube-system delete pod -l app=ovn-central --field-selector spec.nodeName={node}', if: 'then'}
   - {reads: 'kubectl ko nb status'}
@@ -171,8 +171,8 @@ messages:
 - id: kube-ovn-endpoint-not-leader
   says: 'endpoint is not leader'
   in: [kube-ovn-controller]
-  means: no ovn-central pod leads the OVN database, or the client reaches only followers
-  cure: Bring back ovn-central pods until a majority is up, two of three. If a majority is up and none leads, restart them one after the other.
+  means: no ovn-central pod is leader of the OVN database, or the client reaches only followers
+  cure: Bring back ovn-central pods until a majority is up, two of three. If a majority is up and none is leader, restart them one at a time.
   look: ['Pods kube-system app=ovn-central']
   run:
   - {disrupts: 'kubectl -n kube-system delete pod <pod of ovn-central>', if: 'if a majority is up and none leads, one after the other'}
@@ -182,8 +182,8 @@ messages:
   says: 'exhausting all attempts'
   in: [kube-ovn-controller]
   lasts: true
-  means: 'a node is missing in the southbound database of OVN, or stands there twice, so kube-ovn-controller does not finish its network'
-  cure: 'Look for the node in the list. If it is missing, delete its ovs-ovn pod, which registers it. If it stands there twice, delete the entry with the wrong address by kubectl ko sbctl chassis-del first.'
+  means: a node is missing from the southbound database of OVN, or is listed there twice, so kube-ovn-controller does not finish its network
+  cure: Look for the node in the list. If it is missing, delete its ovs-ovn pod, which registers it. If it is listed twice, delete the entry with the wrong address with kubectl ko sbctl chassis-del first.
   look: ['Pods kube-system app=ovs']
   run:
   - {disrupts: 'kubectl ko sbctl chassis-del <chassis>', if: 'if the node stands there twice, for the entry with the wrong address'}
@@ -196,7 +196,7 @@ messages:
   in: ['ovn-central']
   weak: true
   means: 'the ovn-central pod on {address}, which turns the settings of the network into flows, cannot be reached'
-  cure: 'Look whether node {address} and its ovn-central pod run; another one takes over after some tries. If both run, open TCP ports 6641 to 6644 between the control-plane nodes.'
+  cure: Check whether node {address} and its ovn-central pod are running; another one takes over after a few attempts. If both are running, open TCP ports 6641 to 6644 between the control-plane nodes.
   look: ['Pods kube-system app=ovn-central']
   run:
   - {reads: 'for port in 6641 6642 6643 6644; do nc -zv -w 3 {address} $port; done', on: '{node}'}
@@ -205,15 +205,15 @@ messages:
 - id: kube-ovn-failed-create-ovn-nb-client
   says: 'failed to create ovn nb client'
   means: kube-ovn-controller finds no OVN northbound database at start
-  cure: 'Bring ovn-central to Ready and check that Service ovn-nb has an endpoint; port 6641 must be open between the control-plane nodes. If ENABLE_SSL was changed, all parts must have the same value. The controller then starts by itself.'
+  cure: Bring ovn-central to Ready and check that Service ovn-nb has an endpoint; port 6641 must be open between the control-plane nodes. If ENABLE_SSL was changed, all parts must have the same value. The controller then starts automatically.
   look: ['Pods kube-system app=ovn-central']
   seen: 'failed to create ovn nb client: failed to connect to tcp:[10.0.0.1]:6641'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/controller.go
 - id: kube-ovn-failed-create-port-signal-alarm-clock
   says: 'failed to create port {port}: signal: alarm clock'
   restart_cures: true
-  means: 'the northbound database of OVN takes no change any more: every ovn-nbctl of kube-ovn-controller ends at its timeout'
-  cure: 'Restart ovn-central, which holds the databases: its pods may look well and still not write, for example after their disk was full. See first that the nodes where they run have room on the disk again. Pods that wait then get their addresses by themselves.'
+  means: 'the northbound database of OVN no longer accepts changes: every ovn-nbctl of kube-ovn-controller times out'
+  cure: 'Restart ovn-central, which holds the databases: its pods may look healthy and still not write, for example after their disk was full. First check that the nodes where they run have disk space again. Waiting pods then get their addresses automatically.'
   look: ['Pods kube-system app=ovn-central']
   run:
   - {reads: 'df -h /etc/origin/ovn', on: 'a node of ovn-central', if: 'first, on each node of ovn-central'}
@@ -225,10 +225,10 @@ messages:
   in: [ovn-central]
   lasts: true
   means: 'the database file {file} of this ovn-central is damaged so badly that it no longer says which member it is'
-  cure: 'If the other members are healthy, kick this one out ("kubectl ko nb kick", or sb), move {file} away on the node (below /etc/origin/ovn) and delete the pod: it joins anew. If no member is healthy, restore a backup first and keep every old file.'
+  cure: 'If the other members are healthy, kick this one out ("kubectl ko nb kick", or sb), move {file} aside on the node (below /etc/origin/ovn) and delete the pod: it rejoins. If no member is healthy, restore a backup first and keep every old file.'
   look: ['Pods kube-system app=ovn-central']
   run:
-  - {disrupts: 'kubectl ko <nb or sb> kick <server id>', if: 'only if it does not recover and the other members are healthy, with nb or sb as the file says'}
+  - {disrupts: 'kubectl ko <nb or sb> kick <server id>', if: 'only if it does not recover and the other members are healthy, with nb or sb matching the file'}
   - {destroys: 'mv --backup=numbered /etc/origin/ovn/<database file> ~/', on: '{node}', if: 'then'}
   - {disrupts: 'kubectl -n kube-system delete pod -l app=ovn-central --field-selector spec.nodeName={node}', if: 'then'}
   - {reads: 'kubectl ko nb status'}
@@ -238,8 +238,8 @@ messages:
 - id: kube-ovn-failed-patch-labels-pod
   says: 'failed to patch labels for pod'
   in: [ovn-central]
-  means: ovn-central may not mark its leader, so Services ovn-nb, ovn-sb and ovn-northd stay without an endpoint
-  cure: 'Read the end of the line: forbidden means that ClusterRole system:ovn-ovs is missing or too old, so apply the whole chart or manifest of the release. A timeout means that the API server does not answer; it heals by itself.'
+  means: ovn-central is not allowed to mark its leader, so Services ovn-nb, ovn-sb and ovn-northd stay without an endpoint
+  cure: 'Read the end of the line: forbidden means that ClusterRole system:ovn-ovs is missing or too old, so apply the whole chart or manifest for this version. A timeout means that the API server does not answer; it recovers on its own.'
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <installed release> --reuse-values', if: 'for "forbidden", with Helm'}
   seen: 'ovn.go:530] failed to patch labels for pod kube-system/ovn-central-5c: pods "ovn-central-5c" is forbidden'
@@ -249,7 +249,7 @@ messages:
   in: ['ovn-central']
   weak: true
   means: 'the OVN database on control-plane node {address} does not answer'
-  cure: 'Bring the ovn-central pod on {address} to Ready, and open TCP ports 6641 to 6644 between the control-plane nodes. If that node is gone for good, take it out of the list of control-plane nodes of Kube-OVN.'
+  cure: Bring the ovn-central pod on {address} to Ready, and open TCP ports 6641 to 6644 between the control-plane nodes. If that node is gone for good, remove it from the list of control-plane nodes of Kube-OVN.
   look: ['Pods kube-system app=ovn-central']
   run:
   - {reads: 'for port in 6641 6642 6643 6644; do nc -zv -w 3 {address} $port; done', on: '{node}'}
@@ -259,7 +259,7 @@ messages:
   says: 'failed to rejoin {db} cluster {cluster_id} with server ID'
   lasts: true
   means: 'this ovn-central lost its database file and could not be set up as a member of {db} again'
-  cure: 'Look at the line above for the reason of ovsdb-tool. Kick the old server with the address of this node ("kubectl ko nb kick", or sb), and delete the pod.'
+  cure: Check the line above for the error from ovsdb-tool. Kick the old server with the address of this node ("kubectl ko nb kick", or sb), and delete the pod.
   run:
   - {disrupts: 'kubectl ko <nb or sb> kick <server id>', if: 'for the old server at the address of this node, in {db}'}
   - {disrupts: 'kubectl -n kube-system delete pod -l app=ovn-central --field-selector spec.nodeName={node}', if: 'then'}
@@ -271,8 +271,8 @@ messages:
   says: 'failed to resolve Kubernetes service address {service} to a FQDN'
   in: [ovn-central]
   lasts: true
-  means: 'the members of ovn-central are named by services ({service}), and the DNS that this pod asks does not know them yet'
-  cure: See that the DNS of the cluster runs without Kube-OVN, on the network of the host or on another plugin, since pods of Kube-OVN have no network before ovn-central runs. Otherwise put the addresses of the control-plane nodes into NODE_IPS again (MASTER_NODES of chart v1, masterNodes of chart v2).
+  means: the members of ovn-central are named by services ({service}), and the DNS that this pod queries does not resolve them yet
+  cure: Check that the cluster DNS runs without Kube-OVN, on the host network or on another plugin, since pods of Kube-OVN have no network before ovn-central runs. Otherwise put the addresses of the control-plane nodes into NODE_IPS again (MASTER_NODES of chart v1, masterNodes of chart v2).
   look: ['Pods kube-system k8s-app=kube-dns']
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set ''MASTER_NODES=<addresses joined by \,>''', if: 'to go back to addresses, with chart v1'}
@@ -282,7 +282,7 @@ messages:
 - id: kube-ovn-found-another-leader
   says: 'found another {db} leader at {address} for'
   means: 'two ovn-central pods both claim to lead the {db} database, so this one restarts'
-  cure: 'Let it restart once. If it comes back, compare cluster/status of all ovn-central pods: a member with another Cluster ID was started empty. Move its database file in /etc/origin/ovn aside and delete its pod.'
+  cure: 'Let it restart once. If it recurs, compare cluster/status of all ovn-central pods: a member with a different Cluster ID was started empty. Move its database file in /etc/origin/ovn aside and delete its pod.'
   look: ['Pods kube-system app=ovn-central']
   run:
   - {destroys: 'mv --backup=numbered /etc/origin/ovn/<database file> ~/', on: 'a node of ovn-central', if: 'if it comes back, only on the node of the member with another Cluster ID'}
@@ -306,7 +306,7 @@ messages:
   in: [ovn-central, ovs-ovn, kube-ovn]
   lasts: true
   means: 'the processor of this node, or the CPU type of its virtual machine, is older than the image of Kube-OVN is built for (SSE 4.2 and popcnt)'
-  cure: 'For a virtual machine set its CPU type to host (host-passthrough) and start it again. For an old processor take the image with the ending -amd64-legacy, which exists since Kube-OVN 1.13; older releases have -no-avx512 for processors that lack only AVX-512.'
+  cure: For a virtual machine set its CPU type to host (host-passthrough) and restart it. For an old processor use the image with the suffix -amd64-legacy, which exists since Kube-OVN 1.13; older versions have -no-avx512 for processors that lack only AVX-512.
   look: ['Object spec.containers.*.image']
   run:
   - {reads: 'grep -owE ''sse4_2|popcnt|avx512f'' /proc/cpuinfo | sort -u', on: '{node}'}
@@ -314,8 +314,8 @@ messages:
   source: https://github.com/kubeovn/kube-ovn/issues/2706
 - id: kube-ovn-mismatch-northd-version
   says: 'mismatch with northd version'
-  means: ovn-controller on this node and ovn-northd are of different releases; the node changes nothing in its flows until they match
-  cure: 'Finish the upgrade: all ovn-central and ovs-ovn pods must run the same image. With update strategy OnDelete delete the old ovs-ovn pods one node after the other, and wait each time until Ceph is healthy again.'
+  means: ovn-controller on this node and ovn-northd run different versions; the node changes nothing in its flows until they match
+  cure: 'Finish the upgrade: all ovn-central and ovs-ovn pods must run the same image. With update strategy OnDelete delete the old ovs-ovn pods one node at a time, and wait each time until Ceph is healthy again.'
   look:
   - 'DaemonSet/ovs-ovn spec.template.spec.containers.*.image'
   - 'Deployment/ovn-central spec.template.spec.containers.*.image'
@@ -335,8 +335,8 @@ messages:
   source: https://github.com/kubeovn/kube-ovn/issues/5669
 - id: kube-ovn-missing-while-raft-header-file-exists
   says: 'is missing, while raft header file {file} exists'
-  means: 'this ovn-central lost its database and rebuilds it from {file}; if that file is stale or empty, it fails again and again'
-  cure: 'If the pod does not get Ready while the other members are healthy, move {file} (on the host in /etc/origin/ovn) aside and delete the pod: it joins again. Releases 1.15.21 and those after 1.16.2 do this by themselves.'
+  means: this ovn-central lost its database and rebuilds it from {file}; if that file is stale or empty, it fails repeatedly
+  cure: 'If the pod does not become Ready while the other members are healthy, move {file} (on the host in /etc/origin/ovn) aside and delete the pod: it rejoins. Versions 1.15.21 and those after 1.16.2 do this automatically.'
   look: ['Pods kube-system app=ovn-central']
   run:
   - {destroys: 'mv --backup=numbered /etc/origin/ovn/$(basename {file}) ~/', on: '{node}', if: 'if the pod does not get Ready while the other members are healthy'}
@@ -349,7 +349,7 @@ messages:
   - '{iface} network not ready after {count} ping, gw'
   restart_cures: true
   means: 'the gateway does not answer yet, because ovn-controller on this node has not finished or has no connection to the OVN database'
-  cure: 'After a reboot wait up to 200 tries. Then check that Service ovn-sb has an endpoint and that the ovs-ovn pod of this node is Ready; delete that pod if only this node is hit.'
+  cure: After a reboot wait up to 200 attempts. Then check that Service ovn-sb has an endpoint and that the ovs-ovn pod of this node is Ready; delete that pod if only this node is affected.
   look: ['Pods kube-system app=ovn-central', 'Pods kube-system app=ovs']
   run:
   - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName={node}', if: 'if it lasts and only this node is hit (its pods lose their network for a moment)'}
@@ -361,8 +361,8 @@ messages:
   - https://github.com/kubeovn/kube-ovn/blob/v1.12.35/pkg/daemon/ovs.go
 - id: kube-ovn-no-address-allocated-pod-provider-see
   says: 'no address allocated to pod {pod} provider {provider}, please see'
-  means: 'kube-ovn-controller has given pod {pod} no address: it was down when the pod was created, does not reach the OVN database, or the subnet is full'
-  cure: 'Delete the pod {pod} if kube-ovn-controller is Ready now: the new one gets an address. If it waits too, restart Deployment kube-ovn-controller, which gives out missing addresses when it starts. If that fails, see whether the subnet has free addresses (v4availableIPs) and Service ovn-nb an endpoint.'
+  means: 'kube-ovn-controller has given pod {pod} no address: it was down when the pod was created, cannot reach the OVN database, or the subnet is full'
+  cure: 'Delete the pod {pod} if kube-ovn-controller is Ready now: the new one gets an address. If it waits too, restart Deployment kube-ovn-controller, which allocates missing addresses when it starts. If that fails, check whether the subnet has free addresses (v4availableIPs) and Service ovn-nb an endpoint.'
   look: ['Pods kube-system app=kube-ovn-controller', 'Subnet/{subnet} status.v4availableIPs']
   run:
   - {disrupts: 'kubectl -n {object_ns} delete pod {object}', if: 'if kube-ovn-controller is Ready now'}
@@ -373,8 +373,8 @@ messages:
   says:
   - 'no chassis found for hostname "{node_name}"'
   - 'no chassis found for hostname: {node_name}'
-  means: 'node {node_name} is not registered in the southbound database of OVN, so its pods reach no other node'
-  cure: 'See that the ovs-ovn pod of {node_name} is Ready and reaches Service ovn-sb (TCP port 6642); delete that pod if only this node is hit. It registers the node when it starts.'
+  means: node {node_name} is not registered in the southbound database of OVN, so its pods cannot reach any other node
+  cure: Check that the ovs-ovn pod of {node_name} is Ready and reaches Service ovn-sb (TCP port 6642); delete that pod if only this node is affected. It registers the node when it starts.
   look: ['Pods kube-system app=ovn-central', 'Pods kube-system app=ovs']
   run:
   - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName={node_name}', if: 'if only this node is hit'}
@@ -386,8 +386,8 @@ messages:
   - https://github.com/kubeovn/kube-ovn/blob/v1.13.15/pkg/pinger/ovn.go
 - id: kube-ovn-not-found-logical-router
   says: 'not found logical router "{router}"'
-  means: 'the router of VPC {router} is missing in the OVN database: the VPC was deleted before its subnets, or the database was rebuilt'
-  cure: Restart Deployment kube-ovn-controller, which makes missing routers at its start. If Vpc {router} was deleted, create it again first.
+  means: 'the router of VPC {router} is missing from the OVN database: the VPC was deleted before its subnets, or the database was rebuilt'
+  cure: Restart Deployment kube-ovn-controller, which creates missing routers at startup. If Vpc {router} was deleted, recreate it first.
   look: ['Vpc/{router} metadata.name']
   run:
   - {changes: 'kubectl apply -f <file of the vpc>', if: 'first, if Vpc {router} was deleted'}
@@ -399,8 +399,8 @@ messages:
   in: ['kube-ovn-controller']
   releases: 'kube-ovn <1.15.15'
   lasts: true
-  means: 'the NAT rule to be deleted is gone from the OVN database already, and this release then never ends the deletion'
-  cure: 'Upgrade to 1.15.15 or later. Until then make sure that the OvnFip, OvnDnatRule or OvnSnatRule has a deletionTimestamp, and take the finalizer off that one object; its OvnEip is freed after it.'
+  means: the NAT rule to be deleted is gone from the OVN database already, and this version then never finishes the deletion
+  cure: Upgrade to 1.15.15 or later. Until then make sure that the OvnFip, OvnDnatRule or OvnSnatRule has a deletionTimestamp, and remove the finalizer from that one object; its OvnEip is freed after it.
   run:
   - {changes: 'kubectl patch <kind of the rule> <name> --type merge -p ''{"metadata":{"finalizers":null}}''', if: 'only for the one rule that has a deletionTimestamp'}
   seen: 'failed to delete fip eip-static, not found logical router ovn-cluster nat ''type dnat_and_snat external ip 10.91.64.5 logical ip 172.16.128.134'''
@@ -418,8 +418,8 @@ messages:
   says: 'OOMKilled'
   in: ['ovn-central']
   releases: 'kube-ovn >=1.12.0, kube-ovn <1.12.27'
-  means: 'the databases of OVN need more memory than ovn-central may take; this release never forgets a MAC address that its routers have learned, so they grow without end'
-  cure: 'Raise ovn-central.limits.memory in the chart, so that it runs again. Then let the routers forget old addresses with the command below, and upgrade Kube-OVN to 1.12.27 or later, which sets this by itself. Running pods keep their network meanwhile.'
+  means: the databases of OVN need more memory than ovn-central is allowed; this version never forgets a MAC address that its routers have learned, so they grow without limit
+  cure: Raise ovn-central.limits.memory in the chart, so that it runs again. Then let the routers forget old addresses with the command below, and upgrade Kube-OVN to 1.12.27 or later, which sets this automatically. Running pods keep their network meanwhile.
   look: ['Deployment/ovn-central spec.template.spec.containers.*.resources.limits']
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set ovn-central.limits.memory=<more>', if: 'with the chart'}
@@ -431,7 +431,7 @@ messages:
   says: 'OOMKilled'
   in: [ovn-central]
   means: the memory limit of ovn-central (4Gi by default) is too small for the OVN databases of this cluster
-  cure: 'Raise ovn-central.limits.memory (chart v1) or central.resources (chart v2). The pods restart one after the other; running pods keep their network meanwhile.'
+  cure: Raise ovn-central.limits.memory (chart v1) or central.resources (chart v2). The pods restart one at a time; running pods keep their network meanwhile.
   look: ['Deployment/ovn-central spec.template.spec.containers.*.resources.limits']
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set ovn-central.limits.memory=<more>', if: 'with chart v1'}
@@ -441,15 +441,15 @@ messages:
   source: https://github.com/kubeovn/kube-ovn/pull/1380
 - id: kube-ovn-ovn-database-connection-after-attempts
   says: 'OVN database connection {...} after {count} attempts'
-  means: kube-ovn-controller cannot reach the OVN databases and stops itself
-  cure: 'Cure ovn-central first: its pods must be Ready, and Services ovn-nb and ovn-sb must each have one endpoint. The controller then starts by itself.'
+  means: kube-ovn-controller cannot reach the OVN databases and exits
+  cure: 'Fix ovn-central first: its pods must be Ready, and Services ovn-nb and ovn-sb must each have one endpoint. The controller then starts automatically.'
   look: ['Pods kube-system app=ovn-central']
   seen: 'OVN database connection timeout after 5 attempts'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/controller.go
 - id: kube-ovn-ovn-database-echo
   says: 'OVN database echo {...} ({count}/{most})'
   weak: true
-  means: kube-ovn-controller gets no answer from the OVN databases and will restart itself after some more tries
+  means: kube-ovn-controller gets no answer from the OVN databases and will restart itself after a few more attempts
   cure: 'Check the ovn-central pods and their CPU limit; Services ovn-nb and ovn-sb must each have one endpoint.'
   look:
   - 'Pods kube-system app=ovn-central'
@@ -474,8 +474,8 @@ messages:
 - id: kube-ovn-ovn-db-file-exists-more-than-120s
   says: 'ovn db file {file} exists for more than 120s'
   lasts: true
-  means: this ovn-central tried for two minutes to join the database cluster in vain, and now begins anew
-  cure: 'If this repeats, see that the control-plane nodes reach each other at ports 6643 and 6644. Then look whether "kubectl ko nb status" (and sb) still lists an old server at the address of this node, and kick that one.'
+  means: this ovn-central tried for two minutes to join the database cluster without success, and now starts over
+  cure: If this repeats, check that the control-plane nodes reach each other on ports 6643 and 6644. Then check whether "kubectl ko nb status" (and sb) still lists an old server at the address of this node, and kick that one.
   look: ['Pods kube-system app=ovn-central']
   run:
   - {disrupts: 'kubectl ko <nb or sb> kick <server id>', if: 'if an old server stands at the address of this node'}
@@ -486,7 +486,7 @@ messages:
 - id: kube-ovn-ovn-monitor-failed-reconnect-db-socket-finally
   says: 'ovn-monitor failed to reconnect db socket finally'
   means: 'kube-ovn-monitor runs on a node where no ovn-central pod runs, and finds no database there'
-  cure: 'Bring the ovn-central pod of that node to Ready. The pod only collects measurements: the network of the other pods does not depend on it.'
+  cure: 'Bring the ovn-central pod of that node to Ready. The pod only collects metrics: the network of the other pods does not depend on it.'
   look: ['Pods kube-system app=ovn-central']
   seen: 'worker-1: ovn-monitor failed to reconnect db socket finally'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/ovnmonitor/exporter.go
@@ -494,7 +494,7 @@ messages:
   says: 'ovn-nbctl command error: ovn-nbctl {...} in {ms>50000}ms'
   weak: true
   means: 'the northbound database of OVN does not answer in time'
-  cure: 'Look at ovn-central: its pods, the disk below them, and whether its members agree on a leader. If they run and have room, restart it.'
+  cure: 'Check ovn-central: its pods, the disk under them, and whether its members agree on a leader. If they run and have free space, restart it.'
   look: ['Pods kube-system app=ovn-central']
   run:
   - {disrupts: 'kubectl -n kube-system rollout restart deployment ovn-central', if: 'if its pods run and their disks have room'}
@@ -505,7 +505,7 @@ messages:
   says: 'OVN_{db}_SERVICE_HOST: unbound variable'
   lasts: true
   means: 'Service ovn-nb or ovn-sb, by which this pod finds the OVN databases, was missing when it started'
-  cure: 'If one of them is missing, apply the chart or manifest of the installed release again. They must have an own address, not clusterIP None. Then delete this pod, so that the new one finds them.'
+  cure: If one of them is missing, apply the chart or manifest of the installed version again. They must have their own address, not clusterIP None. Then delete this pod, so that the new one finds them.
   look: ['Service/ovn-nb spec.clusterIP', 'Service/ovn-sb spec.clusterIP']
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <installed release> --reuse-values', if: 'if one is missing, with Helm'}
@@ -515,8 +515,8 @@ messages:
 - id: kube-ovn-ovs-db-inactivity-timeout-value-should-greater
   says: OVS DB inactivity timeout value should be greater than reconnect timeout value
   lasts: true
-  means: kube-ovn-controller is told to give up the OVN database sooner than it may take to connect to it, and refuses that
-  cure: 'Set --ovsdb-inactivity-timeout of Deployment kube-ovn-controller above --ovsdb-con-timeout, or remove both: the defaults fit.'
+  means: kube-ovn-controller is told to give up on the OVN database sooner than it may take to connect to it, and rejects that
+  cure: 'Set --ovsdb-inactivity-timeout of Deployment kube-ovn-controller above --ovsdb-con-timeout, or remove both: the defaults work.'
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set func.OVSDB_CON_TIMEOUT=3 --set func.OVSDB_INACTIVITY_TIMEOUT=10', if: 'with chart v1, for the defaults'}
   - {disrupts: 'kubectl -n kube-system edit deployment kube-ovn-controller', if: 'without Helm'}
@@ -525,8 +525,8 @@ messages:
 - id: kube-ovn-pkg-controller-gc-chassis
   says: 'kube-ovn/pkg/controller.(*Controller).gcChassis'
   releases: 'kube-ovn <1.15.14'
-  means: 'the southbound database of OVN did not answer for a moment, and this release of kube-ovn-controller ends over that'
-  cure: 'See that all pods of ovn-central run and have a leader; kube-ovn-controller then starts by itself. Release 1.15.14 and later go on instead.'
+  means: the southbound database of OVN did not answer for a moment, and this version of kube-ovn-controller exits because of that
+  cure: Check that all pods of ovn-central run and have a leader; kube-ovn-controller then starts automatically. Version 1.15.14 and later keep running instead.
   look: ['Pods kube-system app=ovn-central']
   seen: 'github.com/kubeovn/kube-ovn/pkg/controller.(*Controller).gcChassis(0xc0006c5208)'
   source: https://github.com/kubeovn/kube-ovn/pull/6835
@@ -534,7 +534,7 @@ messages:
   says: 'kube-ovn/pkg/ovs.(*OVNNbClient).batchListLogicalRouterStaticRoutesForDelete'
   releases: 'kube-ovn <1.14.0'
   lasts: true
-  means: 'OVN holds a static route without a policy, and this release of kube-ovn-controller ends over it'
+  means: OVN holds a static route without a policy, and this version of kube-ovn-controller exits because of it
   cure: 'Upgrade Kube-OVN to 1.14.0 or later. Until then give the route its policy with "kubectl ko nbctl set logical_router_static_route UUID policy=dst-ip".'
   run:
   - {changes: 'kubectl ko nbctl set logical_router_static_route <uuid> policy=dst-ip', if: 'until the upgrade, for the route without a policy'}
@@ -547,7 +547,7 @@ messages:
   - 'port {...} not exist in sb-bindings'
   restart_cures: true
   means: ports of pods on this node are not bound in the OVN database, so these pods have no network
-  cure: Delete the ovs-ovn pod of this node if only this node is hit, so that it connects to ovn-sb (port 6642) again; if all are, repair ovn-central.
+  cure: Delete the ovs-ovn pod of this node if only this node is affected, so that it connects to ovn-sb (port 6642) again; if all are, fix ovn-central.
   look: ['Pods kube-system app=ovn-central', 'Pods kube-system app=ovs']
   run:
   - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName={node}', if: 'if only this node is hit (its pods lose their network for a moment)'}
@@ -561,8 +561,8 @@ messages:
   says: 'set contains duplicate'
   in: [kube-ovn-controller]
   lasts: true
-  means: 'the same routing policy stands three times or more in the OVN database, and kube-ovn-controller fails to clean that up'
-  cure: 'Find the policy that is listed more than once and delete it with its priority and match; kube-ovn-controller writes it anew when it starts. Traffic between nodes and pods may pause until then.'
+  means: the same routing policy appears three times or more in the OVN database, and kube-ovn-controller fails to clean that up
+  cure: Find the policy that is listed more than once and delete it with its priority and match; kube-ovn-controller recreates it when it starts. Traffic between nodes and pods may pause until then.
   run:
   - {changes: 'kubectl ko nbctl lr-policy-del ovn-cluster <priority> ''<match>''', if: 'for the policy that is listed more than once (traffic may pause)'}
   - {reads: 'kubectl ko nbctl lr-policy-list ovn-cluster'}
@@ -573,8 +573,8 @@ messages:
   in: ['kube-ovn', 'ovs-ovn', 'ovn-central', 'cni-server', 'openvswitch', 'install-cni']
   weak: true
   lasts: true
-  means: 'a script of the image needs the variable {variable}, which the manifest of this pod does not set: they are of different releases'
-  cure: 'Bring manifest and image to the same release: apply the chart or install.sh that belongs to the image, or set global.images.kubeovn.tag to the release of the chart.'
+  means: 'a script of the image needs the variable {variable}, which the manifest of this pod does not set: they are from different versions'
+  cure: 'Bring manifest and image to the same version: apply the chart or install.sh that belongs to the image, or set global.images.kubeovn.tag to the version of the chart.'
   look: ['Object spec.containers.*.image']
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, to take the chart that belongs to the image'}
@@ -584,8 +584,8 @@ messages:
   says: 'starting election (timeout)'
   in: [ovn-central, ovsdb-server]
   weak: true
-  means: this member heard nothing of the leader of the OVN database for a second or more
-  cure: 'Ignore single lines. If it repeats, the leader is starved: give ovn-central more CPU, put /etc/origin/ovn on a faster disk, or raise the time with cluster/change-election-timer.'
+  means: this member heard nothing from the leader of the OVN database for a second or more
+  cure: 'Ignore isolated lines. If it repeats, the leader is starved: give ovn-central more CPU, put /etc/origin/ovn on a faster disk, or raise the timer with cluster/change-election-timer.'
   look: ['Deployment/ovn-central spec.template.spec.containers.*.resources.limits']
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set ovn-central.limits.cpu=<more>', if: 'if it repeats, with chart v1'}
@@ -595,7 +595,7 @@ messages:
   source: https://github.com/openvswitch/ovs/blob/main/ovsdb/raft.c
 - id: kube-ovn-stuck-joining-state
   says: 'stuck in joining state'
-  means: this member of ovn-central never got into the database cluster, since the members it asks are gone or do not know it
+  means: this member of ovn-central never joined the database cluster, since the members it contacts are gone or do not know it
   cure: 'Check that the other ovn-central pods are Ready and that ports 6643 and 6644 are open between the control-plane nodes. Remove members that no longer exist with cluster/kick on the leader, then delete this pod.'
   run:
   - {disrupts: 'kubectl ko nb kick <server id>', if: 'for a member that no longer exists'}
@@ -605,8 +605,8 @@ messages:
   source: https://github.com/kubeovn/kube-ovn/blob/1533681d7a6b3dbdd7e8870fa70f0dc6aa49a82a/dist/images/ovn-healthcheck.sh
 - id: kube-ovn-transaction-causes-multiple-rows-table-identical
   says: 'Transaction causes multiple rows in "{table}" table to have identical values'
-  means: 'a client of the OVN database tries to add a row that already exists in table {table}; its picture of the database is stale'
-  cure: 'Restart Deployment kube-ovn-controller so that it reads the database again; missing addresses are then given. If the message comes from ovn-controller, two nodes claim the same name or address: look for a replaced node in the list of chassis.'
+  means: a client of the OVN database tries to add a row that already exists in table {table}; its view of the database is stale
+  cure: 'Restart Deployment kube-ovn-controller so that it reads the database again; missing addresses are then allocated. If the message comes from ovn-controller, two nodes claim the same name or address: look for a replaced node in the list of chassis.'
   run:
   - {disrupts: 'kubectl -n kube-system rollout restart deployment kube-ovn-controller', if: 'unless the message comes from ovn-controller'}
   - {reads: 'kubectl ko sbctl show'}
@@ -615,7 +615,7 @@ messages:
 - id: kube-ovn-wrong-cluster-expected
   says: 'wrong cluster {theirs} (expected {ours})'
   means: 'a member of ovn-central was started with an empty database and formed a cluster of its own ({theirs})'
-  cure: 'Decide by cluster/status on every ovn-central pod which cluster has the majority and the ports of your pods. On the lonely member move the database file in /etc/origin/ovn aside and delete its pod, so that it joins the others.'
+  cure: Determine with cluster/status on every ovn-central pod which cluster has the majority and the ports of your pods. On the isolated member move the database file in /etc/origin/ovn aside and delete its pod, so that it joins the others.
   look: ['Pods kube-system app=ovn-central']
   run:
   - {changes: 'cp -a /etc/origin/ovn ~/ovn-$(date +%s)', on: 'a node of ovn-central', if: 'first, on every control-plane node'}

@@ -5,7 +5,7 @@ failures:
   says: ['No space left on device']
   name: disk-full
   means: has no space on its disk
-  cure: free space on the file system of /etc/origin/ovn of that node and leave the databases there, then delete its ovn-central pod, which does not recover by itself
+  cure: free space on the file system of /etc/origin/ovn of that node and leave the databases there, then delete its ovn-central pod, which does not recover on its own
   run:
   - {reads: 'df -h /etc/origin/ovn', on: '{node}'}
   - {disrupts: 'kubectl -n {object_ns} delete pod -l app=ovn-central --field-selector spec.nodeName={node}', if: 'when it has space'}
@@ -17,14 +17,14 @@ failures:
   means: runs on a node that NODE_IPS does not list
   cure: add the address of the node to NODE_IPS of ovn-central, by its chart or install.sh
   run:
-  - {changes: 'kubectl -n {object_ns} edit {object_kind}/{object}', if: 'unless a chart makes it'}
+  - {changes: 'kubectl -n {object_ns} edit {object_kind}/{object}', if: 'unless a chart creates it'}
   seen: ERROR! host ip 10.0.0.14 not in env NODE_IPS 10.0.0.11,10.0.0.12,10.0.0.13
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/dist/images/start-db.sh
 - id: kube-ovn-ovn-database-inconsistent-data
   step: ovn-database
   says: ['inconsistent data']
   means: holds inconsistent data
-  cure: see the state of each member; let one whose state is not ok join again while the others have a leader, and restore only if the majority is bad
+  cure: check the state of each member; let one whose state is not ok rejoin while the others have a leader, and restore only if the majority is bad
   run:
   - {changes: 'kubectl -n {object_ns} exec {object_kind}/{object} -- ovn-appctl -t /var/run/ovn/ovnnb_db.ctl ovsdb-server/get-db-storage-status OVN_Northbound'}
   - {changes: 'kubectl -n {object_ns} exec {object_kind}/{object} -- ovn-appctl -t /var/run/ovn/ovnsb_db.ctl ovsdb-server/get-db-storage-status OVN_Southbound'}
@@ -34,7 +34,7 @@ failures:
   step: ovn-database
   says: ['failed to fix database file']
   means: found its file corrupt and could not repair it
-  cure: see the state of each member; let one whose state is not ok join again while the others have a leader, and restore only if the majority is bad
+  cure: check the state of each member; let one whose state is not ok rejoin while the others have a leader, and restore only if the majority is bad
   run:
   - {changes: 'kubectl -n {object_ns} exec {object_kind}/{object} -- ovn-appctl -t /var/run/ovn/ovnnb_db.ctl ovsdb-server/get-db-storage-status OVN_Northbound'}
   - {changes: 'kubectl -n {object_ns} exec {object_kind}/{object} -- ovn-appctl -t /var/run/ovn/ovnsb_db.ctl ovsdb-server/get-db-storage-status OVN_Southbound'}
@@ -44,7 +44,7 @@ failures:
   step: ovn-database
   says: ['attempts to truncate log from', 'detected database corruption for file', 'is corrupted, mv it away', 'is corrupted, archive it', 'failed to get server ID from db file']
   means: found its file corrupt
-  cure: see the state of each member; let one whose state is not ok join again while the others have a leader, and restore only if the majority is bad
+  cure: check the state of each member; let one whose state is not ok rejoin while the others have a leader, and restore only if the majority is bad
   run:
   - {changes: 'kubectl -n {object_ns} exec {object_kind}/{object} -- ovn-appctl -t /var/run/ovn/ovnnb_db.ctl ovsdb-server/get-db-storage-status OVN_Northbound'}
   - {changes: 'kubectl -n {object_ns} exec {object_kind}/{object} -- ovn-appctl -t /var/run/ovn/ovnsb_db.ctl ovsdb-server/get-db-storage-status OVN_Southbound'}
@@ -54,7 +54,7 @@ failures:
   step: ovn-database
   says: ['stuck in joining state']
   means: is stuck while it joins the others
-  cure: see the state of each member; let one whose state is not ok join again while the others have a leader, and restore only if the majority is bad
+  cure: check the state of each member; let one whose state is not ok rejoin while the others have a leader, and restore only if the majority is bad
   run:
   - {changes: 'kubectl -n {object_ns} exec {object_kind}/{object} -- ovn-appctl -t /var/run/ovn/ovnnb_db.ctl ovsdb-server/get-db-storage-status OVN_Northbound'}
   - {changes: 'kubectl -n {object_ns} exec {object_kind}/{object} -- ovn-appctl -t /var/run/ovn/ovnsb_db.ctl ovsdb-server/get-db-storage-status OVN_Southbound'}

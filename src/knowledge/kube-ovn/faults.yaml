@@ -3,7 +3,7 @@ faults:
   releases: 'kube-ovn >=1.13.0, kube-ovn <1.13.3'
   if: ['Deployment/kube-ovn-controller spec.template.spec.containers.*.args.* = --enable-metrics=false', 'Deployment/kube-ovn-controller no status.readyReplicas']
   explains: [OVN003, OVN004]
-  means: 'kube-ovn-controller never gets Ready, as its probe asks the port of the metrics, which are switched off, and the kubelet starts it again and again'
+  means: kube-ovn-controller never becomes Ready, as its probe queries the metrics port although metrics are disabled, and the kubelet keeps restarting it
   cure: 'Set --enable-metrics=true for kube-ovn-controller and kube-ovn-cni (networking.ENABLE_METRICS in the values of the chart). From 1.13.3 on, with its whole manifest, metrics may be off.'
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set networking.ENABLE_METRICS=true', if: 'with the chart'}

@@ -3,7 +3,7 @@ messages:
   says: 'annotation static-ip {ip} is conflict with ip crd {name}'
   lasts: true
   means: 'the fixed address {ip} belongs to another pod, as the IP object {name} says'
-  cure: 'See whether the pod of IP {name} still exists. If it does, choose another address. If it is gone for good, delete the IP object; then the new pod gets the address.'
+  cure: Check whether the pod of IP {name} still exists. If it does, choose another address. If it is gone for good, delete the IP object; then the new pod gets the address.
   run:
   - {changes: 'kubectl delete ips.kubeovn.io {name}', if: 'only if its pod is gone for good'}
   seen: 'admission webhook "validating-kube-ovn" denied the request: annotation static-ip 10.16.0.9 is conflict with ip crd db-0.shop, ip 10.16.0.9'
@@ -12,7 +12,7 @@ messages:
   says: 'error parsing actions "{...}": Syntax error at'
   lasts: true
   means: 'ovn-northd is newer than ovn-controller of this node, which does not understand its flows: the upgrade of Kube-OVN stopped halfway'
-  cure: 'Finish the upgrade: all ovn-central and ovs-ovn pods must run the same image. With update strategy OnDelete delete the old ovs-ovn pods one node after the other, and wait each time until Ceph is healthy again.'
+  cure: 'Finish the upgrade: all ovn-central and ovs-ovn pods must run the same image. With update strategy OnDelete delete the old ovs-ovn pods one node at a time, and wait each time until Ceph is healthy again.'
   look:
   - 'DaemonSet/ovs-ovn spec.template.spec.containers.*.image'
   - 'Deployment/ovn-central spec.template.spec.containers.*.image'
@@ -24,7 +24,7 @@ messages:
   says: 'error parsing column {column} in row {row} in table {table}:'
   lasts: true
   means: 'the OVN database is newer than the program that reads it on this node: the upgrade of Kube-OVN stopped halfway'
-  cure: 'Finish the upgrade: all ovn-central and ovs-ovn pods must run the same image. With update strategy OnDelete delete the old ovs-ovn pods one node after the other, and wait each time until Ceph is healthy again.'
+  cure: 'Finish the upgrade: all ovn-central and ovs-ovn pods must run the same image. With update strategy OnDelete delete the old ovs-ovn pods one node at a time, and wait each time until Ceph is healthy again.'
   look:
   - 'DaemonSet/ovs-ovn spec.template.spec.containers.*.image'
   - 'Deployment/ovn-central spec.template.spec.containers.*.image'
@@ -37,12 +37,12 @@ messages:
   - failed to create veth for operation not supported
   - 'failed to make veth pair: operation not supported'
   lasts: true
-  means: the kernel of this node has no module veth, mostly since the kernel was upgraded and its old modules removed before the reboot
-  cure: 'Reboot the node if its running kernel (uname -r) has no folder below /lib/modules any more: drain it first and set noout if it has OSDs. Otherwise install the package with the extra modules of the kernel and run "modprobe veth".'
+  means: the kernel of this node has no module veth, usually because the kernel was upgraded and its old modules removed before the reboot
+  cure: 'Reboot the node if its running kernel (uname -r) has no directory below /lib/modules any more: drain it first and set noout if it has OSDs. Otherwise install the package with the extra modules of the kernel and run "modprobe veth".'
   look: ['Node status.nodeInfo.kernelVersion']
   run:
   - {changes: 'modprobe veth', on: '{node}'}
-  - {disrupts: 'systemctl reboot', on: '{node}', if: 'if the running kernel has no folder in /lib/modules, once noout is set and the node is drained'}
+  - {disrupts: 'systemctl reboot', on: '{node}', if: 'if the running kernel has no directory in /lib/modules, once noout is set and the node is drained'}
   - {reads: 'uname -r; ls /lib/modules', on: '{node}'}
   seen:
   - 'configure nic eth0 for pod web-0/default failed: failed to create veth for operation not supported'
@@ -54,7 +54,7 @@ messages:
   says: 'failed to get ip crd for {ip}, ips.kubeovn.io "{record}" not found'
   lasts: true
   means: 'the IP object {record} was never created: kube-ovn-controller gave the pod the address {ip}, failed to record it, and does not try again for a pod that is marked as allocated'
-  cure: 'Delete the waiting pod: its owner makes a new one, which gets an address and a record. Kube-OVN 1.11.2 and later create the missing object themselves.'
+  cure: 'Delete the pending pod: its owner creates a new one, which gets an address and a record. Kube-OVN 1.11.2 and later create the missing object themselves.'
   run:
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}'}
   seen: 'request ip return 500 failed to get ip crd for 10.16.1.92, ips.kubeovn.io "web-7d9c.apps" not found'
@@ -62,7 +62,7 @@ messages:
 - id: kube-ovn-invalid-provider-length
   says: 'invalid provider length {count} for provider'
   means: the webhook of Harvester accepts only subnets whose provider is one of its own VM networks
-  cure: 'Set spec.provider of the Subnet to NAME.NAMESPACE.ovn of a VM network of type overlay. If it refuses Subnet join or ovn-default, upgrade Harvester to 1.6.0 or later.'
+  cure: Set spec.provider of the Subnet to NAME.NAMESPACE.ovn of a VM network of type overlay. If it rejects Subnet join or ovn-default, upgrade Harvester to 1.6.0 or later.
   look: ['Subnet/{subnet} spec.provider']
   run:
   - {changes: 'kubectl edit subnets.kubeovn.io {subnet}', if: 'unless it is Subnet join or ovn-default'}
@@ -72,7 +72,7 @@ messages:
   says:
   - 'ippool "{pool}" not found'
   - 'ippool.kubeovn.io "{pool}" not found'
-  means: 'the pod asks for IPPool {pool}, which does not exist'
+  means: the pod requests IPPool {pool}, which does not exist
   cure: 'Create IPPool {pool} with a range of the right Subnet, or correct annotation ovn.kubernetes.io/ip_pool in the pod template.'
   run:
   - {changes: 'kubectl apply -f <file>', if: 'to create IPPool {pool}'}
@@ -96,7 +96,7 @@ messages:
   says: 'No nodes found with label ''node-role.kubernetes.io/control-plane''. Please check your'
   lasts: true
   means: 'the chart of Kube-OVN before 1.15.18 finds the label node-role.kubernetes.io/control-plane only if it has no value, but k3s and RKE2 give it the value true'
-  cure: 'Write MASTER_NODES_LABEL as node-role.kubernetes.io/control-plane=true, or name the addresses of the control-plane nodes in MASTER_NODES. The chart of 1.15.18 and later takes the label with any value.'
+  cure: Write MASTER_NODES_LABEL as node-role.kubernetes.io/control-plane=true, or name the addresses of the control-plane nodes in MASTER_NODES. The chart of 1.15.18 and later accepts the label with any value.
   run:
   - {disrupts: 'helm -n kube-system upgrade --install kube-ovn kubeovn/kube-ovn --version <release> -f <your values> --set MASTER_NODES_LABEL=node-role.kubernetes.io/control-plane=true', if: 'with your other values'}
   seen: 'error calling include: No nodes found with label ''node-role.kubernetes.io/control-plane''. Please check your MASTER_NODES_LABEL configuration or ensure master nodes are properly labeled.'
@@ -105,7 +105,7 @@ messages:
   says: 'no permission to watch resource'
   in: [kube-ovn-controller]
   means: ClusterRole system:ovn or a CRD is older than the image of kube-ovn-controller
-  cure: 'Apply the whole manifest or chart of the release, not only the new image: it brings the CRDs and ClusterRole system:ovn. The controller then starts by itself.'
+  cure: 'Apply the whole manifest or chart for this version, not only the new image: it includes the CRDs and ClusterRole system:ovn. The controller then starts automatically.'
   look: ['Deployment/kube-ovn-controller spec.template.spec.containers.*.image']
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, to take the chart that belongs to the image'}
@@ -115,10 +115,10 @@ messages:
 - id: kube-ovn-read-chassis-file-open-etc-openvswitch-system
   says: 'read chassis file failed, open /etc/openvswitch/system-id.conf'
   lasts: true
-  means: 'the file with the identity of the node (system-id.conf) is gone. With IPsec kube-ovn-cni deletes it, where the chart mounts one folder for its keys and for that file'
-  cure: 'Delete the ovs-ovn pod of {node}: it writes the file anew, and kube-ovn-cni starts. Before other nodes follow give the keys of IPsec a folder of their own (OVN_IPSEC_KEY_DIR of the chart), or switch IPsec off.'
+  means: the file with the identity of the node (system-id.conf) is gone. With IPsec kube-ovn-cni deletes it, where the chart mounts one directory for its keys and for that file
+  cure: 'Delete the ovs-ovn pod of {node}: it recreates the file, and kube-ovn-cni starts. Before other nodes follow, give the keys of IPsec a directory of their own (OVN_IPSEC_KEY_DIR of the chart), or disable IPsec.'
   run:
-  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName={node}', if: 'if ovn-central is well, one node at a time (its pods lose their network for a moment)'}
+  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName={node}', if: 'if ovn-central is healthy, one node at a time (its pods lose their network for a moment)'}
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set OVN_IPSEC_KEY_DIR=/etc/origin/ovs_ipsec_keys', if: 'with chart v1, before other nodes follow'}
   seen: 'read chassis file failed, open /etc/openvswitch/system-id.conf: no such file or directory'
   source: https://github.com/kubeovn/kube-ovn/issues/5599
@@ -136,8 +136,8 @@ messages:
   says: 'the server could not find the requested resource (get {resource}.kubeovn.io)'
   in: [kube-ovn-controller, kube-ovn-cni, cni-server]
   lasts: true
-  means: 'the cluster lacks the definition (CRD) of {resource}.kubeovn.io, for which this release of Kube-OVN waits at its start'
-  cure: 'Apply the CRDs of the release that runs, since Helm leaves them as they are on an upgrade. Kube-OVN then goes on by itself; delete its pod if it does not. From 1.16.2 on it does without bgp-confs and evpn-confs.'
+  means: the cluster lacks the definition (CRD) of {resource}.kubeovn.io, for which this version of Kube-OVN waits at startup
+  cure: Apply the CRDs of the running version, since Helm leaves them as they are on an upgrade. Kube-OVN then continues automatically; delete its pod if it does not. From 1.16.2 on it does without bgp-confs and evpn-confs.
   look: ['Deployment/kube-ovn-controller spec.template.spec.containers.*.image']
   run:
   - {changes: 'helm show crds kubeovn/kube-ovn-v2 --version <installed release> | kubectl apply --server-side --force-conflicts -f -', if: 'with chart v2'}
@@ -147,8 +147,8 @@ messages:
 - id: kube-ovn-unknown-flag
   says: 'unknown flag: --'
   in: [kube-ovn, cni-server]
-  means: the manifest or chart of Kube-OVN is of another release than the image, which does not know this flag
-  cure: 'Bring manifest and image to the same release: apply the chart or install.sh that belongs to the image, or set global.images.kubeovn.tag to the release of the chart.'
+  means: the manifest or chart of Kube-OVN is from a different version than the image, which does not recognize this flag
+  cure: 'Bring manifest and image to the same version: apply the chart or install.sh that belongs to the image, or set global.images.kubeovn.tag to the version of the chart.'
   look: ['Object spec.containers.*.image']
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, to take the chart that belongs to the image'}
@@ -157,7 +157,7 @@ messages:
 - id: kube-ovn-user-system-serviceaccount-ovn-ovs-cannot-list
   says: 'User "system:serviceaccount:{sa_ns}:ovn-ovs" cannot list resource "endpointslices"'
   lasts: true
-  means: 'ClusterRole system:ovn-ovs of Kube-OVN lacks the right to list EndpointSlices, as in 1.14.0 to 1.14.2'
+  means: ClusterRole system:ovn-ovs of Kube-OVN lacks the permission to list EndpointSlices, as in 1.14.0 to 1.14.2
   cure: 'Upgrade Kube-OVN to 1.14.3 or later with its whole manifest or chart. Until then add list on endpointslices of discovery.k8s.io to ClusterRole system:ovn-ovs.'
   run:
   - {disrupts: 'kubectl patch clusterrole system:ovn-ovs --type json -p ''[{"op":"add","path":"/rules/-","value":{"apiGroups":["discovery.k8s.io"],"resources":["endpointslices"],"verbs":["list"]}}]''', if: 'until the upgrade'}
@@ -167,7 +167,7 @@ messages:
   says: 'YAML parse error on kube-ovn-v2/templates/controller/controller-deployment.yaml'
   lasts: true
   means: 'the chart kube-ovn-v2 before 1.15.9 puts the variables of controller.extraEnv in the wrong column, so Helm cannot read the result'
-  cure: 'Take the chart 1.15.9 or later. Until then leave controller.extraEnv empty, and set the variables after the installation with "kubectl set env"; the next upgrade by Helm may take them back.'
+  cure: Use chart 1.15.9 or later. Until then leave controller.extraEnv empty, and set the variables after the installation with "kubectl set env"; the next Helm upgrade may revert them.
   run:
   - {disrupts: 'kubectl -n kube-system set env deployment/kube-ovn-controller -c kube-ovn-controller <name>=<value>', if: 'after an installation with controller.extraEnv empty'}
   seen: 'YAML parse error on kube-ovn-v2/templates/controller/controller-deployment.yaml: error converting YAML to JSON: yaml: line 187: did not find expected key'

@@ -2,8 +2,8 @@ messages:
 - id: kube-ovn-create-log-file-open-var-kube-ovn
   says: 'failed to create log file: open /var/log/kube-ovn/{file}: no such file or directory'
   lasts: true
-  means: 'the manifest does not mount /var/log/kube-ovn, into which this release writes its log {file}, as with the manifest of kube-ovn-speaker before 1.14.16'
-  cure: 'Mount the host folder /var/log/kube-ovn (type DirectoryOrCreate) at the same path in the DaemonSet, or apply speaker.yaml of the installed release once more.'
+  means: the manifest does not mount /var/log/kube-ovn, into which this version writes its log {file}, as with the manifest of kube-ovn-speaker before 1.14.16
+  cure: Mount the host directory /var/log/kube-ovn (type DirectoryOrCreate) at the same path in the DaemonSet, or apply speaker.yaml of the installed version once more.
   look: ['DaemonSet/kube-ovn-speaker spec.template.spec.containers.*.volumeMounts.*.mountPath']
   run:
   - {disrupts: 'kubectl -n kube-system edit daemonset kube-ovn-speaker'}
@@ -13,8 +13,8 @@ messages:
   says: 'found another {db} leader at {address}, exiting process to restart'
   in: [ovn-central, ovn-ic]
   releases: 'kube-ovn >=1.14.21, kube-ovn <1.15.22'
-  means: 'two members said for a moment that they lead the {db} database, as happens while the lead changes, and this release restarts the pod at once over that'
-  cure: 'Single restarts are harmless. If they go on, find out why the lead changes so often: slow disks under /etc/origin/ovn, want of CPU, or a bad network between the control-plane nodes. Releases 1.15.22 and 1.16.3 wait for a few looks before they restart.'
+  means: two members both briefly claimed to lead the {db} database, as happens during a leader change, and this version restarts the pod immediately because of that
+  cure: 'Isolated restarts are harmless. If they persist, find out why the leader changes so often: slow disks under /etc/origin/ovn, lack of CPU, or a bad network between the control-plane nodes. Versions 1.15.22 and 1.16.3 wait for a few checks before they restart.'
   look: ['Deployment/ovn-central spec.template.spec.containers.*.resources.limits']
   run:
   - {reads: 'kubectl ko nb status'}
@@ -25,8 +25,8 @@ messages:
   says: 'found another {db} leader at {address}, exiting process to restart'
   in: [ovn-central, ovn-ic]
   releases: 'kube-ovn >=1.16.0, kube-ovn <1.16.3'
-  means: 'two members said for a moment that they lead the {db} database, as happens while the lead changes, and this release restarts the pod at once over that'
-  cure: 'Single restarts are harmless. If they go on, find out why the lead changes so often: slow disks under /etc/origin/ovn, want of CPU, or a bad network between the control-plane nodes. Releases 1.15.22 and 1.16.3 wait for a few looks before they restart.'
+  means: two members both briefly claimed to lead the {db} database, as happens during a leader change, and this version restarts the pod immediately because of that
+  cure: 'Isolated restarts are harmless. If they persist, find out why the leader changes so often: slow disks under /etc/origin/ovn, lack of CPU, or a bad network between the control-plane nodes. Versions 1.15.22 and 1.16.3 wait for a few checks before they restart.'
   look: ['Deployment/ovn-central spec.template.spec.containers.*.resources.limits']
   run:
   - {reads: 'kubectl ko nb status'}
@@ -37,8 +37,8 @@ messages:
   says: '--node-name must be specified'
   in: [kube-ovn-speaker]
   lasts: true
-  means: 'the manifest of kube-ovn-speaker is older than the image, which wants to know the name of its node'
-  cure: 'Add the variable NODE_NAME with valueFrom.fieldRef.fieldPath spec.nodeName to DaemonSet kube-ovn-speaker, or apply speaker.yaml of the installed release.'
+  means: the manifest of kube-ovn-speaker is older than the image, which needs the name of its node
+  cure: Add the variable NODE_NAME with valueFrom.fieldRef.fieldPath spec.nodeName to DaemonSet kube-ovn-speaker, or apply speaker.yaml of the installed version.
   run:
   - {disrupts: 'kubectl -n kube-system edit daemonset kube-ovn-speaker'}
   seen: '"failed to parse config" err="missing required flags: --node-name must be specified (usually via NODE_NAME env from downward API)"'
@@ -47,7 +47,7 @@ messages:
   says: 'two same-name chassises in one db is insane'
   lasts: true
   means: 'two clusters that OVN connects have the same name (az-name)'
-  cure: 'Give each cluster its own az-name in its ConfigMap ovn-ic-config. Then take the old entry out of the common database with clean-ic-az-db.sh of Kube-OVN.'
+  cure: Give each cluster its own az-name in its ConfigMap ovn-ic-config. Then remove the old entry from the shared database with clean-ic-az-db.sh of Kube-OVN.
   look: ['ConfigMap/ovn-ic-config data.az-name']
   run:
   - {changes: 'kubectl -n kube-system patch configmap ovn-ic-config --type merge -p ''{"data":{"az-name":"<name>"}}''', if: 'in one of the two clusters'}

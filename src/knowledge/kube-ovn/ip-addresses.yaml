@@ -2,7 +2,7 @@ messages:
 - id: kube-ovn-address-conflict
   says: 'AddressConflict'
   in: [kube-ovn-controller, AcquireAddressFailed]
-  means: the fixed address that the pod asks for is held by another pod or by a leftover IP object
+  means: the fixed address that the pod requests is held by another pod or by a leftover IP object
   cure: Delete the IP object that holds the address if its pod no longer exists. Otherwise remove the annotation ovn.kubernetes.io/ip_address or choose another address in the pod template.
   look: ['Object metadata.annotations.ovn\.kubernetes\.io/ip_address']
   run:
@@ -12,7 +12,7 @@ messages:
   source: https://github.com/kubeovn/kube-ovn/issues/2258
 - id: kube-ovn-address-out-ofrange
   says: 'AddressOutOfRange'
-  means: the fixed address in the annotation of the pod lies outside its subnet
+  means: the fixed address in the annotation of the pod is outside its subnet
   cure: 'Correct ovn.kubernetes.io/ip_address in the pod template to an address of the subnet, or name the right subnet in ovn.kubernetes.io/logical_switch.'
   look: ['Object metadata.annotations.ovn\.kubernetes\.io/ip_address', 'Subnet/{subnet} spec.cidrBlock']
   run:
@@ -22,7 +22,7 @@ messages:
 - id: kube-ovn-broadcast-ip-cidr
   says: 'is the broadcast ip in cidr {cidr}'
   lasts: true
-  means: 'the fixed address that the pod asks for is the broadcast address of {cidr}'
+  means: the fixed address that the pod requests is the broadcast address of {cidr}
   cure: 'Choose another address in annotation ovn.kubernetes.io/ip_address or ip_pool of the pod template; the first and the last one of a range cannot be used.'
   look:
   - 'Object metadata.annotations.ovn\.kubernetes\.io/ip_address'
@@ -35,7 +35,7 @@ messages:
   says: '{cidr} conflict with v4 {...} cidr'
   in: [kube-ovn, Subnet, ValidateLogicalSwitchFailed]
   lasts: true
-  means: 'the range {cidr} of a Subnet lies in addresses that are reserved for another use'
+  means: the range {cidr} of a Subnet falls within addresses that are reserved for another use
   cure: 'Choose another cidrBlock for the Subnet, from private addresses such as 10.0.0.0/8 that nothing else uses.'
   run:
   - {changes: 'kubectl edit subnets.kubeovn.io {subnet}'}
@@ -45,7 +45,7 @@ messages:
   says: '{cidr} conflict with v6 {...} cidr'
   in: ['kube-ovn', 'Subnet', 'ValidateLogicalSwitchFailed']
   lasts: true
-  means: 'the range {cidr} of a Subnet lies in addresses that are reserved for another use'
+  means: the range {cidr} of a Subnet falls within addresses that are reserved for another use
   cure: 'Choose another IPv6 range in cidrBlock of the Subnet, such as one that begins with fd00 and that nothing else uses.'
   run:
   - {changes: 'kubectl edit subnets.kubeovn.io {subnet}'}
@@ -54,7 +54,7 @@ messages:
 - id: kube-ovn-count-ip-addresses-gateways-mismatch
   says: 'the count of ip addresses and gateways mismatch'
   means: 'the pod has addresses of both IPv4 and IPv6, but its subnet has only one gateway'
-  cure: 'Write both gateways into spec.gateway of the subnet, separated by a comma, then start the pod again.'
+  cure: Write both gateways into spec.gateway of the subnet, separated by a comma, then restart the pod.
   look: ['Subnet/{subnet} spec.gateway', 'Subnet/{subnet} spec.cidrBlock']
   run:
   - {changes: 'kubectl edit subnets.kubeovn.io {subnet}'}
@@ -64,7 +64,7 @@ messages:
 - id: kube-ovn-dual-subnet-invalid-gw
   says: 'dual subnet {subnet} invalid gw {gateway}'
   lasts: true
-  means: 'Subnet {subnet} has IPv4 and IPv6 but only the gateway {gateway}, so it gives no addresses'
+  means: Subnet {subnet} has IPv4 and IPv6 but only the gateway {gateway}, so it allocates no addresses
   cure: 'Write both gateways into gateway of Subnet {subnet}, the IPv4 one first, with a comma between them.'
   look: ['Subnet/{subnet} spec.cidrBlock']
   run:
@@ -74,7 +74,7 @@ messages:
 - id: kube-ovn-excludeips-not-valid-ip-range
   says: '{range} in excludeIps is not a valid ip range'
   lasts: true
-  means: 'excludeIps of a Subnet holds {range}, which is no address or range, so the Subnet is not set up'
+  means: excludeIps of a Subnet holds {range}, which is not a valid address or range, so the Subnet is not set up
   cure: 'Write single addresses, or ranges with two dots (10.16.0.10..10.16.0.20), in excludeIps of the Subnet.'
   look: ['Subnet/{subnet} spec.excludeIps']
   run:
@@ -85,7 +85,7 @@ messages:
   says: 'failed (add){...}server_socket is required in cni.conf'
   lasts: true
   means: 'the NetworkAttachmentDefinition of this pod takes its addresses from Kube-OVN, but does not name the socket of Kube-OVN'
-  cure: 'Add "server_socket": "/run/openvswitch/kube-ovn-daemon.sock" to spec.config of the NetworkAttachmentDefinition: beside "type": "kube-ovn", which stands in the ipam part if the plugin is macvlan or another one. Waiting pods follow by themselves.'
+  cure: 'Add "server_socket": "/run/openvswitch/kube-ovn-daemon.sock" to spec.config of the NetworkAttachmentDefinition: next to "type": "kube-ovn", which is in the ipam part if the plugin is macvlan or another one. Waiting pods recover automatically.'
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
@@ -96,7 +96,7 @@ messages:
   in: [kube-ovn-controller]
   lasts: true
   means: 'the range of Subnet join was changed, and node {node_name} still has its old address there'
-  cure: 'Take the old address from each such node with the first command, restart Deployment kube-ovn-controller, and then the kube-ovn-cni pods one node after the other. Pods reach nothing outside while their node has no new address.'
+  cure: Remove the old address from each such node with the first command, restart Deployment kube-ovn-controller, and then the kube-ovn-cni pods one node at a time. Pods cannot reach anything outside while their node has no new address.
   look: ['Subnet/join spec.cidrBlock']
   run:
   - {changes: 'kubectl annotate node {node_name} ovn.kubernetes.io/allocated=false --overwrite', if: 'if the range was changed on purpose, when the pods of the node may be cut off for a while'}
@@ -108,8 +108,8 @@ messages:
   says: 'failed to get net-attach-def {nad}, network-attachment-definitions{...}not found'
   in: [kube-ovn-controller]
   lasts: true
-  means: 'pods still name the NetworkAttachmentDefinition {nad}, which was deleted, so they get no addresses there, or do not give them back'
-  cure: 'Create {nad} again until the pods that name it are gone or changed. Releases before 1.14.16 also keep its Subnet in deletion until then.'
+  means: pods still name the NetworkAttachmentDefinition {nad}, which was deleted, so they get no addresses there, or do not release them
+  cure: Recreate {nad} and keep it until the pods that name it are gone or changed. Versions before 1.14.16 also keep its Subnet in deletion until then.
   run:
   - {changes: 'kubectl -n <namespace> apply -f <file>', if: 'with the NetworkAttachmentDefinition {nad}'}
   seen: 'E1124 10:02:11.120000       1 pod.go:1778] failed to get net-attach-def storage, network-attachment-definitions.k8s.cni.cncf.io "storage" not found'
@@ -138,7 +138,7 @@ messages:
   weak: true
   lasts: true
   means: 'the image of kube-ovn-cni is newer than its manifest, so the container install-cni does not learn the addresses of the node and leaves IP forwarding as it is'
-  cure: 'Apply the whole manifest or chart of the release that the image belongs to, not only the new image. Until then set net.ipv4.ip_forward=1 by sysctl on the nodes, for good in /etc/sysctl.d.'
+  cure: Apply the whole manifest or chart of the version that the image belongs to, not only the new image. Until then set net.ipv4.ip_forward=1 with sysctl on the nodes, persistently in /etc/sysctl.d.
   look: ['DaemonSet/kube-ovn-cni spec.template.spec.containers.*.image']
   run:
   - {changes: 'echo net.ipv4.ip_forward=1 > /etc/sysctl.d/99-ip-forward.conf && sysctl -p /etc/sysctl.d/99-ip-forward.conf', on: '{node}'}
@@ -149,7 +149,7 @@ messages:
   says: 'invalid encap IP "{ip}" for network "{network}"'
   in: ['kube-ovn-cni', 'cni-server']
   lasts: true
-  means: 'annotation ovn.kubernetes.io/node_networks of this node names {ip} for the network {network}, which is no address'
+  means: annotation ovn.kubernetes.io/node_networks of this node names {ip} for the network {network}, which is not a valid address
   cure: 'Write plain addresses into the annotation, without a mask and without the name of an interface, and delete the kube-ovn-cni pod of the node.'
   look: ['Node metadata.annotations.ovn\.kubernetes\.io/node_networks']
   run:
@@ -161,8 +161,8 @@ messages:
   says: 'invalid exclude ip range {range}, start ip {start} should smaller than end'
   in: ['kube-ovn-controller']
   lasts: true
-  means: 'the range {range} in excludeIps of a Subnet runs backwards and is left out, so its addresses are given to pods'
-  cure: 'Write the lower address first. Then look for pods that took addresses of that range, and create them anew.'
+  means: the range {range} in excludeIps of a Subnet runs backwards and is ignored, so its addresses are given to pods
+  cure: Write the lower address first. Then look for pods that took addresses of that range, and recreate them.
   run:
   - {changes: 'kubectl edit subnets.kubeovn.io <name>', if: 'for the Subnet that excludes {range}'}
   - {disrupts: 'kubectl -n <namespace> delete pod <name>', if: 'then for each pod with an address of that range'}
@@ -172,7 +172,7 @@ messages:
   says: 'invalid IP address "{range}"'
   in: ['IPPool', 'UpdateIPAMFailed', 'ReconcileAddressSetFailed']
   lasts: true
-  means: 'an IPPool names {range}, which is no address, so it gives no addresses to pods'
+  means: an IPPool names {range}, which is not a valid address, so it allocates no addresses to pods
   cure: 'Write ranges with two dots (10.16.0.10..10.16.0.20), or as address with mask, into spec.ips of the IPPool.'
   run:
   - {changes: 'kubectl edit ippools.kubeovn.io <name>', if: 'for the pool with {range}'}
@@ -193,7 +193,7 @@ messages:
   - 'invalid node local dns ip: "{ip}"'
   - 'node dns ip {ip} is not valid ip'
   lasts: true
-  means: 'Kube-OVN was told {ip} as the address of the DNS cache on the nodes, which is no address, and kube-ovn-controller ends'
+  means: Kube-OVN was given {ip} as the address of the DNS cache on the nodes, which is not a valid address, and kube-ovn-controller exits
   cure: 'Write plain addresses with commas into networking.NODE_LOCAL_DNS_IP (chart v1), networking.nodeLocalDnsIp (chart v2) or NODE_LOCAL_DNS_IP (install.sh), and apply it again.'
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set networking.NODE_LOCAL_DNS_IP=<address>', if: 'with chart v1'}
@@ -209,8 +209,8 @@ messages:
   says: 'invalid route gateway {gateway}'
   in: ['kube-ovn-cni', 'cni-server']
   lasts: true
-  means: 'an additional route of a pod names the gateway {gateway}, which is no address, so the pod runs without this route'
-  cure: 'Write a range with mask into dst and an address without mask into gw of annotation ovn.kubernetes.io/routes (or PROVIDER.kubernetes.io/routes): [{"dst":"10.0.0.0/8","gw":"10.16.0.254"}]. Then let the pod be made again.'
+  means: an additional route of a pod names the gateway {gateway}, which is not a valid address, so the pod runs without this route
+  cure: 'Write a range with mask into dst and an address without mask into gw of annotation ovn.kubernetes.io/routes (or PROVIDER.kubernetes.io/routes): [{"dst":"10.0.0.0/8","gw":"10.16.0.254"}]. Then let the pod be recreated.'
   run:
   - {changes: 'kubectl -n <namespace> edit <workload of the pod>', if: 'for the pod with that route'}
   seen: 'invalid route gateway 10.16.0.254/16'
@@ -220,7 +220,7 @@ messages:
   in: ['kube-ovn-cni', 'cni-server', 'pod', 'FailedCreatePodSandBox', 'PodNetworkConfigureFailed', 'rook', 'csi']
   lasts: true
   means: 'the Subnet has only one IP family now, but this pod still got the addresses {ip} of both, as before the Subnet was changed'
-  cure: 'Delete the pod; the new one gets a single address. Go through the other pods of the Subnet in the same way, Ceph daemons one after another.'
+  cure: Delete the pod; the new one gets a single address. Go through the other pods of the Subnet in the same way, Ceph daemons one at a time.
   look: ['Subnet/{subnet} spec.cidrBlock']
   run:
   - {disrupts: 'kubectl -n <namespace> delete pod <name>', if: 'for the pod that waits, Ceph daemons one after another'}
@@ -229,8 +229,8 @@ messages:
 - id: kube-ovn-ip-allocated
   says: 'ip {ip} has been allocated to [{holder}]'
   in: ['kube-ovn-controller']
-  means: 'the fixed address {ip} that a pod asks for belongs to {holder}'
-  cure: 'If {holder} is just ending, wait: the address becomes free. If it no longer exists, delete the IP object that still holds {ip}. Otherwise give one of the two another address in annotation ovn.kubernetes.io/ip_address.'
+  means: the fixed address {ip} that a pod requests belongs to {holder}
+  cure: 'If {holder} is still terminating, wait: the address becomes free. If it no longer exists, delete the IP object that still holds {ip}. Otherwise give one of the two another address in annotation ovn.kubernetes.io/ip_address.'
   run:
   - {changes: 'kubectl delete ips.kubeovn.io <its ip object>', if: 'only if {holder} no longer exists'}
   - {changes: 'kubectl -n <namespace> edit <workload of the pod>', if: 'otherwise, to give one of the two another address'}
@@ -239,7 +239,7 @@ messages:
 - id: kube-ovn-ip-conflicts-subnet-gateway
   says: 'ip {ip} conflicts with subnet gateway'
   lasts: true
-  means: 'the fixed address {ip} that the pod asks for is the gateway of its Subnet'
+  means: the fixed address {ip} that the pod requests is the gateway of its Subnet
   cure: 'Give the pod another address in annotation ovn.kubernetes.io/ip_address of its template, or remove the annotation.'
   look: ['Object metadata.annotations.ovn\.kubernetes\.io/ip_address']
   run:
@@ -249,7 +249,7 @@ messages:
 - id: kube-ovn-ip-excludeips-not-valid-address
   says: 'ip {ip} in excludeIps is not a valid address'
   lasts: true
-  means: 'excludeIps of a Subnet holds {ip}, which is no address, so the Subnet is not taken over'
+  means: excludeIps of a Subnet holds {ip}, which is not a valid address, so the Subnet is not accepted
   cure: 'Write single addresses without mask into excludeIps, and ranges with two dots: 10.16.0.10..10.16.0.20.'
   look: ['Subnet/{subnet} spec.excludeIps']
   run:
@@ -259,7 +259,7 @@ messages:
 - id: kube-ovn-ip-externalegressgateway-not-valid-address
   says: 'IP {ip} in externalEgressGateway is not a valid address'
   lasts: true
-  means: 'externalEgressGateway of a Subnet holds {ip}, which is no address, so the Subnet is not set up'
+  means: externalEgressGateway of a Subnet holds {ip}, which is not a valid address, so the Subnet is not set up
   cure: 'Write one address for each family without a mask in externalEgressGateway of the Subnet.'
   look: ['Subnet/{subnet} spec.externalEgressGateway', 'Subnet/{subnet} spec.cidrBlock']
   run:
@@ -270,7 +270,7 @@ messages:
   says: 'ip {ip} is out of range'
   in: ['kube-ovn-controller']
   lasts: true
-  means: 'the fixed address {ip} that a pod asks for lies outside its Subnet'
+  means: the fixed address {ip} that a pod requests is outside its Subnet
   cure: 'Correct annotation ovn.kubernetes.io/ip_address in the pod template, or name the Subnet that holds {ip} in annotation ovn.kubernetes.io/logical_switch.'
   run:
   - {changes: 'kubectl -n <namespace> edit <workload of the pod>', if: 'for the pod that asks for {ip}'}
@@ -279,7 +279,7 @@ messages:
 - id: kube-ovn-ippool-conflict-ips
   says: 'ippool {pool} has conflict IPs with ippool {other}:'
   means: 'the IPPools {pool} and {other} share addresses'
-  cure: 'Take the shared addresses out of spec.ips of one of the two IPPools.'
+  cure: Remove the shared addresses from spec.ips of one of the two IPPools.
   run:
   - {changes: 'kubectl edit ippools.kubeovn.io {pool}', if: 'for one of the two'}
   - {changes: 'kubectl edit ippools.kubeovn.io {other}', if: 'or'}
@@ -289,7 +289,7 @@ messages:
   says: 'ips.kubeovn.io "{ip_name}" is forbidden: cannot set blockOwnerDeletion'
   releases: 'kube-ovn >=1.14.30, kube-ovn <1.14.34'
   lasts: true
-  means: 'this release marks the IP object {ip_name} in a way that clusters with strict rules for owners, such as OpenShift, refuse, so its Subnet is not finished'
+  means: this version marks the IP object {ip_name} in a way that clusters with strict rules for owners, such as OpenShift, reject, so its Subnet is not finished
   cure: 'Upgrade to 1.14.34, 1.15.6 or later. Until then, add the verb update on subnets/finalizers of the API group kubeovn.io to ClusterRole system:ovn.'
   run:
   - {disrupts: 'kubectl patch clusterrole system:ovn --type json -p ''[{"op":"add","path":"/rules/-","value":{"apiGroups":["kubeovn.io"],"resources":["subnets/finalizers"],"verbs":["update"]}}]''', if: 'until the upgrade'}
@@ -299,7 +299,7 @@ messages:
   says: 'ips.kubeovn.io "{ip_name}" is forbidden: cannot set blockOwnerDeletion'
   releases: 'kube-ovn >=1.15.3, kube-ovn <1.15.6'
   lasts: true
-  means: 'this release marks the IP object {ip_name} in a way that clusters with strict rules for owners, such as OpenShift, refuse, so its Subnet is not finished'
+  means: this version marks the IP object {ip_name} in a way that clusters with strict rules for owners, such as OpenShift, reject, so its Subnet is not finished
   cure: 'Upgrade to 1.14.34, 1.15.6 or later. Until then, add the verb update on subnets/finalizers of the API group kubeovn.io to ClusterRole system:ovn.'
   run:
   - {disrupts: 'kubectl patch clusterrole system:ovn --type json -p ''[{"op":"add","path":"/rules/-","value":{"apiGroups":["kubeovn.io"],"resources":["subnets/finalizers"],"verbs":["update"]}}]''', if: 'until the upgrade'}
@@ -308,8 +308,8 @@ messages:
 - id: kube-ovn-ipv6-addresses-preferred-state-interface-after
   says: 'IPv6 addresses in preferred state on interface {iface} after'
   releases: 'kube-ovn <1.14'
-  means: 'the IPv6 address of the pod stays unconfirmed, as the node did not finish its search for a second owner in time'
-  cure: 'The kubelet tries again by itself. If all pods of the node fail, look for packets that come back to their sender on the physical network, and for an overloaded ovs-vswitchd.'
+  means: the IPv6 address of the pod stays tentative, as the node did not finish duplicate address detection in time
+  cure: The kubelet retries automatically. If all pods of the node fail, look for packets that come back to their sender on the physical network, and for an overloaded ovs-vswitchd.
   look: ['Pods kube-system app=ovs']
   seen: 'failed to find non-link-local IPv6 addresses in preferred state on interface eth0 after 20 retries'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.13.15/pkg/daemon/ovs_linux.go
@@ -318,8 +318,8 @@ messages:
   in: [kube-ovn-controller]
   releases: 'kube-ovn <1.13.15'
   lasts: true
-  means: 'the NetworkAttachmentDefinition {nad}, which the pod names, has no spec.config, and this release then gives the pod no address at all'
-  cure: 'Write the configuration into spec.config of {nad}, also if a file on the nodes holds it. Releases 1.13.15 and 1.14.5 pass over an empty one.'
+  means: the NetworkAttachmentDefinition {nad}, which the pod names, has no spec.config, and this version then gives the pod no address at all
+  cure: Write the configuration into spec.config of {nad}, even if a file on the nodes holds it. Versions 1.13.15 and 1.14.5 skip an empty one.
   run:
   - {changes: 'kubectl -n <namespace> edit network-attachment-definitions {nad}', if: 'in the namespace of the definition'}
   seen: 'failed to load config of net-attach-def istio-cni, LoadDelegateNetConf: error unmarshalling delegate config: unexpected end of JSON input'
@@ -329,8 +329,8 @@ messages:
   in: [kube-ovn-controller]
   releases: 'kube-ovn >=1.14.0, kube-ovn <1.14.5'
   lasts: true
-  means: 'the NetworkAttachmentDefinition {nad}, which the pod names, has no spec.config, and this release then gives the pod no address at all'
-  cure: 'Write the configuration into spec.config of {nad}, also if a file on the nodes holds it. Releases 1.13.15 and 1.14.5 pass over an empty one.'
+  means: the NetworkAttachmentDefinition {nad}, which the pod names, has no spec.config, and this version then gives the pod no address at all
+  cure: Write the configuration into spec.config of {nad}, even if a file on the nodes holds it. Versions 1.13.15 and 1.14.5 skip an empty one.
   run:
   - {changes: 'kubectl -n <namespace> edit network-attachment-definitions {nad}', if: 'in the namespace of the definition'}
   seen: 'failed to load config of net-attach-def istio-cni, LoadDelegateNetConf: error unmarshalling delegate config: unexpected end of JSON input'
@@ -362,16 +362,16 @@ messages:
   in: [kube-ovn-controller]
   lasts: true
   means: 'an IPPool has enableAddressSet: true and holds addresses of both families, which OVN cannot put into one set'
-  cure: 'Make two IPPools, one with the IPv4 and one with the IPv6 addresses, or set enableAddressSet to false.'
+  cure: Create two IPPools, one with the IPv4 and one with the IPv6 addresses, or set enableAddressSet to false.
   run:
   - {changes: 'kubectl patch ippools.kubeovn.io <name> --type merge -p ''{"spec":{"enableAddressSet":false}}''', if: 'if no rule needs the address set'}
-  - {changes: 'kubectl edit ippools.kubeovn.io <name>', if: 'otherwise, to leave one family in it and make a second pool for the other'}
+  - {changes: 'kubectl edit ippools.kubeovn.io <name>', if: 'otherwise, to leave one family in it and create a second pool for the other'}
   seen: 'failed to build address set entries for ippool dual: mixed IPv4 and IPv6 addresses are not supported in OVN address set'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/util/ippool.go
 - id: kube-ovn-namespace-network-annotations-empty
   says: 'namespace {namespace} network annotations is empty'
   means: 'kube-ovn-controller has not yet told the namespace {namespace} which subnet it uses, so its pods get no address'
-  cure: 'See whether a subnet is bound to {namespace} (spec.namespaces) and whether all subnets are valid: one broken Subnet can hold up the others. Then restart kube-ovn-controller; running pods keep their network.'
+  cure: 'Check whether a subnet is bound to {namespace} (spec.namespaces) and whether all subnets are valid: one broken Subnet can hold up the others. Then restart kube-ovn-controller; running pods keep their network.'
   look: ['Namespace/{namespace} metadata.annotations.ovn\.kubernetes\.io/logical_switch']
   run:
   - {disrupts: 'kubectl -n kube-system rollout restart deployment kube-ovn-controller', if: 'once all Subnets are valid'}
@@ -380,8 +380,8 @@ messages:
 - id: kube-ovn-network-number-ip-cidr
   says: '{ip} is the network number ip in cidr {cidr}'
   lasts: true
-  means: 'the fixed address {ip} that the pod asks for is the first of the range {cidr}, which stands for the network itself'
-  cure: 'Choose another address in annotation ovn.kubernetes.io/ip_address at the source of the pod (its controller), and let it make the pod again.'
+  means: the fixed address {ip} that the pod requests is the first of the range {cidr}, which stands for the network itself
+  cure: Choose another address in annotation ovn.kubernetes.io/ip_address at the source of the pod (its controller), and let it recreate the pod.
   look: ['Object metadata.annotations.ovn\.kubernetes\.io/ip_address']
   run:
   - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'if the annotation stands in its template, and no operator owns that'}
@@ -411,7 +411,7 @@ messages:
   says: 'no ip pool {pool} in subnet {subnet}'
   in: ['kube-ovn-controller']
   lasts: true
-  means: 'the pod asks for IPPool {pool}, which does not belong to its subnet {subnet}'
+  means: the pod requests IPPool {pool}, which does not belong to its subnet {subnet}
   cure: 'Compare spec.subnet of the IPPool with annotation ovn.kubernetes.io/logical_switch of the pod. Correct one of them, or the namespaces of the IPPool.'
   run:
   - {changes: 'kubectl edit ippools.kubeovn.io {pool}', if: 'if subnet or namespaces of the pool are wrong'}
@@ -420,7 +420,7 @@ messages:
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/ipam/subnet.go
 - id: kube-ovn-noavailable-address
   says: 'NoAvailableAddress'
-  means: the subnet or IPPool of the pod has no free address, or the fixed address it asks for does not belong to it
+  means: the subnet or IPPool of the pod has no free address, or the fixed address it requests does not belong to it
   cure: Delete IP objects whose pod is gone for good, or add a Subnet to the namespace. If v4availableIPs of the Subnet is not 0, restart Deployment kube-ovn-controller, which counts again.
   look: ['Subnet/{subnet} status.v4availableIPs', 'Subnet/{subnet} spec.cidrBlock']
   run:
@@ -433,8 +433,8 @@ messages:
   if: ['Object metadata.annotations.ovn\.kubernetes\.io/ip_address']
   releases: 'kube-ovn <1.12.35'
   lasts: true
-  means: 'the pod asks for the fixed address {value}, but its subnet has no free address outside excludeIps, and this release then refuses fixed ones too'
-  cure: 'Take one address out of excludeIps, or delete pods that nobody needs, so that the subnet has one free address. Releases 1.12.35, 1.13.15, 1.14.5 and later give out the fixed address anyway.'
+  means: the pod requests the fixed address {value}, but its subnet has no free address outside excludeIps, and this version then rejects fixed ones too
+  cure: Remove one address from excludeIps, or delete pods that nobody needs, so that the subnet has one free address. Versions 1.12.35, 1.13.15, 1.14.5 and later allocate the fixed address anyway.
   look: ['Subnet/{subnet} spec.excludeIps', 'Subnet/{subnet} status.v4availableIPs']
   run:
   - {changes: 'kubectl edit subnets.kubeovn.io {subnet}', if: 'to take an address that no machine uses out of excludeIps'}
@@ -445,8 +445,8 @@ messages:
   if: ['Object metadata.annotations.ovn\.kubernetes\.io/ip_address']
   releases: 'kube-ovn >=1.13.0, kube-ovn <1.13.15'
   lasts: true
-  means: 'the pod asks for the fixed address {value}, but its subnet has no free address outside excludeIps, and this release then refuses fixed ones too'
-  cure: 'Take one address out of excludeIps, or delete pods that nobody needs, so that the subnet has one free address. Releases 1.12.35, 1.13.15, 1.14.5 and later give out the fixed address anyway.'
+  means: the pod requests the fixed address {value}, but its subnet has no free address outside excludeIps, and this version then rejects fixed ones too
+  cure: Remove one address from excludeIps, or delete pods that nobody needs, so that the subnet has one free address. Versions 1.12.35, 1.13.15, 1.14.5 and later allocate the fixed address anyway.
   look: ['Subnet/{subnet} spec.excludeIps', 'Subnet/{subnet} status.v4availableIPs']
   run:
   - {changes: 'kubectl edit subnets.kubeovn.io {subnet}', if: 'to take an address that no machine uses out of excludeIps'}
@@ -457,8 +457,8 @@ messages:
   if: ['Object metadata.annotations.ovn\.kubernetes\.io/ip_address']
   releases: 'kube-ovn >=1.14.0, kube-ovn <1.14.5'
   lasts: true
-  means: 'the pod asks for the fixed address {value}, but its subnet has no free address outside excludeIps, and this release then refuses fixed ones too'
-  cure: 'Take one address out of excludeIps, or delete pods that nobody needs, so that the subnet has one free address. Releases 1.12.35, 1.13.15, 1.14.5 and later give out the fixed address anyway.'
+  means: the pod requests the fixed address {value}, but its subnet has no free address outside excludeIps, and this version then rejects fixed ones too
+  cure: Remove one address from excludeIps, or delete pods that nobody needs, so that the subnet has one free address. Versions 1.12.35, 1.13.15, 1.14.5 and later allocate the fixed address anyway.
   look: ['Subnet/{subnet} spec.excludeIps', 'Subnet/{subnet} status.v4availableIPs']
   run:
   - {changes: 'kubectl edit subnets.kubeovn.io {subnet}', if: 'to take an address that no machine uses out of excludeIps'}
@@ -467,7 +467,7 @@ messages:
 - id: kube-ovn-node-no-tunnel-ip-annotation
   says: 'node has no tunnel ip annotation'
   in: [kube-ovn-controller, PodNetworkUpdateFailed, Pod]
-  means: 'the node of the pod has no address in the join network yet, so Kube-OVN cannot lead the traffic of the pod over it'
+  means: the node of the pod has no address in the join network yet, so Kube-OVN cannot route the traffic of the pod over it
   cure: 'Bring the kube-ovn-cni pod and kube-ovn-controller to Running; the controller then writes the annotation ovn.kubernetes.io/ip_address on the node. If the join Subnet is full, widen it.'
   look: ['Pods kube-system app=kube-ovn-controller', 'Subnet/join status.v4availableIPs']
   seen: 'stage=reconcileRouteSubnets error=node has no tunnel ip annotation'
@@ -477,7 +477,7 @@ messages:
   in: [ValidatePodNetworkFailed, kube-ovn, Pod]
   unless: 'is not in cidr'
   lasts: true
-  means: 'the fixed address {ip} in the annotations of the pod lies outside its range {cidr}'
+  means: the fixed address {ip} in the annotations of the pod is outside its range {cidr}
   cure: 'Correct ovn.kubernetes.io/ip_address (or ip_pool) in the pod template to addresses of the subnet, or name the right subnet in ovn.kubernetes.io/logical_switch.'
   look:
   - 'Object metadata.annotations.ovn\.kubernetes\.io/ip_address'
@@ -490,7 +490,7 @@ messages:
   says: OOMKilled
   in: [kube-ovn-controller]
   means: the memory limit of kube-ovn-controller (1Gi by default) is too small for the pods and subnets of this cluster; new pods wait for addresses while it restarts
-  cure: 'Raise kube-ovn-controller.limits.memory (chart v1) or controller.resources (chart v2). If it runs with --enable-lb=false, upgrade to 1.15.14 or later in its line as well: before, its memory grows with every change of a Service.'
+  cure: 'Raise kube-ovn-controller.limits.memory (chart v1) or controller.resources (chart v2). If it runs with --enable-lb=false, upgrade to 1.15.14 or later in the same minor version as well: before that, its memory grows with every change of a Service.'
   look: ['Deployment/kube-ovn-controller spec.template.spec.containers.*.resources.limits']
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set kube-ovn-controller.limits.memory=<more>', if: 'with chart v1'}
@@ -501,8 +501,8 @@ messages:
 - id: kube-ovn-ovn-kubernetes-ip-pool-not-valid-address
   says: '{ip} in ovn.kubernetes.io/ip_pool is not a valid address'
   lasts: true
-  means: 'the annotation ovn.kubernetes.io/ip_pool of the pod holds {ip}, which is no address'
-  cure: 'Write plain addresses into the annotation in the pod template, without mask or range, with commas between them; for two IP families pairs of addresses with ; between the pairs. For a range make an IPPool and write its name.'
+  means: the annotation ovn.kubernetes.io/ip_pool of the pod holds {ip}, which is not a valid address
+  cure: Write plain addresses into the annotation in the pod template, without mask or range, with commas between them; for two IP families pairs of addresses with ; between the pairs. For a range create an IPPool and write its name.
   look: ['Object metadata.annotations.ovn\.kubernetes\.io/ip_pool']
   run:
   - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'if the annotation stands in its template, and no operator owns that'}
@@ -512,7 +512,7 @@ messages:
   says: 'kube-ovn/pkg/ipam.(*Subnet).GetStaticAddress'
   releases: 'kube-ovn <1.12.12'
   lasts: true
-  means: 'a pod asks for a fixed address that lies in no pool of its Subnet, and this release of kube-ovn-controller ends over that'
+  means: a pod requests a fixed address that is not in any pool of its Subnet, and this version of kube-ovn-controller exits because of that
   cure: 'Upgrade Kube-OVN to 1.12.12 or later. Until then correct ovn.kubernetes.io/ip_address of the pod that the log names last.'
   run:
   - {changes: 'kubectl -n <namespace> edit <workload of the pod>', if: 'until the upgrade, to correct the address'}
@@ -521,7 +521,7 @@ messages:
 - id: kube-ovn-podtype-not-supported
   says: 'podType {type} is not supported'
   lasts: true
-  means: 'an IP object that was made by hand names the kind {type}, for which no address can be kept'
+  means: an IP object that was created by hand names the kind {type}, for which no address can be reserved
   cure: 'Leave podType of the IP object empty, or set it to StatefulSet or VirtualMachine. For pods of a Deployment name the addresses in annotation ovn.kubernetes.io/ip_pool of the pod template.'
   run:
   - {changes: 'kubectl patch ips.kubeovn.io <name> --type merge -p ''{"spec":{"podType":null}}''', if: 'to leave podType empty'}
@@ -547,7 +547,7 @@ messages:
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/util/ippool.go
 - id: kube-ovn-requested-ip-family-does-not-match-subnet
   says: 'requested ip family {family} does not match subnet {subnet} protocol {protocol}'
-  means: 'the pod asks for {family} addresses only, and subnet {subnet} has {protocol}'
+  means: the pod requests {family} addresses only, and subnet {subnet} has {protocol}
   cure: 'Remove the annotation for the IP family from the pod, or put the pod into a subnet that has {family}.'
   run:
   - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'if the annotation stands in its template, and no operator owns that'}
@@ -555,8 +555,8 @@ messages:
   source: https://github.com/kubeovn/kube-ovn/blob/1533681d7a6b3dbdd7e8870fa70f0dc6aa49a82a/pkg/controller/pod.go
 - id: kube-ovn-static-address-assigned
   says: 'static address {ip} for {pod} has been assigned'
-  means: 'the fixed address {ip} of pod {pod} still belongs to another pod in the books of kube-ovn-controller, often to one that was deleted while the controller was away'
-  cure: 'Look in the IP objects for {ip}. If its pod no longer exists, delete that IP object and restart Deployment kube-ovn-controller, which then reads the addresses anew. If it exists, give one of the two pods another address.'
+  means: the fixed address {ip} of pod {pod} still belongs to another pod in the records of kube-ovn-controller, often to one that was deleted while the controller was down
+  cure: Look in the IP objects for {ip}. If its pod no longer exists, delete that IP object and restart Deployment kube-ovn-controller, which then rereads the addresses. If it exists, give one of the two pods another address.
   run:
   - {changes: 'kubectl delete ips.kubeovn.io <name>', if: 'if the pod of the IP object with {ip} no longer exists'}
   - {disrupts: 'kubectl -n kube-system rollout restart deployment kube-ovn-controller', if: 'then'}
@@ -564,8 +564,8 @@ messages:
   source: 'https://github.com/kubeovn/kube-ovn/issues/1436'
 - id: kube-ovn-static-mac-conflicts-gateway
   says: 'static MAC {mac} conflicts with gateway MAC'
-  means: 'the pod asks for the MAC address {mac}, which is that of the gateway of its subnet'
-  cure: 'Choose another address in the annotation ovn.kubernetes.io/mac_address, or leave it out, and start the pod again.'
+  means: the pod requests the MAC address {mac}, which is that of the gateway of its subnet
+  cure: Choose another address in the annotation ovn.kubernetes.io/mac_address, or leave it out, and restart the pod.
   run:
   - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'if the annotation stands in its template, and no operator owns that'}
   seen: 'static MAC 00:00:00:3a:1c:02 conflicts with gateway MAC'
@@ -574,8 +574,8 @@ messages:
   says: 'subnet {subnet} cidr {cidr} is invalid'
   unless: 'is invalid, due to'
   lasts: true
-  means: 'the range {cidr} of Subnet {subnet} is not a valid one, so the Subnet gives no addresses'
-  cure: 'Correct cidrBlock of Subnet {subnet}; two ranges for dual stack are separated by a comma without blanks. If no pod uses the Subnet, it can also be deleted.'
+  means: the range {cidr} of Subnet {subnet} is not valid, so the Subnet allocates no addresses
+  cure: Correct cidrBlock of Subnet {subnet}; two ranges for dual stack are separated by a comma without spaces. If no pod uses the Subnet, it can also be deleted.
   look: ['Subnet/{subnet} status.v4usingIPs']
   run:
   - {changes: 'kubectl edit subnets.kubeovn.io {subnet}'}
@@ -584,8 +584,8 @@ messages:
 - id: kube-ovn-subnet-cidr-invalid-due
   says: 'subnet {subnet} cidr {cidr} is invalid, due to'
   lasts: true
-  means: 'the range {cidr} of Subnet {subnet} is not a valid one, so the Subnet gives no addresses'
-  cure: 'Correct cidrBlock of Subnet {subnet}; two ranges for dual stack are separated by a comma without blanks. If no pod uses the Subnet, it can also be deleted.'
+  means: the range {cidr} of Subnet {subnet} is not valid, so the Subnet allocates no addresses
+  cure: Correct cidrBlock of Subnet {subnet}; two ranges for dual stack are separated by a comma without spaces. If no pod uses the Subnet, it can also be deleted.
   look: ['Subnet/{subnet} status.v4usingIPs']
   run:
   - {changes: 'kubectl edit subnets.kubeovn.io {subnet}'}
@@ -595,7 +595,7 @@ messages:
   says: 'subnet {subnet} cidr {cidr} mask is invalid, due to'
   lasts: true
   means: 'the range {cidr} of Subnet {subnet} holds too few addresses for a subnet'
-  cure: 'Make a new Subnet with a larger range (/30 or more addresses for IPv4) and delete {subnet}. Releases 1.12 up to 1.13 crash in kube-ovn-controller over a /32.'
+  cure: Create a new Subnet with a larger range (/30 or more addresses for IPv4) and delete {subnet}. Versions 1.12 up to 1.13 crash in kube-ovn-controller on a /32.
   run:
   - {changes: 'kubectl apply -f <file>', if: 'with a new Subnet of a larger range'}
   - {changes: 'kubectl delete subnets.kubeovn.io {subnet}', if: 'once no pod uses the old one'}
@@ -614,7 +614,7 @@ messages:
 - id: kube-ovn-subnet-does-not-support-ipv4
   says: 'subnet {subnet} does not support ipv4'
   lasts: true
-  means: 'the NAT gateway gives out IPv4 addresses only, but its external Subnet {subnet} has none'
+  means: the NAT gateway allocates IPv4 addresses only, but its external Subnet {subnet} has none
   cure: 'Name a Subnet with an IPv4 range in externalSubnet of the IptablesEIP, and in externalSubnets of the VpcNatGateway.'
   look: ['Subnet/{subnet} spec.cidrBlock']
   run:

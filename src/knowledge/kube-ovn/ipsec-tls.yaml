@@ -3,9 +3,9 @@ messages:
   says: 'alert certificate expired'
   in: [ovn, ovs, kube-ovn]
   means: the certificates of the OVN databases have expired, so no part of Kube-OVN can talk to them
-  cure: 'Renew Secret kube-ovn-tls with generate-ssl.sh of the release, then restart ovn-central, kube-ovn-controller and, one node after the other, ovs-ovn. Running pods keep their network as long as ovs-ovn is not restarted before ovn-central.'
+  cure: Renew Secret kube-ovn-tls with generate-ssl.sh for this version, then restart ovn-central, kube-ovn-controller and, one node at a time, ovs-ovn. Running pods keep their network as long as ovs-ovn is not restarted before ovn-central.
   run:
-  - {changes: 'kubectl -n kube-system create secret generic kube-ovn-tls --from-file=cacert=cacert.pem --from-file=cert=ovn-cert.pem --from-file=key=ovn-privkey.pem --dry-run=client -o yaml | kubectl apply -f -', if: 'with the files that generate-ssl.sh makes'}
+  - {changes: 'kubectl -n kube-system create secret generic kube-ovn-tls --from-file=cacert=cacert.pem --from-file=cert=ovn-cert.pem --from-file=key=ovn-privkey.pem --dry-run=client -o yaml | kubectl apply -f -', if: 'with the files that generate-ssl.sh creates'}
   - {disrupts: 'kubectl -n kube-system rollout restart deployment ovn-central', if: 'then'}
   - {disrupts: 'kubectl -n kube-system rollout restart deployment kube-ovn-controller', if: 'once ovn-central is Ready'}
   - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName=<node>', if: 'last, one node after the other'}
@@ -14,41 +14,41 @@ messages:
 - id: kube-ovn-failed-load-client-certificates
   says: 'failed to load client certificates from {path}'
   in: [ovn, ovs, kube-ovn]
-  means: 'SSL is switched on for Kube-OVN, and its certificates are missing: the Secret kube-ovn-tls does not exist or is empty'
-  cure: 'Create the Secret kube-ovn-tls in kube-system: upgrade the chart with ENABLE_SSL (v1) or enableSsl (v2) true, or run generate-ssl.sh of the release. Or set ENABLE_SSL to false for all parts of Kube-OVN. Then restart the pods of ovn-central.'
+  means: 'SSL is enabled for Kube-OVN, and its certificates are missing: the Secret kube-ovn-tls does not exist or is empty'
+  cure: 'Create the Secret kube-ovn-tls in kube-system: upgrade the chart with ENABLE_SSL (v1) or enableSsl (v2) true, or run generate-ssl.sh for this version. Or set ENABLE_SSL to false for all parts of Kube-OVN. Then restart the pods of ovn-central.'
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set networking.ENABLE_SSL=true', if: 'with chart v1'}
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <installed release> --reuse-values --set networking.enableSsl=true', if: 'with chart v2'}
-  - {changes: 'kubectl -n kube-system create secret generic kube-ovn-tls --from-file=cacert=cacert.pem --from-file=cert=ovn-cert.pem --from-file=key=ovn-privkey.pem', if: 'with the files that generate-ssl.sh makes'}
+  - {changes: 'kubectl -n kube-system create secret generic kube-ovn-tls --from-file=cacert=cacert.pem --from-file=cert=ovn-cert.pem --from-file=key=ovn-privkey.pem', if: 'with the files that generate-ssl.sh creates'}
   - {disrupts: 'kubectl -n kube-system rollout restart deployment ovn-central', if: 'then'}
   seen: 'stream_ssl|ERR|failed to load client certificates from /var/run/tls/cacert: error:80000002:system library::No such file or directory'
   source: https://github.com/harvester/harvester/issues/9997
 - id: kube-ovn-ovs-system-id-not-set-empty
   says: 'ovs system-id is not set or is empty'
-  means: 'Open vSwitch of this node has no identity, since its database was made anew or its pod has not finished its start'
-  cure: 'Delete the pod of ovs-ovn on that node, which sets it at its start, then the one of kube-ovn-cni. The network of the node is cut for some seconds.'
+  means: Open vSwitch of this node has no identity, since its database was recreated or its pod has not finished starting
+  cure: Delete the pod of ovs-ovn on that node, which sets it at startup, then that of kube-ovn-cni. The network of the node is cut for a few seconds.
   look: ['Pods kube-system app=ovs']
   run:
-  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName={node}', if: 'if ovn-central is well, one node at a time (its pods lose their network for a moment)'}
+  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName={node}', if: 'if ovn-central is healthy, one node at a time (its pods lose their network for a moment)'}
   - {disrupts: 'kubectl -n kube-system delete pod -l app=kube-ovn-cni --field-selector spec.nodeName={node}', if: 'once ovs-ovn is Ready'}
   seen: 'ovs system-id is not set or is empty'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/ipsec.go
 - id: kube-ovn-secret-kube-ovn-tls-not-found
   says: 'secret "kube-ovn-tls" not found'
-  means: SSL is switched on for Kube-OVN, but the secret with its certificates does not exist
-  cure: 'Install or upgrade the chart with ENABLE_SSL (v1) or enableSsl (v2) true: it makes the secret. With plain manifests run generate-ssl.sh of the release first. All pods of Kube-OVN must have the same value of ENABLE_SSL.'
+  means: SSL is enabled for Kube-OVN, but the secret with its certificates does not exist
+  cure: 'Install or upgrade the chart with ENABLE_SSL (v1) or enableSsl (v2) true: it creates the secret. With plain manifests run generate-ssl.sh for this version first. All pods of Kube-OVN must have the same value of ENABLE_SSL.'
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set networking.ENABLE_SSL=true', if: 'with chart v1'}
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <installed release> --reuse-values --set networking.enableSsl=true', if: 'with chart v2'}
-  - {changes: 'kubectl -n kube-system create secret generic kube-ovn-tls --from-file=cacert=cacert.pem --from-file=cert=ovn-cert.pem --from-file=key=ovn-privkey.pem', if: 'with the files that generate-ssl.sh makes'}
+  - {changes: 'kubectl -n kube-system create secret generic kube-ovn-tls --from-file=cacert=cacert.pem --from-file=cert=ovn-cert.pem --from-file=key=ovn-privkey.pem', if: 'with the files that generate-ssl.sh creates'}
   seen: 'MountVolume.SetUp failed for volume "kube-ovn-tls" : secret "kube-ovn-tls" not found'
   source: https://github.com/harvester/harvester/issues/9997
 - id: kube-ovn-tls-file-missing-empty
   says: 'kube-ovn TLS file {file} is missing or empty'
-  means: 'the databases of OVN shall speak TLS, and {file} is not in the pod: the secret kube-ovn-tls lacks that key'
+  means: 'the databases of OVN are set to use TLS, and {file} is not in the pod: the secret kube-ovn-tls lacks that key'
   cure: 'Complete the secret kube-ovn-tls (cacert, cert, key), then restart the pod.'
   run:
-  - {changes: 'kubectl -n kube-system create secret generic kube-ovn-tls --from-file=cacert=cacert.pem --from-file=cert=ovn-cert.pem --from-file=key=ovn-privkey.pem --dry-run=client -o yaml | kubectl apply -f -', if: 'with the files that generate-ssl.sh made for this cluster'}
+  - {changes: 'kubectl -n kube-system create secret generic kube-ovn-tls --from-file=cacert=cacert.pem --from-file=cert=ovn-cert.pem --from-file=key=ovn-privkey.pem --dry-run=client -o yaml | kubectl apply -f -', if: 'with the files that generate-ssl.sh created for this cluster'}
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'then'}
   seen: 'kube-ovn TLS file /var/run/tls/cert is missing or empty'
   source: https://github.com/kubeovn/kube-ovn/blob/1533681d7a6b3dbdd7e8870fa70f0dc6aa49a82a/dist/images/kube-ovn-tls-reload.sh
@@ -57,7 +57,7 @@ messages:
   if: ['Node status.nodeInfo.kernelVersion has 4.18.0-372.9.1.el8', 'DaemonSet/ovs-ovn metadata.name']
   lasts: true
   means: 'kernel {value} of this node breaks TCP connections that go through Open vSwitch'
-  cure: 'Upgrade the kernel of all nodes to 4.18.0-372.13.1.el8_6 or later and reboot them one after another: set noout and drain each node first.'
+  cure: 'Upgrade the kernel of all nodes to 4.18.0-372.13.1.el8_6 or later and reboot them one at a time: set noout and drain each node first.'
   seen: 'Get "https://10.96.0.1:443/version": net/http: TLS handshake timeout'
   source: https://github.com/kubeovn/kube-ovn/issues/1647
 - id: kube-ovn-tls-min-version-must-less-than-equal
@@ -72,8 +72,8 @@ messages:
 - id: kube-ovn-unsupported-tls-cipher-suite
   says: 'unsupported TLS cipher suite: {suite}'
   lasts: true
-  means: 'the settings of Kube-OVN name the cipher {suite}, which it does not know by this name'
-  cure: 'Write the names of the language Go into TLS_CIPHER_SUITES (chart v1, install.sh) or tlsCipherSuites (chart v2), such as TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384, or leave it empty.'
+  means: the settings of Kube-OVN name the cipher {suite}, which it does not recognize by this name
+  cure: Write the Go cipher names into TLS_CIPHER_SUITES (chart v1, install.sh) or tlsCipherSuites (chart v2), such as TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384, or leave it empty.
   run:
   - {reads: 'helm -n kube-system get values kube-ovn -o yaml > kube-ovn-values.yaml'}
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <installed release> -f kube-ovn-values.yaml', if: 'with the corrected file'}
@@ -82,7 +82,7 @@ messages:
 - id: kube-ovn-unsupported-tls-version
   says: 'unsupported TLS version: {version}'
   lasts: true
-  means: 'the settings of Kube-OVN name the TLS version {version}, which does not exist for it'
+  means: the settings of Kube-OVN name the TLS version {version}, which it does not support
   cure: 'Set TLS_MIN_VERSION and TLS_MAX_VERSION (chart v1, install.sh) or tlsMinVersion and tlsMaxVersion (chart v2) to TLS12 or TLS13, or leave them empty.'
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set networking.TLS_MIN_VERSION=TLS12 --set networking.TLS_MAX_VERSION=TLS13', if: 'with chart v1'}

@@ -1,8 +1,8 @@
 messages:
 - id: kube-ovn-can-not-add-address-nic-permission-denied
   says: 'can not add address {address} to nic {nic}: permission denied'
-  means: IPv6 is switched off on this node, but Kube-OVN gives its interface an IPv6 address
-  cure: 'Set net.ipv6.conf.all.disable_ipv6=0 and net.ipv6.conf.default.disable_ipv6=0 by sysctl on the node, for good in /etc/sysctl.d. Then delete its kube-ovn-cni pod. Kube-OVN 1.12.24 needs this without reason: upgrade it to the last 1.12.'
+  means: IPv6 is disabled on this node, but Kube-OVN gives its interface an IPv6 address
+  cure: 'Set net.ipv6.conf.all.disable_ipv6=0 and net.ipv6.conf.default.disable_ipv6=0 with sysctl on the node, persistently in /etc/sysctl.d. Then delete its kube-ovn-cni pod. Kube-OVN 1.12.24 needs this unnecessarily: upgrade it to the latest 1.12.'
   run:
   - {changes: 'printf ''net.ipv6.conf.all.disable_ipv6=0\nnet.ipv6.conf.default.disable_ipv6=0\n'' > /etc/sysctl.d/99-zz-ipv6.conf && sysctl -p /etc/sysctl.d/99-zz-ipv6.conf', on: '{node}'}
   - {disrupts: 'kubectl -n kube-system delete pod -l app=kube-ovn-cni --field-selector spec.nodeName={node}', if: 'then'}
@@ -12,8 +12,8 @@ messages:
   says: 'configmaps "ovn-external-gw-config" is forbidden: User "system:serviceaccount:{sa_ns}:kube-ovn-cni" cannot'
   releases: 'kube-ovn >=1.12.7, kube-ovn <1.12.12'
   lasts: true
-  means: 'kube-ovn-cni of this release may not read ConfigMap ovn-external-gw-config, so gateway nodes get no bridge to the external network'
-  cure: 'Upgrade Kube-OVN to 1.12.12 or later with its whole manifest or chart. Until then add get, list and watch on configmaps to ClusterRole system:kube-ovn-cni; the bridge follows by itself.'
+  means: kube-ovn-cni of this version is not allowed to read ConfigMap ovn-external-gw-config, so gateway nodes get no bridge to the external network
+  cure: Upgrade Kube-OVN to 1.12.12 or later with its whole manifest or chart. Until then add get, list and watch on configmaps to ClusterRole system:kube-ovn-cni; the bridge is then created automatically.
   run:
   - {disrupts: 'kubectl patch clusterrole system:kube-ovn-cni --type json -p ''[{"op":"add","path":"/rules/-","value":{"apiGroups":[""],"resources":["configmaps"],"verbs":["get","list","watch"]}}]''', if: 'until the upgrade'}
   seen: 'failed to get ovn-external-gw-config, configmaps "ovn-external-gw-config" is forbidden: User "system:serviceaccount:kube-system:kube-ovn-cni" cannot get resource "configmaps" in API group "" in the namespace "kube-system"'
@@ -23,8 +23,8 @@ messages:
   if: ['ProviderNetwork/{pn} spec.exchangeLinkName']
   releases: 'kube-ovn <1.16'
   lasts: true
-  means: 'the card {nic} was renamed to br-{pn} by a first attempt (exchangeLinkName), which this release cannot carry on, or this node never had it'
-  cure: 'Look with ip link on the node. If the card is called br-{pn} now, take it down, give it the name {nic} again and bring it up (at the console, if the node is reached over it), then delete the kube-ovn-cni pod there. If there never was one, name the right card in customInterfaces or the node in excludeNodes. Releases from 1.16.0 carry on by themselves.'
+  means: the NIC {nic} was renamed to br-{pn} by a first attempt (exchangeLinkName), which this version cannot resume, or this node never had it
+  cure: Check with ip link on the node. If the NIC is called br-{pn} now, take it down, give it the name {nic} again and bring it up (at the console, if the node is reached over it), then delete the kube-ovn-cni pod there. If there never was one, name the right NIC in customInterfaces or the node in excludeNodes. Versions from 1.16.0 resume automatically.
   look: ['ProviderNetwork/{pn} spec.defaultInterface']
   run:
   - {disrupts: 'ip link set br-{pn} down && ip link set br-{pn} name {nic} && ip link set {nic} up', on: '{node}', if: 'if the card is called br-{pn} now, at the console'}
@@ -37,14 +37,14 @@ messages:
   says: 'failed to exec nat gateway rule, err: # Warning: iptables-legacy tables present'
   releases: 'kube-ovn <1.12.22'
   lasts: true
-  means: 'older rules of iptables lie beside the new ones on this node, and this release of Kube-OVN takes the warning about that for a failure'
+  means: legacy iptables rules exist alongside the new ones on this node, and this version of Kube-OVN mistakes the warning about that for a failure
   cure: 'Update Kube-OVN to 1.12.22 or later; then the gateway works with the same kind of rules as the node.'
   look: ['Deployment/kube-ovn-controller spec.template.spec.containers.*.image']
   seen: 'E0805 07:12:37.635235 7 vpc_nat_gateway.go:620] failed to exec nat gateway rule, err: # Warning: iptables-legacy tables present, use iptables-legacy-save to see them'
   source: https://github.com/kubeovn/kube-ovn/issues/4364
 - id: kube-ovn-exhausted-all-ct-zones
   says: 'exhausted all ct zones'
-  means: this node has more logical ports and routers than the kernel has zones for connections
+  means: this node has more logical ports and routers than the kernel has conntrack zones
   cure: 'Move pods to other nodes and remove VPCs and subnets that nobody uses.'
   seen: 'ct_zone|WARN|exhausted all ct zones'
   source: https://github.com/ovn-org/ovn/blob/main/controller/ct-zone.c
@@ -53,7 +53,7 @@ messages:
   in: [kube-ovn-cni]
   lasts: true
   means: 'no interface of this node has {ip}, the address under which Kubernetes knows the node, and Kube-OVN is not told which interface carries its tunnels'
-  cure: 'If the address of the node changed, correct --node-ip of the kubelet and restart it. If the address is translated on the way (NAT), name the interface in the annotation ovn.kubernetes.io/tunnel_interface of the Node. Then delete the kube-ovn-cni pod of this node.'
+  cure: If the address of the node changed, correct --node-ip of the kubelet and restart it. If the address is translated along the path (NAT), name the interface in the annotation ovn.kubernetes.io/tunnel_interface of the Node. Then delete the kube-ovn-cni pod of this node.
   look: ['Node status.addresses']
   run:
   - {changes: 'kubectl annotate node {node} ovn.kubernetes.io/tunnel_interface=<interface> --overwrite', if: 'if the address is translated on the way'}
@@ -66,10 +66,10 @@ messages:
   says: 'failed to mv cni config file'
   in: [kube-ovn-cni]
   lasts: true
-  means: 'kube-ovn-cni cannot write its configuration into the folder of the network plugins on this node, so the node stays NotReady; the reason stands behind err='
-  cure: 'Read-only or missing folder: set the folder that the container runtime uses (cni_conf.CNI_CONF_DIR in chart v1, cni.configDirectory in chart v2), for example on k3s. Full disk: make room on the node. Then delete the kube-ovn-cni pod there.'
+  means: kube-ovn-cni cannot write its configuration into the CNI directory on this node, so the node stays NotReady; the reason follows err=
+  cure: 'Read-only or missing directory: set the directory that the container runtime uses (cni_conf.CNI_CONF_DIR in chart v1, cni.configDirectory in chart v2), for example on k3s. Full disk: free up space on the node. Then delete the kube-ovn-cni pod there.'
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set cni_conf.CNI_CONF_DIR=<folder>', if: 'if the folder is wrong, with chart v1'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set cni_conf.CNI_CONF_DIR=<folder>', if: 'if the directory is wrong, with chart v1'}
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <installed release> --reuse-values --set cni.configDirectory=<folder>', if: 'with chart v2'}
   - {disrupts: 'kubectl -n kube-system delete pod -l app=kube-ovn-cni --field-selector spec.nodeName={node}', if: 'if the disk was full, once it has room'}
   - {reads: 'df -h /etc/cni/net.d', on: '{node}'}
@@ -78,7 +78,7 @@ messages:
 - id: kube-ovn-failed-parse-node-networks-annotation
   says: 'failed to parse node networks annotation'
   lasts: true
-  means: 'annotation ovn.kubernetes.io/node_networks of this node is no valid JSON, so its further tunnel networks are not used'
+  means: annotation ovn.kubernetes.io/node_networks of this node is not valid JSON, so its additional tunnel networks are not used
   cure: 'Write names and addresses into the annotation as {"storage":"10.0.5.11"}, then delete the kube-ovn-cni pod of the node.'
   look: ['Node metadata.annotations.ovn\.kubernetes\.io/node_networks']
   run:
@@ -91,7 +91,7 @@ messages:
   if: ['Subnet/join spec.protocol = Dual']
   releases: kube-ovn <1.12.17
   lasts: true
-  means: the node lost the IPv6 route of interface ovn0, and this release checks the gateway before it sets that route again
+  means: the node lost the IPv6 route of interface ovn0, and this version checks the gateway before it sets that route again
   cure: 'Upgrade Kube-OVN to 1.11.18, 1.12.17 or later. Until then add the route by hand on the node ("ip -6 route add" the IPv6 range of the pods via the IPv6 gateway of Subnet join dev ovn0).'
   look: ['Subnet/join spec.gateway', 'Subnet/ovn-default spec.cidrBlock']
   run:
@@ -101,8 +101,8 @@ messages:
 - id: kube-ovn-failed-replace-address-ovs-bridge-permission-denied
   says: 'failed to replace address "{address}" on OVS bridge {bridge}: permission denied'
   lasts: true
-  means: 'IPv6 is switched off for new interfaces of this node, so the address {address} of its network card cannot move to the bridge {bridge}'
-  cure: 'Set net.ipv6.conf.all.disable_ipv6=0 and net.ipv6.conf.default.disable_ipv6=0 by sysctl on the node, for good in /etc/sysctl.d. The address is on neither interface now: add it to the card again with ip addr add, then delete the kube-ovn-cni pod of the node.'
+  means: IPv6 is disabled for new interfaces of this node, so the address {address} of its NIC cannot move to the bridge {bridge}
+  cure: 'Set net.ipv6.conf.all.disable_ipv6=0 and net.ipv6.conf.default.disable_ipv6=0 with sysctl on the node, persistently in /etc/sysctl.d. The address is on neither interface now: add it to the NIC again with ip addr add, then delete the kube-ovn-cni pod of the node.'
   run:
   - {changes: 'printf ''net.ipv6.conf.all.disable_ipv6=0\nnet.ipv6.conf.default.disable_ipv6=0\n'' > /etc/sysctl.d/99-zz-ipv6.conf && sysctl -p /etc/sysctl.d/99-zz-ipv6.conf', on: '{node}'}
   - {changes: 'ip addr add <address> dev <card>', on: '{node}', if: 'then, with the address and its length'}
@@ -114,8 +114,8 @@ messages:
   in: [kube-ovn-controller]
   releases: 'kube-ovn >=1.13.0, kube-ovn <1.13.3'
   lasts: true
-  means: 'kube-ovn-controller of this release may not ping, so it does not notice when a gateway node is lost and goes on sending traffic to it'
-  cure: 'Upgrade to 1.13.3 or later. Until then, take a lost node out of gatewayNode of its subnets by hand.'
+  means: kube-ovn-controller of this version is not allowed to ping, so it does not notice when a gateway node is lost and keeps sending traffic to it
+  cure: Upgrade to 1.13.3 or later. Until then, remove a lost node from gatewayNode of its subnets by hand.
   run:
   - {changes: 'kubectl patch subnets.kubeovn.io <name> --type merge -p ''{"spec":{"gatewayNode":"<nodes>"}}''', if: 'until the upgrade, with the gateway nodes that are left'}
   seen: 'failed to run pinger for destination 100.64.0.5: listen ip4:icmp : socket: operation not permitted'
@@ -123,8 +123,8 @@ messages:
 - id: kube-ovn-failed-set-name-link-file-exists
   says: 'failed to set name of link {nic} to {target}: file exists'
   lasts: true
-  means: 'Kube-OVN shall rename the network card {nic} to {target} (exchangeLinkName), but this node already has an interface of that name'
-  cure: 'See on the node with ip -d link who made {target}, and take it away there, if nothing uses it. Have a second way into the node: {nic} may be down now. Then delete the kube-ovn-cni pod of the node.'
+  means: Kube-OVN is set to rename the NIC {nic} to {target} (exchangeLinkName), but this node already has an interface of that name
+  cure: 'Check on the node with ip -d link what created {target}, and remove it there if nothing uses it. Have a second way into the node: {nic} may be down now. Then delete the kube-ovn-cni pod of the node.'
   run:
   - {disrupts: 'ip link delete {target}', on: '{node}', if: 'if nothing uses {target}, with a second way into the node'}
   - {disrupts: 'kubectl -n kube-system delete pod -l app=kube-ovn-cni --field-selector spec.nodeName={node}', if: 'then'}
@@ -133,7 +133,7 @@ messages:
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/init_linux.go
 - id: kube-ovn-geneve-requires-ipv6
   says: 'geneve requires ipv6'
-  means: IPv6 is switched off in the kernel of this node, and its old kernel cannot make Geneve tunnels without it
+  means: IPv6 is disabled in the kernel of this node, and its old kernel cannot create Geneve tunnels without it
   cure: 'Remove ipv6.disable=1 from the kernel command line of the node and reboot it, or upgrade the kernel.'
   look: ['Node status.nodeInfo.kernelVersion']
   run:
@@ -145,16 +145,16 @@ messages:
   in: [kube-ovn-cni, cni-server]
   releases: 'kube-ovn <1.14.1'
   lasts: true
-  means: 'this release of Kube-OVN counts the iptables rules of the node wrongly when another network plugin writes there, too'
-  cure: 'Upgrade Kube-OVN to 1.13.15, 1.14.1 or later. Until then remove what writes rules into the same chain, mostly the remains of Calico or another network plugin, and delete the kube-ovn-cni pod of this node.'
+  means: this version of Kube-OVN counts the iptables rules of the node wrongly when another network plugin writes there, too
+  cure: Upgrade Kube-OVN to 1.13.15, 1.14.1 or later. Until then remove what writes rules into the same chain, usually the remains of Calico or another network plugin, and delete the kube-ovn-cni pod of this node.
   run:
   - {disrupts: 'kubectl -n kube-system delete pod -l app=kube-ovn-cni --field-selector spec.nodeName={node}', if: 'once nothing else writes into the chain'}
   seen: 'failed to delete iptables rule: running [/usr/sbin/iptables -t nat -D PREROUTING 2 --wait]: exit status 1: iptables: Index of deletion too big.'
   source: https://github.com/kubeovn/kube-ovn/pull/5421
 - id: kube-ovn-invalid-interface-regex
   says: 'Invalid interface regex {regex}'
-  means: 'the setting for the network interface of the nodes (iface), {regex}, is no valid pattern'
-  cure: 'Correct IFACE in install.sh or the chart value for the interface. It takes names or regular expressions, separated by commas, for example eth.*,bond0; a star alone is none.'
+  means: the setting for the network interface of the nodes (iface), {regex}, is not a valid pattern
+  cure: Correct IFACE in install.sh or the chart value for the interface. It takes names or regular expressions, separated by commas, for example eth.*,bond0; a lone asterisk is not valid.
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set ''networking.IFACE=<pattern>''', if: 'with chart v1'}
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <installed release> --reuse-values --set ''agent.interface=<pattern>''', if: 'with chart v2'}
@@ -163,7 +163,7 @@ messages:
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/config.go
 - id: kube-ovn-kernel-version-3-10-0-862-nat
   says: 'kernel version 3.10.0-862 has a nat related bug'
-  means: the kernel of this node has a known fault in address translation, and Kube-OVN refuses to start on it
+  means: the kernel of this node has a known bug in NAT, and Kube-OVN refuses to start on it
   cure: 'Upgrade the kernel of the node to 3.10.0-898 or later and reboot it.'
   look: ['Node status.nodeInfo.kernelVersion']
   seen: 'kernel version 3.10.0-862 has a nat related bug that will affect ovs function, please update to a version greater than 3.10.0-898'
@@ -171,7 +171,7 @@ messages:
 - id: kube-ovn-mkdir-etc-origin-read-only-file-system
   says: 'mkdir /etc/origin: read-only file system'
   lasts: true
-  means: 'the node has a read-only /etc, as Talos has, and Kube-OVN wants to keep its files in /etc/origin'
+  means: the node has a read-only /etc, as on Talos, and Kube-OVN wants to keep its files in /etc/origin
   cure: 'Set the directories for OVS, OVN and the IPsec keys in the chart values to places below /var, such as /var/lib/openvswitch, /var/lib/ovn and /var/lib/ovs_ipsec_keys.'
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set OPENVSWITCH_DIR=/var/lib/openvswitch --set OVN_DIR=/var/lib/ovn --set OVN_IPSEC_KEY_DIR=/var/lib/ovs_ipsec_keys', if: 'with chart v1'}
@@ -192,26 +192,26 @@ messages:
 - id: kube-ovn-no-ovn0-address-node-check-kube-ovn
   says: 'no ovn0 address for node {node_name}, please check kube-ovn-controller'
   means: 'kube-ovn-controller has not given node {node_name} an address in the join network yet'
-  cure: 'Bring kube-ovn-controller to Ready and check that Subnet join has free addresses. The node gets its annotations, and kube-ovn-cni goes on by itself.'
+  cure: Bring kube-ovn-controller to Ready and check that Subnet join has free addresses. The node gets its annotations, and kube-ovn-cni continues automatically.
   look: ['Pods kube-system app=kube-ovn-controller', 'Subnet/join status.v4availableIPs']
   seen: 'no ovn0 address for node instance-1, please check kube-ovn-controller logs'
   source: https://github.com/kubeovn/kube-ovn/issues/467
 - id: kube-ovn-ofproto-address-family-not-supported-protocol
   says: 'to ofproto (Address family not supported by protocol)'
-  means: the kernel of this node cannot make the tunnel to other nodes, since module geneve (or vxlan) or IPv6 is missing
+  means: the kernel of this node cannot create the tunnel to other nodes, since module geneve (or vxlan) or IPv6 is missing
   cure: 'Load module geneve on the node and keep it in /etc/modules-load.d; remove ipv6.disable=1 from the kernel command line. Then delete the ovs-ovn pod of this node.'
   look: ['Node status.nodeInfo.kernelVersion']
   run:
   - {changes: 'modprobe geneve && echo geneve >> /etc/modules-load.d/ovs.conf', on: '{node}'}
-  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName={node}', if: 'then, if IPv6 is not switched off and ovn-central is well'}
+  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName={node}', if: 'then, if IPv6 is not disabled and ovn-central is healthy'}
   - {reads: 'cat /proc/cmdline', on: '{node}'}
   seen: 'bridge|WARN|could not add network device ovn-faced1-0 to ofproto (Address family not supported by protocol)'
   source: https://github.com/kubeovn/kube-ovn/pull/647
 - id: kube-ovn-ping-check-gateway-ip-failed
   says: 'ping check to gateway ip {gateway} failed'
   restart_cures: true
-  means: 'this node does not reach {gateway}, the gateway of the join network, so Kube-OVN marks it NetworkUnavailable'
-  cure: Delete the ovs-ovn pod of this node if only this node is hit. If all are, bring back endpoints for Services ovn-nb, ovn-sb and ovn-northd. The mark goes by itself.
+  means: this node cannot reach {gateway}, the gateway of the join network, so Kube-OVN marks it NetworkUnavailable
+  cure: Delete the ovs-ovn pod of this node if only this node is affected. If all are, bring back endpoints for Services ovn-nb, ovn-sb and ovn-northd. The condition clears automatically.
   look: ['Pods kube-system app=ovn-central', 'Pods kube-system app=ovs']
   run:
   - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName={node}', if: 'if only this node is hit (its pods lose their network for a moment)'}
@@ -221,7 +221,7 @@ messages:
   says: 'error writing ''/opt/cni/bin/{file}'': No space left on device'
   lasts: true
   means: 'the system disk of this node is full, so Kube-OVN cannot install its network plugin there'
-  cure: 'Make room on the system disk of the node, for example by removing unused images and old logs; leave /var/lib/rook as it is. kube-ovn-cni then starts by itself.'
+  cure: Free up space on the system disk of the node, for example by removing unused images and old logs; leave /var/lib/rook as it is. kube-ovn-cni then starts automatically.
   run:
   - {reads: 'journalctl --vacuum-size=500M', on: '{node}', if: 'if the old journal is not needed'}
   - {changes: 'crictl rmi --prune', on: '{node}', if: 'if unused images can be pulled again'}

@@ -3,99 +3,99 @@ objects:
   object: Secret kube-ovn-tls
   made_by: the chart when SSL is switched on, or generate-ssl.sh of the release
   needed_by: ovn-central, ovs-ovn, kube-ovn-controller, kube-ovn-monitor and kube-ovn-pinger when ENABLE_SSL is true
-  cure: 'Upgrade the chart with ENABLE_SSL (v1) or enableSsl (v2) true, or run generate-ssl.sh; the waiting pods then start by themselves.'
+  cure: Upgrade the chart with ENABLE_SSL (v1) or enableSsl (v2) true, or run generate-ssl.sh; the waiting pods then start automatically.
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set networking.ENABLE_SSL=true', if: 'with chart v1'}
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <installed release> --reuse-values --set networking.enableSsl=true', if: 'with chart v2'}
-  - {changes: 'kubectl -n kube-system create secret generic kube-ovn-tls --from-file=cacert=cacert.pem --from-file=cert=ovn-cert.pem --from-file=key=ovn-privkey.pem', if: 'with the files that generate-ssl.sh makes'}
+  - {changes: 'kubectl -n kube-system create secret generic kube-ovn-tls --from-file=cacert=cacert.pem --from-file=cert=ovn-cert.pem --from-file=key=ovn-privkey.pem', if: 'with the files that generate-ssl.sh creates'}
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/charts/kube-ovn/templates/ovn-tls-secret.yaml
 - id: kube-ovn-object-service-ovn-nb
   object: Service ovn-nb
   made_by: the chart or install.sh of Kube-OVN
   needed_by: kube-ovn-controller; its one endpoint is the ovn-central pod that leads the northbound database
-  cure: 'Apply the chart or manifest of the release again. If the service has no endpoint, cure ovn-central instead.'
+  cure: Reapply the chart or manifest for this version. If the service has no endpoint, fix ovn-central instead.
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, in the release of the images that run'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, at the version of the running images'}
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/charts/kube-ovn/templates/nb-svc.yaml
 - id: kube-ovn-object-service-ovn-sb
   object: Service ovn-sb
   made_by: the chart or install.sh of Kube-OVN
   needed_by: ovn-controller in ovs-ovn on every node, and kube-ovn-controller
-  cure: 'Apply the chart or manifest of the release again. If the service has no endpoint, cure ovn-central instead.'
+  cure: Reapply the chart or manifest for this version. If the service has no endpoint, fix ovn-central instead.
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, in the release of the images that run'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, at the version of the running images'}
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/charts/kube-ovn/templates/sb-svc.yaml
 - id: kube-ovn-object-service-ovn-northd
   object: Service ovn-northd
   made_by: the chart or install.sh of Kube-OVN
   needed_by: the leader check of ovn-central
-  cure: 'Apply the chart or manifest of the release again. If the service has no endpoint, cure ovn-central instead.'
+  cure: Reapply the chart or manifest for this version. If the service has no endpoint, fix ovn-central instead.
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, in the release of the images that run'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, at the version of the running images'}
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/charts/kube-ovn/templates/northd-svc.yaml
 - id: kube-ovn-object-serviceaccount-ovn
   object: ServiceAccount ovn
   made_by: the chart or install.sh of Kube-OVN
   needed_by: kube-ovn-controller and, in older releases, all pods of Kube-OVN
-  cure: 'Apply the chart or manifest of the release again.'
+  cure: Reapply the chart or manifest for this version.
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, in the release of the images that run'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, at the version of the running images'}
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/charts/kube-ovn/templates/ovn-sa.yaml
 - id: kube-ovn-object-serviceaccount-ovn-ovs
   object: ServiceAccount ovn-ovs
   made_by: the chart or install.sh of Kube-OVN, from 1.12 on
   needed_by: ovn-central and ovs-ovn
-  cure: 'Apply the whole chart or manifest of the release; an upgrade of the images alone does not make it.'
+  cure: Apply the whole chart or manifest for this version; an upgrade of the images alone does not create it.
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, in the release of the images that run'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, at the version of the running images'}
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/charts/kube-ovn/templates/ovn-sa.yaml
 - id: kube-ovn-object-serviceaccount-kube-ovn-cni
   object: ServiceAccount kube-ovn-cni
   made_by: the chart or install.sh of Kube-OVN, from 1.12 on
   needed_by: DaemonSet kube-ovn-cni
-  cure: 'Apply the whole chart or manifest of the release; an upgrade of the images alone does not make it.'
+  cure: Apply the whole chart or manifest for this version; an upgrade of the images alone does not create it.
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, in the release of the images that run'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, at the version of the running images'}
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/charts/kube-ovn/templates/ovn-sa.yaml
 - id: kube-ovn-object-serviceaccount-kube-ovn-app
   object: ServiceAccount kube-ovn-app
   made_by: the chart or install.sh of Kube-OVN, from 1.12 on
   needed_by: kube-ovn-monitor and kube-ovn-pinger
-  cure: 'Apply the whole chart or manifest of the release; an upgrade of the images alone does not make it.'
+  cure: Apply the whole chart or manifest for this version; an upgrade of the images alone does not create it.
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, in the release of the images that run'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, at the version of the running images'}
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/charts/kube-ovn/templates/ovn-sa.yaml
 - id: kube-ovn-object-clusterrole-system-ovn
   object: ClusterRole system:ovn
   made_by: the chart or install.sh of Kube-OVN
   needed_by: kube-ovn-controller, for all kinds of the group kubeovn.io
-  cure: 'Apply the whole chart or manifest of the release; new releases need new rights.'
+  cure: Apply the whole chart or manifest for this version; new versions need new permissions.
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, in the release of the images that run'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, at the version of the running images'}
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/charts/kube-ovn/templates/ovn-CR.yaml
 - id: kube-ovn-object-clusterrole-system-ovn-ovs
   object: ClusterRole system:ovn-ovs
   made_by: the chart or install.sh of Kube-OVN
   needed_by: ovn-central, to label its leader, and ovs-ovn
-  cure: 'Apply the whole chart or manifest of the release. Without it no ovn-central pod gets its leader label, and Services ovn-nb and ovn-sb stay empty.'
+  cure: Apply the whole chart or manifest for this version. Without it no ovn-central pod gets its leader label, and Services ovn-nb and ovn-sb stay empty.
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, in the release of the images that run'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, at the version of the running images'}
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/charts/kube-ovn/templates/ovn-CR.yaml
 - id: kube-ovn-object-clusterrole-system-kube-ovn-cni
   object: ClusterRole system:kube-ovn-cni
   made_by: the chart or install.sh of Kube-OVN
   needed_by: kube-ovn-cni
-  cure: 'Apply the whole chart or manifest of the release.'
+  cure: Apply the whole chart or manifest for this version.
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, in the release of the images that run'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, at the version of the running images'}
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/charts/kube-ovn/templates/ovn-CR.yaml
 - id: kube-ovn-object-clusterrole-system-kube-ovn-app
   object: ClusterRole system:kube-ovn-app
   made_by: the chart or install.sh of Kube-OVN
   needed_by: kube-ovn-monitor and kube-ovn-pinger
-  cure: 'Apply the whole chart or manifest of the release.'
+  cure: Apply the whole chart or manifest for this version.
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, in the release of the images that run'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, at the version of the running images'}
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/charts/kube-ovn/templates/ovn-CR.yaml
 - id: kube-ovn-object-configmap-ovn-vpc-nat-config
   object: ConfigMap ovn-vpc-nat-config
@@ -104,7 +104,7 @@ objects:
   cure: 'Apply the chart or manifest again, or create it with the key image.'
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <installed release> --reuse-values', if: 'with Helm'}
-  - {changes: 'kubectl -n kube-system create configmap ovn-vpc-nat-config --from-literal=image=docker.io/kubeovn/vpc-nat-gateway:<release>', if: 'without it, with the release of Kube-OVN'}
+  - {changes: 'kubectl -n kube-system create configmap ovn-vpc-nat-config --from-literal=image=docker.io/kubeovn/vpc-nat-gateway:<release>', if: 'without it, with the version of Kube-OVN'}
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/charts/kube-ovn/templates/vpc-nat-config.yaml
 - id: kube-ovn-object-configmap-ovn-vpc-nat-gw-config
   object: ConfigMap ovn-vpc-nat-gw-config
@@ -119,7 +119,7 @@ objects:
   object: ConfigMap ovn-external-gw-config
   made_by: the administrator, only where the default VPC gets floating addresses
   needed_by: kube-ovn-controller and kube-ovn-cni, for the external gateway of the default VPC
-  cure: 'Create it with external-gw-nodes and external-gw-nic if pods of the default VPC shall have floating addresses; else nothing is missing.'
+  cure: Create it with external-gw-nodes and external-gw-nic if pods of the default VPC should have floating IPs; otherwise nothing is missing.
   run:
   - {changes: 'kubectl -n kube-system apply -f <file of the configmap>', if: 'only if pods of the default VPC shall have floating addresses'}
   source: https://github.com/kubeovn/kube-ovn/issues/2051
@@ -127,7 +127,7 @@ objects:
   object: CustomResourceDefinition subnets.kubeovn.io
   made_by: the chart or install.sh of Kube-OVN
   needed_by: every part of Kube-OVN
-  cure: 'Apply the definitions of the release. Never delete them on a running cluster: all subnets and addresses would go with them.'
+  cure: 'Apply the CRDs for this version. Never delete them on a running cluster: all subnets and addresses would be deleted with them.'
   run:
   - {changes: 'helm show crds kubeovn/kube-ovn-v2 --version <installed release> | kubectl apply --server-side --force-conflicts -f -', if: 'with chart v2'}
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values', if: 'with chart v1'}
@@ -136,7 +136,7 @@ objects:
   object: CustomResourceDefinition ips.kubeovn.io
   made_by: the chart or install.sh of Kube-OVN
   needed_by: kube-ovn-controller, which keeps the address of every pod in it
-  cure: 'Apply the definitions of the release, then restart Deployment kube-ovn-controller, which writes the addresses again.'
+  cure: Apply the CRDs for this version, then restart Deployment kube-ovn-controller, which writes the addresses again.
   run:
   - {changes: 'helm show crds kubeovn/kube-ovn-v2 --version <installed release> | kubectl apply --server-side --force-conflicts -f -', if: 'with chart v2'}
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values', if: 'with chart v1'}
@@ -146,7 +146,7 @@ objects:
   object: CustomResourceDefinition *.kubeovn.io
   made_by: the chart or install.sh of Kube-OVN; each release adds some
   needed_by: kube-ovn-controller, which does not start while one that it watches is missing
-  cure: 'Apply the definitions of the installed release. Helm does not upgrade the crds folder of chart v2 by itself: apply kube-ovn-crd.yaml by hand.'
+  cure: 'Apply the CRDs of the installed version. Helm does not upgrade the crds directory of chart v2 automatically: apply kube-ovn-crd.yaml by hand.'
   run:
   - {changes: 'helm show crds kubeovn/kube-ovn-v2 --version <installed release> | kubectl apply --server-side --force-conflicts -f -', if: 'with chart v2'}
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values', if: 'with chart v1'}
@@ -155,7 +155,7 @@ objects:
   object: Subnet ovn-default
   made_by: kube-ovn-controller at its first start
   needed_by: all pods without a subnet of their own
-  cure: 'Restart Deployment kube-ovn-controller; it makes the subnet from its arguments --default-cidr and --default-gateway.'
+  cure: Restart Deployment kube-ovn-controller; it creates the subnet from its arguments --default-cidr and --default-gateway.
   run:
   - {disrupts: 'kubectl -n kube-system rollout restart deployment kube-ovn-controller'}
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/init.go
@@ -163,7 +163,7 @@ objects:
   object: Subnet join
   made_by: kube-ovn-controller at its first start
   needed_by: every node, to reach the pods through its interface ovn0
-  cure: 'Restart Deployment kube-ovn-controller; it makes the subnet from its argument --node-switch-cidr.'
+  cure: Restart Deployment kube-ovn-controller; it creates the subnet from its argument --node-switch-cidr.
   run:
   - {disrupts: 'kubectl -n kube-system rollout restart deployment kube-ovn-controller'}
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/init.go

@@ -2,15 +2,15 @@ messages:
 - id: kube-ovn-add-nic-ovs-failed
   says: 'add nic to ovs failed'
   restart_cures: true
-  means: Open vSwitch of this node refuses the interface of the pod, mostly because ovsdb-server or ovs-vswitchd does not run
-  cure: 'Bring the ovs-ovn pod of this node to Ready; the text in quotes behind the message gives its own reason. Waiting pods are retried by themselves.'
+  means: Open vSwitch of this node rejects the interface of the pod, usually because ovsdb-server or ovs-vswitchd is not running
+  cure: Bring the ovs-ovn pod of this node to Ready; the text in quotes after the message gives its own reason. Waiting pods are retried automatically.
   look: ['Pods kube-system app=ovs']
   seen: 'configure nic failed add nic to ovs failed …'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/ovs_linux.go
 - id: kube-ovn-another-ovs-vswitchd-process-running-disabling
   says: 'another ovs-vswitchd process is running, disabling this process'
-  means: a second Open vSwitch runs on this node, mostly the service openvswitch-switch of the operating system
-  cure: 'Stop and disable the service openvswitch-switch (Debian, Ubuntu) or openvswitch (Red Hat) on the node, then delete its ovs-ovn pod. On Proxmox or OpenStack hosts do not run Kube-OVN beside the Open vSwitch of the host.'
+  means: a second Open vSwitch runs on this node, usually the service openvswitch-switch of the operating system
+  cure: Stop and disable the service openvswitch-switch (Debian, Ubuntu) or openvswitch (Red Hat) on the node, then delete its ovs-ovn pod. On Proxmox or OpenStack hosts do not run Kube-OVN alongside the Open vSwitch of the host.
   run:
   - {disrupts: 'systemctl disable --now openvswitch-switch', on: '{node}', if: 'on Debian and Ubuntu, if nothing else on the host needs it'}
   - {disrupts: 'systemctl disable --now openvswitch', on: '{node}', if: 'on Red Hat, likewise'}
@@ -21,15 +21,15 @@ messages:
   says: 'br-int.mgmt: connection failed (No such file or directory)'
   restart_cures: true
   means: bridge br-int does not exist on this node yet, because ovs-vswitchd has not finished starting
-  cure: 'Wait two minutes after a start of ovs-ovn. If it stays, delete the ovs-ovn pod of this node, and only this one; its pods have no network until the bridge is there.'
+  cure: Wait two minutes after a start of ovs-ovn. If it persists, delete the ovs-ovn pod of this node, and only this one; its pods have no network until the bridge is there.
   look: ['Pods kube-system app=ovs']
   run:
-  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName={node}', if: 'if it stays after two minutes, and ovn-central is well'}
+  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName={node}', if: 'if it persists after two minutes, and ovn-central is healthy'}
   seen: 'rconn|WARN|unix:/var/run/openvswitch/br-int.mgmt: connection failed (No such file or directory)'
   source: https://github.com/kubeovn/kube-ovn/issues/4219
 - id: kube-ovn-cannot-lock-file-because-already-locked
   says: 'cannot lock file because it is already locked by'
-  means: another database process still uses this file on the node, mostly one of an older pod that has not ended
+  means: another database process still uses this file on the node, usually one of an older pod that has not terminated
   cure: 'Wait until the old pod is gone. If none is left, find the process by the number in the message on the node and see what started it; never run two ovn-central pods on one node.'
   run:
   - {reads: 'ps -o pid,ppid,lstart,cgroup,args -p <number>', on: '{node}', if: 'if no old pod is left, with the number in the message'}
@@ -38,8 +38,8 @@ messages:
 - id: kube-ovn-changing-chassis-lport
   says: 'Changing chassis for lport {port} from {old} to {new}'
   weak: true
-  means: 'port {port} changes its node; if that repeats without end, two nodes claim it, mostly since Open vSwitch of one still has the interface of a pod that is gone'
-  cure: 'Ignore single lines: a pod or virtual machine moved. If they repeat, look in the ovs-ovn pod of the node where the pod does not run: "ovs-vsctl find interface external_ids:iface-id={port}" names the interface, and "ovs-vsctl del-port" with that name removes it.'
+  means: port {port} moves between nodes; if that repeats endlessly, two nodes claim it, usually because Open vSwitch of one still has the interface of a pod that is gone
+  cure: 'Ignore isolated lines: a pod or virtual machine moved. If they repeat, look in the ovs-ovn pod of the node where the pod does not run: "ovs-vsctl find interface external_ids:iface-id={port}" names the interface, and "ovs-vsctl del-port" with that name removes it.'
   run:
   - {reads: 'kubectl ko vsctl <node> --columns=name find interface external_ids:iface-id={port}', if: 'if the lines repeat, with the node where the pod does not run'}
   - {disrupts: 'kubectl ko vsctl <node> del-port br-int <interface>', if: 'then, with that node and that name'}
@@ -49,7 +49,7 @@ messages:
   says: 'clustered database server has stale data'
   restart_cures: true
   means: ovn-controller of this node has seen newer data than the database now holds, since the database was restored or rebuilt
-  cure: 'Wait for the probe of the ovs-ovn pod: it resets ovn-controller by itself. If the line stays, run sb-cluster-state-reset in that pod, or delete the pod.'
+  cure: 'Wait for the probe of the ovs-ovn pod: it resets ovn-controller automatically. If the line persists, run sb-cluster-state-reset in that pod, or delete the pod.'
   run:
   - {changes: 'kubectl -n kube-system exec $(kubectl -n kube-system get pod -l app=ovs --field-selector spec.nodeName={node} -o name) -c openvswitch -- ovn-appctl -t ovn-controller sb-cluster-state-reset', if: 'if the line stays'}
   seen: 'ovsdb_cs|WARN|tcp:10.0.0.11:6642: clustered database server has stale data; trying another server'
@@ -58,7 +58,7 @@ messages:
   says: 'could not create datapath {name} of unknown type system'
   lasts: true
   means: 'the kernel module openvswitch is not loaded on this node, so Open vSwitch carries no traffic'
-  cure: 'Load it with "modprobe openvswitch" and write openvswitch into /etc/modules-load.d/ovs.conf; then delete the ovs-ovn pod of this node. Where containers may not load modules (Talos), name it under kernel modules in the machine configuration.'
+  cure: Load it with "modprobe openvswitch" and write openvswitch into /etc/modules-load.d/ovs.conf; then delete the ovs-ovn pod of this node. Where containers may not load modules (Talos), list it under kernel modules in the machine configuration.
   run:
   - {changes: 'modprobe openvswitch && echo openvswitch >> /etc/modules-load.d/ovs.conf', on: '{node}'}
   - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName={node}', if: 'once the module is loaded'}
@@ -66,8 +66,8 @@ messages:
   source: 'https://github.com/openvswitch/ovs/blob/main/lib/dpif.c'
 - id: kube-ovn-datapath-reached-dynamic-limit-flows
   says: 'datapath reached the dynamic limit of {flows} flows'
-  means: Open vSwitch on this node is too slow to keep its flows fresh and lowers their number, so connections get slow
-  cure: 'Raise the CPU limit of ovs-ovn (2 by default; 1 up to 1.12.4) through its chart value, and look for a pod that opens very many connections. The limit grows again by itself.'
+  means: Open vSwitch on this node is too slow to keep its flows up to date and lowers their number, so connections get slow
+  cure: Raise the CPU limit of ovs-ovn (2 by default; 1 up to 1.12.4) through its chart value, and look for a pod that opens a very large number of connections. The limit grows again automatically.
   look: ['DaemonSet/ovs-ovn spec.template.spec.containers.*.resources.limits']
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set ovs-ovn.limits.cpu=<more>', if: 'with chart v1 (restarts ovs-ovn on all nodes)'}
@@ -77,18 +77,18 @@ messages:
 - id: kube-ovn-db-sock-database-connection-failed
   says: 'db.sock: database connection failed'
   restart_cures: true
-  means: ovsdb-server does not run on this node
+  means: ovsdb-server is not running on this node
   cure: 'Bring the ovs-ovn pod of this node to Ready. If it claims to be Running, delete it once; its pods lose their network for a moment, so do one node at a time.'
   look: ['Pods kube-system app=ovs']
   run:
-  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName={node}', if: 'if it claims to be Running and ovn-central is well, one node at a time'}
+  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName={node}', if: 'if it claims to be Running and ovn-central is healthy, one node at a time'}
   seen: 'ovs-vsctl: unix:/var/run/openvswitch/db.sock: database connection failed (No such file or directory)'
   source: https://github.com/openvswitch/ovs/blob/main/utilities/ovs-vsctl.c
 - id: kube-ovn-dial-unix-run-openvswitch-kube-ovn-daemon
   says: 'dial unix /run/openvswitch/kube-ovn-daemon.sock: connect: no such file or directory'
   restart_cures: true
   means: kube-ovn-cni does not serve its socket on this node, either because it is still starting or because it lost the socket
-  cure: 'Delete the kube-ovn-cni pod of this node if it has been Running for long: it creates the socket again, and waiting pods follow by themselves. After a reboot it waits for ovs-ovn and needs nothing.'
+  cure: 'Delete the kube-ovn-cni pod of this node if it has been Running for a long time: it creates the socket again, and waiting pods recover automatically. After a reboot it waits for ovs-ovn and needs nothing.'
   look: ['Pods kube-system app=kube-ovn-cni', 'Pods kube-system app=ovs']
   run:
   - {disrupts: 'kubectl -n kube-system delete pod -l app=kube-ovn-cni --field-selector spec.nodeName={node}', if: 'if that pod has been Running for long'}
@@ -98,7 +98,7 @@ messages:
   says: 'dial unix /run/openvswitch/kube-ovn-daemon.sock: connect: connection refused'
   restart_cures: true
   means: kube-ovn-cni of this node has stopped and left its socket behind
-  cure: Cure what makes the kube-ovn-cni pod of this node restart. Waiting pods follow by themselves.
+  cure: Fix what makes the kube-ovn-cni pod of this node restart. Waiting pods recover automatically.
   look: ['Pods kube-system app=kube-ovn-cni']
   run:
   - {disrupts: 'kubectl -n kube-system delete pod -l app=kube-ovn-cni --field-selector spec.nodeName={node}', if: 'if that pod runs and the socket stays dead'}
@@ -107,8 +107,8 @@ messages:
 - id: kube-ovn-failed-ping-ovn0-gateway
   says: 'failed to ping ovn0 gateway'
   restart_cures: true
-  means: this node does not reach the gateway of the join network, so its ovn-controller has not programmed Open vSwitch
-  cure: 'Delete the ovs-ovn pod of this node if only this node is hit. If all are, bring ovn-central back: Services ovn-nb, ovn-sb and ovn-northd must have endpoints, and port 6642 must be open.'
+  means: this node cannot reach the gateway of the join network, so its ovn-controller has not programmed Open vSwitch
+  cure: 'Delete the ovs-ovn pod of this node if only this node is affected. If all are, bring ovn-central back: Services ovn-nb, ovn-sb and ovn-northd must have endpoints, and port 6642 must be open.'
   look: ['Pods kube-system app=ovn-central', 'Pods kube-system app=ovs']
   run:
   - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName={node}', if: 'if only this node is hit (its pods lose their network for a moment)'}
@@ -117,7 +117,7 @@ messages:
 - id: kube-ovn-module-openvswitch-not-found
   says: 'Module openvswitch not found'
   means: the kernel of this node has no module openvswitch
-  cure: 'Install the package that brings it (linux-modules-extra on Ubuntu cloud kernels, kernel-modules on Red Hat). Where containers may not load modules (Talos), load it in the machine configuration and set DISABLE_MODULES_MANAGEMENT (chart v1) or ovsOvn.disableModulesManagement (chart v2) to true.'
+  cure: Install the package that provides it (linux-modules-extra on Ubuntu cloud kernels, kernel-modules on Red Hat). Where containers may not load modules (Talos), load it in the machine configuration and set DISABLE_MODULES_MANAGEMENT (chart v1) or ovsOvn.disableModulesManagement (chart v2) to true.
   look: ['Node status.nodeInfo.osImage', 'Node status.nodeInfo.kernelVersion']
   run:
   - {changes: 'apt-get install linux-modules-extra-$(uname -r)', on: '{node}', if: 'on Ubuntu'}
@@ -129,8 +129,8 @@ messages:
 - id: kube-ovn-ms-waiting-main-quiesce
   says: 'ms waiting for main to quiesce'
   weak: true
-  means: the main thread of ovs-vswitchd does not get on, mostly for want of CPU
-  cure: 'Raise the CPU limit of ovs-ovn (2 by default; 1 before 1.12.5) through its chart value. It restarts on all nodes, one after the other.'
+  means: the main thread of ovs-vswitchd is not making progress, usually for lack of CPU
+  cure: Raise the CPU limit of ovs-ovn (2 by default; 1 before 1.12.5) through its chart value. It restarts on all nodes, one at a time.
   look: ['DaemonSet/ovs-ovn spec.template.spec.containers.*.resources.limits']
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set ovs-ovn.limits.cpu=<more>', if: 'with chart v1 (restarts ovs-ovn on all nodes)'}
@@ -148,7 +148,7 @@ messages:
   says: 'no response to inactivity probe after'
   weak: true
   means: the other side of this OVN connection did not answer in time, because it is overloaded or the network between the nodes is broken
-  cure: 'Look which address the line names. For the databases (6641, 6642) give ovn-central more CPU; for br-int give it to ovs-ovn. In large clusters raise OVN_REMOTE_PROBE_INTERVAL (chart v1) or ovsOvn.ovnRemoteProbeInterval (chart v2).'
+  cure: Check which address the line names. For the databases (6641, 6642) give ovn-central more CPU; for br-int give it to ovs-ovn. In large clusters raise OVN_REMOTE_PROBE_INTERVAL (chart v1) or ovsOvn.ovnRemoteProbeInterval (chart v2).
   look:
   - 'Deployment/ovn-central spec.template.spec.containers.*.resources.limits'
   - 'DaemonSet/ovs-ovn spec.template.spec.containers.*.resources.limits'
@@ -160,15 +160,15 @@ messages:
 - id: kube-ovn-node-no-chassis-annotation-kube-ovn-cni
   says: 'node {node_name} has no chassis annotation, kube-ovn-cni not ready'
   means: 'kube-ovn-cni has not registered node {node_name} yet'
-  cure: 'Bring the kube-ovn-cni pod of {node_name} to Ready; it sets the annotation ovn.kubernetes.io/chassis, and the controller goes on by itself.'
+  cure: Bring the kube-ovn-cni pod of {node_name} to Ready; it sets the annotation ovn.kubernetes.io/chassis, and the controller continues automatically.
   look: ['Pods kube-system app=kube-ovn-cni']
   seen: 'node worker-3 has no chassis annotation, kube-ovn-cni not ready'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/vpc.go
 - id: kube-ovn-not-claiming-lport-chassis-requested
   says: 'Not claiming lport {port}, chassis {here} requested-chassis {there}'
   lasts: true
-  means: 'OVN wants port {port} on node {there}, so node {here}, where its pod runs now, does not connect it; a live migration that broke off leaves this behind'
-  cure: 'Delete virt-launcher pods of this virtual machine that are Completed or Failed, and its old VirtualMachineInstanceMigrations. If the pod still waits, restart Deployment kube-ovn-controller, which sets the port anew.'
+  means: OVN wants port {port} on node {there}, so node {here}, where its pod runs now, does not connect it; a live migration that was interrupted leaves this behind
+  cure: Delete virt-launcher pods of this virtual machine that are Completed or Failed, and its old VirtualMachineInstanceMigrations. If the pod still waits, restart Deployment kube-ovn-controller, which reconfigures the port.
   run:
   - {disrupts: 'kubectl -n <namespace> delete pod <name>', if: 'for a virt-launcher pod of this machine that is Completed or Failed'}
   - {changes: 'kubectl -n <namespace> delete virtualmachineinstancemigrations.kubevirt.io <name>', if: 'for an old migration of it'}
@@ -179,7 +179,7 @@ messages:
   says: 'OOMKilled'
   in: [ovs-ovn]
   means: the memory limit of ovs-ovn (1000Mi by default) is too small for the flows of this node; all pods there lose their network while it restarts
-  cure: 'Raise the limit: ovs-ovn.limits.memory (chart v1) or ovsOvn.resources (chart v2). The change restarts ovs-ovn on all nodes, one after the other; set noout in Ceph first. Upgrade releases before 1.12, whose memory grows with many IPv6 subnets.'
+  cure: 'Raise the limit: ovs-ovn.limits.memory (chart v1) or ovsOvn.resources (chart v2). The change restarts ovs-ovn on all nodes, one at a time; set noout in Ceph first. Upgrade versions before 1.12, whose memory grows with many IPv6 subnets.'
   look: ['DaemonSet/ovs-ovn spec.template.spec.containers.*.resources.limits']
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd set noout', if: 'right before the change, which restarts ovs-ovn on all nodes'}
@@ -193,27 +193,27 @@ messages:
   says: 'ov tag {column}: Column does not exist in schema'
   in: [kube-ovn-cni]
   lasts: true
-  means: 'Open vSwitch on this node is still of an older release than kube-ovn-cni and lacks the column {column}'
-  cure: 'Upgrade Kube-OVN to 1.15.10, 1.16.1 or later, which do not need that column. Or delete the pod ovs-ovn of the node, so that the new release of Open vSwitch starts; the pods of the node lose their network for a moment.'
+  means: Open vSwitch on this node is still at an older version than kube-ovn-cni and lacks the column {column}
+  cure: Upgrade Kube-OVN to 1.15.10, 1.16.1 or later, which do not need that column. Or delete the pod ovs-ovn of the node, so that the new version of Open vSwitch starts; the pods of the node lose their network for a moment.
   look: ['DaemonSet/ovs-ovn spec.template.spec.containers.*.image']
   run:
-  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName={node}', if: 'if ovn-central is well, one node at a time (its pods lose their network for a moment)'}
+  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName={node}', if: 'if ovn-central is healthy, one node at a time (its pods lose their network for a moment)'}
   seen: 'failed to create vswitch client: Mapper Error. Object type vswitch.Mirror contains field Filter (string) ov tag filter: Column does not exist in schema'
   source: https://github.com/kubeovn/kube-ovn/pull/6614
 - id: kube-ovn-ovs-interface-not-ready-after
   says: 'ovs interface {iface} is not ready after'
   restart_cures: true
-  means: 'Open vSwitch has not taken up interface {iface} of the pod in time: ovs-vswitchd of this node is stuck or overloaded'
+  means: 'Open vSwitch has not picked up interface {iface} of the pod in time: ovs-vswitchd of this node is stuck or overloaded'
   cure: Delete the ovs-ovn pod of this node, one node at a time, since pods there lose their network for a moment. If it was throttled or OOMKilled, raise its limits (2 CPU, 1000Mi by default).
   look: ['Pods kube-system app=ovs', 'DaemonSet/ovs-ovn spec.template.spec.containers.*.resources.limits']
   run:
-  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName={node}', if: 'if ovn-central is well, one node at a time (its pods lose their network for a moment)'}
+  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName={node}', if: 'if ovn-central is healthy, one node at a time (its pods lose their network for a moment)'}
   seen: 'configure nic eth0 for pod web-0/default failed: ovs interface 3c731bf65ac7_h is not ready after 30s'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/ovs_linux.go
 - id: kube-ovn-ovs-vswitchd-operation-not-permitted
   says: 'ovs-vswitchd: Operation not permitted'
-  means: the image of Kube-OVN asks for the right to load kernel modules, which this system (Talos) gives to no container
-  cure: 'Upgrade Kube-OVN to 1.13.11, 1.14.0 or later, which no longer ask for it, and set DISABLE_MODULES_MANAGEMENT (chart v1) or ovsOvn.disableModulesManagement (chart v2) to true.'
+  means: the image of Kube-OVN requests the capability to load kernel modules, which this system (Talos) grants to no container
+  cure: Upgrade Kube-OVN to 1.13.11, 1.14.0 or later, which no longer request it, and set DISABLE_MODULES_MANAGEMENT (chart v1) or ovsOvn.disableModulesManagement (chart v2) to true.
   look: ['DaemonSet/ovs-ovn spec.template.spec.containers.*.image']
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set DISABLE_MODULES_MANAGEMENT=true', if: 'after the upgrade, with chart v1'}
@@ -223,10 +223,10 @@ messages:
 - id: kube-ovn-ovsdb-server-pid-tmp-create-permission-denied
   says: 'ovsdb-server.pid.tmp: create failed (Permission denied)'
   restart_cures: true
-  means: Open vSwitch runs as an ordinary user since 1.13 and may not write to /run/openvswitch of this node
-  cure: 'Delete the ovs-ovn pod once, so that its init container sets the owner of the folders. If a service of the host (openvswitch-switch) sets it back, stop and disable that service.'
+  means: Open vSwitch runs as a non-root user since 1.13 and cannot write to /run/openvswitch of this node
+  cure: Delete the ovs-ovn pod once, so that its init container sets the owner of the directories. If a service of the host (openvswitch-switch) sets it back, stop and disable that service.
   run:
-  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName={node}', if: 'if ovn-central is well, one node at a time (its pods lose their network for a moment)'}
+  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName={node}', if: 'if ovn-central is healthy, one node at a time (its pods lose their network for a moment)'}
   - {disrupts: 'systemctl disable --now openvswitch-switch', on: '{node}', if: 'if a service of the host sets the owner back, and nothing else needs it'}
   - {reads: 'ls -ld /run/openvswitch', on: '{node}'}
   seen: 'ovsdb-server: /var/run/openvswitch/ovsdb-server.pid.tmp: create failed (Permission denied)'
@@ -234,11 +234,11 @@ messages:
 - id: kube-ovn-unreasonably-long-ms-poll-interval
   says: 'Unreasonably long {ms}ms poll interval'
   weak: true
-  means: this process of OVN or Open vSwitch was busy or starved for {ms} ms and did nothing else meanwhile
-  cure: 'Ignore single lines of a second or two. If they are long or many, raise the CPU limit of the pod (ovs-ovn 2, ovn-central 3 by default) and look for a disk that is slow or a node that is overloaded.'
+  means: this OVN or Open vSwitch process was busy or starved for {ms} ms and did nothing else meanwhile
+  cure: Ignore isolated lines of a second or two. If they are long or many, raise the CPU limit of the pod (ovs-ovn 2, ovn-central 3 by default) and look for a disk that is slow or a node that is overloaded.
   look: ['Object spec.containers.*.resources.limits']
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set ovs-ovn.limits.cpu=<more>', if: 'if ovs-ovn says it often, with chart v1 (restarts it on all nodes)'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set ovs-ovn.limits.cpu=<more>', if: 'if ovs-ovn logs it often, with chart v1 (restarts it on all nodes)'}
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set ovn-central.limits.cpu=<more>', if: 'if ovn-central does'}
   seen: 'timeval|WARN|Unreasonably long 16306ms poll interval (6568ms user, 258ms system)'
   source: https://github.com/kubeovn/kube-ovn/pull/3530
@@ -246,8 +246,8 @@ messages:
   says: 'waiting for ovs ready'
   in: [kube-ovn-cni, cni-server]
   weak: true
-  means: Open vSwitch does not run on this node yet, and kube-ovn-cni waits for it
-  cure: 'Label the node as the nodeSelector of DaemonSet ovs-ovn asks, mostly ovn.kubernetes.io/ovs_dp_type=kernel, if it has no ovs-ovn pod: only the installer labels nodes. Otherwise repair that pod. kube-ovn-cni goes on by itself.'
+  means: Open vSwitch is not running on this node yet, and kube-ovn-cni waits for it
+  cure: 'Label the node as the nodeSelector of DaemonSet ovs-ovn requires, usually ovn.kubernetes.io/ovs_dp_type=kernel, if it has no ovs-ovn pod: only the installer labels nodes. Otherwise fix that pod. kube-ovn-cni continues automatically.'
   look: ['Pods kube-system app=ovs', 'DaemonSet/ovs-ovn spec.template.spec.nodeSelector']
   run:
   - {changes: 'kubectl label node {node} ovn.kubernetes.io/ovs_dp_type=kernel', if: 'if the node has no ovs-ovn pod and the nodeSelector asks for this label'}
@@ -258,8 +258,8 @@ messages:
   in: [kube-ovn-cni, cni-server]
   if: ['DaemonSet/ovs-ovn spec.template.spec.nodeSelector.ovn\.kubernetes\.io/ovs_dp_type', 'Node no metadata.labels.ovn\.kubernetes\.io/ovs_dp_type']
   lasts: true
-  means: 'the node lacks the label ovn.kubernetes.io/ovs_dp_type, by which the DaemonSet ovs-ovn chooses its nodes, so no Open vSwitch runs there'
-  cure: 'Label the node with ovn.kubernetes.io/ovs_dp_type=kernel (userspace for DPDK): only the installer does so, and it knew the nodes of that day. kube-ovn-cni goes on by itself.'
+  means: the node lacks the label ovn.kubernetes.io/ovs_dp_type, by which the DaemonSet ovs-ovn selects its nodes, so no Open vSwitch runs there
+  cure: 'Label the node with ovn.kubernetes.io/ovs_dp_type=kernel (userspace for DPDK): only the installer does so, and it labeled only the nodes that existed then. kube-ovn-cni continues automatically.'
   run:
   - {changes: 'kubectl label node {node} ovn.kubernetes.io/ovs_dp_type=kernel', if: 'for a node without DPDK'}
   - {changes: 'kubectl label node {node} ovn.kubernetes.io/ovs_dp_type=userspace', if: 'for a node with DPDK'}

@@ -3,8 +3,8 @@ messages:
   says: 'bind: address already in use'
   in: [kube-ovn]
   lasts: true
-  means: 'another program on this node already uses the port that this pod of Kube-OVN needs; these pods share the network of the node'
-  cure: 'See on the node with ss -ltnp who holds the port that the message names. Stop that program or move it to another port. If it is an older pod of Kube-OVN, wait until it has ended.'
+  means: another program on this node already uses the port that this Kube-OVN pod needs; these pods use the host network
+  cure: Check on the node with ss -ltnp what holds the port that the message names. Stop that program or move it to another port. If it is an older Kube-OVN pod, wait until it has terminated.
   run:
   - {reads: 'ss -ltnp', on: '{node}'}
   seen: '"failed to run metrics server" err="failed to start metrics server: failed to create listener: listen tcp 192.168.10.11:10660: bind: address already in use"'
@@ -30,7 +30,7 @@ messages:
   says: 'check system cidr failed, cidr {one} is conflict with cidr {other}'
   lasts: true
   means: 'the ranges {one} and {other} that Kube-OVN is told to use for pods, nodes and services overlap, so kube-ovn-controller does not start'
-  cure: 'Give --default-cidr, --node-switch-cidr and --service-cluster-ip-range of Deployment kube-ovn-controller ranges apart from each other, through the values of the chart or install.sh. On a running cluster put back the values from before the change: the range of existing pods must not move.'
+  cure: 'Give --default-cidr, --node-switch-cidr and --service-cluster-ip-range of Deployment kube-ovn-controller non-overlapping ranges, through the values of the chart or install.sh. On a running cluster restore the values from before the change: the range of existing pods must not move.'
   look: ['Subnet/ovn-default spec.cidrBlock', 'Subnet/join spec.cidrBlock']
   run:
   - {disrupts: 'helm -n kube-system rollback kube-ovn <revision before the change>', if: 'on a running cluster with Helm, to go back'}
@@ -40,8 +40,8 @@ messages:
 - id: kube-ovn-driver-device-not-vfio-pci
   says: 'driver of device {device} is not ''vfio-pci'''
   lasts: true
-  means: 'the pod asks for a virtual function with DPDK, but {device} on this node is bound to its network driver'
-  cure: 'Bind the functions of this resource to vfio-pci: deviceType: vfio-pci in the SriovNetworkNodePolicy, or driverctl on the node. If the pod wants an ordinary interface, let it ask for a resource whose functions keep their network driver.'
+  means: the pod requests a virtual function with DPDK, but {device} on this node is bound to its network driver
+  cure: 'Bind the functions of this resource to vfio-pci: deviceType: vfio-pci in the SriovNetworkNodePolicy, or driverctl on the node. If the pod wants an ordinary interface, let it request a resource whose functions keep their network driver.'
   run:
   - {disrupts: 'kubectl -n <namespace> patch sriovnetworknodepolicies.sriovnetwork.openshift.io <policy> --type merge -p ''{"spec":{"deviceType":"vfio-pci"}}''', if: 'with the SR-IOV operator (it drains the nodes of the policy)'}
   - {changes: 'driverctl set-override {device} vfio-pci', on: '{node}', if: 'without it'}
@@ -49,7 +49,7 @@ messages:
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/ovs_linux.go
 - id: kube-ovn-duplicate-ipv4-address-found-logical-switch-port
   says: 'duplicate IPv4 address {ip} found on logical switch port'
-  means: 'OVN already has a port with address {ip}, left by a pod that was removed while the controller was away'
+  means: OVN already has a port with address {ip}, left by a pod that was removed while the controller was down
   cure: Restart Deployment kube-ovn-controller, which removes stale ports, then delete the waiting pod. If the pod of the port at the end of the message still exists, change one of the two addresses.
   run:
   - {disrupts: 'kubectl -n kube-system rollout restart deployment kube-ovn-controller'}
@@ -59,8 +59,8 @@ messages:
 - id: kube-ovn-environment-variable-pod-ips-not-set-cannot-bind
   says: 'environment variable POD_IPS is not set, cannot bind to local ip'
   lasts: true
-  means: 'this pod of Kube-OVN shall listen on the address of its pod only, but its manifest does not tell it that address'
-  cure: 'Apply the whole manifest or chart of the release, which sets the variable POD_IPS. Or set func.ENABLE_BIND_LOCAL_IP (chart v1) or ENABLE_BIND_LOCAL_IP (install.sh) to false.'
+  means: this Kube-OVN pod is set to listen on the address of its pod only, but its manifest does not tell it that address
+  cure: Apply the whole manifest or chart for this version, which sets the variable POD_IPS. Or set func.ENABLE_BIND_LOCAL_IP (chart v1) or ENABLE_BIND_LOCAL_IP (install.sh) to false.
   look: ['Object spec.containers.*.image']
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, to take the chart that belongs to the image'}
@@ -70,7 +70,7 @@ messages:
   says: 'failed to add route {...}Gateway:{...}: network is unreachable'
   in: ['kube-ovn-cni', 'cni-server']
   lasts: true
-  means: 'an additional route of a pod names a gateway that does not lie in the range of the pod'
+  means: an additional route of a pod names a gateway that is not in the range of the pod
   cure: 'Write a gateway from the Subnet of the pod into the annotation ovn.kubernetes.io/routes (or PROVIDER.kubernetes.io/routes) or into routes of the NetworkAttachmentDefinition. The pod runs, but without this route.'
   run:
   - {changes: 'kubectl -n <namespace> edit <workload of the pod>', if: 'if the route stands in the annotation'}
@@ -80,8 +80,8 @@ messages:
 - id: kube-ovn-failed-dial-apiserver
   says: 'failed to dial apiserver'
   in: [kube-ovn]
-  means: this pod of Kube-OVN cannot reach the Kubernetes API through its service address
-  cure: Repair kube-proxy (or its replacement) on this node; Kube-OVN needs it before it can start. Without kube-proxy set KUBERNETES_SERVICE_HOST of the Kube-OVN pods to an address of the API server.
+  means: this Kube-OVN pod cannot reach the Kubernetes API through its service address
+  cure: Fix kube-proxy (or its replacement) on this node; Kube-OVN needs it before it can start. Without kube-proxy set KUBERNETES_SERVICE_HOST of the Kube-OVN pods to an address of the API server.
   look: ['Pods kube-system k8s-app=kube-proxy']
   run:
   - {disrupts: 'kubectl -n {object_ns} set env {workload} KUBERNETES_SERVICE_HOST=<address of the api server> KUBERNETES_SERVICE_PORT=<port>', if: 'without kube-proxy, for each part of Kube-OVN (restarts its pods)'}
@@ -92,7 +92,7 @@ messages:
   releases: 'kube-ovn <1.14'
   lasts: true
   means: 'another machine in the network already has the IPv6 address that the pod got'
-  cure: 'Find who has the address that the message names (ping it from a node of that VLAN) and take it away there, or add it to excludeIps of the Subnet. Then delete the pod, which gets another address.'
+  cure: Find what has the address that the message names (ping it from a node of that VLAN) and remove it there, or add it to excludeIps of the Subnet. Then delete the pod, which gets another address.
   look: ['Subnet/{subnet} spec.excludeIps']
   run:
   - {changes: 'kubectl edit subnets.kubeovn.io {subnet}', if: 'if the other machine keeps the address, to add it to excludeIps'}
@@ -103,7 +103,7 @@ messages:
   says: 'failed to get one netdevice interface per {pci}'
   lasts: true
   means: 'the virtual function {pci} for this pod has no network interface on the node: it is bound to vfio-pci, or an older pod still holds it'
-  cure: 'Bind it to its network driver (mlx5_core), with deviceType: netdevice in the policy of the SR-IOV operator. If an older pod on the node hangs in Terminating, end that one first.'
+  cure: 'Bind it to its network driver (mlx5_core), with deviceType: netdevice in the policy of the SR-IOV operator. If an older pod on the node is stuck in Terminating, remove that one first.'
   run:
   - {disrupts: 'kubectl -n <namespace> patch sriovnetworknodepolicies.sriovnetwork.openshift.io <policy> --type merge -p ''{"spec":{"deviceType":"netdevice"}}''', if: 'if it is bound to vfio-pci (the operator drains the nodes of the policy)'}
   - {reads: 'lspci -k -s {pci}', on: '{node}'}
@@ -112,7 +112,7 @@ messages:
 - id: kube-ovn-failed-get-sysctl-variable-net-ipv6-conf
   says: failed to get sysctl variable net.ipv6.conf
   means: IPv6 is off in the kernel of this node, and Kube-OVN 1.13.0 wants to read an IPv6 setting for every new pod
-  cure: 'Upgrade Kube-OVN to 1.13.2 or later, which does without. Or start the node with IPv6: remove ipv6.disable=1 from its kernel command line. Waiting pods are tried again by themselves.'
+  cure: 'Upgrade Kube-OVN to 1.13.2 or later, which does not need it. Or start the node with IPv6: remove ipv6.disable=1 from its kernel command line. Waiting pods are retried automatically.'
   look: ['DaemonSet/kube-ovn-cni spec.template.spec.containers.*.image']
   run:
   - {reads: 'cat /proc/cmdline', on: '{node}'}
@@ -121,8 +121,8 @@ messages:
 - id: kube-ovn-failed-initialize-node-gateway
   says: 'failed to initialize node gateway'
   weak: true
-  means: kube-ovn-cni cannot set up the interface ovn0 that joins this node to the pods; the reason stands behind err=
-  cure: 'Read what follows err=. Without a clear reason check that Services ovn-nb, ovn-sb and ovn-northd have endpoints and that the ovs-ovn pod of this node is Ready. kube-ovn-cni tries again by itself.'
+  means: kube-ovn-cni cannot set up the interface ovn0 that joins this node to the pods; the reason follows err=
+  cure: Read what follows err=. Without a clear reason check that Services ovn-nb, ovn-sb and ovn-northd have endpoints and that the ovs-ovn pod of this node is Ready. kube-ovn-cni retries automatically.
   look: ['Pods kube-system app=ovn-central', 'Pods kube-system app=ovs']
   seen: 'klog.go:10] "failed to initialize node gateway" err="exit status 1"'
   source: https://github.com/kubeovn/kube-ovn/issues/4009
@@ -130,15 +130,15 @@ messages:
   says: 'failed to resolve dns'
   in: [kube-ovn-pinger]
   overrides: [kubernetes-53-i-o-timeout]
-  means: 'pods on this node get no answer from the DNS of the cluster'
-  cure: 'Compare with the pinger on other nodes. Only here: tunnel port (UDP 6081 for geneve), MTU or kube-proxy of this node. Everywhere: look at coredns. External names alone: the cluster has no way out, which may be on purpose.'
+  means: pods on this node get no answer from the cluster DNS
+  cure: 'Compare with the pinger on other nodes. Only here: tunnel port (UDP 6081 for geneve), MTU or kube-proxy of this node. Everywhere: check coredns. External names alone: the cluster has no outbound route, which may be on purpose.'
   look: ['Pods kube-system k8s-app=kube-dns', 'Pods kube-system k8s-app=kube-proxy']
   seen: 'failed to resolve dns kubernetes.default, lookup kubernetes.default on 10.96.0.10:53: dial udp 10.96.0.10:53: i/o timeout'
   source: https://github.com/kubeovn/kube-ovn/issues/261
 - id: kube-ovn-failed-statfs-proc-ns-net-permission-denied
   says: 'failed to Statfs "/proc/{...}/ns/net": permission denied'
   in: [rook, csi, kube-ovn, FailedCreatePodSandBox, coredns, pod]
-  means: kube-ovn-cni lacks the right to open the networks that Docker makes, as in 1.12.20 and 1.12.21
+  means: kube-ovn-cni lacks the permission to open the networks that Docker creates, as in 1.12.20 and 1.12.21
   cure: 'Upgrade Kube-OVN to 1.12.22 or later with its whole manifest or chart, not only the image. Until then set privileged to true for container cni-server of DaemonSet kube-ovn-cni, or use containerd instead of Docker.'
   look:
   - 'Node status.nodeInfo.containerRuntimeVersion'
@@ -151,7 +151,7 @@ messages:
   says: 'gateway check of {gateway} canceled'
   lasts: true
   means: 'gateway {gateway} does not answer the new pod, and Kube-OVN waits for that until the kubelet gives up'
-  cure: 'Look at the Subnet with this gateway: a drop rule in spec.acls must leave the address {gateway} out, and a SecurityGroup of the pod must let it through. In an underlay network check VLAN and cabling. If the gateway never answers pings, set disableGatewayCheck to true in the Subnet.'
+  cure: 'Check the Subnet with this gateway: a drop rule in spec.acls must exclude the address {gateway}, and a SecurityGroup of the pod must let it through. In an underlay network check VLAN and cabling. If the gateway never answers pings, set disableGatewayCheck to true in the Subnet.'
   look: ['Subnet/{subnet} spec.acls']
   run:
   - {changes: 'kubectl edit subnets.kubeovn.io {subnet}', if: 'if a drop rule takes in {gateway}'}
@@ -162,8 +162,8 @@ messages:
   says: 'iface {iface} is down'
   in: ['kube-ovn-cni', 'cni-server']
   lasts: true
-  means: 'the interface {iface}, which the annotation of this node names for its tunnels, is down, so its pods reach no other node'
-  cure: 'Bring {iface} up on the node (ip link set {iface} up) and look at its cable and switch port. Or name another interface in annotation ovn.kubernetes.io/tunnel_interface of the Node.'
+  means: the interface {iface}, which the annotation of this node names for its tunnels, is down, so its pods cannot reach any other node
+  cure: Bring {iface} up on the node (ip link set {iface} up) and check its cable and switch port. Or name another interface in annotation ovn.kubernetes.io/tunnel_interface of the Node.
   run:
   - {changes: 'ip link set {iface} up', on: '{node}'}
   - {changes: 'kubectl annotate node {node} ovn.kubernetes.io/tunnel_interface=<interface> --overwrite', if: 'or, to name another interface'}
@@ -173,8 +173,8 @@ messages:
 - id: kube-ovn-interface-not-preferred-state
   says: 'on interface {iface} are not in preferred state'
   in: ['kube-ovn-cni', 'cni-server', 'pod', 'FailedCreatePodSandBox']
-  means: 'the IPv6 address of the pod stays unconfirmed, as the node did not finish its search for a second owner in time'
-  cure: 'The kubelet tries again by itself. If all pods of the node fail, look for packets that come back to their sender on the physical network, and for an overloaded ovs-vswitchd.'
+  means: the IPv6 address of the pod stays tentative, as the node did not finish duplicate address detection in time
+  cure: The kubelet retries automatically. If all pods of the node fail, look for packets that come back to their sender on the physical network, and for an overloaded ovs-vswitchd.
   look: ['Pods kube-system app=ovs']
   seen: 'ip address(es) fd00:10:16::a on interface eth0 are not in preferred state'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/ovs_linux.go
@@ -182,8 +182,8 @@ messages:
   says: 'invalid route destination {destination}:'
   in: ['kube-ovn-cni', 'cni-server']
   lasts: true
-  means: 'an additional route of a pod goes to {destination}, which is no range, so the pod runs without this route'
-  cure: 'Write a range with mask into dst and an address without mask into gw of annotation ovn.kubernetes.io/routes (or PROVIDER.kubernetes.io/routes): [{"dst":"10.0.0.0/8","gw":"10.16.0.254"}]. Then let the pod be made again.'
+  means: an additional route of a pod goes to {destination}, which is not a valid range, so the pod runs without this route
+  cure: 'Write a range with mask into dst and an address without mask into gw of annotation ovn.kubernetes.io/routes (or PROVIDER.kubernetes.io/routes): [{"dst":"10.0.0.0/8","gw":"10.16.0.254"}]. Then let the pod be recreated.'
   run:
   - {changes: 'kubectl -n <namespace> edit <workload of the pod>', if: 'for the pod with that route'}
   seen: 'invalid route destination 10.0.0.0: invalid CIDR address: 10.0.0.0'
@@ -191,7 +191,7 @@ messages:
 - id: kube-ovn-invalid-routes-pod
   says: 'invalid routes for pod {pod}:'
   lasts: true
-  means: 'the annotation for further routes (routes) of pod {pod} is no valid JSON, so its network is not made'
+  means: the annotation for additional routes (routes) of pod {pod} is not valid JSON, so its network is not created
   cure: 'Write the annotation ovn.kubernetes.io/routes (or PROVIDER.kubernetes.io/routes) in the pod template as a list: [{"dst":"10.0.0.0/8","gw":"10.16.0.254"}].'
   look: ['Object metadata.annotations.ovn\.kubernetes\.io/routes']
   run:
@@ -202,7 +202,7 @@ messages:
   says: 'IPv6 DAD of address {address} on interface {iface} failed'
   lasts: true
   means: 'another machine in the network already has the IPv6 address {address}, so the pod cannot use it'
-  cure: 'Find who has the address (ping it from a node of that VLAN) and take it away there, or add it to excludeIps of the subnet. Then delete the pod, which gets another address.'
+  cure: Find what has the address (ping it from a node of that VLAN) and remove it there, or add it to excludeIps of the subnet. Then delete the pod, which gets another address.
   look: ['Subnet/{subnet} spec.excludeIps']
   run:
   - {changes: 'kubectl edit subnets.kubeovn.io {subnet}', if: 'if the other machine keeps it, to add {address} to excludeIps'}
@@ -215,7 +215,7 @@ messages:
   - 'lsp does not exist for pod {port}, please delete the pod and retry'
   restart_cures: true
   means: 'OVN has lost the port {port} of a running pod, so the pod has no network'
-  cure: 'Delete the pod whose port it is (the name is the pod, a dot and its namespace); a new one gets a new port. If many are named, look first whether ovn-central lost its database.'
+  cure: Delete the pod whose port it is (the name is the pod, a dot and its namespace); a new one gets a new port. If many are named, first check whether ovn-central lost its database.
   look: ['Pods kube-system app=ovn-central']
   run:
   - {disrupts: 'kubectl -n <namespace> delete pod <pod>', if: 'with the pod and the namespace that {port} names'}
@@ -232,14 +232,14 @@ messages:
   releases: 'kube-ovn <1.14'
   restart_cures: true
   means: 'interface {nic}, which joins the node to the pod network, was taken down; kube-ovn-cni restarts on purpose to repair it'
-  cure: 'Wait for the restart of kube-ovn-cni. If it happens again and again, keep NetworkManager or other network tools away from {nic} and look whether ovs-ovn of this node restarts.'
+  cure: Wait for the restart of kube-ovn-cni. If it happens repeatedly, keep NetworkManager or other network tools away from {nic} and check whether ovs-ovn of this node restarts.
   look: ['Pods kube-system app=ovs']
   seen: '"ovn0 nic is down"'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.13.15/pkg/daemon/ovs_linux.go
 - id: kube-ovn-nic-down-attempting-bring-up
   says: 'nic: {nic} is down, attempting to bring it up'
   means: 'the tunnel interface {nic} of this node was taken down, which cuts its pods off from those of other nodes'
-  cure: 'kube-ovn-cni brings it up again by itself. If the message returns, keep NetworkManager, systemd-networkd and other network tools of the node away from {nic}.'
+  cure: kube-ovn-cni brings it up again automatically. If the message returns, keep NetworkManager, systemd-networkd and other network tools of the node away from {nic}.
   run:
   - {changes: 'nmcli device set {nic} managed no', on: '{node}', if: 'if it returns, with NetworkManager, until its next start'}
   seen: 'nic: genev_sys_6081 is down, attempting to bring it up'
@@ -247,11 +247,11 @@ messages:
 - id: kube-ovn-no-packets-received-gateway
   says: 'no packets received from gateway'
   in: [rook, csi, pod]
-  means: the pod has its interface, but its gateway does not answer, so flows on this node or the way to the physical gateway are missing
+  means: the pod has its interface, but its gateway does not answer, so flows on this node or the path to the physical gateway are missing
   cure: 'Overlay subnet: restart the ovs-ovn pod of this node if its ovn-controller is not connected to ovn-sb. Underlay subnet: check VLAN and cabling of the provider interface. If the Subnet has acls or the pod a SecurityGroup, they must let the pod reach its gateway: exempt the address of the gateway from the drop rules. If the gateway never answers pings, set disableGatewayCheck to true in the Subnet.'
   look: ['Pods kube-system app=ovs', 'Subnet/{subnet} spec.acls']
   run:
-  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName={node}', if: 'in an overlay subnet, if ovn-controller is not connected and ovn-central is well'}
+  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName={node}', if: 'in an overlay subnet, if ovn-controller is not connected and ovn-central is healthy'}
   - {changes: 'kubectl edit subnets.kubeovn.io {subnet}', if: 'if acls shut out the gateway'}
   - {changes: 'kubectl patch subnets.kubeovn.io {subnet} --type merge -p ''{"spec":{"disableGatewayCheck":true}}''', if: 'only if the gateway never answers pings'}
   - {reads: 'kubectl -n kube-system exec $(kubectl -n kube-system get pod -l app=ovs --field-selector spec.nodeName={node} -o name) -c openvswitch -- ovn-appctl -t ovn-controller connection-status'}
@@ -262,7 +262,7 @@ messages:
   in: [kube-ovn-cni]
   restart_cures: true
   means: 'interface {nic}, which joins the node to the pod network, was taken down; kube-ovn-cni restarts on purpose to repair it'
-  cure: 'Wait for the restart of kube-ovn-cni. If it happens again and again, keep NetworkManager or other network tools away from {nic} and look whether ovs-ovn of this node restarts.'
+  cure: Wait for the restart of kube-ovn-cni. If it happens repeatedly, keep NetworkManager or other network tools away from {nic} and check whether ovs-ovn of this node restarts.
   look: ['Pods kube-system app=ovs']
   seen: 'node nic ovn0 is down'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/ovs_linux.go
@@ -290,8 +290,8 @@ messages:
 - id: kube-ovn-pf-device-not-found-list
   says: the PF device was not found in the device list
   lasts: true
-  means: the pod gets a virtual function for hardware offload, and its network card on this node is not in switchdev mode
-  cure: 'Put the card into that mode on the node ("devlink dev eswitch set pci/ADDRESS mode switchdev") and see that it stays so after a reboot; the SR-IOV operator does it with eSwitchMode: switchdev. Without offload use the plugin sriov instead of kube-ovn.'
+  means: the pod gets a virtual function for hardware offload, and its NIC on this node is not in switchdev mode
+  cure: 'Put the NIC into that mode on the node ("devlink dev eswitch set pci/ADDRESS mode switchdev") and check that it persists after a reboot; the SR-IOV operator does it with eSwitchMode: switchdev. Without offload use the plugin sriov instead of kube-ovn.'
   run:
   - {disrupts: 'kubectl -n <namespace> patch sriovnetworknodepolicies.sriovnetwork.openshift.io <policy> --type merge -p ''{"spec":{"eSwitchMode":"switchdev"}}''', if: 'with the SR-IOV operator (it drains the nodes of the policy)'}
   - {changes: 'devlink dev eswitch set pci/<address> mode switchdev', on: '{node}', if: 'without it, while the card carries no traffic'}
@@ -300,15 +300,15 @@ messages:
 - id: kube-ovn-pod-network-release-failed
   says: 'PodNetworkReleaseFailed'
   weak: true
-  means: 'kube-ovn-controller could not give back the address of a deleted pod, so it stays taken; the reason stands behind error='
-  cure: 'Cure what error= names, mostly OVN databases that do not answer or a deleted Subnet. The controller tries again by itself, and at each start.'
+  means: kube-ovn-controller could not release the address of a deleted pod, so it stays taken; the reason follows error=
+  cure: Fix what error= names, usually OVN databases that do not answer or a deleted Subnet. The controller retries automatically, and at each start.
   look: ['Pods kube-system app=ovn-central']
   seen: 'Warning PodNetworkReleaseFailed stage=deleteLogicalSwitchPort error=failed to delete logical switch port web-0.default'
   source: https://github.com/kubeovn/kube-ovn/blob/aa0776df053c78301d5a786f950439c57da1ae4e/pkg/controller/pod.go
 - id: kube-ovn-request-ip-return-500
   says: 'request ip return 500'
   weak: true
-  means: kube-ovn-cni of this node could not make the network of the pod; the reason stands behind this text
+  means: kube-ovn-cni of this node could not set up the network of the pod; the reason follows this text
   cure: 'Read what follows: no address points to kube-ovn-controller, configure nic to Open vSwitch on this node, gateway to the physical network or the OVN database.'
   look: ['Pods kube-system app=kube-ovn-controller', 'Pods kube-system app=ovs']
   seen: 'plugin type="kube-ovn" failed (add): RPC failed; request ip return 500'
@@ -316,7 +316,7 @@ messages:
 - id: kube-ovn-route-not-ready-pod-provider
   says: 'route is not ready for pod {pod} provider'
   means: kube-ovn-controller has given the pod an address but not finished its route in OVN
-  cure: 'Wait a minute; the kubelet tries again. If it stays, restart Deployment kube-ovn-controller and look in its log for the name of the pod: the OVN database is slow or a stale route of an older pod is in the way.'
+  cure: 'Wait a minute; the kubelet retries. If it persists, restart Deployment kube-ovn-controller and look in its log for the name of the pod: the OVN database is slow or a stale route of an older pod is in the way.'
   look: ['Pods kube-system app=ovn-central']
   run:
   - {disrupts: 'kubectl -n kube-system rollout restart deployment kube-ovn-controller', if: 'if it stays after a minute'}
@@ -325,7 +325,7 @@ messages:
 - id: kube-ovn-stage-acquire-address
   says: 'stage=acquireAddress'
   weak: true
-  means: kube-ovn-controller could not give the pod an address; the reason stands behind error=
+  means: kube-ovn-controller could not give the pod an address; the reason follows error=
   cure: 'Read the word at the end: NoAvailableAddress means that the subnet is full, AddressConflict that a fixed address is taken, AddressOutOfRange that it does not belong to the subnet.'
   look: ['Subnet/{subnet} status.v4availableIPs', 'Subnet/{subnet} spec.cidrBlock']
   seen: 'Warning AcquireAddressFailed stage=acquireAddress'
@@ -333,8 +333,8 @@ messages:
 - id: kube-ovn-stage-create-logical-switch-port-error
   says: 'stage=createLogicalSwitchPort error='
   weak: true
-  means: 'kube-ovn-controller has an address for the pod but could not make its port in OVN; the reason stands behind error='
-  cure: 'Read the words behind error=. Without a clear reason check that Service ovn-nb has an endpoint and that the disk of the ovn-central pods is not full; the controller tries again by itself.'
+  means: kube-ovn-controller has an address for the pod but could not create its port in OVN; the reason follows error=
+  cure: Read the message after error=. Without a clear reason check that Service ovn-nb has an endpoint and that the disk of the ovn-central pods is not full; the controller retries automatically.
   look: ['Pods kube-system app=ovn-central']
   seen: 'Warning CreateOVNPortFailed stage=createLogicalSwitchPort error=timeout'
   source: https://github.com/kubeovn/kube-ovn/blob/1533681d7a6b3dbdd7e8870fa70f0dc6aa49a82a/pkg/controller/pod.go
@@ -343,16 +343,16 @@ messages:
   if: ['DaemonSet/kube-ovn-cni no spec.template.spec.hostPID']
   releases: 'kube-ovn >=1.14.16, kube-ovn <1.14.23'
   lasts: true
-  means: 'kube-ovn-cni of this release does not see the processes of the node (hostPID is off), and the container runtime names the network of the pod by its process'
-  cure: 'Set hostPID: true in the pod template of DaemonSet kube-ovn-cni; waiting pods follow by themselves. Releases from 1.14.23 set it.'
+  means: kube-ovn-cni of this version does not see the processes of the node (hostPID is off), and the container runtime names the network of the pod by its process
+  cure: 'Set hostPID: true in the pod template of DaemonSet kube-ovn-cni; waiting pods recover automatically. Versions from 1.14.23 set it.'
   run:
   - {disrupts: 'kubectl -n kube-system patch daemonset kube-ovn-cni --type merge -p ''{"spec":{"template":{"spec":{"hostPID":true}}}}''', if: 'until the upgrade (restarts every kube-ovn-cni pod)'}
   seen: 'failed to open netns "/proc/31415/ns/net": failed to Statfs "/proc/31415/ns/net": no such file or directory'
   source: https://github.com/kubeovn/kube-ovn/pull/6087
 - id: kube-ovn-timed-out-dialing-apiserver
   says: 'timed out dialing apiserver'
-  means: 'this pod of Kube-OVN cannot reach the Kubernetes API through its service address'
-  cure: 'Repair kube-proxy (or its replacement) on this node; Kube-OVN needs it before it can start. Without kube-proxy set KUBERNETES_SERVICE_HOST of the Kube-OVN pods to an address of the API server.'
+  means: this Kube-OVN pod cannot reach the Kubernetes API through its service address
+  cure: Fix kube-proxy (or its replacement) on this node; Kube-OVN needs it before it can start. Without kube-proxy set KUBERNETES_SERVICE_HOST of the Kube-OVN pods to an address of the API server.
   look: ['Pods kube-system k8s-app=kube-proxy']
   run:
   - {disrupts: 'kubectl -n {object_ns} set env {workload} KUBERNETES_SERVICE_HOST=<address of the api server> KUBERNETES_SERVICE_PORT=<port>', if: 'without kube-proxy, for each part of Kube-OVN (restarts its pods)'}

@@ -22,7 +22,7 @@ messages:
   says: 'Cannot find device "net1"'
   in: [kube-ovn-controller]
   lasts: true
-  means: 'the pod behind a LoadBalancer service of Kube-OVN has no second interface, since Multus did not make it when the node started'
+  means: the pod behind a LoadBalancer service of Kube-OVN has no second interface, since Multus did not create it when the node started
   cure: 'Delete the pod lb-svc-NAME of that service: the new one gets its interface, and the service works again. Bring Multus to Ready first.'
   look: ['Pods kube-system app=multus']
   run:
@@ -33,7 +33,7 @@ messages:
   says: 'failed to check annotation change for lb svc {service}: {...}not found'
   in: ['kube-ovn-controller']
   releases: 'kube-ovn =1.13.0'
-  means: 'Kube-OVN 1.13.0 takes every Service of type LoadBalancer for one of its own, but {service} is served by another program, such as MetalLB'
+  means: Kube-OVN 1.13.0 treats every Service of type LoadBalancer as one of its own, but {service} is served by another program, such as MetalLB
   cure: 'Upgrade Kube-OVN to 1.13.1 or later. Until then set --enable-lb-svc=false for kube-ovn-controller (func.ENABLE_LB_SVC in the chart) if none of your Services gets its address from Kube-OVN. The Service itself works.'
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set func.ENABLE_LB_SVC=false', if: 'if no Service gets its address from Kube-OVN, with the chart'}
@@ -43,8 +43,8 @@ messages:
 - id: kube-ovn-createaclfailed
   says: 'CreateACLFailed'
   weak: true
-  means: 'kube-ovn-controller could not put this NetworkPolicy into OVN, so it is not in force as it is written; the reason stands behind this word'
-  cure: If the event says that the OVN database does not answer, get the pods of ovn-central to run; if it names a rule or an address, correct that in the NetworkPolicy. The controller tries again by itself. If the reason is gone and the event stays, restart Deployment kube-ovn-controller.
+  means: kube-ovn-controller could not put this NetworkPolicy into OVN, so it is not enforced as written; the reason follows this word
+  cure: If the event says that the OVN database does not answer, get the pods of ovn-central running; if it names a rule or an address, correct that in the NetworkPolicy. The controller retries automatically. If the reason is gone and the event persists, restart Deployment kube-ovn-controller.
   look: ['Pods kube-system app=ovn-central']
   run:
   - {disrupts: 'kubectl -n kube-system rollout restart deployment kube-ovn-controller', if: 'if the reason is gone and the event stays'}
@@ -53,8 +53,8 @@ messages:
 - id: kube-ovn-dns-name-resolver-enabled-but-anp-support
   says: 'DNS name resolver is enabled but ANP support is disabled'
   lasts: true
-  means: 'policies by domain names need AdminNetworkPolicy, which is switched off'
-  cure: 'Set func.ENABLE_ANP (chart v1) or ENABLE_ANP (install.sh) to true, or switch ENABLE_DNS_NAME_RESOLVER off.'
+  means: policies by domain names need AdminNetworkPolicy, which is disabled
+  cure: Set func.ENABLE_ANP (chart v1) or ENABLE_ANP (install.sh) to true, or disable ENABLE_DNS_NAME_RESOLVER.
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set func.ENABLE_ANP=true', if: 'with chart v1'}
   - {disrupts: 'kubectl -n kube-system edit deployment kube-ovn-controller', if: 'without Helm, to correct --enable-anp or --enable-dns-name-resolver'}
@@ -64,8 +64,8 @@ messages:
   says: 'DNSNameResolver is disabled but domain names are specified'
   in: [kube-ovn-controller]
   lasts: true
-  means: 'a policy allows domain names, and Kube-OVN is not told to look them up, so the policy is not in force'
-  cure: 'Switch it on (func.ENABLE_DNS_NAME_RESOLVER in chart v1, features.ENABLE_DNS_NAME_RESOLVER in chart v2, or the argument --enable-dns-name-resolver of kube-ovn-controller), or write addresses (networks) into the policy.'
+  means: a policy allows domain names, and Kube-OVN is not configured to resolve them, so the policy is not enforced
+  cure: Enable it (func.ENABLE_DNS_NAME_RESOLVER in chart v1, features.ENABLE_DNS_NAME_RESOLVER in chart v2, or the argument --enable-dns-name-resolver of kube-ovn-controller), or write addresses (networks) into the policy.
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set func.ENABLE_DNS_NAME_RESOLVER=true', if: 'with chart v1'}
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <installed release> --reuse-values --set features.ENABLE_DNS_NAME_RESOLVER=true', if: 'with chart v2'}
@@ -74,8 +74,8 @@ messages:
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/admin_network_policy.go
 - id: kube-ovn-enable-lb-svc-requires
   says: '--enable-lb-svc requires --enable-lb'
-  means: 'services of type LoadBalancer are switched on (enable-lb-svc), but the load balancer of Kube-OVN itself is off, so they get no address'
-  cure: 'Start kube-ovn-controller with --enable-lb=true (ENABLE_LB in install.sh), or do without --enable-lb-svc.'
+  means: services of type LoadBalancer are enabled (enable-lb-svc), but the load balancer of Kube-OVN itself is off, so they get no address
+  cure: Start kube-ovn-controller with --enable-lb=true (ENABLE_LB in install.sh), or drop --enable-lb-svc.
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set func.ENABLE_LB=true', if: 'with chart v1'}
   - {disrupts: 'kubectl -n kube-system edit deployment kube-ovn-controller', if: 'without Helm, to correct the two flags'}
@@ -85,8 +85,8 @@ messages:
   says: 'gateway check of {gateway} canceled after'
   if: ['Object metadata.annotations.ovn\.kubernetes\.io/logical_switch']
   lasts: true
-  means: 'gateway {gateway} of subnet {value} does not answer the new pod, and Kube-OVN waits for that; a drop rule in the acls of the subnet that takes in the gateway does it, too'
-  cure: 'Look at spec.acls of the Subnet {value}: leave the address {gateway} out of the drop rules, or allow it by a rule of higher priority. If there are none, see whether the gateway exists and a SecurityGroup of the pod lets it through. If it never answers pings, set disableGatewayCheck to true in the Subnet.'
+  means: gateway {gateway} of subnet {value} does not answer the new pod, and Kube-OVN waits for that; a drop rule in the acls of the subnet that covers the gateway has the same effect
+  cure: 'Check spec.acls of the Subnet {value}: exclude the address {gateway} from the drop rules, or allow it with a rule of higher priority. If there are none, check whether the gateway exists and a SecurityGroup of the pod lets it through. If it never answers pings, set disableGatewayCheck to true in the Subnet.'
   look: ['Subnet/{value} spec.acls']
   run:
   - {changes: 'kubectl edit subnets.kubeovn.io {value}', if: 'if a drop rule takes in {gateway}'}
@@ -97,8 +97,8 @@ messages:
   says: 'gateway check of {gateway} canceled after {tries} retries'
   if: ['Object metadata.annotations.ovn\.kubernetes\.io/logical_switch', 'Subnet/{value} spec.acls.*.action = drop']
   lasts: true
-  means: 'gateway {gateway} of subnet {value} does not answer the new pod, and the subnet has acls that drop packets: one of them takes in the gateway'
-  cure: 'Look at spec.acls of the Subnet {value}: leave the address {gateway} out of the drop rules, or allow it by a rule of higher priority. Or set disableGatewayCheck to true in the Subnet. The pods that wait then start by themselves.'
+  means: 'gateway {gateway} of subnet {value} does not answer the new pod, and the subnet has acls that drop packets: one of them covers the gateway'
+  cure: 'Check spec.acls of the Subnet {value}: exclude the address {gateway} from the drop rules, or allow it with a rule of higher priority. Or set disableGatewayCheck to true in the Subnet. The waiting pods then start automatically.'
   look: ['Subnet/{value} spec.acls']
   run:
   - {changes: 'kubectl edit subnets.kubeovn.io {value}', if: 'if a drop rule takes in {gateway}'}
@@ -108,7 +108,7 @@ messages:
 - id: kube-ovn-invalid-static-loadbalancerip-svc
   says: 'invalid static loadbalancerIP {ip} for svc {service}'
   lasts: true
-  means: 'Service {service} asks for the address {ip}, which is none'
+  means: Service {service} requests the address {ip}, which is not a valid address
   cure: 'Correct spec.loadBalancerIP of Service {service} to a free address of its external Subnet, or leave it out.'
   run:
   - {changes: 'kubectl -n <namespace> edit service {service}', if: 'to correct or remove loadBalancerIP'}
@@ -117,8 +117,8 @@ messages:
 - id: kube-ovn-ipblock-except-cidr-not-contained-main
   says: 'IPBlock except CIDR {except} is not contained in main CIDR {cidr}'
   in: [kube-ovn-controller]
-  means: 'a NetworkPolicy allows {cidr} except for {except}, which does not lie in it, so the exception has no effect'
-  cure: 'Correct ipBlock of the NetworkPolicy: each entry of except must lie within cidr.'
+  means: a NetworkPolicy allows {cidr} except for {except}, which is not within it, so the exception has no effect
+  cure: 'Correct ipBlock of the NetworkPolicy: each entry of except must be within cidr.'
   run:
   - {changes: 'kubectl -n <namespace> edit networkpolicy <name>', if: 'for the policy with that ipBlock'}
   seen: 'IPBlock except CIDR 10.9.0.0/24 is not contained in main CIDR 10.8.0.0/16, skipping'
@@ -126,7 +126,7 @@ messages:
 - id: kube-ovn-loadbalancer-ip-not-range-subnet-cidr
   says: 'the loadbalancer IP {ip} is not in the range of subnet {subnet}, cidr'
   lasts: true
-  means: 'the Service asks for the address {ip} (loadBalancerIP), which lies outside of Subnet {subnet}, where its addresses come from'
+  means: the Service requests the address {ip} (loadBalancerIP), which is outside of Subnet {subnet}, where its addresses come from
   cure: 'Choose a free address of Subnet {subnet}, or name the right Subnet in the annotation of the Service that ends with logical_switch.'
   look: ['Subnet/{subnet} spec.cidrBlock']
   run:
@@ -137,7 +137,7 @@ messages:
   says: 'match ips {ips} is not ip or ipcidr'
   lasts: true
   means: 'a rule in natOutgoingPolicyRules of a Subnet names {ips}, which Kube-OVN cannot read'
-  cure: 'Write addresses or ranges with a mask into srcIPs and dstIPs of the rule, with commas and without blanks: 10.0.0.0/28,10.1.0.5.'
+  cure: 'Write addresses or ranges with a mask into srcIPs and dstIPs of the rule, with commas and without spaces: 10.0.0.0/28,10.1.0.5.'
   look: ['Subnet/{subnet} spec.natOutgoingPolicyRules']
   run:
   - {changes: 'kubectl edit subnets.kubeovn.io {subnet}'}
@@ -149,7 +149,7 @@ messages:
   - 'Match.SrcIPS protocol {one} not equal to Match.DstIPs protocol {other}'
   lasts: true
   means: 'a rule in natOutgoingPolicyRules of a Subnet mixes IPv4 and IPv6 addresses'
-  cure: 'Make two rules of it, one for IPv4 and one for IPv6. srcIPs and dstIPs of a rule must be of the same family.'
+  cure: Split it into two rules, one for IPv4 and one for IPv6. srcIPs and dstIPs of a rule must be of the same family.
   look: ['Subnet/{subnet} spec.natOutgoingPolicyRules']
   run:
   - {changes: 'kubectl edit subnets.kubeovn.io {subnet}'}
@@ -163,8 +163,8 @@ messages:
   unless: 'security group'
   releases: 'kube-ovn <1.13.15'
   lasts: true
-  means: 'a rule of {parent} stands twice in OVN ({direction}, priority {priority}), as after an upgrade, and this release then changes its rules no more'
-  cure: 'Upgrade to 1.13.15, 1.14.5 or later, which bear that. To go on at once, list the rules of {parent} and delete the double one by kubectl ko nbctl acl-del with its direction, priority and match in full: that removes one of the two.'
+  means: a rule of {parent} appears twice in OVN ({direction}, priority {priority}), as after an upgrade, and this version then no longer updates its rules
+  cure: 'Upgrade to 1.13.15, 1.14.5 or later, which tolerate that. To proceed immediately, list the rules of {parent} and delete the duplicate with kubectl ko nbctl acl-del with its direction, priority and match in full: that removes one of the two.'
   run:
   - {changes: 'kubectl ko nbctl acl-del {parent} {direction} {priority} ''<match>''', if: 'with the match of the double rule in full'}
   - {reads: 'kubectl ko nbctl acl-list {parent}'}
@@ -176,8 +176,8 @@ messages:
   unless: 'security group'
   releases: 'kube-ovn >=1.14.0, kube-ovn <1.14.5'
   lasts: true
-  means: 'a rule of {parent} stands twice in OVN ({direction}, priority {priority}), as after an upgrade, and this release then changes its rules no more'
-  cure: 'Upgrade to 1.13.15, 1.14.5 or later, which bear that. To go on at once, list the rules of {parent} and delete the double one by kubectl ko nbctl acl-del with its direction, priority and match in full: that removes one of the two.'
+  means: a rule of {parent} appears twice in OVN ({direction}, priority {priority}), as after an upgrade, and this version then no longer updates its rules
+  cure: 'Upgrade to 1.13.15, 1.14.5 or later, which tolerate that. To proceed immediately, list the rules of {parent} and delete the duplicate with kubectl ko nbctl acl-del with its direction, priority and match in full: that removes one of the two.'
   run:
   - {changes: 'kubectl ko nbctl acl-del {parent} {direction} {priority} ''<match>''', if: 'with the match of the double rule in full'}
   - {reads: 'kubectl ko nbctl acl-list {parent}'}
@@ -186,7 +186,7 @@ messages:
 - id: kube-ovn-most-rules-can-create-anp-ingress-egress
   says: 'at most {most} rules can be create in anp ingress/egress'
   lasts: true
-  means: 'an AdminNetworkPolicy has more than {most} rules for one direction, so it is not in force'
+  means: an AdminNetworkPolicy has more than {most} rules for one direction, so it is not enforced
   cure: 'Spread the rules over several AdminNetworkPolicy objects with priorities of their own.'
   run:
   - {changes: 'kubectl apply -f <file>', if: 'with the rules spread over several policies'}
@@ -196,8 +196,8 @@ messages:
   says: '@'' must be followed by a valid identifier'
   releases: 'kube-ovn <1.12.5'
   lasts: true
-  means: 'a NetworkPolicy has a name that begins with a digit, which this release passes on to OVN as it is, and OVN refuses such names, so the policy is not in force'
-  cure: 'Make the policy again under a name that begins with a letter, or upgrade to 1.12.5 or later.'
+  means: a NetworkPolicy has a name that begins with a digit, which this version passes on to OVN as it is, and OVN rejects such names, so the policy is not enforced
+  cure: Recreate the policy under a name that begins with a letter, or upgrade to 1.12.5 or later.
   run:
   - {changes: 'kubectl -n <namespace> apply -f <file>', if: 'with the policy under a name that begins with a letter'}
   - {changes: 'kubectl -n <namespace> delete networkpolicy <old name>', if: 'then'}
@@ -216,7 +216,7 @@ messages:
   says: 'network_policy_for annotation has no valid entries; policy {policy} selects no pods'
   in: [kube-ovn-controller]
   means: 'the annotation ovn.kubernetes.io/network_policy_for of NetworkPolicy {policy} names no network that Kube-OVN understands, so the policy protects nothing'
-  cure: 'Write ovn for the first network of the pods, or NAMESPACE/NAME of a NetworkAttachmentDefinition, with commas between several. Without the annotation the policy counts for all networks.'
+  cure: Write ovn for the first network of the pods, or NAMESPACE/NAME of a NetworkAttachmentDefinition, with commas between several. Without the annotation the policy applies to all networks.
   run:
   - {changes: 'kubectl -n <namespace> annotate networkpolicy <name> ovn.kubernetes.io/network_policy_for=ovn --overwrite', if: 'with namespace and name of {policy}, for the first network of the pods'}
   seen: 'network_policy_for annotation has no valid entries; policy default/web selects no pods'
@@ -234,8 +234,8 @@ messages:
 - id: kube-ovn-ping-ovn0-node-not-ready-delete-ecmp
   says: 'failed to ping ovn0 {ip} or node {node_name} is not ready, delete ecmp policy route for node'
   in: [kube-ovn-controller]
-  means: 'gateway node {node_name} is not Ready or does not answer at {ip}, so kube-ovn-controller takes it out of the routes of its subnets'
-  cure: 'Bring node {node_name} back, with its pods ovs-ovn and kube-ovn-cni; it then returns to the routes by itself. Until then the other gateway nodes carry the traffic. If no other is left, name one in gatewayNode of the subnet.'
+  means: gateway node {node_name} is not Ready or does not answer at {ip}, so kube-ovn-controller removes it from the routes of its subnets
+  cure: Bring node {node_name} back, with its pods ovs-ovn and kube-ovn-cni; it then returns to the routes automatically. Until then the other gateway nodes carry the traffic. If no other is left, name one in gatewayNode of the subnet.
   look: ['Pods kube-system app=ovs', 'Pods kube-system app=kube-ovn-cni']
   run:
   - {changes: 'kubectl patch subnets.kubeovn.io <name> --type merge -p ''{"spec":{"gatewayNode":"<nodes>"}}''', if: 'if no other gateway node is left'}
@@ -245,10 +245,10 @@ messages:
   says: 'kube-ovn/pkg/controller.(*Controller).gcStaticRoute'
   releases: 'kube-ovn <1.15.14'
   lasts: true
-  means: 'a static route without a policy, made by hand or by another program, stands in OVN, and this release of kube-ovn-controller ends over it'
-  cure: 'List the routes, delete the one that Kube-OVN did not make and add it again with --policy=dst-ip if it is needed; or upgrade to 1.15.14 or later.'
+  means: a static route without a policy, created by hand or by another program, exists in OVN, and this version of kube-ovn-controller exits because of it
+  cure: List the routes, delete the one that Kube-OVN did not create and add it again with --policy=dst-ip if it is needed; or upgrade to 1.15.14 or later.
   run:
-  - {disrupts: 'kubectl ko nbctl lr-route-del ovn-cluster <prefix> <next hop>', if: 'for the route that Kube-OVN did not make'}
+  - {disrupts: 'kubectl ko nbctl lr-route-del ovn-cluster <prefix> <next hop>', if: 'for the route that Kube-OVN did not create'}
   - {changes: 'kubectl ko nbctl --policy=dst-ip lr-route-add ovn-cluster <prefix> <next hop>', if: 'if it is needed'}
   - {reads: 'kubectl ko nbctl lr-route-list ovn-cluster'}
   seen: 'github.com/kubeovn/kube-ovn/pkg/controller.(*Controller).gcStaticRoute(0xc0006c5208)'
@@ -256,7 +256,7 @@ messages:
 - id: kube-ovn-policy-routing-table-id-conflict-subnet
   says: 'policy routing table ID {id} is conflict with subnet {subnet} policy'
   lasts: true
-  means: 'two Subnets send their traffic to external gateways by the same routing table, {id}'
+  means: two Subnets send their traffic to external gateways through the same routing table, {id}
   cure: 'Give one of the two Subnets another policyRoutingTableID; the other one is {subnet}.'
   look: ['Subnet/{subnet} spec.policyRoutingTableID']
   run:
@@ -268,8 +268,8 @@ messages:
   in: [kube-ovn-controller]
   releases: 'kube-ovn <1.16'
   lasts: true
-  means: 'a node has no place in the pod network yet, and this release then leaves the NetworkPolicy rules of all nodes after it as they are'
-  cure: 'Find the node that lacks the annotation ovn.kubernetes.io/port_name. Restart Deployment kube-ovn-controller, which gives it its place, or delete the Node if its machine is gone for good. Releases from 1.16.0 pass over such a node.'
+  means: a node has not joined the pod network yet, and this version then leaves the NetworkPolicy rules of all nodes after it as they are
+  cure: Find the node that lacks the annotation ovn.kubernetes.io/port_name. Restart Deployment kube-ovn-controller, which adds it to the pod network, or delete the Node if its machine is gone for good. Versions from 1.16.0 skip such a node.
   run:
   - {disrupts: 'kubectl -n kube-system rollout restart deployment kube-ovn-controller'}
   - {disrupts: 'kubectl delete node <name>', if: 'only for a machine that is gone for good'}
@@ -279,8 +279,8 @@ messages:
   says: 'the priority of anp {policy} is greater than max value {most}'
   in: [kube-ovn-controller]
   lasts: true
-  means: 'the AdminNetworkPolicy {policy} has a priority above {most}, the highest that Kube-OVN has room for, so it is not in force'
-  cure: 'Give AdminNetworkPolicy {policy} a priority between 0 and {most}. Smaller numbers go first.'
+  means: the AdminNetworkPolicy {policy} has a priority above {most}, the highest that Kube-OVN has room for, so it is not enforced
+  cure: Give AdminNetworkPolicy {policy} a priority between 0 and {most}. Smaller numbers come first.
   run:
   - {changes: 'kubectl edit adminnetworkpolicies.policy.networking.k8s.io {policy}'}
   seen: 'the priority of anp deny-all is greater than max value 99'
@@ -297,7 +297,7 @@ messages:
 - id: kube-ovn-skipping-nat-outgoing-policy-rule-unknown-action
   says: 'skipping nat outgoing policy rule with unknown action "{action}" in subnet {subnet}'
   lasts: true
-  means: 'a rule in natOutgoingPolicyRules of Subnet {subnet} has the action {action}, which does not exist, and is left out'
+  means: a rule in natOutgoingPolicyRules of Subnet {subnet} has the action {action}, which does not exist, and is ignored
   cure: 'Set action of the rule to nat, to leave with the address of the node, or to forward, to keep that of the pod.'
   look: ['Subnet/{subnet} spec.natOutgoingPolicyRules']
   run:

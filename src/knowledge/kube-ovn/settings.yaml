@@ -2,7 +2,7 @@ settings:
 - id: kube-ovn-setting-daemonset-ovs-ovn-resources
   setting: resources
   of: DaemonSet ovs-ovn
-  value: 'ovs-ovn.requests and ovs-ovn.limits in the values of chart v1, ovsOvn.resources of chart v2; defaults 2 CPU and 1000Mi; the change restarts Open vSwitch on all nodes, one after the other'
+  value: ovs-ovn.requests and ovs-ovn.limits in the values of chart v1, ovsOvn.resources of chart v2; defaults 2 CPU and 1000Mi; the change restarts Open vSwitch on all nodes, one at a time
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/charts/kube-ovn/values.yaml
 - id: kube-ovn-setting-deployment-ovn-central-resources
   setting: resources
@@ -42,27 +42,27 @@ settings:
 - id: kube-ovn-setting-deployment-ovn-central-affinity
   setting: affinity
   of: Deployment ovn-central
-  value: 'label kube-ovn/role=master on the nodes that shall hold the databases (MASTER_NODES_LABEL in chart v1, masterNodesLabels in chart v2)'
+  value: label kube-ovn/role=master on the nodes that should hold the databases (MASTER_NODES_LABEL in chart v1, masterNodesLabels in chart v2)
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/charts/kube-ovn/values.yaml
 - id: kube-ovn-setting-deployment-ovn-central-tolerations
   setting: tolerations
   of: Deployment ovn-central
-  value: 'ovn-central.tolerations in the values of chart v1; by default it accepts every taint'
+  value: ovn-central.tolerations in the values of chart v1; by default it tolerates every taint
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/charts/kube-ovn/values.yaml
 - id: kube-ovn-setting-daemonset-ovs-ovn-tolerations
   setting: tolerations
   of: DaemonSet ovs-ovn
-  value: 'fixed in the templates of the chart: it accepts every taint; a change of the DaemonSet itself is undone by the next upgrade'
+  value: 'hard-coded in the templates of the chart: it tolerates every taint; a change to the DaemonSet itself is undone by the next upgrade'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/charts/kube-ovn/templates/ovsovn-ds.yaml
 - id: kube-ovn-setting-daemonset-ovs-ovn-image
   setting: image
   of: DaemonSet ovs-ovn
-  value: 'global.images.kubeovn.tag in the values of both charts; with update strategy OnDelete the pods keep the old image until they are deleted, one node after the other'
+  value: global.images.kubeovn.tag in the values of both charts; with update strategy OnDelete the pods keep the old image until they are deleted, one node at a time
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/charts/kube-ovn/templates/_helpers.tpl
 - id: kube-ovn-setting-deployment-kube-ovn-controller-image
   setting: image
   of: Deployment kube-ovn-controller
-  value: 'global.images.kubeovn.tag in the values of both charts; always the release of the chart, since flags differ between releases'
+  value: global.images.kubeovn.tag in the values of both charts; always the version of the chart, since flags differ between versions
   source: https://github.com/kubeovn/kube-ovn/issues/3708
 - id: kube-ovn-setting-statefulset-vpc-nat-gw-image
   setting: image
@@ -87,7 +87,7 @@ settings:
 - id: kube-ovn-setting-daemonset-ovs-ovn-hostpath
   setting: hostPath
   of: DaemonSet ovs-ovn
-  value: 'OPENVSWITCH_DIR and OVN_DIR (chart v1) or ovsOvn.ovsDirectory and ovsOvn.ovnDirectory (chart v2); on Talos folders below /var'
+  value: OPENVSWITCH_DIR and OVN_DIR (chart v1) or ovsOvn.ovsDirectory and ovsOvn.ovnDirectory (chart v2); on Talos directories below /var
   source: https://github.com/kubeovn/kube-ovn/issues/4526
 - id: kube-ovn-setting-daemonset-kube-ovn-cni-hostpath
   setting: hostPath

@@ -2,7 +2,7 @@ messages:
 - id: kube-ovn-allowsubnets-not-valid-address
   says: '{cidr} in allowSubnets is not a valid address'
   lasts: true
-  means: 'allowSubnets of a private Subnet holds {cidr}, which is no range, so the Subnet is not set up'
+  means: allowSubnets of a private Subnet holds {cidr}, which is not a valid range, so the Subnet is not set up
   cure: 'Write each range with its mask, such as 10.17.0.0/16, in allowSubnets of the Subnet.'
   look: ['Subnet/{subnet} spec.allowSubnets']
   run:
@@ -11,8 +11,8 @@ messages:
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/util/validator.go
 - id: kube-ovn-annotation-node-ovn-kubernetes-gateway-not-exists
   says: 'annotation for node {node_name} ovn.kubernetes.io/gateway not exists'
-  means: 'kube-ovn-controller has not given Node {node_name} its place in the join subnet yet, so kube-ovn-cni sets no routes there'
-  cure: 'Bring kube-ovn-controller to Ready; it writes ovn.kubernetes.io/gateway by itself. If it is Ready, look in its log for the name of the node.'
+  means: kube-ovn-controller has not given Node {node_name} its allocation in the join subnet yet, so kube-ovn-cni sets no routes there
+  cure: Bring kube-ovn-controller to Ready; it writes ovn.kubernetes.io/gateway automatically. If it is Ready, look in its log for the name of the node.
   look: ['Pods kube-system app=kube-ovn-controller']
   seen: 'annotation for node worker-2 ovn.kubernetes.io/gateway not exists'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.14.41/pkg/daemon/controller_linux.go
@@ -22,7 +22,7 @@ messages:
   - 'CIDRBlock: {cidr} formal error'
   lasts: true
   means: 'a Subnet has the range {cidr}, which Kube-OVN cannot read'
-  cure: 'Write cidrBlock of the Subnet as address and mask, such as 10.16.0.0/16; for two IP families the IPv4 range, a comma and the IPv6 range, without blanks.'
+  cure: Write cidrBlock of the Subnet as address and mask, such as 10.16.0.0/16; for two IP families the IPv4 range, a comma and the IPv6 range, without spaces.
   run:
   - {changes: 'kubectl edit subnets.kubeovn.io {subnet}'}
   seen:
@@ -35,7 +35,7 @@ messages:
   says: 'conflict configuration: natOutgoing and externalEgressGateway'
   lasts: true
   means: 'the Subnet has natOutgoing and externalEgressGateway, and only one of them can decide how its pods reach the outside'
-  cure: 'Set natOutgoing of the Subnet to false if an outer gateway shall translate the addresses; else remove externalEgressGateway.'
+  cure: Set natOutgoing of the Subnet to false if an external gateway should translate the addresses; otherwise remove externalEgressGateway.
   look: ['Subnet/{subnet} spec.externalEgressGateway']
   run:
   - {changes: 'kubectl patch subnets.kubeovn.io {subnet} --type merge -p ''{"spec":{"natOutgoing":false}}''', if: 'if the outer gateway shall translate the addresses'}
@@ -45,7 +45,7 @@ messages:
 - id: kube-ovn-conflicts-apiserver-svc-ip
   says: 'conflicts with k8s apiserver svc ip'
   means: the range of the Subnet contains the address of the Kubernetes API service
-  cure: 'Choose another cidrBlock for the Subnet that does not touch the service range of the cluster.'
+  cure: Choose another cidrBlock for the Subnet that does not overlap the service range of the cluster.
   look: ['Service/default/kubernetes spec.clusterIP', 'Subnet/{subnet} spec.cidrBlock']
   run:
   - {changes: 'kubectl edit subnets.kubeovn.io {subnet}'}
@@ -56,7 +56,7 @@ messages:
   in: [kube-ovn-controller]
   lasts: true
   means: 'Subnet join, which gives every node an address, is full, so node {node_name} gets no pod network'
-  cure: 'Delete Nodes that no longer exist, which frees their addresses. If all are in use, change the range of Subnet join as the documentation tells; that interrupts all pods for a while.'
+  cure: Delete Nodes that no longer exist, which frees their addresses. If all are in use, change the range of Subnet join as the documentation describes; that interrupts all pods for a while.
   look: ['Subnet/join spec.cidrBlock']
   run:
   - {disrupts: 'kubectl delete node <name>', if: 'only for a machine that no longer exists'}
@@ -76,7 +76,7 @@ messages:
 - id: kube-ovn-failed-get-net-attach-def
   says: 'failed to get net-attach-def {nad}:'
   means: 'the NetworkAttachmentDefinition {nad}, which the external subnet of a gateway needs, does not exist'
-  cure: 'Create {nad}: its namespace and name must be those in spec.provider of the Subnet (NAME.NAMESPACE). The gateway then follows by itself.'
+  cure: 'Create {nad}: its namespace and name must be those in spec.provider of the Subnet (NAME.NAMESPACE). The gateway then recovers automatically.'
   run:
   - {changes: 'kubectl apply -f <file>', if: 'with the NetworkAttachmentDefinition {nad}'}
   seen: 'failed to get net-attach-def kube-system/subnetexternal: networkattachmentdefinition.k8s.cni.cncf.io "subnetexternal" not found'
@@ -86,7 +86,7 @@ messages:
   in: [kube-ovn-controller]
   lasts: true
   means: 'no Subnet has the provider that belongs to the NetworkAttachmentDefinition {nad} of a gateway'
-  cure: 'Set spec.provider of the external Subnet to NAME.NAMESPACE of the definition (macvlan and the like), or NAME.NAMESPACE.ovn if its type is kube-ovn. Releases from 1.15.4 find the Subnet of an IptablesEIP by its name and need that only for the gateway itself.'
+  cure: Set spec.provider of the external Subnet to NAME.NAMESPACE of the definition (macvlan and the like), or NAME.NAMESPACE.ovn if its type is kube-ovn. Versions from 1.15.4 find the Subnet of an IptablesEIP by its name and need that only for the gateway itself.
   run:
   - {changes: 'kubectl patch subnets.kubeovn.io <external subnet> --type merge -p ''{"spec":{"provider":"<provider>"}}''', if: 'with the provider that belongs to {nad}'}
   seen: 'failed to get subnet for net-attach-def kube-system/ovn-vpc-external-network'
@@ -94,16 +94,16 @@ messages:
 - id: kube-ovn-failed-initialize-ovn-resources
   says: 'failed to initialize ovn resources'
   weak: true
-  means: kube-ovn-controller cannot make its first routers and subnets; the reason stands behind err=
-  cure: 'Read what follows err=: a webhook that refuses, a range in conflict, or the OVN database. Cure that; the controller starts by itself.'
+  means: kube-ovn-controller cannot create its first routers and subnets; the reason follows err=
+  cure: 'Read what follows err=: a webhook that rejects the request, a range in conflict, or the OVN database. Fix that; the controller starts automatically.'
   look: ['Pods kube-system app=ovn-central']
   seen: 'klog.go:10] "failed to initialize ovn resources" err="admission webhook denied the request"'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/controller.go
 - id: kube-ovn-failed-ping-ovn0-ip-node
   says: 'failed to ping ovn0 ip {ip} on node {node_name}'
   in: [kube-ovn-controller]
-  means: 'gateway node {node_name} does not answer at {ip}, so kube-ovn-controller takes it out of the routes of its subnets'
-  cure: 'Bring node {node_name} back, with its pods ovs-ovn and kube-ovn-cni; it then returns to the routes by itself. Until then the other gateway nodes carry the traffic. If no other is left, name one in gatewayNode of the subnet.'
+  means: gateway node {node_name} does not answer at {ip}, so kube-ovn-controller removes it from the routes of its subnets
+  cure: Bring node {node_name} back, with its pods ovs-ovn and kube-ovn-cni; it then returns to the routes automatically. Until then the other gateway nodes carry the traffic. If no other is left, name one in gatewayNode of the subnet.
   look: ['Pods kube-system app=ovs', 'Pods kube-system app=kube-ovn-cni']
   run:
   - {changes: 'kubectl patch subnets.kubeovn.io <name> --type merge -p ''{"spec":{"gatewayNode":"<nodes>"}}''', if: 'if no other gateway node is left'}
@@ -112,15 +112,15 @@ messages:
 - id: kube-ovn-gateway-annotation-node-does-not-exist
   says: 'gateway annotation for node {node_name} does not exist'
   in: ['kube-ovn-cni', 'cni-server']
-  means: 'kube-ovn-controller has not given Node {node_name} its place in the join subnet yet, so kube-ovn-cni sets no routes there'
-  cure: 'Bring kube-ovn-controller to Ready; it writes ovn.kubernetes.io/gateway by itself. If it is Ready, look in its log for the name of the node.'
+  means: kube-ovn-controller has not given Node {node_name} its allocation in the join subnet yet, so kube-ovn-cni sets no routes there
+  cure: Bring kube-ovn-controller to Ready; it writes ovn.kubernetes.io/gateway automatically. If it is Ready, look in its log for the name of the node.
   look: ['Pods kube-system app=kube-ovn-controller']
   seen: 'gateway annotation for node worker-1 does not exist'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/controller_linux.go
 - id: kube-ovn-gateway-not-cidr
   says: 'gateway {gateway} is not in cidr'
-  means: 'the gateway of the Subnet, {gateway}, lies outside its range'
-  cure: 'Set gateway of the Subnet to an address inside cidrBlock; without the field Kube-OVN takes the first one.'
+  means: the gateway of the Subnet, {gateway}, is outside its range
+  cure: Set gateway of the Subnet to an address inside cidrBlock; without the field Kube-OVN uses the first one.
   look: ['Subnet/{subnet} spec.cidrBlock']
   run:
   - {changes: 'kubectl edit subnets.kubeovn.io {subnet}'}
@@ -130,7 +130,7 @@ messages:
   says: 'failed to init centralized gateway for subnet {subnet}, no gateway node exists'
   lasts: true
   means: 'the subnet {subnet} sends its traffic out over fixed gateway nodes, and none of them exists'
-  cure: 'Write nodes that exist into spec.gatewayNode of the Subnet, or set spec.gatewayType to distributed. Its pods reach other networks again at once.'
+  cure: Write existing nodes into spec.gatewayNode of the Subnet, or set spec.gatewayType to distributed. Its pods reach other networks again immediately.
   look: ['Subnet/{subnet} spec.gatewayNode']
   run:
   - {changes: 'kubectl patch subnets.kubeovn.io {subnet} --type merge -p ''{"spec":{"gatewayNode":"<nodes>"}}''', if: 'with nodes that exist and are Ready'}
@@ -140,7 +140,7 @@ messages:
 - id: kube-ovn-internal-ip-address-node-cidr-subnet
   says: 'internal IP address of node {node_name} is in CIDR of subnet {subnet},'
   lasts: true
-  means: 'the address of node {node_name} lies in the range of Subnet {subnet}, so traffic to the node goes astray'
+  means: the address of node {node_name} is in the range of Subnet {subnet}, so traffic to the node is misrouted
   cure: 'Give Subnet {subnet} a range that no node uses. For ovn-default all pods have to be recreated: plan it with Ceph in noout, and follow the procedure for changing the default subnet.'
   look: ['Node/{node_name} status.addresses', 'Subnet/{subnet} spec.cidrBlock']
   run:
@@ -161,7 +161,7 @@ messages:
   says: 'IP address ({ip}) assigned to pod {pod} is the same with internal IP address of node {node_name},'
   lasts: true
   means: 'the Subnet of pod {pod} contains {ip}, the address of node {node_name}, and hands it out to pods'
-  cure: 'Add the addresses of all nodes and other machines to excludeIps of the Subnet. The pod gets another address by itself.'
+  cure: Add the addresses of all nodes and other machines to excludeIps of the Subnet. The pod gets another address automatically.
   look: ['Subnet/{subnet} spec.excludeIps']
   run:
   - {changes: 'kubectl edit subnets.kubeovn.io {subnet}'}
@@ -172,7 +172,7 @@ messages:
   in: [kube-ovn-cni, cni-server, FailedCreatePodSandBox, pod, rook, csi]
   lasts: true
   means: 'the Subnet has IPv4 and IPv6 now, but this pod got only the address {ip}, as before the Subnet was changed'
-  cure: Delete the pod; the new one gets addresses of both families. Go through the other pods of the Subnet in the same way, Ceph daemons one after another.
+  cure: Delete the pod; the new one gets addresses of both families. Go through the other pods of the Subnet in the same way, Ceph daemons one at a time.
   look: ['Subnet/{subnet} spec.cidrBlock']
   run:
   - {disrupts: 'kubectl -n <namespace> delete pod <name>', if: 'for the pod that waits, Ceph daemons one after another'}
@@ -181,7 +181,7 @@ messages:
 - id: kube-ovn-ip-use-while-v-using-range-empty
   says: 'ip in use, while the v{family} using ip range is empty'
   means: an IP object of a pod that is gone keeps the Subnet from being deleted
-  cure: Delete the IP objects of the Subnet whose pod no longer exists; the Subnet then goes by itself. If none is left, restart Deployment kube-ovn-controller.
+  cure: Delete the IP objects of the Subnet whose pod no longer exists; the Subnet then is removed automatically. If none is left, restart Deployment kube-ovn-controller.
   run:
   - {changes: 'kubectl delete ips.kubeovn.io <name>', if: 'for an IP object of the Subnet whose pod no longer exists'}
   - {disrupts: 'kubectl -n kube-system rollout restart deployment kube-ovn-controller', if: 'if none is left'}
@@ -193,8 +193,8 @@ messages:
   - 'felix/ip.MustParseCIDROrIP'
   in: [kube-ovn-cni]
   lasts: true
-  means: 'a Subnet has an empty or invalid cidrBlock, and kube-ovn-cni ends over it on every node'
-  cure: 'Find the Subnet whose cidrBlock is empty or no valid range, and delete or correct it; the agents then start again by themselves. Kube-OVN 1.12.29, 1.13.0 and later skip such a Subnet.'
+  means: a Subnet has an empty or invalid cidrBlock, and kube-ovn-cni exits because of it on every node
+  cure: Find the Subnet whose cidrBlock is empty or not a valid range, and delete or correct it; the agents then restart automatically. Kube-OVN 1.12.29, 1.13.0 and later skip such a Subnet.
   run:
   - {changes: 'kubectl edit subnets.kubeovn.io <name>', if: 'for the Subnet whose cidrBlock is empty or invalid'}
   seen:
@@ -217,8 +217,8 @@ messages:
 - id: kube-ovn-must-followed-valid-identifier
   says: '''$'' must be followed by a valid identifier'
   lasts: true
-  means: 'a subnet of Kube-OVN has a name that begins with a digit, and OVN cannot use such names in its rules'
-  cure: 'Make the subnet again with a name that begins with a letter, and move the pods over.'
+  means: a Kube-OVN subnet has a name that begins with a digit, and OVN cannot use such names in its rules
+  cure: Recreate the subnet with a name that begins with a letter, and move the pods over.
   run:
   - {changes: 'kubectl apply -f <file>', if: 'with a Subnet whose name begins with a letter'}
   seen: 'lflow|WARN|error parsing match "ip4.src == $10.1.1.vm.backup.node1_ip4": ''$'' must be followed by a valid identifier'
@@ -236,8 +236,8 @@ messages:
   says: '{ip} is the network number ip in cidr {net}/31'
   releases: 'kube-ovn <1.13'
   lasts: true
-  means: 'the subnet is a link between two machines (/31), and this release takes its first address {ip} for one that stands for the whole network ({net})'
-  cure: 'Take a subnet of /30 or larger, or upgrade to 1.13.0 or later.'
+  means: the subnet is a link between two machines (/31), and this version mistakes its first address {ip} for the network address ({net})
+  cure: Use a subnet of /30 or larger, or upgrade to 1.13.0 or later.
   look: ['Subnet/{subnet} spec.cidrBlock', 'Subnet/{subnet} spec.gateway']
   run:
   - {changes: 'kubectl edit subnets.kubeovn.io {subnet}'}
@@ -254,7 +254,7 @@ messages:
 - id: kube-ovn-nodeswitch-subnet-unavailable-pod
   says: 'NodeSwitch subnet {subnet} is unavailable for pod'
   lasts: true
-  means: 'the pod or its namespace asks for Subnet {subnet}, which joins the nodes to the pod network and takes no pods'
+  means: the pod or its namespace requests Subnet {subnet}, which joins the nodes to the pod network and accepts no pods
   cure: 'Name another Subnet in the annotation ovn.kubernetes.io/logical_switch of the pod or namespace, or remove {subnet} from where it is bound to the namespace; then delete the pod, so that it gets a new address.'
   look:
   - 'Namespace/{object_ns} metadata.annotations.ovn\.kubernetes\.io/logical_switch'
@@ -269,7 +269,7 @@ messages:
 - id: kube-ovn-not-valid-gateway-type
   says: '{type} is not a valid gateway type'
   lasts: true
-  means: 'gatewayType of a Subnet is {type}, which Kube-OVN does not know'
+  means: gatewayType of a Subnet is {type}, which Kube-OVN does not recognize
   cure: 'Set gatewayType of the Subnet to distributed or centralized.'
   run:
   - {changes: 'kubectl patch subnets.kubeovn.io {subnet} --type merge -p ''{"spec":{"gatewayType":"distributed"}}''', if: 'so that each node is the gateway of its own pods'}
@@ -280,7 +280,7 @@ messages:
   says: 'kube-ovn/pkg/controller.(*Controller).enqueueUpdateSubnet'
   releases: 'kube-ovn <1.13.3'
   lasts: true
-  means: 'network policies are switched off in Kube-OVN, and this release then ends whenever the gateway of a Subnet changes'
+  means: network policies are disabled in Kube-OVN, and this version then exits whenever the gateway of a Subnet changes
   cure: 'Upgrade Kube-OVN to 1.12.31, 1.13.3 or later. Until then set gateway in every Subnet, or --enable-np=true in Deployment kube-ovn-controller.'
   run:
   - {changes: 'kubectl patch subnets.kubeovn.io <name> --type merge -p ''{"spec":{"gateway":"<address>"}}''', if: 'until the upgrade, for each Subnet without a gateway'}
@@ -291,8 +291,8 @@ messages:
   says: 'kube-ovn/pkg/controller.(*Controller).reconcileNamespaces'
   releases: 'kube-ovn <1.13.0'
   lasts: true
-  means: 'a Subnet is bound to a namespace that no longer exists, and this release of kube-ovn-controller ends over that'
-  cure: 'Remove the namespaces that are gone from spec.namespaces of every Subnet, or create them again. Release 1.13.0 and later skip them.'
+  means: a Subnet is bound to a namespace that no longer exists, and this version of kube-ovn-controller exits because of that
+  cure: Remove the namespaces that are gone from spec.namespaces of every Subnet, or recreate them. Version 1.13.0 and later skip them.
   run:
   - {changes: 'kubectl edit subnets.kubeovn.io <name>', if: 'to take a namespace that is gone out of spec.namespaces'}
   - {changes: 'kubectl create namespace <name>', if: 'or, to create it again'}
@@ -302,7 +302,7 @@ messages:
   says: 'kube-ovn/pkg/controller.(*Controller).syncSubnetCR'
   releases: 'kube-ovn <1.12.19'
   lasts: true
-  means: 'this release of kube-ovn-controller ends at each start over a Subnet that is not ready'
+  means: this version of kube-ovn-controller exits at each start because of a Subnet that is not ready
   cure: Upgrade Kube-OVN to 1.12.19 or later. Until then correct or delete the Subnet that has no v4availableIPs in its status.
   run:
   - {changes: 'kubectl edit subnets.kubeovn.io <name>', if: 'until the upgrade, for the Subnet that is not ready'}
@@ -312,8 +312,8 @@ messages:
   says: 'kube-ovn/pkg/daemon.waitNetworkReady'
   releases: 'kube-ovn <1.16.0'
   lasts: true
-  means: 'kube-ovn-cni ended while it checked the gateway of a pod in a dual-stack Subnet, or in one that has more gateways than ranges'
-  cure: 'Look for a superfluous comma or a second address in gateway of the Subnet and remove it. Upgrade Kube-OVN to 1.12.4 or later if the Subnet has IPv4 and IPv6.'
+  means: kube-ovn-cni exited while checking the gateway of a pod in a dual-stack Subnet, or in one that has more gateways than ranges
+  cure: Look for an extra comma or a second address in gateway of the Subnet and remove it. Upgrade Kube-OVN to 1.12.4 or later if the Subnet has IPv4 and IPv6.
   run:
   - {changes: 'kubectl edit subnets.kubeovn.io <name>', if: 'for the Subnet with a superfluous gateway'}
   seen: 'github.com/kubeovn/kube-ovn/pkg/daemon.waitNetworkReady({0xc0007a2d20, 0x4}, {0xc0007a2d40, 0x21})'
@@ -323,7 +323,7 @@ messages:
   - 'provider {provider} is not bound to any subnet'
   - 'provider {provider} not bind to any subnet'
   means: 'no Subnet has spec.provider {provider}, which the NetworkAttachmentDefinition of the pod names'
-  cure: 'Set spec.provider of the Subnet to {provider}. The value is NAME.NAMESPACE.ovn where kube-ovn makes the interface, and NAME.NAMESPACE without .ovn where it only gives addresses (macvlan, ipvlan).'
+  cure: Set spec.provider of the Subnet to {provider}. The value is NAME.NAMESPACE.ovn where kube-ovn creates the interface, and NAME.NAMESPACE without .ovn where it only gives addresses (macvlan, ipvlan).
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'kubectl patch subnets.kubeovn.io <name> --type merge -p ''{"spec":{"provider":"{provider}"}}''', if: 'for the Subnet that is meant for this network'}
@@ -336,7 +336,7 @@ messages:
 - id: kube-ovn-set-correct-provider-subnet-get-network-attachment
   says: 'please set correct provider of subnet {subnet} to get the network-attachment-definition'
   means: 'the external Subnet {subnet} of the egress gateway belongs to no NetworkAttachmentDefinition'
-  cure: 'Set spec.provider of Subnet {subnet} to NAME.NAMESPACE of the NetworkAttachmentDefinition, with .ovn at its end if Kube-OVN itself makes the interface.'
+  cure: Set spec.provider of Subnet {subnet} to NAME.NAMESPACE of the NetworkAttachmentDefinition, with .ovn at its end if Kube-OVN itself creates the interface.
   look: ['Subnet/{subnet} spec.provider']
   run:
   - {changes: 'kubectl edit subnets.kubeovn.io {subnet}'}
@@ -354,8 +354,8 @@ messages:
 - id: kube-ovn-spec-protocol-unsupported-value-supported-values
   says: 'spec.protocol: Unsupported value: "": supported values: "IPv4"'
   releases: 'kube-ovn <1.10.2'
-  means: 'this release of Kube-OVN cannot take a subnet without protocol'
-  cure: 'Set spec.protocol of the subnet to IPv4, IPv6 or Dual, as its cidrBlock is; or upgrade Kube-OVN.'
+  means: this version of Kube-OVN cannot accept a subnet without protocol
+  cure: Set spec.protocol of the subnet to IPv4, IPv6 or Dual, matching its cidrBlock; or upgrade Kube-OVN.
   look: ['Subnet/{subnet} spec.cidrBlock']
   run:
   - {changes: 'kubectl patch subnets.kubeovn.io {subnet} --type merge -p ''{"spec":{"protocol":"<protocol>"}}''', if: 'with IPv4, IPv6 or Dual, as its range is'}
@@ -364,7 +364,7 @@ messages:
 - id: kube-ovn-subnet-cidr-conflict
   says: 'subnet {subnet} cidr {cidr} is conflict with subnet'
   means: 'the range of Subnet {subnet} overlaps with that of another Subnet of the same VPC'
-  cure: 'Give Subnet {subnet} a range of its own, or put it into another VPC. Until then it stays without status Ready and gives no addresses.'
+  cure: Give Subnet {subnet} a range of its own, or put it into another VPC. Until then it stays without status Ready and allocates no addresses.
   look: ['Subnet/{subnet} spec.vpc']
   run:
   - {changes: 'kubectl edit subnets.kubeovn.io {subnet}'}
@@ -374,8 +374,8 @@ messages:
   says: 'subnet {subnet} cidr {cidr} is conflict with subnet'
   releases: 'kube-ovn >=1.13.0, kube-ovn <1.16.0'
   lasts: true
-  means: 'the range of Subnet {subnet} overlaps with that of another Subnet of the same VPC; this release reports that but sets the Subnet up all the same, so two pods can get one address'
-  cure: 'Create no more pods in Subnet {subnet}. Give it a range of its own: make a new Subnet, move its pods there, then delete it. If it is new and unused, delete it at once. Releases from 1.16.0 do not set up such a Subnet.'
+  means: the range of Subnet {subnet} overlaps with that of another Subnet of the same VPC; this version reports that but sets the Subnet up anyway, so two pods can get one address
+  cure: 'Create no more pods in Subnet {subnet}. Give it a range of its own: create a new Subnet, move its pods there, then delete it. If it is new and unused, delete it immediately. Versions from 1.16.0 do not set up such a Subnet.'
   look: ['Subnet/{subnet} status.v4usingIPs']
   run:
   - {changes: 'kubectl apply -f <file>', if: 'if pods use it, with a new Subnet for them'}
@@ -410,8 +410,8 @@ messages:
 - id: kube-ovn-subnet-exclude-ip-can-not-contain-upper
   says: 'subnet exclude ip {ip} can not contain upper case'
   lasts: true
-  means: 'an IPv6 address in an object of Kube-OVN is written in capital letters, which Kube-OVN refuses'
-  cure: 'Write the address that the message names in small letters: fd00::a instead of fd00::A.'
+  means: an IPv6 address in a Kube-OVN object is written in uppercase, which Kube-OVN rejects
+  cure: 'Write the address that the message names in lowercase: fd00::a instead of fd00::A.'
   look: ['Subnet/{subnet} spec.excludeIps']
   run:
   - {changes: 'kubectl edit subnets.kubeovn.io {subnet}'}
@@ -419,7 +419,7 @@ messages:
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/util/validator.go
 - id: kube-ovn-subnet-gws-not-ready
   says: 'subnet {subnet} gws are not ready'
-  means: 'no gateway node of Subnet {subnet} is Ready, so its pods do not reach anything outside'
+  means: no gateway node of Subnet {subnet} is Ready, so its pods cannot reach anything outside
   cure: 'Bring one of the nodes in gatewayNode of the Subnet to Ready, or name another node there.'
   look: ['Subnet/{subnet} spec.gatewayNode']
   run:
@@ -431,7 +431,7 @@ messages:
   in: [Pod, PodNetworkAllocationFailed, ValidatePodNetworkFailed]
   lasts: true
   means: 'the pod or its namespace names the Subnet {subnet}, which does not exist'
-  cure: 'Create Subnet {subnet}, or correct ovn.kubernetes.io/logical_switch in the pod template or on the namespace. For a network of Multus it is spec.provider of the Subnet that must fit.'
+  cure: Create Subnet {subnet}, or correct ovn.kubernetes.io/logical_switch in the pod template or on the namespace. For a Multus network it is spec.provider of the Subnet that must match.
   look:
   - 'Namespace/{object_ns} metadata.annotations.ovn\.kubernetes\.io/logical_switch'
   - 'Object metadata.annotations.ovn\.kubernetes\.io/logical_switch'
@@ -454,8 +454,8 @@ messages:
   says: 'too many open files'
   in: [kube-ovn-cni, cni-server]
   restart_cures: true
-  means: 'kube-ovn-cni of this node forgets to close files, most of all with pods in custom VPCs, until it may open no more'
-  cure: 'Delete the kube-ovn-cni pod of this node; running pods keep their network meanwhile. Upgrade Kube-OVN when a release with the repair (pull request 6741) is out.'
+  means: kube-ovn-cni of this node leaks file descriptors, especially with pods in custom VPCs, until it cannot open any more
+  cure: Delete the kube-ovn-cni pod of this node; running pods keep their network meanwhile. Upgrade Kube-OVN when a release with the fix (pull request 6741) is out.
   run:
   - {disrupts: 'kubectl -n kube-system delete pod -l app=kube-ovn-cni --field-selector spec.nodeName={node}'}
   seen: 'failed to open netns "/var/run/netns/cni-1": open /var/run/netns/cni-1: too many open files'
@@ -466,8 +466,8 @@ messages:
   if: ['Vpc/ovn-cluster no status.standby']
   releases: 'kube-ovn >=1.16.0, kube-ovn <1.16.3'
   restart_cures: true
-  means: 'kube-ovn-controller overwrote the state of the default VPC at its first start, a fault of this release, so it never makes the first subnets'
-  cure: 'Restart Deployment kube-ovn-controller, which sets the state again. If the message comes back, set it by hand with the second command. Releases 1.15.24 and 1.16.3 do not overwrite it.'
+  means: kube-ovn-controller overwrote the state of the default VPC at its first start, a bug in this version, so it never creates the first subnets
+  cure: Restart Deployment kube-ovn-controller, which sets the state again. If the message comes back, set it by hand with the second command. Versions 1.15.24 and 1.16.3 do not overwrite it.
   run:
   - {disrupts: 'kubectl -n kube-system rollout restart deployment kube-ovn-controller'}
   - {changes: 'kubectl patch vpcs.kubeovn.io ovn-cluster --subresource=status --type=merge -p ''{"status":{"standby":true}}''', if: 'if the message comes back'}
@@ -479,8 +479,8 @@ messages:
   if: ['Vpc/ovn-cluster no status.standby']
   releases: 'kube-ovn <1.15.24'
   restart_cures: true
-  means: 'kube-ovn-controller overwrote the state of the default VPC at its first start, a fault of this release, so it never makes the first subnets'
-  cure: 'Restart Deployment kube-ovn-controller, which sets the state again. If the message comes back, set it by hand with the second command. Releases 1.15.24 and 1.16.3 do not overwrite it.'
+  means: kube-ovn-controller overwrote the state of the default VPC at its first start, a bug in this version, so it never creates the first subnets
+  cure: Restart Deployment kube-ovn-controller, which sets the state again. If the message comes back, set it by hand with the second command. Versions 1.15.24 and 1.16.3 do not overwrite it.
   run:
   - {disrupts: 'kubectl -n kube-system rollout restart deployment kube-ovn-controller'}
   - {changes: 'kubectl patch vpcs.kubeovn.io ovn-cluster --subresource=status --type=merge -p ''{"status":{"standby":true}}''', if: 'if the message comes back'}
@@ -491,7 +491,7 @@ messages:
   - 'wait default and join subnet ready, error'
   - 'wait default/join subnet ready error'
   means: the default or the join subnet is not valid, so kube-ovn-controller does not start its work
-  cure: 'Correct the range of Subnet ovn-default or join, whose conditions name the conflict: mostly with nodes, services or another subnet. The controller then starts by itself.'
+  cure: 'Correct the range of Subnet ovn-default or join, whose conditions name the conflict: usually with nodes, services or another subnet. The controller then starts automatically.'
   look: ['Subnet/ovn-default status.conditions.*.message', 'Subnet/join status.conditions.*.message']
   run:
   - {changes: 'kubectl edit subnets.kubeovn.io ovn-default', if: 'if the conflict is that of the default subnet, and no pod has an address of it yet'}

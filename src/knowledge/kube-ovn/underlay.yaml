@@ -2,8 +2,8 @@ messages:
 - id: kube-ovn-base-interface-does-not-exist
   says: 'base interface {iface} does not exist'
   lasts: true
-  means: 'Kube-OVN shall make a VLAN interface on {iface}, but this node has no such network card'
-  cure: 'Name the card of this node with the number of the VLAN (CARD.NUMBER) under customInterfaces of the ProviderNetwork, or list the node under excludeNodes if it takes no part.'
+  means: Kube-OVN is set to create a VLAN interface on {iface}, but this node has no such NIC
+  cure: Name the NIC of this node with the VLAN ID (CARD.NUMBER) under customInterfaces of the ProviderNetwork, or list the node under excludeNodes if it does not participate.
   run:
   - {changes: 'kubectl edit provider-networks.kubeovn.io <name>', if: 'to correct customInterfaces or excludeNodes'}
   - {reads: 'ip -br link', on: '{node}'}
@@ -13,8 +13,8 @@ messages:
   says: 'bind: cannot assign requested address'
   in: ['kube-ovn-cni']
   releases: 'kube-ovn <1.16.0'
-  means: 'kube-ovn-cni opened its port just while it moved the address of the node to the bridge of the provider network, and ended halfway; the node may have lost its default route by that'
-  cure: 'Look at the routes of the node, and add the default route on the bridge again if it is missing. Then restart the pod. Kube-OVN 1.16 opens its ports first.'
+  means: kube-ovn-cni opened its port just while it moved the address of the node to the bridge of the provider network, and exited halfway; the node may have lost its default route as a result
+  cure: Check the routes of the node, and add the default route on the bridge again if it is missing. Then restart the pod. Kube-OVN 1.16 opens its ports first.
   run:
   - {changes: 'ip route add default via <gateway> dev br-<provider network>', on: '{node}', if: 'if the default route is missing'}
   - {disrupts: 'kubectl -n kube-system delete pod -l app=kube-ovn-cni --field-selector spec.nodeName={node}', if: 'then'}
@@ -25,7 +25,7 @@ messages:
   says: 'could not add network device {interface} to ofproto (Device or resource busy)'
   lasts: true
   means: 'interface {interface} of this node already belongs to a Linux bridge, a bond or a macvlan network, so Open vSwitch cannot take it'
-  cure: 'Name the bridge or bond itself as interface of the ProviderNetwork, not its member. If Multus makes macvlan interfaces on {interface}, use another one for them or for Kube-OVN: one interface cannot serve both.'
+  cure: 'Name the bridge or bond itself as interface of the ProviderNetwork, not its member. If Multus creates macvlan interfaces on {interface}, use another one for them or for Kube-OVN: one interface cannot serve both.'
   run:
   - {changes: 'kubectl edit provider-networks.kubeovn.io <name>', if: 'to name the bridge, the bond or another interface'}
   - {reads: 'ip -d link', on: '{node}'}
@@ -34,8 +34,8 @@ messages:
 - id: kube-ovn-create-configure-external-bridge-nic-does-not-exist
   says: 'failed to create and configure external bridge {bridge}: nic {nic} does not exist'
   lasts: true
-  means: 'this node has no network card {nic}, which the ProviderNetwork names'
-  cure: 'Name the card that this node has in customInterfaces of the ProviderNetwork, or list the node in excludeNodes if it takes no part.'
+  means: this node has no NIC {nic}, which the ProviderNetwork names
+  cure: Name the NIC that this node has in customInterfaces of the ProviderNetwork, or list the node in excludeNodes if it does not participate.
   run:
   - {changes: 'kubectl edit provider-networks.kubeovn.io <name>', if: 'to correct customInterfaces or excludeNodes'}
   - {reads: 'ip -br link', on: '{node}'}
@@ -44,7 +44,7 @@ messages:
 - id: kube-ovn-default-vlan-id-not-between-1-4095
   says: the default vlan id is not between 1-4095
   lasts: true
-  means: Kube-OVN is installed in VLAN mode with a VLAN number that does not exist
+  means: Kube-OVN is installed in VLAN mode with a VLAN ID that does not exist
   cure: Set VLAN_ID in install.sh or networking.vlan.VLAN_ID in the values of the chart to the number of the physical network (0 if it has no tag), and apply it again.
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set-string networking.vlan.VLAN_ID=<number>', if: 'with chart v1'}
@@ -57,7 +57,7 @@ messages:
   if: ['ProviderNetwork/external metadata.name']
   releases: 'kube-ovn <1.16.0'
   lasts: true
-  means: 'this release takes the bridge of ProviderNetwork external for a leftover of an external gateway and deletes it, so the node can lose the address that lay on it'
+  means: this version mistakes the bridge of ProviderNetwork external for a leftover of an external gateway and deletes it, so the node can lose the address that was on it
   cure: 'Upgrade Kube-OVN to 1.16.0 or later. Until then give the network another name: create a ProviderNetwork that is not called external and let the Vlan name it in spec.provider. If the node has lost its address, set it on the interface again and restart the kube-ovn-cni pod of the node.'
   look: ['ProviderNetwork/external spec.defaultInterface']
   run:
@@ -71,8 +71,8 @@ messages:
   says: 'Explicitly specified VLAN interface {iface} does not exist'
   weak: true
   lasts: true
-  means: 'the ProviderNetwork shall take over the VLAN interface {iface}, which this node does not have'
-  cure: 'Make {iface} on the node in its own network configuration, so that it is there after each reboot, and delete the kube-ovn-cni pod of the node. Or take it out of vlanInterfaces of the ProviderNetwork.'
+  means: the ProviderNetwork is set to take over the VLAN interface {iface}, which this node does not have
+  cure: Create {iface} on the node in its own network configuration, so that it is there after each reboot, and delete the kube-ovn-cni pod of the node. Or remove it from vlanInterfaces of the ProviderNetwork.
   run:
   - {disrupts: 'kubectl -n kube-system delete pod -l app=kube-ovn-cni --field-selector spec.nodeName={node}', if: 'once the node has {iface}'}
   - {changes: 'kubectl edit provider-networks.kubeovn.io <name>', if: 'or, to take it out of vlanInterfaces'}
@@ -81,7 +81,7 @@ messages:
 - id: kube-ovn-failed-add-nic-external-bridge
   says: 'failed to add nic {nic} to external bridge'
   means: 'interface {nic} of this node cannot be put into the bridge of the provider network'
-  cure: Name an interface that exists on this node in customInterfaces of the ProviderNetwork; {nic} must be no member of a bond or bridge. Or list the node under excludeNodes. Never take an interface that carries the Ceph network without a second way into the node.
+  cure: Name an interface that exists on this node in customInterfaces of the ProviderNetwork; {nic} must not be a member of a bond or bridge. Or list the node under excludeNodes. Never use an interface that carries the Ceph network without a second way into the node.
   run:
   - {changes: 'ip link set {nic} nomaster', on: '{node}', if: 'if {nic} is a port of a bridge or bond by mistake, and carries no traffic'}
   - {changes: 'kubectl edit provider-networks.kubeovn.io', if: 'to name another interface or exclude the node'}
@@ -92,8 +92,8 @@ messages:
   says: 'failed{...}no packets received from gateway {gateway}'
   if: ['Object metadata.annotations.ovn\.kubernetes\.io/vlan_id']
   lasts: true
-  means: 'the pod lies in VLAN {value} of the physical network, and its gateway {gateway} does not answer there'
-  cure: 'Let the switch port of this node carry VLAN {value} (trunk), and see that {gateway} exists in it; a virtual machine as node needs a port that allows foreign MAC addresses. If the gateway drops ARP or pings on purpose, set disableGatewayCheck to true in the Subnet.'
+  means: the pod is in VLAN {value} of the physical network, and its gateway {gateway} does not answer there
+  cure: Let the switch port of this node carry VLAN {value} (trunk), and check that {gateway} exists in it; a virtual machine acting as a node needs a port that allows foreign MAC addresses. If the gateway drops ARP or pings on purpose, set disableGatewayCheck to true in the Subnet.
   look: ['Subnet/{subnet} spec.vlan']
   run:
   - {changes: 'kubectl patch subnets.kubeovn.io {subnet} --type merge -p ''{"spec":{"disableGatewayCheck":true}}''', if: 'only if the gateway drops ARP or pings on purpose'}
@@ -104,8 +104,8 @@ messages:
   in: ['kube-ovn-controller', 'Subnet', 'ValidateSubnetVlanFailed']
   releases: 'kube-ovn >=1.15.0, kube-ovn <1.15.5'
   lasts: true
-  means: 'Subnet {subnet} was created before its Vlan was ready, and this release does not look at it again'
-  cure: 'Check that the Vlan in spec.vlan of the Subnet exists, and that its ProviderNetwork is ready. Then restart Deployment kube-ovn-controller, which reads all subnets again. Releases 1.15.5 and later need no restart.'
+  means: Subnet {subnet} was created before its Vlan was ready, and this version does not look at it again
+  cure: Check that the Vlan in spec.vlan of the Subnet exists, and that its ProviderNetwork is ready. Then restart Deployment kube-ovn-controller, which reads all subnets again. Versions 1.15.5 and later need no restart.
   look: ['Subnet/{subnet} spec.vlan']
   run:
   - {disrupts: 'kubectl -n kube-system rollout restart deployment kube-ovn-controller', if: 'once the Vlan exists and its ProviderNetwork is ready'}
@@ -122,7 +122,7 @@ messages:
 - id: kube-ovn-invalid-vlan-id
   says: 'invalid vlan id {id}'
   lasts: true
-  means: 'a Vlan object has the number {id}, which does not exist, so the Subnets that name it get no way into the physical network'
+  means: a Vlan object has the ID {id}, which does not exist, so the Subnets that name it get no path to the physical network
   cure: Set spec.id of the Vlan to the number that the switch uses, from 1 to 4094, or to 0 for packets without a tag.
   run:
   - {changes: 'kubectl patch vlans.kubeovn.io <name> --type merge -p ''{"spec":{"id":<number>}}''', if: 'with the number that the switch uses'}
@@ -131,7 +131,7 @@ messages:
 - id: kube-ovn-invalid-vlan-interface-name-format
   says: 'invalid VLAN interface name format: {iface}'
   lasts: true
-  means: 'the ProviderNetwork names the VLAN interface {iface}, from whose name Kube-OVN cannot read the number of the VLAN'
+  means: the ProviderNetwork names the VLAN interface {iface}, from whose name Kube-OVN cannot read the VLAN ID
   cure: 'Give the VLAN interface on the nodes a name of the form CARD.NUMBER, such as bond0.20, and write that into vlanInterfaces or defaultInterface of the ProviderNetwork.'
   run:
   - {changes: 'kubectl edit provider-networks.kubeovn.io <name>', if: 'once the interface has such a name on the nodes'}
@@ -141,7 +141,7 @@ messages:
 - id: kube-ovn-ip-address-already-used-host-mac
   says: 'IP address {ip} has already been used by host with MAC'
   means: 'another machine already uses address {ip} in the underlay network'
-  cure: 'Add the addresses that other machines use to excludeIps of the Subnet, then delete the pod so that it gets another one. If its MAC begins with 00:00:00 it is a pod of Kube-OVN: look for a stale pod of that address, and upgrade a Kube-OVN 1.11 to its last patch.'
+  cure: 'Add the addresses that other machines use to excludeIps of the Subnet, then delete the pod so that it gets another one. If its MAC begins with 00:00:00 it is a Kube-OVN pod: look for a stale pod with that address, and upgrade Kube-OVN 1.11 to its latest patch.'
   look: ['Subnet/{subnet} spec.excludeIps']
   run:
   - {changes: 'kubectl edit subnets.kubeovn.io {subnet}'}
@@ -152,7 +152,7 @@ messages:
   says: 'multiple interfaces match VLAN {id}:'
   lasts: true
   means: 'this node has several interfaces for VLAN {id}, and Kube-OVN cannot tell which one belongs to the provider network'
-  cure: 'Remove the superfluous VLAN interfaces from the node, or name the right one in defaultInterface or customInterfaces of the ProviderNetwork.'
+  cure: Remove the extra VLAN interfaces from the node, or name the right one in defaultInterface or customInterfaces of the ProviderNetwork.
   run:
   - {changes: 'kubectl edit provider-networks.kubeovn.io <name>', if: 'to name the right interface'}
   - {reads: 'ip -d link show type vlan', on: '{node}'}
@@ -161,7 +161,7 @@ messages:
 - id: kube-ovn-network-gateway-not-ready-interface-after
   says: 'network {network} with gateway {gateway} is not ready for interface {iface} after'
   means: 'gateway {gateway} of the underlay network does not answer from this node'
-  cure: 'Correct the VLAN id in the Vlan object, the interface or the switch port (VMware: allow promiscuous mode and forged transmits), or gateway in the Subnet. Look whether acls of the Subnet or a SecurityGroup of the pod shut out the gateway. Set disableGatewayCheck: true only if the gateway cannot answer.'
+  cure: 'Correct the VLAN id in the Vlan object, the interface or the switch port (VMware: allow promiscuous mode and forged transmits), or gateway in the Subnet. Check whether acls of the Subnet or a SecurityGroup of the pod block the gateway. Set disableGatewayCheck: true only if the gateway cannot answer.'
   look: ['Subnet/{subnet} spec.vlan', 'Subnet/{subnet} spec.acls']
   run:
   - {changes: 'kubectl edit vlans.kubeovn.io <name>', if: 'if the VLAN id is wrong'}
@@ -182,18 +182,18 @@ messages:
 - id: kube-ovn-ovs-port-already-exists-but-not-owned
   says: 'OVS port {port} already exists but is not owned by'
   lasts: true
-  means: 'the bridge of the provider network has a port {port} on this node that Kube-OVN did not make'
-  cure: 'Remove {port} from the bridge if the service openvswitch of the operating system or another tool made it, and keep that tool away from the bridge. kube-ovn-cni tries again by itself.'
+  means: the bridge of the provider network has a port {port} on this node that Kube-OVN did not create
+  cure: Remove {port} from the bridge if the service openvswitch of the operating system or another tool created it, and keep that tool away from the bridge. kube-ovn-cni retries automatically.
   run:
-  - {disrupts: 'kubectl ko vsctl {node} del-port {port}', if: 'if another tool made it and it carries nothing that is needed'}
+  - {disrupts: 'kubectl ko vsctl {node} del-port {port}', if: 'if another tool created it and it carries nothing that is needed'}
   - {reads: 'kubectl ko vsctl {node} show'}
   seen: 'OVS port br-storage-vlan20 already exists but is not owned by kube-ovn'
   source: https://github.com/kubeovn/kube-ovn/blob/1533681d7a6b3dbdd7e8870fa70f0dc6aa49a82a/pkg/daemon/ovs_linux.go
 - id: kube-ovn-ovs-port-records-source-vlan-interface-refusing
   says: 'OVS port {port} records source VLAN interface {old}, refusing to replace it with {new}'
   lasts: true
-  means: 'the ProviderNetwork names {new} for a VLAN now, but the address of {old} still lies on its bridge'
-  cure: 'Take {new} out of vlanInterfaces of the ProviderNetwork first. Kube-OVN then gives {old} its address back; look at it on the node with ip addr. Then add {new}. Have a second way into the node while you do it.'
+  means: the ProviderNetwork names {new} for a VLAN now, but the address of {old} still is on its bridge
+  cure: Remove {new} from vlanInterfaces of the ProviderNetwork first. Kube-OVN then gives {old} its address back; check it on the node with ip addr. Then add {new}. Have a second way into the node while you do it.
   run:
   - {changes: 'kubectl edit provider-networks.kubeovn.io <name>', if: 'with a second way into the node, to take {new} out and to add it again later'}
   - {reads: 'ip -br addr', on: '{node}'}
@@ -213,8 +213,8 @@ messages:
 - id: kube-ovn-refusing-remove-ovs-bridge-vlan-shaped-port
   says: 'refusing to remove OVS bridge {bridge}: VLAN-shaped port {port} has different vendor'
   lasts: true
-  means: 'the ProviderNetwork cannot be taken off this node, as the bridge {bridge} has a port {port} that another tool made'
-  cure: 'See on the node whether {port} carries an address that is still needed, and move that first. Then remove the port with the command; Kube-OVN finishes by itself.'
+  means: the ProviderNetwork cannot be removed from this node, as the bridge {bridge} has a port {port} that another tool created
+  cure: Check on the node whether {port} carries an address that is still needed, and move that first. Then remove the port with the command; Kube-OVN finishes automatically.
   run:
   - {disrupts: 'kubectl ko vsctl {node} del-port {bridge} {port}', if: 'once {port} carries no address that is still needed'}
   - {reads: 'kubectl ko vsctl {node} list-ports {bridge}'}
@@ -245,8 +245,8 @@ messages:
 - id: kube-ovn-timed-out-waiting-ovs-bridge-kernel-interface
   says: 'timed out waiting for OVS bridge {bridge} kernel interface'
   in: [kube-ovn-cni, cni-server, ProviderNetwork]
-  means: 'the card of the provider network was just renamed (exchangeLinkName), and Open vSwitch still holds its old name, so bridge {bridge} does not appear'
-  cure: 'Wait some minutes, since Kube-OVN deletes the half-made bridge and tries again. If it goes on, restart the ovs-ovn pod of this node at a quiet time: pods there lose their network for some seconds.'
+  means: the NIC of the provider network was just renamed (exchangeLinkName), and Open vSwitch still holds its old name, so bridge {bridge} does not appear
+  cure: 'Wait a few minutes, since Kube-OVN deletes the partly created bridge and tries again. If it persists, restart the ovs-ovn pod of this node at a quiet time: pods there lose their network for a few seconds.'
   run:
   - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName={node}', if: 'if it goes on after some minutes, at a quiet time'}
   seen: 'failed to configure provider nic: timed out waiting for OVS bridge eth1 kernel interface'
@@ -256,8 +256,8 @@ messages:
   releases: 'kube-ovn <1.15.5'
   lasts: true
   restart_cures: true
-  means: 'Kube-OVN looked at the Subnet {subnet} before it knew the Vlan {vlan}, as after a start of its controller, and this release does not look again'
-  cure: 'If the Vlan exists, restart kube-ovn-controller: it then takes the Subnet, and waiting pods follow by themselves. If it does not, create it, or correct spec.vlan of the Subnet. Upgrade to 1.15.5 or later.'
+  means: Kube-OVN looked at the Subnet {subnet} before it knew the Vlan {vlan}, as after a start of its controller, and this version does not look again
+  cure: 'If the Vlan exists, restart kube-ovn-controller: it then processes the Subnet, and waiting pods recover automatically. If it does not, create it, or correct spec.vlan of the Subnet. Upgrade to 1.15.5 or later.'
   run:
   - {disrupts: 'kubectl -n kube-system rollout restart deployment kube-ovn-controller', if: 'if Vlan {vlan} exists'}
   - {changes: 'kubectl apply -f <file>', if: 'if it does not, to create it'}
@@ -276,8 +276,8 @@ messages:
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/ovs_linux.go
 - id: kube-ovn-vlan-interface-uses-parent-does-not-match
   says: 'vlan interface {vlan} uses parent {parent}, which does not match default interface {iface}'
-  means: 'the provider network stands on {iface}, but the VLAN interface {vlan} of this node belongs to {parent}'
-  cure: 'Name {parent} as the interface of this node in spec.customInterfaces of the ProviderNetwork, or make the VLAN interface on {iface}.'
+  means: the provider network is on {iface}, but the VLAN interface {vlan} of this node belongs to {parent}
+  cure: Name {parent} as the interface of this node in spec.customInterfaces of the ProviderNetwork, or create the VLAN interface on {iface}.
   run:
   - {changes: 'kubectl edit provider-networks.kubeovn.io <name>', if: 'to name {parent} in customInterfaces'}
   - {reads: 'ip -d link show {vlan}', on: '{node}'}
@@ -286,8 +286,8 @@ messages:
 - id: kube-ovn-vlan-interfaces-use-same-id
   says: 'vlan interfaces {one} and {other} use the same VLAN ID {id}'
   lasts: true
-  means: 'the ProviderNetwork names two VLAN interfaces, {one} and {other}, for the same VLAN {id}, and is set up on no such node'
-  cure: 'Leave only one of the two in vlanInterfaces of the ProviderNetwork: the one that lies on its own network card.'
+  means: the ProviderNetwork names two VLAN interfaces, {one} and {other}, for the same VLAN {id}, and is not set up on any such node
+  cure: 'Leave only one of the two in vlanInterfaces of the ProviderNetwork: the one that is on its own NIC.'
   run:
   - {changes: 'kubectl edit provider-networks.kubeovn.io <name>', if: 'to leave one of the two in vlanInterfaces'}
   - {reads: 'ip -d link show type vlan', on: '{node}'}

@@ -6,7 +6,7 @@ messages:
   - 'no serving certificate available for the kubelet'
   lasts: true
   means: 'the kubelet of this node has no serving certificate, as its request (CSR) was never approved, so logs, exec and metrics fail'
-  cure: 'Approve the pending requests with "kubectl certificate approve", after a look at the names in them. To have it done for good, install an approver, or set serverTLSBootstrap: false in the configuration of the kubelet.'
+  cure: 'Approve the pending requests with "kubectl certificate approve", after checking the names in them. To handle this permanently, install an approver, or set serverTLSBootstrap: false in the configuration of the kubelet.'
   run:
   - {changes: 'kubectl certificate approve <request>', if: 'for each pending request that really comes from your node'}
   seen:
@@ -19,7 +19,7 @@ messages:
   - https://github.com/syself/cluster-api-provider-hetzner/issues/920
 - id: kubernetes-because-does-not-contain-any-ip-sans
   says: 'because it doesn''t contain any IP SANs'
-  means: 'the server is called by its address, but its certificate names no addresses; kubelets without a signed certificate are so'
+  means: the server is called by its address, but its certificate names no addresses; this is the case for kubelets without a signed certificate
   cure: 'Set serverTLSBootstrap: true for the kubelets and approve their requests. For metrics-server alone --kubelet-insecure-tls also helps. For another server issue a certificate that has its address.'
   run:
   - {disrupts: 'systemctl restart kubelet', on: '{node}', if: 'for a kubelet, after setting serverTLSBootstrap to true'}
@@ -29,8 +29,8 @@ messages:
 - id: kubernetes-can-only-access-csinode-same-name-requesting
   says: 'can only access CSINode with the same name as the requesting node'
   lasts: true
-  means: 'the kubelet runs under another node name than its certificate says, mostly since the host name of the node was changed'
-  cure: 'Give the host its former name back, or set --hostname-override of the kubelet to the name that "kubectl get nodes" shows. Else drain the node and join it anew; the OSDs on it find their disks again by the new name only after the operator has run.'
+  means: the kubelet runs under a different node name than its certificate says, usually because the host name of the node was changed
+  cure: Give the host its former name back, or set --hostname-override of the kubelet to the name that "kubectl get nodes" shows. Otherwise drain the node and rejoin it; the OSDs on it find their disks again under the new name only after the operator has run.
   run:
   - {disrupts: 'hostnamectl set-hostname <former name> && systemctl restart kubelet', on: '{node}', if: 'with the name that the certificate has'}
   - {reads: 'openssl x509 -noout -subject -in /var/lib/kubelet/pki/kubelet-client-current.pem', on: '{node}'}
@@ -39,8 +39,8 @@ messages:
 - id: kubernetes-certificaterequest-denied-approval-controller
   says: 'The CertificateRequest was denied by an approval controller'
   lasts: true
-  means: 'a policy of the cluster does not allow this certificate, so it is never issued'
-  cure: 'Look at the CertificateRequestPolicy objects (approver-policy) or ask who runs the approval: the names, the duration or the issuer of the Certificate do not fit. Correct them in the Certificate.'
+  means: a cluster policy does not allow this certificate, so it is never issued
+  cure: 'Check the CertificateRequestPolicy objects (approver-policy) or ask whoever runs the approval: the names, the duration or the issuer of the Certificate do not match. Correct them in the Certificate.'
   run:
   - {changes: 'kubectl -n <namespace> edit certificates.cert-manager.io <name>', if: 'to correct names, duration or issuer'}
   seen: 'The CertificateRequest was denied by an approval controller'
@@ -48,15 +48,15 @@ messages:
 - id: kubernetes-challenge-propagation-wrong-status-code-expected-200
   says: 'challenge propagation: wrong status code ''{code}'', expected ''200'''
   lasts: true
-  means: 'the certificate authority shall read a file through the ingress of the cluster, but that answers with {code}, so the certificate is not issued'
+  means: the certificate authority needs to read a file through the ingress of the cluster, but that answers with {code}, so the certificate is not issued
   cure: 'Open the address of the Challenge from outside: its name must point to the ingress of this cluster, and port 80 must be open. A redirect to a login or another ingress class (ingressClassName of the solver) is the usual reason. For names that are not public use DNS-01.'
   seen: 'Waiting for HTTP-01 challenge propagation: wrong status code ''404'', expected ''200'''
   source: https://github.com/cert-manager/cert-manager/blob/master/pkg/issuer/acme/http/http.go
 - id: kubernetes-net-http-tls-handshake-timeout
   says: 'net/http: TLS handshake timeout'
   lasts: true
-  means: 'the connection is made, but large packets get lost on the way, mostly because the MTU of this node is larger or smaller than that of the others or of the network between; a very busy server does the same'
-  cure: 'Compare the MTU of the network cards of all nodes and set the same one everywhere. Test it with "ping -M do -s 1472 ADDRESS" (8972 for jumbo frames). With a tunnel or VPN below, the MTU of the pod network must be smaller by its header.'
+  means: the connection is made, but large packets get lost in transit, usually because the MTU of this node is larger or smaller than that of the others or of the network in between; a very busy server does the same
+  cure: Compare the MTU of the NICs of all nodes and set the same one everywhere. Test it with "ping -M do -s 1472 ADDRESS" (8972 for jumbo frames). With a tunnel or VPN underneath, the MTU of the pod network must be smaller by its header.
   run:
   - {reads: 'ip link | grep mtu', on: '{node}'}
   - {reads: 'ping -c 3 -M do -s 1472 <address>', on: '{node}', if: 'to test the way (8972 for jumbo frames)'}
@@ -65,8 +65,8 @@ messages:
 - id: kubernetes-part-existing-bootstrap-client-certificate-expired
   says: 'part of the existing bootstrap client certificate in {file} is expired'
   lasts: true
-  means: 'the certificate by which the kubelet of this node logs in has expired, so the node cannot report itself'
-  cure: 'On a control-plane node make a new kubelet.conf (kubeadm kubeconfig user --org system:nodes --client-name system:node:NAME), copy it to /etc/kubernetes/kubelet.conf of this node, and restart the kubelet. On k3s and RKE2 restart the service, which renews it.'
+  means: the certificate with which the kubelet of this node authenticates has expired, so the node cannot report its status
+  cure: On a control-plane node create a new kubelet.conf (kubeadm kubeconfig user --org system:nodes --client-name system:node:NAME), copy it to /etc/kubernetes/kubelet.conf of this node, and restart the kubelet. On k3s and RKE2 restart the service, which renews it.
   run:
   - {changes: 'kubeadm kubeconfig user --org system:nodes --client-name system:node:{node} > kubelet.conf', on: 'a control-plane node', if: 'with kubeadm'}
   - {disrupts: 'systemctl restart kubelet', on: '{node}', if: 'after copying it to /etc/kubernetes/kubelet.conf'}
@@ -77,7 +77,7 @@ messages:
   says: 'Referenced secret {where}/{secret} not found'
   lasts: true
   means: 'the Secret {secret} with the certificate authority does not exist, so cert-manager signs nothing'
-  cure: 'Create that Secret with tls.crt and tls.key, or correct ca.secretName of the issuer. For a ClusterIssuer it must lie in the namespace of cert-manager.'
+  cure: Create that Secret with tls.crt and tls.key, or correct ca.secretName of the issuer. For a ClusterIssuer it must are in the namespace of cert-manager.
   run:
   - {changes: 'kubectl -n {where} create secret tls {secret} --cert=<certificate file> --key=<key file>', if: 'with certificate and key of the authority'}
   seen: 'Referenced secret cert-manager/root-ca not found: secret "root-ca" not found'
@@ -87,30 +87,30 @@ messages:
   means: the token or certificate of the caller is no longer valid
   cure: Log in again, or renew the kubeconfig. For a pod delete it, so that it gets a new token.
   run:
-  - {disrupts: 'kubectl -n {object_ns} delete pod <pod>', if: 'if a pod says it'}
+  - {disrupts: 'kubectl -n {object_ns} delete pod <pod>', if: 'if a pod reports it'}
   seen: 'error: You must be logged in to the server (the server has asked for the client to provide credentials)'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/staging/src/k8s.io/apimachinery/pkg/api/errors/errors.go
 - id: kubernetes-user-system-anonymous
   says: 'User "system:anonymous" cannot'
   lasts: true
-  means: 'whoever asks here has shown the API server no valid certificate or token'
-  cure: 'Renew the kubeconfig or the certificate of the caller. For a pod see whether its service account token is mounted (automountServiceAccountToken). Do not give rights to system:anonymous.'
+  means: this caller has presented the API server no valid certificate or token
+  cure: Renew the kubeconfig or the certificate of the caller. For a pod check whether its service account token is mounted (automountServiceAccountToken). Do not grant permissions to system:anonymous.
   run:
   - {reads: 'kubectl auth whoami'}
   seen: 'nodes is forbidden: User "system:anonymous" cannot list resource "nodes" in API group "" at the cluster scope'
   source: https://github.com/kubernetes/apiserver/blob/v0.37.3/pkg/authentication/user/user.go
 - id: kubernetes-while-trying-verify-candidate-authority-certificate
   says: 'while trying to verify candidate authority certificate'
-  means: 'the certificate authority of the server was made anew, and the caller still trusts the old one of the same name'
-  cure: 'Restart the pod that calls, so that it reads the present authority. For kubectl take the new admin.conf or log in again; for a webhook restart its pod and have its caBundle written again.'
+  means: the certificate authority of the server was recreated, and the caller still trusts the old one of the same name
+  cure: Restart the calling pod, so that it reads the current CA. For kubectl use the new admin.conf or log in again; for a webhook restart its pod and have its caBundle rewritten.
   run:
   - {disrupts: 'kubectl -n {object_ns} delete pod <pod>', if: 'if a pod is the caller'}
   seen: 'x509: certificate signed by unknown authority (possibly because of "crypto/rsa: verification error" while trying to verify candidate authority certificate "kubernetes")'
   source: https://github.com/golang/go/blob/master/src/crypto/x509/verify.go
 - id: kubernetes-x509-certificate-expired-not-yet-valid
   says: 'x509: certificate has expired or is not yet valid'
-  means: the certificate of the server has run out, or the clock of this machine is wrong
-  cure: 'Renew the certificate: kubeadm certs renew all on kubeadm clusters, a restart of the service on k3s and RKE2. If "current time" in the message is wrong, repair the time service of the node instead.'
+  means: the certificate of the server has expired, or the clock of this machine is wrong
+  cure: 'Renew the certificate: kubeadm certs renew all on kubeadm clusters, a restart of the service on k3s and RKE2. If "current time" in the message is wrong, fix the time service of the node instead.'
   run:
   - {changes: 'timedatectl set-ntp true', on: '{node}', if: 'if the clock is wrong'}
   - {changes: 'kubeadm certs renew all', on: 'each control-plane node', if: 'if a certificate of kubeadm ran out (restart the pods of the control plane afterwards)'}
@@ -120,7 +120,7 @@ messages:
   says: 'x509: certificate relies on legacy Common Name field, use SANs instead'
   lasts: true
   means: 'the certificate of the other side names its host only in the old field Common Name, which programs no longer read'
-  cure: 'Make the certificate anew with the host name as subject alternative name (DNS). For an object store it is the Secret in spec.gateway.sslCertificateRef, and the name of its service must be among the names.'
+  cure: Recreate the certificate with the host name as subject alternative name (DNS). For an object store it is the Secret in spec.gateway.sslCertificateRef, and the name of its service must be among the names.
   run:
   - {changes: 'kubectl -n {ns} create secret tls <secret> --cert=<certificate file> --key=<key file>', if: 'for an object store, with the new certificate'}
   - {disrupts: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"sslCertificateRef":"<secret>"}}}''', if: 'then'}
@@ -130,7 +130,7 @@ messages:
 - id: kubernetes-x509-certificate-signed-unknown-authority
   says: 'x509: certificate signed by unknown authority'
   means: 'the caller does not trust the authority that signed the server''s certificate'
-  cure: For a registry add its CA certificate to the trust store of every node and restart the container runtime. For a webhook or API service renew its caBundle, mostly by restarting cert-manager or its operator.
+  cure: For a registry add its CA certificate to the trust store of every node and restart the container runtime. For a webhook or API service renew its caBundle, usually by restarting cert-manager or its operator.
   run:
   - {disrupts: 'cp <ca file> /usr/local/share/ca-certificates/registry.crt && update-ca-certificates && systemctl restart containerd', on: '{node}', if: 'for a registry, on Debian or Ubuntu with containerd'}
   - {disrupts: 'cp <ca file> /etc/pki/ca-trust/source/anchors/ && update-ca-trust && systemctl restart containerd', on: '{node}', if: 'the same on RHEL'}

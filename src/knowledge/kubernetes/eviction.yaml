@@ -3,7 +3,7 @@ messages:
   says: 'cannot delete DaemonSet-managed Pods (use --ignore-daemonsets to ignore)'
   lasts: true
   means: 'DaemonSets run on this node, such as the node plugins of the CSI drivers, and their pods stay during a drain'
-  cure: 'Add --ignore-daemonsets. The node plugins must stay until the last pod with a Ceph volume has left, for they unmount its volume.'
+  cure: Add --ignore-daemonsets. The node plugins must stay until the last pod with a Ceph volume has left, because they unmount its volume.
   run:
   - {disrupts: 'kubectl drain {node} --ignore-daemonsets --delete-emptydir-data', if: 'if no pod needs what is in its emptyDir'}
   seen: 'error: unable to drain node "worker-1" due to error: cannot delete DaemonSet-managed Pods (use --ignore-daemonsets to ignore): rook-ceph/csi-rbdplugin-x2x4z, continuing command...'
@@ -11,8 +11,8 @@ messages:
 - id: kubernetes-cannot-delete-pods-declare-no-controller-use
   says: 'cannot delete Pods that declare no controller (use --force to override)'
   lasts: true
-  means: 'pods on this node were made by hand, and nothing would make them again elsewhere after a drain'
-  cure: 'Save the manifests of the pods that the message names, if you need them again, and drain with --force. Claims that they use stay.'
+  means: pods on this node were created by hand, and nothing would recreate them elsewhere after a drain
+  cure: Save the manifests of the pods that the message names, if you need them again, and drain with --force. PVCs that they use stay.
   run:
   - {reads: 'kubectl -n <namespace> get pod <pod> -o yaml > <pod>.yaml', if: 'for each pod that is needed again'}
   - {disrupts: 'kubectl drain {node} --ignore-daemonsets --delete-emptydir-data --force', if: 'then'}
@@ -21,8 +21,8 @@ messages:
 - id: kubernetes-cannot-delete-pods-local-storage-use-emptydir
   says: 'cannot delete Pods with local storage (use --delete-emptydir-data to override)'
   lasts: true
-  means: 'pods on this node use an emptyDir volume, whose content goes with the pod, and "kubectl drain" asks before that'
-  cure: 'Add --delete-emptydir-data. For pods of Rook and CSI that is safe: the data of Ceph lies on disks, claims and below /var/lib/rook. Look first at the other pods that the message names.'
+  means: pods on this node use an emptyDir volume, whose content is deleted with the pod, and "kubectl drain" asks before that
+  cure: 'Add --delete-emptydir-data. For Rook and CSI pods that is safe: the Ceph data is on disks, PVCs and under /var/lib/rook. Look first at the other pods that the message names.'
   run:
   - {disrupts: 'kubectl drain {node} --ignore-daemonsets --delete-emptydir-data', if: 'if no pod needs what is in its emptyDir'}
   seen: 'error: unable to drain node "worker-1" due to error: cannot delete Pods with local storage (use --delete-emptydir-data to override): rook-ceph/rook-ceph-mgr-a-5d8f9c7b6-x2x4z, continuing command...'
@@ -30,8 +30,8 @@ messages:
 - id: kubernetes-drain-node-delete-manager-checkpoint-file
   says: 'please drain this node and delete the {kind} manager checkpoint file'
   lasts: true
-  means: 'the kubelet does not start, since its {kind} manager now has another policy or other CPUs or memory than its saved state says'
-  cure: 'Drain the node, then stop the kubelet, delete only the file that the message names, and start the kubelet again. Restarts without that fail for ever.'
+  means: the kubelet does not start, since its {kind} manager now has a different policy or different CPUs or memory than its saved state says
+  cure: Drain the node, then stop the kubelet, delete only the file that the message names, and start the kubelet again. Restarts without that fail forever.
   run:
   - {disrupts: 'kubectl drain {node} --ignore-daemonsets --delete-emptydir-data', if: 'while all PGs are active+clean'}
   - {disrupts: 'systemctl stop kubelet && rm <checkpoint file> && systemctl start kubelet', on: '{node}', if: 'then, with the file that the message names'}
@@ -41,21 +41,21 @@ messages:
 - id: kubernetes-exceeded-local-ephemeral-storage-limit
   says: 'exceeded its local ephemeral storage limit'
   means: the container wrote more to its own file system than its limit allows
-  cure: 'Raise the limit for ephemeral-storage at the source, or find what writes: mostly log files inside the container.'
+  cure: 'Raise the limit for ephemeral-storage at the source, or find what writes: usually log files inside the container.'
   seen: 'Container log-collector exceeded its local ephemeral storage limit "1Gi".'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/eviction/helpers.go
 - id: kubernetes-node-condition
   says: 'The node had condition: ['
   means: the node refused the pod because of pressure on memory, disk or processes
-  cure: Free what the condition names (DiskPressure, MemoryPressure, PIDPressure) on the node. Delete the failed pod; its owner makes a new one.
+  cure: Free what the condition names (DiskPressure, MemoryPressure, PIDPressure) on the node. Delete the failed pod; its owner creates a new one.
   run:
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'to remove the failed pod'}
   seen: 'Pod was rejected: The node had condition: [DiskPressure].'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/eviction/helpers.go
 - id: kubernetes-node-low-resource
   says: 'The node was low on resource: {resource}'
-  means: the kubelet stopped pods because the node ran out of memory or disk space
-  cure: 'Free {resource} on the node: for ephemeral-storage the disk of /var/lib/kubelet and the container images, for memory the pods that take it without a limit. Give important pods memory requests that fit. They are started again by themselves.'
+  means: the kubelet evicted pods because the node ran out of memory or disk space
+  cure: 'Free {resource} on the node: for ephemeral-storage the disk of /var/lib/kubelet and the container images, for memory the pods that use it without a limit. Give important pods memory requests that fit. They are restarted automatically.'
   run:
   - {changes: 'crictl rmi --prune', on: '{node}', if: 'for ephemeral-storage, if images can be pulled again'}
   seen: 'The node was low on resource: ephemeral-storage. Threshold quantity: 10Gi, available: 9Gi.'
@@ -69,8 +69,8 @@ messages:
 - id: kubernetes-pod-more-than-one-poddisruptionbudget-eviction
   says: 'This pod has more than one PodDisruptionBudget, which the eviction subresource does not support'
   lasts: true
-  means: 'two PodDisruptionBudgets cover this pod, and Kubernetes then evicts it never'
-  cure: 'Delete the one that you made yourself or that another tool made. For Ceph daemons keep those of Rook (rook-ceph-mon-pdb, rook-ceph-osd and others), which follow the health of Ceph.'
+  means: two PodDisruptionBudgets cover this pod, and Kubernetes then never evicts it
+  cure: Delete the one that you created yourself or that another tool created. For Ceph daemons keep those of Rook (rook-ceph-mon-pdb, rook-ceph-osd and others), which follow the health of Ceph.
   run:
   - {changes: 'kubectl -n {object_ns} delete poddisruptionbudget <name>', if: 'only the one that is not of Rook'}
   seen: 'error when evicting pods/"app-0" -n "default": This pod has more than one PodDisruptionBudget, which the eviction subresource does not support.'
@@ -85,8 +85,8 @@ messages:
   says: 'error when evicting pods/"{pod}" -n "{namespace}": global timeout reached'
   unless: 'rook-ceph-'
   lasts: true
-  means: 'pod {pod} could not be moved away in the time that "kubectl drain" was given, mostly since its PodDisruptionBudget allows no pod to go'
-  cure: 'See ALLOWED DISRUPTIONS of its PodDisruptionBudget. If it is 0, another pod of the same application is down, or it has only one: repair or scale it, then drain again. The node stays cordoned meanwhile.'
+  means: pod {pod} could not be evicted in the time that "kubectl drain" was given, usually because its PodDisruptionBudget allows no disruptions
+  cure: 'Check ALLOWED DISRUPTIONS of its PodDisruptionBudget. If it is 0, another pod of the same application is down, or it has only one: fix or scale it, then drain again. The node stays cordoned meanwhile.'
   run:
   - {disrupts: 'kubectl drain {node} --ignore-daemonsets --delete-emptydir-data', if: 'when its budget allows a disruption again'}
   seen: 'error when evicting pods/"db-0" -n "default": global timeout reached: 5m0s'

@@ -3,7 +3,7 @@ failures:
 - id: kubernetes-pod-creation-violates-pod-security
   step: pod-creation
   says: ['violates PodSecurity']
-  means: 'the namespace''s Pod Security level refuses it'
+  means: the namespace's Pod Security level rejects it
   cure: 'allow privileged pods in the namespace: Ceph and CSI need them'
   run:
   - {changes: 'kubectl label ns {object_ns} pod-security.kubernetes.io/enforce=privileged --overwrite'}
@@ -13,7 +13,7 @@ failures:
   step: pod-creation
   says: ['security context constraint']
   means: no security context constraint admits it
-  cure: 'apply the SCCs of Rook''s operator-openshift.yaml, and look at which ServiceAccounts they name'
+  cure: apply the SCCs of Rook's operator-openshift.yaml, and check which ServiceAccounts they name
   run:
   - {changes: 'kubectl apply -f <file>', if: 'with only the SecurityContextConstraints of operator-openshift.yaml in the file'}
   - {changes: 'kubectl edit scc rook-ceph rook-ceph-csi', if: 'if their users lack the ServiceAccount of the pod'}
@@ -31,8 +31,8 @@ failures:
 - id: kubernetes-pod-creation-failed-calling-webhook
   step: pod-creation
   says: ['failed calling webhook']
-  means: an admission webhook does not answer
-  cure: 'bring the backend back; if it is gone for good, save and delete the webhook''s configuration'
+  means: an admission webhook does not respond
+  cure: bring the backend back; if it is gone permanently, save and delete the webhook's configuration
   run:
   - {reads: 'kubectl get <kind of the configuration> <name> -o yaml > webhook.yaml', if: 'if the backend is gone for good, to save its configuration'}
   - {changes: 'kubectl delete -f webhook.yaml', if: 'then'}
@@ -41,7 +41,7 @@ failures:
 - id: kubernetes-pod-creation-denied-request
   step: pod-creation
   says: ['denied the request']
-  means: an admission policy refuses it
+  means: an admission policy rejects it
   cure: 'exempt Rook''s namespace from the policy that is named'
   seen: 'Error creating: admission webhook "validation.gatekeeper.sh" denied the request: [psp-privileged-container] Privileged container is not allowed: osd, securityContext: {"privileged": true}'
   source: https://open-policy-agent.github.io/gatekeeper/website/docs/exempt-namespaces
@@ -49,7 +49,7 @@ failures:
   step: pod-creation
   says: ['serviceaccount "', 'service account ']
   means: its ServiceAccount does not exist
-  cure: 'create it: by common.yaml of the installed Rook release, for CSI by csi-operator.yaml (Rook 1.18 and later) or the chart ceph-csi-drivers (1.20 and later)'
+  cure: 'create it: with common.yaml of the installed Rook version, for CSI with csi-operator.yaml (Rook 1.18 and later) or the chart ceph-csi-drivers (1.20 and later)'
   run:
   - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml', if: 'without Helm, in the namespace rook-ceph'}
   - {disrupts: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml', if: 'for CSI from Rook 1.18, likewise'}
@@ -68,7 +68,7 @@ failures:
 - id: kubernetes-pod-creation-maximum-memory-usage
   step: pod-creation
   says: ['maximum memory usage', 'maximum cpu usage', 'minimum memory usage', 'minimum cpu usage']
-  means: a LimitRange of the namespace refuses its resources
+  means: a LimitRange of the namespace rejects its resources
   cure: 'widen the LimitRange, or change the CephCluster''s resources'
   run:
   - {changes: 'kubectl -n {object_ns} edit limitrange'}
@@ -78,7 +78,7 @@ failures:
   step: pod-creation
   says: ['being terminated']
   means: its namespace is being deleted
-  cure: find out who deletes the namespace; what Rook protects by finalizers is still there
+  cure: find out who is deleting the namespace; what Rook protects with finalizers is still there
   seen: 'pods "rook-ceph-mon-a" is forbidden: unable to create new content in namespace rook-ceph because it is being terminated'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/staging/src/k8s.io/apiserver/pkg/admission/plugin/namespace/lifecycle/admission.go
 - id: kubernetes-placement-taint
@@ -96,7 +96,7 @@ failures:
   says: ['node.kubernetes.io/network-unavailable']
   name: taint
   means: a node that could take it has no network
-  cure: 'look at the CNI''s agent on that node'
+  cure: check the CNI's agent on that node
   seen: '0/3 nodes are available: 3 node(s) had untolerated taint {node.kubernetes.io/network-unavailable: }.'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go
 - id: kubernetes-placement-node
@@ -120,7 +120,7 @@ failures:
   says: ['were unschedulable', 'node.kubernetes.io/unschedulable']
   name: node
   means: a node that could take it is cordoned
-  cure: uncordon the node, if no maintenance is going on
+  cure: uncordon the node if no maintenance is in progress
   run:
   - {changes: 'kubectl uncordon {node}', if: 'if no maintenance is going on'}
   seen: '0/3 nodes are available: 1 node(s) were unschedulable.'
@@ -129,7 +129,7 @@ failures:
   step: placement
   says: ['unbound immediate PersistentVolumeClaims']
   means: its PersistentVolumeClaim is not bound
-  cure: look at the PVC and its StorageClass
+  cure: check the PVC and its StorageClass
   seen: '0/3 nodes are available: pod has unbound immediate PersistentVolumeClaims.'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/volumebinding/volume_binding.go
 - id: kubernetes-placement-volume-node-affinity-conflict
@@ -150,7 +150,7 @@ failures:
 - id: kubernetes-placement-free-ports
   step: placement
   says: ['free ports']
-  means: the host ports that it wants are taken
+  means: the host ports that it needs are in use
   cure: find the other pod on the host network that holds the port
   setting: hostNetwork
   seen: '0/3 nodes are available: 3 node(s) didn''t have free ports for the requested pod ports.'
@@ -191,14 +191,14 @@ failures:
   step: placement
   says: ['untolerated taint']
   means: it does not tolerate the taints of the nodes
-  cure: give it a toleration, or take the taint off
+  cure: give it a toleration, or remove the taint
   setting: tolerations
   seen: '0/3 nodes are available: 3 node(s) had untolerated taint {dedicated: storage}.'
   source: https://github.com/ceph/ceph-csi-operator/blob/v1.0.4/api/v1/driver_types.go
 - id: kubernetes-image-pull-no-match-platform
   step: image-pull
   says: ['no match for platform', 'exec format error', 'no matching manifest']
-  means: 'it is not built for this node''s processor'
+  means: it is not built for this node's CPU architecture
   cure: 'use an image for the node''s architecture'
   seen: 'failed to pull and unpack image "example.com/ceph:v19": no match for platform in manifest: not found'
   source: https://github.com/containerd/containerd/blob/v2.3.4/core/images/image.go
@@ -207,7 +207,7 @@ failures:
   says: ['manifest unknown', ': not found', 'name unknown']
   name: image
   means: there is no such tag or repository
-  cure: 'correct the image where it is set (for Ceph spec.cephVersion.image of the CephCluster), and in the values of the chart if Helm installed it; tags of Ceph look like v19.2.3, those of Rook like v1.18.2. With a mirror, copy the image there first'
+  cure: correct the image where it is set (for Ceph spec.cephVersion.image of the CephCluster), and in the values of the chart if Helm installed it; Ceph tags look like v19.2.3, Rook tags like v1.18.2. With a mirror, copy the image there first
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"<image>"}}}''', if: 'if it is the image of Ceph'}
   seen: 'Failed to pull image "quay.io/ceph/ceph:v19.2.33": reading manifest v19.2.33 in quay.io/ceph/ceph: manifest unknown'
@@ -216,20 +216,20 @@ failures:
   step: image-pull
   says: ['no such host', 'i/o timeout', 'connection refused', 'network is unreachable', 'deadline exceeded', 'tls handshake', 'x509']
   means: the registry cannot be reached from the node
-  cure: repair DNS, route, proxy or certificate between the node and the registry, or use a mirror
+  cure: fix DNS, route, proxy or certificate between the node and the registry, or use a mirror
   seen: 'Failed to pull image "registry.example.com/ceph:v19": tls: failed to verify certificate: x509: certificate signed by unknown authority'
   source: https://github.com/kubernetes/kubernetes/issues/93556
 - id: kubernetes-image-pull-unauthorized
   step: image-pull
   says: ['unauthorized', 'denied', 'authentication required', '403 forbidden']
-  means: the registry refuses access
+  means: the registry denies access
   cure: 'check the name of the image and the pull secret of the pod''s service account'
   seen: 'Failed to pull image "registry.example.com/ceph:v19": unauthorized: authentication required'
   source: https://github.com/docker/distribution/blob/main/registry/api/errcode/register.go
 - id: kubernetes-image-pull-toomanyrequests
   step: image-pull
   says: ['toomanyrequests', '429']
-  means: the registry limits the rate of pulls
+  means: the registry rate-limits pulls
   cure: wait, or use credentials or a mirror
   seen: 'Failed to pull image "docker.io/rook/ceph:v1.18.2": toomanyrequests: You have reached your pull rate limit.'
   source: https://github.com/rook/rook/issues/7213
@@ -254,7 +254,7 @@ failures:
   step: host-limit
   says: ['io_setup(2) failed with EAGAIN', 'increasing /proc/sys/fs/aio-max-nr']
   name: fs.aio-max-nr
-  means: requests of asynchronous I/O (fs.aio-max-nr)
+  means: asynchronous I/O requests (fs.aio-max-nr)
   cure: raise fs.aio-max-nr on the host, then delete the pods that failed
   run:
   - {changes: 'sudo sh -c ''echo fs.aio-max-nr=1048576 > /etc/sysctl.d/90-ceph-aio.conf'' && sudo sysctl --system', on: '{node}'}
@@ -295,7 +295,7 @@ failures:
   step: node-room
   says: [DiskPressure]
   means: disk
-  cure: 'delete old logs and unused images on the node, but nothing below the cluster''s dataDirHostPath'
+  cure: delete old logs and unused images on the node, but nothing under the cluster's dataDirHostPath
   run:
   - {changes: 'crictl rmi --prune', on: '{node}', if: 'if images can be pulled again'}
   - {reads: 'journalctl --rotate && journalctl --vacuum-size=500M', on: '{node}', if: 'if the old journal is not needed'}
@@ -306,9 +306,9 @@ failures:
   step: node-room
   says: ['PIDPressure']
   means: process ids
-  cure: 'find the pod that makes so many processes, or raise the kubelet''s and the host''s limit'
+  cure: find the pod that creates so many processes, or raise the kubelet's and the host's limit
   run:
-  - {disrupts: 'kubectl -n <namespace> delete pod <pod>', if: 'for the pod that makes them'}
+  - {disrupts: 'kubectl -n <namespace> delete pod <pod>', if: 'for the pod that creates them'}
   - {reads: 'ps -eo nlwp,cgroup:200 --sort=-nlwp | head', on: '{node}'}
   seen: PIDPressure
   source: https://kubernetes.io/docs/concepts/scheduling-eviction/node-pressure-eviction/

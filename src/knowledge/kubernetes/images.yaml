@@ -3,8 +3,8 @@ messages:
   says: ']:53: connect: invalid argument'
   in: [coredns, CoreDNS, kube-dns]
   lasts: true
-  means: 'the nodes have a name server with an address of the local link (fe80::), which pods cannot reach'
-  cure: 'Enter a name server with an ordinary address in /etc/resolv.conf of the nodes, or in the line forward of the Corefile (ConfigMap coredns). Then delete the CoreDNS pods.'
+  means: the nodes have a name server with a link-local address (fe80::), which pods cannot reach
+  cure: Set a name server with an ordinary address in /etc/resolv.conf of the nodes, or in the forward line of the Corefile (ConfigMap coredns). Then delete the CoreDNS pods.
   run:
   - {changes: 'kubectl -n kube-system edit configmap coredns', if: 'to name an ordinary address in the line forward'}
   - {disrupts: 'kubectl -n kube-system rollout restart deployment coredns', if: 'after that, or after the change on the nodes'}
@@ -13,7 +13,7 @@ messages:
 - id: kubernetes-access-requested-resource-not-authorized
   says: 'access to the requested resource is not authorized'
   lasts: true
-  means: 'quay.io or another registry refuses this image without a login: it is private, was renamed or deleted'
+  means: 'quay.io or another registry refuses this image without credentials: it is private, was renamed or deleted'
   cure: 'Check name and tag in the registry. For a private image add a pull Secret to the ServiceAccount of the pod.'
   run:
   - {changes: 'kubectl -n {object_ns} create secret docker-registry <secret> --docker-server=<registry> --docker-username=<user> --docker-password=<password>', if: 'to log in to the registry'}
@@ -31,8 +31,8 @@ messages:
   source: https://github.com/kubermatic/kubeone/pull/2859
 - id: kubernetes-cancel-pulling-image-because-no-progress
   says: 'cancel pulling image {image} because of no progress in {time}'
-  means: 'the registry sent nothing of image {image} for {time}, so containerd gave up'
-  cure: 'It is tried again by itself. If that never ends, the way to the registry is broken for large downloads (proxy, firewall, MTU): pull the image by hand on the node to see it. Where it is only slow, raise image_pull_progress_timeout in the CRI section of /etc/containerd/config.toml, or use a registry near by.'
+  means: the registry sent no data for image {image} for {time}, so containerd gave up
+  cure: 'It is retried automatically. If that never succeeds, the path to the registry is broken for large downloads (proxy, firewall, MTU): pull the image by hand on the node to see it. Where it is only slow, raise image_pull_progress_timeout in the CRI section of /etc/containerd/config.toml, or use a registry nearby.'
   run:
   - {changes: 'crictl pull {image}', on: '{node}'}
   seen: 'cancel pulling image quay.io/ceph/ceph:v19.2.3 because of no progress in 5m0s'
@@ -41,14 +41,14 @@ messages:
   says: 'Cannot evict pod as it would violate the pod''s disruption budget'
   weak: true
   means: 'the pod must not stop now: data or quorum would be lost with it'
-  cure: 'Wait until "ceph status" shows all placement groups active+clean, and drain one failure domain at a time. Rook opens the budget again by itself. Do not delete the budget.'
+  cure: Wait until "ceph status" shows all placement groups active+clean, and drain one failure domain at a time. Rook opens the budget again automatically. Do not delete the budget.
   seen: 'error when evicting pods/"web-0" -n "shop" (will retry after 5s): Cannot evict pod as it would violate the pod''s disruption budget.'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/registry/core/pod/storage/eviction.go
 - id: kubernetes-containerd-no-space-left-device
   says: '/containerd/{path}: no space left on device'
   lasts: true
   means: 'the disk of this node with the container images and the files of containers is full'
-  cure: 'Free space there: remove unused images ("crictl rmi --prune") and old logs, or make the file system larger; "df -i" shows whether only the inodes ran out. Do not delete anything below /var/lib/rook.'
+  cure: 'Free space there: remove unused images ("crictl rmi --prune") and old logs, or make the file system larger; "df -i" shows whether only the inodes ran out. Do not delete anything under /var/lib/rook.'
   run:
   - {changes: 'crictl rmi --prune', on: '{node}', if: 'if images can be pulled again'}
   - {reads: 'journalctl --vacuum-size=500M', on: '{node}', if: 'if old logs fill the disk'}
@@ -58,8 +58,8 @@ messages:
 - id: kubernetes-containerd-snapshotter-overlayfs-snapshots-no-such
   says: 'io.containerd.snapshotter.v1.overlayfs/snapshots/{path}: no such file or directory'
   lasts: true
-  means: 'containerd of the node lists a layer of the image whose files are gone, by a crash or a clean-up by hand'
-  cure: 'Remove the image on {node} with crictl rmi, then delete the pod: the image is pulled afresh. If many images are hit, drain the node and empty the folder of containerd while it is stopped. Nothing below /var/lib/rook is concerned.'
+  means: containerd of the node lists a layer of the image whose files are gone, after a crash or a manual cleanup
+  cure: 'Remove the image on {node} with crictl rmi, then delete the pod: the image is pulled again. If many images are affected, drain the node and empty the containerd directory while containerd is stopped. Nothing under /var/lib/rook is affected.'
   look: ['Object spec.containers.*.image']
   run:
   - {changes: 'crictl rmi <image>', on: '{node}', if: 'with the image of the container'}
@@ -70,15 +70,15 @@ messages:
   says: 'content at https://{where} not found'
   lasts: true
   means: 'the registry knows the image, but a part of it is missing there, as in a mirror or cache that was copied only in part or cleaned up'
-  cure: 'Copy the image into the registry again, with all platforms, for example with "skopeo copy --all". Or take the mirror out of the configuration of containerd, so that it asks the original registry.'
+  cure: Copy the image into the registry again, with all platforms, for example with "skopeo copy --all". Or remove the mirror from the configuration of containerd, so that it queries the original registry.
   run:
-  - {changes: 'skopeo copy --all docker://<original image> docker://<image in your registry>', if: 'to copy the image whole'}
+  - {changes: 'skopeo copy --all docker://<original image> docker://<image in your registry>', if: 'to copy the whole image'}
   seen: 'failed to pull and unpack image "quay.io/ceph/ceph:v19.2.3": failed to copy: httpReadSeeker: failed open: content at https://mirror.example.com/v2/ceph/ceph/manifests/sha256:1a2b?ns=quay.io not found: not found'
   source: https://github.com/containerd/containerd/blob/v2.3.4/core/remotes/docker/resolver.go
 - id: kubernetes-could-not-parse-image-name
   says: 'couldn''t parse image name'
   lasts: true
-  means: 'the name of the image is not written as one: it has capital letters, a blank, a tag without a name or two tags'
+  means: 'the image name is malformed: it has capital letters, a space, a tag without a name or two tags'
   cure: 'Correct it at the source: spec.cephVersion.image of the CephCluster, or repository and tag in the values of the chart, which are joined by a colon.'
   look: ['CephCluster spec.cephVersion.image']
   run:
@@ -89,7 +89,7 @@ messages:
   says: 'error creating pod sandbox with name "{name}": layer not known'
   lasts: true
   means: 'the image store of CRI-O on this node was damaged, as by a power loss'
-  cure: 'Drain the node, stop kubelet and crio, and delete the folder /var/lib/containers/storage/overlay-images only; then reboot. CRI-O pulls the images again. Leave /var/lib/rook and the disks of OSDs alone.'
+  cure: Drain the node, stop kubelet and crio, and delete the directory /var/lib/containers/storage/overlay-images only; then reboot. CRI-O pulls the images again. Leave /var/lib/rook and the disks of OSDs alone.
   run:
   - {disrupts: 'kubectl drain {node} --ignore-daemonsets --delete-emptydir-data', if: 'while all PGs are active+clean'}
   - {disrupts: 'systemctl stop kubelet crio && mv /var/lib/containers/storage/overlay-images /var/lib/containers/storage/overlay-images.damaged && systemctl reboot', on: '{node}', if: 'then'}
@@ -100,7 +100,7 @@ messages:
   says: 'creating read-write layer with ID'
   lasts: true
   means: 'the store of CRI-O on this node lacks a part of an image, as after a power loss or a change of its storage driver'
-  cure: 'Drain the node, stop kubelet and crio and reboot. If it stays, run "crio wipe -f" before crio and kubelet start: it deletes images and dead containers only, and they are pulled again. Leave /var/lib/rook and the disks of OSDs alone.'
+  cure: 'Drain the node, stop kubelet and crio and reboot. If it persists, run "crio wipe -f" before crio and kubelet start: it deletes images and dead containers only, and they are pulled again. Leave /var/lib/rook and the disks of OSDs alone.'
   run:
   - {disrupts: 'kubectl drain {node} --ignore-daemonsets --delete-emptydir-data', if: 'while all PGs are active+clean'}
   - {disrupts: 'systemctl stop kubelet crio && systemctl reboot', on: '{node}', if: 'then'}
@@ -110,8 +110,8 @@ messages:
 - id: kubernetes-data-volume-lost
   says: 'Data on the volume is lost!'
   lasts: true
-  means: 'the PersistentVolume of this claim was deleted; Kubernetes calls the data lost, but the image is often still in Ceph'
-  cure: 'Delete nothing more. Look for the image or subvolume in Ceph, then make the PersistentVolume again with the same name, volumeHandle and attributes from a backup, with persistentVolumeReclaimPolicy: Retain, and delete and create the claim with the same volumeName.'
+  means: the PersistentVolume of this PVC was deleted; Kubernetes reports the data as lost, but the image is often still in Ceph
+  cure: 'Delete nothing more. Look for the image or subvolume in Ceph, then recreate the PersistentVolume with the same name, volumeHandle and attributes from a backup, with persistentVolumeReclaimPolicy: Retain, and delete and recreate the PVC with the same volumeName.'
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd ls <pool>', if: 'to find the image of an RBD volume'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs subvolume ls <file system> csi', if: 'to find the subvolume of a CephFS volume'}
@@ -121,7 +121,7 @@ messages:
 - id: kubernetes-denied-requested-access-resource
   says: 'denied: requested access to the resource is denied'
   lasts: true
-  means: 'the registry does not show this image to this node: its name is wrong, or it is private and the login is missing'
+  means: 'the registry does not show this image to this node: its name is wrong, or it is private and the credentials are missing'
   cure: 'Check the name letter by letter. For a private image add a pull Secret to imagePullSecrets of the ServiceAccount of the pod; for the CSI images of Rook to the ServiceAccounts of CSI too.'
   run:
   - {changes: 'kubectl -n {object_ns} create secret docker-registry <secret> --docker-server=<registry> --docker-username=<user> --docker-password=<password>', if: 'to log in to the registry'}
@@ -143,7 +143,7 @@ messages:
   says: 'failed to do request: {method} "{url}": dial tcp {address}: connect: connection refused'
   lasts: true
   means: 'nothing answers at {address}, where this node looks for the registry of the image'
-  cure: 'See whether the registry runs, and whether name and port are right: a mirror set for the container runtime (hosts.toml, registries.yaml) or a proxy may send the node to the wrong address.'
+  cure: 'Check whether the registry is running, and whether name and port are right: a mirror set for the container runtime (hosts.toml, registries.yaml) or a proxy may send the node to the wrong address.'
   run:
   - {reads: 'grep -rsE ''^server|\[host\.'' /etc/containerd/certs.d --include=hosts.toml', on: '{node}'}
   seen: 'failed to pull and unpack image "registry.local/ceph/ceph:v19": failed to resolve reference "registry.local/ceph/ceph:v19": failed to do request: Head "https://registry.local/v2/ceph/ceph/manifests/v19": dial tcp 10.0.0.5:443: connect: connection refused'
@@ -152,7 +152,7 @@ messages:
   says: 'does not support d_type. If the backing filesystem is xfs, please reformat with ftype=1'
   lasts: true
   means: 'the disk with the container images was formatted in an old way (XFS with ftype=0), on which containers cannot run'
-  cure: 'Drain the node, stop kubelet and containerd, and give /var/lib/containerd a new file system made with "mkfs.xfs -n ftype=1" or ext4; the images are pulled again. Do not format the disk that holds /var/lib/rook or OSDs.'
+  cure: Drain the node, stop kubelet and containerd, and give /var/lib/containerd a new file system created with "mkfs.xfs -n ftype=1" or ext4; the images are pulled again. Do not format the disk that holds /var/lib/rook or OSDs.
   run:
   - {disrupts: 'kubectl drain {node} --ignore-daemonsets --delete-emptydir-data', if: 'before the file system is replaced, while all PGs are active+clean'}
   - {reads: 'xfs_info /var/lib/containerd | grep ftype', on: '{node}'}
@@ -161,8 +161,8 @@ messages:
 - id: kubernetes-does-not-support-idmap-mounts-host-configure
   says: 'doesn''t support idmap mounts on this host, configure `slow_chown`'
   lasts: true
-  means: 'the pod asks for users of its own (hostUsers: false), and the image store of this node cannot map them'
-  cure: 'Remove hostUsers: false from the pod template. Or upgrade the node to Linux 5.19 or later with the snapshotter overlayfs; slow_chown = true works everywhere, but copies each image.'
+  means: 'the pod requests its own user namespace (hostUsers: false), and the image store of this node cannot map its IDs'
+  cure: 'Remove hostUsers: false from the pod template. Or upgrade the node to Linux 5.19 or later with the overlayfs snapshotter; slow_chown = true works everywhere, but copies each image.'
   look: ['Node status.nodeInfo.containerRuntimeVersion', 'Node status.nodeInfo.kernelVersion']
   run:
   - {changes: 'kubectl -n {object_ns} patch {workload} --type merge -p ''{"spec":{"template":{"spec":{"hostUsers":null}}}}''', if: 'if the pod may run with the users of the node'}
@@ -171,8 +171,8 @@ messages:
 - id: kubernetes-error-creating-overlay-mount-merged-invalid-argument
   says: 'error creating overlay mount to {path}/merged: invalid argument'
   lasts: true
-  means: 'the kernel of this node does not know an option with which CRI-O mounts its images, mostly metacopy=on, as on CentOS 7 and Ubuntu 18.04'
-  cure: 'Remove metacopy=on from mountopt in /etc/containers/storage.conf on the node and restart crio; or install a kernel of 4.19 or later. The pods then start by themselves.'
+  means: the kernel of this node does not know an option with which CRI-O mounts its images, usually metacopy=on, as on CentOS 7 and Ubuntu 18.04
+  cure: Remove metacopy=on from mountopt in /etc/containers/storage.conf on the node and restart crio; or install a kernel of 4.19 or later. The pods then start automatically.
   look: ['Node status.nodeInfo.kernelVersion']
   run:
   - {disrupts: 'systemctl restart crio', on: '{node}', if: 'after removing metacopy=on from mountopt'}
@@ -183,14 +183,14 @@ messages:
   says: 'error reopening /dev/null inside container'
   lasts: true
   means: 'runc 1.1.3 or 1.1.4 on this node does not find the devices of the node in /dev/char, as when the node is itself a container'
-  cure: 'Update runc on the node to 1.1.5 or later (it comes with containerd or its own package). The pod then starts by itself.'
+  cure: Update runc on the node to 1.1.5 or later (it comes with containerd or its own package). The pod then starts automatically.
   seen: 'failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: error during container init: error reopening /dev/null inside container: open /dev/null: operation not permitted: unknown'
   source: https://github.com/opencontainers/runc/pull/3620
 - id: kubernetes-exec-container-process-format-error
   says: 'exec container process `{program}`: Exec format error'
   lasts: true
-  means: 'the image is built for another processor than that of this node (amd64 and arm64 mixed up), or {program} is a script without its first line'
-  cure: 'Use an image for all processors, as the official images of Rook and Ceph are, and copy it into your own registry with all platforms ("skopeo copy --all"). Or bind the pod to nodes of the right kind.'
+  means: the image is built for a different CPU architecture than that of this node (amd64 and arm64 mixed up), or {program} is a script without its shebang line
+  cure: Use a multi-arch image, as the official images of Rook and Ceph are, and copy it into your own registry with all platforms ("skopeo copy --all"). Or pin the pod to nodes of the right kind.
   look: ['Node status.nodeInfo.architecture']
   run:
   - {changes: 'skopeo copy --all docker://<original image> docker://<image in your registry>', if: 'if your registry has it for one processor only'}
@@ -205,7 +205,7 @@ messages:
   source: https://github.com/containers/crun/blob/ba38286f7d232be8087dbd393315bb05018da68c/src/libcrun/container.c
 - id: kubernetes-exec-user-process-caused-format-error
   says: exec user process caused{...}exec format error
-  means: the image was built for another processor than that of this node
+  means: the image was built for a different CPU architecture than that of this node
   cure: Use an image that has a build for arm64 and amd64, or keep the pod off these nodes with spec.placement.
   look: ['Node status.nodeInfo.architecture']
   run:
@@ -216,7 +216,7 @@ messages:
   says: 'executable file `{program}` not found'
   weak: true
   lasts: true
-  means: 'the image of the container does not hold the program {program}'
+  means: the image of the container does not contain the program {program}
   cure: 'Look for the wrong image or a wrong command. For Ceph daemons spec.cephVersion.image of the CephCluster must be an image of quay.io/ceph/ceph or one built from it.'
   look: ['Object spec.containers.*.image']
   run:
@@ -226,8 +226,8 @@ messages:
 - id: kubernetes-executable-file-not-found-path
   says: 'executable file not found in $PATH'
   weak: true
-  means: the image does not have the program that the container shall start
-  cure: 'Use the image that belongs to this release: an operator image in place of a Ceph image, or the reverse, is the usual mistake.'
+  means: the image does not have the program that the container is set to run
+  cure: 'Use the image that belongs to this version: an operator image in place of a Ceph image, or the reverse, is the usual mistake.'
   look: ['Object spec.containers.*.image']
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:<tag>"}}}''', if: 'if spec.cephVersion.image is no image of Ceph'}
@@ -236,8 +236,8 @@ messages:
 - id: kubernetes-failed-allocate-ip-provided-already-allocated
   says: 'failed to allocate IP {ip}: provided IP is already allocated'
   lasts: true
-  means: 'a service wants the fixed address {ip}, which another service has'
-  cure: 'Find the other service and delete or move it, if this is the service of a monitor: monitors are known by their address. For other services take clusterIP out of the manifest.'
+  means: a service requests the fixed address {ip}, which another service has
+  cure: 'Find the other service and delete or move it, if this is the service of a monitor: monitors are known by their address. For other services remove clusterIP from the manifest.'
   run:
   - {reads: 'kubectl -n <namespace> get service <other service> -o yaml > service.yaml', if: 'if a monitor needs the address, to save the other service'}
   - {changes: 'kubectl replace --force -f service.yaml', if: 'then, with clusterIP and clusterIPs taken out of the file'}
@@ -245,8 +245,8 @@ messages:
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/registry/core/service/ipallocator/interfaces.go
 - id: kubernetes-failed-fetch-anonymous-token-401-unauthorized
   says: failed to fetch anonymous token{...}401 Unauthorized
-  means: 'the registry wants a login, and this pod gave none: it has no pull secret'
-  cure: Create a docker-registry Secret with the credentials in the namespace and name it in imagePullSecrets of the ServiceAccount that the pod uses; the pods of ceph-csi-operator have their own, ceph-csi-*-sa. Or write the credentials into the containerd configuration of every node. Then delete the pod.
+  means: 'the registry requires authentication, and this pod sent no credentials: it has no pull secret'
+  cure: Create a docker-registry Secret with the credentials in the namespace and list it in imagePullSecrets of the ServiceAccount that the pod uses; the pods of ceph-csi-operator have their own, ceph-csi-*-sa. Or write the credentials into the containerd configuration of every node. Then delete the pod.
   run:
   - {changes: 'kubectl -n {object_ns} create secret docker-registry <secret> --docker-server=<registry> --docker-username=<user> --docker-password=<password>', if: 'to log in to the registry'}
   - {changes: 'kubectl -n {object_ns} edit serviceaccount <account of the pod>', if: 'then, to add it to imagePullSecrets'}
@@ -255,8 +255,8 @@ messages:
   source: https://github.com/containerd/containerd/blob/v2.3.4/core/remotes/docker/authorizer.go
 - id: kubernetes-failed-fetch-oauth-token-401-unauthorized
   says: failed to fetch oauth token{...}401 Unauthorized
-  means: the registry refuses the login in the pull secret
-  cure: Correct user and password in the docker-registry Secret that imagePullSecrets names, then delete the pod. Tokens of cloud registries run out after hours and must be renewed by their helper.
+  means: the registry rejects the credentials in the pull secret
+  cure: Correct user and password in the docker-registry Secret that imagePullSecrets specifies, then delete the pod. Tokens of cloud registries expire after hours and must be renewed by their helper.
   look: ['Object spec.imagePullSecrets.*.name']
   run:
   - {changes: 'kubectl -n {object_ns} create secret docker-registry <secret> --docker-server=<registry> --docker-username=<user> --docker-password=<password> --dry-run=client -o yaml | kubectl apply -f -', if: 'with a valid login'}
@@ -267,7 +267,7 @@ messages:
 - id: kubernetes-failed-garbage-collect-required-amount-images
   says: 'Failed to garbage collect required amount of images'
   means: the disk with the container images is nearly full, and no unused images are left to delete
-  cure: Free space on this disk by hand (logs, old files), or make it larger. Do not delete anything below /var/lib/rook.
+  cure: Free space on this disk by hand (logs, old files), or make it larger. Do not delete anything under /var/lib/rook.
   run:
   - {reads: 'journalctl --vacuum-size=500M', on: '{node}', if: 'if old logs fill the disk'}
   - {reads: 'du -xh -d 3 /var | sort -h | tail -20', on: '{node}'}
@@ -283,7 +283,7 @@ messages:
 - id: kubernetes-failed-get-reader-content-store
   says: 'failed to get reader from content store'
   lasts: true
-  means: 'the store of containerd on this node has lost a part of the image, mostly by a power loss'
+  means: the store of containerd on this node has lost a part of the image, usually after a power loss
   cure: 'Delete the image on the node ("crictl rmi"), restart containerd and let it be pulled again. If that does not help, drain the node, stop kubelet and containerd, and clean /var/lib/containerd; never touch /var/lib/rook.'
   run:
   - {disrupts: 'crictl rmi <image> && systemctl restart containerd', on: '{node}', if: 'with the image of the message'}
@@ -291,15 +291,15 @@ messages:
   source: https://github.com/containerd/containerd/issues/12302
 - id: kubernetes-failed-get-sandbox-image
   says: 'failed to get sandbox image'
-  means: 'the node cannot fetch the small "pause" image that every pod needs'
-  cure: Let the node reach its registry, or set a sandbox image that it can reach in the configuration of containerd (sandbox or sandbox_image). In a cluster without internet load it on every node.
+  means: the node cannot pull the small "pause" image that every pod needs
+  cure: Let the node reach its registry, or set a sandbox image that it can reach in the configuration of containerd (sandbox or sandbox_image). In a cluster without internet access load it on every node.
   seen: 'Failed to create pod sandbox: rpc error: code = Unknown desc = failed to get sandbox image "registry.k8s.io/pause:3.10": failed to pull image'
   source: https://github.com/containerd/containerd/blob/v2.3.4/internal/cri/server/podsandbox/sandbox_run.go
 - id: kubernetes-failed-mount-rootfs-component-invalid-argument
   says: 'failed to mount rootfs component{...}: invalid argument'
   lasts: true
-  means: 'the file system below /var/lib/containerd on this node cannot carry the layers of images (overlayfs), mostly ZFS with an older kernel'
-  cure: 'Look for overlayfs in the kernel log of the node. With ZFS, take a newer kernel and OpenZFS 2.2 or later, or put /var/lib/containerd on ext4 or XFS. Until then containerd works with snapshotter = "native" in its config.toml, which needs more disk.'
+  means: the file system under /var/lib/containerd on this node cannot hold image layers (overlayfs), usually ZFS with an older kernel
+  cure: Look for overlayfs in the kernel log of the node. With ZFS, use a newer kernel and OpenZFS 2.2 or later, or put /var/lib/containerd on ext4 or XFS. Until then containerd works with snapshotter = "native" in its config.toml, which needs more disk.
   look: ['Node status.nodeInfo.kernelVersion']
   run:
   - {reads: 'dmesg -T | grep overlayfs; findmnt -T /var/lib/containerd', on: '{node}'}
@@ -307,8 +307,8 @@ messages:
   source: https://github.com/kubeedge/kubeedge/issues/5088
 - id: kubernetes-failed-pull-unpack-image-context-canceled
   says: 'failed to pull and unpack image "{image}": {...}context canceled'
-  means: 'the download of {image} stood still for minutes, so containerd gave it up: the way to the registry is very slow or breaks off'
-  cure: 'The kubelet tries again by itself. If it never gets through, fetch the image from a mirror nearer to the cluster, look at proxy and MTU of the node, or raise image_pull_progress_timeout in the configuration of containerd.'
+  means: 'the download of {image} stalled for minutes, so containerd gave up: the path to the registry is very slow or drops'
+  cure: The kubelet retries automatically. If it never gets through, pull the image from a mirror nearer to the cluster, check proxy and MTU of the node, or raise image_pull_progress_timeout in the configuration of containerd.
   run:
   - {changes: 'crictl pull {image}', on: '{node}', if: 'to see where the download stops'}
   seen: 'Failed to pull image "quay.io/ceph/ceph:v19.2.3": rpc error: code = Canceled desc = failed to pull and unpack image "quay.io/ceph/ceph:v19.2.3": context canceled'
@@ -326,13 +326,13 @@ messages:
 - id: kubernetes-failed-size-validation
   says: 'failed size validation: {got} != {wanted}'
   lasts: true
-  means: 'the download of the image breaks off before its end, mostly in a proxy or mirror between this node and the registry'
-  cure: 'Clear the copy in the proxy or mirror, or pull past it for a trial. If large images fail everywhere, look at time limits of the proxy and at the MTU of the node.'
+  means: the download of the image is cut short, usually in a proxy or mirror between this node and the registry
+  cure: Clear the copy in the proxy or mirror, or bypass it as a test. If large images fail everywhere, check timeouts of the proxy and at the MTU of the node.
   seen: 'failed to pull image "docker.io/rook/ceph:v1.18.2": failed commit on ref "layer-sha256:a413": "layer-sha256:a413" failed size validation: 10068781 != 9333267'
   source: https://github.com/containerd/containerd/issues/2306
 - id: kubernetes-fatal-glibc-error-cpu-does-not-support
   says: 'Fatal glibc error: CPU does not support {level}'
-  means: 'the CPU of this node lacks the instructions {level} that the image is built for, mostly because the virtual machine shows an emulated CPU'
+  means: the CPU of this node lacks the instructions {level} that the image is built for, usually because the virtual machine exposes an emulated CPU
   cure: 'Set the CPU type of the virtual machine to host (or x86-64-v2-AES; libvirt: host-passthrough), then power it off and on; a reboot from inside is not enough. On old hardware without {level} keep these pods off the node, or stay with images of an older base.'
   run:
   - {changes: 'qm set <vm id> --cpu host', on: 'the Proxmox host', if: 'on Proxmox, then power the machine off and on'}
@@ -341,21 +341,21 @@ messages:
 - id: kubernetes-find-user-no-matching-entries-passwd-file
   says: 'unable to find user {user}: no matching entries in passwd file'
   lasts: true
-  means: 'the container shall run as {user}, a name that this image does not know'
-  cure: 'Take the image that belongs to the manifest or chart, or set runAsUser to the number of the user.'
+  means: the container is set to run as {user}, a name that this image does not know
+  cure: Use the image that belongs to the manifest or chart, or set runAsUser to the numeric UID.
   seen: 'failed to create containerd container: mount callback failed: unable to find user ceph: no matching entries in passwd file'
   source: https://github.com/moby/sys/blob/main/user/user.go
 - id: kubernetes-iops-volume-size-ratio-too-high-maximum
   says: 'Iops to volume size ratio of {ratio} is too high; maximum is {most}'
-  means: 'the volume is too small for the IOPS that are asked for: at most {most} per GiB are allowed'
-  cure: 'Ask for a larger volume in the claim template, or for fewer iops in a new StorageClass (its parameters cannot be changed). A claim that is still Pending holds no data and may be deleted, so that it is made anew.'
+  means: 'the volume is too small for the requested IOPS: at most {most} per GiB are allowed'
+  cure: Request a larger volume in the PVC template, or fewer iops in a new StorageClass (its parameters cannot be changed). A PVC that is still Pending holds no data and may be deleted, so that it is recreated.
   look: ['StorageClass/{storageclass} parameters']
   seen: 'Encountered ''InvalidParameterValue'' error from AmazonEC2: "Iops to volume size ratio of 750.000000 is too high; maximum is 500"'
   source: https://github.com/rocicorp/mono/pull/4410
 - id: kubernetes-kubelet-disk-pressure
   says: 'kubelet has disk pressure'
   means: 'the disk of the node with images and logs is nearly full'
-  cure: 'Free space on the file system of /var/lib/kubelet and the container runtime, or make it larger. Do not delete anything below /var/lib/rook.'
+  cure: Free space on the file system of /var/lib/kubelet and the container runtime, or make it larger. Do not delete anything under /var/lib/rook.
   run:
   - {changes: 'crictl rmi --prune', on: '{node}', if: 'if images can be pulled again'}
   - {reads: 'journalctl --vacuum-size=500M', on: '{node}', if: 'if old logs fill the disk'}
@@ -365,8 +365,8 @@ messages:
 - id: kubernetes-kubelet-may-retrying-requests-timing-out-cri
   says: 'kubelet may be retrying requests that are timing out in CRI-O due to system load'
   weak: true
-  means: 'CRI-O needs longer for one step than the kubelet waits; the words after "stage" name it, mostly a slow network plugin, disk or image'
-  cure: 'Repair what the stage names: for "sandbox network creation" the network plugin, for "container volume configuration" a volume with very many files (fsGroupChangePolicy: OnRootMismatch helps), else the disk of the node.'
+  means: CRI-O needs longer for one step than the kubelet waits; the text after "stage" names it, usually a slow network plugin, disk or image
+  cure: 'Fix what the stage names: for "sandbox network creation" the network plugin, for "container volume configuration" a volume with very many files (fsGroupChangePolicy: OnRootMismatch helps), otherwise the disk of the node.'
   run:
   - {reads: 'journalctl -u crio -n 100', on: '{node}'}
   seen: 'Error: kubelet may be retrying requests that are timing out in CRI-O due to system load. Currently at stage container volume configuration: context deadline exceeded'
@@ -374,10 +374,10 @@ messages:
 - id: kubernetes-manifest-list-index-references-blobs-manifests
   says: 'manifest list/index references to blobs and/or manifests are missing in your target registry'
   lasts: true
-  means: 'the image was pushed for one kind of processor, while its index names several'
-  cure: 'Copy it whole with "skopeo copy --all", or push only the one with "--platform linux/amd64". That is what a private registry for Rook and CSI images needs when nodes are of different kinds.'
+  means: the image was pushed for one CPU architecture, while its index lists several
+  cure: Copy it whole with "skopeo copy --all", or push only the one with "--platform linux/amd64". That is what a private registry for Rook and CSI images needs when nodes are of different architectures.
   run:
-  - {changes: 'skopeo copy --all docker://<original image> docker://<image in your registry>', if: 'to copy the image whole'}
+  - {changes: 'skopeo copy --all docker://<original image> docker://<image in your registry>', if: 'to copy the whole image'}
   seen: 'ctr: failed to push: manifest list/index references to blobs and/or manifests are missing in your target registry: content digest sha256:1: not found'
   source: https://github.com/containerd/containerd/blob/v2.3.4/core/remotes/handlers.go
 - id: kubernetes-manifest-unknown
@@ -393,17 +393,17 @@ messages:
 - id: kubernetes-media-type-no-longer-supported-containerd
   says: 'media type "{type}" is no longer supported since containerd'
   lasts: true
-  means: 'the image is stored in a format so old that containerd of this node does not take it any more'
-  cure: 'Use a newer tag of the image, or copy it to a registry of your own in today''s format, for example with "skopeo copy --format v2s2".'
+  means: the image is stored in a format so old that containerd of this node no longer accepts it
+  cure: Use a newer tag of the image, or copy it to a registry of your own in the current format, for example with "skopeo copy --format v2s2".
   run:
-  - {changes: 'skopeo copy --format v2s2 docker://<image> docker://<image in your registry>', if: 'to copy it in today''s format'}
+  - {changes: 'skopeo copy --format v2s2 docker://<image> docker://<image in your registry>', if: 'to copy it in the current format'}
   seen: 'media type "application/vnd.docker.distribution.manifest.v1+prettyjws" is no longer supported since containerd v2.0, please rebuild the image as "application/vnd.docker.distribution.manifest.v2+json" or "application/vnd.oci.image.manifest.v1+json"'
   source: https://github.com/containerd/containerd/blob/v2.3.4/core/remotes/docker/resolver.go
 - id: kubernetes-metadata-labels-invalid-value-must-no-more
   says: 'metadata.labels: Invalid value: "{label}": must be no more than 63 {unit}'
   lasts: true
-  means: 'the label "{label}" is made out of the names of other objects, and they are too long together'
-  cure: 'Shorten the longest of these names where you chose it. For OSDs on claims that is the name of a new device set in spec.storage.storageClassDeviceSets, to which Rook adds up to ten characters; keep the names of device sets that have OSDs already.'
+  means: the label "{label}" is built from the names of other objects, and they are too long together
+  cure: Shorten the longest of these names where you chose it. For OSDs on PVCs that is the name of a new device set in spec.storage.storageClassDeviceSets, to which Rook adds up to ten characters; keep the names of device sets that have OSDs already.
   look: ['CephCluster spec.storage.storageClassDeviceSets.*.name']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'only for a device set that has no OSDs yet, to shorten its name'}
@@ -412,8 +412,8 @@ messages:
 - id: kubernetes-mirrors-cannot-set-when-config-path-provided
   says: '`mirrors` cannot be set when `config_path` is provided'
   lasts: true
-  means: 'the configuration of containerd names registry mirrors in two ways, so containerd starts without its part for Kubernetes'
-  cure: 'Remove the sections registry.mirrors and registry.configs from /etc/containerd/config.toml, put the mirrors as hosts.toml below the directory of config_path, and restart containerd.'
+  means: the configuration of containerd defines registry mirrors in two ways, so containerd starts without its CRI plugin
+  cure: Remove the sections registry.mirrors and registry.configs from /etc/containerd/config.toml, put the mirrors as hosts.toml under the directory of config_path, and restart containerd.
   run:
   - {disrupts: 'systemctl restart containerd', on: '{node}', if: 'after correcting /etc/containerd/config.toml'}
   seen: 'level=warning msg="failed to load plugin io.containerd.grpc.v1.cri" error="invalid plugin config: `mirrors` cannot be set when `config_path` is provided"'
@@ -421,7 +421,7 @@ messages:
 - id: kubernetes-missing-parent-bucket-not-found
   says: 'missing parent "{layer}" bucket: not found'
   lasts: true
-  means: 'containerd lists the image as pulled but lacks its unpacked layers, since the node broke off or containerd was given another snapshotter'
+  means: containerd lists the image as pulled but lacks its unpacked layers, since the node was interrupted or containerd was given another snapshotter
   cure: 'Remove the image on this node under all its names (ctr -n k8s.io images ls, then ctr -n k8s.io images rm NAME) and let the kubelet pull it again. For the sandbox image pull it by hand: crictl pull.'
   run:
   - {changes: 'ctr -n k8s.io images rm <names>', on: '{node}', if: 'with all names of the image'}
@@ -431,15 +431,15 @@ messages:
 - id: kubernetes-mount-callback-failed
   says: 'mount callback failed on {path}'
   weak: true
-  means: 'containerd could not unpack the image on this node; the words after it say why'
-  cure: 'Look at the last words: "no space left" means a full disk, "input/output error" a broken one, and "operation not permitted" that another program (antivirus, SELinux, a container around the node) forbids it.'
+  means: containerd could not unpack the image on this node; the rest of the message says why
+  cure: 'Check the end of the message: "no space left" means a full disk, "input/output error" a broken one, and "operation not permitted" that another program (antivirus, SELinux, a container around the node) forbids it.'
   seen: 'failed to extract layer sha256:3b1c: mount callback failed on /var/lib/containerd/tmpmounts/containerd-mount2210: open /var/lib/containerd/tmpmounts/containerd-mount2210/usr/bin/ceph: input/output error'
   source: https://github.com/containerd/containerd/blob/v2.3.4/core/mount/temp.go
 - id: kubernetes-no-image-found-index-architecture
   says: 'no image found in image index for architecture "{arch}"'
   lasts: true
-  means: 'the image does not exist for {arch}, the kind of processor that this node has'
-  cure: 'Take a release of the image that is built for {arch}, or keep the pod on other nodes by placement (kubernetes.io/arch).'
+  means: the image does not exist for {arch}, the CPU architecture of this node
+  cure: Use a version of the image that is built for {arch}, or keep the pod on other nodes by placement (kubernetes.io/arch).
   look: ['Node status.nodeInfo.architecture']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to keep daemons of Ceph off these nodes by spec.placement'}
@@ -447,7 +447,7 @@ messages:
   source: https://github.com/cri-o/cri-o/blob/v1.36.3/internal/storage/image.go
 - id: kubernetes-no-match-platform-manifest
   says: 'no match for platform in manifest'
-  means: the image does not exist for the processor of this node
+  means: the image does not exist for the CPU architecture of this node
   cure: Use an image that is built for it (arm64 or amd64), or keep the pod on nodes of the other kind with spec.placement.
   look: ['Node status.nodeInfo.architecture']
   run:
@@ -457,8 +457,8 @@ messages:
 - id: kubernetes-no-policy-json-file-found-any-following
   says: 'no policy.json file found at any of the following'
   lasts: true
-  means: 'the node has no rules for images (policy.json), without which CRI-O takes none'
-  cure: 'Install the package containers-common, which brings /etc/containers/policy.json, and restart CRI-O.'
+  means: the node has no image policy (policy.json), without which CRI-O accepts no images
+  cure: Install the package containers-common, which provides /etc/containers/policy.json, and restart CRI-O.
   run:
   - {disrupts: 'dnf install containers-common && systemctl restart crio', on: '{node}', if: 'on RHEL and its kin'}
   seen: 'no policy.json file found at any of the following: "/etc/containers/policy.json"'
@@ -466,24 +466,24 @@ messages:
 - id: kubernetes-no-processor-media-type
   says: 'no processor for media-type'
   lasts: true
-  means: 'the container runtime of the node does not know the compression of this image, mostly zstd or an encrypted layer'
-  cure: 'Upgrade containerd on the node (1.5 or later reads zstd). For an encrypted image set up its decoder there. Else push the image again with gzip layers.'
+  means: the container runtime of the node does not support the compression of this image, usually zstd or an encrypted layer
+  cure: Upgrade containerd on the node (1.5 or later reads zstd). For an encrypted image set up its decoder there. Otherwise push the image again with gzip layers.
   look: ['Node status.nodeInfo.containerRuntimeVersion']
   seen: 'failed to extract layer sha256:0a1b: failed to get stream processor for application/vnd.oci.image.layer.v1.tar+zstd: no processor for media-type: unknown'
   source: https://github.com/containerd/containerd/blob/v2.3.4/core/diff/stream.go
 - id: kubernetes-no-volume-plugin-matched
   says: 'no volume plugin matched'
   lasts: true
-  means: 'Kubernetes no longer knows this kind of volume: the built-in drivers for RBD and CephFS ended with release 1.31, and FlexVolumes of Rook before'
-  cure: 'The data is still in Ceph. Make a new PersistentVolume of the CSI driver for the same image or path (staticVolume: "true"), with persistentVolumeReclaimPolicy: Retain, and a claim for it. The tool persistent-volume-migrator of Ceph does it for many.'
+  means: 'Kubernetes no longer supports this kind of volume: the in-tree drivers for RBD and CephFS were removed in version 1.31, and FlexVolumes of Rook before'
+  cure: 'The data is still in Ceph. Create a new PersistentVolume of the CSI driver for the same image or path (staticVolume: "true"), with persistentVolumeReclaimPolicy: Retain, and a PVC for it. The tool persistent-volume-migrator of Ceph does it for many.'
   seen: 'failed to get Plugin from volumeSpec for volume "pv-old" err=no volume plugin matched'
   source: https://github.com/kubernetes/kubernetes/pull/124546
 - id: kubernetes-node-low-resource-ephemeral-storage
   says: 'The node was low on resource: ephemeral-storage'
   in: [rook-ceph-]
   lasts: true
-  means: 'the system disk of the node is nearly full, on which container images, logs and mostly also /var/lib/rook lie'
-  cure: 'Remove unused images ("crictl rmi --prune") and old logs; delete nothing in the mon and OSD folders of /var/lib/rook. Limit the logs of Ceph with spec.logCollector.maxLogSize of the CephCluster, and give /var/lib/rook or /var/lib/containerd a disk of its own if it happens again.'
+  means: the system disk of the node, which holds container images, logs and usually also /var/lib/rook, is nearly full
+  cure: Remove unused images ("crictl rmi --prune") and old logs; delete nothing in the mon and OSD directories of /var/lib/rook. Limit the Ceph logs with spec.logCollector.maxLogSize of the CephCluster, and give /var/lib/rook or /var/lib/containerd a disk of its own if it happens again.
   look: ['CephCluster spec.logCollector']
   run:
   - {changes: 'crictl rmi --prune', on: '{node}', if: 'if images can be pulled again'}
@@ -493,7 +493,7 @@ messages:
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Cluster/ceph-cluster-crd.md
 - id: kubernetes-not-present-pull-policy-never
   says: 'is not present with pull policy of Never'
-  means: the image is not on this node, and the pull policy forbids to fetch it
+  means: the image is not on this node, and the pull policy forbids pulling it
   cure: 'Load the image on the node, or set imagePullPolicy: IfNotPresent at the source (spec.cephVersion.imagePullPolicy of the CephCluster).'
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"imagePullPolicy":"IfNotPresent"}}}''', if: 'if it is the image of Ceph'}
@@ -502,8 +502,8 @@ messages:
 - id: kubernetes-not-valid-range-ips
   says: 'is not in the valid range. The range of valid IPs is {range}'
   lasts: true
-  means: 'a service asks for a fixed address outside of {range}, the range of this Kubernetes for services, as when it was restored from another cluster'
-  cure: 'For most services remove clusterIP and clusterIPs, and Kubernetes chooses an address. The services rook-ceph-mon-* must keep theirs, as the monitors know each other by them: give Kubernetes the old range, since 1.33 with a further ServiceCIDR.'
+  means: a service requests a fixed address outside of {range}, the range of this Kubernetes for services, as when it was restored from another cluster
+  cure: 'For most services remove clusterIP and clusterIPs, and Kubernetes chooses an address. The services rook-ceph-mon-* must keep theirs, as the monitors know each other by them: give Kubernetes the old range, since 1.33 with an additional ServiceCIDR.'
   look: ['ConfigMap/{ns}/rook-ceph-mon-endpoints data.data']
   run:
   - {changes: 'echo ''{"apiVersion":"networking.k8s.io/v1","kind":"ServiceCIDR","metadata":{"name":"former-services"},"spec":{"cidrs":["<old range>"]}}'' | kubectl create -f -', if: 'for the monitors, from Kubernetes 1.33'}
@@ -513,28 +513,28 @@ messages:
   says: 'number of layers and diffIDs don''t match: {layers} != {ids}'
   lasts: true
   means: 'the image is broken in its registry: it lists {layers} layers in one place and {ids} in another'
-  cure: 'Copy the image into your registry anew ("skopeo copy --all"), or use the original address. The node itself is well.'
+  cure: Copy the image into your registry again ("skopeo copy --all"), or use the original address. The node itself is healthy.
   run:
-  - {changes: 'skopeo copy --all docker://<original image> docker://<image in your registry>', if: 'to copy the image whole'}
+  - {changes: 'skopeo copy --all docker://<original image> docker://<image in your registry>', if: 'to copy the whole image'}
   seen: 'failed to pull and unpack image "registry.example.com/ceph/ceph:v19": number of layers and diffIDs don''t match: 5 != 6'
   source: https://github.com/containerd/containerd/blob/v2.3.4/core/unpack/unpacker.go
 - id: kubernetes-object-being-deleted-already-exists
   says: 'object is being deleted: {resource} "{name}" already exists'
-  means: 'the old {name} is still being deleted, and a new one can be made only when it is gone'
-  cure: 'Look at metadata.finalizers of the old object: they name who has to clean up first. Let that program run; do not remove the finalizers by hand while data may hang on them. Then create the object again.'
+  means: the old {name} is still being deleted, and a new one can be created only when it is gone
+  cure: 'Check metadata.finalizers of the old object: they name which controller has to clean up first. Let that program run; do not remove the finalizers by hand while data may depend on them. Then create the object again.'
   seen: 'object is being deleted: persistentvolumeclaims "data-0" already exists'
   source: https://github.com/kubernetes/apiserver/blob/v0.37.3/pkg/registry/generic/registry/store.go
 - id: kubernetes-object-being-deleted-ceph-rook-already-exists
   says: 'object is being deleted: {resource}.ceph.rook.io "{name}" already exists'
-  means: 'the old {name} is still being deleted, which the Rook operator must finish before a new one can be made'
-  cure: 'See that the operator runs, and what holds the deletion up: the status of the old object and the log of the operator name pools, volumes or buckets that still exist. If the data is still needed, leave the finalizer alone and read Rook''s page on restoring deleted resources first.'
+  means: the old {name} is still being deleted, which the Rook operator must finish before a new one can be created
+  cure: 'Check that the operator is running, and what is blocking the deletion: the status of the old object and the operator log name pools, volumes or buckets that still exist. If the data is still needed, leave the finalizer alone and read Rook''s page on restoring deleted resources first.'
   look: ['Pods {operator_ns} app=rook-ceph-operator']
   seen: 'object is being deleted: cephclusters.ceph.rook.io "rook-ceph" already exists'
   source: https://github.com/kubernetes/apiserver/blob/v0.37.3/pkg/registry/generic/registry/store.go
 - id: kubernetes-parent-snapshot-does-not-exist-not-found
   says: 'parent snapshot {id} does not exist: not found'
-  means: 'containerd before 2.0 cleaned up a part of the image while it was being pulled a second time after a break'
-  cure: 'Wait for the next try of the kubelet, which mostly succeeds. If it goes on, delete the image on the node (crictl rmi IMAGE) and let it be pulled again, or restart containerd. Release 2.0 no longer has the fault.'
+  means: containerd before 2.0 cleaned up a part of the image while it was being pulled a second time after an interruption
+  cure: Wait for the kubelet's next attempt, which usually succeeds. If it persists, delete the image on the node (crictl rmi IMAGE) and let it be pulled again, or restart containerd. Version 2.0 no longer has the bug.
   look: ['Node status.nodeInfo.containerRuntimeVersion']
   run:
   - {changes: 'crictl rmi <image>', on: '{node}', if: 'if it goes on'}
@@ -543,29 +543,29 @@ messages:
 - id: kubernetes-pod-updates-may-not-change-fields-other
   says: 'pod updates may not change fields other than'
   lasts: true
-  means: 'a pod that runs cannot be changed, apart from its images and a few other fields'
-  cure: 'Change what makes the pod: the Deployment or StatefulSet, and for pods of Rook the CephCluster, CephFilesystem or CephObjectStore. A pod without an owner must be deleted and created again; its claims stay.'
+  means: a running pod cannot be changed, apart from its images and a few other fields
+  cure: 'Change what creates the pod: the Deployment or StatefulSet, and for Rook pods the CephCluster, CephFilesystem or CephObjectStore. A pod without an owner must be deleted and recreated; its PVCs stay.'
   look: ['Object metadata.ownerReferences.*.kind']
   seen: 'The Pod "rook-ceph-tools" is invalid: spec: Forbidden: pod updates may not change fields other than `spec.containers[*].image`,`spec.initContainers[*].image`,`spec.activeDeadlineSeconds`'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/apis/core/validation/validation.go
 - id: kubernetes-provided-port-already-allocated
   says: 'provided port is already allocated'
   lasts: true
-  means: 'a service wants a node port that another service has'
+  means: a service requests a node port that another service has
   cure: 'Choose another nodePort for the service, or remove the field so that Kubernetes chooses one.'
   seen: 'Service "rook-ceph-mgr-dashboard-external" is invalid: spec.ports[0].nodePort: Invalid value: 30700: provided port is already allocated'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/registry/core/service/portallocator/allocator.go
 - id: kubernetes-provided-port-not-valid-range
   says: 'provided port is not in the valid range'
   lasts: true
-  means: 'a service asks for a node port outside the range that the API server allows (30000 to 32767 by default)'
+  means: a service requests a node port outside the range that the API server allows (30000 to 32767 by default)
   cure: 'Set nodePort to a number in that range, or remove the field so that Kubernetes chooses one.'
   seen: 'spec.ports[0].nodePort: Invalid value: 8443: provided port is not in the valid range. The range of valid ports is 30000-32767'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/registry/core/service/portallocator/allocator.go
 - id: kubernetes-pull-access-denied
   says: 'pull access denied'
-  means: the registry wants a login for this image, or the image does not exist there
-  cure: Create a docker-registry Secret with the credentials and name it in imagePullSecrets of the ServiceAccount that the pod uses, or in the values of the chart. If the image is public, correct its name.
+  means: the registry requires authentication for this image, or the image does not exist there
+  cure: Create a docker-registry Secret with the credentials and list it in imagePullSecrets of the ServiceAccount that the pod uses, or in the values of the chart. If the image is public, correct its name.
   run:
   - {changes: 'kubectl -n {object_ns} create secret docker-registry <secret> --docker-server=<registry> --docker-username=<user> --docker-password=<password>', if: 'to log in to the registry'}
   - {changes: 'kubectl -n {object_ns} edit serviceaccount <account of the pod>', if: 'then, to add it to imagePullSecrets'}
@@ -574,15 +574,15 @@ messages:
   source: https://github.com/containerd/containerd/blob/v2.3.4/core/remotes/docker/resolver.go
 - id: kubernetes-pull-qps-exceeded
   says: 'pull QPS exceeded'
-  means: the kubelet pulls fewer images a second than pods ask for at the moment
-  cure: Wait; it is tried again. Raise registryPullQPS of the kubelet if it lasts.
+  means: the kubelet pulls fewer images per second than pods need at the moment
+  cure: Wait; it is retried. Raise registryPullQPS of the kubelet if it lasts.
   seen: 'Failed to pull image "quay.io/ceph/ceph:v19.2.3": pull QPS exceeded'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/images/helpers.go
 - id: kubernetes-reports-content-size-zero
   says: 'which reports content size of zero'
   lasts: true
-  means: 'a part of the image is empty, in the registry or mirror that was asked or in the store of containerd on this node, mostly since a power loss'
-  cure: 'Delete the image on the node ("crictl rmi") and let it be pulled again. If all nodes say so, push the image to your registry again.'
+  means: a part of the image is empty, in the registry or mirror that was queried or in the store of containerd on this node, usually after a power loss
+  cure: Delete the image on the node ("crictl rmi") and let it be pulled again. If all nodes report this, push the image to your registry again.
   run:
   - {changes: 'crictl rmi <image>', on: '{node}', if: 'with the image of the message'}
   seen: 'failed to pull and unpack image "registry.example.com/ceph:v19": unable to fetch descriptor (sha256:1) which reports content size of zero: invalid argument'
@@ -590,7 +590,7 @@ messages:
 - id: kubernetes-running-image-rejected-policy
   says: 'Running image {image} is rejected by policy'
   lasts: true
-  means: 'the rules of this node for images (policy.json) forbid {image}'
+  means: the image policy of this node (policy.json) forbids {image}
   cure: 'Allow its registry in /etc/containers/policy.json on all nodes; on OpenShift in allowedRegistries of image.config.openshift.io/cluster. Then start the pod again.'
   run:
   - {changes: 'kubectl edit image.config.openshift.io/cluster', if: 'on OpenShift, to add the registry to allowedRegistries'}
@@ -607,7 +607,7 @@ messages:
   says: 'short name mode is enforcing, but image name {image} returns ambiguous list'
   lasts: true
   means: 'the image {image} is named without its registry, and CRI-O does not guess between several'
-  cure: 'Write the whole name, such as docker.io/library/{image}. For many workloads, name one registry only in unqualified-search-registries of /etc/containers/registries.conf, or set short_name_mode = "disabled" in the configuration of CRI-O.'
+  cure: Write the full name, such as docker.io/library/{image}. For many workloads, list only one registry in unqualified-search-registries of /etc/containers/registries.conf, or set short_name_mode = "disabled" in the configuration of CRI-O.
   run:
   - {disrupts: 'kubectl -n {object_ns} set image {workload} <container>=<registry>/{image}', if: 'for a workload of your own'}
   seen: 'Failed to inspect image "": rpc error: code = Unknown desc = short name mode is enforcing, but image name busybox:1.36 returns ambiguous list'
@@ -617,7 +617,7 @@ messages:
   - 'A signature was required, but no signature exists'
   - 'SignatureValidationFailed'
   lasts: true
-  means: 'the policy of this node lets only signed images in, and this one is not signed'
+  means: the policy of this node allows only signed images, and this one is not signed
   cure: 'Allow the registry of the image in /etc/containers/policy.json on the nodes (OpenShift: an ImagePolicy or the MachineConfig that writes the file), or sign a copy of the image in your own registry.'
   run:
   - {reads: 'cat /etc/containers/policy.json', on: '{node}'}
@@ -631,7 +631,7 @@ messages:
   says: 'storing blob to file "{path}": {...}no space left on device'
   lasts: true
   means: 'the disk on which CRI-O unpacks images ({path}) is full'
-  cure: 'Free space on that file system of the node, mostly /var/tmp or /var/lib/containers: "crictl rmi --prune" removes unused images. An image of Ceph needs about 2 GB while it is pulled. Do not delete anything below /var/lib/rook.'
+  cure: 'Free space on that file system of the node, usually /var/tmp or /var/lib/containers: "crictl rmi --prune" removes unused images. An image of Ceph needs about 2 GB while it is pulled. Do not delete anything under /var/lib/rook.'
   run:
   - {changes: 'crictl rmi --prune', on: '{node}', if: 'if images can be pulled again'}
   - {reads: 'df -h /var/tmp /var/lib/containers', on: '{node}'}
@@ -640,14 +640,14 @@ messages:
 - id: kubernetes-tls-first-record-does-not-look-like
   says: 'tls: first record does not look like a TLS handshake'
   lasts: true
-  means: 'the program speaks HTTPS to an address that answers in plain HTTP, mostly a wrong proxy or registry mirror'
-  cure: 'Correct the address: http:// for a plain proxy in HTTPS_PROXY too, and the right port of the mirror. On nodes it stands in the configuration of the container runtime (hosts.toml, registries.yaml).'
+  means: the program speaks HTTPS to an address that answers in plain HTTP, usually a wrong proxy or registry mirror
+  cure: 'Correct the address: http:// for a plain proxy in HTTPS_PROXY too, and the right port of the mirror. On nodes it is in the configuration of the container runtime (hosts.toml, registries.yaml).'
   seen: 'Failed to pull image "quay.io/ceph/ceph:v19.2.3": failed to do request: Head "https://mirror.example.com:5000/v2/ceph/ceph/manifests/v19.2.3": tls: first record does not look like a TLS handshake'
   source: https://github.com/golang/go/blob/master/src/crypto/tls/conn.go
 - id: kubernetes-toomanyrequests
   says: 'toomanyrequests:'
   means: the registry limits how many images this address may pull
-  cure: 'Wait some hours, or log in: add an image pull secret to the ServiceAccounts of the namespace. Better pull through a mirror of your own, which the container runtime of each node must know.'
+  cure: 'Wait a few hours, or log in: add an image pull secret to the ServiceAccounts of the namespace. Preferably pull through a mirror of your own, which the container runtime of each node must be configured for.'
   run:
   - {changes: 'kubectl -n {object_ns} create secret docker-registry <secret> --docker-server=<registry> --docker-username=<user> --docker-password=<password>', if: 'to log in to the registry'}
   - {changes: 'kubectl -n {object_ns} edit serviceaccount <account of the pod>', if: 'then, to add it to imagePullSecrets'}
@@ -657,8 +657,8 @@ messages:
 - id: kubernetes-unable-retrieve-some-image-pull-secrets
   says: 'Unable to retrieve some image pull secrets'
   weak: true
-  means: 'the pod names an image pull secret that does not exist in its namespace'
-  cure: 'Create the Secret in the namespace of the pod, as secrets of other namespaces are not seen; or take its name out of imagePullSecrets. Public images are pulled all the same.'
+  means: the pod references an image pull secret that does not exist in its namespace
+  cure: Create the Secret in the namespace of the pod, as secrets of other namespaces are not visible; or remove its name from imagePullSecrets. Public images are pulled anyway.
   look: ['Object spec.imagePullSecrets.*.name']
   run:
   - {changes: 'kubectl -n {object_ns} create secret docker-registry <secret> --docker-server=<registry> --docker-username=<user> --docker-password=<password>', if: 'under the name that the pod asks for'}
@@ -666,8 +666,8 @@ messages:
   source: https://kubernetes.io/docs/tasks/configure-pod-container/pull-image-private-registry/
 - id: kubernetes-unauthorized-authentication-required
   says: 'unauthorized: authentication required'
-  means: the registry refuses the pull without a valid login
-  cure: Renew the pull secret and name it in imagePullSecrets of the ServiceAccount that the pod uses.
+  means: the registry refuses the pull without valid credentials
+  cure: Renew the pull secret and list it in imagePullSecrets of the ServiceAccount that the pod uses.
   look: ['Object spec.imagePullSecrets.*.name']
   run:
   - {changes: 'kubectl -n {object_ns} create secret docker-registry <secret> --docker-server=<registry> --docker-username=<user> --docker-password=<password> --dry-run=client -o yaml | kubectl apply -f -', if: 'with a valid login'}
@@ -678,21 +678,21 @@ messages:
 - id: kubernetes-unexpected-commit-digest-expected
   says: 'unexpected commit digest {got}, expected {wanted}'
   lasts: true
-  means: 'the registry, or a proxy in front of it, returned something else than the image, such as a login or error page'
-  cure: 'Fetch the URL of the image by curl from the node and look what comes back. Let the node pass the proxy without a login, or clear the broken copy in the mirror.'
+  means: the registry, or a proxy in front of it, returned something other than the image, such as a login or error page
+  cure: Fetch the URL of the image with curl from the node and see what comes back. Let the node through the proxy without authentication, or clear the broken copy in the mirror.
   seen: 'failed commit on ref "manifest-sha256:1": unexpected commit digest sha256:2, expected sha256:1: failed precondition'
   source: https://github.com/containerd/containerd/blob/v2.3.4/plugins/content/local/writer.go
 - id: kubernetes-unexpected-status-request-403-forbidden
   says: 'unexpected status from {method} request to {url}: 403 Forbidden'
   means: 'the registry knows the caller but forbids this image, or it blocks the address of the cluster'
-  cure: 'Give the user of the pull secret the right to read the repository. For a public registry that blocks your country or network, pull through a mirror that the container runtime of each node knows.'
+  cure: Give the user of the pull secret permission to read the repository. For a public registry that blocks your country or network, pull through a mirror that the container runtime of each node is configured for.
   look: ['Object spec.imagePullSecrets.*.name']
   seen: 'failed to resolve reference "registry.example.com/ceph:v19": unexpected status from HEAD request to https://registry.example.com/v2/ceph/manifests/v19: 403 Forbidden'
   source: https://github.com/containerd/containerd/blob/v2.3.4/core/remotes/errors/errors.go
 - id: kubernetes-unexpected-status-request-429-too-many-requests
   says: 'unexpected status from {method} request to {url}: 429 Too Many Requests'
   means: 'the registry limits how many images this address may pull'
-  cure: 'Wait some hours, or log in with an image pull secret. Better pull through a mirror of your own, which the container runtime of each node must know.'
+  cure: Wait a few hours, or log in with an image pull secret. Preferably pull through a mirror of your own, which the container runtime of each node must be configured for.
   run:
   - {changes: 'kubectl -n {object_ns} create secret docker-registry <secret> --docker-server=<registry> --docker-username=<user> --docker-password=<password>', if: 'to log in to the registry'}
   - {changes: 'kubectl -n {object_ns} edit serviceaccount <account of the pod>', if: 'then, to add it to imagePullSecrets'}
@@ -701,13 +701,13 @@ messages:
   source: https://github.com/containerd/containerd/blob/v2.3.4/core/remotes/errors/errors.go
 - id: kubernetes-unexpected-status-request-50
   says: 'unexpected status from {method} request to {url}: 50{code}'
-  means: 'the registry itself is out of order at the moment'
-  cure: 'Wait; the pull is tried again. See the status page of the registry, or the pods and the disk of your own. A mirror keeps the cluster independent of it.'
+  means: the registry itself is failing at the moment
+  cure: Wait; the pull is retried. See the status page of the registry, or the pods and the disk of your own. A mirror keeps the cluster independent of it.
   seen: 'failed to resolve reference "quay.io/ceph/ceph:v19.2.3": unexpected status from HEAD request to https://quay.io/v2/ceph/ceph/manifests/v19.2.3: 502 Bad Gateway'
   source: https://github.com/containerd/containerd/blob/v2.3.4/core/remotes/errors/errors.go
 - id: kubernetes-wrong-diff-id
   says: 'wrong diff id'
-  means: 'what was unpacked from the image differs from what its maker packed, so it was damaged on this node or on the way'
+  means: what was unpacked from the image differs from what its publisher packed, so it was corrupted on this node or in transit
   cure: 'Delete the image on the node ("crictl rmi") and let it be pulled again. If it comes back on this node only, test its memory and disk; if on all, push the image again.'
   run:
   - {changes: 'crictl rmi <image>', on: '{node}', if: 'with the image of the message'}

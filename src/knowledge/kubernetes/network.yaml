@@ -2,7 +2,7 @@ messages:
 - id: kubernetes-443-connect-network-unreachable
   says: ']:443: connect: network is unreachable'
   lasts: true
-  means: 'the name of the server gives an IPv6 address, but the node has no way into the IPv6 internet'
+  means: the name of the server resolves to an IPv6 address, but the node has no route to the IPv6 internet
   cure: 'Give the node an IPv6 route, or have its DNS server answer without IPv6 addresses. If the server has IPv4 addresses too and they fail as well, look at its firewall and proxy.'
   run:
   - {reads: 'ip -6 route show default; getent ahosts quay.io', on: '{node}'}
@@ -12,7 +12,7 @@ messages:
   says: ':443: i/o timeout'
   weak: true
   means: this pod gets no answer on port 443; the first address of the service range is the Kubernetes API
-  cure: If a NetworkPolicy selects the pod, allow its egress to the API server and DNS, or delete the policy. If all pods of one node fail, repair kube-proxy or the network plugin there. For an outside address open firewall and proxy.
+  cure: If a NetworkPolicy selects the pod, allow its egress to the API server and DNS, or delete the policy. If all pods of one node fail, fix kube-proxy or the network plugin there. For an outside address open firewall and proxy.
   look: ['Pods kube-system k8s-app=kube-proxy']
   run:
   - {changes: 'kubectl -n {object_ns} edit networkpolicy <policy>', if: 'if a NetworkPolicy selects the pod'}
@@ -21,8 +21,8 @@ messages:
   source: https://github.com/kelseyhightower/kubernetes-the-hard-way/issues/698
 - id: kubernetes-53-i-o-timeout
   says: ':53: i/o timeout'
-  means: the name server does not answer
-  cure: Bring the pods of CoreDNS to Ready. If only pods of one node fail, repair its network plugin or kube-proxy; if a NetworkPolicy selects the pod, allow its egress to port 53.
+  means: the name server does not respond
+  cure: Bring the pods of CoreDNS to Ready. If only pods of one node fail, fix its network plugin or kube-proxy; if a NetworkPolicy selects the pod, allow its egress to port 53.
   look: ['Pods kube-system k8s-app=kube-dns', 'Pods kube-system k8s-app=kube-proxy']
   run:
   - {changes: 'kubectl -n {object_ns} edit networkpolicy <policy>', if: 'if a NetworkPolicy selects the pod, to allow egress to port 53'}
@@ -31,8 +31,8 @@ messages:
 - id: kubernetes-connect-no-route-host
   says: '{address}: connect: no route to host'
   weak: true
-  means: 'a firewall on the way rejects packets to {address}, or no machine has this address now'
-  cure: 'Open the port of {address} in the firewall (firewalld, nftables) of its node, or bring that node back. If {address} is a Service, see that its pods are Ready and that kube-proxy runs on this node.'
+  means: a firewall on the path rejects packets to {address}, or no machine has this address now
+  cure: Open the port of {address} in the firewall (firewalld, nftables) of its node, or bring that node back. If {address} is a Service, check that its pods are Ready and that kube-proxy runs on this node.
   look: ['Pods kube-system k8s-app=kube-proxy']
   run:
   - {changes: 'firewall-cmd --add-port=<port>/tcp && firewall-cmd --permanent --add-port=<port>/tcp', on: 'the node that has this address', if: 'if firewalld closes the port'}
@@ -42,7 +42,7 @@ messages:
   says: 'The connection to the server {server} was refused - did you specify the right host or port'
   lasts: true
   means: 'nothing answers at {server}, where kubectl looks for the API server'
-  cure: 'If it is localhost:8080, kubectl has found no kubeconfig: set KUBECONFIG, and mind that sudo takes it away. Else see on the control plane whether kube-apiserver and etcd run. Volumes that are mounted go on working meanwhile.'
+  cure: 'If it is localhost:8080, kubectl has found no kubeconfig: set KUBECONFIG, and note that sudo drops it. Otherwise check on the control plane whether kube-apiserver and etcd run. Volumes that are mounted keep working meanwhile.'
   run:
   - {changes: 'export KUBECONFIG=<file>', if: 'if it is localhost:8080'}
   - {reads: 'kubectl config view --minify'}
@@ -53,16 +53,16 @@ messages:
   says: 'dial tcp {address}:53: connect: connection refused'
   in: ['node-local-dns', 'nodelocaldns', 'rke2-coredns', 'node-cache']
   lasts: true
-  means: 'the DNS cache of the node passes all names of the cluster on to {address}, and nobody answers there: the Service of the cluster DNS is gone, or its pods are'
-  cure: 'Look whether a Service in kube-system has the address {address}, and whether it has endpoints. If it is missing, create the Service of the cluster DNS again with that clusterIP, or switch the cache off. RKE2 removes it when nodelocal is switched on with kube-proxy in IPVS mode; 1.33.11, 1.34.7 and 1.35.4 keep it.'
+  means: 'the DNS cache of the node forwards all names of the cluster to {address}, and nothing responds there: the Service of the cluster DNS is gone, or its pods are'
+  cure: Check whether a Service in kube-system has the address {address}, and whether it has endpoints. If it is missing, create the Service of the cluster DNS again with that clusterIP, or disable the cache. RKE2 removes it when nodelocal is enabled with kube-proxy in IPVS mode; 1.33.11, 1.34.7 and 1.35.4 keep it.
   look: ['Pods kube-system k8s-app=kube-dns', 'Service/kube-system/kube-dns spec.clusterIP']
   seen: '[ERROR] plugin/errors: 2 postgres.apps.svc.cluster.local. A: dial tcp 10.96.0.10:53: connect: connection refused'
   source: https://github.com/rancher/rke2/issues/10103
 - id: kubernetes-dial-tcp-lookup-no-such-host
   says: 'dial tcp: lookup {host}: no such host'
   lasts: true
-  means: 'the name server of this node or pod does not know {host}'
-  cure: 'For an image pull ask on the node ("getent hosts {host}") and correct its name server; for a pod look at CoreDNS. If {host} is mistyped, correct it where it is set. Without internet, set up a mirror of the registry.'
+  means: the name server of this node or pod cannot resolve {host}
+  cure: For an image pull test on the node ("getent hosts {host}") and correct its name server; for a pod check CoreDNS. If {host} is mistyped, correct it where it is set. Without internet, set up a mirror of the registry.
   look: ['Pods kube-system k8s-app=kube-dns']
   run:
   - {changes: 'resolvectl dns <interface> <server>', on: '{node}', if: 'if the node asks a wrong name server, with systemd-resolved and until the next boot'}
@@ -72,7 +72,7 @@ messages:
 - id: kubernetes-dropped-over-mtu-packet
   says: 'dropped over-mtu packet: {size} > {mtu}'
   lasts: true
-  means: 'packets of {size} bytes come to an interface of this node that takes only {mtu}, so large transfers hang while pings work'
+  means: packets of {size} bytes arrive at an interface of this node that accepts only {mtu}, so large transfers hang while pings work
   cure: 'Set the same MTU on all nodes, switches and bridges of this network, and that of the pod network 50 to 100 bytes lower. "ping -M do -s 8972" between two nodes proves an MTU of 9000.'
   run:
   - {reads: 'ip link | grep mtu', on: '{node}'}
@@ -81,7 +81,7 @@ messages:
 - id: kubernetes-error-dialing-backend-dial-tcp-10250
   says: 'error dialing backend: dial tcp {address}:10250:'
   lasts: true
-  means: 'the control plane does not reach the kubelet at {address}, so logs and exec do not work on that node'
+  means: the control plane cannot reach the kubelet at {address}, so logs and exec do not work on that node
   cure: 'Open port 10250 of the nodes for the control plane, in the firewall of the node and in the security groups of the cloud. If {address} is the wrong one of several, set --node-ip of the kubelet.'
   look: ['Node status.addresses']
   run:
@@ -91,7 +91,7 @@ messages:
 - id: kubernetes-failed-add-ipvs-service
   says: 'Failed to add IPVS service'
   lasts: true
-  means: 'kube-proxy works with IPVS, and the kernel of this node lacks the modules for it (ip_vs, ip_vs_rr), so pods there reach no Service'
+  means: kube-proxy runs in IPVS mode, and the kernel of this node lacks the modules for it (ip_vs, ip_vs_rr), so pods there reach no Service
   cure: 'Load the modules ip_vs, ip_vs_rr, ip_vs_wrr, ip_vs_sh and nf_conntrack on the node, add them to /etc/modules-load.d, and delete its kube-proxy pod. If the kernel has none, set mode to iptables in ConfigMap kube-proxy.'
   run:
   - {changes: 'modprobe -a ip_vs ip_vs_rr ip_vs_wrr ip_vs_sh nf_conntrack && printf ''%s\n'' ip_vs ip_vs_rr ip_vs_wrr ip_vs_sh nf_conntrack > /etc/modules-load.d/ipvs.conf', on: '{node}'}
@@ -102,7 +102,7 @@ messages:
 - id: kubernetes-failed-allocate-serviceip-range-full
   says: 'failed to allocate a serviceIP: range is full'
   lasts: true
-  means: 'all addresses of the range for Services are in use, so no Service can be made'
+  means: all addresses of the range for Services are in use, so no Service can be created
   cure: 'Delete Services that nobody needs. From Kubernetes 1.33 on, add a range with an object of kind ServiceCIDR that overlaps neither pods nor nodes.'
   run:
   - {changes: 'echo ''{"apiVersion":"networking.k8s.io/v1","kind":"ServiceCIDR","metadata":{"name":"more-services"},"spec":{"cidrs":["<range>"]}}'' | kubectl create -f -', if: 'from Kubernetes 1.33, with a free range'}
@@ -111,8 +111,8 @@ messages:
 - id: kubernetes-kubelet-does-not-clusterdns-ip-configured-cannot-create
   says: 'kubelet does not have ClusterDNS IP configured and cannot create Pod using'
   lasts: true
-  means: 'the kubelet of this node does not know the DNS server of the cluster, so its pods cannot find services by name'
-  cure: 'Set clusterDNS and clusterDomain in the configuration of the kubelet as on the other nodes (the address of the service kube-dns), restart it, and then restart the pods of this node.'
+  means: the kubelet of this node does not know the DNS server of the cluster, so its pods cannot resolve services by name
+  cure: Set clusterDNS and clusterDomain in the kubelet configuration as on the other nodes (the address of the service kube-dns), restart the kubelet, and then restart the pods of this node.
   look: ['Service/kube-system/kube-dns spec.clusterIP']
   run:
   - {disrupts: 'systemctl restart kubelet', on: '{node}', if: 'after setting clusterDNS and clusterDomain'}
@@ -122,8 +122,8 @@ messages:
 - id: kubernetes-link-status-definitely-down-interface
   says: 'link status definitely down for interface {iface}'
   lasts: true
-  means: 'the network card {iface} of a bond lost its link, so the node has less bandwidth or, if both are down, no network'
-  cure: 'Check cable, transceiver and switch port of {iface}. While one link is left Ceph goes on, only slower; mend it before the other fails.'
+  means: the NIC {iface} of a bond lost its link, so the node has less bandwidth or, if both are down, no network
+  cure: Check cable, transceiver and switch port of {iface}. While one link is left Ceph keeps working, only slower; fix it before the other fails.
   run:
   - {reads: 'grep -E "Slave|MII Status" /proc/net/bonding/*', on: '{node}'}
   seen: 'bond0: (slave enp65s0f1): link status definitely down for interface enp65s0f1, disabling it'
@@ -131,7 +131,7 @@ messages:
 - id: kubernetes-lookup-no-such-host
   says: 'lookup {host} on {server}: no such host'
   means: 'the name {host} is unknown to name server {server}'
-  cure: 'Correct the name if it is mistyped. For names that end in .svc look whether the service exists and CoreDNS runs; pods on the host network need dnsPolicy: ClusterFirstWithHostNet.'
+  cure: 'Correct the name if it is mistyped. For names that end in .svc check whether the service exists and CoreDNS runs; pods on the host network need dnsPolicy: ClusterFirstWithHostNet.'
   look: ['Pods kube-system k8s-app=kube-dns']
   run:
   - {changes: 'resolvectl dns <interface> <server>', on: '{node}', if: 'if the node asks a wrong name server, with systemd-resolved and until the next boot'}
@@ -143,14 +143,14 @@ messages:
   refuted_by: ['Pods kube-system k8s-app=kube-dns ready']
   unless: 'pull {...}image'
   means: 'no pod of CoreDNS is ready, so names such as {host} do not resolve'
-  cure: Get the pods of CoreDNS to run. If they are Pending, make room on a node; if they crash, correct the Corefile in the ConfigMap coredns; if they are stuck in ContainerCreating or not ready, repair the pod network. The programs go on once names resolve.
+  cure: Get the pods of CoreDNS to run. If they are Pending, make room on a node; if they crash, correct the Corefile in the ConfigMap coredns; if they are stuck in ContainerCreating or not ready, fix the pod network. The programs recover once names resolve.
   look: ['Pods kube-system k8s-app=kube-dns']
   seen: 'dial tcp: lookup rook-ceph-rgw-store.rook-ceph.svc on 10.96.0.10:53: read udp 10.244.1.7:41234->10.96.0.10:53: read: connection refused'
   source: https://kubernetes.io/docs/tasks/administer-cluster/dns-debugging-resolution/
 - id: kubernetes-lookup-server-misbehaving
   says: 'lookup {host} on {server}: server misbehaving'
-  means: 'the name server {server} answers with an error (SERVFAIL) when it is asked for {host}'
-  cure: 'For names in the cluster look at the log of the CoreDNS pods and whether they reach the API server. For other names repair the name servers to which CoreDNS forwards (forward in its ConfigMap, mostly /etc/resolv.conf of the node).'
+  means: the name server {server} responds with an error (SERVFAIL) when it is queried for {host}
+  cure: For names in the cluster check the log of the CoreDNS pods and whether they reach the API server. For other names fix the name servers to which CoreDNS forwards (forward in its ConfigMap, usually /etc/resolv.conf of the node).
   look: ['Pods kube-system k8s-app=kube-dns']
   run:
   - {changes: 'kubectl -n kube-system edit configmap coredns', if: 'if forward names a broken name server'}
@@ -159,15 +159,15 @@ messages:
 - id: kubernetes-network-not-ready
   says: 'network is not ready'
   means: the network plugin has not been set up on this node
-  cure: Bring the pod of the network plugin (Calico, Cilium, Flannel, Kube-OVN) on this node to Running; it writes its file to /etc/cni/net.d. Waiting pods follow by themselves.
+  cure: Bring the pod of the network plugin (Calico, Cilium, Flannel, Kube-OVN) on this node to Running; it writes its file to /etc/cni/net.d. Waiting pods start automatically.
   look: ['Node status.conditions.*.reason']
   seen: 'network is not ready …'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/errors.go
 - id: kubernetes-nf-conntrack-table-full-dropping-packet
   says: 'nf_conntrack: table full, dropping packet'
   lasts: true
-  means: 'this node follows more connections than its table holds (net.netfilter.nf_conntrack_max), so it drops new ones'
-  cure: 'Raise net.netfilter.nf_conntrack_max on the node, for good by conntrack.maxPerCore of kube-proxy, which sets it at its start. Look for a program that opens very many connections.'
+  means: this node tracks more connections than its table holds (net.netfilter.nf_conntrack_max), so it drops new ones
+  cure: Raise net.netfilter.nf_conntrack_max on the node, permanently with conntrack.maxPerCore of kube-proxy, which sets it at startup. Look for a program that opens very many connections.
   run:
   - {changes: 'sysctl -w net.netfilter.nf_conntrack_max=<number>', on: '{node}', if: 'at once, with twice the present limit'}
   - {changes: 'kubectl -n kube-system edit configmap kube-proxy', if: 'for good, to raise conntrack.maxPerCore'}
@@ -177,8 +177,8 @@ messages:
 - id: kubernetes-node-ip-not-found-host-network-interfaces
   says: 'node IP: "{ip}" not found in the host''s network interfaces'
   lasts: true
-  means: 'the kubelet shall use the address {ip}, which this node no longer has'
-  cure: 'Give the node its old address back: monitors of Ceph on the host network keep theirs for good. Else correct --node-ip of the kubelet, restart it, and let Rook replace the monitor of this node.'
+  means: the kubelet is set to use the address {ip}, which this node no longer has
+  cure: 'Give the node its old address back: Ceph monitors on the host network keep theirs permanently. Otherwise correct --node-ip of the kubelet, restart it, and let Rook replace the monitor of this node.'
   run:
   - {reads: 'ip -brief address', on: '{node}'}
   seen: '"Failed to set some node status fields" err="failed to validate nodeIP: node IP: \"10.0.0.5\" not found in the host''s network interfaces" node="worker-1"'
@@ -186,15 +186,15 @@ messages:
 - id: kubernetes-not-within-service-cidr-recreate
   says: 'is not within the service CIDR {range}; please recreate'
   lasts: true
-  means: 'the range for service addresses of this Kubernetes was changed to {range}, and the service still has an address of the old one, which nobody serves any more'
-  cure: 'Change the range back if you can. Else delete and recreate the services; but those of the monitors (rook-ceph-mon-*) carry their identity: do not delete them, and let Rook replace the monitors one after the other while they have quorum.'
+  means: the range for service addresses of this Kubernetes was changed to {range}, and the service still has an address of the old one, which nothing serves any more
+  cure: 'Change the range back if you can. Otherwise delete and recreate the services; but those of the monitors (rook-ceph-mon-*) carry their identity: do not delete them, and let Rook replace the monitors one at a time while they have quorum.'
   seen: 'Cluster IP 10.51.0.1 is not within the service CIDR 10.52.0.0/16; please recreate service'
   source: https://github.com/kubernetes/kubernetes/issues/12289
 - id: kubernetes-open-proc-sys-net-netfilter-nf-conntrack
   says: 'open /proc/sys/net/netfilter/nf_conntrack_max: permission denied'
   lasts: true
-  means: 'the node is itself a container (minikube, kind, k3d), where kube-proxy may not change this setting of the kernel since Linux 5.12, so it ends and no Service works'
-  cure: 'Set the value on the machine below with the first command, high enough that kube-proxy leaves it alone; or set conntrack.maxPerCore: 0 in ConfigMap kube-proxy and delete its pods. Newer releases of these tools do that by themselves.'
+  means: the node is itself a container (minikube, kind, k3d), where kube-proxy may not change this setting of the kernel since Linux 5.12, so it exits and no Service works
+  cure: 'Set the value on the host machine with the first command, high enough that kube-proxy leaves it alone; or set conntrack.maxPerCore: 0 in ConfigMap kube-proxy and delete its pods. Newer versions of these tools do that automatically.'
   run:
   - {changes: 'sysctl -w net.netfilter.nf_conntrack_max=524288', on: 'the machine that runs the node'}
   - {changes: 'kubectl -n kube-system edit configmap kube-proxy', if: 'or, to set conntrack.maxPerCore to 0'}
@@ -204,8 +204,8 @@ messages:
 - id: kubernetes-open-run-systemd-resolve-resolv-conf-no-such
   says: 'open /run/systemd/resolve/resolv.conf: no such file or directory'
   lasts: true
-  means: 'the kubelet of this node shall read its name servers from systemd-resolved, which does not run there; kubeadm takes this setting from the first node over to all'
-  cure: 'Start systemd-resolved on the node. Where it is not wanted, set resolvConf: /etc/resolv.conf in /var/lib/kubelet/config.yaml of this node and restart its kubelet. The pods then start by themselves.'
+  means: the kubelet of this node is set to read its name servers from systemd-resolved, which does not run there; kubeadm copies this setting from the first node to all others
+  cure: 'Start systemd-resolved on the node. Where it is not wanted, set resolvConf: /etc/resolv.conf in /var/lib/kubelet/config.yaml of this node and restart its kubelet. The pods then start automatically.'
   run:
   - {changes: 'systemctl enable --now systemd-resolved', on: '{node}', if: 'if the node shall use systemd-resolved'}
   - {disrupts: 'sed -i ''s|/run/systemd/resolve/resolv.conf|/etc/resolv.conf|'' /var/lib/kubelet/config.yaml && systemctl restart kubelet', on: '{node}', if: 'else'}
@@ -214,8 +214,8 @@ messages:
 - id: kubernetes-plugin-forward-no-nameservers-found
   says: 'plugin/forward: no nameservers found'
   lasts: true
-  means: 'the node of this CoreDNS pod has no name server in its /etc/resolv.conf, so CoreDNS ends at its start and no name is resolved in the cluster'
-  cure: 'Enter a name server in /etc/resolv.conf of the nodes and delete the CoreDNS pods. In a network without any, remove the line forward from the Corefile (ConfigMap coredns); names inside the cluster then still resolve.'
+  means: the node of this CoreDNS pod has no name server in its /etc/resolv.conf, so CoreDNS exits at startup and no name is resolved in the cluster
+  cure: Set a name server in /etc/resolv.conf of the nodes and delete the CoreDNS pods. In a network without any, remove the forward line from the Corefile (ConfigMap coredns); names inside the cluster then still resolve.
   run:
   - {changes: 'kubectl -n kube-system edit configmap coredns', if: 'in a network without any name server, to remove the line forward'}
   - {disrupts: 'kubectl -n kube-system rollout restart deployment coredns', if: 'after that, or when the nodes have a name server'}
@@ -224,8 +224,8 @@ messages:
 - id: kubernetes-plugin-forward-not-ip-address-file
   says: 'plugin/forward: not an IP address or file: "{address}"'
   lasts: true
-  means: 'CoreDNS cannot use the name server {address}: mostly an IPv6 address of the local link with its interface (fe80::...%eth0), which the router announces to the nodes'
-  cure: 'Enter a name server with an ordinary address in /etc/resolv.conf of the nodes, or in the line forward of the Corefile (ConfigMap coredns). Then delete the CoreDNS pods.'
+  means: 'CoreDNS cannot use the name server {address}: usually a link-local IPv6 address with its interface (fe80::...%eth0), which the router announces to the nodes'
+  cure: Set a name server with an ordinary address in /etc/resolv.conf of the nodes, or in the forward line of the Corefile (ConfigMap coredns). Then delete the CoreDNS pods.
   run:
   - {changes: 'kubectl -n kube-system edit configmap coredns', if: 'to name an ordinary address in the line forward'}
   - {disrupts: 'kubectl -n kube-system rollout restart deployment coredns', if: 'after that, or after the change on the nodes'}
@@ -234,7 +234,7 @@ messages:
 - id: kubernetes-socket-address-family-not-supported-protocol
   says: 'socket: address family not supported by protocol'
   lasts: true
-  means: 'the program listens on an IPv6 address, and IPv6 is switched off on the node'
+  means: the program listens on an IPv6 address, and IPv6 is disabled on the node
   cure: 'Let the program listen on 0.0.0.0 instead of [::], if it has such a setting. Otherwise boot the node without ipv6.disable=1; IPv6 addresses are not needed for that.'
   run:
   - {reads: 'cat /proc/cmdline', on: '{node}'}
@@ -243,31 +243,31 @@ messages:
 - id: kubernetes-status-now-cidrnotavailable
   says: 'status is now: CIDRNotAvailable'
   weak: true
-  means: 'no range of pod addresses is left for this node, as the pod network of the cluster is used up'
-  cure: 'Remove nodes that are gone, or enlarge --cluster-cidr of the kube-controller-manager or lower --node-cidr-mask-size for a new cluster. If the network plugin gives addresses by itself (Calico, Cilium, Kube-OVN), ignore it.'
+  means: no range of pod addresses is left for this node, as the pod network of the cluster is exhausted
+  cure: Remove nodes that are gone, or enlarge --cluster-cidr of the kube-controller-manager or lower --node-cidr-mask-size for a new cluster. If the network plugin assigns addresses itself (Calico, Cilium, Kube-OVN), ignore it.
   seen: 'Node worker1 status is now: CIDRNotAvailable'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/controller/nodeipam/ipam/range_allocator.go
 - id: kubernetes-temporary-failure-name-resolution
   says: 'Temporary failure in name resolution'
   means: 'the program got no answer from its name server'
-  cure: 'Bring the pods of CoreDNS to Ready. If only pods of one node fail, repair its network plugin or kube-proxy. Pods on the host network need dnsPolicy: ClusterFirstWithHostNet for names of services.'
+  cure: 'Bring the pods of CoreDNS to Ready. If only pods of one node fail, fix its network plugin or kube-proxy. Pods on the host network need dnsPolicy: ClusterFirstWithHostNet for names of services.'
   look: ['Pods kube-system k8s-app=kube-dns']
   seen: 'socket.gaierror: [Errno -3] Temporary failure in name resolution'
   source: https://kubernetes.io/docs/tasks/administer-cluster/dns-debugging-resolution/
 - id: kubernetes-transmit-queue-timed-out
   says: 'transmit queue {number} timed out'
-  means: 'a network card of the node stopped sending, by a fault of its driver, firmware or hardware; the kernel resets it'
-  cure: 'Update kernel and firmware of the card. If it began with a new kernel, go back to the former one. Switching off offloads (ethtool -K) often helps until then.'
+  means: a NIC of the node stopped sending, because of a fault in its driver, firmware or hardware; the kernel resets it
+  cure: Update kernel and firmware of the NIC. If it began with a new kernel, go back to the previous one. Disabling offloads (ethtool -K) often helps until then.
   look: ['Node status.nodeInfo.kernelVersion']
   run:
   - {changes: 'ethtool -K <interface> tso off gso off gro off', on: '{node}', if: 'until the update, to switch off offloads'}
-  - {reads: 'ethtool -i <interface>', on: '{node}', if: 'for the release of driver and firmware'}
+  - {reads: 'ethtool -i <interface>', on: '{node}', if: 'for the driver and firmware versions'}
   seen: 'NETDEV WATCHDOG: enp65s0f0 (ixgbe): transmit queue 3 timed out 5004 ms'
   source: https://github.com/torvalds/linux/blob/master/net/sched/sch_generic.c
 - id: kubernetes-unregister-netdevice-waiting-become-free
   says: 'unregister_netdevice: waiting for {device} to become free'
   weak: true
-  means: 'the kernel of this node cannot remove a network interface of a pod that has ended (an error of some kernels), so new pods hang'
+  means: the kernel of this node cannot remove a network interface of a pod that has terminated (a bug in some kernels), so new pods hang
   cure: 'Drain and reboot the node, and upgrade its kernel.'
   look: ['Node status.nodeInfo.kernelVersion']
   run:

@@ -3,7 +3,7 @@ messages:
   says: 'Failed to activate service ''org.freedesktop.systemd1'': timed out'
   lasts: true
   means: 'systemd of this node hangs, and without it no container can start or stop there'
-  cure: 'Drain the node as far as it goes and reboot it. Then update systemd: older releases get stuck over thousands of dead scopes of pods ("systemctl list-units --all | wc -l" shows them).'
+  cure: 'Drain the node as far as possible and reboot it. Then update systemd: older versions get stuck on thousands of dead pod scopes ("systemctl list-units --all | wc -l" shows them).'
   look: ['Node status.nodeInfo.kernelVersion']
   run:
   - {disrupts: 'kubectl drain {node} --ignore-daemonsets --delete-emptydir-data', if: 'while all PGs are active+clean'}
@@ -16,7 +16,7 @@ messages:
   - 'cannot allocate unhealthy devices {resource}, which is unexpected'
   - 'no healthy devices present; cannot allocate unhealthy devices {resource}'
   means: 'the node was restarted, and the kubelet started this pod before the device plugin for {resource} was there'
-  cure: 'Bring the device plugin of the node to Ready. A Deployment or DaemonSet makes a new pod by itself; delete the failed ones, and a pod without a controller must be created again.'
+  cure: Bring the device plugin of the node to Ready. A Deployment or DaemonSet creates a new pod automatically; delete the failed ones, and a pod without a controller must be recreated.
   look: ['Node status.allocatable']
   run:
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'when the device plugin of the node is Ready'}
@@ -27,28 +27,28 @@ messages:
 - id: kubernetes-container-could-not-located-when-pod
   says: 'The container could not be located when the pod was'
   weak: true
-  means: 'the container was gone when the kubelet came to look at it, mostly after a crash or restart of its node, so nobody knows how it ended'
-  cure: 'The exit code 137 stands here only for "unknown". See when and why the node restarted. Ended pods with the status ContainerStatusUnknown can be deleted; their volumes are not touched.'
+  means: the container was gone when the kubelet checked it, usually after a crash or restart of its node, so it is unknown how it exited
+  cure: The exit code 137 here only means "unknown". Check when and why the node restarted. Terminated pods with the status ContainerStatusUnknown can be deleted; their volumes are not touched.
   run:
-  - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'if the pod has ended'}
+  - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'if the pod has terminated'}
   - {reads: 'journalctl -b -1 -n 50 --no-pager', on: '{node}'}
   seen: 'The container could not be located when the pod was deleted.  The container used to be Running'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/kubelet_pods.go
 - id: kubernetes-controller-down-will-reset-csts
   says: 'controller is down; will reset: CSTS='
   lasts: true
-  means: 'an NVMe disk of the node stopped answering the kernel, which resets it'
-  cure: 'Update the firmware of the disk, and see whether it gets too hot or loses power. If it came with a power-saving state, boot with nvme_core.default_ps_max_latency_us=0 pcie_aspm=off. Replace the disk if it goes on; the OSD on it must be replaced only when all PGs are active+clean.'
+  means: an NVMe disk of the node stopped responding to the kernel, which resets it
+  cure: Update the firmware of the disk, and check whether it gets too hot or loses power. If it came with a power-saving state, boot with nvme_core.default_ps_max_latency_us=0 pcie_aspm=off. Replace the disk if it persists; the OSD on it must be replaced only when all PGs are active+clean.
   run:
   - {reads: 'dmesg -T | grep -i nvme; nvme list', on: '{node}'}
   seen: 'nvme nvme1: controller is down; will reset: CSTS=0xffffffff, PCI_STATUS=0xffff'
   source: https://github.com/torvalds/linux/blob/master/drivers/nvme/host/pci.c
 - id: kubernetes-could-not-find-key
   says: 'couldn''t find key {key} in {kind} {where}/'
-  means: 'the {kind} in the message has no key {key}, which the container wants as an environment variable'
-  cure: 'Add the key, or restart the operator if Rook made this object: it writes what is missing.'
+  means: the {kind} in the message has no key {key}, which the container needs as an environment variable
+  cure: 'Add the key, or restart the operator if Rook created this object: it writes what is missing.'
   run:
-  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if Rook made the object'}
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if Rook created the object'}
   - {changes: 'kubectl -n {where} edit {kind} <name>', if: 'else, to add the key'}
   seen: 'Error: couldn''t find key fsid in Secret rook-ceph/rook-ceph-mon'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/kubelet_pods.go
@@ -56,7 +56,7 @@ messages:
   says: 'critical medium error, dev {device}'
   lasts: true
   means: 'the disk {device} of this node has sectors that it can no longer read'
-  cure: 'Replace the disk. If an OSD lies on it, mark the OSD out and wait until all PGs are active+clean first; if the system or a monitor lies on it, save that at once.'
+  cure: Replace the disk. If an OSD is on it, mark the OSD out and wait until all PGs are active+clean first; if the system or a monitor is on it, back that up immediately.
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd out <id>', if: 'if an OSD lies on it'}
   - {reads: 'smartctl -a /dev/{device}', on: '{node}'}
@@ -64,15 +64,15 @@ messages:
   source: https://github.com/canonical/hotsos/blob/main/hotsos/defs/scenarios/kernel/disk_failure.yaml
 - id: kubernetes-error-making-pod-data-directories
   says: 'error making pod data directories'
-  means: the kubelet cannot write below its own directory
-  cure: Free space on /var/lib/kubelet of the node, or repair its disk if that is read-only or damaged.
+  means: the kubelet cannot write under its own directory
+  cure: Free space on /var/lib/kubelet of the node, or fix its disk if that is read-only or damaged.
   run:
   - {reads: 'df -h /var/lib/kubelet; findmnt -T /var/lib/kubelet', on: '{node}'}
   seen: 'error making pod data directories …'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/kubelet.go
 - id: kubernetes-exec-format-error
   says: 'exec {program}: exec format error'
-  means: '{program} was built for another processor than that of this node'
+  means: '{program} was built for a different CPU architecture than that of this node'
   cure: 'Use an image that has a build for arm64 and amd64, or keep the pod off these nodes with spec.placement. If all is right, the file was damaged while it was pulled: delete the image on the node and let it be pulled again.'
   look: ['Node status.nodeInfo.architecture']
   run:
@@ -84,7 +84,7 @@ messages:
   says: 'Expected capacity >= reservation'
   lasts: true
   means: 'more is reserved for the system on this node (kubeReserved, systemReserved) than the node has'
-  cure: 'Lower kubeReserved, systemReserved and evictionHard in the configuration of the kubelet of this node, and restart it. Look for a missing unit, too.'
+  cure: Lower kubeReserved, systemReserved and evictionHard in the kubelet configuration of this node, and restart the kubelet. Look for a missing unit, too.
   look: ['Node status.capacity']
   run:
   - {disrupts: 'systemctl restart kubelet', on: '{node}', if: 'after lowering the reservations'}
@@ -93,8 +93,8 @@ messages:
 - id: kubernetes-ext4-fs-error-device
   says: 'EXT4-fs error (device {device})'
   lasts: true
-  means: 'the ext4 file system on {device} of the node is damaged, mostly by a failing disk or a cut connection to it'
-  cure: 'If {device} is an rbd device, mend Ceph first, then stop the pods that use the volume and run fsck on it. If it is a disk of the node, drain the node, boot it from another medium and run fsck; look at the health of the disk before you use it again.'
+  means: the ext4 file system on {device} of the node is damaged, usually by a failing disk or a lost connection to it
+  cure: If {device} is an rbd device, fix Ceph first, then stop the pods that use the volume and run fsck on it. If it is a disk of the node, drain the node, boot it from another medium and run fsck; check the health of the disk before you use it again.
   run:
   - {disrupts: 'kubectl drain {node} --ignore-daemonsets --delete-emptydir-data', if: 'for a disk of the node, before fsck, while all PGs are active+clean'}
   - {reads: 'dmesg -T | grep -E "EXT4-fs|I/O error"; lsblk', on: '{node}'}
@@ -103,8 +103,8 @@ messages:
 - id: kubernetes-failed-command-read-fpdma-queued
   says: 'failed command: READ FPDMA QUEUED'
   lasts: true
-  means: 'a SATA disk of the node fails to read, by bad sectors, a loose cable or lack of power'
-  cure: 'Check the disk with smartctl: pending or reallocated sectors mean that it must be replaced; CRC errors mean the cable. Replace the OSD on it only when all other copies are there (all PGs active+clean).'
+  means: a SATA disk of the node fails to read, because of bad sectors, a loose cable or lack of power
+  cure: 'Check the disk with smartctl: pending or reallocated sectors mean that it must be replaced; CRC errors mean the cable. Replace the OSD on it only when all other replicas are present (all PGs active+clean).'
   run:
   - {reads: 'dmesg -T | grep -E "ata[0-9]"', on: '{node}'}
   - {reads: 'smartctl -a /dev/<disk>', on: '{node}', if: 'for the disk on that port'}
@@ -113,8 +113,8 @@ messages:
 - id: kubernetes-failed-parse-kubelet-flag-unknown
   says: 'failed to parse kubelet flag: unknown flag: {flag}'
   lasts: true
-  means: 'the service of the kubelet still passes {flag}, which this release no longer knows'
-  cure: 'Take {flag} out of /var/lib/kubelet/kubeadm-flags.env or of the unit file of the kubelet, and restart it. The flag --pod-infra-container-image went away with Kubernetes 1.35.'
+  means: the kubelet service still passes {flag}, which this version no longer knows
+  cure: Remove {flag} from /var/lib/kubelet/kubeadm-flags.env or from the unit file of the kubelet, and restart it. The flag --pod-infra-container-image was removed in Kubernetes 1.35.
   run:
   - {reads: 'grep -rn -e ''{flag}'' /var/lib/kubelet/kubeadm-flags.env /etc/default/kubelet /etc/systemd/system/kubelet.service.d', on: '{node}'}
   - {disrupts: 'systemctl daemon-reload && systemctl restart kubelet', on: '{node}', if: 'after taking it out there'}
@@ -124,14 +124,14 @@ messages:
   says: 'failed to sync {kind} cache'
   weak: true
   means: the kubelet does not get ConfigMaps or Secrets from the API server in time
-  cure: 'Wait a minute: after a start it is normal. If it lasts, look at the way from this node to the API server.'
+  cure: 'Wait a minute: after a start it is normal. If it persists, check the path from this node to the API server.'
   seen: 'MountVolume.SetUp failed for volume "config" : failed to sync configmap cache: timed out waiting for the condition'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/util/manager/watch_based_manager.go
 - id: kubernetes-failed-validate-kubelet-configuration-error
   says: 'failed to validate kubelet configuration, error:'
   lasts: true
-  means: 'the configuration file of the kubelet has a value that it refuses, so it does not start; the message names the field'
-  cure: 'Correct the field in the file that "path:" names, mostly /var/lib/kubelet/config.yaml, and restart the kubelet. On kubeadm clusters correct ConfigMap kubelet-config too, or the next upgrade brings it back.'
+  means: the configuration file of the kubelet has a value that it rejects, so it does not start; the message names the field
+  cure: Correct the field in the file that "path:" names, usually /var/lib/kubelet/config.yaml, and restart the kubelet. On kubeadm clusters correct ConfigMap kubelet-config too, or the next upgrade brings it back.
   run:
   - {disrupts: 'systemctl restart kubelet', on: '{node}', if: 'after correcting the file'}
   - {changes: 'kubectl -n kube-system edit configmap kubelet-config', if: 'with kubeadm, for the same correction'}
@@ -139,8 +139,8 @@ messages:
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/cmd/kubelet/app/server.go
 - id: kubernetes-fsnotify-watcher-too-many-open-files
   says: 'fsnotify watcher: too many open files'
-  means: 'the node has used up its inotify instances (fs.inotify.max_user_instances, often 128)'
-  cure: 'Raise them on the node for good: fs.inotify.max_user_instances=8192 and fs.inotify.max_user_watches=524288 in a file below /etc/sysctl.d, then "sysctl --system". Delete the failing pods.'
+  means: the node has exhausted its inotify instances (fs.inotify.max_user_instances, often 128)
+  cure: 'Raise them on the node permanently: fs.inotify.max_user_instances=8192 and fs.inotify.max_user_watches=524288 in a file under /etc/sysctl.d, then "sysctl --system". Delete the failing pods.'
   run:
   - {changes: 'printf ''fs.inotify.max_user_instances=8192\nfs.inotify.max_user_watches=524288\n'' > /etc/sysctl.d/90-inotify.conf && sysctl -p /etc/sysctl.d/90-inotify.conf', on: '{node}'}
   - {disrupts: 'kubectl -n {object_ns} delete pod <failing pod>', if: 'then'}
@@ -148,30 +148,30 @@ messages:
   source: 'https://github.com/k0sproject/k0s/issues/8113'
 - id: kubernetes-grpc-received-message-larger-than-max
   says: 'grpc: received message larger than max'
-  means: 'one list is longer than gRPC lets through, mostly since thousands of ended containers or pods are left on the node'
-  cure: 'Delete ended pods and the jobs that leave them, and remove dead containers on the node with crictl. Then restart the kubelet. If a CSI sidecar says it, delete old snapshots or volumes of that driver.'
+  means: one list is longer than gRPC allows, usually because thousands of exited containers or pods are left on the node
+  cure: Delete terminated pods and the jobs that leave them, and remove dead containers on the node with crictl. Then restart the kubelet. If a CSI sidecar reports it, delete old snapshots or volumes of that driver.
   run:
-  - {disrupts: 'crictl ps -a -q --state exited | xargs -r crictl rm', on: '{node}', if: 'if ended containers pile up (their logs go with them)'}
+  - {disrupts: 'crictl ps -a -q --state exited | xargs -r crictl rm', on: '{node}', if: 'if exited containers pile up (their logs go with them)'}
   - {disrupts: 'systemctl restart kubelet', on: '{node}', if: 'then'}
   seen: '"PLEG: Unable to retrieve pods" err="rpc error: code = ResourceExhausted desc = grpc: received message larger than max (16777269 vs. 16777216)"'
   source: https://github.com/grpc/grpc-go/blob/master/rpc_util.go
 - id: kubernetes-hostpath-type-check-failed-not-directory
   says: 'hostPath type check failed: {path} is not a directory'
-  means: 'the host folder {path} does not exist on this node'
-  cure: 'If it lies below a kubelet directory, set the right one: nodePlugin.kubeletDirPath of OperatorConfig ceph-csi-operator-config, in Rook 1.19 and earlier ROOK_CSI_KUBELET_DIR_PATH of ConfigMap rook-ceph-operator-config. Otherwise create the folder, or correct the path in the custom resource.'
+  means: the host directory {path} does not exist on this node
+  cure: 'If it is under a kubelet directory, set the right one: nodePlugin.kubeletDirPath of OperatorConfig ceph-csi-operator-config, in Rook 1.19 and earlier ROOK_CSI_KUBELET_DIR_PATH of ConfigMap rook-ceph-operator-config. Otherwise create the directory, or correct the path in the custom resource.'
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_KUBELET_DIR_PATH']
   run:
-  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_KUBELET_DIR_PATH":"<directory>"}}''', if: 'for a folder of the kubelet, up to Rook 1.19'}
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_KUBELET_DIR_PATH":"<directory>"}}''', if: 'for a kubelet directory, up to Rook 1.19'}
   - {disrupts: 'kubectl -n {operator_ns} patch operatorconfigs.csi.ceph.io ceph-csi-operator-config --type merge -p ''{"spec":{"driverSpecDefaults":{"nodePlugin":{"kubeletDirPath":"<directory>"}}}}''', if: 'the same from Rook 1.20'}
-  - {changes: 'mkdir -p {path}', on: '{node}', if: 'only for a folder that is not of the kubelet'}
+  - {changes: 'mkdir -p {path}', on: '{node}', if: 'only for a directory that does not belong to the kubelet'}
   seen: 'MountVolume.SetUp failed for volume "registration-dir" : hostPath type check failed: /var/lib/kubelet/plugins_registry/ is not a directory'
   source: https://github.com/rook/rook/issues/4133
 - id: kubernetes-hostpath-type-check-var-lib-kubelet-not-directory
   says: 'hostPath type check failed: /var/lib/kubelet/{folder} is not a directory'
   if: ['Node metadata.labels.* has microk8s-']
   lasts: true
-  means: 'this is MicroK8s, whose kubelet does not work in /var/lib/kubelet, and the pod was not told so'
-  cure: 'Set the directory of the kubelet to /var/snap/microk8s/common/var/lib/kubelet for the CSI drivers: nodePlugin.kubeletDirPath of OperatorConfig ceph-csi-operator-config, or in Rook 1.19 and earlier ROOK_CSI_KUBELET_DIR_PATH of ConfigMap rook-ceph-operator-config. Do not just make the folder: the pods would start, but no volume would be mounted.'
+  means: this is MicroK8s, whose kubelet does not use /var/lib/kubelet, and the pod was not configured for that
+  cure: 'Set the kubelet directory to /var/snap/microk8s/common/var/lib/kubelet for the CSI drivers: nodePlugin.kubeletDirPath of OperatorConfig ceph-csi-operator-config, or in Rook 1.19 and earlier ROOK_CSI_KUBELET_DIR_PATH of ConfigMap rook-ceph-operator-config. Do not just create the directory: the pods would start, but no volume would be mounted.'
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_KUBELET_DIR_PATH']
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_KUBELET_DIR_PATH":"/var/snap/microk8s/common/var/lib/kubelet"}}''', if: 'up to Rook 1.19'}
@@ -181,8 +181,8 @@ messages:
 - id: kubernetes-http2-client-connection-lost
   says: 'http2: client connection lost'
   weak: true
-  means: 'the API server vanished in the middle of a request, as when its node or the load balancer before it fails'
-  cure: 'The program tries again by itself. If it repeats, look at the control plane and at the load balancer. Ceph and mounted volumes do not depend on it.'
+  means: the API server vanished in the middle of a request, as when its node or the load balancer in front of it fails
+  cure: The program retries automatically. If it repeats, check the control plane and at the load balancer. Ceph and mounted volumes do not depend on it.
   look: ['Pods kube-system component=kube-apiserver']
   seen: 'Get "https://10.96.0.1:443/api/v1/namespaces/rook-ceph/configmaps/rook-ceph-mon-endpoints": http2: client connection lost'
   source: https://github.com/kubernetes/apimachinery/blob/v0.37.3/pkg/util/net/util.go
@@ -190,7 +190,7 @@ messages:
   says: 'I/O error, dev {device}, sector'
   weak: true
   means: 'the kernel of this node could not read or write the disk {device}'
-  cure: 'For a volume (rbd) look at the health of Ceph and the blocklist. For a disk of the node look at its SMART data, cable and controller, and replace it if the errors grow.'
+  cure: For a volume (rbd) check the health of Ceph and the blocklist. For a disk of the node check its SMART data, cable and controller, and replace it if the errors grow.
   run:
   - {reads: 'dmesg -T | grep {device}', on: '{node}'}
   seen: 'blk_update_request: I/O error, dev rbd2, sector 33928 op 0x0:(READ) flags 0x3000 phys_seg 1 prio class 0'
@@ -198,8 +198,8 @@ messages:
 - id: kubernetes-invalid-kernel-flag-expected-value-actual
   says: 'invalid kernel flag: {flag}, expected value: {wanted}, actual value: {actual}'
   lasts: true
-  means: 'the kubelet shall insist on its kernel settings (protectKernelDefaults), and {flag} of this node is {actual} instead of {wanted}'
-  cure: 'Set {flag} on the node in a file below /etc/sysctl.d, load it with "sysctl --system" and restart the kubelet. RKE2 with a CIS profile brings such a file (rke2-cis-sysctl.conf) that must be copied there by hand.'
+  means: the kubelet is set to enforce its kernel settings (protectKernelDefaults), and {flag} of this node is {actual} instead of {wanted}
+  cure: Set {flag} on the node in a file under /etc/sysctl.d, load it with "sysctl --system" and restart the kubelet. RKE2 with a CIS profile ships such a file (rke2-cis-sysctl.conf) that must be copied there by hand.
   run:
   - {changes: 'echo ''{flag}={wanted}'' >> /etc/sysctl.d/90-kubelet.conf && sysctl -p /etc/sysctl.d/90-kubelet.conf', on: '{node}'}
   - {disrupts: 'systemctl restart kubelet', on: '{node}', if: 'then (on RKE2 rke2-server or rke2-agent)'}
@@ -207,8 +207,8 @@ messages:
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/cm/container_manager_linux.go
 - id: kubernetes-kubelet-stopped-posting-node-status
   says: 'Kubelet stopped posting node status'
-  means: 'the kubelet of this node no longer reports: the node is off or hangs, its kubelet has ended, or its way to the API server is cut'
-  cure: 'Look whether the node runs and answers. If it does, read the log of its kubelet ("journalctl -u kubelet") and restart it; otherwise start the node. Pods there are replaced after five minutes, volumes only when the node is known to be off.'
+  means: 'the kubelet of this node no longer reports: the node is off or hangs, its kubelet has exited, or its connection to the API server is cut'
+  cure: Check whether the node is up and responds. If so, read the log of its kubelet ("journalctl -u kubelet") and restart it; otherwise start the node. Pods there are replaced after five minutes, volumes only when the node is known to be off.
   run:
   - {disrupts: 'systemctl restart kubelet', on: '{node}', if: 'if the node answers'}
   - {reads: 'journalctl -u kubelet -n 50 --no-pager', on: '{node}'}
@@ -217,8 +217,8 @@ messages:
 - id: kubernetes-liveness-probe-failed
   says: 'Liveness probe failed'
   weak: true
-  means: the daemon did not answer its probe in time, so the kubelet restarts it
-  cure: If the log of the container shows a fault before the restart, mend that first. If the node or its disks are overloaded, take load off them or give the daemon more CPU. If it is only slow, raise timeoutSeconds or failureThreshold of its probe in spec.healthCheck.livenessProbe of the CephCluster.
+  means: the daemon did not respond to its probe in time, so the kubelet restarts it
+  cure: If the log of the container shows an error before the restart, fix that first. If the node or its disks are overloaded, take load off them or give the daemon more CPU. If it is only slow, raise timeoutSeconds or failureThreshold of its probe in spec.healthCheck.livenessProbe of the CephCluster.
   look: ['CephCluster spec.healthCheck.livenessProbe']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if a daemon of Ceph is only slow, to raise its probe in spec.healthCheck.livenessProbe'}
@@ -226,8 +226,8 @@ messages:
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/prober/prober.go
 - id: kubernetes-mkdir-read-only-file-system
   says: 'mkdir {path}: read-only file system'
-  means: '{path} lies on a read-only part of the node''s system, as on Talos, Flatcar or Bottlerocket'
-  cure: 'Use a folder that can be written: spec.dataDirHostPath: /var/lib/rook in the CephCluster. It cannot be changed while daemons use it. If the folder was writable before, the disk of the node has errors: look at its kernel log.'
+  means: '{path} is on a read-only part of the node''s system, as on Talos, Flatcar or Bottlerocket'
+  cure: 'Use a writable directory: spec.dataDirHostPath: /var/lib/rook in the CephCluster. It cannot be changed while daemons use it. If the directory was writable before, the disk of the node has errors: check its kernel log.'
   look: ['CephCluster spec.dataDirHostPath']
   run:
   - {reads: 'dmesg -T | grep -iE "i/o error|read-only"', on: '{node}'}
@@ -236,8 +236,8 @@ messages:
 - id: kubernetes-neighbor-table-overflow
   says: 'neighbor table overflow'
   lasts: true
-  means: 'this node knows more neighbours than its table holds (net.ipv4.neigh.default.gc_thresh3), so connections fail at random'
-  cure: 'Raise net.ipv4.neigh.default.gc_thresh1, 2 and 3 on all nodes, for example to 8192, 32768 and 65536, by a file below /etc/sysctl.d; for IPv6 the same names below net.ipv6.'
+  means: this node has more neighbours than its table holds (net.ipv4.neigh.default.gc_thresh3), so connections fail at random
+  cure: Raise net.ipv4.neigh.default.gc_thresh1, 2 and 3 on all nodes, for example to 8192, 32768 and 65536, in a file under /etc/sysctl.d; for IPv6 the same names under net.ipv6.
   run:
   - {changes: 'printf ''net.ipv4.neigh.default.gc_thresh1=8192\nnet.ipv4.neigh.default.gc_thresh2=32768\nnet.ipv4.neigh.default.gc_thresh3=65536\n'' > /etc/sysctl.d/90-neighbours.conf && sysctl -p /etc/sysctl.d/90-neighbours.conf', on: '{node}'}
   seen: 'neighbour: arp_cache: neighbor table overflow!'
@@ -245,7 +245,7 @@ messages:
 - id: kubernetes-node-did-not-enough-resource
   says: 'Node didn''t have enough resource: {resource}'
   means: the pod was bound to the node although its requests no longer fit, often after a restart of the kubelet
-  cure: Delete the failed pod; its owner makes a new one. If it fails again, lower the requests or free the node.
+  cure: Delete the failed pod; its owner creates a new one. If it fails again, lower the requests or free the node.
   run:
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'to remove the failed pod'}
   seen: 'Pod was rejected: Node didn''t have enough resource: cpu, requested: 2000, used: 3100, capacity: 4000'
@@ -255,8 +255,8 @@ messages:
   in: [rook-ceph-mon, rook-ceph-osd, rook-ceph-mgr, rook-ceph-mds, rook-ceph-rgw]
   if: ['CephCluster no spec.priorityClassNames']
   lasts: true
-  means: 'the node ran out of memory, and the kubelet stopped a Ceph daemon, since priorityClassNames of the CephCluster is empty and Ceph counts no more than any other pod'
-  cure: 'Set spec.priorityClassNames of the CephCluster: system-node-critical for mon and osd, system-cluster-critical for mgr. Give the daemons memory requests in spec.resources, and find on the node what takes memory without a limit.'
+  means: the node ran out of memory, and the kubelet evicted a Ceph daemon, since priorityClassNames of the CephCluster is empty and Ceph has no higher priority than any other pod
+  cure: 'Set spec.priorityClassNames of the CephCluster: system-node-critical for mon and osd, system-cluster-critical for mgr. Give the daemons memory requests in spec.resources, and find on the node what uses memory without a limit.'
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"priorityClassNames":{"mon":"system-node-critical","osd":"system-node-critical","mgr":"system-cluster-critical"}}}''', if: 'when all PGs are active+clean (monitors, managers and OSDs restart one after the other)'}
   seen: 'The node was low on resource: memory. Threshold quantity: 100Mi, available: 80Mi. Container osd was using 3Gi, request is 0, has larger consumption of memory.'
@@ -264,10 +264,10 @@ messages:
 - id: kubernetes-node-password-rejected-duplicate-hostname
   says: 'Node password rejected, duplicate hostname'
   lasts: true
-  means: 'the node joined k3s or RKE2 under a name that is taken, or was installed anew and lost its password'
-  cure: 'If two machines have this name, give one of them another (node-name in its configuration). If the machine was installed anew, delete its old password Secret; the agent then registers by itself.'
+  means: the node joined k3s or RKE2 under a name that is taken, or was reinstalled and lost its password
+  cure: If two machines have this name, give one of them another (node-name in its configuration). If the machine was reinstalled, delete its old password Secret; the agent then registers automatically.
   run:
-  - {changes: 'kubectl -n kube-system delete secret {node}.node-password.k3s', if: 'if the machine was installed anew, on k3s'}
+  - {changes: 'kubectl -n kube-system delete secret {node}.node-password.k3s', if: 'if the machine was reinstalled, on k3s'}
   - {changes: 'kubectl -n kube-system delete secret {node}.node-password.rke2', if: 'the same on RKE2'}
   seen: 'Node password rejected, duplicate hostname or contents of ''/etc/rancher/node/password'' may not match server node-passwd entry, try enabling a unique node name with the --with-node-id flag'
   source: https://docs.k3s.io/architecture
@@ -275,7 +275,7 @@ messages:
   says: 'Node {node_name} has been rebooted, boot id: {boot}'
   weak: true
   means: 'node {node_name} was restarted, and all its pods with it'
-  cure: 'Wait until its pods and OSDs are back. If nobody restarted it, read the end of the log before (power, kernel panic, watchdog), and set noout before you work on it.'
+  cure: Wait until its pods and OSDs are back. If nobody restarted it, read the end of the previous boot's log (power, kernel panic, watchdog), and set noout before you work on it.
   run:
   - {reads: 'journalctl -b -1 -n 100', on: '{node_name}'}
   seen: 'Node worker-1 has been rebooted, boot id: 5a7e6f1c-0b3e-4a52-9c43-2f6b4f1f6f7e'
@@ -283,8 +283,8 @@ messages:
 - id: kubernetes-not-allowed-modify-labels
   says: 'is not allowed to modify labels'
   lasts: true
-  means: 'the kubelet of the node was told to set a label that only administrators may set, so it cannot register the node'
-  cure: 'Take the label out of --node-labels of the kubelet (labels below node-role.kubernetes.io/ and node-restriction.kubernetes.io/ are refused), restart the kubelet, and set the label with kubectl label node.'
+  means: the kubelet of the node was configured to set a label that only administrators may set, so it cannot register the node
+  cure: Remove the label from --node-labels of the kubelet (labels under node-role.kubernetes.io/ and node-restriction.kubernetes.io/ are rejected), restart the kubelet, and set the label with kubectl label node.
   run:
   - {disrupts: 'systemctl daemon-reload && systemctl restart kubelet', on: '{node}', if: 'after taking the label out of --node-labels'}
   - {changes: 'kubectl label node {node} <label>=<value>', if: 'then'}
@@ -300,8 +300,8 @@ messages:
 - id: kubernetes-object-not-registered
   says: 'object "{where}"/"{name}" not registered'
   weak: true
-  means: 'the kubelet does not follow {name} yet, as in the first seconds after its start or while the pod is deleted'
-  cure: Wait a minute. If it lasts, restart the kubelet of the node.
+  means: the kubelet does not watch {name} yet, as in the first seconds after its start or while the pod is being deleted
+  cure: Wait a minute. If it persists, restart the kubelet of the node.
   run:
   - {disrupts: 'systemctl restart kubelet', on: '{node}', if: 'if it lasts longer than a minute'}
   seen: 'MountVolume.SetUp failed for volume "kube-api-access-1" : object "rook-ceph"/"kube-root-ca.crt" not registered'
@@ -310,7 +310,7 @@ messages:
   says: 'open /etc/resolv.conf: no such file or directory'
   lasts: true
   means: 'the node has no file /etc/resolv.conf, or it is a link to a file that is gone, so the kubelet cannot start pods there'
-  cure: 'Write /etc/resolv.conf on the node with at least one line "nameserver ADDRESS", or start the service that makes it (NetworkManager, systemd-resolved). The pods then start by themselves.'
+  cure: Write /etc/resolv.conf on the node with at least one line "nameserver ADDRESS", or start the service that creates it (NetworkManager, systemd-resolved). The pods then start automatically.
   run:
   - {changes: 'systemctl enable --now systemd-resolved', on: '{node}', if: 'if it is a link to a file of systemd-resolved'}
   - {changes: 'echo ''nameserver <address>'' > /etc/resolv.conf', on: '{node}', if: 'if it is missing'}
@@ -320,24 +320,24 @@ messages:
 - id: kubernetes-pod-active-node-longer-than-specified-deadline
   says: 'Pod was active on the node longer than the specified deadline'
   lasts: true
-  means: 'the pod was ended because it ran longer than its activeDeadlineSeconds'
-  cure: 'Raise or remove activeDeadlineSeconds at its source, if it had still work to do. Else look what it waited for, mostly a volume or an image.'
+  means: the pod was terminated because it ran longer than its activeDeadlineSeconds
+  cure: Raise or remove activeDeadlineSeconds at its source, if it still had work to do. Otherwise check what it waited for, usually a volume or an image.
   look: ['Object spec.activeDeadlineSeconds']
   seen: 'DeadlineExceeded: Pod was active on the node longer than the specified deadline'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/active_deadline.go
 - id: kubernetes-pod-rejected-node-shutting-down
   says: 'Pod was rejected as the node is shutting down'
-  means: 'the node is going down, so it takes no new pods'
-  cure: 'Wait until the node is back, then delete what remains of the pod. If the node runs and still says so, restart its kubelet.'
+  means: the node is shutting down, so it accepts no new pods
+  cure: Wait until the node is back, then delete what remains of the pod. If the node is up and still reports this, restart its kubelet.
   run:
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'when the node is back'}
-  - {disrupts: 'systemctl restart kubelet', on: '{node}', if: 'if the node runs and still says so'}
+  - {disrupts: 'systemctl restart kubelet', on: '{node}', if: 'if the node is up and still reports this'}
   seen: 'Pod was rejected as the node is shutting down.'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/nodeshutdown/nodeshutdown_manager.go
 - id: kubernetes-predicate-failed
   says: 'Predicate {name} failed'
-  means: 'the pod was bound to the node by name, but the node refuses it ({name})'
-  cure: 'Delete the failed pod; its owner makes a new one. If it comes back, free what the predicate names on the node: ports, resources or labels.'
+  means: the pod was bound to the node by name, but the node rejects it ({name})
+  cure: 'Delete the failed pod; its owner creates a new one. If it comes back, free what the predicate names on the node: ports, resources or labels.'
   run:
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'to remove the failed pod'}
   seen: 'Pod was rejected: Predicate NodePorts failed …'
@@ -347,7 +347,7 @@ messages:
   - 'Preempted in order to admit critical pod'
   - 'Pod was preempted by Kubelet to accommodate a critical pod'
   lasts: true
-  means: 'the kubelet stopped this pod to make room for one with a higher priority'
+  means: the kubelet preempted this pod to make room for one with a higher priority
   cure: 'Give the Ceph daemons a high priority with spec.priorityClassNames of the CephCluster (system-node-critical for mon and osd, system-cluster-critical for mgr), and free memory or CPU on the node.'
   look: ['CephCluster spec.priorityClassNames']
   run:
@@ -359,8 +359,8 @@ messages:
 - id: kubernetes-pthread-create-failed-resource-temporarily
   says: 'pthread_create failed: Resource temporarily unavailable'
   lasts: true
-  means: 'this container or its node has as many processes and threads as it may have'
-  cure: 'Raise the limit: podPidsLimit in the configuration of the kubelet, pids_limit in that of CRI-O, TasksMax of the runtime in systemd, or kernel.pid_max and kernel.threads-max of the node. If one program makes threads without end, restart that one.'
+  means: this container or its node has reached its limit of processes and threads
+  cure: 'Raise the limit: podPidsLimit in the kubelet configuration, pids_limit in that of CRI-O, TasksMax of the runtime in systemd, or kernel.pid_max and kernel.threads-max of the node. If one program keeps creating threads, restart that one.'
   run:
   - {disrupts: 'systemctl restart kubelet', on: '{node}', if: 'after raising podPidsLimit in the configuration of the kubelet'}
   - {reads: 'sysctl kernel.pid_max kernel.threads-max; ps -eo nlwp,pid,comm --sort=-nlwp | head', on: '{node}'}
@@ -368,7 +368,7 @@ messages:
   source: https://github.com/ceph/ceph-csi/blob/devel/internal/util/pidlimit.go
 - id: kubernetes-registerplugin-error-dial-failed-socket
   says: 'RegisterPlugin error -- dial failed at socket {socket},'
-  means: 'the kubelet sees socket {socket} of a CSI driver, but nothing answers there'
+  means: the kubelet sees socket {socket} of a CSI driver, but nothing responds there
   cure: Delete the node plugin pod of this driver on the node, so that it recreates the socket. If the driver was removed, delete the leftover socket on the node.
   run:
   - {disrupts: 'kubectl -n {operator_ns} delete pod <node plugin pod>', if: 'for the node plugin of this driver on the node'}
@@ -377,7 +377,7 @@ messages:
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/pluginmanager/operationexecutor/operation_generator.go
 - id: kubernetes-registerplugin-get-plugin-info-using-getinfo-socket
   says: 'RegisterPlugin error -- failed to get plugin info using RPC GetInfo at socket {socket}'
-  means: 'socket {socket} of a CSI driver is there, but its registrar does not answer, as after a crash of the node plugin'
+  means: socket {socket} of a CSI driver is there, but its registrar does not respond, as after a crash of the node plugin
   cure: 'Delete the node plugin pod of this driver on the node; the new one registers the driver again, and volumes that are mounted stay. If the driver was removed from the cluster, delete the leftover socket on the node.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} delete pod <node plugin pod>', if: 'for the node plugin of this driver on the node'}
@@ -386,8 +386,8 @@ messages:
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/pluginmanager/operationexecutor/operation_generator.go
 - id: kubernetes-requested-number-devices-unavailable
   says: 'requested number of devices unavailable for {resource}. Requested'
-  means: 'all devices {resource} of the node were taken or not announced yet when the pod came, as happens after a restart of the node or of the device plugin'
-  cure: 'Delete the failed pod; its controller makes a new one, which is scheduled anew. If that fails, too, see whether the device plugin runs on the node and how many {resource} the node has.'
+  means: all devices {resource} of the node were in use or not advertised yet when the pod arrived, as happens after a restart of the node or of the device plugin
+  cure: Delete the failed pod; its controller creates a new one, which is scheduled again. If that fails, too, check whether the device plugin runs on the node and how many {resource} the node has.
   look: ['Node status.allocatable']
   run:
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'when the device plugin of the node is Ready'}
@@ -396,8 +396,8 @@ messages:
 - id: kubernetes-resources-cannot-allocated-topology-locality
   says: 'Resources cannot be allocated with Topology locality'
   lasts: true
-  means: 'the kubelet wants all resources of this pod on one NUMA node (topologyManagerPolicy), and none has as much left'
-  cure: 'Ask for fewer CPUs or less memory for this pod, or set topologyManagerPolicy: best-effort in the configuration of the kubelet. Delete the failed pod afterwards.'
+  means: the kubelet requires all resources of this pod on one NUMA node (topologyManagerPolicy), and none has enough left
+  cure: 'Request fewer CPUs or less memory for this pod, or set topologyManagerPolicy: best-effort in the kubelet configuration. Delete the failed pod afterwards.'
   run:
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'to remove the failed pod'}
   seen: 'Resources cannot be allocated with Topology locality'
@@ -405,7 +405,7 @@ messages:
 - id: kubernetes-running-swap-not-supported
   says: 'running with swap on is not supported'
   means: the kubelet does not start because the node has swap
-  cure: 'Turn swap off (swapoff -a and its line in /etc/fstab), or set failSwapOn: false in the configuration of the kubelet.'
+  cure: 'Turn swap off (swapoff -a and its line in /etc/fstab), or set failSwapOn: false in the kubelet configuration.'
   run:
   - {changes: 'swapoff -a', on: '{node}', if: 'if the memory of the node can hold what is swapped out'}
   - {changes: 'vi /etc/fstab', on: '{node}', if: 'to keep it off, take the line of the swap out'}
@@ -414,8 +414,8 @@ messages:
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/cm/container_manager_linux.go
 - id: kubernetes-services-not-yet-read-least-once-cannot-construct
   says: 'services have not yet been read at least once, cannot construct envvars'
-  means: 'the kubelet of this node has not read the list of services since its start, so it does not reach the API server properly'
-  cure: 'Wait two minutes after a reboot. If it stays, restart the kubelet of the node (or k3s, rke2, k0s) once the API server answers. An API server that is older than the kubelet causes it as well: upgrade the control plane first.'
+  means: the kubelet of this node has not read the list of services since its start, so it cannot reach the API server properly
+  cure: 'Wait two minutes after a reboot. If it persists, restart the kubelet of the node (or k3s, rke2, k0s) once the API server responds. An API server that is older than the kubelet causes it as well: upgrade the control plane first.'
   look: ['Node status.nodeInfo.kubeletVersion']
   run:
   - {disrupts: 'systemctl restart kubelet', on: '{node}', if: 'if it stays although the API server answers'}
@@ -423,8 +423,8 @@ messages:
   source: https://github.com/k0sproject/k0s/issues/6071
 - id: kubernetes-skipping-creation-osds-nodes-node-not-ready
   says: 'skipping creation of OSDs on nodes [{...}]: node is not ready'
-  means: 'the nodes are not Ready, and Rook makes and updates OSDs only on nodes that are'
-  cure: 'Bring the nodes back first: look at their kubelet, container runtime and network plugin. Rook goes on by itself at its next round; restart rook-ceph-operator if you do not want to wait.'
+  means: the nodes are not Ready, and Rook creates and updates OSDs only on nodes that are
+  cure: 'Bring the nodes back first: check their kubelet, container runtime and network plugin. Rook continues automatically at its next reconcile; restart rook-ceph-operator if you do not want to wait.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the nodes are Ready, in order not to wait'}
   seen: 'op-k8sutil: skipping creation of OSDs on nodes [node-a]: node is not ready'
@@ -432,8 +432,8 @@ messages:
 - id: kubernetes-smt-alignment-requested-cpus-not-multiple-per
   says: 'SMT Alignment Error: requested {count} cpus not multiple cpus per core = {threads}'
   lasts: true
-  means: 'the kubelet of this node gives away whole cores only (full-pcpus-only), which are {threads} CPUs each, and the pod asks for {count}'
-  cure: 'Ask for a multiple of {threads} CPUs, for Ceph daemons in spec.resources of the CephCluster. Or ask for a fraction such as 1500m, which does not pin the pod to cores. Delete the failed pod afterwards.'
+  means: the kubelet of this node allocates whole cores only (full-pcpus-only), which are {threads} CPUs each, and the pod requests {count}
+  cure: Request a multiple of {threads} CPUs, for Ceph daemons in spec.resources of the CephCluster. Or request a fraction such as 1500m, which does not pin the pod to cores. Delete the failed pod afterwards.
   look: ['Object spec.containers.*.resources.requests.cpu']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a daemon of Ceph, to change its CPUs in spec.resources'}
@@ -444,7 +444,7 @@ messages:
   says: 'Startup probe failed'
   weak: true
   means: the daemon did not become ready in the time that its probe allows
-  cure: 'If the log of the container shows a fault, mend that first: a longer probe does not cure it. If the daemon is only slow, raise failureThreshold of its probe in spec.healthCheck.startupProbe of the CephCluster.'
+  cure: 'If the log of the container shows an error, fix that first: a longer probe does not fix it. If the daemon is only slow, raise failureThreshold of its probe in spec.healthCheck.startupProbe of the CephCluster.'
   look: ['CephCluster spec.healthCheck.startupProbe']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if a daemon of Ceph is only slow, to raise its probe in spec.healthCheck.startupProbe'}
@@ -454,13 +454,13 @@ messages:
   says: 'System OOM encountered, victim process: {process}'
   lasts: true
   means: 'this node ran out of memory altogether, and its kernel killed {process}'
-  cure: 'Give every pod on the node a memory limit, and reserve memory for the system (systemReserved of the kubelet). An OSD alone takes 4 GiB and more; count them before other pods get the rest.'
+  cure: Give every pod on the node a memory limit, and reserve memory for the system (systemReserved of the kubelet). An OSD alone uses 4 GiB or more; account for them before other pods get the rest.
   seen: 'System OOM encountered, victim process: ceph-osd, pid: 60867'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/oom/oom_watcher_linux.go
 - id: kubernetes-terminated-response-imminent-node-shutdown
   says: 'terminated in response to imminent node shutdown'
   means: 'the node was shut down, and this is what remains of a pod that ran there'
-  cure: 'Delete the pod; its Deployment has made another. If the node was not meant to go down, look why it did.'
+  cure: Delete the pod; its Deployment has created another. If the node was not meant to go down, find out why it did.
   run:
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}'}
   seen: 'Pod was terminated in response to imminent node shutdown.'
@@ -468,8 +468,8 @@ messages:
 - id: kubernetes-too-many-open-files
   says: 'too many open files'
   weak: true
-  means: 'the program may open no more files, or the node has used up its inotify instances (fs.inotify.max_user_instances, often 128)'
-  cure: 'Raise them on the node for good: fs.inotify.max_user_instances=8192 and fs.inotify.max_user_watches=524288 in a file below /etc/sysctl.d, then "sysctl --system". Delete the failing pods.'
+  means: the program has reached its open file limit, or the node has exhausted its inotify instances (fs.inotify.max_user_instances, often 128)
+  cure: 'Raise them on the node permanently: fs.inotify.max_user_instances=8192 and fs.inotify.max_user_watches=524288 in a file under /etc/sysctl.d, then "sysctl --system". Delete the failing pods.'
   run:
   - {changes: 'printf ''fs.inotify.max_user_instances=8192\nfs.inotify.max_user_watches=524288\n'' > /etc/sysctl.d/90-inotify.conf && sysctl -p /etc/sysctl.d/90-inotify.conf', on: '{node}'}
   - {disrupts: 'kubectl -n {object_ns} delete pod <failing pod>', if: 'then'}
@@ -480,7 +480,7 @@ messages:
   in: [csi-, rook-ceph.rbd.csi, rook-ceph.cephfs.csi, rook-ceph.nfs.csi]
   overrides: [kubernetes-did-not-match-pod-node-affinity-selector]
   lasts: true
-  means: 'the node has reached its maximum number of pods, so that none is left for this pod of the CSI drivers'
+  means: the node has reached its maximum number of pods, so that no slot is left for this pod of the CSI drivers
   cure: 'Give the node plugins priority over other pods: priorityClassName system-node-critical under nodePlugin of the Driver (Rook 1.19 and earlier: CSI_PLUGIN_PRIORITY_CLASSNAME). Or raise maxPods of the kubelet.'
   look: ['Node status.capacity.pods', 'Object spec.priorityClassName']
   run:
@@ -490,8 +490,8 @@ messages:
   source: https://github.com/ceph/ceph-csi-operator/blob/v1.0.4/api/v1/driver_types.go
 - id: kubernetes-unable-ensure-pod-container-exists
   says: 'unable to ensure pod container exists'
-  means: the kubelet cannot make the control group of the pod
-  cure: 'Restart the kubelet, then reboot the node: old kernels leak control groups. On a new node set the same cgroup driver (systemd) for kubelet and container runtime.'
+  means: the kubelet cannot create the cgroup of the pod
+  cure: 'Restart the kubelet, then reboot the node: old kernels leak cgroups. On a new node set the same cgroup driver (systemd) for kubelet and container runtime.'
   run:
   - {disrupts: 'systemctl restart kubelet', on: '{node}'}
   - {disrupts: 'kubectl drain {node} --ignore-daemonsets --delete-emptydir-data', if: 'if it stays, while all PGs are active+clean'}
@@ -503,14 +503,14 @@ messages:
   says: 'unsigned module loading is restricted'
   lasts: true
   means: 'the node started with Secure Boot, so its kernel loads only modules with a signature that it trusts'
-  cure: 'Use the kernel and modules of the distribution, which are signed, or sign your own module and enrol its key with "mokutil --import"; else switch Secure Boot off in the firmware of the node.'
+  cure: Use the kernel and modules of the distribution, which are signed, or sign your own module and enrol its key with "mokutil --import"; otherwise disable Secure Boot in the firmware of the node.
   seen: 'Lockdown: modprobe: unsigned module loading is restricted; see man kernel_lockdown.7'
   source: https://man7.org/linux/man-pages/man7/kernel_lockdown.7.html
 - id: kubernetes-var-lib-kubelet-no-space-left-device
   says: '/var/lib/kubelet/{path}: no space left on device'
   lasts: true
   means: 'the disk of this node on which the kubelet keeps its pods is full, or has no free inodes'
-  cure: 'Free space on the file system of /var/lib/kubelet: old images (crictl rmi --prune), logs in /var/log, files of dead programs. Mind that /var/lib/rook with the databases of the monitors often lies on the same disk: do not delete there. Pods that wait start by themselves, or after they were deleted.'
+  cure: 'Free space on the file system of /var/lib/kubelet: old images (crictl rmi --prune), logs in /var/log, files of dead programs. Note that /var/lib/rook with the monitor databases are often on the same disk: do not delete anything there. Waiting pods start automatically, or after they are deleted.'
   run:
   - {changes: 'crictl rmi --prune', on: '{node}', if: 'if images can be pulled again'}
   - {reads: 'journalctl --vacuum-size=500M', on: '{node}', if: 'if old logs fill the disk'}
@@ -519,8 +519,8 @@ messages:
   source: https://github.com/kubernetes/kubernetes/issues/65965
 - id: kubernetes-watchdog-bug-soft-lockup
   says: 'watchdog: BUG: soft lockup'
-  means: 'a CPU of the node was stuck in the kernel for many seconds, so everything on it stood still'
-  cure: 'On a virtual machine the host is overloaded or paused it: give it CPUs of its own, and take no snapshots with memory of it. On a real machine update kernel and firmware. Monitors and OSDs there drop out until it ends.'
+  means: a CPU of the node was stuck in the kernel for many seconds, so everything on it stalled
+  cure: 'On a virtual machine the host is overloaded or paused it: give it dedicated CPUs, and take no memory snapshots of it. On a physical machine update kernel and firmware. Monitors and OSDs there drop out until it ends.'
   run:
   - {reads: 'dmesg -T | grep -A30 "soft lockup" | head -40', on: '{node}'}
   seen: 'watchdog: BUG: soft lockup - CPU#3 stuck for 26s! [tp_osd_tp:12345]'
@@ -528,8 +528,8 @@ messages:
 - id: kubernetes-xfs-shutting-down-filesystem
   says: 'XFS ({device}): {...}Shutting down filesystem'
   lasts: true
-  means: 'the kernel met errors on the file system of {device} and closed it, so every access fails'
-  cure: 'Bring the disk or volume behind it to health. Then scale the pods that use it down until it is unmounted, and up again: XFS repairs itself from its log. Run xfs_repair only if the mount then fails, and never with -L first.'
+  means: the kernel hit errors on the file system of {device} and shut it down, so every access fails
+  cure: 'Bring the disk or volume behind it back to health. Then scale the pods that use it down until it is unmounted, and up again: XFS repairs itself from its log. Run xfs_repair only if the mount then fails, and never with -L first.'
   run:
   - {disrupts: 'kubectl -n <namespace> scale <workload> --replicas=0', if: 'for a volume, when its storage is healthy'}
   - {changes: 'kubectl -n <namespace> scale <workload> --replicas=<former number>', if: 'when it is detached'}

@@ -3,7 +3,7 @@ objects:
   object: StorageClass *
   made_by: the administrator, or the chart that made the pool
   needed_by: whoever makes, grows or deletes a volume or a bucket of this class
-  cure: Create the StorageClass again, with the parameters that it had. If only a claim that is being deleted still needs it, delete the class again when the claim is gone.
+  cure: Recreate the StorageClass, with the parameters that it had. If only a PVC that is being deleted still needs it, delete the class again when the PVC is gone.
   run:
   - {changes: 'kubectl apply -f <file>', if: 'from its manifest or a backup'}
   source: https://github.com/rook/rook/issues/12516
@@ -13,7 +13,7 @@ objects:
   object: ConfigMap kube-root-ca.crt
   made_by: kube-controller-manager, in every namespace
   needed_by: every pod that talks to the API server
-  cure: Look whether kube-controller-manager runs; it writes the ConfigMap again within seconds.
+  cure: Check whether kube-controller-manager is running; it writes the ConfigMap again within seconds.
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/plugin/pkg/admission/serviceaccount/admission.go
 - id: kubernetes-object-priorityclass-system-node-critical
   object: PriorityClass system-node-critical

@@ -2,8 +2,8 @@ messages:
 - id: kubernetes-cannot-resource-api-group
   says: 'cannot {verb} resource "{resource}" in API group'
   weak: true
-  means: 'the ServiceAccount in the message has no right to {verb} {resource}'
-  cure: 'Apply common.yaml (and csi-operator.yaml) of the very release that runs, or upgrade its Helm chart: new releases need new rights. In namespaces other than rook-ceph correct the names in the RoleBindings.'
+  means: the ServiceAccount in the message has no permission to {verb} {resource}
+  cure: 'Apply common.yaml (and csi-operator.yaml) of the exact version that is running, or upgrade its Helm chart: new versions need new permissions. In namespaces other than rook-ceph correct the names in the RoleBindings.'
   run:
   - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml', if: 'without Helm, in the namespace rook-ceph'}
   - {disrupts: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml', if: 'and, if the ceph-csi-operator runs there'}
@@ -12,8 +12,8 @@ messages:
 - id: kubernetes-create-session-key-disk-quota-exceeded
   says: 'create session key: disk quota exceeded'
   lasts: true
-  means: 'the user under whom containers run on this node has used up its keys in the kernel: every container takes one, and 200 are allowed by default'
-  cure: 'Raise the limits on the node: sysctl -w kernel.keys.maxkeys=20000 kernel.keys.maxbytes=500000, and write them to /etc/sysctl.d. It is no matter of disks. For kind, rootless containers or LXC do it on the outermost host.'
+  means: 'the user as which containers run on this node has exhausted its kernel key quota: every container takes one, and 200 are allowed by default'
+  cure: 'Raise the limits on the node: sysctl -w kernel.keys.maxkeys=20000 kernel.keys.maxbytes=500000, and write them to /etc/sysctl.d. This has nothing to do with disks. For kind, rootless containers or LXC do it on the outermost host.'
   run:
   - {changes: 'printf ''kernel.keys.maxkeys=20000\nkernel.keys.maxbytes=500000\n'' > /etc/sysctl.d/90-keys.conf && sysctl -p /etc/sysctl.d/90-keys.conf', on: '{node}'}
   seen: 'runc create failed: unable to start container process: error during container init: unable to join session keyring: unable to create session key: disk quota exceeded'
@@ -21,8 +21,8 @@ messages:
 - id: kubernetes-error-retrieving-resource-lock-unauthorized
   says: 'error retrieving resource lock {...}Unauthorized'
   lasts: true
-  means: 'the API server refuses the service account token of this pod, as happens when the keys of the cluster were renewed, so the pod never becomes the leader'
-  cure: 'Delete the pod: the new one gets a new token. If that fails as well, the API servers and kube-controller-manager have different keys: compare sa.pub and sa.key on all control-plane nodes. Tokens in Secrets of an older cluster must be made anew, too.'
+  means: the API server rejects the service account token of this pod, as happens when the keys of the cluster were rotated, so the pod never becomes the leader
+  cure: 'Delete the pod: the new one gets a new token. If that fails as well, the API servers and kube-controller-manager have different keys: compare sa.pub and sa.key on all control-plane nodes. Tokens in Secrets of an older cluster must be recreated, too.'
   run:
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}'}
   - {reads: 'sha256sum /etc/kubernetes/pki/sa.pub /etc/kubernetes/pki/sa.key', on: 'each control-plane node', if: 'if the new pod fails, too'}
@@ -30,8 +30,8 @@ messages:
   source: https://github.com/kubernetes/kubernetes/issues/91070
 - id: kubernetes-exceeded-quota-requested
   says: 'exceeded quota: {quota}, requested:'
-  means: 'ResourceQuota {quota} of the namespace is used up'
-  cure: 'Raise the numbers in ResourceQuota {quota}, or delete it for the namespace of the storage: a full quota holds back monitors and OSDs in the middle of a repair.'
+  means: ResourceQuota {quota} of the namespace is exhausted
+  cure: 'Raise the numbers in ResourceQuota {quota}, or delete it for the storage namespace: a full quota blocks monitors and OSDs in the middle of a repair.'
   run:
   - {changes: 'kubectl -n {object_ns} edit resourcequota {quota}'}
   seen: 'pods "rook-ceph-osd-0" is forbidden: exceeded quota: compute, requested: limits.memory=4Gi, used: limits.memory=30Gi, limited: limits.memory=32Gi'
@@ -40,7 +40,7 @@ messages:
   says: 'failed to fetch token: serviceaccounts "{account}" not found'
   lasts: true
   means: 'the ServiceAccount {account} was deleted, so pods that run under it cannot start again'
-  cure: 'Create it again with the chart or manifest that made it (for Rook common.yaml or the chart), not by hand, as its role bindings belong to it. Waiting pods follow by themselves.'
+  cure: Recreate it with the chart or manifest that created it (for Rook common.yaml or the chart), not by hand, as its role bindings belong to it. Waiting pods start automatically.
   run:
   - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml', if: 'for an account of Rook, without Helm, in the namespace rook-ceph'}
   seen: 'MountVolume.SetUp failed for volume "kube-api-access-lppj9" : failed to fetch token: serviceaccounts "rook-ceph-osd" not found'
@@ -48,7 +48,7 @@ messages:
 - id: kubernetes-failed-list-unauthorized
   says: 'failed to list {type}: Unauthorized'
   lasts: true
-  means: 'the API server refuses the service account token of this pod, as happens when the keys of the cluster were renewed'
+  means: the API server rejects the service account token of this pod, as happens when the keys of the cluster were rotated
   cure: 'Delete the pod: the new one gets a new token. If that fails as well, the API servers and kube-controller-manager have different keys: compare sa.pub and sa.key on all control-plane nodes.'
   run:
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}'}
@@ -57,7 +57,7 @@ messages:
   source: https://github.com/kubernetes/kubernetes/issues/72026
 - id: kubernetes-failed-quota-must-specify
   says: 'failed quota: {quota}: must specify'
-  means: ResourceQuota {quota} demands requests and limits for CPU or memory of every container, and this pod sets none
+  means: ResourceQuota {quota} requires requests and limits for CPU or memory of every container, and this pod sets none
   cure: 'Create a LimitRange with default requests and limits in the namespace: pods without their own then get these. Or set spec.resources of the CephCluster for what the message names (cmd-reporter, prepareosd, mgr and others), or delete ResourceQuota {quota}.'
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a daemon of Ceph, to set requests and limits in spec.resources'}
@@ -66,8 +66,8 @@ messages:
   source: https://github.com/kubernetes/apiserver/blob/v0.37.3/pkg/admission/plugin/resourcequota/controller.go
 - id: kubernetes-leases-coordination-forbidden
   says: 'leases.coordination.k8s.io "{lease}" is forbidden'
-  means: 'its ServiceAccount may not use the lease {lease}, so no pod becomes the leader and nobody does the work'
-  cure: 'Apply common.yaml (and csi-operator.yaml) of the release of Rook that runs, or upgrade its Helm chart: it restores Role and RoleBinding that allow leases. Sidecars of CSI then take the lease by themselves.'
+  means: its ServiceAccount may not use the lease {lease}, so no pod becomes the leader and nothing does the work
+  cure: 'Apply common.yaml (and csi-operator.yaml) of the running Rook version, or upgrade its Helm chart: it restores Role and RoleBinding that allow leases. CSI sidecars then acquire the lease automatically.'
   run:
   - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml', if: 'without Helm, in the namespace rook-ceph'}
   - {disrupts: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml', if: 'and, if the ceph-csi-operator runs there'}
@@ -75,8 +75,8 @@ messages:
   source: https://github.com/rook/rook/issues/4814
 - id: kubernetes-node-requested-token-bound-pod-scheduled-different
   says: 'node requested token bound to a pod scheduled on a different node'
-  means: 'the kubelet asks for a token for a pod that the API server knows on another node, mostly since the node was renamed or two nodes have the same name'
-  cure: 'Give each node its own hostname and let it join again under that name. If only one pod is hit, delete it.'
+  means: the kubelet requests a token for a pod that the API server has on another node, usually because the node was renamed or two nodes have the same name
+  cure: Give each node its own hostname and let it join again under that name. If only one pod is affected, delete it.
   run:
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'if only this pod is hit'}
   seen: 'failed to fetch token: serviceaccounts "default" is forbidden: node requested token bound to a pod scheduled on a different node'
@@ -84,8 +84,8 @@ messages:
 - id: kubernetes-nodeport-forbidden-may-not-used-when-type
   says: 'nodePort: Forbidden: may not be used when `type` is ''ClusterIP'''
   lasts: true
-  means: 'the service is set back to ClusterIP but still names a port of the nodes'
-  cure: 'Remove nodePort from its ports. If the manifest has none, the old one is still in the object: replace the service with "kubectl replace", which for services of your own beside those of Rook is safe.'
+  means: the service is set back to ClusterIP but still specifies a node port
+  cure: 'Remove nodePort from its ports. If the manifest has none, the old one is still in the object: replace the service with "kubectl replace", which for services of your own alongside Rook''s is safe.'
   run:
   - {changes: 'kubectl replace -f <file>', if: 'for a service of your own, with a manifest without nodePort'}
   seen: 'Service "rook-ceph-mgr-dashboard-external-https" is invalid: spec.ports[0].nodePort: Forbidden: may not be used when `type` is ''ClusterIP'''
@@ -94,19 +94,19 @@ messages:
   says: 'privileged: Forbidden: disallowed by cluster policy'
   lasts: true
   means: 'the API server runs with --allow-privileged=false, and neither OSDs nor CSI drivers work without privileged containers'
-  cure: 'Start kube-apiserver with --allow-privileged=true on every control plane node. To keep other pods from it, use Pod Security labels on their namespaces.'
+  cure: Start kube-apiserver with --allow-privileged=true on every control plane node. To keep other pods from using it, use Pod Security labels on their namespaces.
   seen: 'Pod "csi-rbdplugin-x2x4z" is invalid: spec.containers[0].securityContext.privileged: Forbidden: disallowed by cluster policy'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/apis/core/validation/validation.go
 - id: kubernetes-quota-exceeded-limit-region
   says: 'Quota ''{quota}'' exceeded. Limit: {limit} in region'
-  means: 'the Google Cloud project has used up its quota {quota} of {limit} in this region'
-  cure: 'Ask for a higher quota {quota} in the console of Google Cloud (IAM & Admin, Quotas), or free some of it. Claims and nodes are tried again by themselves.'
+  means: the Google Cloud project has exhausted its quota {quota} of {limit} in this region
+  cure: Request a higher quota {quota} in the Google Cloud console (IAM & Admin, Quotas), or free some of it. PVCs and nodes are retried automatically.
   seen: 'Failed to provision volume with StorageClass "fast": googleapi: Error 403: Quota ''SSD_TOTAL_GB'' exceeded. Limit: 100.0 in region us-west1., quotaExceeded'
   source: https://github.com/googlecodelabs/feedback/issues/440
 - id: kubernetes-status-unknown-quota
   says: 'status unknown for quota: {quota}'
-  means: 'the control plane has not counted yet what the ResourceQuota {quota} covers, so it lets no new pod in'
-  cure: 'Wait a minute after the quota was made. If it stays, the kube-controller-manager does not count: see whether it runs, and whether the quota names a resource that does not exist. A new copy of the quota is counted at once.'
+  means: the control plane has not counted yet what the ResourceQuota {quota} covers, so it admits no new pods
+  cure: 'Wait a minute after the quota was created. If it persists, the kube-controller-manager is not counting: check whether it is running, and whether the quota names a resource that does not exist. A new copy of the quota is counted immediately.'
   look: ['Pods kube-system component=kube-controller-manager']
   run:
   - {changes: 'kubectl -n {object_ns} edit resourcequota {quota}', if: 'if it names a resource that does not exist'}

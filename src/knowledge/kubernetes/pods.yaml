@@ -2,7 +2,7 @@ messages:
 - id: kubernetes-attempting-grant-rbac-permissions-not-currently-held
   says: 'attempting to grant RBAC permissions not currently held'
   lasts: true
-  means: 'who installs Rook here may not hand out rights that he does not have himself: the account of the GitOps tool or of the user is not allowed enough'
+  means: 'the account that installs Rook here may not grant permissions that it does not have itself: the account of the GitOps tool or of the user lacks permissions'
   cure: 'Install the roles as an administrator (cluster-admin), or give the account of the tool the verbs escalate and bind for roles and clusterroles.'
   run:
   - {reads: 'kubectl auth can-i escalate clusterroles'}
@@ -11,40 +11,40 @@ messages:
 - id: kubernetes-blocked-due-non-empty-scheduling-gates
   says: 'blocked due to non-empty scheduling gates'
   lasts: true
-  means: 'the pod has scheduling gates, and the controller that set them has not opened them yet'
-  cure: 'See the names of the gates and repair the controller that they belong to. For Kueue (kueue.x-k8s.io) the Workload tells what is missing, mostly quota or the label with the name of the queue.'
+  means: the pod has scheduling gates, and the controller that set them has not removed them yet
+  cure: Check the names of the gates and fix the controller that they belong to. For Kueue (kueue.x-k8s.io) the Workload shows what is missing, usually quota or the queue name label.
   look: ['Object spec.schedulingGates']
   seen: 'Scheduling is blocked due to non-empty scheduling gates'
   source: https://github.com/kubernetes/enhancements/blob/master/keps/sig-scheduling/5501-reflect-preenqueue-rejections-in-pod-status/README.md
 - id: kubernetes-cannot-change-roleref
   says: 'cannot change roleRef'
   lasts: true
-  means: 'an upgrade wants to bind accounts to another role, but a role binding keeps its role for life'
-  cure: 'Delete the RoleBinding or ClusterRoleBinding that the message names, and let the chart, manifest or operator make it anew at once. The rights are missing only for that moment.'
+  means: an upgrade tries to bind accounts to another role, but the role of a role binding is immutable
+  cure: Delete the RoleBinding or ClusterRoleBinding that the message names, and let the chart, manifest or operator recreate it immediately. The permissions are missing only for that moment.
   run:
-  - {changes: 'kubectl -n <namespace> delete rolebinding <name>', if: 'for a RoleBinding, just before it is made anew'}
-  - {changes: 'kubectl delete clusterrolebinding <name>', if: 'for a ClusterRoleBinding, just before it is made anew'}
+  - {changes: 'kubectl -n <namespace> delete rolebinding <name>', if: 'for a RoleBinding, just before it is recreated'}
+  - {changes: 'kubectl delete clusterrolebinding <name>', if: 'for a ClusterRoleBinding, just before it is recreated'}
   seen: 'The ClusterRoleBinding "rook-ceph-global" is invalid: roleRef: Invalid value: rbac.RoleRef{APIGroup:"rbac.authorization.k8s.io", Kind:"ClusterRole", Name:"rook-ceph-global"}: cannot change roleRef'
   source: https://github.com/kubernetes/kubernetes/issues/66353
 - id: kubernetes-cannot-set-allowprivilegeescalation-false-privileged
   says: 'cannot set `allowPrivilegeEscalation` to false and `privileged` to true'
   lasts: true
-  means: 'something adds allowPrivilegeEscalation: false to a container that must be privileged, mostly a mutating policy of the cluster'
-  cure: 'Exclude the namespaces of Rook and of the CSI drivers from that policy (Kyverno, Gatekeeper or the like). The pods follow by themselves within minutes.'
+  means: 'something adds allowPrivilegeEscalation: false to a container that must be privileged, usually a mutating policy of the cluster'
+  cure: Exclude the namespaces of Rook and of the CSI drivers from that policy (Kyverno, Gatekeeper or the like). The pods start automatically within minutes.
   seen: 'Error creating: Pod "rook-ceph-osd-prepare-worker-1-x2x4z" is invalid: spec.containers[0].securityContext: Invalid value: core.SecurityContext{}: cannot set `allowPrivilegeEscalation` to false and `privileged` to true'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/apis/core/validation/validation.go
 - id: kubernetes-client-timeout-exceeded-while-awaiting-headers
   says: 'Client.Timeout exceeded while awaiting headers'
   weak: true
-  means: 'the server that the message names does not answer in time, mostly behind a firewall or a proxy that is not set'
-  cure: 'Try the address with curl from {node}. Where the internet is reached by a proxy, set it for the container runtime of every node (HTTPS_PROXY, with the networks of the cluster in NO_PROXY), then restart the runtime.'
+  means: the server that the message names does not respond in time, usually behind a firewall or a proxy that is not set
+  cure: Try the address with curl from {node}. Where the internet is reached through a proxy, set it for the container runtime of every node (HTTPS_PROXY, with the networks of the cluster in NO_PROXY), then restart the runtime.
   run:
   - {reads: 'curl -m 10 -sSI https://quay.io/v2/ | head -3', on: '{node}'}
   seen: 'Get "https://quay.io/v2/": net/http: request canceled while waiting for connection (Client.Timeout exceeded while awaiting headers)'
   source: https://github.com/golang/go/blob/master/src/net/http/client.go
 - id: kubernetes-detected-zone-see-https-coredns-plugins-loop
   says: 'detected for zone "{zone}", see https://coredns.io/plugins/loop'
-  means: CoreDNS forwards questions to itself, so it stops, and no name is resolved in the cluster
+  means: CoreDNS forwards queries to itself, so it stops, and no name is resolved in the cluster
   cure: 'Give the kubelets a resolv.conf without 127.0.0.53: resolvConf: /run/systemd/resolve/resolv.conf. Or set a real name server at "forward ." in ConfigMap coredns of kube-system. Then restart CoreDNS.'
   run:
   - {changes: 'kubectl -n kube-system edit configmap coredns', if: 'to set a real name server at forward'}
@@ -54,14 +54,14 @@ messages:
 - id: kubernetes-error-syncing-load-balancer
   says: 'Error syncing load balancer'
   weak: true
-  means: 'the cloud could not make the load balancer of this service; the words after it say why'
-  cure: 'Read the end of the message: missing rights, a used-up quota or a wrong annotation are the usual reasons. It is tried again by itself.'
+  means: the cloud could not create the load balancer of this service; the rest of the message says why
+  cure: 'Read the end of the message: missing permissions, an exhausted quota or a wrong annotation are the usual reasons. It is retried automatically.'
   seen: 'Error syncing load balancer: failed to ensure load balancer: could not find any suitable subnets for creating the ELB'
   source: https://github.com/kubernetes/cloud-provider/blob/master/controllers/service/controller.go
 - id: kubernetes-integer-value-priority-must-not-provided-pod
   says: 'the integer value of priority {...}must not be provided in pod spec'
   lasts: true
-  means: 'the pod is created with a priority as a number that does not fit its PriorityClass, as when the manifest was copied from a running pod'
+  means: the pod is created with a numeric priority that does not match its PriorityClass, as when the manifest was copied from a running pod
   cure: 'Remove priority from the pod template and keep priorityClassName alone; Kubernetes fills in the number.'
   run:
   - {changes: 'kubectl -n {object_ns} patch {workload} --type merge -p ''{"spec":{"template":{"spec":{"priority":null}}}}''', if: 'for a workload of your own'}
@@ -69,33 +69,33 @@ messages:
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/plugin/pkg/admission/priority/admission.go
 - id: kubernetes-job-active-longer-than-specified-deadline
   says: 'Job was active longer than specified deadline'
-  means: 'the job was ended because it ran longer than its activeDeadlineSeconds'
-  cure: 'Give its pod what it waited for: correct an image that is not pulled, get its claim bound, or make room on a node. If the work only takes long, raise activeDeadlineSeconds. Then start the job again. The operator makes its own jobs anew at its next run.'
+  means: the job was terminated because it ran longer than its activeDeadlineSeconds
+  cure: 'Give its pod what it waited for: correct an image that is not pulled, get its PVC bound, or make room on a node. If the work is just slow, raise activeDeadlineSeconds. Then start the job again. The operator recreates its own jobs at its next reconcile.'
   look: ['Pods {object_ns} job-name={object}']
   seen: 'DeadlineExceeded: Job was active longer than specified deadline'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/controller/job/job_controller.go
 - id: kubernetes-job-reached-specified-backoff-limit
   says: 'Job has reached the specified backoff limit'
   weak: true
-  means: 'the pods of this job failed as often as it allows, so it does not try again'
-  cure: 'Mend the fault that ended its last pod: correct the setting that it names, bring up the service that it cannot reach, or raise its memory limit after OOMKilled. Then delete the job; its operator or chart makes it anew.'
+  means: the pods of this job failed as often as it allows, so it does not retry
+  cure: 'Fix the error that stopped its last pod: correct the setting that it names, bring up the service that it cannot reach, or raise its memory limit after OOMKilled. Then delete the job; its operator or chart recreates it.'
   look: ['Pods {object_ns} job-name={object}']
   run:
-  - {changes: 'kubectl -n {object_ns} delete job <job>', if: 'when the cause is cured, if an operator or chart makes the job anew'}
+  - {changes: 'kubectl -n {object_ns} delete job <job>', if: 'when the cause is fixed, if an operator or chart recreates the job'}
   seen: 'BackoffLimitExceeded Job has reached the specified backoff limit'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/controller/job/job_controller.go
 - id: kubernetes-lowercase-rfc-1123-must-consist
   says: 'a lowercase RFC 1123 {kind} must consist of'
   weak: true
-  means: 'a name has a capital letter, an underscore, a space or another sign that Kubernetes does not allow in names'
-  cure: 'Use only a to z, 0 to 9 and "-", and begin and end with a letter or digit. Where Ceph itself needs such a name, as ".mgr" for a pool, give the object another name and set spec.name.'
+  means: a name has a capital letter, an underscore, a space or another character that Kubernetes does not allow in names
+  cure: Use only a to z, 0 to 9 and "-", and begin and end with a letter or digit. Where Ceph itself needs such a name, such as ".mgr" for a pool, give the object another name and set spec.name.
   seen: 'The CephBlockPool "Replica_Pool" is invalid: metadata.name: Invalid value: "Replica_Pool": a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, ''-'' or ''.'', and must start and end with an alphanumeric character'
   source: https://github.com/kubernetes/apimachinery/blob/v0.37.3/pkg/util/validation/validation.go
 - id: kubernetes-may-not-specified-when-value-not-empty
   says: 'may not be specified when `value` is not empty'
   lasts: true
-  means: 'one environment variable has both value and valueFrom, mostly since a manifest was merged with an older one'
-  cure: 'Keep one of the two. If the manifest has only one, the other is still in the object of the cluster: send the change with "kubectl apply --server-side", or remove the old field with "kubectl edit".'
+  means: one environment variable has both value and valueFrom, usually because a manifest was merged with an older one
+  cure: 'Keep one of the two. If the manifest has only one, the other is still in the live object: send the change with "kubectl apply --server-side", or remove the old field with "kubectl edit".'
   run:
   - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'if the manifest has only one of the two, to remove the old field'}
   seen: 'Deployment "app" is invalid: spec.template.spec.containers[0].env[2].valueFrom: Invalid value: "": may not be specified when `value` is not empty'
@@ -113,8 +113,8 @@ messages:
 - id: kubernetes-no-priorityclass-name-found
   says: 'no PriorityClass with name {class} was found'
   lasts: true
-  means: 'the pod names the PriorityClass {class}, which does not exist'
-  cure: 'Create it, or name another at the source: spec.priorityClassNames of the CephCluster, or the CSI settings. system-node-critical and system-cluster-critical always exist.'
+  means: the pod references the PriorityClass {class}, which does not exist
+  cure: 'Create it, or specify another at the source: spec.priorityClassNames of the CephCluster, or the CSI settings. system-node-critical and system-cluster-critical always exist.'
   look: ['CephCluster spec.priorityClassNames']
   run:
   - {changes: 'kubectl create priorityclass {class} --value=<priority>', if: 'to create it'}
@@ -124,31 +124,31 @@ messages:
 - id: kubernetes-no-template-library-associated
   says: 'no template "library.{template}" associated with template'
   lasts: true
-  means: 'the chart of Rook is installed from its sources, without the chart "library" that belongs to it'
-  cure: 'Run "helm dependency build" in the folder of the chart, or install the published one from https://charts.rook.io/release.'
+  means: the Rook chart is installed from source, without the chart "library" that belongs to it
+  cure: Run "helm dependency build" in the chart directory, or install the published one from https://charts.rook.io/release.
   run:
-  - {changes: 'helm dependency build', if: 'in the folder of the chart'}
+  - {changes: 'helm dependency build', if: 'in the chart directory'}
   seen: 'INSTALLATION FAILED: template: rook-ceph/templates/rolebinding.yaml:4:8: executing "rook-ceph/templates/rolebinding.yaml" at <include "library.rook-ceph.labels" .>: error calling include: template: no template "library.rook-ceph.labels" associated with template "gotpl"'
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/charts/rook-ceph/Chart.yaml
 - id: kubernetes-proxyconnect-tcp
   says: 'proxyconnect tcp:'
   lasts: true
-  means: 'the program is told to use a proxy (HTTPS_PROXY), and that proxy does not answer'
+  means: the program is configured to use a proxy (HTTPS_PROXY), and that proxy does not respond
   cure: 'Correct or start the proxy; for images it is set for the container runtime of the node, for pods in their environment. Add the service and pod ranges, .svc and .cluster.local to NO_PROXY, so that calls inside the cluster do not go there.'
   seen: 'failed to do request: Head "https://quay.io/v2/ceph/ceph/manifests/v19.2.3": proxyconnect tcp: dial tcp 10.0.0.1:3128: connect: connection refused'
   source: https://github.com/golang/go/blob/master/src/net/http/transport.go
 - id: kubernetes-selector-does-not-match-template-labels
   says: '`selector` does not match template `labels`'
   lasts: true
-  means: 'the labels that the workload looks for are not those that it gives its pods'
-  cure: 'Make spec.selector.matchLabels and spec.template.metadata.labels equal. The selector of one that exists cannot change: then correct the labels of the template, or delete the workload and create it anew; its claims stay.'
+  means: the labels that the workload selects are not those that it gives its pods
+  cure: 'Make spec.selector.matchLabels and spec.template.metadata.labels equal. The selector of an existing workload cannot change: then correct the labels of the template, or delete the workload and recreate it; its PVCs stay.'
   seen: 'The Deployment "app" is invalid: spec.template.metadata.labels: Invalid value: map[string]string{"app":"web"}: `selector` does not match template `labels`'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/apis/apps/validation/validation.go
 - id: kubernetes-timed-out-waiting-dependency-graph-builder-sync
   says: 'timed out waiting for dependency graph builder sync during GC sync'
   lasts: true
-  means: 'the garbage collector of Kubernetes stands still, since it cannot list some kind of object; so nothing that lost its owner is deleted any more'
-  cure: 'Find the kind that cannot be listed: an APIService that is not Available, or a CRD whose conversion webhook is gone. Repair its service, or delete the APIService or CRD if nobody uses it; deleting a CRD deletes its objects. Removing finalizers by hand helps only once.'
+  means: the Kubernetes garbage collector is stalled, since it cannot list some kind of object; so nothing that lost its owner is deleted any more
+  cure: 'Find the kind that cannot be listed: an APIService that is not Available, or a CRD whose conversion webhook is gone. Fix its service, or delete the APIService or CRD if nobody uses it; deleting a CRD deletes its objects. Removing finalizers by hand helps only once.'
   run:
   - {changes: 'kubectl delete apiservice <name>', if: 'only if the software behind it is gone'}
   seen: 'E1223 10:00:00.000000 1 garbagecollector.go:251] "Unhandled Error" err="timed out waiting for dependency graph builder sync during GC sync (attempt 12)"'
@@ -157,14 +157,14 @@ messages:
   says: 'yaml: line {line}: did not find expected key'
   unless: 'will not be applied'
   weak: true
-  means: 'the file is no valid YAML: near line {line} an entry is indented differently from its neighbours, or a quote is missing'
-  cure: 'Look at line {line} and the lines just before it. In a Helm chart the number counts in the rendered file: see that with "helm template".'
+  means: 'the file is not valid YAML: near line {line} an entry is indented differently from its neighbours, or a quote is missing'
+  cure: 'Look at line {line} and the lines just before it. In a Helm chart the number refers to the rendered file: view it with "helm template".'
   seen: 'error: error parsing cluster.yaml: error converting YAML to JSON: yaml: line 42: did not find expected key'
   source: https://github.com/go-yaml/yaml/blob/v3/parserc.go
 - id: kubernetes-yaml-line-mapping-values-not-allowed-context
   says: 'yaml: line {line}: mapping values are not allowed in this context'
   weak: true
-  means: 'the file is no valid YAML: near line {line} a text holds a colon without quotes, or the line is indented too far'
-  cure: 'Put the text into quotes, or align the line with its neighbours.'
+  means: 'the file is not valid YAML: near line {line} an unquoted string contains a colon, or the line is indented too far'
+  cure: Quote the string, or align the line with its neighbours.
   seen: 'error: error parsing values.yaml: error converting YAML to JSON: yaml: line 7: mapping values are not allowed in this context'
   source: https://github.com/go-yaml/yaml/blob/v3/scannerc.go

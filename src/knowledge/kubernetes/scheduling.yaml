@@ -1,29 +1,29 @@
 messages:
 - id: kubernetes-bound-non-existent-pv
   says: 'bound to non-existent pv'
-  means: the volume of the claim was deleted while the claim still names it
-  cure: Recreate the PersistentVolume with the same name if its data still exists in the storage. If not, delete the claim and restore a backup.
+  means: the volume of the PVC was deleted while the PVC still references it
+  cure: Recreate the PersistentVolume with the same name if its data still exists in the storage. If not, delete the PVC and restore a backup.
   seen: '0/3 nodes are available: 3 node(s) unavailable due to one or more pvc(s) bound to non-existent pv(s).'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/volumebinding/binder.go
 - id: kubernetes-did-not-enough-free-storage
   says: 'did not have enough free storage'
-  means: 'the driver of the volume says that no node has enough free space for it (CSIStorageCapacity)'
-  cure: 'Free or add disk space on the nodes, or ask for a smaller volume. If there is enough, restart the controller pods of the driver, which report the space; without any CSIStorageCapacity object every node counts as full.'
+  means: the driver of the volume reports that no node has enough free space for it (CSIStorageCapacity)
+  cure: Free or add disk space on the nodes, or request a smaller volume. If there is enough, restart the controller pods of the driver, which report the space; without any CSIStorageCapacity object every node counts as full.
   run:
   - {disrupts: 'kubectl -n <namespace of the driver> rollout restart deployment <controller of the driver>', if: 'if there is enough space'}
   seen: '0/3 nodes are available: 3 node(s) did not have enough free storage.'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/volumebinding/binder.go
 - id: kubernetes-did-not-find-available-persistent-volumes-bind
   says: 'didn''t find available persistent volumes to bind'
-  means: the claim wants a volume made by hand (local volumes), and no free one fits its size, class and node
-  cure: Create a PersistentVolume of this StorageClass on a free disk. One with status Released is not used again until its claimRef is removed; make sure that its data is not needed.
+  means: the PVC needs a volume created by hand (local volumes), and no free one matches its size, class and node
+  cure: Create a PersistentVolume of this StorageClass on a free disk. One with status Released is not reused until its claimRef is removed; make sure that its data is not needed.
   run:
   - {changes: 'kubectl create -f <file>', if: 'with a new PersistentVolume on a free disk'}
   seen: '0/3 nodes are available: 3 node(s) didn''t find available persistent volumes to bind.'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/volumebinding/binder.go
 - id: kubernetes-did-not-free-ports-requested-pod
   says: 'didn''t have free ports for the requested pod ports'
-  means: another pod on each free node already has a host port that this pod wants
+  means: another pod on each free node already has a host port that this pod needs
   cure: 'Take one of the two pods off the host network, or give it another port: a second daemon or CSI pod on the node has the same one. With spec.network.provider: host only one monitor fits on a node.'
   look: ['CephCluster spec.network.provider']
   seen: '0/3 nodes are available: 3 node(s) didn''t have free ports for the requested pod ports.'
@@ -31,8 +31,8 @@ messages:
 - id: kubernetes-did-not-match-constraints-missing-required-label
   says: 'didn''t match pod topology spread constraints (missing required label)'
   lasts: true
-  means: 'the nodes lack the label over which the pods shall be spread (topologyKey), and a node without it takes none of them'
-  cure: 'Give every storage node the label that topologyKey names, for example topology.kubernetes.io/zone, or correct topologyKey in topologySpreadConstraints: for Ceph daemons these stand in spec.placement of the CephCluster or in its storageClassDeviceSets.'
+  means: the nodes lack the label over which the pods are to be spread (topologyKey), and a node without it accepts none of them
+  cure: 'Give every storage node the label that topologyKey names, for example topology.kubernetes.io/zone, or correct topologyKey in topologySpreadConstraints: for Ceph daemons these are set in spec.placement of the CephCluster or in its storageClassDeviceSets.'
   look: ['Object spec.topologySpreadConstraints.*.topologyKey']
   run:
   - {changes: 'kubectl label node <node> <topology key>=<zone>', if: 'for each storage node'}
@@ -41,14 +41,14 @@ messages:
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/podtopologyspread/plugin.go
 - id: kubernetes-did-not-match-pod-affinity-rules
   says: 'didn''t match pod affinity rules'
-  means: no free node runs the pod that this one wants beside it
+  means: no free node runs the pod that this one must be co-located with
   cure: Start the other pod first, or correct podAffinity of this one.
   seen: '0/3 nodes are available: 3 node(s) didn''t match pod affinity rules.'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/interpodaffinity/filtering.go
 - id: kubernetes-did-not-match-pod-anti-affinity-rules
   says: 'didn''t match pod anti-affinity rules'
   means: every free node already runs a pod that this one must not share a node with
-  cure: 'Add a node, or ask for fewer: spec.mon.count of the CephCluster, or replicas of the CSI controller (1 on a cluster with one node). For a test cluster set spec.mon.allowMultiplePerNode: true.'
+  cure: 'Add a node, or request fewer: spec.mon.count of the CephCluster, or replicas of the CSI controller (1 on a cluster with one node). For a test cluster set spec.mon.allowMultiplePerNode: true.'
   look: ['CephCluster spec.mon.count']
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"mon":{"allowMultiplePerNode":true}}}''', if: 'for the monitors of a test cluster'}
@@ -58,8 +58,8 @@ messages:
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/interpodaffinity/filtering.go
 - id: kubernetes-did-not-match-pod-node-affinity-selector
   says: 'didn''t match Pod''s node affinity/selector'
-  means: no free node has the labels that this pod asks for
-  cure: 'Bring back the node that the pod is bound to, under its old name and labels: mons, OSDs and local volumes are bound by kubernetes.io/hostname. If it is gone for good, replace the daemon by Rook''s procedure. For other pods correct spec.placement of the CephCluster.'
+  means: no free node has the labels that this pod requests
+  cure: 'Bring back the node that the pod is bound to, under its old name and labels: mons, OSDs and local volumes are bound by kubernetes.io/hostname. If it is gone permanently, replace the daemon using Rook''s procedure. For other pods correct spec.placement of the CephCluster.'
   look: ['Object spec.nodeSelector']
   run:
   - {changes: 'kubectl label node <node> --overwrite kubernetes.io/hostname=<old name>', if: 'if the node is back, but with another label'}
@@ -78,20 +78,20 @@ messages:
 - id: kubernetes-did-not-match-requested-node-name
   says: 'didn''t match the requested node name'
   means: the pod may run on one named node only, and that node is not there
-  cure: 'Bring that node back, or remove the pod''s owner if the node is gone for good.'
+  cure: Bring that node back, or remove the pod's owner if the node is gone permanently.
   seen: '0/3 nodes are available: 3 node(s) didn''t match the requested node name.'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/nodename/node_name.go
 - id: kubernetes-did-not-satisfy-existing-pods-anti-affinity
   says: 'didn''t satisfy existing pods anti-affinity rules'
-  means: pods that already run forbid this one on their nodes
+  means: pods that are already running keep this one off their nodes
   cure: Add a node, or change the anti-affinity of the pods that run there.
   seen: '0/3 nodes are available: 3 node(s) didn''t satisfy existing pods anti-affinity rules.'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/interpodaffinity/filtering.go
 - id: kubernetes-error-processing-pvc-not-bound
   says: 'error processing PVC {claim}: PVC is not bound'
   lasts: true
-  means: 'claim {claim} has no volume yet, and the pod was put on its node without the scheduler, which would have waited'
-  cure: Do not set spec.nodeName in the pod; use a node selector instead, since claims with WaitForFirstConsumer get their volume only when the scheduler places a pod. If the claim still stays Pending, create its missing StorageClass or get the provisioner to run; its own events tell which.
+  means: PVC {claim} has no volume yet, and the pod was put on its node without the scheduler, which would have waited
+  cure: Do not set spec.nodeName in the pod; use a node selector instead, since PVCs with WaitForFirstConsumer get their volume only when the scheduler places a pod. If the PVC still stays Pending, create its missing StorageClass or get the provisioner to run; its own events show which.
   look: ['StorageClass/{storageclass} volumeBindingMode']
   run:
   - {changes: 'kubectl -n {object_ns} patch {workload} --type merge -p ''{"spec":{"template":{"spec":{"nodeName":null,"nodeSelector":{"kubernetes.io/hostname":"{node}"}}}}}''', if: 'if the template of a workload of your own sets nodeName'}
@@ -107,15 +107,15 @@ messages:
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/nodevolumelimits/csi.go
 - id: kubernetes-insufficient
   says: 'Insufficient {vendor}/{device}'
-  means: 'no free node offers as many devices of the kind in the message as this pod asks for'
-  cure: 'See in allocatable of the nodes how many there are. If it is 0 or absent, the device plugin that announces them does not run there or finds no device; for SR-IOV networks compare resourceName of the SriovNetworkNodePolicy with that of the NetworkAttachmentDefinition.'
+  means: no free node offers as many devices of the kind in the message as this pod requests
+  cure: Check allocatable on the nodes for how many there are. If it is 0 or absent, the device plugin that advertises them does not run there or finds no device; for SR-IOV networks compare resourceName of the SriovNetworkNodePolicy with that of the NetworkAttachmentDefinition.
   look: ['Node status.allocatable']
   seen: '0/3 nodes are available: 3 Insufficient nvidia.com/gpu. preemption: 0/3 nodes are available: 3 No preemption victims found for incoming pod.'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/noderesources/fit.go
 - id: kubernetes-insufficient-cpu
   says: 'Insufficient cpu'
   means: no free node has as much CPU left as this pod requests
-  cure: Lower the request at the source (spec.resources of the CephCluster, the CSI settings), free CPU on the node, or add a node. What counts are requests, not the real load.
+  cure: Lower the request at the source (spec.resources of the CephCluster, the CSI settings), free CPU on the node, or add a node. Requests count, not actual usage.
   look: ['Object spec.containers.*.resources.requests.cpu', 'Node status.allocatable.cpu']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a daemon of Ceph, to lower its request in spec.resources'}
@@ -126,8 +126,8 @@ messages:
   in: [csi-, rook-ceph.rbd.csi, rook-ceph.cephfs.csi, rook-ceph.nfs.csi]
   overrides: [kubernetes-did-not-match-pod-node-affinity-selector]
   lasts: true
-  means: 'this pod of the CSI drivers asks for more CPU than an allowed node has left'
-  cure: 'Lower its requests: resources under nodePlugin or controllerPlugin of the Driver (Rook 1.19 and earlier: CSI_RBD_PLUGIN_RESOURCE, CSI_RBD_PROVISIONER_RESOURCE and those for CephFS in ConfigMap rook-ceph-operator-config). What counts are requests, not the real load.'
+  means: this pod of the CSI drivers requests more CPU than an allowed node has left
+  cure: 'Lower its requests: resources under nodePlugin or controllerPlugin of the Driver (Rook 1.19 and earlier: CSI_RBD_PLUGIN_RESOURCE, CSI_RBD_PROVISIONER_RESOURCE and those for CephFS in ConfigMap rook-ceph-operator-config). Requests count, not actual usage.'
   look: ['Object spec.containers.*.resources.requests.cpu', 'Node status.allocatable.cpu']
   run:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'to lower the requests, up to Rook 1.19'}
@@ -144,7 +144,7 @@ messages:
 - id: kubernetes-insufficient-hugepages
   says: 'Insufficient hugepages-{size}'
   means: 'no free node has as many huge pages of {size} left as this pod requests'
-  cure: 'Reserve huge pages on the node (vm.nr_hugepages below /etc/sysctl.d) and restart its kubelet, which counts them only at its start.'
+  cure: Reserve huge pages on the node (vm.nr_hugepages under /etc/sysctl.d) and restart its kubelet, which counts them only at startup.
   look: ['Node status.allocatable.hugepages-{size}']
   run:
   - {disrupts: 'echo ''vm.nr_hugepages=<number>'' > /etc/sysctl.d/90-hugepages.conf && sysctl -p /etc/sysctl.d/90-hugepages.conf && systemctl restart kubelet', on: '{node}', if: 'for pages of the default size'}
@@ -164,7 +164,7 @@ messages:
   in: [csi-, rook-ceph.rbd.csi, rook-ceph.cephfs.csi, rook-ceph.nfs.csi]
   overrides: [kubernetes-did-not-match-pod-node-affinity-selector]
   lasts: true
-  means: 'this pod of the CSI drivers asks for more memory than an allowed node has left'
+  means: this pod of the CSI drivers requests more memory than an allowed node has left
   cure: 'Free memory on the node, or lower the requests of the pod: resources under nodePlugin or controllerPlugin of the Driver (Rook 1.19 and earlier: CSI_RBD_PLUGIN_RESOURCE, CSI_RBD_PROVISIONER_RESOURCE and those for CephFS in ConfigMap rook-ceph-operator-config). Without the node plugin no new Ceph volume is mounted on that node.'
   look: ['Object spec.containers.*.resources.requests.memory', 'Node status.allocatable.memory']
   run:
@@ -184,13 +184,13 @@ messages:
 - id: kubernetes-kubelet-insufficient-memory-available
   says: 'kubelet has insufficient memory available'
   lasts: true
-  means: 'the node is short of memory, so its kubelet stops pods'
-  cure: 'See which pods take more than they request, and limit or move them. Give OSDs a memory request as high as their limit, so that they are stopped last.'
+  means: the node is short of memory, so its kubelet evicts pods
+  cure: Check which pods use more than they request, and limit or move them. Give OSDs a memory request as high as their limit, so that they are evicted last.
   seen: 'kubelet has insufficient memory available'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/nodestatus/setters.go
 - id: kubernetes-kubelet-insufficient-pid-available
   says: 'kubelet has insufficient PID available'
-  means: 'the node is near its limit of processes, so its kubelet stops pods'
+  means: the node is near its process limit, so its kubelet evicts pods
   cure: 'Look for the program that starts so many processes or threads ("ps -eLf"), and limit it with podPidsLimit of the kubelet. Raise kernel.pid_max if the node is large.'
   run:
   - {reads: 'ps -eo nlwp,pid,comm --sort=-nlwp | head', on: '{node}'}
@@ -199,13 +199,13 @@ messages:
 - id: kubernetes-local-volume-requires-node-affinity
   says: 'Local volume requires node affinity'
   lasts: true
-  means: 'a local PersistentVolume must say on which node its disk is (nodeAffinity), and this one does not'
-  cure: 'Add spec.nodeAffinity with kubernetes.io/hostname of the node, as cluster-on-local-pvc.yaml of Rook shows it, and create the volume again.'
+  means: a local PersistentVolume must specify which node its disk is on (nodeAffinity), and this one does not
+  cure: Add spec.nodeAffinity with kubernetes.io/hostname of the node, as Rook's cluster-on-local-pvc.yaml shows, and recreate the volume.
   seen: 'PersistentVolume "local0-0" is invalid: spec.nodeAffinity: Required value: Local volume requires node affinity'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/apis/core/validation/validation.go
 - id: kubernetes-mountvolume-nodeaffinity-check-failed
   says: 'MountVolume.NodeAffinity check failed'
-  means: the volume belongs to another node than the one the pod runs on
+  means: the volume belongs to a different node than the one the pod runs on
   cure: Delete the pod, so that the scheduler places it again. If nodeAffinity of the PersistentVolume names a node that was renamed, restore its label kubernetes.io/hostname.
   look:
   - 'PersistentVolume/{pv} spec.nodeAffinity.required.nodeSelectorTerms.*.matchExpressions'
@@ -217,8 +217,8 @@ messages:
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/volume/util/operationexecutor/operation_generator.go
 - id: kubernetes-no-available-volume-zone
   says: 'had no available volume zone'
-  means: the volume lies in a zone where no free node is
-  cure: Add a node in the zone of the volume, or label the nodes with their right zone.
+  means: the volume is in a zone with no free node
+  cure: Add a node in the zone of the volume, or label the nodes with their correct zone.
   run:
   - {changes: 'kubectl label node <node> topology.kubernetes.io/zone=<zone>', if: 'if a node lacks the label of its zone'}
   seen: '0/3 nodes are available: 3 node(s) had no available volume zone.'
@@ -226,7 +226,7 @@ messages:
 - id: kubernetes-no-nodes-available-schedule-pods
   says: 'no nodes available to schedule pods'
   means: 'no node is registered in this cluster'
-  cure: 'See whether the Node objects are there. If they are gone, restart the kubelet on each machine, which registers it again; the disks of Ceph are not touched by that.'
+  cure: Check whether the Node objects are there. If they are gone, restart the kubelet on each machine, which registers it again; the Ceph disks are not touched by that.
   run:
   - {disrupts: 'systemctl restart kubelet', on: 'each node', if: 'if the Node objects are gone'}
   seen: 'no nodes available to schedule pods'
@@ -235,7 +235,7 @@ messages:
   says: 'node affinity doesn''t match node "{node_name}": no matching NodeSelectorTerms'
   lasts: true
   means: 'the volume of the pod may be used only in certain zones or on certain nodes, and {node_name}, for which the pod was meant, is not one of them'
-  cure: 'Compare spec.nodeAffinity of the PersistentVolume with the labels of the nodes. If labels of the nodes were changed or lost, put them back; the pod then finds its place by itself.'
+  cure: Compare spec.nodeAffinity of the PersistentVolume with the labels of the nodes. If labels of the nodes were changed or lost, put them back; the pod then is scheduled automatically.
   look: ['PersistentVolume/{pv} spec.nodeAffinity.required.nodeSelectorTerms.*.matchExpressions']
   run:
   - {changes: 'kubectl label node <node> --overwrite <label>=<former value>', if: 'if the node has lost a label'}
@@ -244,7 +244,7 @@ messages:
 - id: kubernetes-node-did-not-match-persistentvolume-affinity
   says: 'node(s) didn''t match PersistentVolume''s node affinity'
   lasts: true
-  means: 'the volume of this pod lies on a node or in a zone where the pod cannot run'
+  means: the volume of this pod is on a node or in a zone where the pod cannot run
   cure: 'Bring back the node that the volume belongs to (its nodeAffinity names it), or correct what keeps the pod away from there: taints, nodeSelector, free CPU and memory. For network storage allow its zone in spec.placement or the topology of the StorageClass.'
   look: ['PersistentVolume/{pv} spec.nodeAffinity.required.nodeSelectorTerms.*.matchExpressions']
   run:
@@ -254,8 +254,8 @@ messages:
 - id: kubernetes-node-did-not-satisfy-plugin-simultaneously
   says: 'node(s) didn''t satisfy plugin(s) [{...}] simultaneously'
   lasts: true
-  means: 'two rules of this pod each name other nodes, mostly its node affinity and the node on which its local volume lies'
-  cure: 'Compare nodeAffinity of the PersistentVolume with nodeSelector and affinity of the pod, and let the pod go where its volume is: for Ceph daemons by spec.placement of the CephCluster. Do not delete the volume for that.'
+  means: two rules of this pod each select different nodes, usually its node affinity and the node on which its local volume is
+  cure: 'Compare nodeAffinity of the PersistentVolume with nodeSelector and affinity of the pod, and let the pod go where its volume is: for Ceph daemons with spec.placement of the CephCluster. Do not delete the volume for that.'
   look:
   - 'PersistentVolume/{pv} spec.nodeAffinity.required.nodeSelectorTerms.*.matchExpressions'
   - 'Object spec.nodeSelector'
@@ -265,29 +265,29 @@ messages:
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/runtime/framework.go
 - id: kubernetes-persistentvolumeclaim-being-deleted
   says: 'persistentvolumeclaim "{claim}" is being deleted'
-  means: 'claim {claim} was deleted while pods still use it, so no new pod may start with it'
-  cure: 'Save the data first if anybody needs it: set the reclaim policy of its PersistentVolume to Retain. Then delete the pods that use the claim, and make it again with volumeName set to that volume, after its claimRef was removed.'
+  means: PVC {claim} was deleted while pods still use it, so no new pod may start with it
+  cure: 'Protect the data first if anybody needs it: set the reclaim policy of its PersistentVolume to Retain. Then delete the pods that use the PVC, and recreate it with volumeName set to that volume, after its claimRef was removed.'
   run:
   - {changes: 'kubectl patch pv "$(kubectl -n {object_ns} get pvc {claim} -o jsonpath=''{.spec.volumeName}'')" --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'''}
   - {reads: 'kubectl -n {object_ns} get pvc {claim} -o yaml > {claim}.yaml'}
   - {disrupts: 'kubectl -n {object_ns} delete pod <pods that use the claim>', if: 'only when the policy is Retain'}
-  - {changes: 'kubectl patch pv <volume> --type merge -p ''{"spec":{"claimRef":null}}''', if: 'when the claim is gone, before it is made again'}
+  - {changes: 'kubectl patch pv <volume> --type merge -p ''{"spec":{"claimRef":null}}''', if: 'when the PVC is gone, before it is recreated'}
   seen: '0/3 nodes are available: persistentvolumeclaim "data" is being deleted.'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/volumebinding/volume_binding.go
 - id: kubernetes-persistentvolumeclaim-not-found
   says: 'persistentvolumeclaim "{claim}" not found'
-  means: 'claim {claim}, which the pod uses, does not exist in its namespace'
-  cure: 'Create the claim in the namespace of the pod, or correct its name there. If it was deleted and its PersistentVolume is Released or was retained, bind that one again: the data is still there.'
+  means: PVC {claim}, which the pod uses, does not exist in its namespace
+  cure: 'Create the PVC in the namespace of the pod, or correct its name there. If it was deleted and its PersistentVolume is Released or was retained, bind that one again: the data is still there.'
   run:
-  - {changes: 'kubectl patch pv <volume> --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain","claimRef":{"uid":null,"resourceVersion":null}}}''', if: 'if its volume is Released, to keep it for a new claim of this name'}
-  - {changes: 'kubectl -n {object_ns} create -f <file>', if: 'with the manifest of the claim (for an old volume with its name in spec.volumeName)'}
+  - {changes: 'kubectl patch pv <volume> --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain","claimRef":{"uid":null,"resourceVersion":null}}}''', if: 'if its volume is Released, to keep it for a new PVC of this name'}
+  - {changes: 'kubectl -n {object_ns} create -f <file>', if: 'with the manifest of the PVC (for an old volume with its name in spec.volumeName)'}
   seen: '0/3 nodes are available: persistentvolumeclaim "data" not found. preemption: 0/3 nodes are available: 3 Preemption is not helpful for scheduling.'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/volumebinding/volume_binding.go
 - id: kubernetes-pod-node-label-selector-conflicts-namespace
   says: 'pod node label selector conflicts with its namespace node label selector'
   lasts: true
-  means: 'the namespace binds all its pods to certain nodes (annotation scheduler.alpha.kubernetes.io/node-selector), and this pod asks for others'
-  cure: 'Remove the annotation from the namespace, or make nodeSelector and placement in Rook agree with it. On OpenShift the annotation is openshift.io/node-selector; an empty value lifts it.'
+  means: the namespace restricts all its pods to certain nodes (annotation scheduler.alpha.kubernetes.io/node-selector), and this pod requests others
+  cure: Remove the annotation from the namespace, or make nodeSelector and placement in Rook consistent with it. On OpenShift the annotation is openshift.io/node-selector; an empty value lifts it.
   look:
   - 'Namespace/{object_ns} metadata.annotations.scheduler\.alpha\.kubernetes\.io/node-selector'
   - 'Namespace/{object_ns} metadata.annotations.openshift\.io/node-selector'
@@ -309,16 +309,16 @@ messages:
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/plugin/pkg/admission/podtolerationrestriction/admission.go
 - id: kubernetes-pod-unbound-immediate-persistentvolumeclaims
   says: 'pod has unbound immediate PersistentVolumeClaims'
-  means: the volume that the pod needs has not been made yet
-  cure: 'Create the StorageClass of its claim if that is missing, or get the provisioner of that class to run. If the claim names no class and there is no default one, set a default. The claim''s events name any other reason. The pod starts by itself when the claim is bound.'
+  means: the volume that the pod needs has not been created yet
+  cure: Create the StorageClass of its PVC if that is missing, or get the provisioner of that class to run. If the PVC names no class and there is no default one, set a default. The PVC's events show any other reason. The pod starts automatically when the PVC is bound.
   look: ['StorageClass/{storageclass} provisioner']
   seen: '0/3 nodes are available: pod has unbound immediate PersistentVolumeClaims.'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/volumebinding/volume_binding.go
 - id: kubernetes-preempting-accommodate-higher-priority-pod
   says: 'preempting to accommodate a higher priority pod'
   lasts: true
-  means: 'the scheduler removed this pod to make room for one with a higher priority'
-  cure: 'Its controller makes it again where there is room. If it must not happen again, give it a priorityClassName of its own, or add a node: the requests of all pods together are more than the nodes have.'
+  means: the scheduler preempted this pod to make room for one with a higher priority
+  cure: 'Its controller recreates it where there is room. If it must not happen again, give it a priorityClassName of its own, or add a node: the requests of all pods together are more than the nodes have.'
   look: ['Object spec.priorityClassName']
   run:
   - {changes: 'kubectl -n {object_ns} patch {workload} --type merge -p ''{"spec":{"template":{"spec":{"priorityClassName":"<class>"}}}}''', if: 'for a workload of your own'}
@@ -329,8 +329,8 @@ messages:
   in: [rook-ceph-mon, rook-ceph-osd, rook-ceph-mgr, rook-ceph-mds, rook-ceph-rgw]
   if: ['CephCluster no spec.priorityClassNames']
   lasts: true
-  means: 'the scheduler removed this Ceph daemon for a pod with a higher priority, since priorityClassNames of the CephCluster is empty'
-  cure: 'Set spec.priorityClassNames of the CephCluster: system-node-critical for mon and osd, system-cluster-critical for mgr. Then see that the nodes have room for the requests of all pods.'
+  means: the scheduler preempted this Ceph daemon for a pod with a higher priority, since priorityClassNames of the CephCluster is empty
+  cure: 'Set spec.priorityClassNames of the CephCluster: system-node-critical for mon and osd, system-cluster-critical for mgr. Then make sure that the nodes have room for the requests of all pods.'
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"priorityClassNames":{"mon":"system-node-critical","osd":"system-node-critical","mgr":"system-cluster-critical"}}}''', if: 'when all PGs are active+clean (monitors, managers and OSDs restart one after the other)'}
   seen: 'default-scheduler: preempting to accommodate a higher priority pod'
@@ -338,29 +338,29 @@ messages:
 - id: kubernetes-provisioning-failed-pvc
   says: 'provisioning failed for PVC "{claim}"'
   weak: true
-  means: 'the volume of claim {claim} could not be made for the node that was chosen for the pod'
-  cure: 'Look at the events of the claim, which name the reason. The scheduler tries another node by itself.'
+  means: the volume of PVC {claim} could not be created for the node that was chosen for the pod
+  cure: Check the events of the PVC, which give the reason. The scheduler tries another node automatically.
   seen: 'running PreBind plugin "VolumeBinding": binding volumes: provisioning failed for PVC "data-db-0"'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/volumebinding/binder.go
 - id: kubernetes-running-prebind-plugin-volumebinding-binding-volumes
   says: 'running PreBind plugin "VolumeBinding": binding volumes'
   weak: true
-  means: 'the pod has a node, but the volume of its claim was not made within ten minutes'
-  cure: 'If the claim has no events at all, no provisioner serves its StorageClass: install that driver, or get its controller pods to run. Otherwise mend the error of the CSI provisioner in those events, such as a wrong parameter or Secret in the StorageClass, or storage that is full or does not answer.'
+  means: the pod has a node, but the volume of its PVC was not created within ten minutes
+  cure: 'If the PVC has no events at all, no provisioner serves its StorageClass: install that driver, or get its controller pods to run. Otherwise fix the error of the CSI provisioner in those events, such as a wrong parameter or Secret in the StorageClass, or storage that is full or does not respond.'
   look: ['StorageClass/{storageclass} provisioner']
   seen: 'running PreBind plugin "VolumeBinding": binding volumes: timed out waiting for the condition'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/volumebinding/volume_binding.go
 - id: kubernetes-same-name-readwriteoncepod-access-mode
   says: 'with the same name and ReadWriteOncePod access mode'
-  means: another pod already uses the claim, which allows one pod only
+  means: another pod already uses the PVC, which allows one pod only
   cure: Delete the other pod, or use ReadWriteOnce if pods on the same node may share it.
   seen: '0/3 nodes are available: 1 node has pod using PersistentVolumeClaim with the same name and ReadWriteOncePod access mode.'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/volumerestrictions/volume_restrictions.go
 - id: kubernetes-taint-critical-addons-only
   says: 'taint {...}CriticalAddonsOnly'
   lasts: true
-  means: 'the nodes with room are kept for the system''s own pods (taint CriticalAddonsOnly), as servers of K3s and RKE2 and system pools of AKS often are'
-  cure: 'Add other nodes for storage and applications. If Ceph shall run on these, tolerate CriticalAddonsOnly in spec.placement.all of the CephCluster; the CSI node plugins need that, too, wherever pods use Ceph volumes: nodePlugin.tolerations of the Driver (Rook 1.19 and earlier: CSI_PLUGIN_TOLERATIONS).'
+  means: the nodes with room are reserved for the system's own pods (taint CriticalAddonsOnly), as servers of K3s and RKE2 and system pools of AKS often are
+  cure: 'Add other nodes for storage and applications. If Ceph is to run on these, tolerate CriticalAddonsOnly in spec.placement.all of the CephCluster; the CSI node plugins need that, too, wherever pods use Ceph volumes: nodePlugin.tolerations of the Driver (Rook 1.19 and earlier: CSI_PLUGIN_TOLERATIONS).'
   look: ['CephCluster spec.placement.all.tolerations']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if Ceph shall run there, to tolerate it in spec.placement.all'}
@@ -372,7 +372,7 @@ messages:
   says: 'taint {...}ebs.csi.aws.com/agent-not-ready'
   refuted_by: ['Pods kube-system app=ebs-csi-node ready']
   means: 'the EBS driver has not started on these nodes yet'
-  cure: 'Bring the pod ebs-csi-node on these nodes to Running; it takes the taint away itself. If the driver is not used, take the taint out of the node group.'
+  cure: Bring the pod ebs-csi-node on these nodes to Running; it removes the taint itself. If the driver is not used, remove the taint from the node group.
   look: ['Pods kube-system app=ebs-csi-node']
   seen: '0/3 nodes are available: 3 node(s) had untolerated taint {ebs.csi.aws.com/agent-not-ready: }.'
   source: https://github.com/kubernetes-sigs/aws-ebs-csi-driver/blob/master/docs/install.md
@@ -387,27 +387,27 @@ messages:
 - id: kubernetes-taint-karpenter-sh-unregistered
   says: 'taint {...}karpenter.sh/unregistered'
   means: 'Karpenter has started these nodes but not registered them yet'
-  cure: 'Wait a minute. If it lasts, see the conditions of the NodeClaim and the log of Karpenter.'
+  cure: Wait a minute. If it persists, check the conditions of the NodeClaim and the Karpenter log.
   seen: '0/3 nodes are available: 3 node(s) had untolerated taint {karpenter.sh/unregistered: }.'
   source: https://github.com/kubernetes-sigs/karpenter/blob/main/pkg/apis/v1/taints.go
 - id: kubernetes-taint-node-cilium-agent-not-ready
   says: 'taint {...}node.cilium.io/agent-not-ready'
   refuted_by: ['Pods kube-system k8s-app=cilium ready']
   means: 'the Cilium agent has not started on these nodes yet'
-  cure: 'Bring the pod of Cilium on these nodes to Running; the agent takes the taint away itself.'
+  cure: Bring the Cilium pod on these nodes to Running; the agent removes the taint itself.
   look: ['Pods kube-system k8s-app=cilium']
   seen: '0/3 nodes are available: 3 node(s) had untolerated taint {node.cilium.io/agent-not-ready: true}.'
   source: https://github.com/cilium/cilium/blob/main/Documentation/installation/taints.rst
 - id: kubernetes-taint-node-cloudprovider-kubernetes-shutdown
   says: 'taint {...}node.cloudprovider.kubernetes.io/shutdown'
-  means: 'the virtual machines of these nodes are switched off in the cloud'
-  cure: 'Start the machines again, or delete the Nodes if they are gone for good. Before that move monitors and OSDs that live there.'
+  means: the virtual machines of these nodes are stopped in the cloud
+  cure: Start the machines again, or delete the Nodes if they are gone permanently. Before that move monitors and OSDs that live there.
   seen: '0/3 nodes are available: 3 node(s) had untolerated taint {node.cloudprovider.kubernetes.io/shutdown: }.'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go
 - id: kubernetes-taint-node-cloudprovider-kubernetes-uninitialized
   says: 'taint {...}node.cloudprovider.kubernetes.io/uninitialized'
-  means: no cloud controller has made this node ready for use
-  cure: Repair the cloud-controller-manager. On a cluster without a cloud remove --cloud-provider=external from the kubelet and then the taint.
+  means: no cloud controller has initialized this node
+  cure: Fix the cloud-controller-manager. On a cluster without a cloud remove --cloud-provider=external from the kubelet and then the taint.
   run:
   - {changes: 'kubectl taint node {node} node.cloudprovider.kubernetes.io/uninitialized-', if: 'without a cloud, after the flag is gone from the kubelet'}
   seen: '0/3 nodes are available: 3 node(s) had untolerated taint {node.cloudprovider.kubernetes.io/uninitialized: true}.'
@@ -415,7 +415,7 @@ messages:
 - id: kubernetes-taint-node-kubernetes-disk-pressure
   says: 'taint {...}node.kubernetes.io/disk-pressure'
   means: the disk of the node with images and logs is nearly full
-  cure: Free space on the file system of /var/lib/kubelet and the container runtime, or make it larger. The taint goes some minutes later. Do not delete anything below /var/lib/rook.
+  cure: Free space on the file system of /var/lib/kubelet and the container runtime, or make it larger. The taint clears a few minutes later. Do not delete anything under /var/lib/rook.
   run:
   - {changes: 'crictl rmi --prune', on: '{node}', if: 'if images can be pulled again'}
   - {reads: 'journalctl --vacuum-size=500M', on: '{node}', if: 'if old logs fill the disk'}
@@ -425,43 +425,43 @@ messages:
 - id: kubernetes-taint-node-kubernetes-memory-pressure
   says: 'taint {...}node.kubernetes.io/memory-pressure'
   means: 'the nodes that could take this pod are short of memory'
-  cure: 'Stop or limit what takes the memory of the node, or add memory. The taint goes some minutes later.'
+  cure: Stop or limit what uses the memory of the node, or add memory. The taint clears a few minutes later.
   seen: '0/3 nodes are available: 3 node(s) had untolerated taint {node.kubernetes.io/memory-pressure: }.'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go
 - id: kubernetes-taint-node-kubernetes-network-unavailable
   says: 'taint {...}node.kubernetes.io/network-unavailable'
   means: 'the pod network of these nodes is not set up yet'
-  cure: 'Bring the pods of the network plugin on these nodes to Running. On a cloud whose routes are made by its controller, look at the cloud-controller-manager.'
+  cure: Bring the pods of the network plugin on these nodes to Running. On a cloud whose routes are created by its controller, check the cloud-controller-manager.
   look: ['Node status.conditions.*.reason']
   seen: '0/3 nodes are available: 3 node(s) had untolerated taint {node.kubernetes.io/network-unavailable: }.'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go
 - id: kubernetes-taint-node-kubernetes-not-ready
   says: 'taint {...}node.kubernetes.io/not-ready'
   means: the nodes that could take this pod are not Ready
-  cure: 'Bring the node back first: look at its kubelet, its container runtime and its network plugin. The taint goes by itself.'
+  cure: 'Bring the node back first: check its kubelet, its container runtime and its network plugin. The taint clears automatically.'
   look: ['Node status.conditions.*.reason']
   seen: '0/3 nodes are available: 3 node(s) had untolerated taint {node.kubernetes.io/not-ready: }.'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go
 - id: kubernetes-taint-node-kubernetes-out-service
   says: 'taint {...}node.kubernetes.io/out-of-service'
-  means: 'somebody marked these nodes as out of service, so that their volumes could move'
-  cure: 'Remove the taint when the node was rebooted and is Ready again. Never remove it before the reboot: the node might still write to volumes that moved.'
+  means: someone marked these nodes as out of service, so that their volumes could move
+  cure: 'Remove the taint once the node has been rebooted and is Ready again. Never remove it before the reboot: the node might still write to volumes that moved.'
   run:
   - {changes: 'kubectl taint node {node} node.kubernetes.io/out-of-service-', if: 'only when the node was rebooted and is Ready'}
   seen: '0/3 nodes are available: 3 node(s) had untolerated taint {node.kubernetes.io/out-of-service: nodeshutdown}.'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go
 - id: kubernetes-taint-node-kubernetes-pid-pressure
   says: 'taint {...}node.kubernetes.io/pid-pressure'
-  means: 'the nodes that could take this pod are near their limit of processes'
-  cure: 'Look for the program that starts so many processes or threads ("ps -eLf"), and stop it. The taint goes some minutes later.'
+  means: the nodes that could take this pod are near their process limit
+  cure: Look for the program that starts so many processes or threads ("ps -eLf"), and stop it. The taint clears a few minutes later.
   run:
   - {reads: 'ps -eo nlwp,pid,comm --sort=-nlwp | head', on: '{node}'}
   seen: '0/3 nodes are available: 3 node(s) had untolerated taint {node.kubernetes.io/pid-pressure: }.'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go
 - id: kubernetes-taint-node-kubernetes-unreachable
   says: 'taint {...}node.kubernetes.io/unreachable'
-  means: the nodes that could take this pod do not answer the control plane
-  cure: Bring the node or its network back. If it is lost for good, delete the Node; monitors then move by themselves, volumes that were attached there need the out-of-service taint first.
+  means: the nodes that could take this pod do not respond to the control plane
+  cure: Bring the node or its network back. If it is lost permanently, delete the Node; monitors then move automatically, volumes that were attached there need the out-of-service taint first.
   run:
   - {disrupts: 'kubectl taint node <lost node> node.kubernetes.io/out-of-service=nodeshutdown:NoExecute', if: 'if the node is lost for good and powered off, to free its volumes'}
   - {disrupts: 'kubectl delete node <lost node>', if: 'when they have moved'}
@@ -484,8 +484,8 @@ messages:
 - id: kubernetes-taint-node-role-kubernetes-control-plane
   says: 'taint {...}node-role.kubernetes.io/control-plane'
   lasts: true
-  means: 'the only nodes with room run the control plane, which takes no other pods'
-  cure: 'Add worker nodes. In a small cluster let the control plane work, too: remove the taint from its nodes, or tolerate it in spec.placement.all of the CephCluster and, for the CSI pods, under nodePlugin and controllerPlugin of the Driver (Rook 1.19 and earlier: CSI_PLUGIN_TOLERATIONS and CSI_PROVISIONER_TOLERATIONS).'
+  means: the only nodes with room run the control plane, which accepts no other pods
+  cure: 'Add worker nodes. In a small cluster let the control plane run workloads, too: remove the taint from its nodes, or tolerate it in spec.placement.all of the CephCluster and, for the CSI pods, under nodePlugin and controllerPlugin of the Driver (Rook 1.19 and earlier: CSI_PLUGIN_TOLERATIONS and CSI_PROVISIONER_TOLERATIONS).'
   run:
   - {changes: 'kubectl taint nodes -l node-role.kubernetes.io/control-plane node-role.kubernetes.io/control-plane-', if: 'in a small cluster, to let all pods onto the control plane'}
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'or, to tolerate it in spec.placement.all'}
@@ -496,8 +496,8 @@ messages:
 - id: kubernetes-taint-node-role-kubernetes-etcd
   says: 'taint {...}node-role.kubernetes.io/etcd'
   lasts: true
-  means: 'the nodes with room are kept for etcd, as Rancher sets them up'
-  cure: 'Leave them to etcd if you can, for Ceph would slow its disks down, and add worker nodes. Only the CSI node plugins may need the toleration there (nodePlugin.tolerations of the Driver, CSI_PLUGIN_TOLERATIONS up to Rook 1.19), if pods on these nodes use Ceph volumes.'
+  means: the nodes with room are reserved for etcd, as Rancher sets them up
+  cure: Leave them to etcd if you can, since Ceph would slow its disks down, and add worker nodes. Only the CSI node plugins may need the toleration there (nodePlugin.tolerations of the Driver, CSI_PLUGIN_TOLERATIONS up to Rook 1.19), if pods on these nodes use Ceph volumes.
   run:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'only if pods there use Ceph volumes, for CSI_PLUGIN_TOLERATIONS up to Rook 1.19'}
   - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io', if: 'the same from Rook 1.20, for nodePlugin.tolerations'}
@@ -525,7 +525,7 @@ messages:
 - id: kubernetes-too-many-pods
   says: 'Too many pods'
   means: the node has reached its maximum number of pods (110 by default)
-  cure: Raise maxPods in the configuration of the kubelet, if the pod network has addresses for them, or add a node.
+  cure: Raise maxPods in the kubelet configuration, if the pod network has addresses for them, or add a node.
   look: ['Node status.capacity.pods']
   run:
   - {disrupts: 'systemctl restart kubelet', on: '{node}', if: 'after raising maxPods in the configuration of the kubelet'}
@@ -535,14 +535,14 @@ messages:
   says: 'unrecognized feature gate: {gate}'
   in: [kube-apiserver, kube-controller-manager, kube-scheduler]
   lasts: true
-  means: 'this release of Kubernetes has dropped the switch {gate}, which the configuration of the control plane still sets'
-  cure: 'Remove {gate} from --feature-gates in the configuration of the control plane and of the kubelets, then go on with the upgrade. On Talos it stands under cluster.apiServer.extraArgs of the machine configuration.'
+  means: this version of Kubernetes has dropped the feature gate {gate}, which the configuration of the control plane still sets
+  cure: Remove {gate} from --feature-gates in the configuration of the control plane and of the kubelets, then continue with the upgrade. On Talos it is set under cluster.apiServer.extraArgs of the machine configuration.
   seen: 'E0601 05:14:46.761948 1 run.go:72] "command failed" err="unrecognized feature gate: UserNamespacesPodSecurityStandards"'
   source: https://github.com/siderolabs/talos/issues/13480
 - id: kubernetes-untolerated-taint
   says: 'had untolerated taint'
   means: the free nodes have a taint that this pod does not tolerate
-  cure: 'Add a toleration for the taint in the message at the source: spec.placement of the CephCluster for its daemons, the CSI settings for CSI pods. Or remove the taint from the nodes if it is a leftover. Taints that begin with node.kubernetes.io/ go by themselves when the node is well again.'
+  cure: 'Add a toleration for the taint in the message at the source: spec.placement of the CephCluster for its daemons, the CSI settings for CSI pods. Or remove the taint from the nodes if it is a leftover. Taints that begin with node.kubernetes.io/ clear automatically when the node is healthy again.'
   look: ['Node spec.taints.*.key']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a daemon of Ceph, to add the toleration to spec.placement'}
@@ -564,7 +564,7 @@ messages:
   source: https://github.com/ceph/ceph-csi-operator/blob/v1.0.4/api/v1/driver_types.go
 - id: kubernetes-volume-node-affinity-conflict
   says: 'had volume node affinity conflict'
-  means: the volume of this pod lies on a node or in a zone where the pod cannot run
+  means: the volume of this pod is on a node or in a zone where the pod cannot run
   cure: 'Bring back or uncordon the node of the volume: a local volume can be used only there. For cloud disks add a node in their zone. nodeAffinity of the PersistentVolume names it.'
   look: ['PersistentVolume/{pv} spec.nodeAffinity.required.nodeSelectorTerms.*.matchExpressions']
   run:
@@ -574,7 +574,7 @@ messages:
 - id: kubernetes-waiting-ephemeral-volume-controller-create
   says: 'waiting for ephemeral volume controller to create the persistentvolumeclaim "{claim}"'
   weak: true
-  means: 'this pod gets a volume of its own each time it is made, and its claim {claim} does not exist yet'
-  cure: 'That takes a moment. If it stays, the kube-controller-manager may not create the claim: look for a ResourceQuota of the namespace, and for an older claim of this name.'
+  means: this pod gets a volume of its own each time it is created, and its PVC {claim} does not exist yet
+  cure: 'That takes a moment. If it persists, the kube-controller-manager may not create the PVC: look for a ResourceQuota of the namespace, and for an older PVC of this name.'
   seen: '0/3 nodes are available: waiting for ephemeral volume controller to create the persistentvolumeclaim "app-0-scratch".'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/volumebinding/volume_binding.go

@@ -3,8 +3,8 @@ messages:
   says: 'Apply failed with {count} conflict'
   unless: 'conflict occurred while applying object'
   lasts: true
-  means: 'the manifest sets a field that another program has set since, and server-side apply does not overwrite it unasked'
-  cure: 'The message names the program and the field behind it. Take the field out of the manifest if that program shall keep it, as an autoscaler does with replicas. Else apply with --force-conflicts, after a look at the value that goes.'
+  means: the manifest sets a field that another program has set since, and server-side apply does not overwrite it unless forced
+  cure: The message names the program and the field behind it. Remove the field from the manifest if that program should own it, as an autoscaler does with replicas. Otherwise apply with --force-conflicts, after checking the value that will be lost.
   run:
   - {reads: 'kubectl diff --server-side --force-conflicts -f <file>', if: 'to see the value that would go'}
   - {changes: 'kubectl apply --server-side --force-conflicts -f <file>', if: 'if the manifest shall win'}
@@ -14,15 +14,15 @@ messages:
   says: '{field} in body must be of type {type}: "{given}"'
   weak: true
   means: '{field} needs a value of type {type}, and the manifest gives one of type {given}'
-  cure: 'Numbers, true and false must stand without quotes, and text with them. With Helm use --set-string for text and --set for the rest. Where a list or an object is wanted, look at the example of this release of Rook.'
+  cure: Numbers, true and false must be unquoted, and strings quoted. With Helm use --set-string for strings and --set for the rest. Where a list or an object is expected, look at the example for this Rook version.
   seen: 'The CephCluster "rook-ceph" is invalid: spec.mon.count: Invalid value: "string": spec.mon.count in body must be of type integer: "string"'
   source: https://github.com/kubernetes/kube-openapi/blob/master/pkg/validation/errors/schema.go
 - id: kubernetes-body-should-match
   says: '{field} in body should match ''{pattern}'''
   weak: true
   lasts: true
-  means: 'the text at {field} does not have the form that its definition (CRD) asks for'
-  cure: 'Compare it with the example of your release of Rook; the message shows the form as a regular expression.'
+  means: the string at {field} does not have the format that its definition (CRD) requires
+  cure: Compare it with the example for your Rook version; the message shows the format as a regular expression.
   seen: 'The CephBlockPoolRadosNamespace "a" is invalid: spec.clusterID: Invalid value: "my cluster": spec.clusterID in body should match ''^[a-zA-Z0-9_-]+$'''
   source: https://github.com/kubernetes/kube-openapi/blob/master/pkg/validation/errors/schema.go
 - id: kubernetes-cannot-handled
@@ -30,22 +30,22 @@ messages:
   weak: true
   lasts: true
   means: 'a field of this {kind} has a value of the wrong type, so the API server cannot read it'
-  cure: 'In a Secret the values below data must be base64 without a line break; write plain text below stringData. Elsewhere put numbers and true or false in quotation marks where text is expected.'
+  cure: In a Secret the values under data must be base64 without a line break; write plain text under stringData. Elsewhere put numbers and true or false in quotation marks where a string is expected.
   seen: 'Secret in version "v1" cannot be handled as a Secret: illegal base64 data at input byte 4'
   source: https://github.com/kubernetes/apiserver/blob/v0.37.3/pkg/endpoints/handlers/rest.go
 - id: kubernetes-create-typed-patch-object-field-not-declared
   says: 'failed to create typed patch object {...}field not declared in schema'
   lasts: true
   means: 'the object has a field that the installed definition (CRD) does not know'
-  cure: 'Apply crds.yaml of the release that knows the field, or correct its name or indentation.'
+  cure: Apply crds.yaml of the version that knows the field, or correct its name or indentation.
   run:
-  - {changes: 'kubectl apply --server-side --force-conflicts -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/crds.yaml', if: 'for a field of Rook that is spelt right, without Helm'}
+  - {changes: 'kubectl apply --server-side --force-conflicts -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/crds.yaml', if: 'for a Rook field that is spelled correctly, without Helm'}
   seen: 'failed to create typed patch object (rook-ceph/rook-ceph; ceph.rook.io/v1, Kind=CephCluster): .spec.storage.storeType: field not declared in schema'
   source: https://github.com/kubernetes/apimachinery/blob/v0.37.3/pkg/util/managedfields/internal/structuredmerge.go
 - id: kubernetes-customresourcedefinitions-apiextensions-already
   says: 'customresourcedefinitions.apiextensions.k8s.io "{crd}" already exists'
-  means: 'the definition {crd} is in the cluster already, and "kubectl create" only makes new objects'
-  cure: 'To update it use "kubectl apply --server-side --force-conflicts". Do not delete the old one first: all objects of that kind would go with it, for Rook the clusters and pools.'
+  means: the definition {crd} is in the cluster already, and "kubectl create" only creates new objects
+  cure: 'To update it use "kubectl apply --server-side --force-conflicts". Do not delete the old one first: all objects of that kind would be deleted with it, for Rook the clusters and pools.'
   run:
   - {changes: 'kubectl apply --server-side --force-conflicts -f <file>', if: 'with the file of the definitions'}
   seen: 'Error from server (AlreadyExists): error when creating "crds.yaml": customresourcedefinitions.apiextensions.k8s.io "cephclusters.ceph.rook.io" already exists'
@@ -55,35 +55,35 @@ messages:
   weak: true
   lasts: true
   means: 'two entries at {field} have the same name or number, where each must have its own'
-  cure: 'Remove or rename one of them. With Helm it often comes of a volume, port or device that the chart adds already and the values add again.'
+  cure: Remove or rename one of them. With Helm it often comes from a volume, port or device that the chart adds already and the values add again.
   seen: 'Deployment.apps "app" is invalid: spec.template.spec.containers[0].ports[1].name: Duplicate value: "http"'
   source: https://github.com/kubernetes/apimachinery/blob/v0.37.3/pkg/util/validation/field/errors.go
 - id: kubernetes-field-immutable
   says: 'field is immutable'
-  means: a field was changed that can be set only when the object is made
-  cure: Put the old value back. If the change is needed, save the object, delete it and recreate it; never do that with a CephCluster, a pool or a claim that holds data.
+  means: a field was changed that can be set only when the object is created
+  cure: Restore the old value. If the change is needed, save the object, delete it and recreate it; never do that with a CephCluster, a pool or a PVC that holds data.
   seen: 'Deployment.apps "rook-ceph-operator" is invalid: spec.selector: Invalid value: field is immutable'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/staging/src/k8s.io/apimachinery/pkg/api/validation/objectmeta.go
 - id: kubernetes-invalid-value-must-no-more
   says: 'Invalid value: "{name}": must be no more than {number} {unit}'
   weak: true
   means: 'the name "{name}" is longer than the {number} characters that Kubernetes allows there'
-  cure: 'Shorten the name that it begins with, in the resource or the entry of the spec that you wrote: operators add words of their own to it. Where objects with data have the name already, make a new one beside them.'
+  cure: 'Shorten the name that it begins with, in the resource or the entry of the spec that you wrote: operators add suffixes of their own to it. Where objects with data have the name already, create a new one alongside them.'
   seen: 'Service "a-store-with-a-name" is invalid: metadata.name: Invalid value: "rook-ceph-rgw-a-store-with-a-name": must be no more than 63 bytes'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/staging/src/k8s.io/apimachinery/pkg/api/validate/content/errors.go
 - id: kubernetes-json-cannot-unmarshal-into-go-struct-field
   says: 'json: cannot unmarshal {given} into Go struct field EnvVar.{field} of type string'
   lasts: true
-  means: 'an environment variable has the value of a {given} without quotes, and only text is allowed there'
-  cure: 'Put the value into quotes: "true", "3". In a Helm template pipe it through quote, and with --set use --set-string.'
+  means: an environment variable has an unquoted {given} value, and only strings are allowed there
+  cure: 'Quote the value: "true", "3". In a Helm template pipe it through quote, and with --set use --set-string.'
   seen: 'Deployment in version "v1" cannot be handled as a Deployment: json: cannot unmarshal bool into Go struct field EnvVar.spec.template.spec.containers.env.value of type string'
   source: https://github.com/kubernetes-sigs/json/blob/main/internal/golang/encoding/json/decode.go
 - id: kubernetes-list-server-could-not-find-requested-resource
   says: 'failed to list {type}: the server could not find the requested resource'
   unless: 'volumesnapshot'
   lasts: true
-  means: 'this program wants to follow objects of type {type}, of which the cluster has no definition (CRD) in that version'
-  cure: 'Apply the CRDs of the very release of that program: crds.yaml for Rook, those of csi-addons for its objects. If the type belongs to Kubernetes itself, the cluster is too old or too new for this program.'
+  means: this program tries to watch objects of type {type}, for which the cluster has no definition (CRD) in that version
+  cure: 'Apply the CRDs of the exact version of that program: crds.yaml for Rook, those of csi-addons for its objects. If the type belongs to Kubernetes itself, the cluster is too old or too new for this program.'
   run:
   - {changes: 'kubectl apply --server-side --force-conflicts -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/crds.yaml', if: 'for a type of Rook, without Helm'}
   seen: 'Failed to watch *v1alpha1.CSIAddonsNode: failed to list *v1alpha1.CSIAddonsNode: the server could not find the requested resource'
@@ -99,14 +99,14 @@ messages:
 - id: kubernetes-middleware-kubernetescrd-does-not-exist
   says: 'middleware "{middleware}@kubernetescrd" does not exist'
   lasts: true
-  means: 'the route to this page names the Traefik middleware {middleware}, which does not exist in that namespace, so Traefik serves the route to nobody'
-  cure: 'Before the first dash of that name stands the namespace in which Traefik looks. Create the Middleware there, or name the one of another namespace in full, if Traefik allows it (allowCrossNamespace). If a policy or a GitOps tool should have made it, see why that did not run.'
+  means: the route to this page references the Traefik middleware {middleware}, which does not exist in that namespace, so Traefik serves the route to nobody
+  cure: The part of that name before the first dash is the namespace in which Traefik looks. Create the Middleware there, or reference the one in another namespace in full, if Traefik allows it (allowCrossNamespace). If a policy or a GitOps tool should have created it, check why that did not run.
   seen: 'ERR error="middleware \"rook-ceph-sso@kubernetescrd\" does not exist" entryPointName=websecure routerName=rook-ceph-dashboard@kubernetes'
   source: https://doc.traefik.io/traefik/v3.8/reference/routing-configuration/kubernetes/crd/http/middleware/
 - id: kubernetes-no-matches-kind-version
   says: 'no matches for kind "{kind}" in version'
   means: 'the cluster does not know {kind}: its definition (CRD) is missing or has another version'
-  cure: 'Install the software that brings {kind} first. For ceph.rook.io apply crds.yaml of your release, for snapshot.storage.k8s.io the CRDs of external-snapshotter, for monitoring.coreos.com the Prometheus operator.'
+  cure: Install the software that provides {kind} first. For ceph.rook.io apply crds.yaml of your version, for snapshot.storage.k8s.io the CRDs of external-snapshotter, for monitoring.coreos.com the Prometheus operator.
   run:
   - {changes: 'kubectl apply --server-side -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/crds.yaml', if: 'for a kind of ceph.rook.io, without Helm'}
   seen: 'no matches for kind "Widget" in version "example.com/v1"'
@@ -116,25 +116,25 @@ messages:
   weak: true
   lasts: true
   means: '{field} must be set, and the manifest leaves it out'
-  cure: 'Add it. If it stands there, see whether it is indented wrongly or belongs to another release of the definitions (CRDs).'
+  cure: Add it. If it is there, check whether it is indented wrongly or belongs to another version of the definitions (CRDs).
   run:
-  - {changes: 'kubectl apply --server-side --force-conflicts -f <file>', if: 'if the CRDs are of another release than who writes the object'}
+  - {changes: 'kubectl apply --server-side --force-conflicts -f <file>', if: 'if the CRDs are of a different version than the program that writes the object'}
   seen: 'The CephObjectStore "my-store" is invalid: spec.gateway.instances: Required value'
   source: https://github.com/kubernetes/apimachinery/blob/v0.37.3/pkg/util/validation/field/errors.go
 - id: kubernetes-server-does-not-resource-type
   says: 'the server doesn''t have a resource type "{resource}"'
   lasts: true
   means: 'the cluster has no definition (CRD) for {resource}'
-  cure: 'See whether kubectl talks to the right cluster. If so, apply crds.yaml of your release of Rook, or for volumesnapshots the CRDs of the external-snapshotter. If they were there before, somebody deleted them, and with them all objects of that kind: read Rook''s page on restoring CRDs before you start the operator again.'
+  cure: 'Check whether kubectl talks to the right cluster. If so, apply crds.yaml of your Rook version, or for volumesnapshots the CRDs of the external-snapshotter. If they were there before, someone deleted them, and with them all objects of that kind: read Rook''s page on restoring CRDs before you start the operator again.'
   run:
-  - {changes: 'kubectl apply --server-side -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/crds.yaml', if: 'if it is the right cluster, and the CRDs of Rook were never there'}
+  - {changes: 'kubectl apply --server-side -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/crds.yaml', if: 'if it is the right cluster, and the Rook CRDs were never there'}
   - {reads: 'kubectl config current-context'}
   seen: 'error: the server doesn''t have a resource type "cephcluster"'
   source: https://github.com/kubernetes/kubectl/blob/v0.37.3/pkg/cmd/util/helpers.go
 - id: kubernetes-spec-preserveunknownfields-invalid-value-true
   says: 'spec.preserveUnknownFields: Invalid value: true: must be false'
   lasts: true
-  means: 'the definition (CRD) in the cluster is from the time of v1beta1 and has a setting that the new one does not allow'
+  means: the definition (CRD) in the cluster dates from v1beta1 and has a setting that the new one does not allow
   cure: 'Set the field to false with the command below, then apply the new CRD again. Objects stay as they are.'
   run:
   - {changes: 'kubectl patch crd <name> --type merge -p ''{"spec":{"preserveUnknownFields":false}}''', if: 'with the CRD of the message'}
@@ -144,7 +144,7 @@ messages:
   says: 'status.storedVersions[{...}Invalid value: "{version}"{...}spec.versions'
   lasts: true
   means: 'the new definition (CRD) no longer has version {version}, but objects may still be stored in it'
-  cure: 'Keep the old CRD until all objects are rewritten: "kubectl get KIND -A -o yaml | kubectl replace -f -" does it and changes nothing else. Then take {version} out of status.storedVersions with the command below, and apply the new CRD. Never delete the CRD: all its objects would go with it.'
+  cure: 'Keep the old CRD until all objects are rewritten: "kubectl get KIND -A -o yaml | kubectl replace -f -" does it and changes nothing else. Then remove {version} from status.storedVersions with the command below, and apply the new CRD. Never delete the CRD: all its objects would be deleted with it.'
   run:
   - {changes: 'kubectl get <kind> -A -o yaml | kubectl replace -f -', if: 'first, to rewrite all objects'}
   - {changes: 'kubectl patch crd <name> --subresource=status --type merge -p ''{"status":{"storedVersions":["<version>"]}}''', if: 'then, with the version that the CRD stores now'}
@@ -153,8 +153,8 @@ messages:
 - id: kubernetes-unsupported-value-supported-values
   says: '{field}: Unsupported value: "{value}": supported values:'
   weak: true
-  means: '{field} does not know the value "{value}"'
-  cure: 'Take one of the values that the message lists; capital letters count. If the documentation names "{value}", the definitions (CRDs) in the cluster are older than it: apply crds.yaml of your release of Rook.'
+  means: '{field} does not accept the value "{value}"'
+  cure: 'Use one of the values that the message lists; they are case-sensitive. If the documentation mentions "{value}", the definitions (CRDs) in the cluster are older than it: apply crds.yaml of your Rook version.'
   run:
   - {changes: 'kubectl apply --server-side --force-conflicts -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/crds.yaml', if: 'if the documentation of your Rook names the value, without Helm'}
   seen: 'The CephFilesystem "myfs" is invalid: spec.dataPools[0].compressionMode: Unsupported value: "on": supported values: "none", "passive", "aggressive", "force", ""'
@@ -162,8 +162,8 @@ messages:
 - id: kubernetes-validating-existing-crs-against-new-crd-schema
   says: 'error validating existing CRs against new CRD''s schema for "{crd}"'
   lasts: true
-  means: 'objects of {crd} in the cluster do not fit its new definition, so OLM does not upgrade the operator'
-  cure: 'The rest of the message names the object and the field: correct that field. Then delete the failed InstallPlan, so that OLM makes a new one; never delete the CRD.'
+  means: objects of {crd} in the cluster do not match its new definition, so OLM does not upgrade the operator
+  cure: 'The rest of the message names the object and the field: correct that field. Then delete the failed InstallPlan, so that OLM creates a new one; never delete the CRD.'
   run:
   - {changes: 'kubectl -n <namespace> edit {crd} <name>', if: 'to correct the field'}
   - {changes: 'kubectl -n <namespace of the operator> delete installplan <failed plan>', if: 'then'}

@@ -2,8 +2,8 @@ messages:
 - id: kubernetes-applyfsgroup-failed-vol-input-output-error
   says: 'applyFSGroup failed for vol {volume}{...}input/output error'
   lasts: true
-  means: 'the volume is mounted, but its storage does not answer or its file system is damaged'
-  cure: 'Bring the storage behind it to health first. Then scale the pod down until the VolumeAttachment is gone, and up again: the file system is checked when it is mounted.'
+  means: the volume is mounted, but its storage does not respond or its file system is damaged
+  cure: 'Bring the storage behind it back to health first. Then scale the pod down until the VolumeAttachment is gone, and up again: the file system is checked when it is mounted.'
   run:
   - {disrupts: 'kubectl -n {object_ns} scale {workload} --replicas=0', if: 'when the storage is healthy'}
   - {changes: 'kubectl -n {object_ns} scale {workload} --replicas=<former number>', if: 'when its VolumeAttachment is gone'}
@@ -13,7 +13,7 @@ messages:
   says: 'applyFSGroup failed for vol {volume}{...}permission denied'
   lasts: true
   means: 'the server of the volume does not let the kubelet change the group of its files, as NFS exports with root_squash do'
-  cure: 'Take fsGroup out of the securityContext of the pod, or export the folder with no_root_squash. For a driver of your own set fsGroupPolicy: None in its CSIDriver.'
+  cure: 'Remove fsGroup from the securityContext of the pod, or export the directory with no_root_squash. For a driver of your own set fsGroupPolicy: None in its CSIDriver.'
   look: ['Object spec.securityContext.fsGroup']
   run:
   - {changes: 'kubectl -n {object_ns} patch {workload} --type merge -p ''{"spec":{"template":{"spec":{"securityContext":{"fsGroup":null}}}}}''', if: 'for a workload of your own that does without fsGroup'}
@@ -21,8 +21,8 @@ messages:
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/volume/csi/csi_mounter.go
 - id: kubernetes-attach-disk-while-being-detached
   says: 'AttachDiskWhileBeingDetached'
-  means: 'Azure is still detaching the disk from its former machine, or that detach has failed'
-  cure: 'Wait ten minutes. If it stays, look in Azure which machine holds the disk, make sure that no pod there uses it, and detach it there (az vm disk detach, or az vmss disk detach). Do not delete the disk.'
+  means: Azure is still detaching the disk from its previous machine, or that detach has failed
+  cure: Wait ten minutes. If it persists, check in Azure which machine holds the disk, make sure that no pod there uses it, and detach it there (az vm disk detach, or az vmss disk detach). Do not delete the disk.
   run:
   - {disrupts: 'az vm disk detach --resource-group <group> --vm-name <machine> --name <disk>', if: 'after ten minutes, only if no pod on that machine uses the disk'}
   seen: 'Code="AttachDiskWhileBeingDetached" Message="Cannot attach data disk ''b1380f4b-691d-45e5-ae65-3f1b20e0fed0'' to VM ''k8s-cust-20422154-vmss_11'' because the disk is currently being detached or the last detach operation failed."'
@@ -30,19 +30,19 @@ messages:
 - id: kubernetes-bidirectional-mount-propagation-available-only
   says: 'Bidirectional mount propagation is available only to privileged containers'
   lasts: true
-  means: 'the pod hands its mounts on to the node, as the node plugins of CSI drivers must, but is not privileged'
-  cure: 'Look for a policy that takes privileged: true from pods (a mutating webhook of Kyverno, Gatekeeper or the like), and exclude the namespaces of Rook and CSI from it. For a pod of your own set privileged: true, or mountPropagation: HostToContainer if it only reads.'
+  means: the pod propagates its mounts to the node, as the node plugins of CSI drivers must, but is not privileged
+  cure: 'Look for a policy that strips privileged: true from pods (a mutating webhook of Kyverno, Gatekeeper or the like), and exclude the namespaces of Rook and CSI from it. For a pod of your own set privileged: true, or mountPropagation: HostToContainer if it only reads.'
   seen: 'Error creating: Pod "csi-rbdplugin-x2x4z" is invalid: spec.containers[0].volumeMounts[1].mountPropagation: Forbidden: Bidirectional mount propagation is available only to privileged containers'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/apis/core/validation/validation.go
 - id: kubernetes-cannot-find-volume-mount-into-container
   says: 'cannot find volume "{volume}" to mount into container "{container}"'
   weak: true
   restart_cures: true
-  means: 'the kubelet starts container {container} before it has volume {volume} at hand, as after its own restart or while the pod is deleted'
-  cure: 'Nothing is to be done for a pod that ends anyway. Else delete the pod, so that its controller makes it anew; if it says the same again, restart the kubelet of the node.'
+  means: the kubelet starts container {container} before it has volume {volume} available, as after its own restart or while the pod is being deleted
+  cure: No action is needed for a pod that is terminating anyway. Otherwise delete the pod, so that its controller recreates it; if it reports the same error, restart the kubelet of the node.
   run:
-  - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'unless the pod ends anyway'}
-  - {disrupts: 'systemctl restart kubelet', on: '{node}', if: 'if the new one says the same'}
+  - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'unless the pod is terminating anyway'}
+  - {disrupts: 'systemctl restart kubelet', on: '{node}', if: 'if the new one reports the same error'}
   seen: 'Error: cannot find volume "data" to mount into container "app"'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/kubelet_pods.go
 - id: kubernetes-cannot-get-resource-volumeattachments-no-relationship
@@ -50,7 +50,7 @@ messages:
   releases: 'kubernetes <1.28.3'
   lasts: true
   means: 'kube-controller-manager was restarted while the volume was being detached, and now waits for an attachment that no longer exists'
-  cure: 'Scale the workload down until its pods are gone, then up again. Kubernetes 1.26.10, 1.27.7 and 1.28.3 mend the fault.'
+  cure: Scale the workload down until its pods are gone, then up again. Kubernetes 1.26.10, 1.27.7 and 1.28.3 fix the bug.
   run:
   - {disrupts: 'kubectl -n {object_ns} scale {workload} --replicas=0', if: 'to stop the workload'}
   - {changes: 'kubectl -n {object_ns} scale {workload} --replicas=<former number>', if: 'when its pods are gone and the volume is detached from the node'}
@@ -59,22 +59,22 @@ messages:
 - id: kubernetes-cannot-set-allowprivilegeescalation-false
   says: 'cannot set `allowPrivilegeEscalation` to false and `capabilities.Add` CAP_SYS_ADMIN'
   lasts: true
-  means: 'something adds allowPrivilegeEscalation: false to a container that needs the right to mount (SYS_ADMIN), mostly a mutating policy of the cluster'
+  means: 'something adds allowPrivilegeEscalation: false to a container that needs permission to mount (SYS_ADMIN), usually a mutating policy of the cluster'
   cure: 'Exclude the namespaces of Rook and of the CSI drivers from that policy (Kyverno, Gatekeeper or the like).'
   seen: 'Error creating: Pod "csi-cephfsplugin-x2x4z" is invalid: spec.containers[0].securityContext: Invalid value: core.SecurityContext{}: cannot set `allowPrivilegeEscalation` to false and `capabilities.Add` CAP_SYS_ADMIN'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/apis/core/validation/validation.go
 - id: kubernetes-controllerpublish-not-permitted-node-due-backoff
   says: 'ControllerPublish not permitted on node "{instance}" due to backoff condition'
   weak: true
-  means: 'an earlier attempt to attach the disk failed, and the GCE PD driver pauses before the next one'
-  cure: 'Look at the other FailedAttachVolume events of this pod: they name the real error. The driver tries again by itself.'
+  means: an earlier attempt to attach the disk failed, and the GCE PD driver backs off before the next one
+  cure: 'Check the other FailedAttachVolume events of this pod: they show the real error. The driver retries automatically.'
   seen: 'AttachVolume.Attach failed for volume "pvc-1" : rpc error: code = NotFound desc = ControllerPublish not permitted on node "projects/p/zones/z/instances/n" due to backoff condition'
   source: https://github.com/kubernetes/kubernetes/issues/110987
 - id: kubernetes-csinodes-storage-not-found
   says: 'csinodes.storage.k8s.io "{node_name}" not found'
   lasts: true
   means: 'Kubernetes has no list of the CSI drivers of node {node_name}: its kubelet has not written it, or the node was removed from the cluster'
-  cure: 'See whether the node exists and is Ready. If so, restart its kubelet, which writes the CSINode object again; the node plugins then register there.'
+  cure: Check whether the node exists and is Ready. If so, restart its kubelet, which writes the CSINode object again; the node plugins then register there.
   run:
   - {disrupts: 'systemctl restart kubelet', on: '{node_name}', if: 'if the node exists and is Ready'}
   seen: 'could not find CSINode: csinodes.storage.k8s.io "worker1" not found'
@@ -83,25 +83,25 @@ messages:
   says: 'failed to create subPath directory for volumeMount "{mount}"'
   lasts: true
   means: 'the kubelet cannot create the directory that subPath of {mount} names: the volume is read-only or full, or its server does not let root write'
-  cure: 'Create the directory in the volume yourself, with the owner that the program needs. Or let the kubelet write: mount the claim writable, free space or raise its quota, and export NFS without root_squash (squash: none in a CephNFS export).'
+  cure: 'Create the directory in the volume yourself, with the owner that the program needs. Or let the kubelet write: mount the PVC writable, free space or raise its quota, and export NFS without root_squash (squash: none in a CephNFS export).'
   seen: 'Error: failed to create subPath directory for volumeMount "data" of container "db"'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/kubelet_pods.go
 - id: kubernetes-failed-prepare-subpath-volumemount
   says: 'failed to prepare subPath for volumeMount "{mount}"'
-  means: 'the subPath of mount {mount} cannot be made or opened in the volume'
-  cure: Look whether the volume is mounted read-only or damaged, and whether a link of this name is in the way.
+  means: the subPath of mount {mount} cannot be created or opened in the volume
+  cure: Check whether the volume is mounted read-only or damaged, and whether a link of this name is in the way.
   seen: 'Error: failed to prepare subPath for volumeMount "data" of container "app"'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/kubelet_pods.go
 - id: kubernetes-fsck-found-errors-device-but-could-not-correct
   says: '''fsck'' found errors on device {device} but could not correct them'
-  means: the file system on the volume is damaged and needs a repair by hand
+  means: the file system on the volume is damaged and needs a manual repair
   cure: Stop the application. Take a snapshot of the volume first, then run fsck (or xfs_repair) on the device from a pod that maps it; a repair can drop files. Never format it.
   seen: '''fsck'' found errors on device /dev/rbd0 but could not correct them: fsck from util-linux 2.37.4'
   source: https://github.com/kubernetes/mount-utils/blob/v0.37.3/mount_linux.go
 - id: kubernetes-get-volume-attachment-volumeattachments-storage-not-found
   says: 'has GET error for volume attachment {attachment}: volumeattachments.storage.k8s.io "{again}" not found'
-  means: 'Kubernetes takes the volume for attached to this node, but the VolumeAttachment is gone, as after the node was restarted'
-  cure: 'Scale the workload to zero and wait until the volume is no longer in status.volumesAttached of the node, then scale it up again; Kubernetes attaches the volume anew. The data is not touched.'
+  means: Kubernetes considers the volume attached to this node, but the VolumeAttachment is gone, as after the node was restarted
+  cure: Scale the workload to zero and wait until the volume is no longer in status.volumesAttached of the node, then scale it up again; Kubernetes attaches the volume again. The data is not touched.
   run:
   - {disrupts: 'kubectl -n {object_ns} scale {workload} --replicas=0', if: 'to stop the workload'}
   - {changes: 'kubectl -n {object_ns} scale {workload} --replicas=<former number>', if: 'when its pods are gone and the volume is detached from the node'}
@@ -111,13 +111,13 @@ messages:
   says: 'maximum number of data disks allowed to be attached to a VM of this size is {count}'
   lasts: true
   means: 'the virtual machine of the node already has the {count} data disks that Azure allows for its size'
-  cure: 'Move pods with volumes to other nodes, or use a larger size of machine. OSDs on PVCs count, too: spread them over more nodes.'
+  cure: 'Move pods with volumes to other nodes, or use a larger VM size. OSDs on PVCs count, too: spread them over more nodes.'
   seen: 'AttachVolume.Attach failed for volume "pvc-1" : OperationNotAllowed: The maximum number of data disks allowed to be attached to a VM of this size is 8.'
   source: https://tech.tanaka733.net/entry/deploying-a-pod-with-a-lot-of-disks
 - id: kubernetes-multi-attach-error-volume
   says: 'Multi-Attach error for volume "{volume}"'
   means: another node still has the volume attached, which only one node may have
-  cure: If the other pod still runs, delete it and wait. If its node is dead, make sure that it is powered off, then taint it with node.kubernetes.io/out-of-service=nodeshutdown:NoExecute; the volume moves by itself. Remove the taint only after the node was rebooted.
+  cure: If the other pod is still running, delete it and wait. If its node is dead, make sure that it is powered off, then taint it with node.kubernetes.io/out-of-service=nodeshutdown:NoExecute; the volume moves automatically. Remove the taint only after the node has been rebooted.
   run:
   - {disrupts: 'kubectl -n {object_ns} delete pod <other pod>', if: 'if the other pod still runs'}
   - {disrupts: 'kubectl taint node <dead node> node.kubernetes.io/out-of-service=nodeshutdown:NoExecute', if: 'only if its node is dead and powered off'}
@@ -126,8 +126,8 @@ messages:
 - id: kubernetes-must-not-already-exist-volumedevices
   says: 'must not already exist in volumeDevices'
   lasts: true
-  means: 'the pod lists the same volume both as a folder (volumeMounts) and as a raw device (volumeDevices)'
-  cure: 'Keep volumeDevices if its claim has volumeMode: Block, else keep volumeMounts.'
+  means: the pod lists the same volume both as a directory (volumeMounts) and as a raw device (volumeDevices)
+  cure: 'Keep volumeDevices if its PVC has volumeMode: Block, otherwise keep volumeMounts.'
   look: ['PersistentVolumeClaim/{claim_ns}/{claim} spec.volumeMode']
   seen: 'Pod "app" is invalid: spec.containers[0].volumeMounts[0].name: Invalid value: "data": must not already exist in volumeDevices'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/apis/core/validation/validation.go
@@ -135,7 +135,7 @@ messages:
   says: 'NewMounter initialization failed for volume "{volume}" : path "{path}" does not exist'
   lasts: true
   means: 'the local PersistentVolume {volume} names {path}, which the kubelet of this node does not see'
-  cure: 'See whether {path} exists on the node: a disk may not be mounted after a restart, or its device got another name (use /dev/disk/by-id). If it exists, the kubelet runs in a container, as with RKE1, and needs {path} in its extra_binds.'
+  cure: 'Check whether {path} exists on the node: a disk may not be mounted after a restart, or its device got a different name (use /dev/disk/by-id). If it exists, the kubelet runs in a container, as with RKE1, and needs {path} in its extra_binds.'
   run:
   - {reads: 'ls -ld {path}; lsblk -o NAME,SIZE,SERIAL,MOUNTPOINT', on: '{node}'}
   seen: 'MountVolume.NewMounter initialization failed for volume "local-pv-7f70b248" : path "/mnt/local/vol1" does not exist'
@@ -143,8 +143,8 @@ messages:
 - id: kubernetes-open-var-run-secrets-kubernetes-serviceaccount-token
   says: 'open /var/run/secrets/kubernetes.io/serviceaccount/token: no such file or directory'
   lasts: true
-  means: 'the pod got no login for the Kubernetes API: automountServiceAccountToken is false in the pod or its ServiceAccount, or a policy of the cluster has taken it out'
-  cure: 'Set automountServiceAccountToken: true in the ServiceAccount, and exempt the namespace of Rook from such a policy. Then delete the pod, so that it is made anew.'
+  means: 'the pod got no service account token for the Kubernetes API: automountServiceAccountToken is false in the pod or its ServiceAccount, or a policy of the cluster has removed it'
+  cure: 'Set automountServiceAccountToken: true in the ServiceAccount, and exempt the namespace of Rook from such a policy. Then delete the pod, so that it is recreated.'
   look: ['Object spec.automountServiceAccountToken', 'Object spec.serviceAccountName']
   run:
   - {changes: 'kubectl -n {object_ns} patch serviceaccount <account> --type merge -p ''{"automountServiceAccountToken":true}''', if: 'with the ServiceAccount of the pod'}
@@ -155,14 +155,14 @@ messages:
   says: 'quantities must match the regular expression'
   weak: true
   lasts: true
-  means: 'a size or amount is written in a way that Kubernetes cannot read'
-  cure: 'Write a number and directly behind it one of the units k, M, G, T or Ki, Mi, Gi, Ti: 10Gi, not "10 GB" or "10gb". In objects of Rook look at resources, storage requests and quotas.'
+  means: a size or quantity is written in a way that Kubernetes cannot parse
+  cure: 'Write a number followed directly by one of the units k, M, G, T or Ki, Mi, Gi, Ti: 10Gi, not "10 GB" or "10gb". In Rook objects check resources, storage requests and quotas.'
   seen: 'CephCluster in version "v1" cannot be handled as a CephCluster: quantities must match the regular expression ''^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'''
   source: https://github.com/kubernetes/apimachinery/blob/v0.37.3/pkg/api/resource/quantity.go
 - id: kubernetes-references-non-existent-config-key
   says: 'references non-existent config key: {key}'
   means: the ConfigMap that the pod mounts has no key of this name
-  cure: Add the key to the ConfigMap, or restart the operator that writes it. The pod starts by itself afterwards.
+  cure: Add the key to the ConfigMap, or restart the operator that writes it. The pod starts automatically afterwards.
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if Rook writes the ConfigMap'}
   - {changes: 'kubectl -n {object_ns} edit configmap <name>', if: 'else, to add the key'}
@@ -171,7 +171,7 @@ messages:
 - id: kubernetes-references-non-existent-secret-key
   says: 'references non-existent secret key: {key}'
   means: the secret that the pod mounts has no key of this name
-  cure: Add the key to the secret, or restart the operator that writes it. The pod starts by itself afterwards.
+  cure: Add the key to the secret, or restart the operator that writes it. The pod starts automatically afterwards.
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if Rook writes the Secret'}
   - {changes: 'kubectl -n {object_ns} edit secret <name>', if: 'else, to add the key'}
@@ -180,8 +180,8 @@ messages:
 - id: kubernetes-remounting-filesystem-read-only
   says: 'Remounting filesystem read-only'
   lasts: true
-  means: 'the kernel met errors on a file system of this node and made it read-only'
-  cure: 'For a volume (rbd) bring its storage or network to health, then scale its pods down until it is detached, and up again; it is checked at the next mount. For a disk of the node look at SMART and the kernel log, and reboot.'
+  means: the kernel hit errors on a file system of this node and made it read-only
+  cure: For a volume (rbd) bring its storage or network back to health, then scale its pods down until it is detached, and up again; it is checked at the next mount. For a disk of the node check SMART and the kernel log, and reboot.
   run:
   - {disrupts: 'kubectl -n <namespace> scale <workload> --replicas=0', if: 'for a volume, when its storage is healthy'}
   - {changes: 'kubectl -n <namespace> scale <workload> --replicas=<former number>', if: 'when it is detached'}
@@ -191,8 +191,8 @@ messages:
 - id: kubernetes-start-transient-scope-unit-connection-timed-out
   says: 'Failed to start transient scope unit: Connection timed out'
   lasts: true
-  means: 'systemd of this node hangs, so the kubelet can mount no volume there'
-  cure: 'Drain the node as far as it goes and reboot it. Then update systemd, and look for a CronJob that starts very many pods there.'
+  means: systemd of this node hangs, so the kubelet cannot mount any volume there
+  cure: Drain the node as far as possible and reboot it. Then update systemd, and look for a CronJob that starts very many pods there.
   look: ['Node status.nodeInfo.kernelVersion']
   run:
   - {disrupts: 'kubectl drain {node} --ignore-daemonsets --delete-emptydir-data', if: 'while all PGs are active+clean'}
@@ -203,7 +203,7 @@ messages:
 - id: kubernetes-support-idmap-mounts-kernel
   says: 'support idmap mounts on this kernel'
   lasts: true
-  means: 'the pod runs with users of its own (hostUsers: false), and the file system of one of its volumes cannot map them on this kernel, as NFS never can'
+  means: 'the pod runs in its own user namespace (hostUsers: false), and the file system of one of its volumes cannot map its IDs on this kernel, as NFS never can'
   cure: 'Remove hostUsers: false from the pod template, or use RBD volumes for this pod. CephFS can do it with kernel 6.7 or later.'
   look: ['Node status.nodeInfo.kernelVersion']
   run:
@@ -212,8 +212,8 @@ messages:
   source: https://github.com/nebius/soperator/issues/1510
 - id: kubernetes-timed-out-waiting-external-attacher-csi-driver
   says: 'timed out waiting for external-attacher of {driver} CSI driver'
-  means: 'no csi-attacher of {driver} did the work: none runs, none holds the lease, or it hangs'
-  cure: 'Restart the controller Deployment of {driver} (csi-*plugin-provisioner or *-ctrlplugin). If the log of csi-attacher says "forbidden" about leases, apply common.yaml of your release of Rook, which restores the Role. Attaching is tried again by itself.'
+  means: 'no csi-attacher of {driver} did the work: none is running, none holds the lease, or it hangs'
+  cure: Restart the controller Deployment of {driver} (csi-*plugin-provisioner or *-ctrlplugin). If the log of csi-attacher says "forbidden" about leases, apply common.yaml of your Rook version, which restores the Role. Attaching is retried automatically.
   look: ['Pods {operator_ns} app={driver}-ctrlplugin']
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment {driver}-ctrlplugin', if: 'with the ceph-csi-operator'}
@@ -224,15 +224,15 @@ messages:
 - id: kubernetes-unable-attach-mount-volumes-unmounted
   says: 'Unable to attach or mount volumes: unmounted volumes='
   weak: true
-  means: a volume of the pod is not mounted in time; another event of the pod or its claim says why
-  cure: Look at the other events of the pod (FailedMount, FailedAttachVolume) and at the CSI node plugin on its node.
+  means: a volume of the pod is not mounted in time; another event of the pod or its PVC says why
+  cure: Check the other events of the pod (FailedMount, FailedAttachVolume) and at the CSI node plugin on its node.
   seen: 'Unable to attach or mount volumes: unmounted volumes=[data], unattached volumes=[data]: timed out waiting for the condition'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/volumemanager/volume_manager.go
 - id: kubernetes-user-system-node-cannot-create-resource
   says: 'User "system:node:{name}" cannot create resource "volumeattachments"'
   lasts: true
-  means: 'the kubelet of {name} wants to attach volumes itself, which CSI volumes do not allow: that is the work of the controller'
-  cure: 'Set enableControllerAttachDetach: true in the configuration of the kubelet, which is the default, and restart it. Where the provider fixes the setting, the ClusterRole system:node needs create, delete and update for volumeattachments.'
+  means: 'the kubelet of {name} is set to attach volumes itself, which CSI volumes do not allow: that is the job of the controller'
+  cure: 'Set enableControllerAttachDetach: true in the kubelet configuration, which is the default, and restart the kubelet. Where the provider locks the setting, the ClusterRole system:node needs create, delete and update for volumeattachments.'
   look: ['Node metadata.annotations.volumes\.kubernetes\.io/controller-managed-attach-detach']
   run:
   - {disrupts: 'systemctl restart kubelet', on: '{name}', if: 'after setting enableControllerAttachDetach to true'}
@@ -240,8 +240,8 @@ messages:
   source: https://github.com/red-hat-storage/ocs-operator/issues/453
 - id: kubernetes-volume-attachment-being-deleted
   says: 'volume attachment is being deleted'
-  means: the volume is just being detached from this node, and that does not end
-  cure: Look at the VolumeAttachment and the container csi-attacher, which must remove its finalizer. When the driver is gone for good and the node no longer uses the volume, remove the finalizer by hand.
+  means: the volume is currently being detached from this node, and that does not finish
+  cure: Check the VolumeAttachment and the container csi-attacher, which must remove its finalizer. When the driver is gone permanently and the node no longer uses the volume, remove the finalizer by hand.
   run:
   - {changes: 'kubectl patch volumeattachment <name> --type merge -p ''{"metadata":{"finalizers":null}}''', if: 'only if the driver is gone for good and the node no longer uses the volume'}
   seen: 'AttachVolume.Attach failed for volume "pvc-1" : volume attachment is being deleted'
@@ -249,14 +249,14 @@ messages:
 - id: kubernetes-volume-not-attached-according-node-status
   says: 'Volume not attached according to node status'
   weak: true
-  means: 'the control plane has not written into the status of the node yet that the volume is attached'
-  cure: 'That takes some seconds. If it stays, look at the VolumeAttachment of the volume: without one, the kube-controller-manager is stuck; with an error in it, the CSI driver says there what is wrong.'
+  means: the control plane has not yet recorded in the node status that the volume is attached
+  cure: 'That takes a few seconds. If it persists, check the VolumeAttachment of the volume: without one, the kube-controller-manager is stuck; with an error in it, the CSI driver reports there what is wrong.'
   seen: 'Volume not attached according to node status for volume "pvc-1" (UniqueName: "kubernetes.io/csi/rook-ceph.rbd.csi.ceph.com^0001-0009-rook-ceph-1") pod "app-0" (UID: "1")'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/volume/util/operationexecutor/operation_generator.go
 - id: kubernetes-volumemode-block-but-specified-volumemounts
   says: 'has volumeMode Block, but is specified in volumeMounts'
   lasts: true
-  means: 'the claim is a raw block device, and the pod wants to mount it as a file system'
-  cure: 'Use volumeDevices with devicePath in the container instead of volumeMounts, or make a new claim with volumeMode: Filesystem.'
+  means: the PVC is a raw block device, and the pod wants to mount it as a file system
+  cure: 'Use volumeDevices with devicePath in the container instead of volumeMounts, or create a new PVC with volumeMode: Filesystem.'
   seen: 'Unable to attach or mount volumes: unmounted volumes=[data], failed to process volumes=[data]: volume data has volumeMode Block, but is specified in volumeMounts'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/volumemanager/populator/desired_state_of_world_populator.go

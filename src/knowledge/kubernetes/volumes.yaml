@@ -2,8 +2,8 @@ messages:
 - id: kubernetes-blocked-more-than-seconds
   says: 'blocked for more than {seconds} seconds'
   weak: true
-  means: 'a program on this node hangs in the kernel, mostly waiting for a disk or for a volume whose storage does not answer'
-  cure: 'See whether Ceph is healthy and reachable from the node, and whether one of its disks is slow. If all is well and it still hangs, drain and reboot the node.'
+  means: a program on this node hangs in the kernel, usually waiting for a disk or for a volume whose storage does not respond
+  cure: Check whether Ceph is healthy and reachable from the node, and whether one of its disks is slow. If all is healthy and it still hangs, drain and reboot the node.
   run:
   - {reads: 'dmesg -T | grep -iE "blocked for|i/o error|libceph"', on: '{node}'}
   seen: 'INFO: task kworker/2:1:5938 blocked for more than 120 seconds.'
@@ -11,40 +11,40 @@ messages:
 - id: kubernetes-can-only-use-volume-source-type
   says: 'can only use volume source type of PersistentVolumeClaim or Ephemeral for block mode'
   lasts: true
-  means: 'the pod wants a raw device (volumeDevices) from a volume that is no claim, such as hostPath or emptyDir'
-  cure: 'Give the pod a claim with volumeMode: Block for this device, or mount the other volume with volumeMounts.'
+  means: the pod requests a raw device (volumeDevices) from a volume that is not a PVC, such as hostPath or emptyDir
+  cure: 'Give the pod a PVC with volumeMode: Block for this device, or mount the other volume with volumeMounts.'
   seen: 'Pod "app" is invalid: spec.containers[0].volumeDevices[0].name: Invalid value: "data": can only use volume source type of PersistentVolumeClaim or Ephemeral for block mode'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/apis/core/validation/validation.go
 - id: kubernetes-cannot-allocate-all-claims
   says: 'cannot allocate all claims'
   lasts: true
-  means: 'no node has free devices that fit the ResourceClaims of the pod'
-  cure: 'See which claims hold the devices, and delete the pods or claims that nobody needs. If no ResourceSlice is listed, the DRA driver of these devices does not run. If there are free ones, compare their attributes with the selectors of the claim and of its DeviceClass.'
+  means: no node has free devices that match the ResourceClaims of the pod
+  cure: Check which claims hold the devices, and delete the pods or claims that nobody needs. If no ResourceSlice is listed, the DRA driver of these devices is not running. If there are free ones, compare their attributes with the selectors of the claim and of its DeviceClass.
   seen: '0/3 nodes are available: 3 cannot allocate all claims. preemption: 0/3 nodes are available: 3 Preemption is not helpful for scheduling.'
   source: https://github.com/kubernetes/enhancements/blob/master/keps/sig-node/4381-dra-structured-parameters/README.md
 - id: kubernetes-cannot-bind-requested-volume
   says: 'Cannot bind to requested volume "{volume}"'
   lasts: true
-  means: 'the claim asks for PersistentVolume {volume}, which does not fit it; the last words say in what'
-  cure: 'Make the claim again so that storageClassName, accessModes and volumeMode are those of the volume, and its size is not larger. For a volume without class write storageClassName: "".'
+  means: the PVC requests PersistentVolume {volume}, which does not match it; the end of the message says how
+  cure: 'Recreate the PVC so that storageClassName, accessModes and volumeMode are those of the volume, and its size is not larger. For a volume without class write storageClassName: "".'
   look: ['PersistentVolume/{volume} spec.storageClassName', 'PersistentVolume/{volume} spec.accessModes']
   seen: 'Cannot bind to requested volume "data-old": storageClassName does not match'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/controller/volume/persistentvolume/pv_controller.go
 - id: kubernetes-cannot-get-resource-persistentvolumes-no-relationship
   says: 'cannot get resource "persistentvolumes" {...}no relationship found between node ''{name}'' and this object'
   lasts: true
-  means: 'the volume does not name the claim of this pod (spec.claimRef), as happens when volumes and claims were restored or written by hand, so the node may not read it'
-  cure: 'Write namespace, name and uid of the claim into spec.claimRef of the PersistentVolume; the claim itself must name the volume in spec.volumeName. Set its reclaim policy to Retain before you change anything.'
+  means: the volume does not reference the PVC of this pod (spec.claimRef), as happens when volumes and PVCs were restored or written by hand, so the node may not read it
+  cure: Write namespace, name and uid of the PVC into spec.claimRef of the PersistentVolume; the PVC itself must reference the volume in spec.volumeName. Set its reclaim policy to Retain before you change anything.
   look: ['PersistentVolume/{pv} spec.claimRef']
   run:
   - {changes: 'kubectl patch pv {pv} --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'''}
-  - {changes: 'kubectl patch pv {pv} --type merge -p ''{"spec":{"claimRef":{"namespace":"{claim_ns}","name":"{claim}","uid":"<uid>"}}}''', if: 'then, if no other claim owns the volume'}
+  - {changes: 'kubectl patch pv {pv} --type merge -p ''{"spec":{"claimRef":{"namespace":"{claim_ns}","name":"{claim}","uid":"<uid>"}}}''', if: 'then, if no other PVC owns the volume'}
   seen: 'Unable to attach or mount volumes: unmounted volumes=[data], unattached volumes=[], failed to process volumes=[data]: error processing PVC apps/data: failed to fetch PV pv-1 from API server: persistentvolumes "pv-1" is forbidden: User "system:node:node-a" cannot get resource "persistentvolumes" in API group "" at the cluster scope: no relationship found between node ''node-a'' and this object'
   source: https://github.com/kubernetes-sigs/kind/issues/3793
 - id: kubernetes-check-stage-unstage-volume-capability-connection
   says: 'failed to check STAGE_UNSTAGE_VOLUME capability: {...}connection refused'
-  means: 'the node pod of the CSI driver that gives this volume does not run on the node'
-  cure: 'Look at the DaemonSet of that driver: the path of the socket in the message names it. Repair its pod on this node. The volume is then mapped by itself.'
+  means: the node pod of the CSI driver that provides this volume is not running on the node
+  cure: 'Check the DaemonSet of that driver: the path of the socket in the message names it. Fix its pod on this node. The volume is then mapped automatically.'
   look: ['PersistentVolume/{pv} spec.csi.driver']
   seen: 'MapVolume.SetUpDevice failed for volume "pvc-c869a0057b0c4904" : kubernetes.io/csi: blockMapper.stageVolumeForBlock failed to check STAGE_UNSTAGE_VOLUME capability: rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing dial unix /var/lib/kubelet/plugins/block.csi.vultr.com/csi.sock: connect: connection refused"'
   source: https://github.com/vultr/vultr-csi/issues/88
@@ -58,7 +58,7 @@ messages:
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/volume/csi/csi_plugin.go
 - id: kubernetes-detected-topology-value-collision
   says: 'detected topology value collision'
-  means: the CSI driver reports another zone for the node than its label says
+  means: the CSI driver reports a different zone for the node than its label says
   cure: Restore the old zone label of the node, or delete the node plugin pod there after the label was changed on purpose.
   run:
   - {changes: 'kubectl label node {node} --overwrite <label>=<zone>', if: 'to give the node the value that the driver reports'}
@@ -68,7 +68,7 @@ messages:
 - id: kubernetes-device-still-referenced-other-pods
   says: 'the device "{device}" is still referenced from other Pods'
   means: 'another pod on this node still holds the same raw block volume, so the node keeps it mapped'
-  cure: 'End that pod first; the message names its files. If no such pod exists any more, restart the kubelet of the node, which then cleans up. Do not unmap the disk by hand while a process has it open.'
+  cure: Stop that pod first; the message names its files. If no such pod exists any more, restart the kubelet of the node, which then cleans up. Do not unmap the disk by hand while a process has it open.
   run:
   - {disrupts: 'systemctl restart kubelet', on: '{node}', if: 'if no pod holds the volume any more'}
   seen: 'UnmapDevice.GetDeviceBindMountRefs check failed for volume "pvc-1": the device "/var/lib/kubelet/plugins/kubernetes.io/csi/volumeDevices/pvc-1/dev" is still referenced from other Pods [/var/lib/kubelet/plugins/kubernetes.io/csi/volumeDevices/pvc-1/dev/8d6f]'
@@ -76,8 +76,8 @@ messages:
 - id: kubernetes-device-use-when-no-longer-expected
   says: 'the device is in use when it was no longer expected to be in use'
   lasts: true
-  means: 'a program on the node itself still has the disk of this volume open, mostly LVM or multipath that took what it found on it'
-  cure: 'Find the holder with lsblk and fuser on the node. Deactivate a volume group that belongs to the volume (vgchange -an NAME), and let a filter in /etc/lvm/lvm.conf and a blacklist in /etc/multipath.conf leave out rbd devices. The kubelet then goes on by itself.'
+  means: a program on the node itself still has the disk of this volume open, usually LVM or multipath that grabbed what it found on it
+  cure: Find the holder with lsblk and fuser on the node. Deactivate a volume group that belongs to the volume (vgchange -an NAME), and let a filter in /etc/lvm/lvm.conf and a blacklist in /etc/multipath.conf exclude rbd devices. The kubelet then continues automatically.
   run:
   - {disrupts: 'vgchange -an <group>', on: '{node}', if: 'only for a volume group that lies on this volume'}
   - {reads: 'lsblk', on: '{node}'}
@@ -86,10 +86,10 @@ messages:
 - id: kubernetes-error-occurs-during-waiting-container-killed
   says: 'an error occurs during waiting for container "{container}" to be killed'
   lasts: true
-  means: 'a process of the container cannot be ended, mostly because it waits for a volume whose storage does not answer'
-  cure: 'Bring Ceph to health and the network of this node in order: the process then ends by itself. If both are well, drain and reboot the node. Do not delete the pod by force while the node runs: it may still write to its volume.'
+  means: a process of the container cannot be killed, usually because it waits for a volume whose storage does not respond
+  cure: 'Restore Ceph to health and fix the network of this node: the process then exits on its own. If both are healthy, drain and reboot the node. Do not force-delete the pod while the node is running: it may still write to its volume.'
   run:
-  - {disrupts: 'kubectl drain {node} --ignore-daemonsets --delete-emptydir-data', if: 'only if Ceph and the network are well and it still hangs'}
+  - {disrupts: 'kubectl drain {node} --ignore-daemonsets --delete-emptydir-data', if: 'only if Ceph and the network are healthy and it still hangs'}
   - {disrupts: 'systemctl reboot', on: '{node}', if: 'then'}
   - {changes: 'kubectl uncordon {node}', if: 'when it is back'}
   seen: 'error killing pod: failed to "KillContainer" for "db" with KillContainerError: "rpc error: code = DeadlineExceeded desc = an error occurs during waiting for container \"1\" to be killed: wait container \"1\": context deadline exceeded"'
@@ -97,8 +97,8 @@ messages:
 - id: kubernetes-error-processing-pvc-being-deleted
   says: 'error processing PVC {claim}: PVC is being deleted'
   lasts: true
-  means: 'claim {claim} was deleted while this pod still uses it; a running pod keeps it alive, but a new one may not start with it'
-  cure: 'Copy the data away from a pod that still has it mounted, if it is needed: the claim and, with reclaim policy Delete, its data go when the last pod ends. Set persistentVolumeReclaimPolicy: Retain of its PersistentVolume at once to keep the data.'
+  means: PVC {claim} was deleted while this pod still uses it; a running pod keeps it alive, but a new one may not start with it
+  cure: 'Copy the data out of a pod that still has it mounted, if it is needed: the PVC and, with reclaim policy Delete, its data are deleted when the last pod terminates. Set persistentVolumeReclaimPolicy: Retain on its PersistentVolume immediately to keep the data.'
   look: ['PersistentVolume/{pv} spec.persistentVolumeReclaimPolicy']
   run:
   - {changes: 'kubectl patch pv {pv} --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'''}
@@ -107,17 +107,17 @@ messages:
 - id: kubernetes-fetch-pvc-api-server-persistentvolumeclaims-not-found
   says: 'failed to fetch PVC from API server: persistentvolumeclaims "{claim}" not found'
   lasts: true
-  means: 'claim {claim}, which the pod uses, was deleted after the pod had got its node'
-  cure: 'Create the claim again under this name. If its PersistentVolume still exists as Released, remove spec.claimRef.uid there and name the volume in spec.volumeName of the claim, so that the old data comes back.'
+  means: PVC {claim}, which the pod uses, was deleted after the pod was scheduled
+  cure: Recreate the PVC under this name. If its PersistentVolume still exists as Released, remove spec.claimRef.uid there and set the volume in spec.volumeName of the PVC, so that the old data comes back.
   run:
-  - {changes: 'kubectl patch pv <volume> --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain","claimRef":{"uid":null,"resourceVersion":null}}}''', if: 'if its volume is Released, to keep it for a new claim of this name'}
-  - {changes: 'kubectl -n {object_ns} create -f <file>', if: 'with the manifest of the claim (for an old volume with its name in spec.volumeName)'}
+  - {changes: 'kubectl patch pv <volume> --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain","claimRef":{"uid":null,"resourceVersion":null}}}''', if: 'if its volume is Released, to keep it for a new PVC of this name'}
+  - {changes: 'kubectl -n {object_ns} create -f <file>', if: 'with the manifest of the PVC (for an old volume with its name in spec.volumeName)'}
   seen: 'error processing PVC default/data: failed to fetch PVC from API server: persistentvolumeclaims "data" not found'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/volumemanager/populator/desired_state_of_world_populator.go
 - id: kubernetes-hostpath-type-check-failed-not-block-device
   says: 'hostPath type check failed: {path} is not a block device'
   means: 'the disk {path} is missing on this node'
-  cure: Name the disk by /dev/disk/by-id in the CephCluster if it is there under another name than {path}; if it is gone, repair or replace it. Do not format it.
+  cure: Specify the disk by /dev/disk/by-id in the CephCluster if it is there under another name than {path}; if it is gone, repair or replace it. Do not format it.
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if the disk has another name now, to write its link by id into spec.storage'}
   - {reads: 'ls -l /dev/disk/by-id', on: '{node}'}
@@ -132,18 +132,18 @@ messages:
 - id: kubernetes-least-1-access-mode-required
   says: 'at least 1 access mode is required'
   lasts: true
-  means: 'the claim does not say how its volume may be used (accessModes is empty)'
-  cure: 'Set accessModes in the claim: ReadWriteOnce for RBD, ReadWriteMany for CephFS. For monitors and OSDs of Rook on volumes that is spec.accessModes of the volumeClaimTemplate in the CephCluster.'
+  means: the PVC does not specify how its volume may be used (accessModes is empty)
+  cure: 'Set accessModes in the PVC: ReadWriteOnce for RBD, ReadWriteMany for CephFS. For monitors and OSDs of Rook on volumes that is spec.accessModes of the volumeClaimTemplate in the CephCluster.'
   look: ['CephCluster spec.storage.storageClassDeviceSets.*.volumeClaimTemplates.*.spec.accessModes']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for monitors or OSDs, to set accessModes in the template of the claim'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for monitors or OSDs, to set accessModes in the template of the PVC'}
   seen: 'PersistentVolumeClaim "set1-data-0x2x4z" is invalid: spec.accessModes: Required value: at least 1 access mode is required'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/apis/core/validation/validation.go
 - id: kubernetes-makeloopdevice-failed-path
   says: 'makeLoopDevice failed for path'
   lasts: true
-  means: 'the kubelet cannot make a loop device for this raw block volume: none is free, the module loop is missing, or the disk is gone'
-  cure: 'Look on the node whether the path in the message leads to a disk. Then load the module ("modprobe loop") and free loop devices, which "losetup -a" lists; do not detach those of running pods.'
+  means: 'the kubelet cannot create a loop device for this raw block volume: none is free, the loop module is missing, or the disk is gone'
+  cure: Check on the node whether the path in the message leads to a disk. Then load the module ("modprobe loop") and free loop devices, which "losetup -a" lists; do not detach those of running pods.
   run:
   - {changes: 'modprobe loop', on: '{node}'}
   - {reads: 'losetup -a', on: '{node}'}
@@ -152,15 +152,15 @@ messages:
 - id: kubernetes-may-not-use-readwriteoncepod-other-access-modes
   says: 'may not use ReadWriteOncePod with other access modes'
   lasts: true
-  means: 'the claim lists ReadWriteOncePod together with another access mode, and the two exclude each other'
-  cure: 'Leave only ReadWriteOncePod if one pod at a time shall use the volume, else take it out.'
+  means: the PVC lists ReadWriteOncePod together with another access mode, and the two are mutually exclusive
+  cure: Keep only ReadWriteOncePod if one pod at a time should use the volume, otherwise remove it.
   seen: 'PersistentVolumeClaim "data" is invalid: spec.accessModes: Forbidden: may not use ReadWriteOncePod with other access modes'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/apis/core/validation/validation.go
 - id: kubernetes-no-deletable-volume-plugin-matched
   says: 'no deletable volume plugin matched'
   lasts: true
-  means: 'nothing can delete this volume by itself: local volumes and others made by hand have no driver that does it'
-  cure: 'Set persistentVolumeReclaimPolicy: Retain at such volumes. To use the disk again, make sure first that no OSD or monitor needs what is on it, then clean it on its node, delete the PersistentVolume and create it anew.'
+  means: 'nothing can delete this volume automatically: local volumes and others created by hand have no driver that does it'
+  cure: 'Set persistentVolumeReclaimPolicy: Retain on such volumes. To use the disk again, make sure first that no OSD or monitor needs what is on it, then clean it on its node, delete the PersistentVolume and recreate it.'
   run:
   - {changes: 'kubectl patch pv {pv} --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'''}
   seen: 'error getting deleter volume plugin for volume "local-pv-1": no deletable volume plugin matched'
@@ -168,8 +168,8 @@ messages:
 - id: kubernetes-no-persistent-volumes-available-claim-no-storage
   says: 'no persistent volumes available for this claim and no storage class is set'
   lasts: true
-  means: 'the claim names no StorageClass, and the cluster has no default one'
-  cure: 'Mark a StorageClass as default with the annotation storageclass.kubernetes.io/is-default-class: "true"; waiting claims without storageClassName then take it. A claim with storageClassName: "" must be made again.'
+  means: the PVC names no StorageClass, and the cluster has no default one
+  cure: 'Mark a StorageClass as default with the annotation storageclass.kubernetes.io/is-default-class: "true"; waiting PVCs without storageClassName then use it. A PVC with storageClassName: "" must be recreated.'
   run:
   - {changes: 'kubectl annotate storageclass <class> --overwrite storageclass.kubernetes.io/is-default-class=true', if: 'for the class that shall be the default'}
   seen: 'no persistent volumes available for this claim and no storage class is set'
@@ -177,8 +177,8 @@ messages:
 - id: kubernetes-not-within-volume-path
   says: 'not within volume path "{path}"'
   lasts: true
-  means: 'subPath of the pod leads by a link out of the volume, which Kubernetes forbids'
-  cure: 'Name the real folder in subPath, or replace the link in the volume by a folder. To see it, mount the volume whole, without subPath.'
+  means: subPath of the pod leads out of the volume through a link, which Kubernetes forbids
+  cure: Specify the real directory in subPath, or replace the link in the volume with a directory. To see it, mount the whole volume, without subPath.
   look: ['Object spec.containers.*.volumeMounts.*.subPath']
   run:
   - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'for a workload of your own, to correct subPath'}
@@ -186,15 +186,15 @@ messages:
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/volume/util/subpath/subpath_linux.go
 - id: kubernetes-only-bound-persistent-volume-claims-can-expanded
   says: 'Only bound persistent volume claims can be expanded'
-  means: the claim has no volume yet, so it cannot grow
-  cure: Delete the claim and create it with the size you want, or repair first what keeps it Pending.
+  means: the PVC has no volume yet, so it cannot be expanded
+  cure: Delete the PVC and create it with the size you want, or first fix what keeps it Pending.
   seen: 'persistentvolumeclaims "data-0" is forbidden: Only bound persistent volume claims can be expanded'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/plugin/pkg/admission/storage/persistentvolume/resize/admission.go
 - id: kubernetes-pvc-not-created-pod-not-owner
   says: 'PVC {claim} was not created for pod {pod} (pod is not owner)'
   lasts: true
-  means: 'the pod wants a volume of its own (ephemeral), and a claim with the name that it would get, {claim}, exists already and belongs to something else'
-  cure: 'Look what {claim} holds and who uses it. If nobody needs it, delete it, and the pod goes on; else rename the volume in the pod or the pod itself.'
+  means: the pod requests a volume of its own (ephemeral), and a PVC with the name that it would get, {claim}, exists already and belongs to something else
+  cure: Check what {claim} holds and who uses it. If nobody needs it, delete it, and the pod continues; otherwise rename the volume in the pod or the pod itself.
   run:
   - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'to rename the volume in a workload of your own'}
   seen: 'PVC apps/web-scratch was not created for pod apps/web (pod is not owner)'
@@ -202,37 +202,37 @@ messages:
 - id: kubernetes-pvc-protection-resource-instances
   says: 'kubernetes.io/pvc-protection in {count} resource instances'
   lasts: true
-  means: '{count} claims of the namespace cannot go, since pods still use them'
-  cure: 'See who uses them (Used By in "kubectl describe pvc") and delete those pods, also finished ones. If a pod hangs in Terminating on a node that is down, bring the node back or mark it out of service. Do not take the finalizer off while a pod may write.'
+  means: '{count} PVCs of the namespace cannot be deleted, since pods still use them'
+  cure: Check who uses them (Used By in "kubectl describe pvc") and delete those pods, including completed ones. If a pod is stuck in Terminating on a node that is down, bring the node back or mark it out of service. Do not remove the finalizer while a pod may write.
   run:
-  - {disrupts: 'kubectl -n <namespace> delete pod <pods that use them>', if: 'only if the data of the claims may go with them'}
+  - {disrupts: 'kubectl -n <namespace> delete pod <pods that use them>', if: 'only if the data of the PVCs may be deleted with them'}
   - {disrupts: 'kubectl taint node <dead node> node.kubernetes.io/out-of-service=nodeshutdown:NoExecute', if: 'if such a pod hangs on a node that is powered off'}
   seen: 'Some content in the namespace has finalizers remaining: kubernetes.io/pvc-protection in 3 resource instances'
   source: https://kubernetes.io/docs/concepts/storage/persistent-volumes/#storage-object-in-use-protection
 - id: kubernetes-requested-persistentvolumeclaim-due-incompatible
   says: 'to requested PersistentVolumeClaim "{claim}" due to incompatible volumeMode'
   lasts: true
-  means: 'the PersistentVolume that claim {claim} names is a raw block device and the claim wants a file system, or the other way round'
-  cure: 'Set the same spec.volumeMode in claim and PersistentVolume; it can be set only when they are made. Set the reclaim policy of the volume to Retain before you make either again.'
+  means: the PersistentVolume that PVC {claim} references is a raw block device and the PVC requests a file system, or the other way round
+  cure: Set the same spec.volumeMode in PVC and PersistentVolume; it can be set only when they are created. Set the reclaim policy of the volume to Retain before you recreate either.
   look: ['PersistentVolumeClaim/{object_ns}/{claim} spec.volumeMode']
   run:
-  - {changes: 'kubectl patch pv <volume> --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}''', if: 'for the volume that the claim names, before either is made again'}
+  - {changes: 'kubectl patch pv <volume> --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}''', if: 'for the volume that the PVC references, before either is recreated'}
   seen: 'Cannot bind PersistentVolume to requested PersistentVolumeClaim "data" due to incompatible volumeMode.'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/controller/volume/persistentvolume/pv_controller.go
 - id: kubernetes-setting-volume-ownership-taking-longer-than-expected
   says: 'Setting volume ownership for {volume} is taking longer than expected'
-  means: 'the kubelet changes the group of every file in the volume before the pod starts, which takes long with many files'
-  cure: 'Set fsGroupChangePolicy: OnRootMismatch in the securityContext of the pod at its source. The change that runs now must end once; do not delete the pod meanwhile.'
+  means: the kubelet changes the group of every file in the volume before the pod starts, which is slow with many files
+  cure: 'Set fsGroupChangePolicy: OnRootMismatch in the securityContext of the pod at its source. The change in progress must finish once; do not delete the pod meanwhile.'
   look: ['Object spec.securityContext.fsGroupChangePolicy']
   run:
-  - {changes: 'kubectl -n {object_ns} patch {workload} --type merge -p ''{"spec":{"template":{"spec":{"securityContext":{"fsGroupChangePolicy":"OnRootMismatch"}}}}}''', if: 'when the change has ended, for a workload of your own (its pods restart)'}
+  - {changes: 'kubectl -n {object_ns} patch {workload} --type merge -p ''{"spec":{"template":{"spec":{"securityContext":{"fsGroupChangePolicy":"OnRootMismatch"}}}}}''', if: 'when the change has finished, for a workload of your own (its pods restart)'}
   seen: 'Setting volume ownership for 1/volumes/kubernetes.io~csi/pvc-1/mount is taking longer than expected, consider using OnRootMismatch - https://kubernetes.io/docs/tasks/configure-pod-container/security-context/'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/volume/volume_linux.go
 - id: kubernetes-storageclass-storage-not-found
   says: 'storageclass.storage.k8s.io "{sclass}" not found'
   lasts: true
-  means: 'the claim asks for StorageClass {sclass}, which does not exist'
-  cure: 'Create StorageClass {sclass}: the waiting claim then gets its volume by itself. Or make the claim again with one that exists; the class of a claim cannot be changed.'
+  means: the PVC requests StorageClass {sclass}, which does not exist
+  cure: 'Create StorageClass {sclass}: the waiting PVC then gets its volume automatically. Or recreate the PVC with one that exists; the class of a PVC cannot be changed.'
   run:
   - {changes: 'kubectl create -f <file>', if: 'with the manifest of StorageClass {sclass}'}
   seen: 'storageclass.storage.k8s.io "rook-ceph-block" not found'
@@ -240,8 +240,8 @@ messages:
 - id: kubernetes-two-claims-bound-same-volume-one-incorrectly
   says: 'Two claims are bound to the same volume, this one is bound incorrectly'
   lasts: true
-  means: 'the volume of this claim belongs to another claim, as it happens when claims and volumes were restored or copied by hand'
-  cure: 'See in spec.claimRef of the PersistentVolume which claim owns it. Delete this claim only when the volume it names has reclaim policy Retain or the other claim uses it, then make the claim anew without spec.volumeName.'
+  means: the volume of this PVC belongs to another PVC, as happens when PVCs and volumes were restored or copied by hand
+  cure: Check in spec.claimRef of the PersistentVolume which PVC owns it. Delete this PVC only when the volume it references has reclaim policy Retain or the other PVC uses it, then recreate the PVC without spec.volumeName.
   look: ['PersistentVolume/{pv} spec.claimRef', 'PersistentVolume/{pv} spec.persistentVolumeReclaimPolicy']
   run:
   - {changes: 'kubectl patch pv {pv} --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'''}
@@ -250,18 +250,18 @@ messages:
 - id: kubernetes-volume-already-bound-different-claim
   says: 'volume "{volume}" already bound to a different claim'
   lasts: true
-  means: 'PersistentVolume {volume} still belongs to another claim, mostly the deleted one of the same name'
-  cure: 'If no other claim uses the volume, set its reclaim policy to Retain and remove uid and resourceVersion from its spec.claimRef. The waiting claim is then bound by itself, with the old data.'
+  means: PersistentVolume {volume} still belongs to another PVC, usually the deleted one of the same name
+  cure: If no other PVC uses the volume, set its reclaim policy to Retain and remove uid and resourceVersion from its spec.claimRef. The waiting PVC is then bound automatically, with the old data.
   look: ['PersistentVolume/{volume} spec.claimRef', 'PersistentVolume/{volume} status.phase']
   run:
-  - {changes: 'kubectl patch pv {volume} --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain","claimRef":{"uid":null,"resourceVersion":null}}}''', if: 'if no other claim uses the volume'}
+  - {changes: 'kubectl patch pv {volume} --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain","claimRef":{"uid":null,"resourceVersion":null}}}''', if: 'if no other PVC uses the volume'}
   seen: 'volume "pvc-1" already bound to a different claim.'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/controller/volume/persistentvolume/pv_controller.go
 - id: kubernetes-volumemode-filesystem-but-specified-volumedevices
   says: 'has volumeMode Filesystem, but is specified in volumeDevices'
   lasts: true
-  means: 'the claim has a file system, and the pod wants it as a raw block device'
-  cure: 'Use volumeMounts in the container, or make a new claim with volumeMode: Block. For OSDs set volumeMode: Block in volumeClaimTemplates of the device set and delete the wrong, still empty claim.'
+  means: the PVC has a file system, and the pod requests it as a raw block device
+  cure: 'Use volumeMounts in the container, or create a new PVC with volumeMode: Block. For OSDs set volumeMode: Block in volumeClaimTemplates of the device set and delete the wrong, still empty PVC.'
   look: ['PersistentVolumeClaim/{claim_ns}/{claim} spec.volumeMode']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for OSDs, to set volumeMode to Block in volumeClaimTemplates of the device set'}
@@ -270,8 +270,8 @@ messages:
 - id: kubernetes-volumes-kubernetes-configmap-no-such-file-directory
   says: 'volumes/kubernetes.io~configmap/{volume}: no such file or directory'
   restart_cures: true
-  means: 'the disk of the node was full when the kubelet made the volume {volume} of this pod, and since then it takes the missing folder for ready'
-  cure: 'See that the disk of the node has space again, then delete the pod; its controller makes a new one, which starts.'
+  means: the disk of the node was full when the kubelet created the volume {volume} of this pod, and since then it considers the missing directory ready
+  cure: Make sure that the disk of the node has space again, then delete the pod; its controller creates a new one, which starts.
   run:
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'when the disk has space again'}
   - {reads: 'df -h /var/lib/kubelet', on: '{node}'}
@@ -280,7 +280,7 @@ messages:
 - id: kubernetes-waiting-first-consumer-created-before-binding
   says: 'waiting for first consumer to be created before binding'
   weak: true
-  means: 'no pod uses the claim yet, and its StorageClass makes a volume only when one does (WaitForFirstConsumer)'
-  cure: 'This is as it should be; start a pod that uses the claim. If there is one, its own events tell why it does not get a node. A tool that waits for the claim before it starts the pod, like Argo CD sync waves, must not.'
+  means: no pod uses the PVC yet, and its StorageClass creates a volume only when one does (WaitForFirstConsumer)
+  cure: This is expected; start a pod that uses the PVC. If there is one, its own events show why it is not scheduled. A tool that waits for the PVC before it starts the pod, like Argo CD sync waves, must not.
   seen: 'waiting for first consumer to be created before binding'
   source: https://kubernetes.io/docs/concepts/storage/storage-classes/#volume-binding-mode

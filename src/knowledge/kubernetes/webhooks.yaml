@@ -1,15 +1,15 @@
 messages:
 - id: kubernetes-admission-webhook-denied-request
   says: 'admission webhook "{webhook}" denied the request'
-  means: 'the policy of webhook {webhook} forbids this object; the words after it say why'
+  means: the policy of webhook {webhook} forbids this object; the rest of the message says why
   cure: Exclude the namespaces of Rook and CSI from this policy (Kyverno, Gatekeeper and others), or change the field that it names at the source.
   seen: 'admission webhook "validate.kyverno.svc-fail" denied the request …'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/staging/src/k8s.io/apiserver/pkg/admission/plugin/webhook/errors/statuserror.go
 - id: kubernetes-admission-webhook-validation-gatekeeper-sh-denied
   says: 'admission webhook "validation.gatekeeper.sh" denied the request: [{constraint}]'
   lasts: true
-  means: 'the constraint {constraint} of Gatekeeper forbids this object'
-  cure: 'Add the namespace of Rook to spec.match.excludedNamespaces of the constraint. Ceph daemons and CSI node plugins need host paths, and most of them privileged containers. The pods follow by themselves.'
+  means: the Gatekeeper constraint {constraint} forbids this object
+  cure: Add the namespace of Rook to spec.match.excludedNamespaces of the constraint. Ceph daemons and CSI node plugins need host paths, and most of them privileged containers. The pods start automatically.
   run:
   - {changes: 'kubectl edit <kind of the constraint> {constraint}', if: 'to add the namespace to spec.match.excludedNamespaces'}
   seen: 'Error creating: admission webhook "validation.gatekeeper.sh" denied the request: [psp-privileged-container] Privileged container is not allowed: osd, securityContext: {"privileged": true}'
@@ -23,8 +23,8 @@ messages:
 - id: kubernetes-blocked-due-following-policies
   says: 'was blocked due to the following policies'
   lasts: true
-  means: 'a policy of Kyverno forbids this object; the words after it name the policy and the rule'
-  cure: 'Except the namespace of Rook from the policy: with spec.rules[*].exclude of the ClusterPolicy, or with a PolicyException. Ceph daemons and CSI node plugins need host paths, and most of them privileged containers. The pods follow by themselves.'
+  means: a Kyverno policy forbids this object; the rest of the message names the policy and the rule
+  cure: 'Exempt the namespace of Rook from the policy: with spec.rules[*].exclude of the ClusterPolicy, or with a PolicyException. Ceph daemons and CSI node plugins need host paths, and most of them privileged containers. The pods start automatically.'
   run:
   - {changes: 'kubectl edit clusterpolicy <policy>', if: 'to exclude the namespace in the rule that the message names'}
   seen: 'admission webhook "validate.kyverno.svc-fail" denied the request: resource Pod/rook-ceph/rook-ceph-osd-0-1 was blocked due to the following policies disallow-host-path: host-path: ''validation error: HostPath volumes are forbidden'''
@@ -32,8 +32,8 @@ messages:
 - id: kubernetes-calling-webhook-server-could-not-find-requested
   says: 'failed calling webhook "{webhook}"{...}the server could not find the requested resource'
   lasts: true
-  means: 'the program behind webhook {webhook} runs, but no longer knows the address at which it is called, as after its upgrade'
-  cure: 'The webhook configuration is left over from another release. Upgrade that software completely, or delete the ValidatingWebhookConfiguration or MutatingWebhookConfiguration that it no longer makes itself.'
+  means: the program behind webhook {webhook} is running, but no longer serves the address at which it is called, as after its upgrade
+  cure: The webhook configuration is left over from another version. Upgrade that software completely, or delete the ValidatingWebhookConfiguration or MutatingWebhookConfiguration that it no longer creates itself.
   run:
   - {reads: 'kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations -o json | jq -r ''.items[] | select(any(.webhooks[]?; .name == "{webhook}")) | .kind + "/" + .metadata.name'' | xargs kubectl get -o yaml > webhook.yaml'}
   - {changes: 'kubectl delete -f webhook.yaml', if: 'if that software is gone for good'}
@@ -42,7 +42,7 @@ messages:
 - id: kubernetes-calling-webhook-x509-certificate-signed-unknown
   says: 'failed calling webhook "{webhook}"{...}x509: certificate signed by unknown authority'
   lasts: true
-  means: 'the pod behind the webhook {webhook} shows another certificate than its configuration expects: mostly it was renewed, and the pod still has the old one'
+  means: 'the pod behind the webhook {webhook} presents a different certificate than its configuration expects: usually it was renewed, and the pod still has the old one'
   cure: 'Restart the Deployment behind the webhook, so that it loads the new certificate. If that does not help, restart what writes caBundle into the configuration: cert-manager-cainjector or the operator of that software.'
   run:
   - {disrupts: 'kubectl -n <namespace> rollout restart deployment <name>', if: 'for the Deployment behind the webhook'}
@@ -52,8 +52,8 @@ messages:
 - id: kubernetes-changes-immutable-fields-rule-spec-generate
   says: 'changes of immutable fields of a rule spec in a generate rule is disallowed'
   lasts: true
-  means: 'a rule of a Kyverno policy that generates objects may not change what it watches or makes'
-  cure: 'Delete the policy and create it again with the new rule, or add a rule with another name. With synchronize: true set it to false first, or what the policy made is deleted with it.'
+  means: a rule of a Kyverno policy that generates objects may not change what it watches or creates
+  cure: 'Delete the policy and create it again with the new rule, or add a rule with another name. With synchronize: true set it to false first, or what the policy created is deleted with it.'
   run:
   - {changes: 'kubectl edit clusterpolicy <policy>', if: 'to set synchronize to false, or to add the rule under another name'}
   seen: 'admission webhook "validate-policy.kyverno.svc" denied the request: changes of immutable fields of a rule spec in a generate rule is disallowed'
@@ -61,8 +61,8 @@ messages:
 - id: kubernetes-conversion-webhook-kind-failed
   says: 'conversion webhook for {version}, Kind={kind} failed'
   lasts: true
-  means: 'the API server cannot read objects of kind {kind}, as the webhook that converts them between versions does not answer'
-  cure: 'Bring back the pod of the service that spec.conversion of its CustomResourceDefinition names, and restart it if the message speaks of a certificate. Do not delete the definition: all its objects would go with it.'
+  means: the API server cannot read objects of kind {kind}, as the webhook that converts them between versions does not respond
+  cure: 'Bring back the pod of the service that spec.conversion of its CustomResourceDefinition names, and restart it if the message mentions a certificate. Do not delete the definition: all its objects would be deleted with it.'
   run:
   - {disrupts: 'kubectl -n <namespace> rollout restart deployment <name>', if: 'if the message speaks of a certificate, for the Deployment behind the webhook'}
   seen: 'conversion webhook for cert-manager.io/v1alpha2, Kind=Certificate failed: Post "https://cert-manager-webhook.cert-manager.svc:443/convert?timeout=30s": no endpoints available for service "cert-manager-webhook"'
@@ -70,7 +70,7 @@ messages:
 - id: kubernetes-failed-calling-webhook
   says: 'failed calling webhook "{webhook}"'
   means: 'the API server cannot reach webhook {webhook}, so it refuses to create or change objects'
-  cure: Start the pods behind the webhook and look whether the API server reaches its service. If its software was removed, delete the leftover ValidatingWebhookConfiguration or MutatingWebhookConfiguration that names it.
+  cure: Start the pods behind the webhook and check whether the API server reaches its service. If its software was removed, delete the leftover ValidatingWebhookConfiguration or MutatingWebhookConfiguration that names it.
   run:
   - {reads: 'kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations -o json | jq -r ''.items[] | select(any(.webhooks[]?; .name == "{webhook}")) | .kind + "/" + .metadata.name'' | xargs kubectl get -o yaml > webhook.yaml'}
   - {changes: 'kubectl delete -f webhook.yaml', if: 'if that software is gone for good'}
@@ -78,16 +78,16 @@ messages:
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/staging/src/k8s.io/apiserver/pkg/util/webhook/error.go
 - id: kubernetes-failed-calling-webhook-connect-connection-refused
   says: 'failed calling webhook "{webhook}"{...}connect: connection refused'
-  means: 'the program behind webhook {webhook} does not run or has just started, so the API server refuses what it should check'
-  cure: 'Look at the pods of the service in the message and start them. If they cannot start because of this very webhook, set its failurePolicy to Ignore for the moment, or exclude their namespace. What was refused is tried again by its controller.'
+  means: the program behind webhook {webhook} is not running or has just started, so the API server rejects what it should check
+  cure: Check the pods of the service in the message and start them. If they cannot start because of this very webhook, set its failurePolicy to Ignore temporarily, or exclude their namespace. What was rejected is retried by its controller.
   run:
   - {changes: 'kubectl edit <validatingwebhookconfiguration or mutatingwebhookconfiguration> <name>', if: 'only as an emergency exit, to set failurePolicy of {webhook} to Ignore'}
   seen: 'Internal error occurred: failed calling webhook "validate.kyverno.svc-fail": failed to call webhook: Post "https://kyverno-svc.kyverno.svc:443/validate/fail?timeout=10s": dial tcp 10.96.4.5:443: connect: connection refused'
   source: https://github.com/kubernetes/apiserver/blob/v0.37.3/pkg/admission/plugin/webhook/validating/dispatcher.go
 - id: kubernetes-failed-calling-webhook-connect-no-route-host
   says: 'failed calling webhook "{webhook}"{...}connect: no route to host'
-  means: 'the API server does not reach the pod behind webhook {webhook}: a firewall or the pod network stops it'
-  cure: 'See whether pods of the control plane nodes reach pods of the other nodes. Open the ports of the network plugin between the nodes, or restart its pod on the control plane. As an emergency exit set failurePolicy: Ignore for this webhook.'
+  means: 'the API server cannot reach the pod behind webhook {webhook}: a firewall or the pod network blocks it'
+  cure: 'Check whether pods of the control plane nodes reach pods of the other nodes. Open the ports of the network plugin between the nodes, or restart its pod on the control plane. As an emergency workaround set failurePolicy: Ignore for this webhook.'
   run:
   - {changes: 'kubectl edit <validatingwebhookconfiguration or mutatingwebhookconfiguration> <name>', if: 'only as an emergency exit, to set failurePolicy of {webhook} to Ignore'}
   seen: 'Internal error occurred: failed calling webhook "webhook.cert-manager.io": failed to call webhook: Post "https://cert-manager-webhook.cert-manager.svc:443/validate?timeout=30s": dial tcp 10.96.4.5:443: connect: no route to host'
@@ -95,22 +95,22 @@ messages:
 - id: kubernetes-failed-calling-webhook-context-deadline-exceeded
   says: 'failed calling webhook "{webhook}"{...}context deadline exceeded'
   lasts: true
-  means: 'the API server gets no answer from the webhook {webhook} in time: its pod hangs, or the control plane does not reach the pod network'
-  cure: 'Look whether the pod of the webhook runs. If it does, open its port in the firewall between control plane and nodes; with a pod network that the control plane does not know (as a second one on EKS) run the webhook on the host network.'
+  means: 'the API server gets no response from the webhook {webhook} in time: its pod hangs, or the control plane cannot reach the pod network'
+  cure: Check whether the webhook pod is running. If so, open its port in the firewall between control plane and nodes; with a pod network that the control plane cannot route to (such as a second one on EKS) run the webhook on the host network.
   seen: 'Internal error occurred: failed calling webhook "webhook.cert-manager.io": failed to call webhook: Post "https://cert-manager-webhook.cert-manager.svc:443/validate?timeout=30s": context deadline exceeded'
   source: https://cert-manager.io/docs/troubleshooting/webhook/
 - id: kubernetes-failed-calling-webhook-i-o-timeout
   says: 'failed calling webhook "{webhook}"{...}i/o timeout'
   lasts: true
-  means: 'the packets of the API server to the webhook {webhook} are dropped on the way: by a firewall, or because the control plane does not know the pod network'
-  cure: 'Open the port on which the pod of the webhook listens between control plane and nodes; private GKE clusters allow only 443 and 10250. On EKS with another network plugin than its own, run the webhook with hostNetwork.'
+  means: 'the packets from the API server to the webhook {webhook} are dropped in transit: by a firewall, or because the control plane cannot route to the pod network'
+  cure: Open the port on which the pod of the webhook listens between control plane and nodes; private GKE clusters allow only 443 and 10250. On EKS with a network plugin other than its own, run the webhook with hostNetwork.
   seen: 'Internal error occurred: failed calling webhook "webhook.cert-manager.io": failed to call webhook: Post "https://cert-manager-webhook.cert-manager.svc:443/mutate?timeout=10s": dial tcp 10.0.0.69:443: i/o timeout'
   source: https://cert-manager.io/docs/troubleshooting/webhook/
 - id: kubernetes-failed-calling-webhook-no-endpoints-available
   says: 'failed calling webhook "{webhook}"{...}no endpoints available for service "{service}"'
   lasts: true
-  means: 'no pod behind the service {service} runs, and the webhook {webhook} must answer before objects are made or changed'
-  cure: 'Bring the pods of that service back. If they cannot start because of this same webhook, or the program was removed, delete its webhook configuration; the program makes it again when it starts.'
+  means: no pod behind the service {service} is running, and the webhook {webhook} must respond before objects are created or changed
+  cure: Bring the pods of that service back. If they cannot start because of this same webhook, or the program was removed, delete its webhook configuration; the program recreates it when it starts.
   run:
   - {reads: 'kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations -o json | jq -r ''.items[] | select(any(.webhooks[]?; .name == "{webhook}")) | .kind + "/" + .metadata.name'' | xargs kubectl get -o yaml > webhook.yaml'}
   - {changes: 'kubectl delete -f webhook.yaml', if: 'if that software is gone for good'}
@@ -120,7 +120,7 @@ messages:
   says: 'failed calling webhook "{webhook}"{...}service "{service}" not found'
   lasts: true
   means: 'the webhook {webhook} is left over: its software was removed, and with it the service {service}'
-  cure: 'Delete the ValidatingWebhookConfiguration or MutatingWebhookConfiguration that names this webhook, if nobody needs the software any more. Otherwise install it again.'
+  cure: Delete the ValidatingWebhookConfiguration or MutatingWebhookConfiguration that names this webhook, if nobody needs the software any more. Otherwise reinstall it.
   run:
   - {reads: 'kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations -o json | jq -r ''.items[] | select(any(.webhooks[]?; .name == "{webhook}")) | .kind + "/" + .metadata.name'' | xargs kubectl get -o yaml > webhook.yaml'}
   - {changes: 'kubectl delete -f webhook.yaml', if: 'if that software is gone for good'}
@@ -130,8 +130,8 @@ messages:
   says: 'failed calling webhook "{webhook}"{...}x509: certificate has expired'
   overrides: [kubernetes-x509-certificate-expired-not-yet-valid]
   lasts: true
-  means: 'the certificate that the pod behind the webhook {webhook} shows has run out; often it was renewed long ago, but the pod never loaded it'
-  cure: 'Restart the Deployment behind the webhook. If the Secret with its certificate has run out, too, renew it: with cert-manager delete the Secret, otherwise upgrade or reinstall that software.'
+  means: the certificate that the pod behind the webhook {webhook} presents has expired; often it was renewed long ago, but the pod never loaded it
+  cure: 'Restart the Deployment behind the webhook. If the Secret with its certificate has expired, too, renew it: with cert-manager delete the Secret, otherwise upgrade or reinstall that software.'
   run:
   - {disrupts: 'kubectl -n <namespace> rollout restart deployment <name>', if: 'for the Deployment behind the webhook'}
   seen: 'Internal error occurred: failed calling webhook "webhook.cert-manager.io": failed to call webhook: Post "https://cert-manager-webhook.cert-manager.svc:443/validate?timeout=30s": tls: failed to verify certificate: x509: certificate has expired or is not yet valid: current time 2026-07-18T15:56:39Z is after 2026-07-06T18:39:24Z'
@@ -139,8 +139,8 @@ messages:
 - id: kubernetes-failed-verify-image
   says: 'failed to verify image {image}'
   lasts: true
-  means: 'a policy of Kyverno wants a signature on image {image}, and it has none that fits or cannot be checked'
-  cure: 'Leave images of Rook and Ceph out of that policy (exclude their namespace or registry), or copy them with their own signature into your registry. If all images fail, Kyverno does not reach the registry: give it the pull secret and the proxy.'
+  means: a Kyverno policy requires a signature on image {image}, and it has none that matches or cannot be verified
+  cure: 'Exempt Rook and Ceph images from that policy (exclude their namespace or registry), or copy them with their own signature into your registry. If all images fail, Kyverno cannot reach the registry: give it the pull secret and the proxy.'
   run:
   - {changes: 'kubectl edit clusterpolicy <policy>', if: 'to leave the images of Rook and Ceph out'}
   seen: 'verify-image: failed to verify image quay.io/ceph/ceph:v19.2.3: .attestors[0].entries[0].keys: no signatures found'
@@ -148,8 +148,8 @@ messages:
 - id: kubernetes-tls-handshake-remote-bad-certificate
   says: 'TLS handshake error from {address}: remote error: tls: bad certificate'
   weak: true
-  means: 'the caller at {address} does not trust the certificate that this pod shows; for a webhook that is the API server, whose caBundle does not fit'
-  cure: 'Restart this pod, so that it loads a renewed certificate. If the lines go on, have caBundle of its webhook configuration written again, mostly by a restart of cert-manager-cainjector or the operator.'
+  means: the caller at {address} does not trust the certificate that this pod presents; for a webhook that is the API server, whose caBundle does not match
+  cure: Restart this pod, so that it loads a renewed certificate. If the lines continue, have caBundle of its webhook configuration rewritten, usually by restarting cert-manager-cainjector or the operator.
   run:
   - {disrupts: 'kubectl -n <namespace> rollout restart deployment <name>', if: 'for the Deployment behind the webhook'}
   - {disrupts: 'kubectl -n cert-manager rollout restart deployment cert-manager-cainjector', if: 'if it stays, with cert-manager'}
@@ -157,8 +157,8 @@ messages:
   source: https://github.com/rook/rook/issues/10719
 - id: kubernetes-unable-return-response-time-allotted
   says: 'unable to return a response in the time allotted'
-  means: 'the API server could not answer within its time limit, as etcd or a webhook is too slow'
-  cure: 'Look at the disk and load of etcd, and for webhooks that do not answer. Programs that list very many objects at once also cause it.'
+  means: the API server could not respond within its time limit, as etcd or a webhook is too slow
+  cure: Check the disk and load of etcd, and look for webhooks that do not respond. Programs that list very many objects at once also cause it.
   look: ['Pods kube-system component=etcd', 'Pods kube-system component=kube-apiserver']
   seen: 'the server was unable to return a response in the time allotted, but may still be processing the request'
   source: https://github.com/kubernetes/apimachinery/blob/v0.37.3/pkg/api/errors/errors.go

@@ -2,8 +2,8 @@ messages:
 - id: multus-auto-direct-node-routes-cannot-used-tunneling
   says: 'auto-direct-node-routes cannot be used with tunneling'
   lasts: true
-  means: 'Cilium is told to use tunnels and direct routes at once, which exclude each other, so its agents do not start'
-  cure: 'Set autoDirectNodeRoutes of the chart to false, or routingMode to native if all nodes lie in one network without a router between them.'
+  means: Cilium is configured to use tunnels and direct routes at once, which are mutually exclusive, so its agents do not start
+  cure: Set autoDirectNodeRoutes of the chart to false, or routingMode to native if all nodes are in one network without a router between them.
   look: ['ConfigMap/cilium-config data.routing-mode']
   run:
   - {disrupts: 'helm -n kube-system upgrade cilium cilium/cilium --version <installed release> --reuse-values --set autoDirectNodeRoutes=false', if: 'to keep the tunnels'}
@@ -11,7 +11,7 @@ messages:
   source: https://github.com/cilium/cilium/blob/main/daemon/cmd/daemon_main.go
 - id: multus-both-k8sservicehostref-k8sservicehost-set
   says: 'Both k8sServiceHostRef and k8sServiceHost are set'
-  means: 'the values of the Cilium chart name the address of the Kubernetes API in two ways, which exclude each other'
+  means: the values of the Cilium chart specify the address of the Kubernetes API in two ways, which are mutually exclusive
   cure: 'Keep k8sServiceHost and remove k8sServiceHostRef, or the other way round.'
   run:
   - {reads: 'helm -n kube-system get values cilium -o yaml > cilium-values.yaml'}
@@ -22,7 +22,7 @@ messages:
   says: 'BPF masquerade requires NodePort'
   in: ['cilium']
   lasts: true
-  means: 'bpf.masquerade is on while kubeProxyReplacement is off; newer releases of Cilium refuse to start with that instead of using iptables'
+  means: bpf.masquerade is on while kubeProxyReplacement is off; newer versions of Cilium refuse to start with that instead of using iptables
   cure: 'Set bpf.masquerade to false in the values of the chart, which is the smaller change. Or set kubeProxyReplacement to true with k8sServiceHost and k8sServicePort, and remove kube-proxy only when all cilium pods are Ready.'
   look: ['ConfigMap/cilium-config data.enable-bpf-masquerade', 'ConfigMap/cilium-config data.kube-proxy-replacement']
   run:
@@ -32,7 +32,7 @@ messages:
 - id: multus-ca-not-find-library-match
   says: 'Can''t find library for match `{match}'
   lasts: true
-  means: 'the node has a firewall rule with match {match}, which the iptables of the pod network cannot read, and it gives up over it'
+  means: the node has a firewall rule with match {match}, which the iptables of the pod network cannot read, and it fails on it
   cure: 'Find the rules with "-m {match}" on the node and what writes them, write them another way, and restart the node or delete them by hand. Then restart the pod.'
   run:
   - {reads: 'iptables-save | grep -e ''-m {match}''', on: '{node}'}
@@ -40,8 +40,8 @@ messages:
   source: https://github.com/cilium/cilium/issues/22546
 - id: multus-cilium-api-client-timeout-exceeded
   says: 'Cilium API client timeout exceeded'
-  means: the Cilium agent of this node is too busy to make the network of the pod in time
-  cure: 'Look at CPU limit and restarts of the cilium pod of this node; raise its resources, or restart it if it hangs. Waiting pods follow by themselves.'
+  means: the Cilium agent of this node is too busy to set up the pod's network in time
+  cure: Check CPU limit and restarts of the cilium pod of this node; raise its resources, or restart it if it hangs. Waiting pods start automatically.
   look: ['Pods kube-system k8s-app=cilium', 'DaemonSet/cilium spec.template.spec.containers.*.resources']
   run:
   - {disrupts: 'kubectl delete pod -A -l k8s-app=cilium --field-selector spec.nodeName={node}', if: 'if the agent hangs'}
@@ -49,8 +49,8 @@ messages:
   source: https://github.com/cilium/cilium/issues/16038
 - id: multus-cilium-bak
   says: '.cilium_bak'
-  means: Cilium renames the files of all other network plugins, so Multus is switched off and new pods get no storage interface
-  cure: 'Set cni.exclusive to false in the values of the Cilium chart (ConfigMap cilium-config, cni-exclusive), restart Cilium, then the Multus pods. Delete the Ceph pods that came up without their second interface, one after the other.'
+  means: Cilium renames the files of all other network plugins, so Multus is disabled and new pods get no storage interface
+  cure: Set cni.exclusive to false in the values of the Cilium chart (ConfigMap cilium-config, cni-exclusive), restart Cilium, then the Multus pods. Delete the Ceph pods that came up without their second interface, one at a time.
   look: ['ConfigMap/cilium-config data.cni-exclusive']
   run:
   - {disrupts: 'helm -n kube-system upgrade cilium cilium/cilium --version <installed release> --reuse-values --set cni.exclusive=false', if: 'with Helm'}
@@ -63,8 +63,8 @@ messages:
 - id: multus-cilium-local-0-context-deadline-exceeded
   says: 'cilium-local:0": context deadline exceeded'
   restart_cures: true
-  means: 'the Cilium agent of this node no longer answers requests for new pods, though running pods still have their network'
-  cure: 'Delete the Cilium pod of this node; it starts anew and the waiting pods follow. If it comes back, upgrade Cilium.'
+  means: the Cilium agent of this node no longer responds to requests for new pods, though running pods still have their network
+  cure: Delete the Cilium pod of this node; it restarts and the waiting pods start. If it comes back, upgrade Cilium.
   run:
   - {disrupts: 'kubectl delete pod -A -l k8s-app=cilium --field-selector spec.nodeName={node}'}
   seen: 'Unable to create endpoint: Put "http://localhost/v1/endpoint/cilium-local:0": context deadline exceeded'
@@ -72,8 +72,8 @@ messages:
 - id: multus-creating-device-cilium-vxlan-operation-not-supported
   says: 'creating device cilium_vxlan: operation not supported'
   lasts: true
-  means: 'the kernel of this node has no module vxlan, with which Cilium links the nodes'
-  cure: 'Install the package with the further kernel modules (linux-modules-extra-... on Ubuntu, also for the Raspberry Pi) and run "modprobe vxlan" on the node. Cilium goes on by itself.'
+  means: the kernel of this node has no vxlan module, with which Cilium connects the nodes
+  cure: Install the package with the extra kernel modules (linux-modules-extra-... on Ubuntu, also for the Raspberry Pi) and run "modprobe vxlan" on the node. Cilium continues automatically.
   look: ['Node status.nodeInfo.kernelVersion']
   run:
   - {changes: 'modprobe vxlan', on: '{node}'}
@@ -84,24 +84,24 @@ messages:
   says: 'dial tcp {address}: connect: operation not permitted'
   if: ['ConfigMap/cilium-config data.kube-proxy-replacement = true']
   weak: true
-  means: 'no pod is ready behind the Service with the address {address}, which Cilium answers in this way'
-  cure: 'Find the Service with this address, and bring the pods behind it back. Nothing is wrong with rights or policies. Cilium 1.19.4 and later say "no route to host" instead.'
+  means: no pod is ready behind the Service with the address {address}, which Cilium reports in this way
+  cure: Find the Service with this address, and bring the pods behind it back. Nothing is wrong with permissions or policies. Cilium 1.19.4 and later report "no route to host" instead.
   seen: 'Get "https://10.96.12.7:443/api": dial tcp 10.96.12.7:443: connect: operation not permitted'
   source: https://github.com/cilium/cilium/issues/45184
 - id: multus-invalid-value-kube-proxy-replacement
   says: 'Invalid value for --kube-proxy-replacement: {value}'
   lasts: true
-  means: 'this release of Cilium does not know the value {value} of kubeProxyReplacement: 1.13 and earlier want strict, partial or disabled, 1.14 and later true or false'
-  cure: 'Set kubeProxyReplacement in the values of the Cilium chart to the word that this release knows: strict corresponds to true, disabled and partial to false. Then let the chart be applied again.'
+  means: 'this version of Cilium does not know the value {value} of kubeProxyReplacement: 1.13 and earlier expect strict, partial or disabled, 1.14 and later true or false'
+  cure: 'Set kubeProxyReplacement in the values of the Cilium chart to the value that this version accepts: strict corresponds to true, disabled and partial to false. Then reapply the chart.'
   look: ['DaemonSet/cilium spec.template.spec.containers.*.image']
   run:
-  - {disrupts: 'helm -n kube-system upgrade cilium cilium/cilium --version <installed release> --reuse-values --set kubeProxyReplacement=<word>', if: 'with the word that this release knows'}
+  - {disrupts: 'helm -n kube-system upgrade cilium cilium/cilium --version <installed release> --reuse-values --set kubeProxyReplacement=<word>', if: 'with the value that this version accepts'}
   seen: 'level=fatal msg="failed to start: daemon creation failed: unable to initialize kube-proxy replacement options: Invalid value for --kube-proxy-replacement: true" subsys=daemon'
   source: https://github.com/metal-stack/gardener-extension-provider-metal/issues/399
 - id: multus-ip-ipv4-already-use
   says: 'IP ipv4:{ip} is already in use'
-  means: 'Cilium on this node still has an endpoint with address {ip}, which another plugin or another network now gives out again'
-  cure: 'Restart the cilium pod of this node so that it drops endpoints of vanished pods, then delete the waiting pod. With Cilium chained behind Kube-OVN or Calico the address must be unique in the whole cluster, also over several VPCs.'
+  means: Cilium on this node still has an endpoint with address {ip}, which another plugin or another network now assigns again
+  cure: Restart the cilium pod of this node so that it drops endpoints of deleted pods, then delete the waiting pod. With Cilium chained behind Kube-OVN or Calico the address must be unique in the whole cluster, even across several VPCs.
   run:
   - {disrupts: 'kubectl delete pod -A -l k8s-app=cilium --field-selector spec.nodeName={node}'}
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'once Cilium is Ready again'}
@@ -111,8 +111,8 @@ messages:
   says: 'minimal supported kernel version is {wanted}; kernel version that is running is: {kernel}'
   in: ['cilium']
   lasts: true
-  means: 'the kernel {kernel} of this node is too old for this release of Cilium, which needs {wanted}'
-  cure: 'Upgrade the kernel of the node, or go back to the last release of Cilium that ran. Upgrade no other node before that.'
+  means: the kernel {kernel} of this node is too old for this version of Cilium, which needs {wanted}
+  cure: Upgrade the kernel of the node, or roll back to the last version of Cilium that ran. Upgrade no other node before that.
   look: ['DaemonSet/cilium spec.template.spec.containers.*.image']
   run:
   - {disrupts: 'helm -n kube-system rollback cilium <revision that worked>', if: 'to go back (restarts every Cilium pod)'}
@@ -122,15 +122,15 @@ messages:
   says: 'mkdir /sys/fs/bpf/cilium/devices/{device}: operation not permitted'
   lasts: true
   means: 'the interface {device} has a dot in its name, which Cilium 1.15.4 cannot handle, so pods of this node lose their network'
-  cure: 'Go back to Cilium 1.15.3 or on to 1.15.5 or later.'
+  cure: Downgrade to Cilium 1.15.3 or upgrade to 1.15.5 or later.
   look: ['DaemonSet/cilium spec.template.spec.containers.*.image']
   seen: 'creating bpffs link dir for device bond0.713: mkdir /sys/fs/bpf/cilium/devices/bond0.713: operation not permitted'
   source: https://github.com/cilium/cilium/issues/32095
 - id: multus-native-routing-cidr-must-configured-option
   says: 'native routing cidr must be configured with option'
   lasts: true
-  means: 'Cilium shall send packets without a tunnel but is not told which range it reaches in that way, so its agents do not start'
-  cure: 'Set ipv4NativeRoutingCIDR of the chart to the pod range of the cluster, or routingMode back to tunnel.'
+  means: Cilium is set to send packets without a tunnel but is not told which range it reaches that way, so its agents do not start
+  cure: Set ipv4NativeRoutingCIDR of the chart to the pod range of the cluster, or set routingMode back to tunnel.
   look: ['ConfigMap/cilium-config data.routing-mode']
   run:
   - {disrupts: 'helm -n kube-system upgrade cilium cilium/cilium --version <installed release> --reuse-values --set ipv4NativeRoutingCIDR=<pod range>', if: 'with the pod range of the cluster'}
@@ -139,8 +139,8 @@ messages:
   source: https://github.com/cilium/cilium/issues/28656
 - id: multus-nativeroutingcidr-must-set-when-routingmode-native
   says: 'NativeRoutingCIDR must be set when routingMode is native'
-  means: 'Cilium shall send packets without a tunnel, and the values of its chart do not say which range is reached that way'
-  cure: 'Set ipv4NativeRoutingCIDR (and ipv6NativeRoutingCIDR, if IPv6 is on) to the range of the pods. Where routers do not know the pods, use routingMode: tunnel.'
+  means: Cilium is set to send packets without a tunnel, and the values of its chart do not specify which range is reached that way
+  cure: 'Set ipv4NativeRoutingCIDR (and ipv6NativeRoutingCIDR, if IPv6 is on) to the pod CIDR. Where routers have no routes to the pods, use routingMode: tunnel.'
   run:
   - {reads: 'helm -n kube-system get values cilium -o yaml > cilium-values.yaml'}
   - {disrupts: 'helm -n kube-system upgrade cilium cilium/cilium --version <release> -f cilium-values.yaml', if: 'with the corrected file'}
@@ -160,7 +160,7 @@ messages:
 - id: multus-node-does-not-ipv6-address
   says: 'node {node_name} does not have an IPv6 address'
   lasts: true
-  means: 'IPv6 is switched on in Cilium, but the Node object {node_name} has no IPv6 address, without which newer releases do not start'
+  means: IPv6 is enabled in Cilium, but the Node object {node_name} has no IPv6 address, without which newer versions do not start
   cure: 'Start the kubelet of the node with both addresses: --node-ip=IPV4,IPV6. If the cluster has no IPv6, set ipv6.enabled of Cilium to false.'
   look: ['Node/{node_name} status.addresses', 'ConfigMap/cilium-config data.enable-ipv6']
   run:
@@ -170,7 +170,7 @@ messages:
 - id: multus-nsenter-failed-execute-cilium-mount-permission
   says: 'nsenter: failed to execute {path}/cilium-mount: Permission denied'
   lasts: true
-  means: 'this node runs no programs from {path} on behalf of the host, as on Talos or with SELinux, so Cilium cannot mount its control group'
+  means: this node runs no programs from {path} on behalf of the host, as on Talos or with SELinux, so Cilium cannot mount its cgroup
   cure: 'Set cgroup.autoMount.enabled of the chart to false and cgroup.hostRoot to /sys/fs/cgroup, where these systems have it already.'
   run:
   - {disrupts: 'helm -n kube-system upgrade cilium cilium/cilium --version <installed release> --reuse-values --set cgroup.autoMount.enabled=false --set cgroup.hostRoot=/sys/fs/cgroup', if: 'with Helm (restarts every Cilium pod)'}
@@ -179,15 +179,15 @@ messages:
 - id: multus-nsenter-reassociate-namespace-ns-operation-not-permitted
   says: 'nsenter: reassociate to namespace ''ns/{kind}'' failed: Operation not permitted'
   lasts: true
-  means: 'the container may not enter the {kind} namespace of the host, as CRI-O gives fewer rights by default than containerd'
-  cure: 'Upgrade Cilium to 1.12 or later, whose container mount-cgroup asks for SYS_CHROOT by itself, or set securityContext.privileged of the chart to true.'
+  means: the container may not enter the {kind} namespace of the host, as CRI-O grants fewer capabilities by default than containerd
+  cure: Upgrade Cilium to 1.12 or later, whose container mount-cgroup requests SYS_CHROOT itself, or set securityContext.privileged of the chart to true.
   look: ['DaemonSet/cilium spec.template.spec.containers.*.image']
   seen: 'nsenter: reassociate to namespace ''ns/mnt'' failed: Operation not permitted'
   source: https://github.com/cilium/cilium/issues/20150
 - id: multus-postipamfailure-range-full
   says: 'postIpamFailure {...}range is full'
-  means: the addresses that Cilium has for pods of this node are used up
-  cure: 'Compare the number of pods on the node with its range (podCIDRs in CiliumNode). Widen ipam.operator.clusterPoolIPv4PodCIDRList or its mask size for new nodes, or move pods away. If few pods run, restart the cilium pod of the node: it frees lost addresses.'
+  means: the addresses that Cilium has for pods of this node are exhausted
+  cure: 'Compare the number of pods on the node with its range (podCIDRs in CiliumNode). Widen ipam.operator.clusterPoolIPv4PodCIDRList or its mask size for new nodes, or move pods away. If few pods are running, restart the cilium pod of the node: it frees leaked addresses.'
   run:
   - {disrupts: 'kubectl delete pod -A -l k8s-app=cilium --field-selector spec.nodeName={node}', if: 'if few pods run on the node'}
   seen: 'unable to allocate IP via local cilium agent: [POST /ipam][502] postIpamFailure range is full'
@@ -196,8 +196,8 @@ messages:
   says: 'program {program}: load program:'
   in: [cilium]
   lasts: true
-  means: 'the kernel of this node refuses the program {program} of this Cilium release, so pods have no network'
-  cure: 'Go back to the Cilium release that worked. Cilium 1.18 is made for kernel 5.10 or later: on RHEL 8 (4.18) it fails with bpf.masquerade, so stay with 1.17 there. Upgrade the kernel first, one node at a time, and Cilium after it.'
+  means: the kernel of this node rejects the program {program} of this Cilium version, so pods have no network
+  cure: 'Roll back to the Cilium version that worked. Cilium 1.18 is built for kernel 5.10 or later: on RHEL 8 (4.18) it fails with bpf.masquerade, so stay with 1.17 there. Upgrade the kernel first, one node at a time, and Cilium after it.'
   look: ['Node status.nodeInfo.kernelVersion', 'DaemonSet/cilium spec.template.spec.containers.*.image']
   run:
   - {disrupts: 'helm -n kube-system rollback cilium <revision that worked>', if: 'with Helm (restarts every Cilium pod)'}
@@ -207,7 +207,7 @@ messages:
 - id: multus-put-endpoint-idtoo-many-requests
   says: 'putEndpointIdTooManyRequests'
   means: the Cilium agent of this node is flooded with new pods, or hangs, as 1.17 can
-  cure: 'After a reboot wait some minutes: the kubelet tries again. If pods still wait after ten minutes, delete the cilium pod of this node; they then start. Upgrade Cilium 1.17 to 1.18 or later, which no longer hangs.'
+  cure: 'After a reboot wait a few minutes: the kubelet retries. If pods still wait after ten minutes, delete the cilium pod of this node; they then start. Upgrade Cilium 1.17 to 1.18 or later, which no longer hangs.'
   run:
   - {disrupts: 'kubectl delete pod -A -l k8s-app=cilium --field-selector spec.nodeName={node}', if: 'if pods still wait after ten minutes'}
   seen: 'plugin type="cilium-cni" failed (add): unable to create endpoint: [PUT /endpoint/{id}][429] putEndpointIdTooManyRequests'
@@ -215,16 +215,16 @@ messages:
 - id: multus-reg-invariants-violation
   says: 'REG INVARIANTS VIOLATION'
   lasts: true
-  means: 'the kernel of this node (6.18) judges the programs of Cilium wrongly, and connections of pods fail at random'
-  cure: 'Boot a kernel of another line, such as 6.12, on the nodes, or go back to the release of Talos or Cilium that worked (Cilium 1.18.6). Watch for "verifier bug" in the kernel log to see that it is gone.'
+  means: the kernel of this node (6.18) verifies Cilium's programs incorrectly, and connections of pods fail at random
+  cure: Boot a kernel from another series, such as 6.12, on the nodes, or roll back to the version of Talos or Cilium that worked (Cilium 1.18.6). Watch for "verifier bug" in the kernel log to confirm that it is gone.
   look: ['Node status.nodeInfo.kernelVersion']
   seen: 'verifier bug: REG INVARIANTS VIOLATION (false_reg1): range bounds violation'
   source: https://github.com/cilium/cilium/issues/44216
 - id: multus-removed-v-details-refer-https-docs-cilium
   says: 'and has been removed in v{release}. For details please refer to https://docs.cilium.io'
   unless: 'tunnel was deprecated'
-  means: 'the values of the Cilium chart set something that releases from {release} on no longer have'
-  cure: 'Take the option that the message names out of the values, and write the one that its page names instead. Cilium goes on running in its old release until then.'
+  means: the values of the Cilium chart set something that versions from {release} on no longer have
+  cure: Remove the option that the message names from the values, and set the one that its page names instead. Cilium keeps running its old version until then.
   run:
   - {reads: 'helm -n kube-system get values cilium -o yaml > cilium-values.yaml'}
   - {disrupts: 'helm -n kube-system upgrade cilium cilium/cilium --version <release> -f cilium-values.yaml', if: 'with the corrected file'}
@@ -233,7 +233,7 @@ messages:
 - id: multus-replacing-qdisc-failed-operation-not-supported
   says: 'Replacing qdisc for {device} failed: operation not supported'
   lasts: true
-  means: 'the kernel of this node lacks what Cilium needs to hang its programs on {device} (sch_ingress, cls_bpf), as slim kernels for virtual machines do'
+  means: the kernel of this node lacks what Cilium needs to attach its programs to {device} (sch_ingress, cls_bpf), as slim kernels for virtual machines do
   cure: 'Boot the node with the full kernel of its distribution: on Ubuntu linux-image-generic in place of linux-image-kvm. Then restart the Cilium pod of the node.'
   look: ['Node status.nodeInfo.kernelVersion']
   run:
@@ -244,7 +244,7 @@ messages:
   says: 'required IPv4 PodCIDR not available'
   lasts: true
   means: 'no range of pod addresses is left for this node, so its Cilium agent does not start'
-  cure: 'Compare the size of the pod range with the number of nodes: a /21 with /24 for each node is enough for eight. With ipam mode cluster-pool add another range to clusterPoolIPv4PodCIDRList and restart cilium-operator; never change the ranges that are there. With mode kubernetes kube-controller-manager hands them out.'
+  cure: 'Compare the size of the pod range with the number of nodes: a /21 with /24 for each node is enough for eight. With ipam mode cluster-pool add another range to clusterPoolIPv4PodCIDRList and restart cilium-operator; never change the existing ranges. With mode kubernetes kube-controller-manager hands them out.'
   look:
   - 'ConfigMap/cilium-config data.cluster-pool-ipv4-cidr'
   - 'ConfigMap/cilium-config data.cluster-pool-ipv4-mask-size'
@@ -255,8 +255,8 @@ messages:
   source: https://github.com/canonical/k8s-snap/issues/1762
 - id: multus-still-waiting-cilium-operator-register-following
   says: 'Still waiting for Cilium Operator to register the following CRDs'
-  means: cilium-operator has not installed the CRDs that this release of Cilium needs, so the agents do not start
-  cure: 'Bring Deployment cilium-operator to Running with the same release as the agents. If it runs, read the first error in its log: it must reach the API server and be allowed to change CRDs. The agents then go on by themselves.'
+  means: cilium-operator has not installed the CRDs that this version of Cilium needs, so the agents do not start
+  cure: 'Bring Deployment cilium-operator to Running with the same version as the agents. If it is running, read the first error in its log: it must reach the API server and be allowed to change CRDs. The agents then continue automatically.'
   look: ['Pods kube-system name=cilium-operator', 'Deployment/cilium-operator spec.template.spec.containers.*.image']
   seen: 'level=info msg="Still waiting for Cilium Operator to register the following CRDs: [crd:ciliumnodes.cilium.io]" subsys=k8s'
   source: https://github.com/rancher/rke2/issues/4053
@@ -264,8 +264,8 @@ messages:
   says: 'Timed out waiting for pre-existing resources to be received'
   in: [cilium]
   weak: true
-  means: 'the Cilium agent of this node did not get all policies and nodes from the API server within three minutes, and starts again'
-  cure: 'If it comes up at the second try, upgrade Cilium: 1.16 up to 1.17.2 deadlock at the start over policies of layer 7. If it never does, look for missing CRDs or rights in its log (cannot list, could not find); in a large cluster raise k8s-sync-timeout in ConfigMap cilium-config.'
+  means: the Cilium agent of this node did not get all policies and nodes from the API server within three minutes, and restarts
+  cure: 'If it comes up on the second attempt, upgrade Cilium: 1.16 up to 1.17.2 deadlock at startup on layer 7 policies. If it never does, look for missing CRDs or permissions in its log (cannot list, could not find); in a large cluster raise k8s-sync-timeout in ConfigMap cilium-config.'
   look: ['DaemonSet/cilium spec.template.spec.containers.*.image', 'ConfigMap/cilium-config data.k8s-sync-timeout']
   run:
   - {changes: 'kubectl -n kube-system edit configmap cilium-config', if: 'in a large cluster, to raise k8s-sync-timeout'}
@@ -273,8 +273,8 @@ messages:
   source: https://github.com/cilium/cilium/issues/35080
 - id: multus-tunnel-deprecated-14-removed-15
   says: 'tunnel was deprecated in v1.14 and has been removed in v1.15'
-  means: 'the values of the Cilium chart still set tunnel, which releases from 1.15 on refuse'
-  cure: 'Instead of tunnel: vxlan or geneve write routingMode: tunnel and tunnelProtocol with that word; instead of tunnel: disabled write routingMode: native. Keep the way that the cluster has now, else pods lose each other during the upgrade.'
+  means: the values of the Cilium chart still set tunnel, which versions from 1.15 on reject
+  cure: 'Instead of tunnel: vxlan or geneve write routingMode: tunnel and tunnelProtocol with that value; instead of tunnel: disabled write routingMode: native. Keep the mode that the cluster has now, otherwise pods lose connectivity during the upgrade.'
   look: ['ConfigMap/cilium-config data.routing-mode', 'ConfigMap/cilium-config data.tunnel']
   run:
   - {reads: 'helm -n kube-system get values cilium -o yaml > cilium-values.yaml'}
@@ -283,16 +283,16 @@ messages:
   source: https://github.com/cozystack/cozystack/blob/main/packages/system/cilium/charts/cilium/templates/validate.yaml
 - id: multus-unable-connect-cilium
   says: 'unable to connect to Cilium'
-  means: the Cilium agent of this node is not running, or does not answer for 30 seconds
-  cure: 'Bring the cilium pod of this node to Ready and cure what it complains about; waiting pods follow by themselves. After a reboot wait until it has started.'
+  means: the Cilium agent of this node is not running, or does not respond for 30 seconds
+  cure: Bring the cilium pod of this node to Ready and fix what it complains about; waiting pods start automatically. After a reboot wait until it has started.
   look: ['Pods kube-system k8s-app=cilium']
   seen: 'plugin type="cilium-cni" failed (add): unable to connect to Cilium agent: failed to create cilium agent client after 30.000000 seconds timeout: Get "http://localhost/v1/config": dial unix /var/run/cilium/cilium.sock: connect: no such file or directory'
   source: https://github.com/cilium/cilium/issues/40345
 - id: multus-unable-contact-api-server
   says: 'Unable to contact k8s api-server'
   in: [cilium]
-  means: 'Cilium cannot reach the Kubernetes API; without kube-proxy it cannot use the service address before it runs itself'
-  cure: 'With kubeProxyReplacement set k8sServiceHost and k8sServicePort of the chart to a real address of the API server (on Talos localhost and 7445). With kube-proxy repair that first.'
+  means: Cilium cannot reach the Kubernetes API; without kube-proxy it cannot use the service address before it is running
+  cure: With kubeProxyReplacement set k8sServiceHost and k8sServicePort of the chart to a real address of the API server (on Talos localhost and 7445). With kube-proxy fix that first.
   look: ['ConfigMap/cilium-config data.kube-proxy-replacement', 'Pods kube-system k8s-app=kube-proxy']
   run:
   - {disrupts: 'helm -n kube-system upgrade cilium cilium/cilium --version <installed release> --reuse-values --set k8sServiceHost=<address of the api server> --set k8sServicePort=<port>', if: 'without kube-proxy'}
@@ -301,7 +301,7 @@ messages:
 - id: multus-unable-determine-direct-routing-device
   says: 'unable to determine direct routing device'
   means: the Cilium agent cannot tell which interface of this node leads to the other nodes, since there are several or a bridge
-  cure: 'Name the interface in the values of the Cilium chart: devices, and nodePort.directRoutingDevice. All nodes need a matching name; a pattern such as eth+ is allowed in devices. Then restart DaemonSet cilium.'
+  cure: 'Specify the interface in the values of the Cilium chart: devices, and nodePort.directRoutingDevice. All nodes need a matching name; a pattern such as eth+ is allowed in devices. Then restart DaemonSet cilium.'
   look: ['ConfigMap/cilium-config data.devices', 'ConfigMap/cilium-config data.direct-routing-device']
   run:
   - {disrupts: 'helm -n kube-system upgrade cilium cilium/cilium --version <installed release> --reuse-values --set devices=<interface> --set nodePort.directRoutingDevice=<interface>', if: 'with the interface between the nodes'}

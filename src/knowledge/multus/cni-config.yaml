@@ -2,8 +2,8 @@ messages:
 - id: multus-cni-conf-dir-not-found
   says: 'cni-conf-dir is not found'
   lasts: true
-  means: 'the folder for the configuration of network plugins that Multus is told to use does not exist in its container'
-  cure: 'Let --cni-conf-dir and the mount path of volume cni name the same folder. On k3s its host path is /var/lib/rancher/k3s/agent/etc/cni/net.d.'
+  means: the CNI configuration directory that Multus is configured to use does not exist in its container
+  cure: Make --cni-conf-dir and the mount path of volume cni point to the same directory. On k3s its host path is /var/lib/rancher/k3s/agent/etc/cni/net.d.
   look:
   - 'DaemonSet/kube-multus-ds spec.template.spec.containers.*.args'
   - 'DaemonSet/kube-multus-ds spec.template.spec.containers.*.volumeMounts.*.mountPath'
@@ -13,8 +13,8 @@ messages:
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/cmd/thin_entrypoint/main.go
 - id: multus-cni-plugin-not-initialized
   says: 'cni plugin not initialized'
-  means: no file of a network plugin lies in /etc/cni/net.d of this node, so the node stays NotReady
-  cure: 'Bring the pod of the default network (calico-node, cilium, kube-flannel, kube-ovn-cni) on this node to Running; it writes the file, and the node gets Ready by itself. If no such pod exists there, look at tolerations and nodeSelector of its DaemonSet.'
+  means: there is no CNI configuration file in /etc/cni/net.d of this node, so the node stays NotReady
+  cure: Bring the pod of the default network (calico-node, cilium, kube-flannel, kube-ovn-cni) on this node to Running; it writes the file, and the node becomes Ready automatically. If no such pod exists there, check tolerations and nodeSelector of its DaemonSet.
   run:
   - {disrupts: 'kubectl delete pod -A -l ''k8s-app in (calico-node,cilium,canal)'' --field-selector spec.nodeName={node}', if: 'if the pod of Calico or Cilium runs, so that it writes the file again'}
   - {disrupts: 'kubectl delete pod -A -l ''app in (flannel,kube-ovn-cni)'' --field-selector spec.nodeName={node}', if: 'the same for Flannel or Kube-OVN'}
@@ -23,7 +23,7 @@ messages:
 - id: multus-conf-file-not-found
   says: multus-conf-file is not found
   lasts: true
-  means: Multus is told to use a ready-made configuration (--multus-conf-file), and that file is not in its pod
+  means: Multus is configured to use a ready-made configuration (--multus-conf-file), and that file is not in its pod
   cure: Set --multus-conf-file=auto in the arguments of the DaemonSet, so that Multus writes the configuration itself. Or mount the ConfigMap with the file at that path.
   look: ['DaemonSet/kube-multus-ds spec.template.spec.containers.*.args']
   run:
@@ -32,8 +32,8 @@ messages:
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/cmd/thin_entrypoint/main.go
 - id: multus-could-not-find-plugin-configuration
   says: 'could not find a plugin configuration in {dir}'
-  means: 'Multus waits for the configuration of the main network of the cluster in {dir}, and none came'
-  cure: 'Install or repair the main network (Calico, Cilium, Flannel, Kube-OVN) first. If it writes to another directory, as on K3s and RKE2, mount that directory into the Multus pod.'
+  means: Multus waits for the configuration of the main network of the cluster in {dir}, and none has appeared
+  cure: Install or fix the main network (Calico, Cilium, Flannel, Kube-OVN) first. If it writes to another directory, as on K3s and RKE2, mount that directory into the Multus pod.
   look: ['DaemonSet/kube-multus-ds spec.template.spec.volumes.*.hostPath.path']
   run:
   - {disrupts: 'kubectl -n kube-system edit daemonset kube-multus-ds', if: 'if the main network runs and writes to another directory'}
@@ -43,7 +43,7 @@ messages:
   says: 'default gateway in cache: {...}not supported version: 1.1.0'
   releases: 'multus <4.2.4'
   lasts: true
-  means: 'the pod moves its default route to another network, whose cniVersion is 1.1.0, which this release does not know'
+  means: the pod moves its default route to another network, whose cniVersion is 1.1.0, which this version does not know
   cure: 'Set cniVersion in the NetworkAttachmentDefinition to 1.0.0, or upgrade Multus to 4.2.4 or later.'
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
@@ -53,8 +53,8 @@ messages:
 - id: multus-error-adding-container-network-multus-cni
   says: 'error adding container to network "multus-cni-network"'
   lasts: true
-  means: 'Multus calls itself: on {node} it took its own configuration for that of the network of the cluster, as 00-multus.conf was the first file when it started'
-  cure: 'On {node} delete /etc/cni/net.d/00-multus.conf, then delete the Multus pod of that node: it finds the configuration of the real network and writes its own anew. Pods that wait get their network by themselves. To keep it from coming back name that file in the arguments of Multus (--multus-master-cni-file-name).'
+  means: 'Multus calls itself: on {node} it mistook its own configuration for that of the cluster network, as 00-multus.conf was the first file when it started'
+  cure: 'On {node} delete /etc/cni/net.d/00-multus.conf, then delete the Multus pod of that node: it finds the configuration of the real network and rewrites its own. Waiting pods get their network automatically. To keep it from recurring, specify that file in the arguments of Multus (--multus-master-cni-file-name).'
   run:
   - {changes: 'rm /etc/cni/net.d/00-multus.conf', on: '{node}', if: 'if the file of the real network lies beside it'}
   - {disrupts: 'kubectl delete pod -A -l app=multus --field-selector spec.nodeName={node}', if: 'then'}
@@ -64,7 +64,7 @@ messages:
 - id: multus-error-parsing-configuration-missing-type
   says: 'error parsing configuration: missing ''type'''
   lasts: true
-  means: 'the configuration of a network does not say which CNI plugin makes it'
+  means: the configuration of a network does not specify which CNI plugin creates it
   cure: 'Add "type" (macvlan, ipvlan, bridge or another one) to spec.config of the NetworkAttachmentDefinition. In a list of plugins each needs its own.'
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
@@ -74,8 +74,8 @@ messages:
 - id: multus-error-parsing-configuration-unexpected-end-json
   says: 'error parsing configuration{...}unexpected end of JSON input'
   lasts: true
-  means: 'a file in /etc/cni/net.d of the node was cut off while it was written, mostly by a crash or a full disk'
-  cure: 'Free space on the disk of the node if it is full. Move the file that the message names out of /etc/cni/net.d, then delete the pod of the network plugin on that node, which writes it anew. Many plugins leave an existing file as it is, so a restart alone does not help.'
+  means: a file in /etc/cni/net.d of the node was truncated while it was being written, usually by a crash or a full disk
+  cure: Free space on the disk of the node if it is full. Move the file that the message names out of /etc/cni/net.d, then delete the pod of the network plugin on that node, which rewrites it. Many plugins leave an existing file as it is, so a restart alone does not help.
   run:
   - {changes: 'mv /etc/cni/net.d/<file> /var/tmp/', on: '{node}', if: 'with the file that the message names'}
   - {disrupts: 'kubectl -n <namespace> delete pod <pod of the network plugin on {node}>', if: 'then'}
@@ -86,8 +86,8 @@ messages:
   says: failed to create new watcher for
   in: [kube-multus, multus, rke2-multus]
   lasts: true
-  means: this node has used up its inotify instances, so Multus cannot watch the configuration of the network and ends
-  cure: 'Set fs.inotify.max_user_instances=8192 in a file below /etc/sysctl.d on the node and run "sysctl --system"; then delete the Multus pod.'
+  means: this node has exhausted its inotify instances, so Multus cannot watch the network configuration and exits
+  cure: Set fs.inotify.max_user_instances=8192 in a file under /etc/sysctl.d on the node and run "sysctl --system"; then delete the Multus pod.
   run:
   - {changes: 'echo fs.inotify.max_user_instances=8192 > /etc/sysctl.d/99-inotify-instances.conf && sysctl -p /etc/sysctl.d/99-inotify-instances.conf', on: '{node}'}
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'then'}
@@ -97,14 +97,14 @@ messages:
   says: 'failed (delete){...}server_socket is required in cni.conf'
   releases: 'multus >=4.2.1, multus <=4.3.0'
   lasts: true
-  means: 'this release of Multus loses a part of the Kube-OVN configuration when it takes a pod out of the network, so the end of the pod fails and its port stays on the node'
-  cure: 'Upgrade Multus to a release after 4.3.0, or go back to 4.1.4. Pods that hang in Terminating end by themselves after some tries, and Kube-OVN removes their ports later.'
+  means: this version of Multus loses a part of the Kube-OVN configuration when it removes a pod from the network, so pod teardown fails and its port stays on the node
+  cure: Upgrade Multus to a version after 4.3.0, or downgrade to 4.1.4. Pods that are stuck in Terminating go away after a few retries, and Kube-OVN removes their ports later.
   seen: 'conflistDel: error in getting result from DelNetworkList: plugin type="kube-ovn" failed (delete): Invalid Configuration; server_socket is required in cni.conf, &{NetConf:{CNIVersion:0.3.1 Name:kube-ovn Type:kube-ovn'
   source: https://github.com/kubeovn/kube-ovn/issues/5448
 - id: multus-failed-get-clusternetwork-namespace
   says: 'failed to get clusterNetwork /{file} in namespace'
   means: 'Multus cannot load /{file}, the configuration of the default network on this node: the file is missing or broken'
-  cure: 'Bring the pod of the default network (Calico, Cilium, Flannel, Kube-OVN) on this node to Running; it writes the file. If it now writes a file of another name, restart the Multus pod of this node, so that it takes the new one. Waiting pods follow by themselves.'
+  cure: Bring the pod of the default network (Calico, Cilium, Flannel, Kube-OVN) on this node to Running; it writes the file. If it now writes a file with a different name, restart the Multus pod of this node, so that it picks up the new one. Waiting pods start automatically.
   run:
   - {disrupts: 'kubectl delete pod -A -l app=multus --field-selector spec.nodeName={node}', if: 'if the default network runs and now writes a file of another name'}
   - {reads: 'ls -l /etc/cni/net.d', on: '{node}'}
@@ -112,8 +112,8 @@ messages:
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/k8sclient/k8sclient.go
 - id: multus-failed-read-cluster-primary-cni-config-open
   says: 'failed to read the cluster primary CNI config {file}: open'
-  means: 'the configuration of the default network, {file}, has vanished from this node'
-  cure: 'Restart the pod of the default network on this node so that it writes the file again, then the Multus pod. If the default network was changed, restart all Multus pods: they keep the name they found at their start.'
+  means: the configuration of the default network, {file}, has disappeared from this node
+  cure: 'Restart the pod of the default network on this node so that it writes the file again, then the Multus pod. If the default network was changed, restart all Multus pods: they keep the name they found at startup.'
   run:
   - {disrupts: 'kubectl -n <namespace> delete pod <pod of the default network on {node}>', if: 'first'}
   - {disrupts: 'kubectl delete pod -A -l app=multus --field-selector spec.nodeName={node}', if: 'once that pod runs again'}
@@ -124,7 +124,7 @@ messages:
   says: 'failed to unmarshall primary CNI config:'
   restart_cures: true
   means: 'the configuration of the default network on this node was empty or half written when Multus read it, and Multus then leaves its own file 00-multus.conf empty'
-  cure: 'Bring the pod of the default network on this node to Running, then delete the Multus pod of this node: it writes 00-multus.conf again. Waiting pods follow by themselves.'
+  cure: 'Bring the pod of the default network on this node to Running, then delete the Multus pod of this node: it writes 00-multus.conf again. Waiting pods start automatically.'
   run:
   - {disrupts: 'kubectl delete pod -A -l app=multus --field-selector spec.nodeName={node}', if: 'once the pod of the default network runs on this node'}
   seen: 'failed to access the primary CNI configuration from /host/etc/cni/net.d/10-calico.conflist: failed to unmarshall primary CNI config: unexpected end of JSON input'
@@ -132,7 +132,7 @@ messages:
 - id: multus-incompatible-cni-versions
   says: 'incompatible CNI versions'
   means: cniVersion in the network configuration is newer than the installed plugin understands
-  cure: 'Install newer reference plugins on every node (1.0 and later know CNI 1.0.0), or lower cniVersion in the NetworkAttachmentDefinition to 0.3.1.'
+  cure: Install newer reference plugins on every node (1.0 and later support CNI 1.0.0), or lower cniVersion in the NetworkAttachmentDefinition to 0.3.1.
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'to lower cniVersion instead of upgrading'}
@@ -150,8 +150,8 @@ messages:
 - id: multus-network-type-not-found
   says: 'network type not found in {file}'
   lasts: true
-  means: '{file} in /etc/cni/net.d holds a list of plugins, but its name ends in .conf, which stands for a single plugin'
-  cure: 'Rename the file so that it ends in .conflist, or delete it if another file there configures the same network. The container runtime reads the folder again by itself.'
+  means: '{file} in /etc/cni/net.d contains a list of plugins, but its name ends in .conf, which stands for a single plugin'
+  cure: Rename the file so that it ends in .conflist, or delete it if another file there configures the same network. The container runtime reads the directory again automatically.
   run:
   - {changes: 'mv -n {file} {file}list', on: '{node}', if: 'unless another file there configures the same network'}
   - {reads: 'ls -l /etc/cni/net.d', on: '{node}'}
@@ -159,8 +159,8 @@ messages:
   source: https://github.com/containerd/go-cni/blob/main/opts.go
 - id: multus-no-cni-configuration-file-your-network-provider
   says: 'No CNI configuration file in {dir}. Has your network provider started?'
-  means: 'no file of a network plugin lies in {dir} of this node, so the node stays NotReady'
-  cure: 'Bring the pod of the default network on this node to Running; it writes the file. If the pod runs, it writes to another folder than {dir}: compare its host path with network_dir of CRI-O.'
+  means: there is no CNI configuration file in {dir} of this node, so the node stays NotReady
+  cure: 'Bring the pod of the default network on this node to Running; it writes the file. If the pod is running, it writes to a directory other than {dir}: compare its host path with network_dir of CRI-O.'
   run:
   - {disrupts: 'kubectl delete pod -A -l ''k8s-app in (calico-node,cilium,canal)'' --field-selector spec.nodeName={node}', if: 'if the pod of Calico or Cilium runs, so that it writes the file again'}
   - {disrupts: 'kubectl delete pod -A -l ''app in (flannel,kube-ovn-cni)'' --field-selector spec.nodeName={node}', if: 'the same for Flannel or Kube-OVN'}
@@ -169,8 +169,8 @@ messages:
 - id: multus-parsing-configuration-list-unexpected-end-json-input
   says: '{file}: error parsing configuration list: unexpected end of JSON input'
   lasts: true
-  means: 'the file {file} on the node is cut off, as happens when the node lost power while the network plugin wrote it'
-  cure: 'Delete the file on the node and restart the pod of the network plugin there, which writes it anew. Running pods keep their network.'
+  means: the file {file} on the node is truncated, as happens when the node lost power while the network plugin wrote it
+  cure: Delete the file on the node and restart the pod of the network plugin there, which rewrites it. Running pods keep their network.
   run:
   - {changes: 'rm {file}', on: '{node}', if: 'if {file} is the file that is cut off'}
   - {disrupts: 'kubectl -n <namespace> delete pod <pod of the network plugin on {node}>', if: 'then'}

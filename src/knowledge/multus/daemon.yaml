@@ -3,15 +3,15 @@ messages:
   says: 'cannot identify node name from MULTUS_NODE_NAME'
   lasts: true
   means: 'the DaemonSet of Multus lacks the variable MULTUS_NODE_NAME, since only its image was upgraded'
-  cure: 'Apply the whole manifest (or chart) of the Multus release that the image has, not only the new image.'
+  cure: Apply the whole manifest (or chart) of the Multus version that the image has, not only the new image.
   look: ['DaemonSet/kube-multus-ds spec.template.spec.containers.*.image']
   run:
-  - {changes: 'kubectl apply -f <manifest of the multus release>', if: 'without a chart, with the image in the file pinned to that release'}
+  - {changes: 'kubectl apply -f <manifest of the multus release>', if: 'without a chart, with the image in the file pinned to that version'}
   seen: 'F1223 10:00:00.000000 7 main.go:95] cannot identify node name from MULTUS_NODE_NAME env variables'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/cmd/kubeconfig_generator/main.go
 - id: multus-certificate-not-signed-last-cert-store
   says: 'certificate was not signed, last cert store err'
-  means: nobody approved the certificate request of this node, so Multus with per-node certificates cannot reach the API
+  means: nothing approved the certificate request of this node, so Multus with per-node certificates cannot reach the API
   cure: 'Approve the pending certificate requests of multus ("kubectl certificate approve"), or set perNodeCertificate.enabled: false in ConfigMap multus-daemon-config; then restart the Multus pod.'
   run:
   - {changes: 'kubectl certificate approve <request>', if: 'for each pending request that is from Multus'}
@@ -22,8 +22,8 @@ messages:
 - id: multus-cni-bin-dir-not-found
   says: 'cni-bin-dir is not found'
   lasts: true
-  means: 'the folder for network plugins that the DaemonSet of Multus mounts is not there on this node'
-  cure: 'Point the volume cnibin of the DaemonSet to the folder that the container runtime of this node uses: /opt/cni/bin mostly, /var/lib/rancher/k3s/data/cni on k3s, /var/snap/microk8s/current/opt/cni/bin on MicroK8s.'
+  means: the CNI plugin directory that the DaemonSet of Multus mounts does not exist on this node
+  cure: 'Point the volume cnibin of the DaemonSet to the directory that the container runtime of this node uses: usually /opt/cni/bin, /var/lib/rancher/k3s/data/cni on k3s, /var/snap/microk8s/current/opt/cni/bin on MicroK8s.'
   look: ['DaemonSet/kube-multus-ds spec.template.spec.volumes.*.hostPath.path']
   run:
   - {disrupts: 'kubectl -n kube-system edit daemonset kube-multus-ds'}
@@ -33,8 +33,8 @@ messages:
 - id: multus-cni-request-failed-status-400
   says: 'CNI request failed with status 400'
   weak: true
-  means: the network daemon of this node answered that it could not make the network of the pod; the reason stands behind this text
-  cure: 'Read the part behind the last ERRORED or networking: it names the plugin and its reason. Cure that; waiting pods are retried by themselves.'
+  means: the network daemon of this node reported that it could not set up the pod's network; the reason follows this text
+  cure: 'Read the part after the last ERRORED or networking: it names the plugin and its reason. Fix that; waiting pods are retried automatically.'
   seen: 'plugin type="multus-shim" name="multus-cni-network" failed (add): CmdAdd (shim): CNI request failed with status 400'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/docs/thick-plugin.md
 - id: multus-cni-version-mandatory-parameter-when-multus-config
@@ -51,7 +51,7 @@ messages:
   says: 'connection limit must be greater than 0, got {limit}'
   lasts: true
   means: 'connectionLimit of the Multus daemon is {limit}, and it does not start with less than 1'
-  cure: 'Take connectionLimit out of ConfigMap multus-daemon-config, which means no limit, or set it to 1 or more. Then restart the DaemonSet of Multus.'
+  cure: Remove connectionLimit from ConfigMap multus-daemon-config, which means no limit, or set it to 1 or more. Then restart the DaemonSet of Multus.
   run:
   - {changes: 'kubectl -n kube-system edit configmap multus-daemon-config'}
   - {disrupts: 'kubectl -n kube-system rollout restart daemonset kube-multus-ds', if: 'then, to restart every Multus pod'}
@@ -61,7 +61,7 @@ messages:
   says: 'could not extract the CNI command args: missing CNI_'
   releases: 'multus <4.3.0'
   lasts: true
-  means: 'the container runtime asks Multus for its state or for a cleanup, as CNI 1.1 provides, and the thick plugin of this release expects a pod with every call'
+  means: the container runtime calls Multus for its status or for a cleanup, as CNI 1.1 provides, and the thick plugin of this version expects a pod with every call
   cure: 'Upgrade Multus to 4.3.0 or later, daemon and shim together. Or set cniVersion in the configuration of Multus to 1.0.0, so that the runtime does not make these calls.'
   look: ['ConfigMap/multus-daemon-config data.daemon-config\.json']
   run:
@@ -73,7 +73,7 @@ messages:
   says: 'could not extract the kubernetes runtime args'
   releases: 'multus >=4.2.0, multus <4.3.0'
   lasts: true
-  means: 'the container runtime asks Multus whether the network is well, which it does with cniVersion 1.1.0, and the daemon of this release answers only questions about pods, so the node may stay NotReady'
+  means: the container runtime asks Multus whether the network is healthy, which it does with cniVersion 1.1.0, and the daemon of this version handles only requests about pods, so the node may stay NotReady
   cure: 'Set cniVersion in ConfigMap multus-daemon-config to 1.0.0 or lower and restart the DaemonSet of Multus, or upgrade it to 4.3.0 or later.'
   look: ['ConfigMap/multus-daemon-config data.daemon-config\.json']
   run:
@@ -83,8 +83,8 @@ messages:
   source: https://github.com/k8snetworkplumbingwg/multus-cni/commit/ec08b5fa8
 - id: multus-daemon-not-reachable-over-socketfile
   says: 'Daemon not reachable over socketfile'
-  means: 'the Multus daemon of this node does not answer, so no pod there gets a network'
-  cure: 'Look at the Multus pod on {node}: if it was killed for memory, raise its limit; if it waits for the main network plugin, repair that one first. Then delete the pod.'
+  means: the Multus daemon of this node does not respond, so no pod there gets a network
+  cure: 'Check the Multus pod on {node}: if it was killed for memory, raise its limit; if it waits for the main network plugin, fix that one first. Then delete the pod.'
   look: ['Pods kube-system app=multus']
   run:
   - {disrupts: 'kubectl -n kube-system set resources daemonset kube-multus-ds -c kube-multus --limits=memory=512Mi', if: 'if it was killed for memory (restarts every Multus pod)'}
@@ -94,8 +94,8 @@ messages:
 - id: multus-delete-cmddel-shim-send-cni-request
   says: 'failed (delete): CmdDel (shim): failed to send CNI request'
   overrides: [multus-send-cni-request-post-http-dummy]
-  means: the Multus daemon of this node does not answer, so pods there cannot end
-  cure: 'Bring the kube-multus-ds pod of this node to Running; the pods then end by themselves. If Multus was removed on purpose, its file /etc/cni/net.d/00-multus.conf is still on the node: delete it there, and the default network takes over.'
+  means: the Multus daemon of this node does not respond, so pods there cannot terminate
+  cure: 'Bring the kube-multus-ds pod of this node to Running; the pods then terminate on their own. If Multus was removed on purpose, its file /etc/cni/net.d/00-multus.conf is still on the node: delete it there, and the default network takes over.'
   look: ['Pods kube-system app=multus']
   run:
   - {changes: 'rm /etc/cni/net.d/00-multus.conf', on: '{node}', if: 'only if Multus was removed on purpose'}
@@ -106,8 +106,8 @@ messages:
   in: [kube-multus]
   releases: multus =4.3.0
   weak: true
-  means: the daemon of Multus 4.3.0 ends at its start without a word on some clusters where 4.2 runs
-  cure: 'Set the image of the Multus DaemonSet back to v4.2.4-thick, in the container and in its init container. Before you try 4.3 again, check that daemon-config.json is valid and mounted: the daemon reads it before it can log.'
+  means: the daemon of Multus 4.3.0 exits silently at startup on some clusters where 4.2 runs
+  cure: 'Roll the image of the Multus DaemonSet back to v4.2.4-thick, in the container and in its init container. Before you try 4.3 again, check that daemon-config.json is valid and mounted: the daemon reads it before it can log.'
   look: ['DaemonSet/kube-multus-ds spec.template.spec.containers.*.image']
   run:
   - {disrupts: 'kubectl -n kube-system set image daemonset/kube-multus-ds kube-multus=ghcr.io/k8snetworkplumbingwg/multus-cni:v4.2.4-thick install-multus-binary=ghcr.io/k8snetworkplumbingwg/multus-cni:v4.2.4-thick', if: 'to go back (restarts every Multus pod)'}
@@ -125,7 +125,7 @@ messages:
   says: 'error getting pod: Unauthorized'
   restart_cures: true
   means: the token in multus.kubeconfig on this node has expired; Multus 3 as thin plugin writes it only when its pod starts
-  cure: 'Restart the Multus pod of the node: it writes a new kubeconfig, and waiting pods follow by themselves. Upgrade to Multus 4, which renews the file. If Multus was removed on purpose, delete /etc/cni/net.d/00-multus.conf on every node.'
+  cure: 'Restart the Multus pod of the node: it writes a new kubeconfig, and waiting pods start automatically. Upgrade to Multus 4, which renews the file. If Multus was removed on purpose, delete /etc/cni/net.d/00-multus.conf on every node.'
   run:
   - {disrupts: 'kubectl delete pod -A -l app=multus --field-selector spec.nodeName={node}'}
   - {changes: 'rm /etc/cni/net.d/00-multus.conf', on: '{node}', if: 'only if Multus was removed on purpose, and likewise on every node'}
@@ -135,8 +135,8 @@ messages:
   says: 'error waiting for pod: pod "{pod}" not found'
   releases: 'multus >=4.1.0, multus <4.2.0'
   restart_cures: true
-  means: 'the Multus daemon looks for the pod in its own list, which lags behind or has lost its connection to the API server'
-  cure: 'Wait two minutes: the kubelet tries again. If all new pods of the node fail so, delete the Multus pod there. Releases from 4.2.0 ask the API server before they give up.'
+  means: the Multus daemon looks for the pod in its own cache, which lags behind or has lost its connection to the API server
+  cure: 'Wait two minutes: the kubelet retries. If all new pods of the node fail this way, delete the Multus pod there. Versions from 4.2.0 query the API server before they give up.'
   run:
   - {disrupts: 'kubectl delete pod -A -l app=multus --field-selector spec.nodeName={node}', if: 'if all new pods of the node still fail after two minutes'}
   seen: 'Multus: [default/web-0/2f0c]: error waiting for pod: pod "web-0" not found'
@@ -145,7 +145,7 @@ messages:
   says: 'error waiting for pod: Unauthorized'
   restart_cures: true
   means: the token in multus.kubeconfig on this node has expired or belongs to a deleted service account
-  cure: 'Restart the Multus pod of the node: it writes a new kubeconfig, and waiting pods follow by themselves. To end it for good, use Multus 4 without --skip-config-watch, which renews the file whenever the token changes. If Multus was removed on purpose, delete /etc/cni/net.d/00-multus.conf on every node.'
+  cure: 'Restart the Multus pod of the node: it writes a new kubeconfig, and waiting pods start automatically. To fix it permanently, use Multus 4 without --skip-config-watch, which renews the file whenever the token changes. If Multus was removed on purpose, delete /etc/cni/net.d/00-multus.conf on every node.'
   run:
   - {disrupts: 'kubectl delete pod -A -l app=multus --field-selector spec.nodeName={node}'}
   - {changes: 'rm /etc/cni/net.d/00-multus.conf', on: '{node}', if: 'only if Multus was removed on purpose, and likewise on every node'}
@@ -153,7 +153,7 @@ messages:
   source: https://github.com/kubernetes-sigs/kubespray/issues/12002
 - id: multus-failed-configure-pernodecertificate-enabled-true
   says: 'failed to configure PerNodeCertificate: enabled: true'
-  means: 'perNodeCertificate is switched on in the configuration of Multus, but bootstrapKubeconfig or certDir is missing there'
+  means: perNodeCertificate is enabled in the configuration of Multus, but bootstrapKubeconfig or certDir is missing there
   cure: 'Set both under perNodeCertificate in ConfigMap multus-daemon-config, as the manifest of the release does, or set enabled to false; then restart the Multus pods.'
   look: ['ConfigMap/multus-daemon-config data.daemon-config\.json']
   run:
@@ -164,7 +164,7 @@ messages:
 - id: multus-failed-copy-user-provided-configuration
   says: 'failed to copy the user provided configuration {file}'
   lasts: true
-  means: 'multusConfigFile of the Multus daemon names {file}, which it cannot read or cannot copy into the folder of the network plugins'
+  means: multusConfigFile of the Multus daemon names {file}, which it cannot read or cannot copy into the CNI directory
   cure: 'Mount {file} into the container kube-multus, or set multusConfigFile to auto in ConfigMap multus-daemon-config: Multus then writes the file itself.'
   run:
   - {changes: 'kubectl -n kube-system edit configmap multus-daemon-config', if: 'to set multusConfigFile to auto'}
@@ -175,7 +175,7 @@ messages:
   says: 'failed to get context for in-cluster kube config'
   overrides: [kubernetes-open-var-run-secrets-kubernetes-serviceaccount-token]
   means: a network of type multus is called by Multus itself, and that second Multus runs on the host, where no service account token exists
-  cure: 'Find the NetworkAttachmentDefinition whose spec.config has type multus or multus-shim and give it the plugin that makes the interface (macvlan, ipvlan). If no pod names one, clusterNetwork in /etc/cni/net.d/00-multus.conf points to a file of type multus: remove that file and restart the Multus pod.'
+  cure: 'Find the NetworkAttachmentDefinition whose spec.config has type multus or multus-shim and give it the plugin that creates the interface (macvlan, ipvlan). If no pod references one, clusterNetwork in /etc/cni/net.d/00-multus.conf points to a file of type multus: remove that file and restart the Multus pod.'
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'if its spec.config has type multus or multus-shim'}
@@ -184,8 +184,8 @@ messages:
   source: https://github.com/k8snetworkplumbingwg/multus-cni/issues/1326
 - id: multus-failed-get-context-kubeconfig-stat
   says: 'failed to get context for the kubeconfig {file}: stat'
-  means: 'the file {file} does not exist on the node: Multus wrote it to another folder than its configuration names'
-  cure: 'Set --multus-kubeconfig-file-host (thin) to the place where the file lies on the host. On k3s that is /var/lib/rancher/k3s/agent/etc/cni/net.d/multus.d/multus.kubeconfig, matching the host path of volume cni. Then restart the Multus pods.'
+  means: 'the file {file} does not exist on the node: Multus wrote it to a different directory than its configuration specifies'
+  cure: Set --multus-kubeconfig-file-host (thin) to the path of the file on the host. On k3s that is /var/lib/rancher/k3s/agent/etc/cni/net.d/multus.d/multus.kubeconfig, matching the host path of volume cni. Then restart the Multus pods.
   look:
   - 'DaemonSet/kube-multus-ds spec.template.spec.containers.*.args'
   - 'DaemonSet/kube-multus-ds spec.template.spec.volumes.*.hostPath.path'
@@ -196,7 +196,7 @@ messages:
 - id: multus-failed-load-bootstrap-kubeconfig
   says: 'failed to load bootstrap kubeconfig {file}'
   lasts: true
-  means: 'the Multus daemon shall get a certificate of its own for this node (perNodeCertificate) and does not find {file}, with which it asks for that'
+  means: the Multus daemon is set to get a certificate of its own for this node (perNodeCertificate) and does not find {file}, which it uses to request it
   cure: 'Mount the file at {file} in the container kube-multus, or correct bootstrapKubeconfig in ConfigMap multus-daemon-config. Without perNodeCertificate Multus uses its service account.'
   look: ['DaemonSet/kube-multus-ds spec.template.spec.containers.*.volumeMounts.*.mountPath']
   run:
@@ -207,8 +207,8 @@ messages:
 - id: multus-failed-persist-multus-configuration
   says: 'failed to persist the multus configuration:'
   in: ['kube-multus', 'multus', 'rke2-multus']
-  means: 'the Multus daemon cannot write its file 00-multus.conf into the CNI folder of this node: the folder is not there, full or read-only'
-  cure: 'Compare cniConfigDir in ConfigMap multus-daemon-config with the mounts of DaemonSet kube-multus-ds: both must name the folder that the container runtime of the node reads (/etc/cni/net.d, on k3s another one). Then look at free space and SELinux on the node.'
+  means: 'the Multus daemon cannot write its file 00-multus.conf into the CNI directory of this node: the directory is missing, full or read-only'
+  cure: 'Compare cniConfigDir in ConfigMap multus-daemon-config with the mounts of DaemonSet kube-multus-ds: both must point to the directory that the container runtime of the node reads (/etc/cni/net.d, on k3s a different one). Then check free space and SELinux on the node.'
   look:
   - 'ConfigMap/multus-daemon-config data.daemon-config\.json'
   - 'DaemonSet/kube-multus-ds spec.template.spec.containers.*.volumeMounts.*.mountPath'
@@ -220,7 +220,7 @@ messages:
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/server/config/manager.go
 - id: multus-failed-prepare-cni-socket-communicating-shim
   says: 'failed to prepare the cni-socket for communicating with the shim'
-  means: Multus cannot make the folder of its socket on this node
+  means: Multus cannot create the directory of its socket on this node
   cure: Let the Multus container run privileged and mount the host path /run at the parent of socketDir (by default /host/run). On hosts with SELinux look for a denial.
   look:
   - 'DaemonSet/kube-multus-ds spec.template.spec.containers.*.securityContext'
@@ -233,7 +233,7 @@ messages:
   says: failed to run multus-daemon with root
   lasts: true
   means: the Multus daemon was started as an ordinary user, and it needs root
-  cure: 'Give container kube-multus of DaemonSet kube-multus-ds securityContext privileged: true without runAsUser and runAsNonRoot, as in the manifest of the release. If a policy changes the pod, exempt its namespace.'
+  cure: 'Give container kube-multus of DaemonSet kube-multus-ds securityContext privileged: true without runAsUser and runAsNonRoot, as in the manifest of the release. If a policy mutates the pod, exempt its namespace.'
   look:
   - 'DaemonSet/kube-multus-ds spec.template.spec.containers.*.securityContext'
   - 'DaemonSet/kube-multus-ds spec.template.spec.securityContext'
@@ -244,18 +244,18 @@ messages:
 - id: multus-flag-provided-but-not-defined-cni-version
   says: 'flag provided but not defined: -cni-version'
   means: the image is thick Multus, but the DaemonSet starts it with the arguments of the thin one
-  cure: 'Take image and manifest of the same kind and release: multus-daemonset-thick.yml with the tag that ends in -thick, or multus-daemonset.yml with the plain tag.'
+  cure: 'Use image and manifest of the same kind and version: multus-daemonset-thick.yml with the tag that ends in -thick, or multus-daemonset.yml with the plain tag.'
   look: ['DaemonSet/kube-multus-ds spec.template.spec.containers.*.image']
   run:
-  - {disrupts: 'kubectl apply -f <multus-daemonset-thick.yml of the release>', if: 'for thick Multus, with the image in the file pinned to that release'}
+  - {disrupts: 'kubectl apply -f <multus-daemonset-thick.yml of the release>', if: 'for thick Multus, with the image in the file pinned to that version'}
   - {disrupts: 'kubectl apply -f <multus-daemonset.yml of the release>', if: 'or for thin Multus, likewise'}
   seen: 'flag provided but not defined: -cni-version'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/issues/1129
 - id: multus-found-statfs-var-run-netns-no-such
   says: 'found: failed to Statfs "/var/run/netns/{netns}": no such file or directory'
   lasts: true
-  means: the Multus daemon does not see the networks of new pods, since this system keeps them in another folder than /run/netns, as Talos does
-  cure: In DaemonSet kube-multus-ds set the host path of volume host-run-netns to /var/run/netns (on Talos) and keep mountPropagation HostToContainer. Waiting pods follow by themselves.
+  means: the Multus daemon does not see the network namespaces of new pods, since this system keeps them in a directory other than /run/netns, as Talos does
+  cure: In DaemonSet kube-multus-ds set the host path of volume host-run-netns to /var/run/netns (on Talos) and keep mountPropagation HostToContainer. Waiting pods start automatically.
   look: ['DaemonSet/kube-multus-ds spec.template.spec.volumes.*.hostPath.path']
   run:
   - {disrupts: 'kubectl -n kube-system edit daemonset kube-multus-ds'}
@@ -264,15 +264,15 @@ messages:
 - id: multus-host-must-url-port-pair-https
   says: 'host must be a URL or a host:port pair: "https://['
   lasts: true
-  means: 'the kubeconfig that Multus wrote on the node has an IPv4 address in brackets, which programs built with a newer Go refuse'
-  cure: 'Upgrade Multus to 4.2.3 or later, which writes the address without brackets. Until then go back to the image that ran before, and restart the DaemonSet so that all its parts come from one release.'
+  means: the kubeconfig that Multus wrote on the node has an IPv4 address in brackets, which programs built with a newer Go reject
+  cure: Upgrade Multus to 4.2.3 or later, which writes the address without brackets. Until then roll back to the image that ran before, and restart the DaemonSet so that all its parts come from one version.
   look: ['DaemonSet/kube-multus-ds spec.template.spec.containers.*.image']
   seen: 'Multus: GetK8sClient: failed to get context for the kubeconfig: host must be a URL or a host:port pair: "https://[10.43.0.1]:443"'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/cmd/thin_entrypoint/main.go
 - id: multus-netplugin-failed-no-error-message-signal-killed
   says: 'netplugin failed with no error message: signal: killed'
   means: the kernel killed the CNI plugin while it ran; with thick Multus it counts against the 50Mi limit of the Multus pod
-  cure: 'Raise the memory limit of container kube-multus to at least 256Mi. If Multus is not installed or thin, the node itself is short of memory: look for the pod that takes it.'
+  cure: 'Raise the memory limit of container kube-multus to at least 256Mi. If Multus is not installed or thin, the node itself is short of memory: look for the pod that uses it.'
   look: ['DaemonSet/kube-multus-ds spec.template.spec.containers.*.resources.limits.memory']
   run:
   - {disrupts: 'kubectl -n kube-system set resources daemonset kube-multus-ds -c kube-multus --limits=memory=512Mi', if: 'with thick Multus (restarts every Multus pod)'}
@@ -283,8 +283,8 @@ messages:
   says: 'no configuration has been provided, try setting KUBERNETES_MASTER'
   in: [kube-multus, multus]
   restart_cures: true
-  means: the file multus.kubeconfig on this node is empty or cut off, as after a hard reboot
-  cure: Delete the Multus pod of this node; it writes the file again, and waiting pods follow by themselves.
+  means: the file multus.kubeconfig on this node is empty or truncated, as after a hard reboot
+  cure: Delete the Multus pod of this node; it writes the file again, and waiting pods start automatically.
   run:
   - {disrupts: 'kubectl delete pod -A -l app=multus --field-selector spec.nodeName={node}'}
   seen: 'GetK8sClient: failed to get context for the kubeconfig /etc/cni/net.d/multus.d/multus.kubeconfig: invalid configuration: no configuration has been provided, try setting KUBERNETES_MASTER environment variable'
@@ -293,7 +293,7 @@ messages:
   says: 'plugin type="multus" name="multus-cni-network" failed (add){...}error waiting for pod: Unauthorized'
   lasts: true
   means: 'the token in the kubeconfig of Multus on this node is no longer valid: it expired, or Multus was removed and left its files behind'
-  cure: If Multus is still wanted, delete its pod on this node, which writes a new token. If it was removed, delete 00-multus.conf and the folder multus.d below /etc/cni/net.d on every node; waiting pods then start with the default network.
+  cure: If Multus is still wanted, delete its pod on this node, which writes a new token. If it was removed, delete 00-multus.conf and the directory multus.d under /etc/cni/net.d on every node; waiting pods then start with the default network.
   run:
   - {disrupts: 'kubectl delete pod -A -l app=multus --field-selector spec.nodeName={node}'}
   - {changes: 'rm -r /etc/cni/net.d/00-multus.conf /etc/cni/net.d/multus.d', on: '{node}', if: 'only if Multus was removed on purpose, and likewise on every node'}
@@ -302,21 +302,21 @@ messages:
 - id: multus-readiness-indicator-file-gone-restart-multus-daemon
   says: 'readiness indicator file is gone. restart multus-daemon'
   means: the default network removed its configuration from this node, and Multus restarts until it is back
-  cure: Bring the pod of the default network (Calico, Cilium, Flannel, Kube-OVN) on this node back to Running. Multus then comes back by itself.
+  cure: Bring the pod of the default network (Calico, Cilium, Flannel, Kube-OVN) on this node back to Running. Multus then recovers on its own.
   seen: '2026-01-10T08:00:00Z [verbose] readiness indicator file is gone. restart multus-daemon'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/server/config/manager.go
 - id: multus-rollout-not-making-progress-last-change
   says: '" rollout is not making progress - last change'
   weak: true
-  means: pods of the DaemonSet or Deployment that the message names do not get Ready, so OpenShift calls its network degraded
-  cure: 'List the pods of the namespace in the message and cure those that are not Running; the condition goes by itself. Do not change the DaemonSet: the network operator sets it back.'
+  means: pods of the DaemonSet or Deployment that the message names do not become Ready, so OpenShift reports its network as degraded
+  cure: 'List the pods of the namespace in the message and fix those that are not Running; the condition clears automatically. Do not change the DaemonSet: the network operator reverts it.'
   seen: 'DaemonSet "openshift-multus/multus" rollout is not making progress - last change 2026-01-10T08:00:00Z'
   source: https://github.com/openshift/cluster-network-operator/pull/911
 - id: multus-runtime-binary-not-installed
   says: 'runtime "{runtime}" binary not installed "{binary}"'
   lasts: true
-  means: 'the program {binary}, with which containerd starts containers, is not on this node: containerd was updated only in part, or its configuration still names a runtime that its release no longer has'
-  cure: 'Install the whole package of containerd again on the node. If {binary} is the one of runc v1, set runtime_type to io.containerd.runc.v2 in /etc/containerd/config.toml: containerd 2 has no other. Then restart containerd.'
+  means: 'the program {binary}, with which containerd starts containers, is not on this node: containerd was updated only in part, or its configuration still names a runtime that its version no longer has'
+  cure: 'Reinstall the whole containerd package on the node. If {binary} is the one of runc v1, set runtime_type to io.containerd.runc.v2 in /etc/containerd/config.toml: containerd 2 has no other. Then restart containerd.'
   look: ['Node status.nodeInfo.containerRuntimeVersion']
   run:
   - {disrupts: 'systemctl restart containerd', on: '{node}', if: 'once the package or runtime_type is corrected'}
@@ -326,8 +326,8 @@ messages:
 - id: multus-send-cni-request-post-http-dummy
   says: 'failed to send CNI request: Post "http://dummy/cni"'
   restart_cures: true
-  means: the Multus daemon on this node does not answer on its socket, so no pod there gets a network
-  cure: Delete the kube-multus-ds pod of this node, so that it makes a new socket. If it restarts with OOMKilled, raise its memory limit to 256Mi or more in DaemonSet kube-multus-ds. Waiting pods follow by themselves.
+  means: the Multus daemon on this node does not respond on its socket, so no pod there gets a network
+  cure: Delete the kube-multus-ds pod of this node, so that it creates a new socket. If it restarts with OOMKilled, raise its memory limit to 256Mi or more in DaemonSet kube-multus-ds. Waiting pods start automatically.
   look: ['Pods kube-system app=multus']
   run:
   - {disrupts: 'kubectl delete pod -A -l app=multus --field-selector spec.nodeName={node}', if: 'unless that pod has only just started'}
@@ -337,7 +337,7 @@ messages:
 - id: multus-serviceaccount-ca-crt-not-found
   says: 'serviceaccount/ca.crt not found'
   means: no service account token is mounted into the Multus pod, so it cannot write its kubeconfig
-  cure: 'Set automountServiceAccountToken to true in the pod template of the Multus DaemonSet (or in the values of its chart); the pods restart by themselves.'
+  cure: Set automountServiceAccountToken to true in the pod template of the Multus DaemonSet (or in the values of its chart); the pods restart automatically.
   run:
   - {changes: 'kubectl -n {object_ns} patch {workload} --type merge -p ''{"spec":{"template":{"spec":{"automountServiceAccountToken":true}}}}''', if: 'if no chart owns the DaemonSet (restarts every Multus pod)'}
   seen: 'failed to create multus kubeconfig: file /var/run/secrets/kubernetes.io/serviceaccount/ca.crt not found: stat /var/run/secrets/kubernetes.io/serviceaccount/ca.crt: no such file or directory'
@@ -345,8 +345,8 @@ messages:
 - id: multus-sock-connect-no-such-file-directory
   says: 'multus.sock: connect: no such file or directory'
   restart_cures: true
-  means: the Multus daemon of this node is not running, or puts its socket in another folder than the shim expects
-  cure: 'Bring the kube-multus-ds pod of this node to Running (see its last state and its init container). If it runs, compare socketDir in ConfigMap multus-daemon-config with the host path /run of the DaemonSet. Waiting pods follow by themselves.'
+  means: the Multus daemon of this node is not running, or puts its socket in a different directory than the shim expects
+  cure: Bring the kube-multus-ds pod of this node to Running (see its last state and its init container). If it runs, compare socketDir in ConfigMap multus-daemon-config with the host path /run of the DaemonSet. Waiting pods start automatically.
   look: ['Pods kube-system app=multus', 'ConfigMap/multus-daemon-config data.daemon-config\.json']
   run:
   - {changes: 'kubectl -n kube-system edit configmap multus-daemon-config', if: 'if the Multus pod runs and socketDir does not fit its mount of /run'}
@@ -355,7 +355,7 @@ messages:
 - id: multus-startmultusdaemon-failed-load
   says: 'startMultusDaemon failed to load the'
   in: [kube-multus, multus]
-  means: the file daemon-config.json from ConfigMap multus-daemon-config is missing or no valid JSON
+  means: the file daemon-config.json from ConfigMap multus-daemon-config is missing or not valid JSON
   cure: 'Correct daemon-config.json in ConfigMap multus-daemon-config (compare it with the manifest of the release), then restart the Multus pods.'
   look: ['ConfigMap/multus-daemon-config data.daemon-config\.json']
   run:
@@ -366,7 +366,7 @@ messages:
 - id: multus-still-waiting-readinessindicatorfile
   says: 'still waiting for readinessindicatorfile @'
   means: the default network of this node has not written its file yet, and Multus waits for it before it serves pods
-  cure: 'Cure the pod of the default network on this node first (kube-ovn-cni, calico-node, cilium, kube-flannel); Multus then goes on by itself. If that pod is Running, the path is wrong: set readinessindicatorfile (thick) or --readiness-indicator-file (thin) to a file that the default network really writes.'
+  cure: 'Fix the pod of the default network on this node first (kube-ovn-cni, calico-node, cilium, kube-flannel); Multus then continues automatically. If that pod is Running, the path is wrong: set readinessindicatorfile (thick) or --readiness-indicator-file (thin) to a file that the default network really writes.'
   run:
   - {changes: 'kubectl -n kube-system edit configmap multus-daemon-config', if: 'if the pod of the default network runs, with thick Multus'}
   - {disrupts: 'kubectl delete pod -A -l app=multus --field-selector spec.nodeName={node}', if: 'then'}
@@ -376,7 +376,7 @@ messages:
   says: 'Unable to rotate token: failed to read token file'
   in: [kube-multus, multus]
   overrides: [kubernetes-open-var-run-secrets-kubernetes-serviceaccount-token]
-  means: Multus looked for its token while it was working in the file system of the host; it keeps the old one and tries again
+  means: Multus looked for its token while it was working in the file system of the host; it keeps the old one and retries
   cure: 'Ignore single lines. If pods on this node fail with Unauthorized, delete its Multus pod.'
   run:
   - {disrupts: 'kubectl delete pod -A -l app=multus --field-selector spec.nodeName={node}', if: 'if pods on this node fail with Unauthorized'}
@@ -385,8 +385,8 @@ messages:
 - id: multus-unknown-fs-magic
   says: 'unknown FS magic on "{file}"'
   lasts: true
-  means: 'a network daemon on this node does not see the networks of new pods, since /run/netns is mounted into its container without propagation'
-  cure: 'Find the pod that prints this: Multus, the DHCP daemon or the default network. Give its mount of /run/netns mountPropagation: HostToContainer in the DaemonSet, as the current thick manifest of Multus has it. On Talos the host path is /var/run/netns.'
+  means: a network daemon on this node does not see the network namespaces of new pods, since /run/netns is mounted into its container without propagation
+  cure: 'Find the pod that prints this: Multus, the DHCP daemon or the default network. Give its mount of /run/netns mountPropagation: HostToContainer in the DaemonSet, as the current thick manifest of Multus does. On Talos the host path is /var/run/netns.'
   run:
   - {disrupts: 'kubectl -n kube-system edit daemonset kube-multus-ds', if: 'if it is Multus that prints this, to set mountPropagation'}
   - {disrupts: 'kubectl -n <namespace> edit daemonset <name>', if: 'if it is another daemon'}
@@ -394,11 +394,11 @@ messages:
   source: 'https://github.com/k8snetworkplumbingwg/multus-cni/pull/802'
 - id: multus-usr-src-multus-cni-bin-generate-kubeconfig
   says: '/usr/src/multus-cni/bin/generate-kubeconfig'
-  means: the manifest of Multus 3.9 calls a program that the image behind the moving tag thick or latest no longer has
-  cure: 'Apply the manifest of the current release, and pin its image to a release (for example v4.2.3-thick) instead of thick, stable, latest or snapshot.'
+  means: the manifest of Multus 3.9 calls a program that the image behind the floating tag thick or latest no longer has
+  cure: Apply the manifest of the current version, and pin its image to a version (for example v4.2.3-thick) instead of thick, stable, latest or snapshot.
   look: ['DaemonSet/kube-multus-ds spec.template.spec.containers.*.image']
   run:
-  - {changes: 'kubectl apply -f <manifest of the multus release>', if: 'without a chart, with the image in the file pinned to that release'}
+  - {changes: 'kubectl apply -f <manifest of the multus release>', if: 'without a chart, with the image in the file pinned to that version'}
   seen: 'exec: "/usr/src/multus-cni/bin/generate-kubeconfig": stat /usr/src/multus-cni/bin/generate-kubeconfig: no such file or directory: unknown'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/issues/918
 - id: multus-x509-certificate-signed-unknown-authority
@@ -406,7 +406,7 @@ messages:
   in: [Multus, multus, kube-multus]
   restart_cures: true
   means: the certificate authority of the cluster was renewed, and the kubeconfig of Multus on this node still holds the old one
-  cure: Restart the Multus pods one node after the other; each writes its kubeconfig again, and waiting pods follow by themselves.
+  cure: Restart the Multus pods one node at a time; each writes its kubeconfig again, and waiting pods start automatically.
   run:
   - {disrupts: 'kubectl delete pod -A -l app=multus --field-selector spec.nodeName={node}'}
   - {disrupts: 'kubectl -n kube-system rollout restart daemonset kube-multus-ds', if: 'for the other nodes, one after the other'}

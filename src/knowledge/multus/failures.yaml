@@ -4,7 +4,7 @@ failures:
   step: sandbox
   says: ['multus.sock', 'Daemon not reachable over socketfile', 'CmdAdd (shim): timed out waiting for the condition']
   name: multus-socket
-  means: the Multus daemon of the node does not answer
+  means: the Multus daemon of the node does not respond
   cure: restart the Multus pod of that node
   lacks: [Multus]
   seen: 'CheckAPIReadyNow: Daemon not reachable over socketfile: Get "http://dummy/healthz": dial unix /run/multus/multus.sock: connect: no such file or directory'
@@ -13,7 +13,7 @@ failures:
   step: sandbox
   says: ['kube-ovn-daemon.sock']
   name: kube-ovn-socket
-  means: kube-ovn-cni of the node does not answer
+  means: kube-ovn-cni of the node does not respond
   cure: restart the kube-ovn-cni pod of that node
   run:
   - {disrupts: 'kubectl delete pod -A -l app=kube-ovn-cni --field-selector spec.nodeName={node}'}
@@ -25,7 +25,7 @@ failures:
   says: ['cannot find a network-attachment-definition']
   name: nad-missing
   means: the NetworkAttachmentDefinition does not exist
-  cure: create it, or correct its name and namespace where the pods ask for it
+  cure: create it, or correct its name and namespace where the pods request it
   run:
   - {changes: 'kubectl -n {nad_ns} apply -f <file>', if: 'from its manifest or a backup'}
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if a selector of the cluster is wrong'}
@@ -56,7 +56,7 @@ failures:
   says: ['no IP addresses available in range set']
   name: host-local-full
   means: host-local has no free address on the node
-  cure: delete the files of containers that are gone below /var/lib/cni/networks, or widen the range
+  cure: delete the files of containers that are gone under /var/lib/cni/networks, or widen the range
   seen: 'failed to allocate for range 0: no IP addresses available in range set: 10.244.1.1-10.244.1.254'
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/ipam/host-local/backend/allocator/allocator.go
 - id: multus-sandbox-master-missing
@@ -72,7 +72,7 @@ failures:
   says: ['failed to find plugin']
   name: plugin-missing
   means: the node lacks the binary of a CNI plugin
-  cure: install it into the directory of the message
+  cure: install it into the directory in the message
   seen: 'error adding container to network "public-net": failed to find plugin "macvlan" in path [/opt/cni/bin /opt/cni/bin]'
   source: https://github.com/containernetworking/cni/blob/v1.3.0/pkg/invoke/find.go
 - id: multus-sandbox-link-busy
@@ -103,8 +103,8 @@ failures:
   says: ['no address allocated']
   name: no-address
   weak: true
-  means: kube-ovn-controller gave no address
-  cure: restart kube-ovn-controller, which then looks at every pod again
+  means: kube-ovn-controller assigned no address
+  cure: restart kube-ovn-controller, which then reprocesses every pod
   run:
   - {disrupts: 'kubectl -n kube-system rollout restart deployment kube-ovn-controller'}
   lacks: [Addresses, KubeOvnController]
@@ -137,7 +137,7 @@ failures:
   says: ['readinessindicatorfile']
   name: default-network-not-ready
   means: the default network of the node is not up yet
-  cure: bring the pod of the default network on that node to Ready; Multus then goes on by itself
+  cure: bring the pod of the default network on that node to Ready; Multus then continues automatically
   lacks: [Multus, PodNetwork]
   seen: 'have you checked that your default network is ready? still waiting for readinessindicatorfile @ /host/run/multus/cni/net.d/10-ovn-kubernetes.conf. pollimmediate error: timed out waiting for the condition'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/cmd/multus-daemon/main.go
@@ -145,7 +145,7 @@ failures:
   step: sandbox
   says: ['i/o timeout', 'no route to host']
   name: api-unreachable
-  means: 'the node does not reach the API server''s Service address'
+  means: the node cannot reach the API server's Service address
   cure: restart kube-proxy of that node, or the agent of the network plugin that replaces it
   run:
   - {disrupts: 'kubectl -n kube-system delete pod -l k8s-app=kube-proxy --field-selector spec.nodeName={node}', if: 'with kube-proxy'}
@@ -156,8 +156,8 @@ failures:
 - id: multus-multus-start-text-file-busy
   step: multus-start
   says: ['Text file busy']
-  means: the file of the plugin is being run, and cp cannot replace it
-  cure: remove the busy file on the host, then delete the Multus pod there, whose init container copies a fresh one; leave other nodes alone. For good, move the DaemonSet to Multus v4.2.3 or later, which replaces the file by a rename
+  means: the plugin binary is running, and cp cannot replace it
+  cure: remove the busy file on the host, then delete the Multus pod there, whose init container copies a fresh one; leave other nodes alone. For a permanent fix, move the DaemonSet to Multus v4.2.3 or later, which replaces the file by a rename
   run:
   - {changes: 'kubectl debug node/{node} -it --profile=sysadmin --image=busybox -- rm /host{file}'}
   - {disrupts: 'kubectl -n {object_ns} delete pod {object}'}
@@ -168,15 +168,15 @@ failures:
   step: multus-start
   says: ['executable file not found', 'cannot stat ''/usr/src/']
   name: daemon-set
-  means: the image has no such file, so manifest and image are of different versions
+  means: the image has no such file, so manifest and image are from different versions
   cure: 'give the init container the command that the manifest of the image''s release has'
   seen: 'exec: "cp": executable file not found in $PATH: unknown'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/issues/1103
 - id: multus-multus-start-no-space-left-device
   step: multus-start
   says: ['no space left on device', 'permission denied', 'operation not permitted']
-  means: the init container cannot write on the host
-  cure: free disk space there, or correct the write permissions of the directory for plugins, then delete the pod to skip its back-off
+  means: the init container cannot write to the host
+  cure: free disk space there, or correct the write permissions of the plugin directory, then delete the pod to skip its back-off
   run:
   - {reads: 'kubectl debug node/{node} -it --image=busybox -- df -h /host /host/opt'}
   - {reads: 'kubectl debug node/{node} -it --image=busybox -- ls -la /host/opt/cni/bin'}
@@ -187,8 +187,8 @@ failures:
   step: multus-start
   says: ['read-only file system', 'temp file', 'no such file or directory']
   name: daemon-set
-  means: the directory for plugins is absent or read-only on the host
-  cure: see there which one the container runtime uses (bin_dir of containerd, plugin_dirs of CRI-O), and set the hostPath of the DaemonSet to that
+  means: the plugin directory is absent or read-only on the host
+  cure: check there which one the container runtime uses (bin_dir of containerd, plugin_dirs of CRI-O), and set the hostPath of the DaemonSet to that
   run:
   - {reads: 'kubectl debug node/{node} -it --image=busybox -- grep -rE ''bin_dir|plugin_dirs'' /host/etc/containerd /host/etc/crio'}
   seen: 'failed to copy file multus-shim: cannot create temp file "multus-shim.temp" in "/host/opt/cni/bin": open /host/opt/cni/bin/multus-shim.temp1893216547: read-only file system'
@@ -198,6 +198,6 @@ failures:
   says: ['--type']
   name: daemon-set
   means: '--type of the init container is missing or invalid'
-  cure: set it to thin or thick, as Multus is
+  cure: set it to thin or thick, matching your Multus
   seen: '--type is missing or --type has invalid value'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/cmd/install_multus/main.go

@@ -2,8 +2,8 @@ messages:
 - id: multus-cannot-initialize-iptables-table-does-not-exist
   says: 'can''t initialize iptables table `{table}'': Table does not exist'
   lasts: true
-  means: 'the kernel of this node has no module for the iptables table {table}, which the network of the pods needs'
-  cure: 'Load ip_tables and iptable_{table} with modprobe, and write both into /etc/modules-load.d/cni.conf. If they are not found, reboot the node after an update of its kernel, or install the extra modules. Systems without these modules need a release of the network plugin that uses nftables.'
+  means: the kernel of this node has no module for the iptables table {table}, which the pod network needs
+  cure: Load ip_tables and iptable_{table} with modprobe, and write both into /etc/modules-load.d/cni.conf. If they are not found, reboot the node after a kernel update, or install the extra modules. Systems without these modules need a version of the network plugin that uses nftables.
   look: ['Node status.nodeInfo.kernelVersion']
   run:
   - {changes: 'modprobe -a ip_tables iptable_{table} && printf ''%s\n'' ip_tables iptable_{table} >> /etc/modules-load.d/cni.conf', on: '{node}'}
@@ -13,8 +13,8 @@ messages:
 - id: multus-could-not-create-wireguard-interface
   says: 'could not create wireguard interface'
   lasts: true
-  means: 'the kernel of this node has no module wireguard, which Flannel is told to use for its tunnels'
-  cure: 'Load it with "modprobe wireguard" (kernel 5.6 or later has it, older systems need a package), for good in /etc/modules-load.d. Otherwise use backend vxlan on all nodes.'
+  means: the kernel of this node has no wireguard module, which Flannel is configured to use for its tunnels
+  cure: Load it with "modprobe wireguard" (kernel 5.6 or later has it, older systems need a package), permanently in /etc/modules-load.d. Otherwise use backend vxlan on all nodes.
   look: ['Node status.nodeInfo.kernelVersion']
   run:
   - {changes: 'modprobe wireguard && echo wireguard >> /etc/modules-load.d/cni.conf', on: '{node}'}
@@ -23,7 +23,7 @@ messages:
 - id: multus-env-variables-pod-name-namespace-must-set
   says: 'env variables POD_NAME and POD_NAMESPACE must be set'
   in: ['kube-flannel', 'flannel']
-  means: 'the DaemonSet of Flannel does not tell its pods their own names, by which they find their node'
+  means: the DaemonSet of Flannel does not pass its pods their own names, by which they find their node
   cure: 'Apply the manifest of the installed release again: it sets POD_NAME and POD_NAMESPACE by fieldRef.'
   look: ['Object spec.containers.*.image']
   run:
@@ -32,7 +32,7 @@ messages:
   source: https://github.com/flannel-io/flannel/blob/v0.28.9/pkg/subnet/kube/kube.go
 - id: multus-error-fetching-backend-unknown-type
   says: 'Error fetching backend: unknown backend type: {type}'
-  means: 'Backend in the configuration of Flannel is of type {type}, which this release does not have'
+  means: Backend in the configuration of Flannel is of type {type}, which this version does not have
   cure: 'Set Type under Backend in net-conf.json of ConfigMap kube-flannel-cfg to vxlan (the usual one), host-gw or wireguard. Then restart the kube-flannel pods.'
   look: ['ConfigMap/kube-flannel/kube-flannel-cfg data.net-conf\.json']
   run:
@@ -44,7 +44,7 @@ messages:
   says: error parsing subnet config
   in: [kube-flannel]
   lasts: true
-  means: net-conf.json in ConfigMap kube-flannel-cfg is no valid JSON, so Flannel does not start
+  means: net-conf.json in ConfigMap kube-flannel-cfg is not valid JSON, so Flannel does not start
   cure: Correct net-conf.json in that ConfigMap (commas, quotes, a Network such as 10.244.0.0/16), then restart DaemonSet kube-flannel-ds.
   look: ['ConfigMap/{object_ns}/kube-flannel-cfg data.net-conf\.json']
   run:
@@ -66,8 +66,8 @@ messages:
 - id: multus-error-registering-network-operation-not-supported
   says: 'Error registering network: operation not supported'
   lasts: true
-  means: 'the kernel of this node has no module vxlan, with which Flannel links the nodes'
-  cure: 'Install the package with the further kernel modules (linux-modules-extra-... on Ubuntu, also for the Raspberry Pi) or an ordinary kernel of the distribution, and run "modprobe vxlan" on the node. Flannel goes on by itself.'
+  means: the kernel of this node has no vxlan module, with which Flannel connects the nodes
+  cure: Install the package with the extra kernel modules (linux-modules-extra-... on Ubuntu, also for the Raspberry Pi) or an ordinary kernel of the distribution, and run "modprobe vxlan" on the node. Flannel continues automatically.
   look: ['Node status.nodeInfo.kernelVersion']
   run:
   - {changes: 'modprobe vxlan', on: '{node}'}
@@ -77,16 +77,16 @@ messages:
 - id: multus-error-retrieving-pod-spec-forbidden
   says: 'error retrieving pod spec for {...}forbidden'
   lasts: true
-  means: ClusterRole flannel is missing or bound to a service account in another namespace than that of Flannel
-  cure: Apply the manifest of Flannel again, and see that its ClusterRoleBinding names the namespace in which DaemonSet kube-flannel-ds runs.
+  means: ClusterRole flannel is missing or bound to a service account in a namespace other than Flannel's
+  cure: Apply the manifest of Flannel again, and check that its ClusterRoleBinding names the namespace in which DaemonSet kube-flannel-ds runs.
   run:
   - {changes: 'kubectl apply -f <kube-flannel.yml of this release with your pod range>', if: 'without a chart'}
   seen: 'Failed to create SubnetManager: error retrieving pod spec for ''kube-flannel/kube-flannel-ds-abc'': pods "kube-flannel-ds-abc" is forbidden: User "system:serviceaccount:kube-flannel:flannel" cannot get resource "pods" in API group "" in the namespace "kube-flannel"'
   source: https://github.com/flannel-io/flannel/issues/671
 - id: multus-error-retrieving-pod-spec-i-o-timeout
   says: 'error retrieving pod spec for {...}i/o timeout'
-  means: Flannel cannot reach the Kubernetes API through its service address, mostly since kube-proxy does not work on this node
-  cure: Bring the kube-proxy pod of this node to Running and look for a firewall between the node and port 6443 of the control plane. Flannel then starts by itself. Without kube-proxy set KUBERNETES_SERVICE_HOST and KUBERNETES_SERVICE_PORT in DaemonSet kube-flannel-ds to the real address.
+  means: Flannel cannot reach the Kubernetes API through its service address, usually because kube-proxy does not work on this node
+  cure: Bring the kube-proxy pod of this node to Running and look for a firewall between the node and port 6443 of the control plane. Flannel then starts automatically. Without kube-proxy set KUBERNETES_SERVICE_HOST and KUBERNETES_SERVICE_PORT in DaemonSet kube-flannel-ds to the real address.
   look: ['Pods kube-system k8s-app=kube-proxy']
   run:
   - {disrupts: 'kubectl -n kube-flannel set env daemonset/kube-flannel-ds -c kube-flannel KUBERNETES_SERVICE_HOST=<address of the api server> KUBERNETES_SERVICE_PORT=<port>', if: 'without kube-proxy (restarts every Flannel pod)'}
@@ -94,8 +94,8 @@ messages:
   source: https://github.com/flannel-io/flannel/issues/1409
 - id: multus-error-retrieving-pod-spec-unauthorized
   says: 'error retrieving pod spec for ''{pod}'': Unauthorized'
-  means: the API server refuses the service account token of Flannel on this node, since its signing key was replaced or differs between the API servers
-  cure: Delete the kube-flannel pod, so that it gets a new token. If that fails too, make sa.key and sa.pub (the flags --service-account-key-file) the same on all control-plane nodes and restart their API servers; look at the clocks as well.
+  means: the API server rejects the service account token of Flannel on this node, since its signing key was rotated or differs between the API servers
+  cure: Delete the kube-flannel pod, so that it gets a new token. If that fails too, make sa.key and sa.pub (the flags --service-account-key-file) the same on all control-plane nodes and restart their API servers; check the clocks as well.
   run:
   - {disrupts: 'kubectl delete pod -A -l app=flannel --field-selector spec.nodeName={node}'}
   - {reads: 'sha256sum /etc/kubernetes/pki/sa.pub && date -u', on: 'a control-plane node', if: 'if that fails too, with kubeadm, to compare on all control-plane nodes'}
@@ -103,7 +103,7 @@ messages:
   source: https://github.com/flannel-io/flannel/issues/1797
 - id: multus-error-waiting-nodecontroller-sync-state
   says: 'error waiting for nodeController to sync state'
-  means: 'flannel could not read the list of nodes within its time limit: the API server is unreachable or overloaded, or the cluster has some thousand nodes and flannel is older than 0.27.1'
+  means: 'flannel could not read the list of nodes within its time limit: the API server is unreachable or overloaded, or the cluster has thousands of nodes and flannel is older than 0.27.1'
   cure: 'Check that this node reaches the API server. With more than 5000 nodes upgrade flannel to 0.27.1 or later, or raise EVENT_QUEUE_DEPTH of container kube-flannel above the number of nodes.'
   look: ['Pods kube-system k8s-app=kube-proxy']
   run:
@@ -112,8 +112,8 @@ messages:
   source: https://github.com/flannel-io/flannel/blob/v0.28.9/pkg/subnet/kube/kube.go
 - id: multus-failed-check-br-netfilter
   says: 'Failed to check br_netfilter'
-  means: the kernel module br_netfilter is not loaded on this node
-  cure: 'Load it with modprobe br_netfilter and write br_netfilter into /etc/modules-load.d/k8s.conf, so that it is there after a reboot. Flannel then starts by itself.'
+  means: the br_netfilter kernel module is not loaded on this node
+  cure: Load it with modprobe br_netfilter and write br_netfilter into /etc/modules-load.d/k8s.conf, so that it is there after a reboot. Flannel then starts automatically.
   run:
   - {changes: 'modprobe br_netfilter && echo br_netfilter >> /etc/modules-load.d/k8s.conf', on: '{node}'}
   seen: 'Failed to check br_netfilter: stat /proc/sys/net/bridge/bridge-nf-call-iptables: no such file or directory'
@@ -122,7 +122,7 @@ messages:
   says: 'Failed to find any valid interface to use'
   in: [kube-flannel, flannel]
   means: Flannel finds no interface that matches its arguments --iface or --iface-regex on this node
-  cure: 'Correct --iface in the arguments of DaemonSet kube-flannel-ds, or remove it so that Flannel takes the interface of the default route; the node needs a default route then.'
+  cure: Correct --iface in the arguments of DaemonSet kube-flannel-ds, or remove it so that Flannel uses the interface of the default route; the node needs a default route then.
   look: ['DaemonSet/kube-flannel/kube-flannel-ds spec.template.spec.containers.*.args']
   run:
   - {disrupts: 'kubectl -n kube-flannel edit daemonset kube-flannel-ds'}
@@ -132,8 +132,8 @@ messages:
 - id: multus-failed-find-ipv4-address-interface
   says: 'failed to find IPv4 address for interface {iface}'
   in: ['kube-flannel', 'flannel']
-  means: 'interface {iface}, which Flannel shall use on this node, has no IPv4 address'
-  cure: 'Give {iface} its address again in the network configuration of the node. If the address belongs to a bridge or bond above it, name that one by --iface in DaemonSet kube-flannel-ds.'
+  means: interface {iface}, which Flannel is set to use on this node, has no IPv4 address
+  cure: Give {iface} its address again in the network configuration of the node. If the address belongs to a bridge or bond above it, specify that one with --iface in DaemonSet kube-flannel-ds.
   look: ['DaemonSet/kube-flannel/kube-flannel-ds spec.template.spec.containers.*.args']
   run:
   - {disrupts: 'kubectl -n kube-flannel edit daemonset kube-flannel-ds', if: 'if the address belongs to a bridge or bond, to name it by --iface'}
@@ -156,8 +156,8 @@ messages:
   source: https://github.com/flannel-io/flannel/blob/v0.28.9/pkg/ipmatch/match.go
 - id: multus-failed-find-plugin-flannel-path
   says: 'failed to find plugin "flannel" in path'
-  means: the plugin flannel is not in the plugin folder of this node; the reference plugins no longer contain it since release 1.0
-  cure: 'Restart the kube-flannel pod of this node: its init container install-cni-plugin copies the file. On k3s the plugins are links into /var/lib/rancher/k3s/data, which thick Multus does not see: mount that folder into its pods too, or use thin Multus.'
+  means: the flannel plugin is not in the plugin directory of this node; the reference plugins no longer contain it since version 1.0
+  cure: 'Restart the kube-flannel pod of this node: its init container install-cni-plugin copies the file. On k3s the plugins are links into /var/lib/rancher/k3s/data, which thick Multus does not see: mount that directory into its pods too, or use thin Multus.'
   look: ['Pods kube-flannel app=flannel']
   run:
   - {disrupts: 'kubectl delete pod -A -l app=flannel --field-selector spec.nodeName={node}'}
@@ -168,8 +168,8 @@ messages:
   says: failed to read net conf
   in: [kube-flannel]
   lasts: true
-  means: the file net-conf.json, which tells Flannel the range of the pods, is not in its pod
-  cure: Create ConfigMap kube-flannel-cfg with the key net-conf.json (apply the manifest of Flannel again with your pod range as Network), and see that the DaemonSet mounts it at /etc/kube-flannel.
+  means: the file net-conf.json, which tells Flannel the pod CIDR, is not in its pod
+  cure: Create ConfigMap kube-flannel-cfg with the key net-conf.json (apply the manifest of Flannel again with your pod range as Network), and check that the DaemonSet mounts it at /etc/kube-flannel.
   run:
   - {changes: 'kubectl apply -f <kube-flannel.yml of this release with your pod range>', if: 'without a chart'}
   seen: 'Failed to create SubnetManager: failed to read net conf: open /etc/kube-flannel/net-conf.json: no such file or directory'
@@ -177,7 +177,7 @@ messages:
 - id: multus-find-interface-use-matches-interfaces-regexes
   says: 'Failed to find interface to use that matches the interfaces and/or regexes provided'
   means: 'Flannel finds no interface on this node that matches its arguments --iface, --iface-regex or --iface-can-reach'
-  cure: 'Add another --iface with the name that this node uses to DaemonSet kube-flannel-ds: Flannel takes the first that exists. Or remove the arguments, so that it takes the interface of the default route.'
+  cure: 'Add another --iface with the name that this node uses to DaemonSet kube-flannel-ds: Flannel uses the first that exists. Or remove the arguments, so that it uses the interface of the default route.'
   look: ['DaemonSet/kube-flannel/kube-flannel-ds spec.template.spec.containers.*.args']
   run:
   - {disrupts: 'kubectl -n kube-flannel edit daemonset kube-flannel-ds'}
@@ -187,7 +187,7 @@ messages:
 - id: multus-flannel-config-not-found-etcd-store
   says: 'flannel config not found in etcd store'
   lasts: true
-  means: 'Flannel reads its configuration from etcd and finds none there, or one that was written with the old API of etcd'
+  means: Flannel reads its configuration from etcd and finds none there, or one that was written with the old etcd API
   cure: 'Write it again with the new API: ETCDCTL_API=3 etcdctl put /coreos.com/network/config and the same JSON as before (Network must be the pod range). Or start Flannel with --kube-subnet-mgr, which needs no etcd.'
   run:
   - {changes: 'ETCDCTL_API=3 etcdctl put /coreos.com/network/config ''<the same json as before>''', on: 'a control-plane node', if: 'with the endpoints and certificates that Flannel uses'}
@@ -206,8 +206,8 @@ messages:
 - id: multus-incompatible-addresses-remove-additional-try-again
   says: 'has incompatible addresses. Remove additional addresses and try again'
   lasts: true
-  means: 'the tunnel interface of Flannel on this node has a second address, left by a former range or set by another tool, and this old release gives up over it'
-  cure: 'Delete the interface on the node ("ip link delete flannel.1") and then the Flannel pod there: it makes it anew, and pods of the node are cut off for some seconds. Flannel 0.14 and later remove the address by themselves.'
+  means: the tunnel interface of Flannel on this node has a second address, left by a previous range or set by another tool, and this old version fails on it
+  cure: 'Delete the interface on the node ("ip link delete flannel.1") and then the Flannel pod there: it recreates it, and pods of the node are cut off for a few seconds. Flannel 0.14 and later remove the address automatically.'
   run:
   - {disrupts: 'ip link delete flannel.1', on: '{node}', if: 'if the pods of the node may be cut off for some seconds'}
   - {disrupts: 'kubectl delete pod -A -l app=flannel --field-selector spec.nodeName={node}', if: 'right after it'}
@@ -216,7 +216,7 @@ messages:
 - id: multus-mac-address-wanted-but-got
   says: '''s mac address wanted: {wanted} but got:'
   lasts: true
-  means: systemd or NetworkManager on this node gives the tunnel interface of Flannel another MAC address as soon as it is made, so other nodes send into the void
+  means: systemd or NetworkManager on this node gives the tunnel interface of Flannel a different MAC address as soon as it is created, so traffic from other nodes is dropped
   cure: 'Create /etc/systemd/network/50-flannel.link on every node with "[Match] OriginalName=flannel*" and "[Link] MACAddressPolicy=none", and exclude flannel* in NetworkManager (unmanaged-devices). Then restart the kube-flannel pod of the node (k3s itself on k3s).'
   run:
   - {changes: 'printf ''[Match]\nOriginalName=flannel*\n[Link]\nMACAddressPolicy=none\n'' > /etc/systemd/network/50-flannel.link', on: '{node}'}
@@ -226,8 +226,8 @@ messages:
 - id: multus-missing-address-n-spec-podcidrs
   says: 'missing {family} address on n.Spec.PodCIDRs'
   lasts: true
-  means: 'Flannel shall carry {family}, but this node has no pod range of that family'
-  cure: 'Give kube-controller-manager both ranges in --cluster-cidr (IPv4,IPv6); nodes that exist keep their old range and must join again. Otherwise set EnableIPv6 to false in net-conf.json of Flannel.'
+  means: Flannel is set to carry {family}, but this node has no pod range of that family
+  cure: Give kube-controller-manager both ranges in --cluster-cidr (IPv4,IPv6); existing nodes keep their old range and must rejoin. Otherwise set EnableIPv6 to false in net-conf.json of Flannel.
   look: ['Node spec.podCIDRs', 'ConfigMap/kube-flannel/kube-flannel-cfg data.net-conf\.json']
   run:
   - {changes: 'kubectl -n kube-flannel edit configmap kube-flannel-cfg', if: 'if pods need no IPv6, to set EnableIPv6 to false'}
@@ -235,8 +235,8 @@ messages:
   source: https://github.com/flannel-io/flannel/blob/v0.28.9/pkg/subnet/kube/kube.go
 - id: multus-no-ipv4-addresses-found-interface-retrying
   says: 'no IPv4 addresses found for interface {iface}, retrying'
-  means: 'interface {iface}, over which Flannel links the nodes, has lost its address on this node'
-  cure: 'Give {iface} its address back (DHCP lease, netplan or NetworkManager, a cable); Flannel then makes its tunnel again by itself.'
+  means: interface {iface}, over which Flannel connects the nodes, has lost its address on this node
+  cure: Give {iface} its address back (DHCP lease, netplan or NetworkManager, a cable); Flannel then recreates its tunnel automatically.
   run:
   - {reads: 'ip addr show dev {iface}', on: '{node}'}
   seen: no IPv4 addresses found for interface eth0, retrying
@@ -244,7 +244,7 @@ messages:
 - id: multus-no-nftables-support
   says: 'no nftables support:'
   in: ['kube-flannel', 'flannel']
-  means: 'Flannel shall write its rules by nftables (EnableNFTables), and this node has no nft or a kernel without it'
+  means: Flannel is set to write its rules with nftables (EnableNFTables), and this node has no nft or a kernel without it
   cure: 'Load the module nf_tables on the node and make it load at boot. If its kernel has none, set EnableNFTables to false in net-conf.json of ConfigMap kube-flannel-cfg and restart the kube-flannel pods.'
   look: ['ConfigMap/kube-flannel/kube-flannel-cfg data.net-conf\.json']
   run:
@@ -256,7 +256,7 @@ messages:
 - id: multus-node-pod-cidr-not-assigned
   says: 'node "{node_name}" pod cidr not assigned'
   means: 'node {node_name} has no pod range, since kube-controller-manager does not hand them out or has none left'
-  cure: 'Start kube-controller-manager with --allocate-node-cidrs=true and --cluster-cidr equal to Network of Flannel (kubeadm: networking.podSubnet). If the range is used up, choose a larger one or a smaller share per node. Flannel then starts by itself.'
+  cure: 'Start kube-controller-manager with --allocate-node-cidrs=true and --cluster-cidr equal to Network of Flannel (kubeadm: networking.podSubnet). If the range is exhausted, choose a larger one or a smaller range per node. Flannel then starts automatically.'
   look: ['ConfigMap/kube-flannel/kube-flannel-cfg data.net-conf\.json']
   run:
   - {disrupts: 'vi /etc/kubernetes/manifests/kube-controller-manager.yaml', on: 'a control-plane node', if: 'with kubeadm, on each control-plane node in turn'}
@@ -264,8 +264,8 @@ messages:
   source: https://github.com/flannel-io/flannel/blob/v0.28.9/pkg/subnet/kube/kube.go
 - id: multus-open-run-flannel-subnet-env-no-such
   says: 'open /run/flannel/subnet.env: no such file or directory'
-  means: 'Flannel does not run on this node, so its plugin does not know the range of the node; or Flannel was removed, and its old configuration file is still there'
-  cure: 'Bring the kube-flannel pod of this node to Running; it writes the file, and waiting pods follow by themselves. If Flannel was removed, delete 10-flannel.conflist in /etc/cni/net.d. With thick Multus mount the host path /run/flannel into its pod.'
+  means: Flannel is not running on this node, so its plugin does not know the range of the node; or Flannel was removed, and its old configuration file is still there
+  cure: Bring the kube-flannel pod of this node to Running; it writes the file, and waiting pods start automatically. If Flannel was removed, delete 10-flannel.conflist in /etc/cni/net.d. With thick Multus mount the host path /run/flannel into its pod.
   look: ['Pods kube-flannel app=flannel']
   run:
   - {changes: 'rm /etc/cni/net.d/10-flannel.conflist', on: '{node}', if: 'only if Flannel was removed'}
@@ -275,15 +275,15 @@ messages:
 - id: multus-re-create-vxlan
   says: 'reCreateVxlan'
   in: [flannel, kube-flannel, k3s]
-  means: 'Flannel 0.27.4 to 0.28.4 crashes on nodes without IPv6 when their network interface is taken away and made again'
-  cure: 'Upgrade Flannel to 0.28.5 or later; with k3s and RKE2 take their newest patch release. Until then keep the interface in place, for instance by not restarting the network service of the node.'
+  means: Flannel 0.27.4 to 0.28.4 crashes on nodes without IPv6 when their network interface is removed and recreated
+  cure: Upgrade Flannel to 0.28.5 or later; with k3s and RKE2 use their newest patch release. Until then keep the interface in place, for instance by not restarting the network service of the node.
   seen: 'panic: runtime error: index out of range [0] with length 0 github.com/flannel-io/flannel/pkg/backend/vxlan.(*network).reCreateVxlan(0xc000512000)'
   source: https://github.com/flannel-io/flannel/issues/2433
 - id: multus-registering-network-operation-not-supported
   says: 'registering network: operation not supported'
   if: ['Node status.nodeInfo.kernelVersion has raspi']
   lasts: true
-  means: 'Ubuntu keeps the module vxlan, with which Flannel links the nodes, in an extra package on the Raspberry Pi'
+  means: Ubuntu keeps the vxlan module, with which Flannel connects the nodes, in an extra package on the Raspberry Pi
   cure: 'Install linux-modules-extra-raspi on every such node and restart it.'
   look: ['Node status.nodeInfo.kernelVersion']
   run:
@@ -303,7 +303,7 @@ messages:
   source: https://github.com/flannel-io/flannel/blob/v0.28.9/pkg/subnet/kube/kube.go
 - id: multus-timeout-contacting-kube-api-failed-patch-node
   says: 'timeout contacting kube-api, failed to patch node "{node_name}"'
-  means: 'flannel could not write its address to Node {node_name}: the API server does not answer, or the ClusterRole flannel may not patch nodes/status'
+  means: 'flannel could not write its address to Node {node_name}: the API server does not respond, or the ClusterRole flannel may not patch nodes/status'
   cure: 'Read the error at the end of the line. For "forbidden", apply the manifest or chart of this flannel release again. Otherwise make the address of the Service kubernetes reachable from this node, which kube-proxy does.'
   look: ['Pods kube-system k8s-app=kube-proxy']
   run:
@@ -312,7 +312,7 @@ messages:
   source: https://github.com/flannel-io/flannel/blob/v0.28.9/pkg/subnet/kube/kube.go
 - id: multus-udp-backend-not-supported-architecture
   says: 'UDP backend is not supported on this architecture'
-  means: 'Flannel is set to its old way by UDP, which exists only on amd64'
+  means: Flannel is set to its old UDP backend, which exists only on amd64
   cure: 'Set Type under Backend in net-conf.json of ConfigMap kube-flannel-cfg to vxlan, for all nodes at once, and restart the kube-flannel pods. The pod network is interrupted meanwhile.'
   look: ['ConfigMap/kube-flannel/kube-flannel-cfg data.net-conf\.json']
   run:
@@ -324,7 +324,7 @@ messages:
   says: 'v6 default route interface {other} must be the same with v4 default route interface {iface}'
   lasts: true
   means: 'the default routes for IPv4 and IPv6 leave this node over different interfaces ({iface} and {other}), and Flannel with both families can use only one'
-  cure: 'Name the interface that has addresses of both families by --iface in DaemonSet kube-flannel-ds, or give the node both routes over the same interface.'
+  cure: Specify the interface that has addresses of both families with --iface in DaemonSet kube-flannel-ds, or give the node both routes over the same interface.
   look: ['DaemonSet/kube-flannel/kube-flannel-ds spec.template.spec.containers.*.args']
   run:
   - {disrupts: 'kubectl -n kube-flannel edit daemonset kube-flannel-ds', if: 'if one interface has addresses of both families, to name it by --iface'}
@@ -334,8 +334,8 @@ messages:
 - id: multus-your-publicip-differs-interface-ip
   says: 'your PublicIP differs from interface IP'
   lasts: true
-  means: 'Flannel shall route without tunnels (host-gw), but this node has another address outside than on its interface, as behind NAT'
-  cure: 'Use Type vxlan or wireguard in net-conf.json of Flannel, or set --public-ip to the address of the interface if all nodes lie in one network. Then restart the Flannel pods one node at a time.'
+  means: Flannel is set to route without tunnels (host-gw), but this node has an external address that differs from that of its interface, as behind NAT
+  cure: Use Type vxlan or wireguard in net-conf.json of Flannel, or set --public-ip to the address of the interface if all nodes are in one network. Then restart the Flannel pods one node at a time.
   look: ['ConfigMap/kube-flannel/kube-flannel-cfg data.net-conf\.json']
   run:
   - {changes: 'kubectl -n kube-flannel edit configmap kube-flannel-cfg', if: 'to change the Type of the backend'}

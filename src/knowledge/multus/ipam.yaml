@@ -1,7 +1,7 @@
 messages:
 - id: multus-address-field-expected-cidr-notation-got
   says: 'the ''address'' field is expected to be in CIDR notation, got: ''{address}'''
-  means: 'the NetworkAttachmentDefinition gives the fixed address {address} without the length of its network'
+  means: the NetworkAttachmentDefinition specifies the fixed address {address} without a prefix length
   cure: 'Write the address with its prefix in ipam.addresses, for example 192.168.20.5/24.'
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
@@ -10,8 +10,8 @@ messages:
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/ipam/static/main.go
 - id: multus-allocated-duplicate-allocation-not-allowed
   says: '{ip} has been allocated to {id}, duplicate allocation is not allowed'
-  means: 'host-local still holds address {ip} for this sandbox, because an earlier attempt to make it broke off without cleaning up'
-  cure: 'Delete the pod so that it gets a new sandbox. If the message stays, delete the file /var/lib/cni/networks/<network>/{ip} on the node after making sure that no running pod has this address.'
+  means: host-local still holds address {ip} for this sandbox, because an earlier attempt to create it was interrupted without cleaning up
+  cure: Delete the pod so that it gets a new sandbox. If the message persists, delete the file /var/lib/cni/networks/<network>/{ip} on the node after making sure that no running pod has this address.
   run:
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}'}
   - {changes: 'rm /var/lib/cni/networks/<network>/{ip}', on: '{node}', if: 'if the message stays and no running pod has the address'}
@@ -19,8 +19,8 @@ messages:
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/ipam/host-local/backend/allocator/allocator.go
 - id: multus-cannot-use-ipam-when-disablecontainerinterface-flag
   says: 'cannot use IPAM when DisableContainerInterface flag is set'
-  means: 'the bridge network shall leave the interface of the pod switched off (disableContainerInterface), and yet give it an address'
-  cure: 'Remove disableContainerInterface from the NetworkAttachmentDefinition if pods need addresses, as those of Ceph do; else remove ipam.'
+  means: the bridge network is set to leave the interface of the pod disabled (disableContainerInterface), and yet to give it an address
+  cure: Remove disableContainerInterface from the NetworkAttachmentDefinition if pods need addresses, as those of Ceph do; otherwise remove ipam.
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
@@ -30,8 +30,8 @@ messages:
   says: 'could not find a plugin configuration in {dir}'
   if: ['Node status.nodeInfo.kubeletVersion has +k3s']
   lasts: true
-  means: 'K3s keeps the configuration of the network in /var/lib/rancher/k3s/agent/etc/cni/net.d, and Multus looks in another folder of the node'
-  cure: 'Install Multus with the folders of K3s: confDir /var/lib/rancher/k3s/agent/etc/cni/net.d and binDir /var/lib/rancher/k3s/data/cni (before October 2024 /var/lib/rancher/k3s/data/current/bin).'
+  means: K3s keeps the network configuration in /var/lib/rancher/k3s/agent/etc/cni/net.d, and Multus looks in a different directory on the node
+  cure: 'Install Multus with the directories of K3s: confDir /var/lib/rancher/k3s/agent/etc/cni/net.d and binDir /var/lib/rancher/k3s/data/cni (before October 2024 /var/lib/rancher/k3s/data/current/bin).'
   look: ['DaemonSet/kube-multus-ds spec.template.spec.volumes.*.hostPath.path']
   run:
   - {disrupts: 'kubectl -n kube-system edit daemonset kube-multus-ds', if: 'without a chart, to correct the host paths of cni and cnibin'}
@@ -40,7 +40,7 @@ messages:
   source: https://docs.k3s.io/networking/multus-ipams
 - id: multus-dhcp-option-subnet-mask-not-found-dhcpack
   says: 'DHCP option Subnet Mask not found in DHCPACK'
-  means: 'the DHCP server of this network answers without a subnet mask, so the pod cannot use the address'
+  means: the DHCP server of this network responds without a subnet mask, so the pod cannot use the address
   cure: 'Let the DHCP server send option 1 (subnet mask) for this network, or use whereabouts instead of dhcp as ipam.'
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
@@ -50,8 +50,8 @@ messages:
 - id: multus-dhcp-sock-bind-address-already-use
   says: 'dhcp.sock: bind: address already in use'
   lasts: true
-  means: the DHCP daemon of the CNI plugins finds its own socket file from before a hard shutdown of this node, and ends over it
-  cure: 'Remove /run/cni/dhcp.sock on the node while the daemon is down; its pod then starts, and waiting pods follow. In RKE2 this comes back after each hard shutdown while the init container of its DHCP DaemonSet cleans the wrong folder: upgrade RKE2.'
+  means: the DHCP daemon of the CNI plugins finds its own socket file from before a hard shutdown of this node, and exits because of it
+  cure: 'Remove /run/cni/dhcp.sock on the node while the daemon is down; its pod then starts, and waiting pods follow. In RKE2 this comes back after each hard shutdown while the init container of its DHCP DaemonSet cleans the wrong directory: upgrade RKE2.'
   run:
   - {changes: 'rm -f /run/cni/dhcp.sock', on: '{node}', if: 'while the DHCP daemon is down'}
   seen: 'Error getting listener: listen unix /run/cni/dhcp.sock: bind: address already in use'
@@ -59,7 +59,7 @@ messages:
 - id: multus-does-not-support-more-than-1-address
   says: 'does not support more than 1 address per family'
   lasts: true
-  means: 'the NetworkAttachmentDefinition asks for two addresses of one kind, which its old cniVersion does not know'
+  means: the NetworkAttachmentDefinition requests two addresses of one family, which its old cniVersion does not support
   cure: 'Set cniVersion of the NetworkAttachmentDefinition to 0.3.1 or later, then delete the waiting pods.'
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
@@ -69,8 +69,8 @@ messages:
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/ipam/host-local/backend/allocator/config.go
 - id: multus-entry-ips-field-not-cidr-notation-got
   says: 'an entry in the ''ips'' field is NOT in CIDR notation, got: ''{ip}'''
-  means: 'the pod asks for the address {ip} without the length of its network, which the address plugin static needs'
-  cure: 'Write the address in annotation k8s.v1.cni.cncf.io/networks with its length, such as {ip}/24.'
+  means: the pod requests the address {ip} without a prefix length, which the static IPAM plugin needs
+  cure: Write the address in annotation k8s.v1.cni.cncf.io/networks with its prefix length, such as {ip}/24.
   look: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a pod of Ceph, under spec.network.selectors'}
@@ -79,7 +79,7 @@ messages:
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/ipam/static/main.go
 - id: multus-error-dialing-dhcp-daemon
   says: 'error dialing DHCP daemon'
-  means: the NetworkAttachmentDefinition takes addresses by DHCP, but the DHCP daemon of the CNI plugins does not run on this node
+  means: the NetworkAttachmentDefinition gets addresses through DHCP, but the DHCP daemon of the CNI plugins is not running on this node
   cure: 'Run the daemon (/opt/cni/bin/dhcp daemon) on every node, as a DaemonSet or a systemd service, and remove a stale /run/cni/dhcp.sock. For Ceph change ipam to whereabouts: its addresses do not depend on leases.'
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
@@ -89,8 +89,8 @@ messages:
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/ipam/dhcp/main.go
 - id: multus-failed-add-ip-addr-permission-denied
   says: 'failed to add IP addr {...}: permission denied'
-  means: IPv6 is switched off in the kernel of this node (disable_ipv6=1), but the network gives the pod an IPv6 address
-  cure: 'Set net.ipv6.conf.all.disable_ipv6 and net.ipv6.conf.default.disable_ipv6 to 0 on the node and remove ipv6.disable=1 from its kernel command line, or take the IPv6 range out of the network. Waiting pods are retried by themselves.'
+  means: IPv6 is disabled in the kernel of this node (disable_ipv6=1), but the network gives the pod an IPv6 address
+  cure: Set net.ipv6.conf.all.disable_ipv6 and net.ipv6.conf.default.disable_ipv6 to 0 on the node and remove ipv6.disable=1 from its kernel command line, or remove the IPv6 range from the network. Waiting pods are retried automatically.
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'sysctl -w net.ipv6.conf.all.disable_ipv6=0 net.ipv6.conf.default.disable_ipv6=0', on: '{node}', if: 'to switch IPv6 on, until the next boot'}
@@ -100,8 +100,8 @@ messages:
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/pkg/ipam/ipam_linux.go
 - id: multus-failed-add-route-file-exists
   says: "failed to add route '{...}: file exists"
-  means: the route in the NetworkAttachmentDefinition already exists in the pod, mostly a second default route
-  cure: 'Remove the route 0.0.0.0/0 from routes in the ipam part of the storage network; keep only the route to the range of the hosts. Waiting pods are retried by themselves.'
+  means: the route in the NetworkAttachmentDefinition already exists in the pod, usually a second default route
+  cure: Remove the route 0.0.0.0/0 from routes in the ipam section of the storage network; keep only the route to the range of the hosts. Waiting pods are retried automatically.
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
@@ -109,7 +109,7 @@ messages:
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/pkg/ipam/ipam_linux.go
 - id: multus-failed-add-route-network-unreachable
   says: "failed to add route '{...}: network is unreachable"
-  means: the gateway of a route in the NetworkAttachmentDefinition does not lie in the range that the pod gets
+  means: the gateway of a route in the NetworkAttachmentDefinition is not in the range that the pod gets
   cure: 'Set gw of that route, or gateway in ipam, to an address inside range, or leave gw out for a directly connected network.'
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
@@ -118,7 +118,7 @@ messages:
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/pkg/ipam/ipam_linux.go
 - id: multus-failed-allocate-all-requested-ips
   says: 'failed to allocate all requested IPs: {ip}'
-  means: 'the pod asks for the fixed address {ip}, which lies in no range of this host-local network'
+  means: the pod requests the fixed address {ip}, which is not in any range of this host-local network
   cure: 'Choose an address between rangeStart and rangeEnd of the NetworkAttachmentDefinition in annotation k8s.v1.cni.cncf.io/networks, or widen the range.'
   look:
   - 'Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks'
@@ -131,8 +131,8 @@ messages:
 - id: multus-failed-enable-ipv6-interface
   says: 'failed to enable IPv6 for interface "{iface}"'
   lasts: true
-  means: 'the network gives {iface} an IPv6 address, but IPv6 is switched off on the node'
-  cure: 'Remove the IPv6 range from the NetworkAttachmentDefinition or the pod network. Or switch IPv6 on: boot the node without ipv6.disable=1 and set net.ipv6.conf.all.disable_ipv6=0.'
+  means: the network gives {iface} an IPv6 address, but IPv6 is disabled on the node
+  cure: 'Remove the IPv6 range from the NetworkAttachmentDefinition or the pod network. Or enable IPv6: boot the node without ipv6.disable=1 and set net.ipv6.conf.all.disable_ipv6=0.'
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'sysctl -w net.ipv6.conf.all.disable_ipv6=0', on: '{node}', if: 'to switch IPv6 on, until the next boot'}
@@ -144,7 +144,7 @@ messages:
   says: 'failed to set "{iface}" UP: network is down'
   lasts: true
   means: 'the master interface of this network is down on the node'
-  cure: 'Set it up on the node with ip link set, and in the network configuration of the host, so that it comes up at boot. Then look at cable, switch port and bond.'
+  cure: Bring it up on the node with ip link set, and in the network configuration of the host, so that it comes up at boot. Then check cable, switch port and bond.
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'ip link set dev <master interface> up', on: '{node}', if: 'with the master of the network, until the next boot'}
@@ -153,7 +153,7 @@ messages:
   source: 'https://github.com/containernetworking/plugins/blob/v1.9.1/pkg/ipam/ipam_linux.go'
 - id: multus-invalid-range-set-empty
   says: 'invalid range set {number}: empty range set'
-  means: 'ranges of the NetworkAttachmentDefinition holds an empty list'
+  means: ranges of the NetworkAttachmentDefinition contains an empty list
   cure: 'Write a block into it, such as [{"subnet": "192.168.20.0/24"}], or remove the empty brackets.'
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
@@ -162,7 +162,7 @@ messages:
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/ipam/host-local/backend/allocator/range_set.go
 - id: multus-invalid-range-set-mixed-address-families
   says: 'invalid range set {number}: mixed address families'
-  means: 'one list in ranges of the NetworkAttachmentDefinition holds both IPv4 and IPv6 blocks'
+  means: one list in ranges of the NetworkAttachmentDefinition contains both IPv4 and IPv6 blocks
   cure: 'Give each family its own list: "ranges": [[{"subnet": "192.168.20.0/24"}], [{"subnet": "fd00:20::/64"}]].'
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
@@ -171,8 +171,8 @@ messages:
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/ipam/host-local/backend/allocator/range_set.go
 - id: multus-invalid-range-set-subnets-overlap
   says: 'invalid range set {number}: subnets {one} and {other} overlap'
-  means: 'two blocks of the NetworkAttachmentDefinition, {one} and {other}, share addresses'
-  cure: 'Leave one of the two in ranges, or limit them by rangeStart and rangeEnd, so that each address belongs to one only.'
+  means: two blocks of the NetworkAttachmentDefinition, {one} and {other}, overlap
+  cure: Keep one of the two in ranges, or limit them with rangeStart and rangeEnd, so that each address belongs to one only.
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
@@ -181,8 +181,8 @@ messages:
 - id: multus-ip-field-expected-cidr-notation-got
   says: 'the ''ip'' field is expected to be in CIDR notation, got: ''{ip}'''
   lasts: true
-  means: 'the pod asks for the address {ip} without the length of its network'
-  cure: 'Write it with the length in the annotation k8s.v1.cni.cncf.io/networks, such as {ip}/24.'
+  means: the pod requests the address {ip} without a prefix length
+  cure: Write it with the prefix length in the annotation k8s.v1.cni.cncf.io/networks, such as {ip}/24.
   look: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a pod of Ceph, under spec.network.selectors'}
@@ -192,8 +192,8 @@ messages:
 - id: multus-ipam-config-missing-key
   says: 'IPAM config missing ''ipam'' key'
   lasts: true
-  means: 'the configuration of the network does not say where its addresses come from'
-  cure: 'Add "ipam" inside the plugin that makes the interface, not beside it; for example {"type": "whereabouts", "range": "192.168.20.0/24"}.'
+  means: the network configuration does not specify where its addresses come from
+  cure: 'Add "ipam" inside the plugin that creates the interface, not next to it; for example {"type": "whereabouts", "range": "192.168.20.0/24"}.'
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
@@ -202,8 +202,8 @@ messages:
 - id: multus-ipam-plugin-returned-missing-ip-config
   says: 'IPAM plugin returned missing IP config'
   lasts: true
-  means: 'the address plugin of this network answered without an address'
-  cure: 'Compare the part ipam in spec.config of the NetworkAttachmentDefinition with its manual. With ipam of type kube-ovn a Subnet must have the same provider, written NAME.NAMESPACE.'
+  means: the IPAM plugin of this network returned no address
+  cure: Compare the ipam section in spec.config of the NetworkAttachmentDefinition with its documentation. With ipam of type kube-ovn a Subnet must have the same provider, written NAME.NAMESPACE.
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
@@ -211,7 +211,7 @@ messages:
   source: 'https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/main/macvlan/macvlan.go'
 - id: multus-network-host-bits-set
   says: 'Network has host bits set'
-  means: subnet in the ipam part of the network is the address of a host, not of a network
+  means: subnet in the ipam section of the network is the address of a host, not of a network
   cure: 'Write the first address of the block into subnet, for example 192.168.20.0/24 instead of 192.168.20.5/24.'
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
@@ -231,7 +231,7 @@ messages:
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/ipam/host-local/backend/allocator/range.go
 - id: multus-no-ip-addresses-available-range-set
   says: 'no IP addresses available in range set'
-  means: all addresses of the host-local range are marked as taken on this node, often by files that an unclean reboot left behind
+  means: all addresses of the host-local range are marked as allocated on this node, often by files that an unclean reboot left behind
   cure: 'On the node compare the files in /var/lib/cni/networks/<network> with the addresses of running pods, and delete only the files whose pod is gone. If all are in use, widen the range (Flannel and bridge: the pod CIDR of the node). For networks shared by nodes use whereabouts.'
   look: ['Node spec.podCIDRs']
   run:
@@ -241,7 +241,7 @@ messages:
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/ipam/host-local/backend/allocator/allocator.go
 - id: multus-no-ip-addresses-supplied-interface
   says: 'No IP addresses supplied on interface: {iface}'
-  means: 'the plugin sbr finds no address on {iface}, since the plugin before it in the list has no ipam part'
+  means: the sbr plugin finds no address on {iface}, since the plugin before it in the list has no ipam section
   cure: 'Add ipam (whereabouts) to the first plugin in spec.config of the NetworkAttachmentDefinition, or remove sbr.'
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
@@ -250,8 +250,8 @@ messages:
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/meta/sbr/main.go
 - id: multus-no-ip-ranges-specified
   says: 'no IP ranges specified'
-  means: the ipam part of the NetworkAttachmentDefinition has neither ranges nor subnet
-  cure: 'Add subnet (or ranges) to ipam in spec.config. For a storage network of several nodes use whereabouts instead of host-local, else two pods get the same address.'
+  means: the ipam section of the NetworkAttachmentDefinition has neither ranges nor subnet
+  cure: Add subnet (or ranges) to ipam in spec.config. For a storage network of several nodes use whereabouts instead of host-local, otherwise two pods get the same address.
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
@@ -260,8 +260,8 @@ messages:
 - id: multus-no-more-tries
   says: 'no more tries'
   in: [dhcp, FailedCreatePodSandBox, rook]
-  means: no DHCP server answered in the storage network
-  cure: Set ipam of the NetworkAttachmentDefinition to whereabouts, whose addresses do not depend on leases. To keep DHCP, correct VLAN and cabling of the master interface, and let the switch pass more than one MAC (port security, VMware promiscuous mode).
+  means: no DHCP server responded on the storage network
+  cure: Set ipam of the NetworkAttachmentDefinition to whereabouts, whose addresses do not depend on leases. To keep DHCP, correct VLAN and cabling of the master interface, and let the switch allow more than one MAC (port security, VMware promiscuous mode).
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'to change ipam to whereabouts'}
@@ -270,7 +270,7 @@ messages:
 - id: multus-plugin-type-ipvlan-add-ip-addr-address
   says: 'plugin type="ipvlan"{...}failed to add IP addr {...}: address already in use'
   means: 'another pod on this node already has the same address on the same master interface'
-  cure: 'Give each address out only once: use whereabouts with one range for all networks on this master, instead of host-local or static in several NetworkAttachmentDefinitions. Then delete the pod, so that it gets another address.'
+  cure: 'Assign each address only once: use whereabouts with one range for all networks on this master, instead of host-local or static in several NetworkAttachmentDefinitions. Then delete the pod, so that it gets another address.'
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
@@ -279,7 +279,7 @@ messages:
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/pkg/ipam/ipam_linux.go
 - id: multus-plugin-type-macvlan-set-up-address-already
   says: 'plugin type="macvlan"{...}failed to set "{iface}" UP: address already in use'
-  means: 'another interface on the same master already has the MAC address that this pod asks for'
+  means: another interface on the same master already has the MAC address that this pod requests
   cure: 'Remove mac from the annotation k8s.v1.cni.cncf.io/networks of the pod template, or give each pod its own: a Deployment with several replicas and a fixed MAC can run only one pod per node.'
   look: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks']
   run:
@@ -290,8 +290,8 @@ messages:
 - id: multus-range-set-overlaps
   says: 'range set {first} overlaps with {second}'
   lasts: true
-  means: 'the configuration of the network gives the same addresses in two ranges of host-local'
-  cure: 'Correct ipam in the NetworkAttachmentDefinition or in the file in /etc/cni/net.d of the node: give either subnet or ranges, not both, and no address twice.'
+  means: the configuration of the network defines the same addresses in two ranges of host-local
+  cure: 'Correct ipam in the NetworkAttachmentDefinition or in the file in /etc/cni/net.d of the node: set either subnet or ranges, not both, and no address twice.'
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'if the ranges are those of this definition'}
@@ -300,8 +300,8 @@ messages:
 - id: multus-rangeend-not-network
   says: 'RangeEnd {ip} not in network {net}'
   lasts: true
-  means: 'rangeEnd of the network is {ip}, which lies outside of its subnet {net}'
-  cure: 'Correct rangeStart, rangeEnd or subnet in the NetworkAttachmentDefinition. New pods use it at once.'
+  means: rangeEnd of the network is {ip}, which is outside of its subnet {net}
+  cure: Correct rangeStart, rangeEnd or subnet in the NetworkAttachmentDefinition. New pods use it immediately.
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
@@ -310,7 +310,7 @@ messages:
 - id: multus-rangestart-not-network
   says: 'RangeStart {address} not in network {network}'
   lasts: true
-  means: 'rangeStart of the NetworkAttachmentDefinition lies outside its subnet {network}'
+  means: rangeStart of the NetworkAttachmentDefinition is outside its subnet {network}
   cure: 'Correct rangeStart or subnet under ipam, so that one contains the other, then delete the waiting pods.'
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
@@ -330,8 +330,8 @@ messages:
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/ipam/host-local/backend/allocator/allocator.go
 - id: multus-requested-ip-subnet-gateway
   says: 'requested ip {ip} is subnet''s gateway'
-  means: 'the pod asks for address {ip}, which the network definition reserves for its gateway'
-  cure: 'Ask for another address in the annotation of the pod, or correct gateway in the ipam part of the NetworkAttachmentDefinition.'
+  means: the pod requests address {ip}, which the network definition reserves for its gateway
+  cure: Request another address in the annotation of the pod, or correct gateway in the ipam section of the NetworkAttachmentDefinition.
   look:
   - 'Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks'
   - 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'

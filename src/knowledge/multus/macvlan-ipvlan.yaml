@@ -1,11 +1,11 @@
 messages:
 - id: multus-cannot-find-valid-master-cni-config
   says: 'cannot find valid master CNI config in'
-  means: no configuration of a default network lies in /etc/cni/net.d of this node, so thin Multus cannot write its own
-  cure: 'Bring the pod of the default network on this node to Running; it writes the file. If it runs, point --multus-autoconfig-dir and the host path of volume cni in DaemonSet kube-multus-ds to the folder it writes to, then restart the Multus pods.'
+  means: there is no default network configuration in /etc/cni/net.d of this node, so thin Multus cannot write its own
+  cure: Bring the pod of the default network on this node to Running; it writes the file. If it is running, point --multus-autoconfig-dir and the host path of volume cni in DaemonSet kube-multus-ds to the directory it writes to, then restart the Multus pods.
   look: ['DaemonSet/kube-multus-ds spec.template.spec.volumes.*.hostPath.path']
   run:
-  - {disrupts: 'kubectl -n kube-system edit daemonset kube-multus-ds', if: 'if the pod of the default network runs and writes to another folder'}
+  - {disrupts: 'kubectl -n kube-system edit daemonset kube-multus-ds', if: 'if the pod of the default network is running and writes to another directory'}
   - {reads: 'ls -l /etc/cni/net.d', on: '{node}'}
   seen: 'failed to create multus config: cannot find valid master CNI config in "/host/etc/cni/net.d"'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/cmd/thin_entrypoint/main.go
@@ -21,8 +21,8 @@ messages:
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/cmd/thin_entrypoint/main.go
 - id: multus-chained-master-failure-prevresult-lacks-single-named
   says: 'chained master failure. PrevResult lacks a single named interface'
-  means: 'the ipvlan network has no master, and the plugin before it in the list did not make exactly one interface to build on'
-  cure: 'Name the interface of the host in master of the NetworkAttachmentDefinition.'
+  means: the ipvlan network has no master, and the plugin before it in the list did not create exactly one interface to build on
+  cure: Set the host interface in master of the NetworkAttachmentDefinition.
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
@@ -31,7 +31,7 @@ messages:
 - id: multus-cni-version-while-master-plugin
   says: 'Multus cni version is "{wanted}" while master plugin cni version is'
   means: the argument --cni-version of Multus differs from the cniVersion of the default network
-  cure: 'Remove --cni-version from the arguments of DaemonSet kube-multus-ds; Multus then takes the version of the default network by itself.'
+  cure: Remove --cni-version from the arguments of DaemonSet kube-multus-ds; Multus then takes the version of the default network automatically.
   look: ['DaemonSet/kube-multus-ds spec.template.spec.containers.*.args']
   run:
   - {disrupts: 'kubectl -n kube-system edit daemonset kube-multus-ds'}
@@ -39,8 +39,8 @@ messages:
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/cmd/thin_entrypoint/main.go
 - id: multus-container-interface-no-veth-peer
   says: 'container interface {iface} has no veth peer'
-  means: 'the network limits the bandwidth of {iface}, and the plugin bandwidth can do so only with interfaces of the bridge kind, not with macvlan or ipvlan'
-  cure: 'Take bandwidth out of the plugins in spec.config of the NetworkAttachmentDefinition. Ceph has its own limits for recovery, and switches can limit a port.'
+  means: the network limits the bandwidth of {iface}, and the bandwidth plugin can do so only with bridge interfaces, not with macvlan or ipvlan
+  cure: Remove bandwidth from the plugins in spec.config of the NetworkAttachmentDefinition. Ceph has its own limits for recovery, and switches can limit a port.
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
@@ -49,7 +49,7 @@ messages:
 - id: multus-failed-create-ipvlan-device-resource-busy
   says: 'failed to create ipvlan: device or resource busy'
   means: the master interface is already in use as port of a bridge or bond, or as master of macvlan interfaces
-  cure: 'Name the bridge or bond itself as master in the NetworkAttachmentDefinition, and use either macvlan or ipvlan on one master, never both. The change holds for pods that are made afterwards.'
+  cure: Set the bridge or bond itself as master in the NetworkAttachmentDefinition, and use either macvlan or ipvlan on one master, never both. The change applies to pods that are created afterwards.
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'to name the bridge or bond as master in spec.config'}
@@ -59,8 +59,8 @@ messages:
 - id: multus-failed-create-ipvlan-operation-not-supported
   says: 'failed to create ipvlan: operation not supported'
   lasts: true
-  means: 'the kernel of this node has no module ipvlan'
-  cure: 'Load it with "modprobe ipvlan" and write ipvlan into /etc/modules-load.d/cni.conf. If it is not found, install the package with the extra modules of the kernel, such as linux-modules-extra on Ubuntu.'
+  means: the kernel of this node has no ipvlan module
+  cure: Load it with "modprobe ipvlan" and write ipvlan into /etc/modules-load.d/cni.conf. If it is not found, install the package with the extra kernel modules, such as linux-modules-extra on Ubuntu.
   look: ['Node status.nodeInfo.kernelVersion']
   run:
   - {changes: 'modprobe ipvlan && echo ipvlan >> /etc/modules-load.d/cni.conf', on: '{node}'}
@@ -70,7 +70,7 @@ messages:
 - id: multus-failed-create-macvlan-cannot-assign-requested
   says: 'failed to create macvlan: cannot assign requested address'
   lasts: true
-  means: 'the MAC address that the annotation gives the pod belongs to no single card: its first byte is odd, which marks multicast'
+  means: 'the MAC address that the annotation gives the pod is not unicast: its first byte is odd, which marks multicast'
   cure: 'Choose a MAC whose first byte is 02, 06, 0a or 0e, in the field mac of annotation k8s.v1.cni.cncf.io/networks, or leave mac out.'
   look: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks']
   run:
@@ -81,7 +81,7 @@ messages:
 - id: multus-failed-create-macvlan-device-resource-busy
   says: 'failed to create macvlan: device or resource busy'
   means: the master interface is already used in another way, as port of a bridge or bond, or as master of ipvlan interfaces
-  cure: 'Name the bridge or bond itself as master in the NetworkAttachmentDefinition instead of its member, and never use macvlan and ipvlan on the same master. The change holds for pods that are made afterwards.'
+  cure: Set the bridge or bond itself as master in the NetworkAttachmentDefinition instead of its member, and never use macvlan and ipvlan on the same master. The change applies to pods that are created afterwards.
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'to name the bridge or bond as master in spec.config'}
@@ -91,8 +91,8 @@ messages:
 - id: multus-failed-create-macvlan-operation-not-supported
   says: 'failed to create macvlan: operation not supported'
   lasts: true
-  means: 'the kernel of this node has no module macvlan'
-  cure: 'Load it with "modprobe macvlan" and write macvlan into /etc/modules-load.d/cni.conf. If it is not found, install the package with the extra modules of the kernel, such as linux-modules-extra on Ubuntu.'
+  means: the kernel of this node has no macvlan module
+  cure: Load it with "modprobe macvlan" and write macvlan into /etc/modules-load.d/cni.conf. If it is not found, install the package with the extra kernel modules, such as linux-modules-extra on Ubuntu.
   look: ['Node status.nodeInfo.kernelVersion']
   run:
   - {changes: 'modprobe macvlan && echo macvlan >> /etc/modules-load.d/cni.conf', on: '{node}'}
@@ -113,8 +113,8 @@ messages:
 - id: multus-failed-create-vlan-operation-not-supported
   says: 'failed to create vlan: operation not supported'
   lasts: true
-  means: the kernel of this node has no module 8021q, which VLAN interfaces need
-  cure: 'Load it with "modprobe 8021q" and write 8021q into /etc/modules-load.d/cni.conf. If it is not found, install the package with the extra modules of the kernel.'
+  means: the kernel of this node has no 8021q module, which VLAN interfaces need
+  cure: Load it with "modprobe 8021q" and write 8021q into /etc/modules-load.d/cni.conf. If it is not found, install the package with the extra kernel modules.
   look: ['Node status.nodeInfo.kernelVersion']
   run:
   - {changes: 'modprobe 8021q && echo 8021q >> /etc/modules-load.d/cni.conf', on: '{node}'}
@@ -122,11 +122,11 @@ messages:
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/main/vlan/vlan.go
 - id: multus-failed-find-cluster-master-cni-plugin
   says: 'failed to find the cluster master CNI plugin'
-  means: no configuration of a default network lies in /etc/cni/net.d of this node, so the Multus daemon has nothing to delegate to
-  cure: 'Bring the pod of the default network (Calico, Cilium, Flannel, Kube-OVN) on this node to Running; it writes the file. If it runs, set multusAutoconfigDir in ConfigMap multus-daemon-config to the folder that it writes to (k3s uses another one). The Multus pod then recovers at its next restart.'
+  means: there is no default network configuration in /etc/cni/net.d of this node, so the Multus daemon has nothing to delegate to
+  cure: Bring the pod of the default network (Calico, Cilium, Flannel, Kube-OVN) on this node to Running; it writes the file. If it is running, set multusAutoconfigDir in ConfigMap multus-daemon-config to the directory that it writes to (k3s uses another one). The Multus pod then recovers at its next restart.
   look: ['ConfigMap/multus-daemon-config data.daemon-config\.json']
   run:
-  - {changes: 'kubectl -n kube-system edit configmap multus-daemon-config', if: 'if the pod of the default network runs and writes to another folder'}
+  - {changes: 'kubectl -n kube-system edit configmap multus-daemon-config', if: 'if the pod of the default network is running and writes to another directory'}
   - {reads: 'ls -l /etc/cni/net.d', on: '{node}'}
   seen: 'failed to create the configuration manager for the primary CNI plugin: failed to find the cluster master CNI plugin …'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/server/config/manager.go
@@ -143,7 +143,7 @@ messages:
   source: https://github.com/k8snetworkplumbingwg/multus-cni/issues/424
 - id: multus-invalid-mtu-must-0-master
   says: 'invalid MTU {mtu}, must be [0, master MTU({most})]'
-  means: 'the NetworkAttachmentDefinition asks for MTU {mtu}, but the master interface of this node has only {most}'
+  means: the NetworkAttachmentDefinition requests MTU {mtu}, but the master interface of this node has only {most}
   cure: 'Set the MTU of the master interface to {mtu} on this node and on the switch, as on the others, or lower mtu in spec.config to {most}. All nodes of the storage network need the same value.'
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
@@ -154,7 +154,7 @@ messages:
 - id: multus-invalid-vlan-id-must-between
   says: 'invalid VLAN ID {id} (must be between'
   lasts: true
-  means: 'the NetworkAttachmentDefinition has VLAN number {id}, which does not exist'
+  means: the NetworkAttachmentDefinition has VLAN ID {id}, which is not valid
   cure: 'Set vlanId (vlan for type bridge) in spec.config to the number that the switch uses, between 1 and 4094.'
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
@@ -164,7 +164,7 @@ messages:
 - id: multus-master-field-required-specifies-host-interface-name
   says: '"master" field is required. It specifies the host interface name'
   lasts: true
-  means: 'the NetworkAttachmentDefinition makes a VLAN but does not say on which interface of the node'
+  means: the NetworkAttachmentDefinition creates a VLAN but does not specify on which interface of the node
   cure: 'Add master with the name of the interface to spec.config, and vlanId with the number. The VLAN interface itself need not exist on the node.'
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
@@ -182,8 +182,8 @@ messages:
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/main/macvlan/macvlan.go
 - id: multus-plugin-type-macvlan-add-link-not-found
   says: 'plugin type="macvlan"{...}failed (add): Link not found'
-  means: the node has no network interface with the name that master in the NetworkAttachmentDefinition gives
-  cure: Correct master in spec.config of the NetworkAttachmentDefinition to an interface of this node, or give the storage interface the same name on every node; waiting pods are retried by themselves.
+  means: the node has no network interface with the name that master in the NetworkAttachmentDefinition specifies
+  cure: Correct master in spec.config of the NetworkAttachmentDefinition to an interface of this node, or give the storage interface the same name on every node; waiting pods are retried automatically.
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'if no node has that name, to correct master in spec.config'}
@@ -192,8 +192,8 @@ messages:
   source: https://github.com/k8snetworkplumbingwg/multus-cni/issues/581
 - id: multus-plugin-type-vlan-add-link-not-found
   says: 'plugin type="vlan"{...}failed (add): Link not found'
-  means: 'the node has no network interface with the name that master in the NetworkAttachmentDefinition gives for its VLAN'
-  cure: 'Correct master in spec.config of the NetworkAttachmentDefinition to an interface of this node, or give the storage interface the same name on every node; waiting pods are retried by themselves.'
+  means: the node has no network interface with the name that master in the NetworkAttachmentDefinition specifies for its VLAN
+  cure: Correct master in spec.config of the NetworkAttachmentDefinition to an interface of this node, or give the storage interface the same name on every node; waiting pods are retried automatically.
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'if no node has that name, to correct master in spec.config'}
@@ -203,7 +203,7 @@ messages:
 - id: multus-setup-vlan-tag-interface-operation-not-supported
   says: 'failed to setup vlan tag on interface "{iface}": operation not supported'
   means: 'the NetworkAttachmentDefinition puts pods on a VLAN of the bridge, and the kernel of this node cannot filter VLANs on bridges'
-  cure: 'Use a kernel with CONFIG_BRIDGE_VLAN_FILTERING, as the usual distributions have it. Or make a VLAN interface on the node and name it as master of a macvlan network instead.'
+  cure: Use a kernel with CONFIG_BRIDGE_VLAN_FILTERING, as the usual distributions have. Or create a VLAN interface on the node and set it as master of a macvlan network instead.
   look: ['Node status.nodeInfo.kernelVersion', 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'once every node has a VLAN interface, to change to macvlan'}
@@ -211,7 +211,7 @@ messages:
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/main/bridge/bridge.go
 - id: multus-unknown-ipvlan-mode
   says: 'unknown ipvlan mode'
-  means: mode in the NetworkAttachmentDefinition is none that ipvlan knows
+  means: mode in the NetworkAttachmentDefinition is not one that ipvlan supports
   cure: 'Set mode in spec.config to l2 (the usual one), l3 or l3s.'
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
@@ -220,7 +220,7 @@ messages:
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/main/ipvlan/ipvlan.go
 - id: multus-unknown-macvlan-mode
   says: 'unknown macvlan mode'
-  means: mode in the NetworkAttachmentDefinition is none that macvlan knows
+  means: mode in the NetworkAttachmentDefinition is not one that macvlan supports
   cure: 'Set mode in spec.config to bridge; private, vepa and passthru keep Ceph pods of one node from talking to each other.'
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:

@@ -1,7 +1,7 @@
 messages:
 - id: multus-args-failed-parse-cidr
   says: 'k8s args: failed to parse CIDR "{ip}"'
-  means: 'the annotation k8s.v1.cni.cncf.io/networks of the pod asks for {ip}, which is no address with the length of its network'
+  means: the annotation k8s.v1.cni.cncf.io/networks of the pod requests {ip}, which is not an address with a prefix length
   cure: 'Correct ips in that annotation of the pod template: a list of addresses such as ["192.168.20.9/24"].'
   look: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks']
   run:
@@ -11,7 +11,7 @@ messages:
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/k8sclient/k8sclient.go
 - id: multus-args-failed-parse-ip-address
   says: 'k8s args: failed to parse IP address "{ip}"'
-  means: 'the annotation k8s.v1.cni.cncf.io/networks of the pod asks for the address {ip}, which is none'
+  means: the annotation k8s.v1.cni.cncf.io/networks of the pod requests the address {ip}, which is not valid
   cure: 'Correct ips in that annotation of the pod template: a list of addresses such as ["192.168.20.9/24"].'
   look: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks']
   run:
@@ -22,7 +22,7 @@ messages:
 - id: multus-cannot-find-network-attachment-definition-namespace
   says: 'cannot find a network-attachment-definition ({nad}) in namespace ({nad_ns})'
   means: 'NetworkAttachmentDefinition {nad} does not exist in namespace {nad_ns}'
-  cure: 'Create it there, or name the right namespace: in the CephCluster under spec.network.selectors (public and cluster) as namespace/name, in a plain pod in annotation k8s.v1.cni.cncf.io/networks. Pods that wait are retried by themselves.'
+  cure: 'Create it there, or specify the right namespace: in the CephCluster under spec.network.selectors (public and cluster) as namespace/name, in a plain pod in annotation k8s.v1.cni.cncf.io/networks. Waiting pods are retried automatically.'
   look: ['CephCluster spec.network.selectors']
   run:
   - {changes: 'kubectl -n {nad_ns} apply -f <file>', if: 'from its manifest or a backup'}
@@ -31,8 +31,8 @@ messages:
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/k8sclient/k8sclient.go
 - id: multus-does-not-support-ecmp-default-route
   says: 'multus does not support ECMP for default-route'
-  means: the annotation of the pod gives two default gateways of one address family for an interface
-  cure: 'Leave one gateway per address family in default-route of annotation k8s.v1.cni.cncf.io/networks. Ceph pods need no default route through the storage network.'
+  means: the annotation of the pod specifies two default gateways of one address family for an interface
+  cure: Keep one gateway per address family in default-route of annotation k8s.v1.cni.cncf.io/networks. Ceph pods need no default route through the storage network.
   look: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a pod of Ceph, under spec.network.selectors'}
@@ -42,8 +42,8 @@ messages:
 - id: multus-empty-subnet-network-attachment-definition
   says: 'empty subnet from network attachment definition'
   releases: 'rook <1.12.4'
-  means: this release of Rook finds no range in the NetworkAttachmentDefinition, since it does not look into a list of plugins
-  cure: 'Upgrade Rook to 1.12.4 or later, which finds the range by a test pod. Until then write a single plugin with its ipam into spec.config instead of a list under plugins.'
+  means: this version of Rook finds no range in the NetworkAttachmentDefinition, since it does not look into a list of plugins
+  cure: Upgrade Rook to 1.12.4 or later, which finds the range with a test pod. Until then write a single plugin with its ipam into spec.config instead of a list under plugins.
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
@@ -51,7 +51,7 @@ messages:
   source: https://github.com/rook/rook/issues/12445
 - id: multus-error-setting-default-gateway-network-unreachable
   says: 'error setting default gateway: network is unreachable'
-  means: 'default-route in the annotation of the pod names a gateway that does not lie in the range of that network'
+  means: default-route in the annotation of the pod names a gateway that is not in the range of that network
   cure: 'Set default-route in annotation k8s.v1.cni.cncf.io/networks to an address in the range of the NetworkAttachmentDefinition, or remove it. Ceph pods need no default route through the storage network.'
   look:
   - 'Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks'
@@ -63,15 +63,15 @@ messages:
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/multus/multus.go
 - id: multus-error-setting-networks-status
   says: 'error setting the networks status'
-  means: Multus made the network but could not write the annotation network-status to the pod
-  cure: Give ClusterRole multus the right to update pods and pods/status, by applying the manifest of the release again. If it has it, an admission webhook refuses the change. The kubelet then tries again.
+  means: Multus created the network but could not write the annotation network-status to the pod
+  cure: Give ClusterRole multus permission to update pods and pods/status, by applying the manifest of the release again. If it has it, an admission webhook rejects the change. The kubelet then retries.
   run:
-  - {changes: 'kubectl apply -f <manifest of the installed multus>', if: 'if ClusterRole multus lacks the right'}
+  - {changes: 'kubectl apply -f <manifest of the installed multus>', if: 'if ClusterRole multus lacks the permission'}
   seen: 'Multus: [rook-ceph/rook-ceph-osd-0-5c/11]: error setting the networks status: SetNetworkStatus: failed to update the pod'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/multus/multus.go
 - id: multus-find-ceph-network-status-canary-annotation
   says: 'failed to find ceph "{network}" network status in canary status annotation'
-  means: 'the test pod of Rook started without its {network} interface, since Multus was not in charge on that node when the pod was made'
+  means: the test pod of Rook started without its {network} interface, since Multus was not active on that node when the pod was created
   cure: 'Check that 00-multus.conf is the first file in /etc/cni/net.d of the node (with Cilium set cni.exclusive to false) and that the Multus pod there is Running; then restart the Rook operator.'
   look: ['Pods kube-system app=multus', 'ConfigMap/cilium-config data.cni-exclusive']
   run:
@@ -81,7 +81,7 @@ messages:
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/network.go
 - id: multus-getcniconfig-getcniconfigfromfile-no-networks-found
   says: 'GetCNIConfig: err in GetCNIConfigFromFile: No networks found in'
-  means: the NetworkAttachmentDefinition has an empty spec.config, and no file of that name lies on the node either
+  means: the NetworkAttachmentDefinition has an empty spec.config, and there is no file of that name on the node either
   cure: 'Write the whole CNI configuration as JSON into spec.config of the NetworkAttachmentDefinition, or put a file with this name into /etc/cni/multus/net.d on every node.'
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
@@ -101,7 +101,7 @@ messages:
 - id: multus-loaddelegatenetconf-error-unmarshalling-delegate
   says: 'LoadDelegateNetConf: error unmarshalling delegate config'
   means: spec.config of the NetworkAttachmentDefinition is not valid JSON
-  cure: 'Take the text of spec.config, check it with a JSON tool (missing comma, comma before a closing bracket, single quotes) and apply the NetworkAttachmentDefinition again. Waiting pods are retried by themselves.'
+  cure: Take the text of spec.config, check it with a JSON tool (missing comma, comma before a closing bracket, single quotes) and apply the NetworkAttachmentDefinition again. Waiting pods are retried automatically.
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
@@ -128,7 +128,7 @@ messages:
 - id: multus-missing-network-name
   says: 'missing network name'
   means: spec.config of the NetworkAttachmentDefinition has no field name, which newer plugins need
-  cure: 'Add "name" (for example the name of the NetworkAttachmentDefinition) to the JSON in spec.config. Waiting pods are retried by themselves.'
+  cure: Add "name" (for example the name of the NetworkAttachmentDefinition) to the JSON in spec.config. Waiting pods are retried automatically.
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
@@ -138,7 +138,7 @@ messages:
   says: more than one default network is specified
   lasts: true
   means: annotation v1.multus-cni.io/default-network of the pod names several networks, and only one can be the default
-  cure: Leave one network in v1.multus-cni.io/default-network of the pod template, and write the others into k8s.v1.cni.cncf.io/networks.
+  cure: Keep one network in v1.multus-cni.io/default-network of the pod template, and write the others into k8s.v1.cni.cncf.io/networks.
   look: ['Object metadata.annotations.v1\.multus-cni\.io/default-network']
   run:
   - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'unless an operator owns it'}
@@ -146,8 +146,8 @@ messages:
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/k8sclient/k8sclient.go
 - id: multus-namespace-isolation-enabled-annotation-violates
   says: 'namespace isolation enabled, annotation violates permission, pod is in namespace {pod_ns}'
-  means: namespace isolation is on in Multus, and pods of {pod_ns} may not use a network of another namespace
-  cure: 'Create the NetworkAttachmentDefinition in {pod_ns} and name it there, or add the namespace of the network to the global namespaces of Multus (--global-namespaces, or globalNamespaces in daemon-config.json) and restart its pods.'
+  means: namespace isolation is on in Multus, and pods of {pod_ns} may not use a network from another namespace
+  cure: Create the NetworkAttachmentDefinition in {pod_ns} and reference it there, or add the namespace of the network to the global namespaces of Multus (--global-namespaces, or globalNamespaces in daemon-config.json) and restart its pods.
   run:
   - {changes: 'kubectl -n {pod_ns} apply -f <file>', if: 'to create the network beside the pod'}
   - {changes: 'kubectl -n kube-system edit configmap multus-daemon-config', if: 'or, to add its namespace to globalNamespaces of thick Multus'}
@@ -157,7 +157,7 @@ messages:
 - id: multus-no-matches-kind-networkattachmentdefinition
   says: 'no matches for kind "NetworkAttachmentDefinition"'
   means: the CRD of NetworkAttachmentDefinition is not installed, so Multus was not installed or was removed
-  cure: Install Multus with its whole manifest or chart; it brings the CRD network-attachment-definitions.k8s.cni.cncf.io. Then create the networks again.
+  cure: Install Multus with its whole manifest or chart; it includes the CRD network-attachment-definitions.k8s.cni.cncf.io. Then recreate the networks.
   seen: 'unable to recognize "nad.yaml": no matches for kind "NetworkAttachmentDefinition" in version "k8s.cni.cncf.io/v1"'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/deployments/multus-daemonset-thick.yml
 - id: multus-no-networks-found-etc-cni-multus-net
@@ -165,15 +165,15 @@ messages:
   if: ['DaemonSet/kube-multus-ds spec.template.spec.containers.*.command has multus-daemon']
   releases: 'multus >=4.0.0, multus <4.2.1'
   lasts: true
-  means: 'the NetworkAttachmentDefinition is empty, so its configuration is a file on the node, and the manifest of this release does not show that folder to the Multus daemon'
-  cure: 'Mount the host folder /etc/cni/multus/net.d at the same path in the container kube-multus of the DaemonSet, as the manifest of 4.2.1 does, or write the configuration into spec.config of the definition.'
+  means: the NetworkAttachmentDefinition is empty, so its configuration is a file on the node, and the manifest of this release does not expose that directory to the Multus daemon
+  cure: Mount the host directory /etc/cni/multus/net.d at the same path in the container kube-multus of the DaemonSet, as the manifest of 4.2.1 does, or write the configuration into spec.config of the definition.
   run:
   - {disrupts: 'kubectl -n kube-system edit daemonset kube-multus-ds'}
   seen: 'GetNetworkDelegates: failed getting the delegate: GetCNIConfig: err in GetCNIConfigFromFile: No networks found in /etc/cni/multus/net.d'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/commit/19f9283db
 - id: multus-parse-interface-name-must-less-than-15
   says: 'Failed to parse interface name: must be less than 15 chars'
-  means: the interface name behind the @ in annotation k8s.v1.cni.cncf.io/networks is too long or holds a forbidden sign
+  means: the interface name after the @ in annotation k8s.v1.cni.cncf.io/networks is too long or contains a forbidden character
   cure: 'Shorten the interface name to at most 14 letters and digits in the annotation of the pod template.'
   look: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks']
   run:
@@ -183,7 +183,7 @@ messages:
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/k8sclient/k8sclient.go
 - id: multus-parse-pod-network-attachment-selection-annotation
   says: 'failed to parse pod Network Attachment Selection Annotation JSON format'
-  means: the annotation k8s.v1.cni.cncf.io/networks begins like JSON but is not valid
+  means: the annotation k8s.v1.cni.cncf.io/networks starts like JSON but is not valid
   cure: 'Correct the annotation in the pod template: a list such as [{"name":"public-net","namespace":"rook-ceph"}], or the short form namespace/name. In Rook it comes from spec.network.selectors of the CephCluster.'
   look: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks', 'CephCluster spec.network.selectors']
   run:
@@ -194,7 +194,7 @@ messages:
 - id: multus-parsepodnetworkannotation-failed-mac
   says: 'parsePodNetworkAnnotation: failed to mac'
   lasts: true
-  means: 'the annotation k8s.v1.cni.cncf.io/networks of the pod holds a MAC address that is none'
+  means: the annotation k8s.v1.cni.cncf.io/networks of the pod contains an invalid MAC address
   cure: 'Correct mac in the annotation of the pod template: six pairs of hexadecimal digits with colons, such as 02:23:45:67:89:01.'
   look: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks']
   run:
@@ -214,7 +214,7 @@ messages:
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/k8sclient/k8sclient.go
 - id: multus-parsepodnetworkobjectname-invalid-network-object-annotation-cni-cncf
   says: 'parsePodNetworkObjectName: Invalid network object (failed at ''@'')'
-  means: 'a network in the annotation k8s.v1.cni.cncf.io/networks names more than one interface behind an @'
+  means: a network in the annotation k8s.v1.cni.cncf.io/networks names more than one interface after an @
   cure: 'Write it as namespace/name@interface with a single @. For Ceph pods correct spec.network.selectors of the CephCluster, for others the pod template.'
   look: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks', 'CephCluster spec.network.selectors']
   run:
@@ -224,7 +224,7 @@ messages:
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/k8sclient/k8sclient.go
 - id: multus-parsepodnetworkobjectname-parse-one-more-items-did
   says: 'parsePodNetworkObjectName: Failed to parse: one or more items did not match comma-delimited format'
-  means: the annotation k8s.v1.cni.cncf.io/networks holds a name with capitals, blanks or other signs that Multus refuses
+  means: the annotation k8s.v1.cni.cncf.io/networks contains a name with capital letters, spaces or other characters that Multus rejects
   cure: 'Write the value as namespace/name@interface in lower case, several of them separated by a comma. In Rook the value comes from spec.network.selectors of the CephCluster; correct it there.'
   look: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks', 'CephCluster spec.network.selectors']
   run:
@@ -235,7 +235,7 @@ messages:
 - id: multus-resource-unreasonably-small-1kbit
   says: 'resource is unreasonably small (< 1kbit)'
   means: 'an annotation of the pod limits its bandwidth to less than 1 kbit/s (kubernetes.io/ingress-bandwidth or egress-bandwidth)'
-  cure: 'Write the unit, such as 100M for 100 Mbit/s. For Ceph pods the annotation comes from spec.annotations of the CephCluster.'
+  cure: Add the unit, such as 100M for 100 Mbit/s. For Ceph pods the annotation comes from spec.annotations of the CephCluster.
   look:
   - 'Object metadata.annotations.kubernetes\.io/ingress-bandwidth'
   - 'Object metadata.annotations.kubernetes\.io/egress-bandwidth'
@@ -248,7 +248,7 @@ messages:
   says: 'tryLoadK8sPodDefaultNetwork: failed getting the delegate'
   lasts: true
   means: 'annotation v1.multus-cni.io/default-network of the pod names a NetworkAttachmentDefinition that Multus cannot load'
-  cure: 'Write the annotation as namespace/name: without a namespace Multus looks in its own, mostly kube-system. The reason stands behind this text.'
+  cure: 'Write the annotation as namespace/name: without a namespace Multus looks in its own, usually kube-system. The reason follows this text.'
   look: ['Object metadata.annotations.v1\.multus-cni\.io/default-network']
   run:
   - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'unless an operator owns it'}
@@ -258,8 +258,8 @@ messages:
   says: 'wrong routes format: <nil>'
   releases: 'multus <4.1'
   lasts: true
-  means: 'the pod moves its default route to another network (default-route in its annotation), and this release stumbles when no other route is left'
-  cure: 'Upgrade Multus to 4.1.0 or later. Until then, take default-route out of the annotation k8s.v1.cni.cncf.io/networks and set the route in the network itself.'
+  means: the pod moves its default route to another network (default-route in its annotation), and this version fails when no other route is left
+  cure: Upgrade Multus to 4.1.0 or later. Until then, remove default-route from the annotation k8s.v1.cni.cncf.io/networks and set the route in the network itself.
   look: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a pod of Ceph, under spec.network.selectors'}

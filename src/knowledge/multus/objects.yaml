@@ -3,7 +3,7 @@ objects:
   object: CustomResourceDefinition network-attachment-definitions.k8s.cni.cncf.io
   made_by: the manifest or chart of Multus
   needed_by: Multus, and Rook when spec.network.provider of the CephCluster is multus
-  cure: 'Install Multus with its whole manifest; then create the NetworkAttachmentDefinitions again.'
+  cure: Install Multus with its whole manifest; then recreate the NetworkAttachmentDefinitions.
   run:
   - {changes: 'kubectl apply -f <manifest of multus>', if: 'without a chart'}
   - {changes: 'kubectl apply -f <file with the networks>', if: 'then'}
@@ -12,7 +12,7 @@ objects:
   object: ConfigMap multus-daemon-config
   made_by: the manifest multus-daemonset-thick.yml
   needed_by: the Multus daemon, which mounts it as daemon-config.json
-  cure: 'Apply the thick manifest of the installed release again; the pods of kube-multus-ds then start by themselves.'
+  cure: Apply the thick manifest of the installed release again; the pods of kube-multus-ds then start automatically.
   run:
   - {disrupts: 'kubectl apply -f <multus-daemonset-thick.yml that was installed>', if: 'without a chart'}
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/deployments/multus-daemonset-thick.yml
@@ -20,7 +20,7 @@ objects:
   object: ConfigMap multus-cni-config
   made_by: the manifest multus-daemonset.yml
   needed_by: thin Multus, which mounts it also when it writes its configuration by itself
-  cure: 'Apply the thin manifest of the installed release again; the pods of kube-multus-ds then start by themselves.'
+  cure: Apply the thin manifest of the installed release again; the pods of kube-multus-ds then start automatically.
   run:
   - {disrupts: 'kubectl apply -f <multus-daemonset.yml that was installed>', if: 'without a chart'}
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/deployments/multus-daemonset.yml
@@ -53,9 +53,9 @@ objects:
   object: CustomResourceDefinition ippools.whereabouts.cni.cncf.io
   made_by: the manifests in doc/crds or the chart of whereabouts
   needed_by: whereabouts, which keeps the given addresses in it
-  cure: 'Apply doc/crds/whereabouts.cni.cncf.io_ippools.yaml of the installed release. Never delete it while pods run: all addresses would be given out a second time.'
+  cure: 'Apply doc/crds/whereabouts.cni.cncf.io_ippools.yaml of the installed release. Never delete it while pods are running: all addresses would be allocated a second time.'
   run:
-  - {changes: 'kubectl apply -f https://raw.githubusercontent.com/k8snetworkplumbingwg/whereabouts/<release>/doc/crds/whereabouts.cni.cncf.io_ippools.yaml', if: 'with the release of whereabouts that runs'}
+  - {changes: 'kubectl apply -f https://raw.githubusercontent.com/k8snetworkplumbingwg/whereabouts/<release>/doc/crds/whereabouts.cni.cncf.io_ippools.yaml', if: 'with the running whereabouts version'}
   source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/v0.9.4/doc/crds/whereabouts.cni.cncf.io_ippools.yaml
 - id: multus-object-customresourcedefinition-overlappingrangeipreservations-whereabouts-cni-cncf-io
   object: CustomResourceDefinition overlappingrangeipreservations.whereabouts.cni.cncf.io
@@ -63,7 +63,7 @@ objects:
   needed_by: whereabouts, to keep one address from being given out by two ranges
   cure: 'Apply doc/crds/whereabouts.cni.cncf.io_overlappingrangeipreservations.yaml of the installed release.'
   run:
-  - {changes: 'kubectl apply -f https://raw.githubusercontent.com/k8snetworkplumbingwg/whereabouts/<release>/doc/crds/whereabouts.cni.cncf.io_overlappingrangeipreservations.yaml', if: 'with the release of whereabouts that runs'}
+  - {changes: 'kubectl apply -f https://raw.githubusercontent.com/k8snetworkplumbingwg/whereabouts/<release>/doc/crds/whereabouts.cni.cncf.io_overlappingrangeipreservations.yaml', if: 'with the running whereabouts version'}
   source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/v0.9.4/doc/crds/whereabouts.cni.cncf.io_overlappingrangeipreservations.yaml
 - id: multus-object-customresourcedefinition-nodeslicepools-whereabouts-cni-cncf-io
   object: CustomResourceDefinition nodeslicepools.whereabouts.cni.cncf.io
@@ -71,13 +71,13 @@ objects:
   needed_by: whereabouts, when a network sets node_slice_size
   cure: 'Apply doc/crds/whereabouts.cni.cncf.io_nodeslicepools.yaml of the installed release.'
   run:
-  - {changes: 'kubectl apply -f https://raw.githubusercontent.com/k8snetworkplumbingwg/whereabouts/<release>/doc/crds/whereabouts.cni.cncf.io_nodeslicepools.yaml', if: 'with the release of whereabouts that runs'}
+  - {changes: 'kubectl apply -f https://raw.githubusercontent.com/k8snetworkplumbingwg/whereabouts/<release>/doc/crds/whereabouts.cni.cncf.io_nodeslicepools.yaml', if: 'with the running whereabouts version'}
   source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/v0.9.4/doc/crds/whereabouts.cni.cncf.io_nodeslicepools.yaml
 - id: multus-object-configmap-whereabouts-config
   object: ConfigMap whereabouts-config
   made_by: the manifest or chart of whereabouts
   needed_by: the reconciler of whereabouts, which frees lost addresses on the schedule in its key cron-expression
-  cure: 'Apply the manifest of the installed release again; the pods that wait for it then start by themselves.'
+  cure: Apply the manifest of the installed release again; the pods waiting for it then start automatically.
   run:
   - {changes: 'kubectl apply -f <manifest of the installed whereabouts>', if: 'without a chart'}
   source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/v0.9.4/doc/crds/daemonset-install.yaml
@@ -128,7 +128,7 @@ objects:
   needed_by: DaemonSet calico-node, for the kind of network and the configuration of the plugin
   cure: 'Apply calico.yaml of the installed release again.'
   run:
-  - {changes: 'kubectl apply -f <calico.yaml of that release with your settings>', if: 'with the release that runs'}
+  - {changes: 'kubectl apply -f <calico.yaml of that release with your settings>', if: 'with the running version'}
   source: https://github.com/projectcalico/calico/blob/v3.32.1/manifests/calico.yaml
 - id: multus-object-serviceaccount-calico-node
   object: ServiceAccount calico-node
@@ -145,7 +145,7 @@ objects:
   needed_by: the Calico plugin on every node; calico-node writes its token to the node
   cure: 'Apply the whole calico.yaml of the installed release, not only new images, then restart DaemonSet calico-node.'
   run:
-  - {changes: 'kubectl apply -f <calico.yaml of that release with your settings>', if: 'with the release that runs'}
+  - {changes: 'kubectl apply -f <calico.yaml of that release with your settings>', if: 'with the running version'}
   - {disrupts: 'kubectl -n kube-system rollout restart daemonset calico-node', if: 'then, to restart every calico-node pod'}
   source: https://github.com/projectcalico/calico/blob/v3.32.1/manifests/calico.yaml
 - id: multus-object-clusterrole-calico-cni-plugin
@@ -154,7 +154,7 @@ objects:
   needed_by: the Calico plugin on every node, to read pods and to give out addresses
   cure: 'Apply the whole calico.yaml of the installed release, not only new images.'
   run:
-  - {changes: 'kubectl apply -f <calico.yaml of that release with your settings>', if: 'with the release that runs'}
+  - {changes: 'kubectl apply -f <calico.yaml of that release with your settings>', if: 'with the running version'}
   source: https://github.com/projectcalico/calico/blob/v3.32.1/manifests/calico.yaml
 - id: multus-object-configmap-cilium-config
   object: ConfigMap cilium-config
@@ -162,5 +162,5 @@ objects:
   needed_by: the Cilium agent on every node
   cure: 'Run helm upgrade of the Cilium chart with the values of the cluster again.'
   run:
-  - {disrupts: 'helm -n kube-system upgrade cilium cilium/cilium --version <installed release> --reuse-values', if: 'with the release that runs'}
+  - {disrupts: 'helm -n kube-system upgrade cilium cilium/cilium --version <installed release> --reuse-values', if: 'with the running version'}
   source: https://github.com/cilium/cilium/blob/main/install/kubernetes/cilium/values.yaml

@@ -2,16 +2,16 @@ messages:
 - id: multus-adding-link-operation-not-supported
   says: 'adding link: operation not supported'
   lasts: true
-  means: the pod has a limit for its bandwidth, and the kernel of this node has no module ifb, with which the plugin bandwidth sets it
-  cure: 'Run "modprobe ifb" on the node and add ifb to a file below /etc/modules-load.d. Or remove the annotations kubernetes.io/ingress-bandwidth and egress-bandwidth from the pod.'
+  means: the pod has a bandwidth limit, and the kernel of this node has no ifb module, with which the bandwidth plugin sets it
+  cure: Run "modprobe ifb" on the node and add ifb to a file under /etc/modules-load.d. Or remove the annotations kubernetes.io/ingress-bandwidth and egress-bandwidth from the pod.
   run:
   - {changes: 'modprobe ifb && echo ifb >> /etc/modules-load.d/cni.conf', on: '{node}'}
   seen: 'plugin type="bandwidth" failed (add): adding link: operation not supported'
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/meta/bandwidth/ifb_creator.go
 - id: multus-already-exists-but-not-bridge
   says: '"{bridge}" already exists but is not a bridge'
-  means: 'the node has an interface {bridge} of another kind, so the bridge plugin cannot use it'
-  cure: 'Set bridge in spec.config of the NetworkAttachmentDefinition to the name of a real Linux bridge. For an Open vSwitch bridge use the plugin ovs.'
+  means: the node has an interface {bridge} of a different type, so the bridge plugin cannot use it
+  cure: Set bridge in spec.config of the NetworkAttachmentDefinition to the name of a real Linux bridge. For an Open vSwitch bridge use the ovs plugin.
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
@@ -20,7 +20,7 @@ messages:
 - id: multus-already-ip-address-different
   says: '"{bridge}" already has an IP address different from'
   means: 'bridge {bridge} of this node still has the address of an older pod range'
-  cure: 'Empty the node (with Ceph in noout), delete bridge {bridge} with ip link delete, and let the pods come back: the plugin recreates it. A reboot does the same. It happens when a node is joined again or two networks share one bridge name.'
+  cure: 'Drain the node (with Ceph in noout), delete bridge {bridge} with ip link delete, and let the pods come back: the plugin recreates it. A reboot does the same. It happens when a node is rejoined or two networks share one bridge name.'
   look: ['Node spec.podCIDRs']
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd set noout', if: 'if the node has OSDs'}
@@ -33,15 +33,15 @@ messages:
 - id: multus-another-app-currently-holding-xtables-lock
   says: 'Another app is currently holding the xtables lock'
   weak: true
-  means: 'another program holds the lock of iptables for long, mostly kube-proxy with very many Services or a firewall that rewrites its rules all the time'
-  cure: 'It is tried again, so a single message is harmless. If pods wait long for their network, stop the program that rewrites rules, or let kube-proxy use the mode nftables.'
+  means: another program holds the iptables lock for a long time, usually kube-proxy with very many Services or a firewall that rewrites its rules all the time
+  cure: It is retried, so a single message is harmless. If pods wait long for their network, stop the program that rewrites rules, or let kube-proxy use the nftables mode.
   seen: 'running [/usr/sbin/iptables -t nat -N CNI-DN-0a1 --wait]: exit status 4: Another app is currently holding the xtables lock. Perhaps you want to use the -w option?'
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/pkg/ip/ipmasq_iptables_linux.go
 - id: multus-backend-requested-but-configuration-contains
   says: 'backend was requested but configuration contains'
   lasts: true
-  means: 'the plugin portmap is set to nftables or iptables, but has options that only the other one knows'
-  cure: 'Take the options out that the line names, or take out "backend", so that the plugin chooses by itself.'
+  means: the portmap plugin is set to nftables or iptables, but has options that only the other one supports
+  cure: Remove the options that the line names, or remove "backend", so that the plugin chooses automatically.
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'if portmap is part of this definition'}
@@ -51,7 +51,7 @@ messages:
   says: bonding requires at least two links, we have
   lasts: true
   means: the bond network names fewer than two interfaces
-  cure: Write two or more entries under links in the NetworkAttachmentDefinition of the bond, such as net1 and net2, and give the pod as many single networks before the bond.
+  cure: Write two or more entries under links in the NetworkAttachmentDefinition of the bond, such as net1 and net2, and give the pod as many individual networks before the bond.
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
@@ -60,13 +60,13 @@ messages:
 - id: multus-bridge-port-error-state
   says: 'bridge port in error state'
   means: the interface of the pod on the bridge did not come up within three seconds
-  cure: 'Wait: the kubelet tries again, and the pod comes up after some tries. If every pod of this node takes minutes, look at the load of the node.'
+  cure: 'Wait: the kubelet retries, and the pod comes up after a few attempts. If every pod of this node takes minutes, check the load of the node.'
   seen: 'plugin type="flannel" failed (add): failed to delegate add: bridge port in error state: lower-layer-down'
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/main/bridge/bridge.go
 - id: multus-cannot-set-hairpin-mode-promiscuous-same-time
   says: 'cannot set hairpin mode and promiscuous mode at the same time'
-  means: 'the bridge network has both hairpinMode and promiscMode, which exclude each other'
-  cure: 'Take one of the two out of the NetworkAttachmentDefinition.'
+  means: the bridge network has both hairpinMode and promiscMode, which are mutually exclusive
+  cure: Remove one of the two from the NetworkAttachmentDefinition.
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
@@ -77,8 +77,8 @@ messages:
   - 'container veth name provided ({iface}) already exists'
   - 'container veth name ("{iface}") peer provided'
   restart_cures: true
-  means: 'the network namespace of the pod still has {iface} from an earlier try that was not cleaned up'
-  cure: 'Delete the pod; a new one gets a network namespace of its own. If it fails again, restart the container runtime on {node}; running containers go on.'
+  means: the network namespace of the pod still has {iface} from an earlier attempt that was not cleaned up
+  cure: Delete the pod; a new one gets a network namespace of its own. If it fails again, restart the container runtime on {node}; running containers keep running.
   run:
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}'}
   - {disrupts: 'systemctl restart containerd', on: '{node}', if: 'if the new pod fails too, with containerd'}
@@ -88,8 +88,8 @@ messages:
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/pkg/ip/link_linux.go
 - id: multus-could-not-add-ip-address-permission-denied
   says: 'could not add IP address {ip} to "{bridge}": permission denied'
-  means: 'IPv6 is switched off in the kernel of this node, but bridge {bridge} shall get the IPv6 address {ip}'
-  cure: 'Set net.ipv6.conf.all.disable_ipv6 and net.ipv6.conf.default.disable_ipv6 to 0 on the node, or take the IPv6 range out of the network. Waiting pods are retried by themselves.'
+  means: IPv6 is disabled in the kernel of this node, but bridge {bridge} is set to get the IPv6 address {ip}
+  cure: Set net.ipv6.conf.all.disable_ipv6 and net.ipv6.conf.default.disable_ipv6 to 0 on the node, or remove the IPv6 range from the network. Waiting pods are retried automatically.
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'sysctl -w net.ipv6.conf.all.disable_ipv6=0 net.ipv6.conf.default.disable_ipv6=0', on: '{node}', if: 'to switch IPv6 on, until the next boot'}
@@ -99,7 +99,7 @@ messages:
 - id: multus-could-not-add-operation-not-supported
   says: 'could not add "{bridge}": operation not supported'
   lasts: true
-  means: 'the kernel of this node has no module bridge, so the bridge {bridge} cannot be made'
+  means: the kernel of this node has no bridge module, so the bridge {bridge} cannot be created
   cure: 'Run "modprobe bridge" on the node. If the module is not found, reboot into the installed kernel (drain the node first) or install the package with its extra modules.'
   look: ['Node status.nodeInfo.kernelVersion']
   run:
@@ -121,7 +121,7 @@ messages:
   says: 'Could not fetch rule set generation id: Invalid argument'
   lasts: true
   means: 'iptables needs the kernel module nf_tables, and the running kernel does not have it'
-  cure: 'Reboot the node if its kernel was updated since it started: the modules of the running kernel are gone then. Otherwise load nf_tables, or let iptables-legacy be used on this node.'
+  cure: 'Reboot the node if its kernel was updated since it started: the modules of the running kernel are gone then. Otherwise load nf_tables, or use iptables-legacy on this node.'
   look: ['Node status.nodeInfo.kernelVersion']
   run:
   - {changes: 'modprobe nf_tables', on: '{node}'}
@@ -140,8 +140,8 @@ messages:
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/pkg/ip/addr_linux.go
 - id: multus-duplicated-sysctl-keys-not-allowed
   says: 'duplicated sysctl keys are not allowed'
-  means: 'the tuning part of the NetworkAttachmentDefinition names the same kernel setting twice'
-  cure: 'Remove one of the two entries under sysctl in spec.config. Waiting pods are retried by themselves.'
+  means: the tuning section of the NetworkAttachmentDefinition names the same kernel setting twice
+  cure: Remove one of the two entries under sysctl in spec.config. Waiting pods are retried automatically.
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
@@ -160,8 +160,8 @@ messages:
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/main/bridge/bridge.go
 - id: multus-failed-add-default-route-network-unreachable
   says: 'Failed to add default route to {gateway}: network is unreachable'
-  means: 'the plugin sbr shall route through {gateway}, which does not lie in the range that the pod gets in this network'
-  cure: 'Correct gateway in the ipam part of the NetworkAttachmentDefinition (or gateways of the sbr part) to an address inside the range.'
+  means: the sbr plugin is set to route through {gateway}, which is not in the range that the pod gets in this network
+  cure: Correct gateway in the ipam section of the NetworkAttachmentDefinition (or gateways of the sbr section) to an address inside the range.
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
@@ -170,8 +170,8 @@ messages:
 - id: multus-failed-confirm-link-exists
   says: 'failed to confirm that link ({link}) exists'
   lasts: true
-  means: 'the bond network wants to join the interface {link}, which the pod does not have yet'
-  cure: In annotation k8s.v1.cni.cncf.io/networks name the networks of the single interfaces first and the bond last, and write their interface names (net1, net2) under links of the bond. Set linksInContainer to true.
+  means: the bond network is set to bond the interface {link}, which the pod does not have yet
+  cure: In annotation k8s.v1.cni.cncf.io/networks list the networks of the individual interfaces first and the bond last, and write their interface names (net1, net2) under links of the bond. Set linksInContainer to true.
   look:
   - 'Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks'
   - 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'
@@ -191,8 +191,8 @@ messages:
 - id: multus-failed-find-bridge
   says: 'failed to find bridge {bridge}'
   lasts: true
-  means: 'the Open vSwitch that the plugin ovs asks on this node has no bridge {bridge}, which the NetworkAttachmentDefinition names'
-  cure: 'Create it on every node ("ovs-vsctl add-br {bridge}"); the plugin makes no bridges. If it is there, a second Open vSwitch runs on the node: set socket_file in /etc/cni/net.d/ovs.d/ovs.conf to the database that has the bridge.'
+  means: the Open vSwitch that the ovs plugin queries on this node has no bridge {bridge}, which the NetworkAttachmentDefinition names
+  cure: 'Create it on every node ("ovs-vsctl add-br {bridge}"); the plugin creates no bridges. If it is there, a second Open vSwitch runs on the node: set socket_file in /etc/cni/net.d/ovs.d/ovs.conf to the database that has the bridge.'
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'ovs-vsctl add-br {bridge}', on: '{node}', if: 'if no Open vSwitch of the node has it, and likewise on every node'}
@@ -201,8 +201,8 @@ messages:
   source: https://github.com/k8snetworkplumbingwg/ovs-cni/issues/223
 - id: multus-failed-find-host-device
   says: 'failed to find host device'
-  means: the network card that the NetworkAttachmentDefinition moves into the pod is not on this node, or another pod has it
-  cure: 'Correct device, hwaddr or pciBusID in spec.config of the NetworkAttachmentDefinition to a card of this node. One card serves one pod only: for several Ceph daemons per node use macvlan or SR-IOV.'
+  means: the NIC that the NetworkAttachmentDefinition moves into the pod is not on this node, or another pod has it
+  cure: 'Correct device, hwaddr or pciBusID in spec.config of the NetworkAttachmentDefinition to a NIC of this node. One NIC serves one pod only: for several Ceph daemons per node use macvlan or SR-IOV.'
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
@@ -212,7 +212,7 @@ messages:
 - id: multus-failed-locate-iptables
   says: 'failed to locate iptables:'
   lasts: true
-  means: 'the network masks addresses (ipMasq), and iptables is not installed on the node'
+  means: the network masquerades addresses (ipMasq), and iptables is not installed on the node
   cure: 'Install iptables on the node. On systems that only have nftables, set "ipMasqBackend": "nftables" in the bridge configuration, with CNI plugins 1.6 or later.'
   look: ['Node status.nodeInfo.osImage']
   run:
@@ -222,7 +222,7 @@ messages:
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/pkg/ip/ipmasq_iptables_linux.go
 - id: multus-failed-move-tempns-invalid-argument
   says: 'failed to move "{device}" to tempNS: invalid argument'
-  means: 'the NetworkAttachmentDefinition shall move {device} into the pod, but the kernel never moves a bond or a bridge away from the host'
+  means: the NetworkAttachmentDefinition is set to move {device} into the pod, but the kernel never moves a bond or a bridge out of the host
   cure: 'Use macvlan or ipvlan with master {device} instead of host-device. Several Ceph daemons of a node can then share it, too.'
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
@@ -231,8 +231,8 @@ messages:
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/main/host-device/host-device.go
 - id: multus-if-burst-set-rate-must-also
   says: 'if burst is set, rate must also be set'
-  means: 'the plugin bandwidth of the network is given a burst without the speed (ingressRate or egressRate) that belongs to it'
-  cure: 'Add ingressRate or egressRate beside it in spec.config, or remove the limit.'
+  means: the bandwidth plugin of the network is given a burst without the rate (ingressRate or egressRate) that belongs to it
+  cure: Add ingressRate or egressRate next to it in spec.config, or remove the limit.
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
@@ -240,8 +240,8 @@ messages:
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/meta/bandwidth/main.go
 - id: multus-if-rate-set-burst-must-also
   says: 'if rate is set, burst must also be set'
-  means: 'the plugin bandwidth of the network is given a speed (ingressRate or egressRate) without the burst that belongs to it'
-  cure: 'Add ingressBurst or egressBurst beside it in spec.config, or remove the limit.'
+  means: the bandwidth plugin of the network is given a rate (ingressRate or egressRate) without the burst that belongs to it
+  cure: Add ingressBurst or egressBurst next to it in spec.config, or remove the limit.
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
@@ -250,8 +250,8 @@ messages:
 - id: multus-interface-needs-set-ingress-policy
   says: 'interface needs to be set for ingress policy'
   lasts: true
-  means: 'the CNI configuration has an ingressPolicy for plugin firewall, but no plugin bridge before it'
-  cure: 'Put the plugin bridge first in the list of the NetworkAttachmentDefinition, or take ingressPolicy out.'
+  means: the CNI configuration has an ingressPolicy for the firewall plugin, but no bridge plugin before it
+  cure: Put the bridge plugin first in the list of the NetworkAttachmentDefinition, or remove ingressPolicy.
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
@@ -259,8 +259,8 @@ messages:
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/meta/firewall/ingresspolicy.go
 - id: multus-invalid-net-sysctl-key
   says: 'invalid net sysctl key: "{key}"'
-  means: 'the plugin tuning shall set the kernel setting {key}, and it may change only those below net'
-  cure: 'Take it out of sysctl in the NetworkAttachmentDefinition, and set it on the node in /etc/sysctl.d.'
+  means: the tuning plugin is set to set the kernel setting {key}, and it may change only those under net
+  cure: Remove it from sysctl in the NetworkAttachmentDefinition, and set it on the node in /etc/sysctl.d.
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
@@ -269,14 +269,14 @@ messages:
 - id: multus-link-still-tentative-addresses-after
   says: 'link {iface} still has tentative addresses after'
   lasts: true
-  means: 'the node could not finish the check whether the IPv6 address of {iface} is free, mostly because the network sends its own packets back'
-  cure: 'Look for a loop or a mirror port on the switch, for bond members that repeat multicast, and for a second host with the same address. With addresses that are surely unique, set net.ipv6.conf.default.accept_dad=0 by the plugin tuning.'
+  means: the node could not finish checking whether the IPv6 address of {iface} is free, usually because the network sends its own packets back
+  cure: Look for a loop or a mirror port on the switch, for bond members that repeat multicast, and for a second host with the same address. With addresses that are definitely unique, set net.ipv6.conf.default.accept_dad=0 with the tuning plugin.
   seen: 'failed to settle addresses for "net1": link net1 still has tentative addresses after 10 seconds'
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/pkg/ip/addr_linux.go
 - id: multus-missing-prevresult-earlier-plugin
   says: 'missing prevResult from earlier plugin'
-  means: 'the network consists of the plugin firewall alone, which only adds rules for an interface that another plugin made'
-  cure: 'Write the configuration as a list: "plugins": [ first the plugin that makes the interface (bridge, ptp), then firewall ]. A storage network of macvlan needs no firewall.'
+  means: the network consists of the firewall plugin alone, which only adds rules for an interface that another plugin created
+  cure: 'Write the configuration as a list: "plugins": [ first the plugin that creates the interface (bridge, ptp), then firewall ]. A storage network of macvlan needs no firewall.'
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
@@ -285,8 +285,8 @@ messages:
 - id: multus-must-called-chained-plugin
   says: 'must be called as chained plugin'
   lasts: true
-  means: 'the network uses a helper such as portmap, bandwidth or firewall alone, but such a plugin only adds to what another one made'
-  cure: 'Write the configuration as a list: "plugins": [ first the plugin that makes the interface (bridge, macvlan), then the helper ].'
+  means: the network uses a helper such as portmap, bandwidth or firewall alone, but such a plugin only adds to what another one created
+  cure: 'Write the configuration as a list: "plugins": [ first the plugin that creates the interface (bridge, macvlan), then the helper ].'
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
@@ -294,8 +294,8 @@ messages:
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/meta/portmap/main.go
 - id: multus-neither-iptables-nor-ip6tables-usable
   says: 'neither iptables nor ip6tables is usable'
-  means: the plugin portmap finds no working iptables on this node
-  cure: 'Install iptables on the node or load the modules ip_tables and nf_tables; nodes after an upgrade of the system often changed to nftables only. Waiting pods are retried by themselves.'
+  means: the portmap plugin finds no working iptables on this node
+  cure: Install iptables on the node or load the modules ip_tables and nf_tables; after an OS upgrade nodes often switch to nftables only. Waiting pods are retried automatically.
   look: ['Node status.nodeInfo.osImage']
   run:
   - {changes: 'modprobe -a ip_tables nf_tables', on: '{node}', if: 'if iptables is installed'}
@@ -305,8 +305,8 @@ messages:
 - id: multus-no-net-directory-under-pci-device
   says: 'no net directory under pci device {pci}'
   lasts: true
-  means: 'the device {pci} that the pod shall get has no network interface at the moment: it is bound to another driver, such as vfio-pci, or already in another pod'
-  cure: 'See which driver holds the device. Bind it to its network driver again, or take a resource whose devices are meant for the kernel.'
+  means: 'the device {pci} that the pod is set to get has no network interface at the moment: it is bound to another driver, such as vfio-pci, or already in another pod'
+  cure: Check which driver holds the device. Bind it to its network driver again, or use a resource whose devices are meant for the kernel.
   run:
   - {reads: 'lspci -k -s {pci}', on: '{node}'}
   seen: 'failed to find host device: no net directory under pci device 0000:3b:02.1'
@@ -314,8 +314,8 @@ messages:
 - id: multus-open-iptables-exec-executable-file-not-found
   says: 'failed to open iptables: exec: "iptables": executable file not found'
   lasts: true
-  means: 'a pod wants a host port, and the program iptables, with which the plugin portmap opens it, is not installed on this node'
-  cure: 'Install iptables (or iptables-nft, xtables-nft) on the node; the pod then starts by itself. Until then each try takes one more address of the node, so stop the pod if that lasts.'
+  means: a pod requires a host port, and the iptables binary, with which the portmap plugin opens it, is not installed on this node
+  cure: Install iptables (or iptables-nft, xtables-nft) on the node; the pod then starts automatically. Until then each attempt uses one more address of the node, so stop the pod if that persists.
   look: ['Node status.nodeInfo.osImage']
   run:
   - {changes: 'apt-get install iptables', on: '{node}', if: 'on Debian and Ubuntu'}
@@ -325,8 +325,8 @@ messages:
 - id: multus-plugin-type-bandwidth-add-create-qdisc-no-such
   says: 'plugin type="bandwidth" failed (add): create qdisc: no such file or directory'
   lasts: true
-  means: the pod has a limit for its bandwidth, and the kernel of this node has no module sch_tbf, which keeps to it
-  cure: 'Run "modprobe sch_tbf" on the node; install the package with the extra modules of the kernel if it is not found. Or remove the bandwidth annotations from the pod.'
+  means: the pod has a bandwidth limit, and the kernel of this node has no sch_tbf module, which enforces it
+  cure: Run "modprobe sch_tbf" on the node; install the package with the extra kernel modules if it is not found. Or remove the bandwidth annotations from the pod.
   run:
   - {changes: 'modprobe sch_tbf', on: '{node}'}
   seen: 'plugin type="bandwidth" failed (add): create qdisc: no such file or directory'
@@ -334,7 +334,7 @@ messages:
 - id: multus-plugin-type-tuning-open-proc-sys-no-such
   says: 'plugin type="tuning"{...}open /proc/sys/{path}: no such file or directory'
   means: 'the NetworkAttachmentDefinition sets the kernel setting {path}, which the kernel of this node does not have'
-  cure: 'Correct its name under sysctl in the tuning part of spec.config (dots instead of slashes, IFNAME for the name of the interface), or remove it. Settings for IPv6 exist only where the node has IPv6 switched on.'
+  cure: Correct its name under sysctl in the tuning section of spec.config (dots instead of slashes, IFNAME for the name of the interface), or remove it. Settings for IPv6 exist only where the node has IPv6 enabled.
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
@@ -342,8 +342,8 @@ messages:
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/meta/tuning/tuning.go
 - id: multus-plugin-type-tuning-required-prevresult-missing
   says: 'plugin type="tuning"{...}Required prevResult missing'
-  means: 'the network consists of the plugin tuning alone, which only changes an interface that another plugin made'
-  cure: 'Write spec.config of the NetworkAttachmentDefinition as a list: "plugins": [ first the plugin that makes the interface (macvlan, bridge), then tuning ].'
+  means: the network consists of the tuning plugin alone, which only changes an interface that another plugin created
+  cure: 'Write spec.config of the NetworkAttachmentDefinition as a list: "plugins": [ first the plugin that creates the interface (macvlan, bridge), then tuning ].'
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
@@ -352,8 +352,8 @@ messages:
 - id: multus-requested-mtu-bond-bigger
   says: The requested MTU for bond is bigger than that of the
   lasts: true
-  means: the bond network asks for larger packets than its single interfaces carry
-  cure: Lower mtu in the NetworkAttachmentDefinition of the bond to that of its interfaces, or raise theirs first (physical card, then virtual functions, then bond).
+  means: the bond network requests a larger MTU than its member interfaces support
+  cure: Lower mtu in the NetworkAttachmentDefinition of the bond to that of its interfaces, or raise theirs first (physical NIC, then virtual functions, then bond).
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
@@ -362,14 +362,14 @@ messages:
 - id: multus-set-up-nftables-rules-port-mappings-operation
   says: 'unable to set up nftables rules for port mappings: {...}Operation not supported'
   lasts: true
-  means: 'the plugin portmap in release 1.6.0 writes a rule for nftables that many kernels refuse'
-  cure: 'Install release 1.6.1 or later of the CNI plugins on the node (file portmap in its plugin folder); or set backend: iptables for portmap in the configuration of the network.'
+  means: the portmap plugin in version 1.6.0 writes a rule for nftables that many kernels refuse
+  cure: 'Install version 1.6.1 or later of the CNI plugins on the node (file portmap in its plugin directory); or set backend: iptables for portmap in the configuration of the network.'
   seen: 'plugin type="portmap" failed (add): unable to set up nftables rules for port mappings: /dev/stdin:13:1-182: Error: Could not process rule: Operation not supported'
   source: https://github.com/containernetworking/plugins/issues/1115
 - id: multus-specify-either-device-hwaddr-kernelpath-pcibusid
   says: 'specify either "device", "hwaddr", "kernelpath" or "pciBusID"'
-  means: 'the NetworkAttachmentDefinition of type host-device names no card, and the pod got none from a device plugin'
-  cure: 'Set device in spec.config to an interface of the nodes. Where a device plugin hands out the cards, set annotation k8s.v1.cni.cncf.io/resourceName of the NetworkAttachmentDefinition and request that resource in the pod.'
+  means: the NetworkAttachmentDefinition of type host-device names no NIC, and the pod got none from a device plugin
+  cure: Set device in spec.config to an interface of the nodes. Where a device plugin hands out the NICs, set annotation k8s.v1.cni.cncf.io/resourceName of the NetworkAttachmentDefinition and request that resource in the pod.
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'to set device'}
@@ -378,8 +378,8 @@ messages:
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/main/host-device/host-device.go
 - id: multus-sysctl-not-allowed-only-following-sysctls
   says: 'Sysctl {sysctl} is not allowed. Only the following sysctls are allowed'
-  means: 'the plugin tuning may not set {sysctl} on this node'
-  cure: 'Remove {sysctl} from the tuning part of the NetworkAttachmentDefinition, or add it to /etc/cni/tuning/allowlist.conf on every node.'
+  means: the tuning plugin may not set {sysctl} on this node
+  cure: Remove {sysctl} from the tuning section of the NetworkAttachmentDefinition, or add it to /etc/cni/tuning/allowlist.conf on every node.
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}

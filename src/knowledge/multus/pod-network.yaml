@@ -2,8 +2,8 @@ messages:
 - id: multus-7445-connect-connection-refused
   says: ':7445: connect: connection refused'
   lasts: true
-  means: 'KubePrism, the way by which pods on Talos reach the Kubernetes API at port 7445 of their own node, does not run on this node'
-  cure: 'Set machine.features.kubePrism.enabled to true and port to 7445 in the machine configuration of every node; clusters whose configuration was made before Talos 1.6 do not have it. Or give the network plugin the real address of the API server (k8sServiceHost and k8sServicePort of Cilium).'
+  means: KubePrism, through which pods on Talos reach the Kubernetes API at port 7445 of their own node, is not running on this node
+  cure: Set machine.features.kubePrism.enabled to true and port to 7445 in the machine configuration of every node; clusters whose configuration was created before Talos 1.6 do not have it. Or give the network plugin the real address of the API server (k8sServiceHost and k8sServicePort of Cilium).
   run:
   - {disrupts: 'talosctl -n {node} patch machineconfig --patch ''{"machine":{"features":{"kubePrism":{"enabled":true,"port":7445}}}}''', if: 'to switch KubePrism on, and likewise for every node'}
   - {reads: 'talosctl -n {node} get kubeprismstatuses'}
@@ -12,26 +12,26 @@ messages:
 - id: multus-add-watch-cni-config-no-space-left
   says: 'failed to add watch on "{dir}" for cni config: no space left on device'
   lasts: true
-  means: 'this node has used up its inotify watches (fs.inotify.max_user_watches), so Multus cannot watch its folder and ends'
-  cure: 'Raise fs.inotify.max_user_watches on the node, for example to 1048576, in /etc/sysctl.d, so that it lasts. The Multus pod then starts by itself.'
+  means: this node has exhausted its inotify watches (fs.inotify.max_user_watches), so Multus cannot watch its directory and exits
+  cure: Raise fs.inotify.max_user_watches on the node, for example to 1048576, in /etc/sysctl.d, so that it persists. The Multus pod then starts automatically.
   run:
   - {changes: 'echo fs.inotify.max_user_watches=1048576 > /etc/sysctl.d/99-inotify-watches.conf && sysctl -p /etc/sysctl.d/99-inotify-watches.conf', on: '{node}'}
   seen: 'failed to create the configuration manager for the primary CNI plugin: failed to add watch on "/host/etc/cni/net.d" for cni config: no space left on device'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/server/config/manager.go
 - id: multus-add-watch-cni-config-no-such-file
   says: 'failed to add watch on "{dir}" for cni config: no such file or directory'
-  means: 'the folder {dir}, where Multus shall find the default network, does not exist in its container'
-  cure: 'Set multusAutoconfigDir in ConfigMap multus-daemon-config to the folder where the default network writes its configuration, as the container sees it, and mount that folder in DaemonSet kube-multus-ds. On k3s it lies below /var/lib/rancher/k3s/agent/etc/cni.'
+  means: the directory {dir}, where Multus should find the default network, does not exist in its container
+  cure: Set multusAutoconfigDir in ConfigMap multus-daemon-config to the directory where the default network writes its configuration, as the container sees it, and mount that directory in DaemonSet kube-multus-ds. On k3s it is under /var/lib/rancher/k3s/agent/etc/cni.
   look: ['DaemonSet/kube-multus-ds spec.template.spec.containers.*.volumeMounts.*.mountPath']
   run:
   - {changes: 'kubectl -n kube-system edit configmap multus-daemon-config', if: 'to correct multusAutoconfigDir'}
-  - {disrupts: 'kubectl -n kube-system edit daemonset kube-multus-ds', if: 'to mount that folder'}
+  - {disrupts: 'kubectl -n kube-system edit daemonset kube-multus-ds', if: 'to mount that directory'}
   seen: 'failed to add watch on "/host/etc/cni/net.d" for cni config: no such file or directory'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/server/config/manager.go
 - id: multus-add-watch-readinessindicator-no-such-file-directory
   says: 'failed to add watch on "{dir}" for readinessIndicator: no such file or directory'
-  means: 'the folder {dir} of the file by which Multus recognises a ready default network (readinessindicatorfile) does not exist on this node'
-  cure: 'Bring the pod of the default network on this node to Running. If it runs, set readinessindicatorfile in ConfigMap multus-daemon-config to a file that it really writes, or remove the setting; then restart the Multus pods.'
+  means: the directory {dir} of the file by which Multus recognises a ready default network (readinessindicatorfile) does not exist on this node
+  cure: Bring the pod of the default network on this node to Running. If it is running, set readinessindicatorfile in ConfigMap multus-daemon-config to a file that it really writes, or remove the setting; then restart the Multus pods.
   look: ['ConfigMap/multus-daemon-config data.daemon-config\.json']
   run:
   - {changes: 'kubectl -n kube-system edit configmap multus-daemon-config', if: 'if the pod of the default network runs'}
@@ -41,18 +41,18 @@ messages:
 - id: multus-cached-result-decoding-version-network-config
   says: 'cached result: decoding version from network config: unexpected end of JSON input'
   lasts: true
-  means: 'the node was cut off while it noted the network of this pod, which left an empty file, and so the pod cannot be taken down'
-  cure: 'Delete the empty files in /var/lib/cni/results of the node (and in /var/lib/cni/flannel, if it exists): find /var/lib/cni -type f -size 0 lists them. The pod then ends by itself.'
+  means: the node went down while recording the network of this pod, which left an empty file, and so the pod cannot be torn down
+  cure: 'Delete the empty files in /var/lib/cni/results of the node (and in /var/lib/cni/flannel, if it exists): find /var/lib/cni -type f -size 0 lists them. The pod then terminates on its own.'
   run:
   - {changes: 'find /var/lib/cni/results -type f -size 0 -print -delete', on: '{node}'}
-  - {changes: 'find /var/lib/cni/flannel -type f -size 0 -print -delete', on: '{node}', if: 'if that folder exists'}
+  - {changes: 'find /var/lib/cni/flannel -type f -size 0 -print -delete', on: '{node}', if: 'if that directory exists'}
   seen: 'error killing pod: failed to "KillPodSandbox" with KillPodSandboxError: "rpc error: code = Unknown desc = failed to destroy network for sandbox \"4285\": failed to get network \"cbr0\" cached result: decoding version from network config: unexpected end of JSON input"'
   source: https://github.com/containerd/containerd/issues/8197
 - id: multus-cannot-create-regular-file-text-busy
   says: 'cannot create regular file {...}: Text file busy'
   in: [kube-multus-ds, multus, install-multus-binary, rke2-multus]
-  means: the init container overwrites the Multus binary with cp while the container runtime is running that very file, as it does after a reboot
-  cure: 'Replace the command of init container install-multus-binary in DaemonSet kube-multus-ds by the one of the Multus 4.2.3 manifest (install_multus -d /host/opt/cni/bin -t thick), which swaps the file safely. Until then delete /opt/cni/bin/multus-shim on the node; the next try of the init container then works.'
+  means: the init container overwrites the Multus binary with cp while the container runtime is running that same file, as it does after a reboot
+  cure: Replace the command of init container install-multus-binary in DaemonSet kube-multus-ds with the one from the Multus 4.2.3 manifest (install_multus -d /host/opt/cni/bin -t thick), which swaps the file safely. Until then delete /opt/cni/bin/multus-shim on the node; the next attempt of the init container then works.
   look: ['DaemonSet/kube-multus-ds spec.template.spec.initContainers.*.command']
   run:
   - {changes: 'rm -f /opt/cni/bin/multus-shim', on: '{node}'}
@@ -61,8 +61,8 @@ messages:
   source: https://github.com/k8snetworkplumbingwg/multus-cni/issues/1221
 - id: multus-cannot-stat-usr-src-multus-cni-bin
   says: "cannot stat '/usr/src/multus-cni/bin/passthru'"
-  means: the manifest is newer than the image on this node, which has no program passthru
-  cure: 'Pin the image of DaemonSet kube-multus-ds to the release of the manifest, or set imagePullPolicy to Always for a moving tag; the init container then works.'
+  means: the manifest is newer than the image on this node, which has no passthru binary
+  cure: Pin the image of DaemonSet kube-multus-ds to the release of the manifest, or set imagePullPolicy to Always for a floating tag; the init container then works.
   look:
   - 'DaemonSet/kube-multus-ds spec.template.spec.containers.*.image'
   - 'DaemonSet/kube-multus-ds spec.template.spec.initContainers.*.command'
@@ -72,15 +72,15 @@ messages:
   source: https://github.com/k8snetworkplumbingwg/multus-cni/issues/1422
 - id: multus-client-pods-not-yet-running
   says: 'client pods are not yet ''Running'''
-  means: Multus cannot give the test pods of Rook an interface or an address in the networks for Ceph
-  cure: 'Repair the network of the test pods multus-validation-test-client-...: mostly the range of the NetworkAttachmentDefinition is too small for all daemons (about ten addresses for each node), its master interface is missing on a node, or Multus does not run there.'
+  means: Multus cannot give the Rook test pods an interface or an address in the Ceph networks
+  cure: 'Fix the network of the test pods multus-validation-test-client-...: usually the range of the NetworkAttachmentDefinition is too small for all daemons (about ten addresses for each node), its master interface is missing on a node, or Multus is not running there.'
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config', 'Pods {ns} app=multus-validation-test-client']
   seen: 'multus validation test timed out: all 128 client pods are not yet ''Running'': found 96'
   source: https://github.com/rook/rook/issues/12491
 - id: multus-create-container-timeout
   says: 'create container timeout'
-  means: 'CRI-O waited in vain for the container to be made on this node, mostly because its disk or its processors are overloaded'
-  cure: 'Wait some minutes: the kubelet tries again. If it goes on, look at the load and the system disk of the node, above all where OSDs share that disk, and move pods away from it.'
+  means: CRI-O timed out waiting for the container to be created on this node, usually because its disk or its CPUs are overloaded
+  cure: 'Wait a few minutes: the kubelet retries. If it persists, check the load and the system disk of the node, especially where OSDs share that disk, and move pods away from it.'
   run:
   - {reads: 'uptime; grep -H . /proc/pressure/cpu /proc/pressure/io', on: '{node}'}
   seen: 'Error: create container timeout'
@@ -89,7 +89,7 @@ messages:
   says: 'failed to create network namespace for sandbox {...}: no space left on device'
   lasts: true
   means: 'the node has no room for the network of another pod: its small file system /run is full, or the kernel has reached user.max_net_namespaces'
-  cure: 'Look at /run on the node with df -h and df -i, and find what fills it, mostly files of a daemon or networks of dead pods below /run/netns. If it has room, raise user.max_net_namespaces with sysctl.'
+  cure: Check /run on the node with df -h and df -i, and find what fills it, usually files of a daemon or networks of dead pods under /run/netns. If it has room, raise user.max_net_namespaces with sysctl.
   run:
   - {changes: 'sysctl -w user.max_net_namespaces=<higher number>', on: '{node}', if: 'if /run has room, until the next boot'}
   - {reads: 'df -h /run; df -i /run; grep -H . /proc/sys/user/max_*_namespaces', on: '{node}'}
@@ -97,8 +97,8 @@ messages:
   source: https://github.com/containerd/containerd/blob/v2.3.4/internal/cri/server/sandbox_run.go
 - id: multus-create-pod-sandbox-pull-image
   says: 'Failed to create pod sandbox: rpc error: {...}desc = failed to pull image "{image}"'
-  means: 'the node cannot fetch the small "pause" image {image} that every pod needs'
-  cure: 'Let the node reach its registry, or set a sandbox image that it can reach in the configuration of containerd (sandbox below pinned_images). In a cluster without internet load it on every node.'
+  means: the node cannot pull the small "pause" image {image} that every pod needs
+  cure: Let the node reach its registry, or set a sandbox image that it can reach in the configuration of containerd (sandbox under pinned_images). In a cluster without internet access load it on every node.
   look: ['Node status.nodeInfo.containerRuntimeVersion']
   run:
   - {changes: 'ctr -n k8s.io images import <archive of {image}>', on: '{node}', if: 'without internet, and likewise on every node'}
@@ -118,28 +118,28 @@ messages:
 - id: multus-error-adding-container-network
   says: 'error adding container to network "{network}"'
   weak: true
-  means: 'the plugin of network {network} failed; its reason stands behind this text'
-  cure: 'Read what follows the last colon and look at the NetworkAttachmentDefinition {network}: type, master, ipam. Waiting pods are retried by themselves after the cure.'
+  means: the plugin of network {network} failed; its reason follows this text
+  cure: 'Read what follows the last colon and check the NetworkAttachmentDefinition {network}: type, master, ipam. Waiting pods are retried automatically after the fix.'
   seen: 'error adding container to network "public-net"'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/multus/multus.go
 - id: multus-error-adding-pod-cni-network
   says: 'error adding pod {pod} to CNI network "{network}"'
   weak: true
-  means: 'the plugin of network {network} failed; its reason stands behind this text'
-  cure: 'Read what follows the last colon: it names the plugin that failed and why. Waiting pods are retried by themselves after the cure.'
+  means: the plugin of network {network} failed; its reason follows this text
+  cure: 'Read what follows the last colon: it names the plugin that failed and why. Waiting pods are retried automatically after the fix.'
   seen: 'failed to create pod network sandbox k8s_rook-ceph-osd-1(3f0a): error adding pod rook-ceph_rook-ceph-osd-1 to CNI network "multus-cni-network"'
   source: https://github.com/cri-o/cri-o/blob/v1.36.3/vendor/github.com/cri-o/ocicni/pkg/ocicni/ocicni.go
 - id: multus-error-setting-networks-status-pod-already-deleted
   says: 'error setting the networks status, pod was already deleted'
   releases: 'multus <4.2'
-  means: 'the pod was deleted while its network was being made'
-  cure: 'Nothing to do: the kubelet drops the sandbox by itself. If it comes with pods that still exist, see whether somebody deletes and creates them again and again.'
+  means: the pod was deleted while its network was being created
+  cure: 'Nothing to do: the kubelet drops the sandbox automatically. If it happens with pods that still exist, check whether someone keeps deleting and recreating them.'
   seen: 'error setting the networks status, pod was already deleted: SetNetworkStatus: failed to query the pod web-0 in out of cluster comm'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/commit/5892d705d
 - id: multus-error-waiting-pod-get-https-api-namespaces
   says: 'error waiting for pod: Get "https://{api}/api/v1/namespaces'
   means: 'Multus on this node cannot reach the Kubernetes API at {api}'
-  cure: Restart the Multus pod, which writes its kubeconfig again, if {api} is an old address. Otherwise repair kube-proxy (or its replacement), firewall or proxy variables of this node. Waiting pods follow by themselves.
+  cure: Restart the Multus pod, which writes its kubeconfig again, if {api} is an old address. Otherwise fix kube-proxy (or its replacement), firewall or proxy variables of this node. Waiting pods start automatically.
   look: ['Service/default/kubernetes spec.clusterIP', 'Pods kube-system k8s-app=kube-proxy']
   run:
   - {disrupts: 'kubectl delete pod -A -l app=multus --field-selector spec.nodeName={node}', if: 'if {api} is an old address'}
@@ -147,8 +147,8 @@ messages:
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/multus/multus.go
 - id: multus-exec-cp-executable-file-not-found
   says: 'exec: "cp": executable file not found'
-  means: the image of Multus 4 has no shell tools, but the init container of the older manifest calls cp
-  cure: 'Take the DaemonSet manifest of the same release as the image: its init container calls /install_multus (thin) or install_multus -t thick. Pin the image to a release instead of stable or latest, so that image and manifest no longer drift apart.'
+  means: the Multus 4 image has no shell tools, but the init container of the older manifest calls cp
+  cure: 'Use the DaemonSet manifest of the same version as the image: its init container calls /install_multus (thin) or install_multus -t thick. Pin the image to a version instead of stable or latest, so that image and manifest no longer drift apart.'
   look:
   - 'DaemonSet/kube-multus-ds spec.template.spec.containers.*.image'
   - 'DaemonSet/kube-multus-ds spec.template.spec.initContainers.*.command'
@@ -158,8 +158,8 @@ messages:
   source: https://github.com/k8snetworkplumbingwg/multus-cni/issues/1103
 - id: multus-expected-pod-uid-but-got-kube-api
   says: 'expected pod UID "{old}" but got "{new}" from Kube API'
-  means: the pod was replaced by one of the same name while its network was being made; the kubelet still works on the old one
-  cure: 'Wait two minutes: the kubelet drops the old sandbox by itself. If the message stays, delete the pod once more and restart the Multus pod of the node.'
+  means: the pod was replaced by one of the same name while its network was being created; the kubelet is still working on the old one
+  cure: 'Wait two minutes: the kubelet drops the old sandbox automatically. If the message persists, delete the pod once more and restart the Multus pod of the node.'
   run:
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'if the message stays after two minutes'}
   - {disrupts: 'kubectl delete pod -A -l app=multus --field-selector spec.nodeName={node}', if: 'and with it'}
@@ -167,8 +167,8 @@ messages:
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/multus/multus.go
 - id: multus-failed-complete-ceph-network-canary-job
   says: 'failed to complete ceph "{network}" network canary job'
-  means: 'the pod with which Rook tests the {network} network did not come up: its interface could not be made, or no node would take it'
-  cure: 'Cure what keeps the pod of Job rook-ceph-network-{network}-canary from getting a node or its interface. If the network cannot be tested, write its ranges into spec.network.addressRanges.{network} of the CephCluster; Rook then skips the test.'
+  means: 'the pod with which Rook tests the {network} network did not come up: its interface could not be created, or no node would take it'
+  cure: Fix what keeps the pod of Job rook-ceph-network-{network}-canary from getting a node or its interface. If the network cannot be tested, write its ranges into spec.network.addressRanges.{network} of the CephCluster; Rook then skips the test.
   look: ['Pods {ns} app=rook-ceph-network-canary', 'CephCluster spec.network.addressRanges']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if the network cannot be tested, to write spec.network.addressRanges.{network}'}
@@ -176,8 +176,8 @@ messages:
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/network.go
 - id: multus-failed-connect-ovsdb
   says: failed to connect to ovsdb
-  means: 'the plugin ovs finds no Open vSwitch on this node: it does not run, or its socket lies elsewhere'
-  cure: 'Start Open vSwitch on the node (service openvswitch-switch, or the pods ovs-ovn of Kube-OVN). If it runs, set socket_file in /etc/cni/net.d/ovs.d/ovs.conf to its db.sock, for example unix:/run/openvswitch/db.sock.'
+  means: 'the ovs plugin finds no Open vSwitch on this node: it is not running, or its socket is elsewhere'
+  cure: Start Open vSwitch on the node (service openvswitch-switch, or the pods ovs-ovn of Kube-OVN). If it is running, set socket_file in /etc/cni/net.d/ovs.d/ovs.conf to its db.sock, for example unix:/run/openvswitch/db.sock.
   look: ['Pods kube-system app=ovs']
   run:
   - {changes: 'systemctl enable --now openvswitch-switch', on: '{node}', if: 'without Kube-OVN, on Debian and Ubuntu'}
@@ -188,8 +188,8 @@ messages:
   says: 'failed (delete): no IP ranges specified'
   releases: 'multus >=4.2.1, multus <=4.3.0'
   lasts: true
-  means: 'this release of Multus loses the ranges of the default network when it takes a pod out of it, so the address of the pod is not given back, and the node runs out of addresses'
-  cure: 'Upgrade Multus to a release after 4.3.0, or go back to 4.1.4. On a node that has run out, drain it, delete the files of pods that are gone in /var/lib/cni/networks, and uncordon it.'
+  means: this version of Multus loses the ranges of the default network when it removes a pod from it, so the address of the pod is not released, and the node runs out of addresses
+  cure: Upgrade Multus to a version after 4.3.0, or downgrade to 4.1.4. On a node that has run out, drain it, delete the files of pods that are gone in /var/lib/cni/networks, and uncordon it.
   run:
   - {disrupts: 'kubectl drain {node} --ignore-daemonsets --delete-emptydir-data', if: 'if the node has run out, when Ceph can spare it'}
   - {changes: 'rm /var/lib/cni/networks/<network>/<address>', on: '{node}', if: 'then for each address that no pod of the node has'}
@@ -201,8 +201,8 @@ messages:
   - 'failed to destroy network for sandbox'
   - 'error removing pod {pod} from CNI network "{network}"'
   weak: true
-  means: the network plugin could not clean up after a pod that is being removed, so the pod hangs in Terminating
-  cure: 'Cure the network daemon that the rest of the line names; the kubelet then tries again and the pod goes by itself.'
+  means: the network plugin could not clean up after a pod that is being removed, so the pod is stuck in Terminating
+  cure: Fix the network daemon that the rest of the line names; the kubelet then retries and the pod goes away on its own.
   seen:
   - 'failed to destroy network for sandbox "5f2c"'
   - 'network teardown failed for pod sandbox k8s_web-0(3f0a): error removing pod default_web-0 from CNI network "multus-cni-network"'
@@ -214,7 +214,7 @@ messages:
   in: [kube-multus, multus]
   restart_cures: true
   means: Multus was restarted in the seconds in which its node certificate was being replaced, and gives up on the half-changed file
-  cure: 'Delete the Multus pod of the node once; it reads the new certificate at the next start. If it goes on failing, remove multus-client-current.pem in the folder certDir on that node and delete the pod again; a new certificate is requested.'
+  cure: Delete the Multus pod of the node once; it reads the new certificate at the next start. If it keeps failing, remove multus-client-current.pem in the directory certDir on that node and delete the pod again; a new certificate is requested.
   run:
   - {disrupts: 'kubectl delete pod -A -l app=multus --field-selector spec.nodeName={node}'}
   - {changes: 'rm <certificate folder>/multus-client-current.pem', on: '{node}', if: 'if it goes on failing, before the pod is deleted again'}
@@ -223,7 +223,7 @@ messages:
 - id: multus-failed-find-network-info-sandbox
   says: 'failed to find network info for sandbox'
   means: 'the default network of this node gave the pod an interface but no address for eth0'
-  cure: 'Look at the first file in /etc/cni/net.d of the node: its plugin must have an ipam part, and with Multus its clusterNetwork or first delegate must be the network of the cluster. Correct it, then delete the pod.'
+  cure: 'Check the first file in /etc/cni/net.d of the node: its plugin must have an ipam section, and with Multus its clusterNetwork or first delegate must be the cluster network. Correct it, then delete the pod.'
   run:
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'once the first file is corrected'}
   - {reads: 'ls /etc/cni/net.d; grep -HE ''ipam|clusterNetwork'' /etc/cni/net.d/*.conf*', on: '{node}'}
@@ -232,16 +232,16 @@ messages:
 - id: multus-failed-find-network-info-sandbox-in-4-2
   says: 'failed to find network info for sandbox'
   releases: 'multus =4.2.0'
-  means: 'Multus 4.2.0 does not find a new pod at once and then answers without any address, which containerd refuses'
-  cure: 'Wait a minute: the kubelet tries again. Upgrade Multus to 4.2.1 or later, since this comes back with pods that start fast or in great number.'
+  means: Multus 4.2.0 does not find a new pod immediately and then returns no address, which containerd rejects
+  cure: 'Wait a minute: the kubelet retries. Upgrade Multus to 4.2.1 or later, since this comes back with pods that start fast or in large numbers.'
   seen: 'failed to setup network for sandbox "3f0a": failed to find network info for sandbox "3f0a"'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/commit/ccfd8f5fe
 - id: multus-failed-find-plugin-path
   says: 'failed to find plugin "{plugin}" in path'
-  means: the CNI plugin {plugin} is not installed in the plugin folder of this node
-  cure: 'Install the reference plugins (containernetworking/plugins) in /opt/cni/bin of every node, best by a DaemonSet so that new nodes have them; whereabouts, sriov, ovs and the default network bring theirs by their own DaemonSets. On k3s and Talos make sure that Multus mounts the folder which the runtime really uses.'
+  means: the CNI plugin {plugin} is not installed in the plugin directory of this node
+  cure: Install the reference plugins (containernetworking/plugins) in /opt/cni/bin of every node, ideally with a DaemonSet so that new nodes have them; whereabouts, sriov, ovs and the default network install theirs with their own DaemonSets. On k3s and Talos make sure that Multus mounts the directory which the runtime really uses.
   run:
-  - {changes: 'curl -fsSL https://github.com/containernetworking/plugins/releases/download/<release>/cni-plugins-linux-<arch>-<release>.tgz | tar -xz -C /opt/cni/bin ./{plugin}', on: '{node}', if: 'for a reference plugin, in the release of the other nodes'}
+  - {changes: 'curl -fsSL https://github.com/containernetworking/plugins/releases/download/<release>/cni-plugins-linux-<arch>-<release>.tgz | tar -xz -C /opt/cni/bin ./{plugin}', on: '{node}', if: 'for a reference plugin, in the same version as on the other nodes'}
   - {disrupts: 'kubectl delete pod -A -l app=whereabouts --field-selector spec.nodeName={node}', if: 'if it is whereabouts, which its pod copies when it starts'}
   seen: 'error adding container to network "public-net": failed to find plugin "macvlan" in path [/opt/cni/bin /opt/cni/bin]'
   source: https://github.com/containernetworking/cni/blob/v1.3.0/pkg/invoke/find.go
@@ -249,8 +249,8 @@ messages:
   says: 'failed to find plugin "{plugin}" in path'
   if: ['Node status.nodeInfo.osImage has Talos']
   lasts: true
-  means: 'Talos brings only a few CNI plugins itself, and {plugin} is not among them'
-  cure: Add an init container with the image ghcr.io/siderolabs/install-cni (command /install-cni.sh, folder /opt/cni/bin of the node mounted at /host/opt/cni/bin) to DaemonSet kube-multus-ds. Waiting pods follow by themselves.
+  means: Talos ships only a few CNI plugins itself, and {plugin} is not among them
+  cure: Add an init container with the image ghcr.io/siderolabs/install-cni (command /install-cni.sh, directory /opt/cni/bin of the node mounted at /host/opt/cni/bin) to DaemonSet kube-multus-ds. Waiting pods start automatically.
   run:
   - {disrupts: 'kubectl -n kube-system edit daemonset kube-multus-ds'}
   seen: 'error adding container to network "macvlan-static": failed to find plugin "macvlan" in path [/opt/cni/bin]'
@@ -259,7 +259,7 @@ messages:
   says: 'failed to pin namespaces {...}: No space left on device'
   lasts: true
   means: 'the node has no room for the namespaces of another pod: its small file system /run is full, or the kernel has reached a limit such as user.max_net_namespaces'
-  cure: 'Look at /run on the node with df -h and df -i, and find what fills it. If it has room, compare the limits below /proc/sys/user with the number of pods and raise them with sysctl.'
+  cure: Check /run on the node with df -h and df -i, and find what fills it. If it has room, compare the limits under /proc/sys/user with the number of pods and raise them with sysctl.
   run:
   - {changes: 'sysctl -w user.max_net_namespaces=<higher number>', on: '{node}', if: 'if /run has room, until the next boot'}
   - {reads: 'df -h /run; df -i /run; grep -H . /proc/sys/user/max_*_namespaces', on: '{node}'}
@@ -268,8 +268,8 @@ messages:
 - id: multus-find-plugin-path-var-lib-rancher-k3s
   says: 'failed to find plugin "{plugin}" in path [/var/lib/rancher/k3s/'
   lasts: true
-  means: 'older releases of k3s keep their plugins in a folder that changes with every upgrade, and {plugin} is not in the one that is used now'
-  cure: 'Let Multus and whereabouts install into a folder that stays: binDir /var/lib/rancher/k3s/data/cni on k3s from October 2024 on, /var/lib/rancher/k3s/data/current/bin before. Then restart their pods, which copy the plugins again.'
+  means: older versions of k3s keep their plugins in a directory that changes with every upgrade, and {plugin} is not in the one that is used now
+  cure: 'Let Multus and whereabouts install into a stable directory: binDir /var/lib/rancher/k3s/data/cni on k3s from October 2024 on, /var/lib/rancher/k3s/data/current/bin before. Then restart their pods, which copy the plugins again.'
   look: ['Node status.nodeInfo.kubeletVersion']
   run:
   - {disrupts: 'kubectl -n kube-system edit daemonset kube-multus-ds', if: 'without a chart, to correct the host path of cnibin for Multus'}
@@ -280,7 +280,7 @@ messages:
   says: 'fork/exec {plugin}: no such file or directory'
   lasts: true
   means: '{plugin} is missing on the node, or it is there but needs a C library that this system does not have'
-  cure: 'If the file is missing, delete the pod of the network plugin on {node}, which installs it. If it is there, it was built for another system: take the image or the static build of the plugin that fits the node.'
+  cure: 'If the file is missing, delete the pod of the network plugin on {node}, which installs it. If it is there, it was built for another system: use the image or the static build of the plugin that matches the node.'
   run:
   - {disrupts: 'kubectl -n <namespace> delete pod <pod of the network plugin on {node}>', if: 'if the file is missing'}
   - {reads: 'ls -l /opt/cni/bin; file /opt/cni/bin/*', on: '{node}'}
@@ -290,9 +290,9 @@ messages:
   says: 'fork/exec {plugin}: permission denied'
   lasts: true
   means: 'the node may not run the network plugin {plugin}: the file is not executable, its file system is mounted noexec, or SELinux forbids it'
-  cure: 'Look at the file and its mount on {node}. Delete the pod of the network plugin that installs it, which copies it anew; if the file system is mounted noexec, mount it without that option. On Talos take 1.14.0 or later, since its betas had this fault.'
+  cure: Check the file and its mount on {node}. Delete the pod of the network plugin that installs it, which copies it again; if the file system is mounted noexec, mount it without that option. On Talos use 1.14.0 or later, since its betas had this bug.
   run:
-  - {disrupts: 'kubectl -n <namespace> delete pod <pod of the network plugin on {node}>', if: 'to have the file copied anew'}
+  - {disrupts: 'kubectl -n <namespace> delete pod <pod of the network plugin on {node}>', if: 'to have the file copied again'}
   - {changes: 'mount -o remount,exec <mount point>', on: '{node}', if: 'if the file system is mounted noexec, until the next boot'}
   - {reads: 'ls -lZ /opt/cni/bin; findmnt -T /opt/cni/bin', on: '{node}'}
   seen: 'Failed to create pod sandbox: rpc error: code = Unknown desc = failed to setup network for sandbox "0a1b": fork/exec /opt/cni/bin/multus-shim: permission denied'
@@ -300,15 +300,15 @@ messages:
 - id: multus-fork-exec-text-file-busy
   says: 'fork/exec {plugin}: text file busy'
   weak: true
-  means: 'the network plugin {plugin} was just being replaced on the node when a pod wanted it'
-  cure: 'The kubelet tries again by itself. If it lasts, the pod that installs the plugin starts again and again: repair that one first.'
+  means: the network plugin {plugin} was just being replaced on the node when a pod needed it
+  cure: 'The kubelet retries automatically. If it persists, the pod that installs the plugin keeps restarting: fix that one first.'
   seen: 'failed to setup network for sandbox "0a1b": fork/exec /opt/cni/bin/calico: text file busy'
   source: https://github.com/kubeovn/kube-ovn/pull/7035
 - id: multus-getkubernetesdelegate-failed-get-resourceclient
   says: 'getKubernetesDelegate: failed to get a ResourceClient instance'
   lasts: true
-  means: 'Multus cannot ask the kubelet which cards it gave to the pod: the socket in /var/lib/kubelet/pod-resources is not in its container'
-  cure: 'Mount the folder of the kubelet at /var/lib/kubelet in DaemonSet kube-multus-ds, as the thick manifest has it. Where the kubelet uses another folder (k0s, MicroK8s), give that as host path.'
+  means: 'Multus cannot ask the kubelet which NICs it assigned to the pod: the socket in /var/lib/kubelet/pod-resources is not in its container'
+  cure: Mount the kubelet directory at /var/lib/kubelet in DaemonSet kube-multus-ds, as the thick manifest does. Where the kubelet uses a different directory (k0s, MicroK8s), set that as the host path.
   look: ['DaemonSet/kube-multus-ds spec.template.spec.volumes.*.hostPath.path']
   run:
   - {disrupts: 'kubectl -n kube-system edit daemonset kube-multus-ds'}
@@ -316,8 +316,8 @@ messages:
   source: 'https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/k8sclient/k8sclient.go'
 - id: multus-getpodresources-failed-list-pod-resources
   says: 'getPodResources: failed to list pod resources'
-  means: the kubelet of this node does not tell Multus which devices it gave to the pod
-  cure: Restart the kubelet on the node. If it goes on, stop the kubelet, remove /var/lib/kubelet/pod-resources/kubelet.sock and start it again; running pods stay up meanwhile.
+  means: the kubelet of this node does not tell Multus which devices it assigned to the pod
+  cure: Restart the kubelet on the node. If it persists, stop the kubelet, remove /var/lib/kubelet/pod-resources/kubelet.sock and start it again; running pods stay up meanwhile.
   run:
   - {disrupts: 'systemctl restart kubelet', on: '{node}'}
   - {disrupts: 'systemctl stop kubelet && rm -f /var/lib/kubelet/pod-resources/kubelet.sock && systemctl start kubelet', on: '{node}', if: 'if it goes on'}
@@ -326,8 +326,8 @@ messages:
 - id: multus-host-device-lstat-sys-bus-pci-devices
   says: 'error with host device: lstat /sys/bus/pci/devices/{pci}:'
   lasts: true
-  means: 'the card at PCI address {pci}, which this pod got before the node rebooted, is at another address now'
-  cure: 'Delete the pod, so that the kubelet gives it a card that exists. If new pods get the old one too, delete the SR-IOV device plugin pod of this node first, which then looks for the cards anew.'
+  means: the NIC at PCI address {pci}, which this pod got before the node rebooted, is at a different address now
+  cure: Delete the pod, so that the kubelet gives it a NIC that exists. If new pods get the old one too, delete the SR-IOV device plugin pod of this node first, which then rescans the NICs.
   run:
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}'}
   - {disrupts: 'kubectl -n <namespace> delete pod <device plugin pod on {node}>', if: 'if new pods get the old device too, before you delete them again'}
@@ -345,10 +345,10 @@ messages:
 - id: multus-kubernetes-csi-mount-input-output-error
   says: 'kubernetes.io~csi/{volume}/mount: input/output error'
   lasts: true
-  means: 'the mount of volume {volume} broke off on this node: Ceph was out of reach for too long, or has blocked the address of the node'
-  cure: 'Bring Ceph to health and the network of this node in order first. Then delete all pods on this node that use the volume, so that it is mounted anew; if that hangs, drain and reboot the node. The data in Ceph is whole.'
+  means: 'the mount of volume {volume} failed on this node: Ceph was unreachable for too long, or has blocklisted the address of the node'
+  cure: Restore Ceph to health and fix the network of this node first. Then delete all pods on this node that use the volume, so that it is remounted; if that hangs, drain and reboot the node. The data in Ceph is intact.
   run:
-  - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'once Ceph and the network are well, together with all other pods of the node that use the volume'}
+  - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'once Ceph and the network are healthy, together with all other pods of the node that use the volume'}
   - {disrupts: 'kubectl drain {node} --ignore-daemonsets --delete-emptydir-data', if: 'if that hangs, before the node is rebooted'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist ls'}
   seen: 'Error: failed to generate container "3f0a" spec: failed to generate spec: failed to stat "/var/lib/kubelet/pods/1/volumes/kubernetes.io~csi/pvc-1/mount": stat /var/lib/kubelet/pods/1/volumes/kubernetes.io~csi/pvc-1/mount: input/output error'
@@ -357,16 +357,16 @@ messages:
   says: 'Multus: failed to load netconf: unexpected end of JSON input'
   releases: 'multus <4.0'
   lasts: true
-  means: a hard reboot cut off the file in which Multus noted the network of this pod, so the pod cannot be cleaned up
-  cure: Delete the empty files below /var/lib/cni/multus on the node; the pod then ends by itself, and a new one starts. Its old addresses stay taken in host-local until their files below /var/lib/cni/networks are removed, too.
+  means: a hard reboot truncated the file in which Multus recorded the network of this pod, so the pod cannot be cleaned up
+  cure: Delete the empty files under /var/lib/cni/multus on the node; the pod then terminates on its own, and a new one starts. Its old addresses stay allocated in host-local until their files under /var/lib/cni/networks are removed, too.
   run:
   - {changes: 'find /var/lib/cni/multus -type f -size 0 -print -delete', on: '{node}'}
   seen: 'Error deleting rook-ceph_rook-ceph-osd-0 from network multus/multus-cni-network: Multus: failed to load netconf: unexpected end of JSON input'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/issues/948
 - id: multus-netplugin-failed-but-error-parsing-diagnostic
   says: 'netplugin failed but error parsing its diagnostic message'
-  means: the network plugin on this node crashed or printed something that is no answer; its file may be damaged or for another processor
-  cure: 'Let the pod that installs the plugin write it again (restart the pod of the default network or of Multus on this node). If only one node is hit, compare the size of the file in /opt/cni/bin with that of a healthy node.'
+  means: the network plugin on this node crashed or printed something that is not a valid result; its file may be damaged or for a different CPU architecture
+  cure: Let the pod that installs the plugin write it again (restart the pod of the default network or of Multus on this node). If only one node is affected, compare the size of the file in /opt/cni/bin with that of a healthy node.
   run:
   - {disrupts: 'kubectl delete pod -A -l app=multus --field-selector spec.nodeName={node}', if: 'if the plugin is Multus'}
   - {disrupts: 'kubectl -n <namespace> delete pod <its pod on {node}>', if: 'if it is that of the default network'}
@@ -376,7 +376,7 @@ messages:
 - id: multus-no-type-perhaps-supposed-conflist
   says: 'no ''type''; perhaps this is supposed to be a .conflist?'
   lasts: true
-  means: a file of the node that a network comes from holds a list of plugins, but its name ends in .conf
+  means: a file of the node that a network comes from contains a list of plugins, but its name ends in .conf
   cure: Rename the file to .conflist. If the network has its own NetworkAttachmentDefinition, write the configuration into its spec.config instead and remove the file.
   run:
   - {changes: 'mv -n <file>.conf <file>.conflist', on: '{node}', if: 'with the file that the message names'}
@@ -385,8 +385,8 @@ messages:
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/k8sclient/k8sclient.go
 - id: multus-no-web-server-network-info
   says: no web server network info
-  means: the first test pod of Rook runs without the Multus interfaces that it asked for
-  cure: 'See that a Multus pod runs on its node and that 00-multus.conf is the first file in /etc/cni/net.d there: with another file before it, pods start with their ordinary network only. With Cilium set cni.exclusive to false. Then clean up the test and start it again.'
+  means: the first test pod of Rook runs without the Multus interfaces that it requested
+  cure: 'Check that a Multus pod is running on its node and that 00-multus.conf is the first file in /etc/cni/net.d there: with another file before it, pods start with their ordinary network only. With Cilium set cni.exclusive to false. Then clean up the test and start it again.'
   look: ['Pods kube-system app=multus', 'ConfigMap/cilium-config data.cni-exclusive']
   run:
   - {changes: 'kubectl -n {operator_ns} exec deploy/rook-ceph-operator -- rook multus validation cleanup --namespace {object_ns}', if: 'once Multus is in charge, before the test is started again'}
@@ -396,8 +396,8 @@ messages:
 - id: multus-number-ready-host-checkers
   says: 'number of ''Ready'' host checkers'
   lasts: true
-  means: the nodes cannot reach the pods in the public network of Ceph, or those pods cannot answer them; volumes would not mount
-  cure: 'Give every node an interface in that network (a macvlan "shim" on the same card, since macvlan never talks to its own host) and a route to the range of the pods over it. Add a route back to the range of the nodes under ipam.routes of the NetworkAttachmentDefinition. With IPv6 use Rook 1.19.9, 1.20.4 or later: older tools fail there in any case.'
+  means: the nodes cannot reach the pods in the Ceph public network, or those pods cannot reply to them; volumes would not mount
+  cure: 'Give every node an interface in that network (a macvlan "shim" on the same NIC, since macvlan never talks to its own host) and a route to the pod range over it. Add a route back to the node range under ipam.routes of the NetworkAttachmentDefinition. With IPv6 use Rook 1.19.9, 1.20.4 or later: older tools fail there in any case.'
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'ip link add public-shim link <master interface> type macvlan mode bridge && ip addr add <address of the node with length> dev public-shim && ip link set public-shim up', on: 'every node', if: 'until its next boot'}
@@ -408,8 +408,8 @@ messages:
 - id: multus-oomkilled
   says: 'OOMKilled'
   in: [kube-multus, multus, rke2-multus]
-  means: the memory limit of Multus (50Mi by default) is too small for the plugins that it runs, most of all after a reboot when all pods ask at once
-  cure: 'Raise the memory limit of container kube-multus to at least 256Mi in the manifest, chart or operator that made the DaemonSet. Waiting pods follow by themselves as soon as Multus stays up.'
+  means: the memory limit of Multus (50Mi by default) is too small for the plugins that it runs, especially after a reboot when all pods make requests at once
+  cure: Raise the memory limit of container kube-multus to at least 256Mi in the manifest, chart or operator that created the DaemonSet. Waiting pods start automatically as soon as Multus stays up.
   look: ['Object spec.containers.*.resources.limits.memory']
   run:
   - {disrupts: 'kubectl -n kube-system set resources daemonset kube-multus-ds -c kube-multus --limits=memory=512Mi --requests=memory=64Mi', if: 'if no chart or operator owns the DaemonSet (restarts every Multus pod)'}
@@ -419,8 +419,8 @@ messages:
   says: 'pkg/netutils.deleteDefaultGWResultRoutes'
   releases: 'multus <4.1'
   lasts: true
-  means: 'a network has several default routes, and this release crashes when a pod moves its default route away from it'
-  cure: 'Leave one default route in the network, or upgrade Multus to 4.1.0 or later.'
+  means: a network has several default routes, and this version crashes when a pod moves its default route away from it
+  cure: Keep one default route in the network, or upgrade Multus to 4.1.0 or later.
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
@@ -429,7 +429,7 @@ messages:
 - id: multus-prevent-recursive-config-load
   says: 'to prevent recursive config load'
   in: [kube-multus, multus]
-  means: Multus is told to use its own file 00-multus.conf as the default network
+  means: Multus is configured to use its own file 00-multus.conf as the default network
   cure: 'Remove multusMasterCNI from daemon-config.json, or set it to the file of the real default network (10-calico.conflist, 05-cilium.conflist, 01-kube-ovn.conflist), and restart the Multus pods.'
   look: ['ConfigMap/multus-daemon-config data.daemon-config\.json']
   run:
@@ -440,8 +440,8 @@ messages:
 - id: multus-reading-container-probably-exited-json-message-eof
   says: 'error reading container (probably exited) json message: EOF'
   weak: true
-  means: 'the helper process conmon, by which CRI-O makes this container, ended at once'
-  cure: 'Look on the node with journalctl for lines of conmon and of the kernel at that time. Mostly the node is short of memory or of process numbers, or conmon and runc were exchanged by an update: then restart crio.'
+  means: the helper process conmon, with which CRI-O creates this container, exited immediately
+  cure: 'Look on the node with journalctl for messages from conmon and the kernel at that time. Usually the node is short of memory or of PIDs, or conmon and runc were replaced by an update: then restart crio.'
   run:
   - {disrupts: 'systemctl restart crio', on: '{node}', if: 'if conmon or runc were exchanged by an update'}
   - {reads: 'journalctl --since -1h | grep -iE ''conmon|out of memory|fork'' | tail -n 40', on: '{node}'}
@@ -450,28 +450,28 @@ messages:
 - id: multus-relabel-failed-read-only-file-system
   says: 'relabel "{path}" with "{label}" failed: {...}read-only file system'
   lasts: true
-  means: 'the file system of the volume has become read-only on this node, mostly after Ceph was out of reach, so containerd cannot set its SELinux labels'
-  cure: 'Bring Ceph to health first. Then delete all pods on this node that use the volume, so that it is mounted anew. If the volume shall be read-only, set readOnly: true at persistentVolumeClaim in the pod: then nothing is labelled.'
+  means: the file system of the volume has become read-only on this node, usually after Ceph was unreachable, so containerd cannot set its SELinux labels
+  cure: 'Bring Ceph back to health first. Then delete all pods on this node that use the volume, so that it is remounted. If the volume should be read-only, set readOnly: true on persistentVolumeClaim in the pod: then nothing is labelled.'
   run:
-  - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'once Ceph is well, together with all other pods of the node that use the volume'}
+  - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'once Ceph is healthy, together with all other pods of the node that use the volume'}
   - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'if the volume shall be read-only, to set readOnly'}
   seen: 'Error: failed to generate container "3f0a" spec: failed to generate spec: relabel "/var/lib/kubelet/pods/1/volumes/kubernetes.io~csi/pvc-1/mount" with "system_u:object_r:container_file_t:s0:c1,c2" failed: lsetxattr /var/lib/kubelet/pods/1/volumes/kubernetes.io~csi/pvc-1/mount: read-only file system'
   source: https://github.com/containerd/containerd/blob/v2.3.4/internal/cri/opts/spec_linux_opts.go
 - id: multus-relabel-failed-read-only-file-volume-become-node
   says: 'relabel failed {path}: {...}read-only file system'
   lasts: true
-  means: 'the file system of the volume has become read-only on this node, mostly after Ceph was out of reach, so CRI-O cannot set its SELinux labels'
-  cure: 'Bring Ceph to health first. Then delete all pods on this node that use the volume, so that it is mounted anew. If the volume shall be read-only, set readOnly: true at persistentVolumeClaim in the pod: then nothing is labelled.'
+  means: the file system of the volume has become read-only on this node, usually after Ceph was unreachable, so CRI-O cannot set its SELinux labels
+  cure: 'Bring Ceph back to health first. Then delete all pods on this node that use the volume, so that it is remounted. If the volume should be read-only, set readOnly: true on persistentVolumeClaim in the pod: then nothing is labelled.'
   run:
-  - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'once Ceph is well, together with all other pods of the node that use the volume'}
+  - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'once Ceph is healthy, together with all other pods of the node that use the volume'}
   - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'if the volume shall be read-only, to set readOnly'}
   seen: 'Error: relabel failed /var/lib/kubelet/pods/1/volumes/kubernetes.io~csi/pvc-1/mount: lsetxattr(label=system_u:object_r:container_file_t:s0:c1,c2) /var/lib/kubelet/pods/1/volumes/kubernetes.io~csi/pvc-1/mount: read-only file system'
   source: https://github.com/cri-o/cri-o/blob/v1.36.3/server/label_linux.go
 - id: multus-remove-volatile-sandbox-root-directory-device
   says: 'failed to remove volatile sandbox root directory {...}: device or resource busy'
   lasts: true
-  means: 'another container on the node still has files of the pod mounted, so the pod cannot end'
-  cure: 'Look for pods on the node that mount / or /run of the host without mountPropagation: HostToContainer (agents for logs, metrics or security), correct them and restart them. The pod then ends by itself.'
+  means: another container on the node still has files of the pod mounted, so the pod cannot terminate
+  cure: 'Look for pods on the node that mount / or /run of the host without mountPropagation: HostToContainer (agents for logs, metrics or security), correct them and restart them. The pod then terminates on its own.'
   run:
   - {disrupts: 'kubectl -n <namespace> edit daemonset <name>', if: 'for the agent that mounts / or /run, to set mountPropagation'}
   seen: 'failed to remove volatile sandbox root directory "/run/containerd/io.containerd.grpc.v1.cri/sandboxes/3f0a": unlinkat /run/containerd/io.containerd.grpc.v1.cri/sandboxes/3f0a/shm: device or resource busy'
@@ -479,8 +479,8 @@ messages:
 - id: multus-sandbox-container-not-running
   says: 'sandbox container "{id}" is not running'
   restart_cures: true
-  means: 'the small "pause" process of this pod has ended, mostly since it was killed for want of memory or the container runtime was restarted, so its containers cannot start'
-  cure: 'Delete the pod if the kubelet does not make a new sandbox within some minutes. If many pods of the node say so, look for a lack of memory there.'
+  means: the small "pause" process of this pod has exited, usually because it was killed for lack of memory or the container runtime was restarted, so its containers cannot start
+  cure: Delete the pod if the kubelet does not create a new sandbox within a few minutes. If many pods of the node report this, look for a lack of memory there.
   run:
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'if no new sandbox comes within some minutes'}
   - {reads: 'dmesg -T | grep -i ''killed process''', on: '{node}'}
@@ -489,8 +489,8 @@ messages:
 - id: multus-savescratchnetconf-failed-no-space-left-device
   says: 'saveScratchNetConf: failed to {...}: no space left on device'
   lasts: true
-  means: 'the disk of this node with /var/lib/cni is full, so Multus cannot note the networks of new pods'
-  cure: 'Free space on the system disk of this node: old logs and unused images first. Leave /var/lib/rook and /var/lib/cni alone, since they hold data of running pods. Waiting pods follow by themselves.'
+  means: the disk of this node with /var/lib/cni is full, so Multus cannot record the networks of new pods
+  cure: 'Free space on the system disk of this node: old logs and unused images first. Leave /var/lib/rook and /var/lib/cni alone, since they hold data of running pods. Waiting pods start automatically.'
   run:
   - {reads: 'journalctl --vacuum-size=500M', on: '{node}', if: 'if the old journal is not needed'}
   - {changes: 'crictl rmi --prune', on: '{node}', if: 'if unused images can be pulled again'}
@@ -500,8 +500,8 @@ messages:
 - id: multus-savescratchnetconf-failed-read-only-file-system
   says: 'saveScratchNetConf: failed to {...}: read-only file system'
   lasts: true
-  means: 'Multus may not write to /var/lib/cni on this node: the disk has become read-only, mostly after an error, or the folder is not writable on this system'
-  cure: 'Look for errors of the system disk in the kernel log of the node (dmesg). If there are some, empty the node, with Ceph in noout, and repair or replace the disk. Otherwise set cniDir in the configuration of Multus to a folder that can be written.'
+  means: 'Multus may not write to /var/lib/cni on this node: the disk has become read-only, usually after an error, or the directory is not writable on this system'
+  cure: Look for system disk errors in the kernel log of the node (dmesg). If there are any, drain the node, with Ceph in noout, and repair or replace the disk. Otherwise set cniDir in the configuration of Multus to a writable directory.
   run:
   - {changes: 'kubectl -n kube-system edit configmap multus-daemon-config', if: 'if the disk has no errors, to set cniDir of thick Multus'}
   - {reads: 'findmnt -T /var/lib/cni; dmesg -T | grep -iE ''i/o error|read-only''', on: '{node}'}
@@ -510,21 +510,21 @@ messages:
 - id: multus-server-shutdown-before-cni-plugin-ready
   says: 'server shutdown before CNI plugin was ready'
   means: 'CRI-O on this node was restarted while the pod waited for the network plugin, which had not started'
-  cure: 'Bring the pod of the default network on this node to Running. The kubelet then tries the waiting pods again by itself.'
+  cure: Bring the pod of the default network on this node to Running. The kubelet then retries the waiting pods automatically.
   seen: 'Failed to create pod sandbox: rpc error: code = Unknown desc = server shutdown before CNI plugin was ready: No CNI configuration file'
   source: https://github.com/cri-o/cri-o/blob/v1.36.3/server/sandbox_network.go
 - id: multus-table-incompatible-use-nft-tool
   says: 'table `{table}'' is incompatible, use ''nft'' tool'
   lasts: true
   means: 'the iptables of the network plugin cannot read the rules in table {table} of this node, which nft or a newer iptables wrote'
-  cure: 'Put rules of your own into an nftables table with another name, not into {table}. If you have none, upgrade the network plugin: old releases take a missing chain for this fault.'
+  cure: 'Put rules of your own into an nftables table with another name, not into {table}. If you have none, upgrade the network plugin: old versions mistake a missing chain for this error.'
   seen: 'running [/usr/sbin/iptables -t nat -S --wait]: exit status 1: iptables v1.8.4 (nf_tables): table `nat'' is incompatible, use ''nft'' tool.'
   source: 'https://github.com/coreos/go-iptables/issues/96'
 - id: multus-unable-apply-caps-operation-not-permitted
   says: 'unable to apply caps: operation not permitted'
   lasts: true
-  means: 'the container asks for a right that this system gives to nobody; on Talos that is SYS_MODULE, to load kernel modules'
-  cure: 'Take SYS_MODULE out of its capabilities. For Cilium set securityContext.capabilities.ciliumAgent and cleanCiliumState of the chart to the lists in the Talos guide, cgroup.autoMount.enabled to false and cgroup.hostRoot to /sys/fs/cgroup.'
+  means: the container requests a capability that this system never grants; on Talos that is SYS_MODULE, to load kernel modules
+  cure: Remove SYS_MODULE from its capabilities. For Cilium set securityContext.capabilities.ciliumAgent and cleanCiliumState of the chart to the lists in the Talos guide, cgroup.autoMount.enabled to false and cgroup.hostRoot to /sys/fs/cgroup.
   look: ['Object spec.containers.*.securityContext.capabilities.add']
   run:
   - {disrupts: 'helm -n kube-system upgrade cilium cilium/cilium --version <installed release> --reuse-values -f <file with the values of the talos guide>', if: 'for Cilium'}
@@ -534,8 +534,8 @@ messages:
 - id: multus-unable-find-any-ipv4-address-networks-interfaces
   says: 'unable to find any IPv4 address in networks ''{networks}'' interfaces'
   if: ['CephCluster spec.network.provider = multus']
-  means: 'the Ceph pod has no address in {networks}, the range that Ceph is told to use: the pod lacks its Multus interface or the range is wrong'
-  cure: Delete the pod, so that Multus makes its interface, if its annotation network-status lacks it. If the range changed, correct spec.network.addressRanges of the CephCluster.
+  means: 'the Ceph pod has no address in {networks}, the range that Ceph is configured to use: the pod lacks its Multus interface or the range is wrong'
+  cure: Delete the pod, so that Multus creates its interface, if its annotation network-status lacks it. If the range changed, correct spec.network.addressRanges of the CephCluster.
   look:
   - 'Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/network-status'
   - 'CephCluster spec.network.addressRanges'
@@ -548,8 +548,8 @@ messages:
   says: 'unable to find any IPv6 address in networks ''{networks}'''
   if: ['CephCluster spec.network.provider = multus']
   lasts: true
-  means: 'the CephCluster asks for IPv6, and the Multus network gave this pod no IPv6 address in {networks}'
-  cure: Give the NetworkAttachmentDefinition a range of IPv6, and write the same into spec.network.addressRanges of the CephCluster. If its annotation network-status lacks the whole interface, delete the pod, so that Multus makes it.
+  means: the CephCluster requests IPv6, and the Multus network gave this pod no IPv6 address in {networks}
+  cure: Give the NetworkAttachmentDefinition an IPv6 range, and write the same into spec.network.addressRanges of the CephCluster. If its annotation network-status lacks the whole interface, delete the pod, so that Multus creates it.
   look: ['CephCluster spec.network.addressRanges', 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {disrupts: 'kubectl -n {ns} delete pod {pod}', if: 'if network-status lacks the whole interface'}
@@ -559,7 +559,7 @@ messages:
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Cluster/network-providers.md
 - id: multus-unsupported-cni-result-version
   says: 'unsupported CNI result version'
-  means: the plugin answers in a CNI version that Multus or the container runtime does not know yet
+  means: the plugin responds in a CNI version that Multus or the container runtime does not support yet
   cure: 'Lower cniVersion in the configuration of that network to 1.0.0 or 0.3.1, or upgrade Multus and the container runtime.'
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
@@ -568,17 +568,17 @@ messages:
   source: https://github.com/containernetworking/cni/blob/v1.3.0/pkg/types/internal/create.go
 - id: multus-user-system-serviceaccount-multus-cannot-api-group
   says: 'User "system:serviceaccount:{sa_ns}:multus" cannot {...} in API group'
-  means: the ClusterRoleBinding multus does not give the service account in namespace {sa_ns} its rights, often because two installations fight over it
-  cure: 'Apply the manifest or chart of the installed Multus once more and set subjects[0].namespace of ClusterRoleBinding multus to {sa_ns}. If a second installation (RKE2, operator, chart) sets it back, remove one of the two.'
+  means: the ClusterRoleBinding multus does not give the service account in namespace {sa_ns} its permissions, often because two installations fight over it
+  cure: Apply the manifest or chart of the installed Multus once more and set subjects[0].namespace of ClusterRoleBinding multus to {sa_ns}. If a second installation (RKE2, operator, chart) reverts it, remove one of the two.
   run:
-  - {changes: 'kubectl apply -f <manifest of the installed multus>', if: 'if rights are missing'}
+  - {changes: 'kubectl apply -f <manifest of the installed multus>', if: 'if permissions are missing'}
   - {changes: 'kubectl patch clusterrolebinding multus --type json -p ''[{"op":"replace","path":"/subjects/0/namespace","value":"{sa_ns}"}]''', if: 'if the Multus in {sa_ns} is the one to keep'}
   seen: 'error waiting for pod: pods "web-0" is forbidden: User "system:serviceaccount:kube-system:multus" cannot get resource "pods" in API group "" in the namespace "default"'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/issues/1256
 - id: multus-validateifname-interface-name-already-exists
   says: 'validateIfName: interface name {iface} already exists'
-  means: interface {iface} is still in the network of the pod, left from an attempt that broke off
-  cure: 'Delete the pod so that it gets a new sandbox. If it happens again and again, give each network of the pod its own interface name in the annotation.'
+  means: interface {iface} is still in the network of the pod, left from an attempt that was interrupted
+  cure: Delete the pod so that it gets a new sandbox. If it happens repeatedly, give each network of the pod its own interface name in the annotation.
   look: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks']
   run:
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}'}

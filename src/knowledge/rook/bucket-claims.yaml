@@ -2,25 +2,25 @@ messages:
 - id: rook-bucket-already-exists-owned-different-obc
   says: 'bucket "{bucket}" already exists and is owned by "{owner}" for different OBC'
   lasts: true
-  means: 'two ObjectBucketClaims ask for the same bucket {bucket}, and it belongs to the first, whose user is {owner}'
-  cure: 'Give the second claim a bucketName of its own, or generateBucketName. To share one bucket, make a StorageClass with the parameter bucketName set to {bucket} and let the second claim use that class without a bucketName. Do not delete the first claim: its bucket could go with it.'
+  means: two ObjectBucketClaims request the same bucket {bucket}, and it belongs to the first, whose user is {owner}
+  cure: 'Give the second OBC a bucketName of its own, or generateBucketName. To share one bucket, create a StorageClass with the parameter bucketName set to {bucket} and let the second OBC use that class without a bucketName. Do not delete the first OBC: its bucket could be deleted with it.'
   run:
-  - {changes: 'kubectl -n <namespace> edit objectbucketclaim <second claim>', if: 'to give the second claim a bucket of its own'}
+  - {changes: 'kubectl -n <namespace> edit objectbucketclaim <second claim>', if: 'to give the second OBC a bucket of its own'}
   seen: 'error provisioning bucket: bucket "backups" already exists and is owned by "obc-app-backups-1c0de000" for different OBC'
   source: https://github.com/rook/rook/commit/b39e81329
 - id: rook-ceph-cosi-driver-namespace-must-same-operator
   says: 'Ceph COSI Driver namespace must be same as operator'
-  means: the CephCOSIDriver was made in another namespace than the one of the Rook operator
-  cure: Delete it and make it in the namespace {operator_ns}.
+  means: the CephCOSIDriver was created in a namespace other than the Rook operator's
+  cure: Delete it and create it in the namespace {operator_ns}.
   seen: 'failed to reconcile CephCOSIDriver "app/ceph-cosi-driver". Ceph COSI Driver namespace must be same as operator'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/cosi/controller.go
 - id: rook-ceph-object-user-not-found
   says: 'Ceph object user "{user}" not found'
   lasts: true
   means: 'additionalConfig.bucketOwner of the ObjectBucketClaim names the user {user}, which the object store does not have'
-  cure: 'Make the user with a CephObjectStoreUser first, or remove bucketOwner from the claim, so that Rook makes a user for it.'
+  cure: Create the user with a CephObjectStoreUser first, or remove bucketOwner from the OBC, so that Rook creates a user for it.
   run:
-  - {changes: 'kubectl -n <namespace> patch objectbucketclaim <claim> --type merge -p ''{"spec":{"additionalConfig":{"bucketOwner":null}}}''', if: 'if Rook shall make a user for it'}
+  - {changes: 'kubectl -n <namespace> patch objectbucketclaim <claim> --type merge -p ''{"spec":{"additionalConfig":{"bucketOwner":null}}}''', if: 'if Rook should create a user for it'}
   seen: 'unable to get user "team-a" creds: Ceph object user "team-a" not found: NoSuchUser'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/bucket/rgw-handlers.go
 - id: rook-ceph-rgw-x509-certificate-expired
@@ -28,8 +28,8 @@ messages:
   in: [rook-ceph-operator, cephobjectstore, objectbucketclaim]
   overrides: [kubernetes-x509-certificate-expired-not-yet-valid]
   lasts: true
-  means: 'the certificate of the object store has run out, so the operator and all clients refuse to talk to it'
-  cure: 'Renew the certificate in the Secret that spec.gateway.sslCertificateRef of the CephObjectStore names, then restart the gateways, which read it only when they start. With cert-manager see why the Certificate is not Ready.'
+  means: the certificate of the object store has expired, so the operator and all clients refuse to talk to it
+  cure: Renew the certificate in the Secret that spec.gateway.sslCertificateRef of the CephObjectStore names, then restart the gateways, which read it only when they start. With cert-manager check why the Certificate is not Ready.
   look: ['CephObjectStore/{store} spec.gateway.sslCertificateRef']
   run:
   - {changes: 'kubectl -n {ns} create secret tls <secret> --cert=<certificate file> --key=<key file> --dry-run=client -o yaml | kubectl apply -f -', if: 'without cert-manager, for a Secret of the type kubernetes.io/tls'}
@@ -41,7 +41,7 @@ messages:
   in: [rook-ceph-operator, cephobjectstore, objectbucketclaim]
   lasts: true
   means: 'the operator does not trust the certificate of the object store, because its Secret lacks the CA that signed it'
-  cure: 'Put the whole chain with the CA into the certificate in the Secret that spec.gateway.sslCertificateRef names (tls.crt, or the key cert of an Opaque Secret); the operator trusts what stands there. Only for tests add the key insecureSkipVerify with the value true.'
+  cure: Put the whole chain with the CA into the certificate in the Secret that spec.gateway.sslCertificateRef names (tls.crt, or the key cert of an Opaque Secret); the operator trusts what is in it. Only for tests add the key insecureSkipVerify with the value true.
   look: ['CephObjectStore/{store} spec.gateway.sslCertificateRef']
   run:
   - {changes: 'kubectl -n {ns} create secret tls <secret> --cert=<chain file> --key=<key file> --dry-run=client -o yaml | kubectl apply -f -', if: 'for a Secret of the type kubernetes.io/tls, with the whole chain in a file'}
@@ -49,7 +49,7 @@ messages:
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Object-Storage/ceph-object-store-crd.md
 - id: rook-cephobjectstore-not-found
   says: 'cephObjectStore not found'
-  means: the StorageClass of the bucket claim names a CephObjectStore that does not exist
+  means: the StorageClass of the OBC references a CephObjectStore that does not exist
   cure: Recreate the StorageClass with objectStoreName and objectStoreNamespace of an existing CephObjectStore; these parameters cannot be changed.
   look:
   - 'StorageClass/{storageclass} parameters.objectStoreName'
@@ -64,22 +64,22 @@ messages:
   unless: 'creating COSI user'
   releases: 'rook >=1.13.0, rook <1.15.7'
   weak: true
-  means: 'this release of Rook makes a user for the COSI driver in every object store, even where nobody uses COSI, and the gateway does not answer that yet'
-  cure: 'Wait some minutes after the store was made: the operator tries again by itself. If it stays, the text behind it tells what the gateway lacks. Rook 1.15.7 and later no longer make this user.'
+  means: this version of Rook creates a user for the COSI driver in every object store, even where nobody uses COSI, and the gateway does not respond to that yet
+  cure: 'Wait a few minutes after the store was created: the operator retries automatically. If it persists, the text after it shows what the gateway lacks. Rook 1.15.7 and later no longer create this user.'
   seen: 'failed to reconcile CephObjectStore "rook-ceph/my-store". failed to get COSI user "cosi": Get "http://rook-ceph-rgw-my-store.rook-ceph.svc:80/admin/user": connect: connection refused'
   source: https://github.com/rook/rook/commit/fc08e87d4
 - id: rook-create-object-user-rgw-admin-ops
   says: 'failed to create object user "rgw-admin-ops-user"'
-  means: the operator cannot make its own user in the object store, so no users and buckets can be made
-  cure: 'The text after it decides. "still initializing": wait. A timeout: placement groups of the store''s pools are not active, repair Ceph. "period does not have zone": the multisite settings are incomplete; set the zone, zone group and realm objects right.'
+  means: the operator cannot create its own user in the object store, so no users and buckets can be created
+  cure: 'It depends on the rest of the message. "still initializing": wait. A timeout: placement groups of the store''s pools are not active, fix Ceph. "period does not have zone": the multisite settings are incomplete; set the zone, zone group and realm objects correctly.'
   seen: 'failed to create or retrieve rgw admin ops user: failed to create object user "rgw-admin-ops-user". error code 1 for object store "my-store"'
   source: https://github.com/rook/rook/issues/12024
 - id: rook-error-creating-bucket-x509
   says: 'error creating bucket "{bucket}"{...}x509:'
   releases: 'rook <1.10.3'
   lasts: true
-  means: 'the operator does not trust the certificate of the object store, and when it makes a bucket it ignores insecureSkipVerify in this release'
-  cure: 'Append the certificate of the issuing CA to tls.crt (or cert) of the Secret in spec.gateway.sslCertificateRef; the claim is then filled by itself. Or upgrade Rook to 1.10.3 or later, which heeds insecureSkipVerify.'
+  means: the operator does not trust the certificate of the object store, and when it creates a bucket it ignores insecureSkipVerify in this version
+  cure: Append the certificate of the issuing CA to tls.crt (or cert) of the Secret in spec.gateway.sslCertificateRef; the OBC is then provisioned automatically. Or upgrade Rook to 1.10.3 or later, which honors insecureSkipVerify.
   look: ['CephObjectStore/{store} spec.gateway.sslCertificateRef']
   run:
   - {changes: 'kubectl -n {ns} create secret tls <secret> --cert=<chain file> --key=<key file> --dry-run=client -o yaml | kubectl apply -f -', if: 'for a Secret of the type kubernetes.io/tls, with certificate and CA in one file'}
@@ -89,7 +89,7 @@ messages:
   says: 'expected either bucketName or generateBucketName defined'
   lasts: true
   means: 'the ObjectBucketClaim names no bucket'
-  cure: 'Add generateBucketName (the beginning of a random name) or bucketName to the spec of the ObjectBucketClaim.'
+  cure: Add generateBucketName (the prefix of a random name) or bucketName to the spec of the ObjectBucketClaim.
   run:
   - {changes: 'kubectl -n <namespace> patch objectbucketclaim <claim> --type merge -p ''{"spec":{"generateBucketName":"<prefix>"}}''', if: 'with the beginning of a name'}
   seen: 'error composing bucket name: expected either bucketName or generateBucketName defined'
@@ -98,7 +98,7 @@ messages:
   says: 'failed to delete account "{account}", manual cleanup may be required'
   lasts: true
   means: 'the account {account} still has users or buckets, and Ceph deletes only empty accounts'
-  cure: 'Save what is still needed, then delete the users and buckets of the account. Only if all of it may go, set the annotation rook.io/force-deletion: "true" on the CephObjectStoreAccount: this deletes the account with all its buckets and objects.'
+  cure: 'Back up what is still needed, then delete the users and buckets of the account. Only if all of it may be deleted, set the annotation rook.io/force-deletion: "true" on the CephObjectStoreAccount: this deletes the account with all its buckets and objects.'
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin user list --account-id={account} --rgw-realm={store}'}
   seen: 'failed to delete account "RGW12345678901234567", manual cleanup may be required if the account contains S3 resources: BucketNotEmpty'
@@ -109,7 +109,7 @@ messages:
   - 'failed to discover endpoint port (is empty)'
   lasts: true
   means: 'the StorageClass of the bucket names an endpoint that is not of the form host:port'
-  cure: 'Make the StorageClass again with endpoint as host:port without http://, or leave endpoint out and name objectStoreName and objectStoreNamespace. Buckets that exist already stay.'
+  cure: Recreate the StorageClass with endpoint as host:port without http://, or leave endpoint out and set objectStoreName and objectStoreNamespace. Existing buckets are kept.
   look: ['StorageClass/{storageclass} parameters.endpoint']
   run:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
@@ -122,8 +122,8 @@ messages:
   says: 'failed to get admin ops API context'
   if: ['Object metadata.deletionTimestamp']
   releases: 'rook <1.19.3'
-  means: 'the object store shall be deleted, and this release of Rook first wants to ask it for buckets, which fails when its pools do not exist'
-  cure: 'Upgrade Rook to 1.19.3 or later, which deletes a store without pools. If the pools exist, get their placement groups active; Rook then goes on by itself.'
+  means: the object store is to be deleted, and this version of Rook first tries to query it for buckets, which fails when its pools do not exist
+  cure: Upgrade Rook to 1.19.3 or later, which deletes a store without pools. If the pools exist, get their placement groups active; Rook then continues automatically.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.19.3', if: 'on Rook 1.19, without Helm'}
   seen: 'failed to reconcile CephObjectStore "rook-ceph/my-store". failed to get admin ops API context: failed to create or retrieve rgw admin ops user'
@@ -131,22 +131,22 @@ messages:
 - id: rook-failed-get-storage-class
   says: 'failed to get storage class for {kind} "{claim}"'
   lasts: true
-  means: 'the StorageClass of the bucket claim is gone, and Rook needs it to make the bucket as well as to delete it'
-  cure: 'Create the StorageClass again with the same name, provisioner and parameters. The claim {claim} then goes on by itself; delete the StorageClass only after its claims.'
+  means: the StorageClass of the OBC is gone, and Rook needs it to create the bucket as well as to delete it
+  cure: Recreate the StorageClass with the same name, provisioner and parameters. The OBC {claim} then continues automatically; delete the StorageClass only after its OBCs.
   seen: 'failed to get storage class for OB "obc-app-photos". storageclasses.storage.k8s.io "rook-ceph-delete-bucket" not found'
   source: https://github.com/rook/rook/issues/9204
 - id: rook-failed-list-buckets-cephobjectstore
   says: 'failed to list buckets in CephObjectStore'
-  means: the CephObjectStore is being deleted, but its gateway does not tell whether buckets are left
-  cure: Bring the pods rook-ceph-rgw-* back, so that the operator can look for buckets; the deletion then goes on or names the buckets that hold it.
+  means: the CephObjectStore is being deleted, but its gateway does not report whether buckets are left
+  cure: Bring the pods rook-ceph-rgw-* back, so that the operator can look for buckets; the deletion then continues or names the buckets that block it.
   look: ['Pods {ns} app=rook-ceph-rgw']
   seen: 'failed to get dependents of CephObjectStore "rook-ceph/my-store": failed to list buckets in CephObjectStore "rook-ceph/my-store"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/dependents.go
 - id: rook-failed-parse-quota-quantity
   says: 'failed to parse {field} quota: failed to parse "{value}" as a quantity'
   lasts: true
-  means: '{field} of the ObjectBucketClaim is {value}, and Kubernetes does not know such a quantity'
-  cure: 'Write {field} in spec.additionalConfig of the claim as a number, with a unit such as Gi or G if need be: 10Gi, not 10GB.'
+  means: '{field} of the ObjectBucketClaim is {value}, and that is not a valid Kubernetes quantity'
+  cure: 'Write {field} in spec.additionalConfig of the OBC as a number, with a unit such as Gi or G if need be: 10Gi, not 10GB.'
   run:
   - {changes: 'kubectl -n <namespace> patch objectbucketclaim <claim> --type merge -p ''{"spec":{"additionalConfig":{"{field}":"<quantity>"}}}''', if: 'with a quantity such as 10Gi'}
   seen: 'error provisioning bucket: failed to process additionalConfig: failed to parse maxSize quota: failed to parse "10GB" as a quantity: quantities must match the regular expression'
@@ -157,7 +157,7 @@ messages:
   - 'failed to set lifecycle configuration for bucket "{bucket}"{...}InvalidRequest'
   - 'failed to set lifecycle configuration for bucket "{bucket}"{...}InvalidArgument'
   lasts: true
-  means: 'the object store does not accept the rules in spec.additionalConfig.bucketLifecycle of the claim'
+  means: the object store does not accept the rules in spec.additionalConfig.bucketLifecycle of the OBC
   cure: 'Correct them: each rule needs an ID of its own, a Status, a Filter or Prefix, and at least one action with a number of days above 0. Transitions may only name storage classes that the object store has.'
   run:
   - {changes: 'kubectl -n <namespace> edit objectbucketclaim <claim>', if: 'to correct bucketLifecycle'}
@@ -169,8 +169,8 @@ messages:
 - id: rook-failed-unmarshal-lifecycle-configuration-bucket
   says: 'failed to unmarshal lifecycle configuration for bucket "{bucket}"'
   lasts: true
-  means: 'bucketLifecycle of the ObjectBucketClaim is no valid JSON for a lifecycle'
-  cure: 'Write it as one JSON object with the key Rules, as aws s3api put-bucket-lifecycle-configuration takes it: names in capital letters, ID, Status, Prefix or Filter, and numbers without quotes.'
+  means: bucketLifecycle of the ObjectBucketClaim is not valid JSON for a lifecycle
+  cure: 'Write it as one JSON object with the key Rules, as aws s3api put-bucket-lifecycle-configuration expects it: names in capital letters, ID, Status, Prefix or Filter, and numbers without quotes.'
   run:
   - {changes: 'kubectl -n <namespace> edit objectbucketclaim <claim>', if: 'to correct bucketLifecycle'}
   seen: 'failed to set bucket lifecycle: failed to unmarshal lifecycle configuration for bucket "photos": invalid character ''R'' looking for beginning of object key string'
@@ -178,8 +178,8 @@ messages:
 - id: rook-invalid-location-constraint
   says: 'InvalidLocationConstraint'
   lasts: true
-  means: 'the StorageClass of the bucket asks for a region that the object store does not have'
-  cure: 'Make the StorageClass again without the parameter region, or with the name of the zone group of the store (us-east-1 also stands for the default). Then make the waiting ObjectBucketClaims again.'
+  means: the StorageClass of the bucket requests a region that the object store does not have
+  cure: Recreate the StorageClass without the parameter region, or with the name of the zone group of the store (us-east-1 also stands for the default). Then recreate the waiting ObjectBucketClaims.
   look: ['StorageClass/{storageclass} parameters.region']
   run:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
@@ -189,16 +189,16 @@ messages:
 - id: rook-invalid-obc-provisioner-name-prefix
   says: 'invalid OBC provisioner name prefix "{prefix}"'
   lasts: true
-  means: 'ROOK_OBC_PROVISIONER_NAME_PREFIX is {prefix}, and the name of a provisioner cannot begin so'
-  cure: 'Set ROOK_OBC_PROVISIONER_NAME_PREFIX in the ConfigMap rook-ceph-operator-config to small letters, digits and dashes, or remove it. StorageClasses of buckets must name the same provisioner.'
+  means: ROOK_OBC_PROVISIONER_NAME_PREFIX is {prefix}, and the name of a provisioner cannot start with that
+  cure: Set ROOK_OBC_PROVISIONER_NAME_PREFIX in the ConfigMap rook-ceph-operator-config to lowercase letters, digits and dashes, or remove it. StorageClasses of buckets must name the same provisioner.
   run:
   - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_OBC_PROVISIONER_NAME_PREFIX":"<prefix>"}}''', if: 'with small letters, digits and dashes'}
   seen: 'failed to start bucket provisioner: invalid OBC provisioner name prefix "My_Prefix". [a lowercase RFC 1123 subdomain must consist of lower case]'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/objectstore.go
 - id: rook-listen-unix-var-lib-cosi-sock-bind
   says: 'listen unix /var/lib/cosi/cosi.sock: bind: address already in use'
-  means: 'the COSI driver was started again in the same pod, and the socket of its first start is still there'
-  cure: 'Delete the pod ceph-cosi-driver-*; the new one starts with an empty folder.'
+  means: the COSI driver was restarted in the same pod, and the socket from its first start is still there
+  cure: Delete the pod ceph-cosi-driver-*; the new one starts with an empty directory.
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deploy/ceph-cosi-driver'}
   seen: '"Exiting on error" err="Failed to start server: listen unix /var/lib/cosi/cosi.sock: bind: address already in use"'
@@ -206,15 +206,15 @@ messages:
 - id: rook-malformed-buckethost
   says: 'malformed BucketHost "{host}"'
   lasts: true
-  means: 'the ObjectBucket of a claim from before Rook 1.11 does not say to which object store it belongs, and its address {host} does not tell either'
-  cure: 'Add objectStoreName and objectStoreNamespace to spec.additionalState of the ObjectBucket, as newer ones have them. The bucket itself is whole.'
+  means: the ObjectBucket of an OBC from before Rook 1.11 does not specify which object store it belongs to, and its address {host} does not show that either
+  cure: Add objectStoreName and objectStoreNamespace to spec.additionalState of the ObjectBucket, as newer ones have. The bucket itself is intact.
   run:
   - {changes: 'kubectl patch objectbucket <name> --type merge -p ''{"spec":{"additionalState":{"objectStoreName":"<store>","objectStoreNamespace":"{ns}"}}}''', if: 'with the ObjectBucket and its store'}
   seen: 'malformed BucketHost "s3.example.com": malformed domain name "s3.example.com"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/bucket/util.go
 - id: rook-more-than-one-instance-cephcosidriver-found
   says: 'more than one instance of CephCOSIDriver found'
-  means: there are several CephCOSIDrivers in the Kubernetes cluster, and Rook serves only a single one
+  means: there are several CephCOSIDrivers in the Kubernetes cluster, and Rook supports only one
   cure: Keep the one in the namespace of the operator and delete the others.
   seen: 'more than one instance of CephCOSIDriver found'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/cosi/controller.go
@@ -222,7 +222,7 @@ messages:
   says: '"msg"="unsupported provisioner"'
   in: [rook-ceph-operator]
   means: the StorageClass of an ObjectBucketClaim names a provisioner that this operator does not serve
-  cure: Recreate the StorageClass with the provisioner {ns}.ceph.rook.io/bucket, or the one in the line "launched watching for provisioner" of the operator; ROOK_OBC_WATCH_OPERATOR_NAMESPACE decides which. Classes of other products are ignored rightly.
+  cure: Recreate the StorageClass with the provisioner {ns}.ceph.rook.io/bucket, or the one in the line "launched watching for provisioner" of the operator; ROOK_OBC_WATCH_OPERATOR_NAMESPACE decides which. Classes of other products are correctly ignored.
   look: ['StorageClass/{storageclass} provisioner']
   run:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
@@ -233,8 +233,8 @@ messages:
   says: 'NoSuchBucket'
   in: [rook-ceph-operator, cephobjectstore, objectbucketclaim]
   weak: true
-  means: 'the object store has no bucket of this name: it was deleted there, or the gateway takes the host name by which it is called for a bucket'
-  cure: 'See with "radosgw-admin bucket list" whether the bucket still exists. If it does, remove rgw_dns_name where it is set: rook-config-override, spec.cephConfig or spec.gateway.rgwConfig. Since Rook 1.15 host names of your own belong into spec.hosting.dnsNames of the CephObjectStore.'
+  means: 'the object store has no bucket of this name: it was deleted there, or the gateway interprets the host name it is called by as a bucket name'
+  cure: 'Check with "radosgw-admin bucket list" whether the bucket still exists. If it does, remove rgw_dns_name where it is set: rook-config-override, spec.cephConfig or spec.gateway.rgwConfig. Since Rook 1.15 host names of your own belong in spec.hosting.dnsNames of the CephObjectStore.'
   look: ['Setting rgw_dns_name']
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config rm <section> rgw_dns_name', if: 'if the bucket exists, for each section that has the option'}
@@ -246,8 +246,8 @@ messages:
   in: ['objectbucketclaim', 'cephobjectstore', 'rook-ceph-operator']
   if: ['Setting rgw_dns_name']
   lasts: true
-  means: 'rgw_dns_name is set to another name than the one by which the operator calls the gateway, so the gateway takes that host name for a bucket'
-  cure: 'Remove rgw_dns_name from "ceph config dump" (ceph config rm), rook-config-override and spec.cephConfig, and restart the gateways and the operator. Since Rook 1.15 list own host names in spec.hosting.dnsNames of the CephObjectStore, which keeps the name of the Service valid.'
+  means: rgw_dns_name is set to a name other than the one by which the operator calls the gateway, so the gateway interprets that host name as a bucket name
+  cure: Remove rgw_dns_name from "ceph config dump" (ceph config rm), rook-config-override and spec.cephConfig, and restart the gateways and the operator. Since Rook 1.15 list your own host names in spec.hosting.dnsNames of the CephObjectStore, which keeps the name of the Service valid.
   look: ['Setting rgw_dns_name']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'first, if it stands in spec.cephConfig'}
@@ -261,8 +261,8 @@ messages:
   in: ['cephobjectstore', 'objectbucketclaim', 'rook-ceph-operator']
   if: ['ConfigMap/rook-config-override data.config has rgw_dns_name']
   lasts: true
-  means: 'rgw_dns_name is set to another name than the one by which the operator calls the gateway, so the gateway takes that host name for a bucket'
-  cure: 'Remove rgw_dns_name from "ceph config dump" (ceph config rm), rook-config-override and spec.cephConfig, and restart the gateways and the operator. Since Rook 1.15 list own host names in spec.hosting.dnsNames of the CephObjectStore, which keeps the name of the Service valid.'
+  means: rgw_dns_name is set to a name other than the one by which the operator calls the gateway, so the gateway interprets that host name as a bucket name
+  cure: Remove rgw_dns_name from "ceph config dump" (ceph config rm), rook-config-override and spec.cephConfig, and restart the gateways and the operator. Since Rook 1.15 list your own host names in spec.hosting.dnsNames of the CephObjectStore, which keeps the name of the Service valid.
   look: ['Setting rgw_dns_name']
   run:
   - {changes: 'kubectl -n {ns} edit configmap rook-config-override'}
@@ -273,8 +273,8 @@ messages:
 - id: rook-obc-changed-compared-ob
   says: 'obc "{claim}" {field} has changed compared to ob'
   lasts: true
-  means: '{field} of the ObjectBucketClaim {claim} was changed after its bucket was made, and that is fixed'
-  cure: 'Put the former value of {field} back into the claim, its chart or its GitOps source; it stands in the ObjectBucket. For another bucket or class make a new claim and copy the data. Deleting the old claim can delete its bucket.'
+  means: '{field} of the ObjectBucketClaim {claim} was changed after its bucket was created, and it is immutable'
+  cure: Restore the previous value of {field} in the OBC, its chart or its GitOps source; it is in the ObjectBucket. For another bucket or class create a new OBC and copy the data. Deleting the old OBC can delete its bucket.
   run:
   - {changes: 'kubectl -n <namespace> edit objectbucketclaim <claim>', if: 'to put the former {field} back'}
   seen: 'obc "backups" bucketName has changed compared to ob "obc-app-backups"'
@@ -283,7 +283,7 @@ messages:
   says: 'OBC config "{key}" is not allowed'
   releases: 'rook >=1.17'
   means: the ObjectBucketClaim uses {key}, which administrators must allow first since Rook 1.17
-  cure: 'Add {key} to ROOK_OBC_ALLOW_ADDITIONAL_CONFIG_FIELDS in the ConfigMap rook-ceph-operator-config (default maxObjects,maxSize), if users may set it; or remove {key} from the claim.'
+  cure: Add {key} to ROOK_OBC_ALLOW_ADDITIONAL_CONFIG_FIELDS in the ConfigMap rook-ceph-operator-config (default maxObjects,maxSize), if users may set it; or remove {key} from the OBC.
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_OBC_ALLOW_ADDITIONAL_CONFIG_FIELDS']
   run:
   - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_OBC_ALLOW_ADDITIONAL_CONFIG_FIELDS":"maxObjects,maxSize,{key}"}}''', if: 'if users may set {key} and the setting has its default'}
@@ -293,30 +293,30 @@ messages:
 - id: rook-pool-placement-immutable
   says: 'pool placement {kind} pool is immutable'
   releases: 'rook >=1.19.3'
-  means: 'a placement under sharedPools.poolPlacements names another {kind} pool than before, and the buckets that it has lie in the old one'
-  cure: 'Put the old pool back. For new buckets add a placement of its own with the other pools, and name that in the StorageClass or when the bucket is made.'
+  means: a placement under sharedPools.poolPlacements names a different {kind} pool than before, and the buckets it has are in the old one
+  cure: Put the old pool back. For new buckets add a placement of its own with the other pools, and specify that in the StorageClass or when the bucket is created.
   seen: 'CephObjectStore.ceph.rook.io "my-store" is invalid: spec.sharedPools.poolPlacements[0].dataPoolName: Invalid value: "string": pool placement data pool is immutable'
   source: https://github.com/rook/rook/commit/845293c3c
 - id: rook-provisioner-returned-empty-object-bucket
   says: 'provisioner returned empty object bucket'
   lasts: true
   means: 'the StorageClass of the ObjectBucketClaim has the parameter bucketName, so it shares a bucket that must exist, and that bucket does not'
-  cure: 'Make that bucket in the object store first. Or, if each claim shall get a bucket of its own, use a StorageClass without the parameter bucketName. The claim then binds by itself.'
+  cure: Create that bucket in the object store first. Or, if each OBC should get a bucket of its own, use a StorageClass without the parameter bucketName. The OBC then binds automatically.
   look: ['StorageClass/{storageclass} parameters.bucketName']
   seen: 'error syncing ''app/backups'': provisioner returned empty object bucket, requeuing'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/bucket/provisioner.go
 - id: rook-run-command-master-zone
   says: 'Please run the command on master zone'
   lasts: true
-  means: 'this object store is a second zone, and users and buckets can be made only in the master zone'
-  cure: 'Make users and bucket claims on the cluster of the master zone; they are copied to the second one. If the operator itself says so, upgrade Rook to 1.8 or later.'
+  means: this object store is a second zone, and users and buckets can be created only in the master zone
+  cure: Create users and OBCs on the cluster of the master zone; they are replicated to the second one. If the operator itself reports this, upgrade Rook to 1.8 or later.
   seen: 'Please run the command on master zone. Performing this operation on non-master zone leads to inconsistent metadata between zones'
   source: https://github.com/rook/rook/issues/8671
 - id: rook-s3-user-uid-following-buckets
   says: 's3 user uid="{user}" have following buckets'
   lasts: true
   means: 'the user {user} of the object store is being deleted, but still owns buckets'
-  cure: 'Decide about the buckets first: link them to another user ("radosgw-admin bucket link"), or delete them if their data are no longer needed. The deletion then ends by itself.'
+  cure: 'Decide what to do with the buckets first: link them to another user ("radosgw-admin bucket link"), or delete them if their data is no longer needed. The deletion then completes automatically.'
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin bucket link --bucket=<bucket> --uid=<other user> --rgw-realm={store}', if: 'for each bucket that shall stay'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin bucket list --uid={user} --rgw-realm={store}'}

@@ -2,17 +2,17 @@ messages:
 - id: rook-bucket-notification-label-mismatch-ignoring-key
   says: 'bucket notification label mismatch. ignoring key "{key}" value "{value}"'
   lasts: true
-  means: 'the label on the bucket claim that asks for notifications names the notification only once, and Rook wants the same name in its key and its value'
+  means: the label on the OBC that requests notifications names the notification only once, and Rook requires the same name in its key and its value
   cure: 'Write the label as bucket-notification-NAME: NAME, with the name of the CephBucketNotification in both places.'
   run:
-  - {changes: 'kubectl -n <namespace> label objectbucketclaim <claim> {key}- bucket-notification-{value}={value} --overwrite', if: 'with the claim, if the notification is called {value}'}
+  - {changes: 'kubectl -n <namespace> label objectbucketclaim <claim> {key}- bucket-notification-{value}={value} --overwrite', if: 'with the OBC, if the notification is called {value}'}
   seen: 'bucket notification label mismatch. ignoring key "bucket-notification-uploads" value "true"'
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Storage-Configuration/Object-Storage-RGW/ceph-object-bucket-notifications.md
 - id: rook-cephbucketnotification-not-provisioned-yet
   says: 'CephBucketNotification "{notification}" not provisioned yet'
   lasts: true
-  means: 'the bucket claim asks for the notification {notification}, and there is no CephBucketNotification of this name in its namespace'
-  cure: 'Create the CephBucketNotification in the namespace of the claim, or correct the label bucket-notification-NAME of the claim.'
+  means: the OBC requests the notification {notification}, and there is no CephBucketNotification of this name in its namespace
+  cure: Create the CephBucketNotification in the namespace of the OBC, or correct the label bucket-notification-NAME of the OBC.
   seen: 'failed to reconcile. CephBucketNotification "app/uploads" not provisioned yet: cephbucketnotifications.ceph.rook.io "uploads" not found'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/notification/obc_label_controller.go
 - id: rook-failed-provision-cephbuckettopic
@@ -20,7 +20,7 @@ messages:
   if: ['Object spec.endpoint.amqp.ackLevel = routeable']
   releases: 'rook <1.20.4'
   lasts: true
-  means: 'the topic asks for the acknowledgement "routeable", the only spelling that this release of Rook allows, and the gateway knows only "routable"'
+  means: the topic requests the acknowledgement "routeable", the only spelling that this version of Rook allows, and the gateway accepts only "routable"
   cure: 'Set spec.endpoint.amqp.ackLevel of the CephBucketTopic to broker, which waits for the broker itself. Since Rook 1.20.4 routable can be used.'
   run:
   - {changes: 'kubectl -n {object_ns} patch cephbuckettopic {object} --type merge -p ''{"spec":{"endpoint":{"amqp":{"ackLevel":"broker"}}}}'''}
@@ -30,8 +30,8 @@ messages:
   says: 'failed to provisioning CephBucketNotification "{notification}"{...}x509:'
   releases: 'rook <1.10.11'
   lasts: true
-  means: 'the operator does not trust the certificate of the object store, and when it sets up notifications it ignores insecureSkipVerify in this release'
-  cure: 'Append the certificate of the issuing CA to tls.crt (or cert) of the Secret in spec.gateway.sslCertificateRef. Or upgrade Rook to 1.10.11 or later, which heeds insecureSkipVerify.'
+  means: the operator does not trust the certificate of the object store, and when it sets up notifications it ignores insecureSkipVerify in this version
+  cure: Append the certificate of the issuing CA to tls.crt (or cert) of the Secret in spec.gateway.sslCertificateRef. Or upgrade Rook to 1.10.11 or later, which honors insecureSkipVerify.
   look: ['CephObjectStore/{store} spec.gateway.sslCertificateRef']
   run:
   - {changes: 'kubectl -n {ns} create secret tls <secret> --cert=<chain file> --key=<key file> --dry-run=client -o yaml | kubectl apply -f -', if: 'for a Secret of the type kubernetes.io/tls, with certificate and CA in one file'}
@@ -49,8 +49,8 @@ messages:
 - id: rook-get-secret-value-cephbuckettopic-spec-endpoint-kafka
   says: 'failed to get secret value from CephBucketTopic "{topic}" .spec.endpoint.kafka.'
   lasts: true
-  means: 'the CephBucketTopic {topic} names a Secret or a key in it for the login to Kafka that does not exist'
-  cure: 'Make the Secret with that key in the namespace of the topic, or correct userSecretRef and passwordSecretRef in spec.endpoint.kafka. The topic is made by itself afterwards.'
+  means: the CephBucketTopic {topic} references a Secret or a key in it for the Kafka credentials that does not exist
+  cure: Create the Secret with that key in the namespace of the topic, or correct userSecretRef and passwordSecretRef in spec.endpoint.kafka. The topic is created automatically afterwards.
   run:
   - {changes: 'kubectl -n <namespace> create secret generic <secret> --from-file=<key>=<file>', if: 'if the Secret is missing'}
   - {changes: 'kubectl -n <namespace> edit cephbuckettopic <topic>', if: 'if its name or key is wrong'}
@@ -59,7 +59,7 @@ messages:
 - id: rook-missing-endpoint-spec
   says: 'missing endpoint spec'
   lasts: true
-  means: 'the CephBucketTopic does not say where the notifications shall go'
+  means: the CephBucketTopic does not specify where the notifications should go
   cure: 'Write one of http, amqp and kafka, each with its uri, under spec.endpoint of the CephBucketTopic.'
   run:
   - {changes: 'kubectl -n <namespace> edit cephbuckettopic <topic>', if: 'to correct spec.endpoint'}
@@ -68,8 +68,8 @@ messages:
 - id: rook-missing-topic-inside-arn
   says: 'is missing a topic inside ARN'
   lasts: true
-  means: 'the object store answered with an address for the CephBucketTopic that names no topic, so notifications cannot use it'
-  cure: 'Delete the CephBucketTopic and make it again; its notifications follow. If it repeats, upgrade Ceph to the newest patch release of its line.'
+  means: the object store returned an address for the CephBucketTopic that names no topic, so notifications cannot use it
+  cure: Delete the CephBucketTopic and recreate it; its notifications follow. If it repeats, upgrade Ceph to the newest patch release of its series.
   seen: 'CephBucketTopic "uploads" is missing a topic inside ARN "arn:aws:sns:my-store::"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/notification/provisioner.go
 - id: rook-multiple-endpoint-specs
@@ -84,15 +84,15 @@ messages:
 - id: rook-no-arn-topic-cephbuckettopic-not-provisioned-yet
   says: 'no ARN in topic. CephBucketTopic "{topic}" was not provisioned yet'
   means: a bucket notification uses the CephBucketTopic {topic}, which the object store has not accepted yet
-  cure: Correct endpoint or object store of the CephBucketTopic {topic}, as its status says; the notification then follows by itself.
+  cure: Correct endpoint or object store of the CephBucketTopic {topic}, as its status indicates; the notification then is set up automatically.
   run:
   - {changes: 'kubectl -n <namespace> edit cephbuckettopic <topic>', if: 'to correct its endpoint or object store'}
   seen: 'no ARN in topic. CephBucketTopic "app/my-topic" was not provisioned yet'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/topic/provisioner.go
 - id: rook-object-store-name-mismatch-between-topic-bucket
   says: 'object store name mismatch between topic and bucket'
-  means: a bucket notification joins a bucket of one object store with a CephBucketTopic of another
-  cure: Set objectStoreName and objectStoreNamespace of the CephBucketTopic to the store that the StorageClass of the bucket claim names.
+  means: a bucket notification links a bucket of one object store with a CephBucketTopic of another
+  cure: Set objectStoreName and objectStoreNamespace of the CephBucketTopic to the store that the StorageClass of the OBC names.
   run:
   - {changes: 'kubectl -n <namespace> patch cephbuckettopic <topic> --type merge -p ''{"spec":{"objectStoreName":"<store>","objectStoreNamespace":"{ns}"}}''', if: 'with the store of the bucket'}
   seen: 'object store name mismatch between topic and bucket. "rook-ceph/my-store" != "rook-ceph/other"'
@@ -101,21 +101,21 @@ messages:
   says: 'ObjectBucketClaim "{claim}" did not create the bucket yet'
   weak: true
   means: 'a bucket notification waits for the bucket of the ObjectBucketClaim {claim}, which is not bound yet'
-  cure: 'See why the claim {claim} is not Bound: its StorageClass, or the object store behind it. The notification then follows by itself.'
+  cure: 'Check why the OBC {claim} is not Bound: its StorageClass, or the object store behind it. The notification then is set up automatically.'
   seen: 'ObjectBucketClaim "app/backups" did not create the bucket yet'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/notification/controller.go
 - id: rook-spec-events-unsupported-value
   says: 'spec.events[{index}]: Unsupported value'
   lasts: true
-  means: 'the CephBucketNotification asks for an event that Rook does not know'
-  cure: 'Write events in full, with the ending: s3:ObjectCreated:* and s3:ObjectRemoved:*, or one of the others that the message lists.'
+  means: the CephBucketNotification requests an event that Rook does not know
+  cure: 'Write events in full, with the suffix: s3:ObjectCreated:* and s3:ObjectRemoved:*, or one of the others that the message lists.'
   seen: 'The CephBucketNotification "uploads" is invalid: spec.events[0]: Unsupported value: "s3:ObjectCreated": supported values: "s3:ObjectCreated:*", "s3:ObjectCreated:Put"'
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Storage-Configuration/Object-Storage-RGW/ceph-object-bucket-notifications.md
 - id: rook-spec-events-unsupported-value-s3-objectlifecycle
   says: 'spec.events[{index}]: Unsupported value: "s3:ObjectLifecycle:'
   releases: 'rook <1.18.9'
   lasts: true
-  means: 'the object store can report events of lifecycle rules, but this Rook release does not let a CephBucketNotification ask for them'
+  means: the object store can report events of lifecycle rules, but this Rook version does not let a CephBucketNotification request them
   cure: 'Upgrade Rook to 1.18.9 or later, together with its CRDs. Until then leave these events out of spec.events of the CephBucketNotification; s3:ObjectRemoved:* and s3:ObjectCreated:* are allowed.'
   seen: 'The CephBucketNotification "uploads" is invalid: spec.events[0]: Unsupported value: "s3:ObjectLifecycle:Expiration:Current": supported values: "s3:ObjectCreated:*", "s3:ObjectCreated:Put"'
   source: https://github.com/rook/rook/commit/c103c72f0
@@ -123,7 +123,7 @@ messages:
   says: 'spec.events[{index}]: Unsupported value: "s3:ObjectSynced:'
   releases: 'rook <1.18.9'
   lasts: true
-  means: 'the object store can report objects that came from another zone, but this Rook release does not let a CephBucketNotification ask for that'
+  means: the object store can report objects that came from another zone, but this Rook version does not let a CephBucketNotification request that
   cure: 'Upgrade Rook to 1.18.9 or later, together with its CRDs. Until then leave these events out of spec.events of the CephBucketNotification.'
   seen: 'The CephBucketNotification "uploads" is invalid: spec.events[0]: Unsupported value: "s3:ObjectSynced:Create": supported values: "s3:ObjectCreated:*", "s3:ObjectCreated:Put"'
   source: https://github.com/rook/rook/commit/c103c72f0
@@ -139,8 +139,8 @@ messages:
   says: 'unknown field "spec.endpoint.kafka.{part}SecretRef"'
   releases: 'rook >=1.17.2'
   lasts: true
-  means: 'since Rook 1.17.2 this field of the CephBucketTopic begins with a small letter'
-  cure: 'Write userSecretRef and passwordSecretRef in spec.endpoint.kafka. If they stand there so already, apply crds.yaml of the Rook release that runs.'
+  means: since Rook 1.17.2 this field of the CephBucketTopic begins with a lowercase letter
+  cure: Write userSecretRef and passwordSecretRef in spec.endpoint.kafka. If they are already spelled that way, apply crds.yaml of the running Rook version.
   run:
   - {changes: 'kubectl apply --server-side -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/crds.yaml', if: 'if the manifest has the small letters already, unless Helm manages the CRDs'}
   seen: 'CephBucketTopic in version "v1" cannot be handled as a CephBucketTopic: strict decoding error: unknown field "spec.endpoint.kafka.UserSecretRef"'
@@ -148,7 +148,7 @@ messages:
 - id: rook-uri-schema
   says: 'URI schema "{scheme}" no in [{...}]'
   lasts: true
-  means: 'the address in the CephBucketTopic begins with {scheme}, which does not fit the kind of its endpoint'
+  means: the address in the CephBucketTopic begins with {scheme}, which does not match the type of its endpoint
   cure: 'Begin spec.endpoint.*.uri of the CephBucketTopic with the scheme of that endpoint: http:// or https:// for http, amqp:// or amqps:// for amqp, kafka:// for kafka.'
   run:
   - {changes: 'kubectl -n <namespace> edit cephbuckettopic <topic>', if: 'to correct spec.endpoint'}

@@ -3,8 +3,8 @@ messages:
   says: 'capability parse failed, stopped at'
   in: [rook-ceph-operator, cephclient]
   lasts: true
-  means: 'spec.caps of a CephClient is written in a way that Ceph cannot read; the words after "stopped at" show where'
-  cure: 'Correct spec.caps: each entry is one text, with a comma between its rights, like osd: profile rbd pool=volumes, profile rbd-read-only pool=images. The operator then goes on by itself.'
+  means: spec.caps of a CephClient is written in a way that Ceph cannot parse; the text after "stopped at" shows where
+  cure: 'Correct spec.caps: each entry is one string, with a comma between its caps, like osd: profile rbd pool=volumes, profile rbd-read-only pool=images. The operator then continues automatically.'
   run:
   - {changes: 'kubectl -n {ns} edit cephclient <name>', if: 'to correct spec.caps'}
   seen: 'failed to create or update client "glance": Error EINVAL: osd capability parse failed, stopped at ''rbd pool=images'' of ''profle rbd pool=images'''
@@ -12,14 +12,14 @@ messages:
 - id: rook-cephx-key-rotation-indicated-but-must-wait
   says: cephx key rotation is indicated but must wait for CephCluster
   means: new keys for this resource wait until the CephCluster itself is reconciled
-  cure: See in the status of the CephCluster what holds it up, and repair that; the keys then rotate by themselves. The old keys work until then.
+  cure: Check the CephCluster status for what is blocking it, and fix that; the keys then rotate automatically. The old keys work until then.
   seen: cephx key rotation is indicated but must wait for CephCluster in namespace "rook-ceph" to process
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/config/keyring/cephx.go
 - id: rook-cephx-server-unexpected-key-req
   says: 'cephx server {entity}: unexpected key: req.key='
   lasts: true
-  means: '{entity} shows a key that the mons do not know, mostly the one from before a rotation'
-  cure: 'Restart the pod of this client; a toolbox keeps the old key until then. If that does not help, compare the Secret it uses with "ceph auth get-key", asked in a mon pod, and correct the Secret. For client.admin these are rook-ceph-mon and rook-ceph-admin-keyring.'
+  means: '{entity} presents a key that the mons do not know, usually the one from before a rotation'
+  cure: Restart the pod of this client; a toolbox keeps the old key until then. If that does not help, compare the Secret it uses with "ceph auth get-key", run in a mon pod, and correct the Secret. For client.admin these are rook-ceph-mon and rook-ceph-admin-keyring.
   run:
   - {disrupts: 'kubectl -n {ns} rollout restart deployment rook-ceph-tools', if: 'if the client is the toolbox'}
   - {disrupts: 'kubectl -n <namespace> delete pod <pod of the client>', if: 'for another client'}
@@ -28,14 +28,14 @@ messages:
 - id: rook-disabling-cephx-key-rotation-because-desired-ceph
   says: 'disabling cephx key rotation because desired ceph image version'
   weak: true
-  means: 'OSDs still run a Ceph release without keys of the type aes256k, and Rook replaces no keys before all of them are upgraded'
-  cure: 'Wait until the upgrade of the OSDs is through; the operator then replaces the keys by itself.'
+  means: OSDs still run a Ceph version without aes256k keys, and Rook replaces no keys until all of them are upgraded
+  cure: Wait until the OSD upgrade finishes; the operator then replaces the keys automatically.
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: 'I | ceph-cluster-controller: for cluster in namespace "rook-ceph", disabling cephx key rotation because desired ceph image version "20.2.4-0 tentacle" supports AES256K keys, but at least one OSD (low version "19.2.3-0 squid") does not'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/cluster.go
 - id: rook-does-not-support-key-type-change-requested
   says: 'does not support key type "{type}"; change the requested keyType or upgrade Ceph'
-  means: keyType {type} is set in spec.security.cephx, but the running Ceph release knows only keys of the type aes
+  means: keyType {type} is set in spec.security.cephx, but the running Ceph version supports only aes keys
   cure: Remove keyType from spec.security.cephx of the CephCluster, or upgrade Ceph to 19.2.6 or 20.2.4 first.
   look: ['CephCluster spec.security.cephx.*.keyType']
   run:
@@ -47,7 +47,7 @@ messages:
   in: [rook-ceph-operator]
   overrides: [ceph-rados-permission-denied-error-connecting-cluster]
   lasts: true
-  means: the mons refuse the admin key of the operator, because they do not allow its cipher or know another key
+  means: the mons reject the admin key of the operator, because they do not allow its cipher or hold a different key
   cure: 'If spec.security.cephx.allowedCiphers of the CephCluster is only aes256k, set it to aes and aes256k and daemon.keyType to aes until the mons have restarted, then remove keyType. Otherwise ceph-secret in the Secret rook-ceph-mon is not the key that the mons hold for client.admin: put the right one there.'
   look: ['CephCluster spec.security.cephx.allowedCiphers']
   run:
@@ -61,7 +61,7 @@ messages:
   says: 'failed to claim admin rotation lock'
   weak: true
   means: 'Rook is replacing the key of client.admin, and this second attempt has to wait for it'
-  cure: 'Wait some minutes; Rook tries again by itself. If the line still comes after half an hour, restart the operator, which then finishes the replacement.'
+  cure: Wait a few minutes; Rook retries automatically. If the line still appears after half an hour, restart the operator, which then finishes the replacement.
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if the line still comes after half an hour'}
   seen: 'failed to rotate admin cephx key: failed to claim admin rotation lock'
@@ -78,8 +78,8 @@ messages:
   says: 'failed get-or-create-key {entity}: exit status 22'
   if: ['Object spec.security.cephx.keyType = aes', 'CephCluster spec.security.cephx.allowedCiphers.0 = aes256k', 'CephCluster no spec.security.cephx.allowedCiphers.1']
   lasts: true
-  means: 'this CephClient asks for a key of the type aes, and spec.security.cephx.allowedCiphers of the CephCluster allows only aes256k'
-  cure: 'Take spec.security.cephx.keyType out of the CephClient if the program that uses the key knows aes256k. Otherwise add aes to allowedCiphers of the CephCluster.'
+  means: this CephClient requests a key of type aes, and spec.security.cephx.allowedCiphers of the CephCluster allows only aes256k
+  cure: Remove spec.security.cephx.keyType from the CephClient if the program that uses the key supports aes256k. Otherwise add aes to allowedCiphers of the CephCluster.
   run:
   - {changes: 'kubectl -n {object_ns} patch cephclient {object} --type merge -p ''{"spec":{"security":{"cephx":{"keyType":null}}}}''', if: 'if the program that uses the key knows aes256k'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type json -p ''[{"op":"add","path":"/spec/security/cephx/allowedCiphers/-","value":"aes"}]''', if: 'otherwise'}
@@ -89,16 +89,16 @@ messages:
   says: 'failed to get latest cephx lockbox key for OSD'
   in: [rook-ceph-osd]
   weak: true
-  means: the mons did not answer when the OSD asked for its newest key, so it goes on with the key on its disk
-  cure: Bring the mons back to quorum first; the OSD then starts by itself.
+  means: the mons did not answer when the OSD asked for its newest key, so it continues with the key on its disk
+  cure: Bring the mons back to quorum first; the OSD then starts automatically.
   look: ['Pods {ns} app=rook-ceph-mon']
   seen: 'failed to get latest cephx lockbox key for OSD. continuing OSD startup using on-disk key'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/spec.go
 - id: rook-failed-recover-prior-admin-cephx-key-rotation
   says: 'failed to recover from prior admin cephx key rotation'
   releases: 'rook >=1.18'
-  means: a change of the admin key was broken off, and the operator can use neither the old nor the new key
-  cure: Upgrade to Rook 1.19.10, 1.20.6 or later, which repair several such cases. If it stays, read the valid key in a mon pod (ceph -n mon. -k /etc/ceph/keyring-store/keyring -m $ROOK_CEPH_MON_HOST auth get client.admin) and compare it with ceph-secret in the Secret rook-ceph-mon.
+  means: a change of the admin key was interrupted, and the operator can use neither the old nor the new key
+  cure: Upgrade to Rook 1.19.10, 1.20.6 or later, which fix several such cases. If it persists, read the valid key in a mon pod (ceph -n mon. -k /etc/ceph/keyring-store/keyring -m $ROOK_CEPH_MON_HOST auth get client.admin) and compare it with ceph-secret in the Secret rook-ceph-mon.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.19.10', if: 'on Rook 1.19 before 1.19.10, without Helm'}
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.20.6', if: 'on Rook 1.20 before 1.20.6, without Helm'}
@@ -109,8 +109,8 @@ messages:
   if: ['Ceph health.checks.AUTH_INSECURE_SERVICE_KEY_TYPE']
   releases: 'rook <1.19.9'
   lasts: true
-  means: 'this Ceph release reports the older keys of its daemons as an error, and this release of Rook creates and changes nothing while there is one'
-  cure: 'Update Rook to 1.19.9 or newer; it goes on in spite of this error and can renew the keys. Then follow its guide for CVE-2025-30156, which says in which order.'
+  means: this Ceph version reports the older keys of its daemons as an error, and this Rook version creates and changes nothing while there is one
+  cure: Update Rook to 1.19.9 or newer; it continues despite this error and can renew the keys. Then follow its guide for CVE-2025-30156, which gives the order.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.19.10', if: 'on Rook 1.19, without Helm'}
   seen: 'CephCluster "rook-ceph" found but skipping reconcile since ceph health is &{"HEALTH_ERR" map["AUTH_INSECURE_SERVICE_KEY_TYPE":{"ERROR" "12 auth service entities with insecure key types"}]}'
@@ -120,8 +120,8 @@ messages:
   if: ['Ceph health.checks.AUTH_INSECURE_SERVICE_KEY_TYPE']
   releases: 'rook >=1.20.0, rook <1.20.5'
   lasts: true
-  means: 'this Ceph release reports the older keys of its daemons as an error, and this release of Rook creates and changes nothing while there is one'
-  cure: 'Update Rook to 1.20.5 or newer; it goes on in spite of this error and can renew the keys. Then follow its guide for CVE-2025-30156, which says in which order.'
+  means: this Ceph version reports the older keys of its daemons as an error, and this Rook version creates and changes nothing while there is one
+  cure: Update Rook to 1.20.5 or newer; it continues despite this error and can renew the keys. Then follow its guide for CVE-2025-30156, which gives the order.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.20.6', if: 'on Rook 1.20, without Helm'}
   seen: 'CephCluster "rook-ceph" found but skipping reconcile since ceph health is &{"HEALTH_ERR" map["AUTH_INSECURE_SERVICE_KEY_TYPE":{"ERROR" "12 auth service entities with insecure key types"}]}'
@@ -130,8 +130,8 @@ messages:
   says: 'failed to get latest cephx key for OSD. continuing OSD startup using on-disk key'
   releases: 'rook >=1.18.5, rook <1.18.10'
   restart_cures: true
-  means: 'the mons did not answer when the OSD asked for its newest key, and this release of Rook then empties the key file of the OSD, so that it cannot log in'
-  cure: 'Bring the mons back to quorum, then restart the pod of the OSD: it fetches its key anew. The data is whole: do not purge the OSD. Rook 1.18.10 and 1.19.2 keep the file.'
+  means: the mons did not answer when the OSD asked for its newest key, and this Rook version then empties the key file of the OSD, so that it cannot authenticate
+  cure: 'Bring the mons back to quorum, then restart the pod of the OSD: it fetches its key again. The data is intact: do not purge the OSD. Rook 1.18.10 and 1.19.2 keep the file.'
   look: ['Pods {ns} app=rook-ceph-mon']
   run:
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'when the mons have quorum'}
@@ -143,8 +143,8 @@ messages:
   releases: 'rook >=1.18.5, rook <1.18.10'
   lasts: true
   restart_cures: true
-  means: 'the monitors did not answer when the pod of the OSD started, and this release of Rook then empties the keyring of the OSD'
-  cure: 'Delete the pod of this OSD now that the monitors answer: it then fetches its key again. Rook 1.18.10, 1.19.2 and later keep the old key. The data is whole.'
+  means: the monitors did not answer when the pod of the OSD started, and this Rook version then empties the keyring of the OSD
+  cure: 'Delete the pod of this OSD now that the monitors answer: it then fetches its key again. Rook 1.18.10, 1.19.2 and later keep the old key. The data is intact.'
   run:
   - {disrupts: 'kubectl -n {ns} delete pod {pod}'}
   seen: 'failed to get latest cephx key for OSD. continuing OSD startup using on-disk key'
@@ -153,8 +153,8 @@ messages:
   says: 'failed to get latest cephx key for OSD. continuing OSD startup using on-disk key'
   releases: 'rook >=1.19.0, rook <1.19.2'
   restart_cures: true
-  means: 'the mons did not answer when the OSD asked for its newest key, and this release of Rook then empties the key file of the OSD, so that it cannot log in'
-  cure: 'Bring the mons back to quorum, then restart the pod of the OSD: it fetches its key anew. The data is whole: do not purge the OSD. Rook 1.18.10 and 1.19.2 keep the file.'
+  means: the mons did not answer when the OSD asked for its newest key, and this Rook version then empties the key file of the OSD, so that it cannot authenticate
+  cure: 'Bring the mons back to quorum, then restart the pod of the OSD: it fetches its key again. The data is intact: do not purge the OSD. Rook 1.18.10 and 1.19.2 keep the file.'
   look: ['Pods {ns} app=rook-ceph-mon']
   run:
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'when the mons have quorum'}
@@ -166,8 +166,8 @@ messages:
   releases: 'rook >=1.19.0, rook <1.19.2'
   lasts: true
   restart_cures: true
-  means: 'the monitors did not answer when the pod of the OSD started, and this release of Rook then empties the keyring of the OSD'
-  cure: 'Delete the pod of this OSD now that the monitors answer: it then fetches its key again. Rook 1.19.2 and later keep the old key. The data is whole.'
+  means: the monitors did not answer when the pod of the OSD started, and this Rook version then empties the keyring of the OSD
+  cure: 'Delete the pod of this OSD now that the monitors answer: it then fetches its key again. Rook 1.19.2 and later keep the old key. The data is intact.'
   run:
   - {disrupts: 'kubectl -n {ns} delete pod {pod}'}
   seen: 'failed to get latest cephx key for OSD. continuing OSD startup using on-disk key'
@@ -176,8 +176,8 @@ messages:
   says: 'failed to get latest cephx lockbox key for OSD. continuing OSD startup using on-disk key'
   releases: 'rook >=1.18.5, rook <1.18.10'
   restart_cures: true
-  means: 'the mons did not answer when the encrypted OSD asked for its key, and this release of Rook then empties the file lockbox.keyring, so that the disk cannot be unlocked'
-  cure: 'Bring the mons back to quorum, then restart the pod of the OSD: it fetches its key anew. The data is whole: do not purge the OSD. Rook 1.18.10 and 1.19.3 keep the file.'
+  means: the mons did not answer when the encrypted OSD asked for its key, and this Rook version then empties the file lockbox.keyring, so that the disk cannot be unlocked
+  cure: 'Bring the mons back to quorum, then restart the pod of the OSD: it fetches its key again. The data is intact: do not purge the OSD. Rook 1.18.10 and 1.19.3 keep the file.'
   look: ['Pods {ns} app=rook-ceph-mon']
   run:
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'when the mons have quorum'}
@@ -187,8 +187,8 @@ messages:
   says: 'failed to get latest cephx lockbox key for OSD. continuing OSD startup using on-disk key'
   releases: 'rook >=1.19.0, rook <1.19.3'
   restart_cures: true
-  means: 'the mons did not answer when the encrypted OSD asked for its key, and this release of Rook then empties the file lockbox.keyring, so that the disk cannot be unlocked'
-  cure: 'Bring the mons back to quorum, then restart the pod of the OSD: it fetches its key anew. The data is whole: do not purge the OSD. Rook 1.18.10 and 1.19.3 keep the file.'
+  means: the mons did not answer when the encrypted OSD asked for its key, and this Rook version then empties the file lockbox.keyring, so that the disk cannot be unlocked
+  cure: 'Bring the mons back to quorum, then restart the pod of the OSD: it fetches its key again. The data is intact: do not purge the OSD. Rook 1.18.10 and 1.19.3 keep the file.'
   look: ['Pods {ns} app=rook-ceph-mon']
   run:
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'when the mons have quorum'}
@@ -197,14 +197,14 @@ messages:
 - id: rook-ignoring-reserved-name
   says: 'ignoring reserved name "{name}"'
   means: the CephClient is called {name}, a user that Ceph or Rook needs itself
-  cure: Make the CephClient under another name.
+  cure: Create the CephClient under another name.
   seen: 'failed to validate client "admin" arguments: ignoring reserved name "admin"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/client/controller.go
 - id: rook-key-rotation-cron-job-spec-schedule-invalid
   says: 'key rotation cron job "{job}"{...}spec.schedule: Invalid value'
   lasts: true
-  means: 'spec.security.keyRotation.schedule of the CephCluster is no valid time table'
-  cure: 'Write five fields, such as "0 3 * * 0", or a word such as "@weekly" into spec.security.keyRotation.schedule. The old keys of the disks work on.'
+  means: spec.security.keyRotation.schedule of the CephCluster is not a valid schedule
+  cure: Put five fields, such as "0 3 * * 0", or a word such as "@weekly" in spec.security.keyRotation.schedule. The old keys of the disks keep working.
   look: ['CephCluster spec.security.keyRotation.schedule']
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"keyRotation":{"schedule":"@weekly"}}}}''', if: 'for once a week'}
@@ -213,7 +213,7 @@ messages:
 - id: rook-keygeneration-cannot-decreased
   says: 'keyGeneration cannot be decreased'
   means: a smaller keyGeneration was sent for spec.security.cephx than the object already has
-  cure: Set keyGeneration in the manifest or chart values to the value of the running object, or higher to make new keys.
+  cure: Set keyGeneration in the manifest or chart values to the value of the running object, or higher to create new keys.
   look: ['CephCluster spec.security.cephx.*.keyGeneration']
   seen: 'CephCluster.ceph.rook.io "rook-ceph" is invalid: spec.security.cephx.daemon.keyGeneration: Invalid value: "integer": keyGeneration cannot be decreased'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/types.go
@@ -227,7 +227,7 @@ messages:
 - id: rook-keyring-does-not-match-existing
   says: 'The keyring does not match the existing keyring in'
   means: the node still has the mon data of a former cluster under dataDirHostPath, with the keys of that cluster
-  cure: 'Prove first that the former cluster is given up: its fsid in the Secret rook-ceph-mon is gone and no OSD disk of it is still needed. Then move the mon folders below dataDirHostPath away on each node and let the mon pods restart. If the data is still wanted, restore the former Secret rook-ceph-mon instead.'
+  cure: 'First confirm that the former cluster is abandoned: its fsid in the Secret rook-ceph-mon is gone and no OSD disk of it is still needed. Then move the mon directories under dataDirHostPath aside on each node and let the mon pods restart. If the data is still wanted, restore the former Secret rook-ceph-mon instead.'
   look: ['CephCluster spec.dataDirHostPath']
   run:
   - {destroys: 'mv -n mon-{mon} mon-{mon}.former', on: '{node}', if: 'only if the former cluster is proved to be given up, below dataDirHostPath'}
@@ -237,7 +237,7 @@ messages:
   says: 'no caps specified'
   lasts: true
   means: 'the CephClient has no capabilities, or one of them has no value'
-  cure: 'Write to spec.caps of the CephClient what the client may do, for example mon: "profile rbd" and osd: "profile rbd pool=replicapool", and remove entries without a value.'
+  cure: 'Specify in spec.caps of the CephClient what the client may do, for example mon: "profile rbd" and osd: "profile rbd pool=replicapool", and remove entries without a value.'
   run:
   - {changes: 'kubectl -n {ns} edit cephclient <name>', if: 'to correct spec.caps'}
   seen: 'failed to reconcile CephClient "rook-ceph/app". failed to validate client "app" arguments: no caps specified'
@@ -245,8 +245,8 @@ messages:
 - id: rook-no-owner-founf-secret
   says: 'no owner founf on secret "{where}/{secret}"'
   lasts: true
-  means: 'the Secret for the key of the CephClient was there before, made by someone else, and Rook does not overwrite it'
-  cure: 'If nobody needs what the Secret {secret} holds, delete it, and Rook makes it anew. Else keep it, and create the CephClient with another name in spec.secretName.'
+  means: the Secret for the key of the CephClient already existed, created by someone else, and Rook does not overwrite it
+  cure: If nobody needs what the Secret {secret} holds, delete it, and Rook recreates it. Otherwise keep it, and create the CephClient with another name in spec.secretName.
   run:
   - {changes: 'kubectl -n {where} delete secret {secret}', if: 'if nobody needs what it holds'}
   seen: 'failed to create or update client "app": no owner founf on secret "rook-ceph/app-ceph-key"'
@@ -254,8 +254,8 @@ messages:
 - id: rook-operator-cluster-ceph-version-does-not-support
   says: 'operator or cluster ceph version does not support ceph auth rotate'
   lasts: true
-  means: 'the CephCluster asks for new cephx keys, and the running Ceph release has no command to rotate them'
-  cure: 'Set keyRotationPolicy in spec.security.cephx of the CephCluster to Disabled, or upgrade Ceph first to 19.2.3, 20.2 or later. The old keys go on working.'
+  means: the CephCluster requests new cephx keys, and the running Ceph version has no command to rotate them
+  cure: Set keyRotationPolicy in spec.security.cephx of the CephCluster to Disabled, or upgrade Ceph first to 19.2.3, 20.2 or later. The old keys keep working.
   look: ['CephCluster spec.security.cephx.*.keyRotationPolicy']
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"cephx":{"<part>":{"keyRotationPolicy":"Disabled"}}}}}''', if: 'for each of daemon, csi and rbdMirrorPeer that asks for it'}
@@ -265,7 +265,7 @@ messages:
   says: 'RADOS permission denied (error connecting to the cluster)'
   in: [rook-ceph-tools]
   means: the toolbox still uses the former admin key, which Rook has replaced since
-  cure: Restart the toolbox; newer manifests of it notice a new key by themselves.
+  cure: Restart the toolbox; newer toolbox manifests pick up a new key automatically.
   run:
   - {disrupts: 'kubectl -n {ns} rollout restart deploy/rook-ceph-tools'}
   seen: '[errno 13] RADOS permission denied (error connecting to the cluster)'
@@ -274,8 +274,8 @@ messages:
   says: 'RADOS timed out (error connecting to the cluster)'
   in: [cephx-keyring-update]
   releases: 'rook >=1.18.0, rook <1.18.5'
-  means: 'the mons do not answer, and in this release of Rook no OSD starts before they do'
-  cure: 'Bring the mons back to quorum first; the OSDs then start by themselves. Rook 1.18.5 and later start them with the key that they have.'
+  means: the mons do not answer, and in this Rook version no OSD starts before they do
+  cure: Bring the mons back to quorum first; the OSDs then start automatically. Rook 1.18.5 and later start them with the key that they have.
   look: ['Pods {ns} app=rook-ceph-mon']
   seen: '[errno 110] RADOS timed out (error connecting to the cluster)'
   source: https://github.com/rook/rook/commit/d9d31fe52
@@ -283,7 +283,7 @@ messages:
   says: 'secret "{secret}" is already owned by'
   lasts: true
   means: 'the Secret {secret} belongs to another object already, so Rook does not write the keys of this CephClient into it'
-  cure: 'Give each CephClient a secretName of its own, and none that another object uses. A Secret that somebody made by hand may be deleted once nobody reads it; Rook then makes it anew.'
+  cure: Give each CephClient a secretName of its own, and none that another object uses. A Secret that someone created by hand may be deleted once nobody reads it; Rook then recreates it.
   seen: 'failed to create or update client "glance": secret "rook-ceph/openstack-keys" is already owned by CephClient "cinder"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/k8sutil/secret.go
 - id: rook-secret-empty-cannot-rotate-key
@@ -297,7 +297,7 @@ messages:
   says: 'secret "rook-ceph-exporter-keyring" not found'
   lasts: true
   means: 'the Secret with the key of ceph-exporter does not exist, so its pods do not start; only metrics are missing'
-  cure: 'Restart the operator, which writes the key again. With an external Ceph cluster set spec.monitoring.metricsDisabled of the CephCluster to true instead, since that cluster brings its own metrics.'
+  cure: Restart the operator, which writes the key again. With an external Ceph cluster set spec.monitoring.metricsDisabled of the CephCluster to true instead, since that cluster provides its own metrics.
   look: ['CephCluster spec.external.enable']
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if the cluster is local'}
@@ -307,17 +307,17 @@ messages:
 - id: rook-spec-security-cephx-field-not-declared-schema
   says: '.spec.security.cephx.{field}: field not declared in schema'
   lasts: true
-  means: 'the CustomResourceDefinitions of Rook in this cluster are older than the chart, and do not know {field} yet'
-  cure: 'Upgrade the chart rook-ceph first and let it bring its CRDs (crds.enabled: true), or apply crds.yaml of the new release. Then sync the chart rook-ceph-cluster again.'
+  means: the CustomResourceDefinitions of Rook in this cluster are older than the chart, and do not have {field} yet
+  cure: 'Upgrade the chart rook-ceph first and let it install its CRDs (crds.enabled: true), or apply crds.yaml of the new version. Then sync the chart rook-ceph-cluster again.'
   run:
-  - {changes: 'kubectl apply --server-side -f https://raw.githubusercontent.com/rook/rook/<release>/deploy/examples/crds.yaml', if: 'unless Helm manages the CRDs, with the release of the chart'}
+  - {changes: 'kubectl apply --server-side -f https://raw.githubusercontent.com/rook/rook/<release>/deploy/examples/crds.yaml', if: 'unless Helm manages the CRDs, with the chart version'}
   seen: 'error building typed value from config resource: .spec.security.cephx.csi.keyType: field not declared in schema'
   source: https://github.com/mmalyska/home-ops/pull/5145
 - id: rook-successful-admin-cephx-key-rotation-requires-current
   says: 'successful admin cephx key rotation requires the current cluster reconcile to restart'
   weak: true
-  means: 'Rook has replaced keys and begins its work anew because of that; this is no fault'
-  cure: 'Wait until the CephCluster is ready again. Start a toolbox pod anew if it still has the old key.'
+  means: Rook has replaced keys and restarts its reconcile because of that; this is not a fault
+  cure: Wait until the CephCluster is ready again. Restart a toolbox pod if it still has the old key.
   run:
   - {disrupts: 'kubectl -n {ns} rollout restart deployment rook-ceph-tools', if: 'if the toolbox still has the old key'}
   seen: 'failed to rotate admin cephx key: successful admin cephx key rotation requires the current cluster reconcile to restart'
@@ -327,7 +327,7 @@ messages:
   in: [rook-ceph-osd]
   lasts: true
   means: 'the OSD does not get the key of its encrypted disk: the mons do not answer, or its lockbox key was rotated and the logical volume still carries the old one'
-  cure: 'See that the mons have quorum. If the log says "permission denied", put the key that "ceph auth get-key client.osd-lockbox.UUID" prints into the tag ceph.cephx_lockbox_secret of the logical volume of this OSD (lvchange --deltag the old one, --addtag the new one), then delete its pod. The data is whole: purge and wipe nothing.'
+  cure: 'Make sure that the mons have quorum. If the log says "permission denied", put the key that "ceph auth get-key client.osd-lockbox.UUID" prints into the tag ceph.cephx_lockbox_secret of the logical volume of this OSD (lvchange --deltag the old one, --addtag the new one), then delete its pod. The data is intact: do not purge or wipe anything.'
   look: ['Pods {ns} app=rook-ceph-mon']
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get-key client.osd-lockbox.<uuid of the osd>', if: 'if permission is denied, to read the present key'}

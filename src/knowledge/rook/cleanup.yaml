@@ -3,8 +3,8 @@ messages:
   says: 'available for clean up in the dataDirHostPath ""'
   releases: 'rook >=1.14.1, rook <1.14.11'
   lasts: true
-  means: 'the cleanup job of this Rook release does not read where the data lies, so the folders of the deleted cluster stay on the nodes, and the mons of the next cluster will not start over them'
-  cure: 'Make sure that nobody needs the deleted cluster. Then move its folders below dataDirHostPath (/var/lib/rook) away on each node before you create the next cluster. Rook 1.14.11 and later clean them up.'
+  means: the cleanup job of this Rook version does not read where the data is, so the directories of the deleted cluster stay on the nodes, and the mons of the next cluster will not start on top of them
+  cure: Make sure that nobody needs the deleted cluster. Then move its directories under dataDirHostPath (/var/lib/rook) aside on each node before you create the next cluster. Rook 1.14.11 and later clean them up.
   look: ['CephCluster spec.dataDirHostPath']
   run:
   - {destroys: 'mv -n mon-<letter> mon-<letter>.former', on: 'each node of that cluster', if: 'only if nobody needs the deleted cluster, on each of its nodes, below dataDirHostPath, for each mon'}
@@ -14,8 +14,8 @@ messages:
   says: 'available for clean up in the dataDirHostPath ""'
   releases: 'rook =1.15.0'
   lasts: true
-  means: 'the cleanup job of Rook 1.15.0 does not read where the data lies, so the folders of the deleted cluster stay on the nodes, and the mons of the next cluster will not start over them'
-  cure: 'Make sure that nobody needs the deleted cluster. Then move its folders below dataDirHostPath (/var/lib/rook) away on each node before you create the next cluster. Rook 1.15.1 and later clean them up.'
+  means: the cleanup job of Rook 1.15.0 does not read where the data is, so the directories of the deleted cluster stay on the nodes, and the mons of the next cluster will not start on top of them
+  cure: Make sure that nobody needs the deleted cluster. Then move its directories under dataDirHostPath (/var/lib/rook) aside on each node before you create the next cluster. Rook 1.15.1 and later clean them up.
   look: ['CephCluster spec.dataDirHostPath']
   run:
   - {destroys: 'mv -n mon-<letter> mon-<letter>.former', on: 'each node of that cluster', if: 'only if nobody needs the deleted cluster, on each of its nodes, below dataDirHostPath, for each mon'}
@@ -24,31 +24,31 @@ messages:
 - id: rook-cancelling-host-cleanup-job
   says: 'cancelling the host cleanup job'
   lasts: true
-  means: 'the operator was started anew while the cluster was being deleted, so the jobs that clean the nodes never ran'
-  cure: 'Nothing was wiped: the OSD disks and dataDirHostPath still hold the old cluster. If it is really given up, clean both by hand on each node as the teardown guide of Rook says, before a new cluster is made there.'
+  means: the operator was restarted while the cluster was being deleted, so the jobs that clean the nodes never ran
+  cure: 'Nothing was wiped: the OSD disks and dataDirHostPath still hold the old cluster. If it is really abandoned, clean both by hand on each node as the teardown guide of Rook says, before a new cluster is created there.'
   seen: 'cancelling the host cleanup job. context canceled'
   source: https://github.com/rook/rook/issues/16216
 - id: rook-execute-sanitization-command-osd-disk-no-udev
   says: 'failed to execute sanitization command for osd disk {...}No udev data could be retrieved'
   releases: 'rook >=1.17.8, rook <1.19.0'
   lasts: true
-  means: 'the cleanup job of this Rook release cannot ask udev of the node if the OSDs lay on volumes (storageClassDeviceSets), and Ceph 20 needs that, so the disk stays as it was'
-  cure: 'Upgrade Rook to 1.19 or later before you delete the next cluster. If the disk is to be used again, make sure first that nobody needs the deleted cluster, then clean it by hand as the teardown guide of Rook tells.'
+  means: the cleanup job of this Rook version cannot query udev of the node if the OSDs were on volumes (storageClassDeviceSets), and Ceph 20 needs that, so the disk stays as it was
+  cure: Upgrade Rook to 1.19 or later before you delete the next cluster. If the disk is to be used again, make sure first that nobody needs the deleted cluster, then clean it by hand as Rook's teardown guide describes.
   seen: 'E | cleanup: failed to execute sanitization command for osd disk "/dev/sdb". output: --> RuntimeError: No udev data could be retrieved for /dev/sdb, error: exit status 1'
   source: https://github.com/rook/rook/commit/743cad7ac
 - id: rook-failed-get-hostname-node
   says: 'failed to get hostname from node "{name}"'
   lasts: true
   means: 'a Ceph pod is still listed on the node {name}, which is not in Kubernetes any more, and that stops the deletion of the CephCluster'
-  cure: 'Make sure that the machine {name} is off or gone. Then delete the pods that still name it, with --force, as no kubelet is left to confirm their end. The deletion goes on by itself.'
+  cure: Make sure that the machine {name} is off or gone. Then delete the pods that still name it, with --force, as no kubelet is left to confirm that they have terminated. The deletion continues automatically.
   run:
   - {disrupts: 'kubectl -n {ns} delete pods --field-selector spec.nodeName={name} --force --grace-period=0', if: 'only if the machine {name} is off or gone'}
   seen: 'failed to find valid ceph hosts in the cluster "rook-ceph": failed to get hostname from node "worker-3": nodes "worker-3" not found'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/cleanup.go
 - id: rook-finalizers-remaining-ceph-rook
   says: 'finalizers remaining: {...}ceph.rook.io in'
-  means: objects of Rook in this namespace wait for the operator, which must release each before the namespace can go
-  cure: See whether the operator runs and what it logs about these objects; the lines "will not be deleted until" name what must go first. Take finalizers away by hand only when no data is needed any more.
+  means: objects of Rook in this namespace are waiting for the operator, which must release each before the namespace can be deleted
+  cure: Check whether the operator runs and what it logs about these objects; the lines "will not be deleted until" name what must go first. Remove finalizers by hand only when no data is needed any more.
   look: ['Pods {operator_ns} app=rook-ceph-operator']
   seen: 'Some content in the namespace has finalizers remaining: cephblockpool.ceph.rook.io in 1 resource instances'
   source: https://github.com/rook/rook/issues/12218
@@ -71,8 +71,8 @@ messages:
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/controller.go
 - id: rook-pool-cannot-deleted-because-not-empty-dependents
   says: 'pool "{pool}" cannot be deleted because it is not empty or has dependents'
-  means: the CephBlockPool {pool} is being deleted, but images of volumes still lie in it
-  cure: 'Delete the PVCs and snapshots that use the pool; the deletion then ends. Images that no PersistentVolume names any more show up in "rbd ls {pool}" and "rbd trash ls {pool}"; delete those by hand only after checking each.'
+  means: the CephBlockPool {pool} is being deleted, but it still contains volume images
+  cure: Delete the PVCs and snapshots that use the pool; the deletion then completes. Images that no PersistentVolume names any more show up in "rbd ls {pool}" and "rbd trash ls {pool}"; delete those by hand only after checking each.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd ls -l {pool}'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd trash ls {pool}'}
@@ -82,8 +82,8 @@ messages:
   says: 'pool "{pool}" cannot be deleted because it is not empty or has dependents'
   releases: 'rook >=1.17.0, rook <1.17.8'
   lasts: true
-  means: 'the pool {pool} still holds images of volumes, or it no longer exists in Ceph, which this Rook release takes for the same'
-  cure: 'See with "ceph osd pool ls" whether {pool} is there. If it is not, no data is left: upgrade Rook to 1.17.8 or later, or take the finalizer off the CephBlockPool. If it is, delete the PVCs and snapshots that use it; the deletion then ends.'
+  means: the pool {pool} still holds volume images, or it no longer exists in Ceph, which this Rook version treats as the same
+  cure: 'Check with "ceph osd pool ls" whether {pool} is there. If it is not, no data is left: upgrade Rook to 1.17.8 or later, or remove the finalizer from the CephBlockPool. If it is, delete the PVCs and snapshots that use it; the deletion then completes.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.17.8', if: 'if Ceph has no pool {pool}, on Rook 1.17, without Helm'}
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"metadata":{"finalizers":null}}''', if: 'instead, only if Ceph has no pool {pool}'}
@@ -93,14 +93,14 @@ messages:
 - id: rook-sanitize-osd-no-udev-data-could-retrieved
   says: 'failed to sanitize osd {id}. {...}No udev data could be retrieved'
   releases: 'rook <1.17.8'
-  means: 'the cleanup job of this Rook release cannot ask udev of the node, so the disk of the deleted osd.{id} stays as it was'
-  cure: 'Upgrade Rook to 1.17.8 or later before you delete the next cluster. If the disk is to be used again, make sure that nobody needs the old cluster, then clean it by hand as Rook''s teardown guide tells.'
+  means: the cleanup job of this Rook version cannot query udev of the node, so the disk of the deleted osd.{id} stays as it was
+  cure: Upgrade Rook to 1.17.8 or later before you delete the next cluster. If the disk is to be used again, make sure that nobody needs the old cluster, then clean it by hand as Rook's teardown guide describes.
   seen: 'E | cleanup: failed to sanitize osd 0. -->  RuntimeError: No udev data could be retrieved for /dev/mapper/ceph--e8-osd--block--7b. exit status 1'
   source: https://github.com/rook/rook/issues/16292
 - id: rook-skipping-orchestration-cluster-object-namespace
   says: 'skipping orchestration for cluster object "{name}" in namespace "{namespace}" because its cleanup policy is set'
-  means: spec.cleanupPolicy.confirmation says yes-really-destroy-data, so Rook does no work for this cluster any more and waits for its deletion
-  cure: 'If the cluster shall live, clear that field at once: a deletion of the CephCluster would now wipe all its disks.'
+  means: spec.cleanupPolicy.confirmation is yes-really-destroy-data, so Rook no longer reconciles this cluster and waits for its deletion
+  cure: 'To keep the cluster, clear that field at once: deleting the CephCluster would now wipe all its disks.'
   run:
   - {changes: 'kubectl -n {namespace} patch cephcluster {name} --type merge -p ''{"spec":{"cleanupPolicy":{"confirmation":""}}}'''}
   seen: 'skipping orchestration for cluster object "rook-ceph" in namespace "rook-ceph" because its cleanup policy is set'
@@ -108,14 +108,14 @@ messages:
 - id: rook-spec-cleanuppolicy-confirmation-body-should-match
   says: 'spec.cleanupPolicy.confirmation in body should match'
   lasts: true
-  means: 'spec.cleanupPolicy.confirmation of the CephCluster has another word than the one that Rook takes'
-  cure: 'Leave spec.cleanupPolicy.confirmation empty for a cluster that lives. Only to destroy all its data with its deletion write yes-really-destroy-data.'
+  means: spec.cleanupPolicy.confirmation of the CephCluster has a value other than the one Rook accepts
+  cure: Leave spec.cleanupPolicy.confirmation empty for a cluster you want to keep. Set yes-really-destroy-data only to destroy all its data when it is deleted.
   seen: 'CephCluster.ceph.rook.io "rook-ceph" is invalid: spec.cleanupPolicy.confirmation: Invalid value: "yes": spec.cleanupPolicy.confirmation in body should match ''^$|^yes-really-destroy-data$'''
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/types.go
 - id: rook-will-not-deleted-until-all-dependents-removed
   says: '{kind} "{name}" will not be deleted until all dependents are removed'
   means: the {kind} {name} was deleted, but the objects named after the colon still need it
-  cure: 'If the deletion is wanted, delete those objects first; it then ends by itself. If it was a mistake, nothing is lost yet: follow "Restoring CRDs After Deletion" of the disaster recovery guide.'
+  cure: 'If the deletion is wanted, delete those objects first; it then completes automatically. If it was a mistake, nothing is lost yet: follow "Restoring CRDs After Deletion" of the disaster recovery guide.'
   run:
   - {disrupts: 'kubectl rook-ceph --operator-namespace {operator_ns} -n {ns} restore-deleted <kinds> {object}', if: 'if it was a mistake, with the plugin rook-ceph and the kind in lower case and plural'}
   seen: 'CephCluster "rook-ceph/rook-ceph" will not be deleted until all dependents are removed: CephBlockPool: [replicapool], CephFilesystem: [myfs]'

@@ -1,21 +1,21 @@
 messages:
 - id: rook-attempt-determine-ceph-version-current-cluster-image
   says: 'attempt to determine ceph version for the current cluster image timed out'
-  means: the CephCluster has not yet recorded the release of its current image, because its version job has not finished
-  cure: Get the Job rook-ceph-detect-version to finish. If the image is not pulled, correct spec.cephVersion.image of the CephCluster. If the pod is Pending, correct spec.placement.mon, which this Job uses too. If it is stuck in ContainerCreating, repair the pod network of its node. Mend any other fault in the status of the CephCluster; this controller then goes on by itself.
+  means: the CephCluster has not yet recorded the version of its current image, because its version job has not finished
+  cure: Get the Job rook-ceph-detect-version to finish. If the image is not pulled, correct spec.cephVersion.image of the CephCluster. If the pod is Pending, correct spec.placement.mon, which this Job uses too. If it is stuck in ContainerCreating, fix the pod network of its node. Fix any other fault in the status of the CephCluster; this controller then continues automatically.
   look: ['Pods {ns} app=rook-ceph-detect-version', 'CephCluster spec.cephVersion.image']
   seen: 'ceph version not found for image "quay.io/ceph/ceph:v19.2.1" used by cluster "rook-ceph" in namespace "rook-ceph". attempt to determine ceph version for the current cluster image timed out'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/version.go
 - id: rook-cephclusters-ceph-rook-1-resource-instances
   says: 'cephclusters.ceph.rook.io has 1 resource instances'
-  means: the namespace was deleted while its CephCluster still existed, and only a running Rook operator can take that apart in order
-  cure: 'If the deletion was a mistake, stop here and follow "Restoring CRDs After Deletion" of the disaster recovery guide; the data is still on the disks. If it is wanted, make sure that the operator and its rights still exist, install them again if not, and delete pools, filesystems and object stores before the CephCluster. Take finalizers away by hand only when no data is needed any more.'
+  means: the namespace was deleted while its CephCluster still existed, and only a running Rook operator can tear it down in order
+  cure: If the deletion was a mistake, stop here and follow "Restoring CRDs After Deletion" of the disaster recovery guide; the data is still on the disks. If it is wanted, make sure that the operator and its permissions still exist, install them again if not, and delete pools, filesystems and object stores before the CephCluster. Remove finalizers by hand only when no data is needed any more.
   seen: 'Some resources are remaining: cephblockpools.ceph.rook.io has 1 resource instances, cephclusters.ceph.rook.io has 1 resource instances'
   source: https://github.com/rook/rook/issues/12218
 - id: rook-datadirhostpath-immutable
   says: 'DataDirHostPath is immutable'
   lasts: true
-  means: a change of spec.dataDirHostPath was sent, and that field is fixed for the life of a CephCluster
+  means: a change of spec.dataDirHostPath was sent, and that field is immutable for the life of a CephCluster
   cure: Set spec.dataDirHostPath back to the value of the running cluster in the manifest, chart values or GitOps source.
   look: ['CephCluster spec.dataDirHostPath']
   seen: 'CephCluster.ceph.rook.io "rook-ceph" is invalid: spec.dataDirHostPath: Invalid value: "string": DataDirHostPath is immutable'
@@ -25,8 +25,8 @@ messages:
   in: [rook-ceph-operator, cephcluster]
   unless: 'trying to remove them first'
   lasts: true
-  means: 'spec.cephConfig of the CephCluster has options that Ceph does not take: a misspelt name, a value of the wrong kind, or an option that only ceph.conf may set'
-  cure: 'Correct or remove the options between the brackets in spec.cephConfig ("ceph config help NAME" knows the right ones). Options that mons cannot keep go into the ConfigMap rook-config-override.'
+  means: 'spec.cephConfig of the CephCluster has options that Ceph does not accept: a misspelt name, a value of the wrong type, or an option that only ceph.conf may set'
+  cure: Correct or remove the options between the brackets in spec.cephConfig ("ceph config help NAME" shows the right ones). Options that mons cannot store go into the ConfigMap rook-config-override.
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config help <option>', if: 'to see what an option takes'}
@@ -34,7 +34,7 @@ messages:
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/config/monstore.go
 - id: rook-found-more-than-one-ceph-cluster-namespace
   says: 'found more than one ceph cluster in namespace "{namespace}"'
-  means: the namespace {namespace} holds several CephClusters, and Rook works on none of them until one is left
+  means: the namespace {namespace} holds several CephClusters, and Rook reconciles none of them until one is left
   cure: Delete the second CephCluster, the one without daemons of its own. Keep the one that the Secret rook-ceph-mon names as its owner. A second cluster needs a namespace of its own.
   seen: 'found more than one ceph cluster in namespace "rook-ceph". not reconciling. only one ceph cluster per namespace.'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/predicate.go
@@ -43,7 +43,7 @@ messages:
   in: [rook-ceph]
   if: ['CephCluster no spec.dataDirHostPath']
   lasts: true
-  means: 'spec.dataDirHostPath of the CephCluster is missing, so the folders of its pods begin nowhere and containerd does not find them'
+  means: spec.dataDirHostPath of the CephCluster is missing, so the directories of its pods have no base path and containerd cannot find them
   cure: Set spec.dataDirHostPath to /var/lib/rook. A missing field can still be set; once it has a value, that cannot change.
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"dataDirHostPath":"/var/lib/rook"}}'''}
@@ -52,14 +52,14 @@ messages:
 - id: rook-keys-must-valid-ceph-health-check-codes
   says: 'keys must be valid Ceph health check codes'
   lasts: true
-  means: 'a key of muteHealthWarning in the CephCluster is no code of a Ceph warning'
-  cure: 'Write the code as "ceph health detail" shows it, in large letters with underscores, such as POOL_NO_REDUNDANCY.'
+  means: a key of muteHealthWarning in the CephCluster is not a Ceph warning code
+  cure: Write the code as "ceph health detail" shows it, in uppercase with underscores, such as POOL_NO_REDUNDANCY.
   seen: 'CephCluster.ceph.rook.io "rook-ceph" is invalid: spec.muteHealthWarning: Invalid value: "object": keys must be valid Ceph health check codes'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/types.go
 - id: rook-more-than-one-cephcluster-found-namespace
   says: 'more than one CephCluster found in the namespace "{namespace}"'
   lasts: true
-  means: 'the namespace {namespace} holds several CephClusters, and Rook works on none of them until one is left'
+  means: the namespace {namespace} holds several CephClusters, and Rook reconciles none of them until one is left
   cure: 'Delete the second CephCluster, the one without daemons of its own. Keep the one that the Secret rook-ceph-mon names as its owner. A second cluster needs a namespace of its own.'
   seen: 'E | ceph-nodedaemon-controller: more than one CephCluster found in the namespace "rook-ceph", choosing the first one "rook-ceph"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/nodedaemon/reconcile.go
@@ -68,8 +68,8 @@ messages:
   in: [rook-ceph-operator, cephcluster]
   releases: 'rook <1.10.8'
   lasts: true
-  means: 'the name of a device set has a dot, and names of volumes cannot have one'
-  cure: 'Take the dot out of the name of the entry in spec.storage.storageClassDeviceSets, if it has no OSDs yet, or upgrade Rook to 1.10.8 or later, which writes a dash instead.'
+  means: the name of a device set has a dot, and volume names cannot have one
+  cure: Remove the dot from the name of the entry in spec.storage.storageClassDeviceSets, if it has no OSDs yet, or upgrade Rook to 1.10.8 or later, which writes a dash instead.
   look: ['CephCluster spec.storage.storageClassDeviceSets.*.name']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'only if the set has no OSDs yet'}
@@ -80,7 +80,7 @@ messages:
   if: ['CephCluster no spec.storage.useAllDevices', 'CephCluster no spec.storage.deviceFilter', 'CephCluster no spec.storage.devicePathFilter', 'CephCluster no spec.storage.devices', 'CephCluster no spec.storage.nodes']
   lasts: true
   means: 'spec.storage of the CephCluster selects no disks at all'
-  cure: 'Name the disks in spec.storage, by devices, deviceFilter or devicePathFilter. Set useAllDevices to true only if every empty disk of the nodes may be used. The operator then goes on by itself.'
+  cure: Name the disks in spec.storage, by devices, deviceFilter or devicePathFilter. Set useAllDevices to true only if every empty disk of the nodes may be used. The operator then continues automatically.
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to name the disks'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"storage":{"useAllDevices":true}}}''', if: 'instead, if every empty disk of the nodes may be used'}
@@ -91,24 +91,24 @@ messages:
   in: [rook-ceph-operator, cephcluster]
   if: ['Deployment/rook-ceph-operator spec.template.spec.containers.*.image has rook/ceph:master']
   lasts: true
-  means: 'the operator runs the image master, which is under development and newer than the installed CRDs; the chart rook-ceph 1.17.0 asks for it by mistake'
-  cure: 'Upgrade the chart rook-ceph to 1.17.1 or later, which asks for a release again, or set image.tag in its values to the release of the chart.'
+  means: the operator runs the image master, which is under development and newer than the installed CRDs; the chart rook-ceph 1.17.0 specifies it by mistake
+  cure: Upgrade the chart rook-ceph to 1.17.1 or later, which specifies a released version again, or set image.tag in its values to the chart version.
   run:
-  - {disrupts: 'helm upgrade rook-ceph rook-release/rook-ceph -n {operator_ns} --version <release> --reuse-values --set image.tag=<release>', if: 'with the release of the chart, if that is 1.17.0 take v1.17.1'}
+  - {disrupts: 'helm upgrade rook-ceph rook-release/rook-ceph -n {operator_ns} --version <release> --reuse-values --set image.tag=<release>', if: 'with the chart version; if that is 1.17.0, use v1.17.1'}
   seen: 'no matches for kind "CephNVMeOFGateway" in version "ceph.rook.io/v1"'
   source: https://github.com/rook/rook/commit/90d5d297e
 - id: rook-only-one-cluster-cr-per-namespace-supported
   says: 'only one cluster cr per namespace is supported'
   means: the namespace holds two CephClusters, and Rook serves only the first
-  cure: Keep only the CephCluster that owns the running mons; deleting the other one does not touch its daemons. Make a second cluster in a namespace of its own.
+  cure: Keep only the CephCluster that owns the running mons; deleting the other one does not touch its daemons. Create a second cluster in a namespace of its own.
   seen: 'skipping deletion of CephCluster "rook-ceph/test". CephCluster CR "rook-ceph" already exists in this namespace. only one cluster cr per namespace is supported.'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/controller.go
 - id: rook-perform-validation-before-cluster-creation-context
   says: 'failed to perform validation before cluster creation{...}context canceled'
   releases: 'rook <1.18.3'
   restart_cures: true
-  means: 'the CephCluster was changed while the operator worked on it, and this release of Rook then checks it with a request that is cancelled already'
-  cure: 'Restart the operator. Rook 1.18.3 and later no longer have this fault.'
+  means: the CephCluster was changed while the operator was reconciling it, and this Rook version then checks it with a request that is already cancelled
+  cure: Restart the operator. Rook 1.18.3 and later no longer have this bug.
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deploy/rook-ceph-operator'}
   seen: 'failed to perform validation before cluster creation: failed to validate kms connection details: failed to fetch kms token secret "rook-vault-token": context canceled'
@@ -116,7 +116,7 @@ messages:
 - id: rook-pod-memory-limit-mb-below-request
   says: 'pod memory limit {limit}mb below the pod memory request {request}mb'
   lasts: true
-  means: 'a daemon has a memory limit of {limit} MB and a larger request of {request} MB in the CephCluster, which Kubernetes refuses'
+  means: a daemon has a memory limit of {limit} MB and a larger request of {request} MB in the CephCluster, which Kubernetes rejects
   cure: 'Set limits.memory in spec.resources of the CephCluster to at least requests.memory. Chart values that set only one of the two keep the default of the other.'
   look: ['CephCluster spec.resources.*.limits.memory']
   run:
@@ -128,8 +128,8 @@ messages:
   in: ['rook-ceph']
   if: ['CephCluster spec.healthCheck.livenessProbe.*.probe']
   lasts: true
-  means: 'the probe asks the daemon before it has opened its socket, as a probe of your own in the CephCluster leaves it no time to start'
-  cure: 'Set initialDelaySeconds, periodSeconds and failureThreshold in every probe that spec.healthCheck.livenessProbe of the CephCluster changes (45 seconds for OSDs), since some releases of Rook take 0 for fields that are left out; or remove your probe.'
+  means: the probe queries the daemon before it has opened its socket, as a custom probe in the CephCluster leaves it no time to start
+  cure: Set initialDelaySeconds, periodSeconds and failureThreshold in every probe that spec.healthCheck.livenessProbe of the CephCluster changes (45 seconds for OSDs), since some Rook versions use 0 for fields that are left out; or remove your probe.
   look: ['CephCluster spec.healthCheck.livenessProbe']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
@@ -138,8 +138,8 @@ messages:
 - id: rook-refuse-run-pod-mb-ram-provide-least
   says: 'refuse to run the pod with {has}mb of ram, provide at least {min}mb'
   lasts: true
-  means: 'the CephCluster asks for memory and sets no limit of at least {min} MB, and this release of Rook then makes none of these pods'
-  cure: 'Set the memory limit (resources, limits, memory) of this daemon in spec.resources of the CephCluster to {min}Mi or more, or take its memory request out. Without a limit the operator counts 0. It then goes on by itself.'
+  means: the CephCluster requests memory and sets no limit of at least {min} MB, and this Rook version then creates none of these pods
+  cure: Set the memory limit (resources, limits, memory) of this daemon in spec.resources of the CephCluster to {min}Mi or more, or remove its memory request. Without a limit the operator assumes 0. It then continues automatically.
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"resources":{"<daemon>":{"limits":{"memory":"{min}Mi"}}}}}''', if: 'with the daemon concerned'}
   seen: 'failed to start the mons. refuse to run the pod with 0mb of ram, provide at least 1024mb.'
@@ -160,8 +160,8 @@ messages:
   - '.spec.cephImage: field not declared in schema'
   - 'unknown field "spec.cephImage"'
   lasts: true
-  means: 'cephImage stands below cephClusterSpec in the values of the chart rook-ceph-cluster, so it lands in the CephCluster, which has no such field'
-  cure: 'Move cephImage to the top level of the chart values, beside cephClusterSpec, and take cephVersion out of cephClusterSpec.'
+  means: cephImage is under cephClusterSpec in the values of the chart rook-ceph-cluster, so it lands in the CephCluster, which has no such field
+  cure: Move cephImage to the top level of the chart values, next to cephClusterSpec, and remove cephVersion from cephClusterSpec.
   seen:
   - 'failed to create typed patch object (rook-ceph/rook-ceph; ceph.rook.io/v1, Kind=CephCluster): .spec.cephImage: field not declared in schema'
   - 'CephCluster in version "v1" cannot be handled as a CephCluster: strict decoding error: unknown field "spec.cephImage"'
@@ -170,20 +170,20 @@ messages:
   says: 'spec.dataDirHostPath in body should match'
   lasts: true
   means: 'spec.dataDirHostPath of the CephCluster does not begin with a slash'
-  cure: 'Set spec.dataDirHostPath to a whole path, mostly /var/lib/rook.'
+  cure: Set spec.dataDirHostPath to an absolute path, usually /var/lib/rook.
   seen: 'CephCluster.ceph.rook.io "rook-ceph" is invalid: spec.dataDirHostPath: Invalid value: "var/lib/rook": spec.dataDirHostPath in body should match ''^/(\S+)'''
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/types.go
 - id: rook-spec-logcollector-periodicity-body-should-match
   says: 'spec.logCollector.periodicity in body should match'
   lasts: true
-  means: 'spec.logCollector.periodicity of the CephCluster is no period that Rook knows'
+  means: spec.logCollector.periodicity of the CephCluster is not a period that Rook supports
   cure: 'Set spec.logCollector.periodicity to hourly, daily, weekly or monthly.'
   seen: 'CephCluster.ceph.rook.io "rook-ceph" is invalid: spec.logCollector.periodicity: Invalid value: "12h": spec.logCollector.periodicity in body should match ''^$|^(hourly|daily|weekly|monthly|1h|24h|1d)$'''
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/types.go
 - id: rook-unknown-field-spec-drivegroups
   says: 'unknown field "spec.driveGroups"'
   lasts: true
-  means: 'the CephCluster asks for drive groups, which Rook no longer has since 1.6'
-  cure: 'Name the disks in spec.storage instead: nodes with devices, deviceFilter or devicePathFilter. OSDs that exist go on.'
+  means: the CephCluster requests drive groups, which Rook no longer has since 1.6
+  cure: 'Name the disks in spec.storage instead: nodes with devices, deviceFilter or devicePathFilter. Existing OSDs keep running.'
   seen: 'strict decoding error: unknown field "spec.driveGroups"'
   source: https://github.com/rook/rook/commit/efa7d66d4

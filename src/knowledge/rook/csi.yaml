@@ -4,7 +4,7 @@ messages:
   in: [csi-rbdplugin-provisioner, csi-cephfsplugin-provisioner]
   releases: 'rook >=1.16.5, rook <1.20.0'
   lasts: true
-  means: 'the CSI pods are on the host network, and those on one node all want port 9070 for CSI-Addons as long as nobody sets another one'
+  means: the CSI pods are on the host network, and those on one node all want port 9070 for CSI-Addons unless another one is set
   cure: 'Set CSIADDONS_RBD_PROVISIONER_PORT and CSIADDONS_CEPHFS_PROVISIONER_PORT in the ConfigMap rook-ceph-operator-config to two other free ports, such as "9071" and "9072".'
   run:
   - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSIADDONS_RBD_PROVISIONER_PORT":"9071","CSIADDONS_CEPHFS_PROVISIONER_PORT":"9072"}}'''}
@@ -15,19 +15,19 @@ messages:
   in: [csi-, rook-ceph.]
   releases: 'rook <1.17'
   lasts: true
-  means: 'the sidecar csi-addons checks who calls it, and the roles of this Rook release do not allow it to ask the API server'
-  cure: 'Upgrade Rook to 1.17 or later together with its common.yaml or chart, or take the csi-addons image that this Rook release ships.'
+  means: the sidecar csi-addons checks who calls it, and the roles of this Rook version do not allow it to query the API server
+  cure: Upgrade Rook to 1.17 or later together with its common.yaml or chart, or use the csi-addons image that this Rook version ships.
   seen: 'tokenreviews.authentication.k8s.io is forbidden: User "system:serviceaccount:rook-ceph:rook-csi-rbd-provisioner-sa" cannot create resource "tokenreviews" in API group "authentication.k8s.io" at the cluster scope'
   source: https://github.com/rook/rook/commit/7ccd0cba1
 - id: rook-cannot-resource-volumegroupreplication-api-group
   says: 'cannot {verb} resource "volumegroupreplication{kind}" in API group "replication.storage.openshift.io"'
   releases: 'rook <1.17.0'
   lasts: true
-  means: 'the sidecar csi-omap-generator of this CSI image also looks for replications of volume groups, and the roles of Rook before 1.17 do not allow it'
-  cure: 'Upgrade Rook to 1.17 or later with its roles. Until then remove ROOK_CSI_CEPH_IMAGE, if it names a newer image than the one of this release; or allow get, list and watch on these resources in the ClusterRole rbd-external-provisioner-runner.'
+  means: the sidecar csi-omap-generator of this CSI image also looks for volume group replications, and the roles of Rook before 1.17 do not allow it
+  cure: Upgrade Rook to 1.17 or later with its roles. Until then remove ROOK_CSI_CEPH_IMAGE, if it names a newer image than the one for this version; or allow get, list and watch on these resources in the ClusterRole rbd-external-provisioner-runner.
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_CEPH_IMAGE']
   run:
-  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_CEPH_IMAGE":null}}''', if: 'if it names a newer image than that of this release'}
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_CEPH_IMAGE":null}}''', if: 'if it names a newer image than that of this version'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'then'}
   - {disrupts: 'kubectl patch clusterrole rbd-external-provisioner-runner --type json -p ''[{"op":"add","path":"/rules/-","value":{"apiGroups":["replication.storage.openshift.io"],"resources":["volumegroupreplicationcontents","volumegroupreplicationclasses"],"verbs":["get","list","watch"]}}]''', if: 'instead'}
   seen: 'volumegroupreplicationcontents.replication.storage.openshift.io is forbidden: User "system:serviceaccount:rook-ceph:rook-csi-rbd-provisioner-sa" cannot list resource "volumegroupreplicationcontents" in API group "replication.storage.openshift.io" at the cluster scope'
@@ -36,23 +36,23 @@ messages:
   says: 'cannot save csi config due to missing env var "{variable}"'
   lasts: true
   means: 'the Deployment of the operator lacks the variable {variable}, so the addresses of the monitors do not reach CSI'
-  cure: 'Apply operator.yaml of your release of Rook once more, or upgrade the chart, so that the Deployment gets all its variables.'
+  cure: Apply operator.yaml of your Rook version again, or upgrade the chart, so that the Deployment gets all its variables.
   seen: 'failed to update csi cluster config: cannot save csi config due to missing env var "POD_NAMESPACE"'
   source: https://github.com/rook/rook/blob/v1.19.10/pkg/operator/ceph/csi/cluster_config.go
 - id: rook-ceph-csi-version-job-returned
   says: 'ceph CSI version job returned {code}'
   lasts: true
-  means: 'the image in ROOK_CSI_CEPH_IMAGE starts, but cannot run cephcsi: it is another image, or one for another type of processor'
-  cure: 'Set ROOK_CSI_CEPH_IMAGE in the ConfigMap rook-ceph-operator-config to a quay.io/cephcsi/cephcsi image that exists for the processors of the nodes.'
+  means: 'the image in ROOK_CSI_CEPH_IMAGE starts, but cannot run cephcsi: it is a different image, or one for another CPU architecture'
+  cure: Set ROOK_CSI_CEPH_IMAGE in the ConfigMap rook-ceph-operator-config to a quay.io/cephcsi/cephcsi image that exists for the nodes' CPU architecture.
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_CEPH_IMAGE']
   run:
-  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_CEPH_IMAGE":"quay.io/cephcsi/cephcsi:<release>"}}''', if: 'with a release that exists for the processors of the nodes'}
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_CEPH_IMAGE":"quay.io/cephcsi/cephcsi:<release>"}}''', if: 'with a version that exists for the nodes'' CPU architecture'}
   seen: 'E | ceph-csi: failed to reconcile failed to configure ceph csi: invalid csi version: ceph CSI version job returned 1'
   source: https://github.com/rook/rook/blob/v1.14.12/pkg/operator/ceph/csi/spec.go
 - id: rook-configmap-rook-ceph-csi-config-not-found
   says: 'configmap "rook-ceph-csi-config" not found'
-  means: the ConfigMap rook-ceph-csi-config, which tells the CSI pods where the mons are, was not made yet or was deleted
-  cure: Restart the operator; it makes the ConfigMap as soon as it handles a CephCluster. If it stays away, repair the CephCluster first. The CSI pods then start by themselves.
+  means: the ConfigMap rook-ceph-csi-config, which tells the CSI pods where the mons are, was not created yet or was deleted
+  cure: Restart the operator; it creates the ConfigMap as soon as it handles a CephCluster. If it does not appear, fix the CephCluster first. The CSI pods then start automatically.
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deploy/rook-ceph-operator'}
   seen: 'MountVolume.SetUp failed for volume "ceph-csi-config": configmap "rook-ceph-csi-config" not found'
@@ -61,8 +61,8 @@ messages:
   says: 'connecting failed: rados: ret=-110'
   if: ['CephCluster spec.network.connections.requireMsgr2 = true', 'CephConnection/{ns} spec.monitors has :6789']
   releases: 'rook >=1.18.0, rook <1.18.5'
-  means: 'requireMsgr2 is on, so the mons listen only on port 3300, and this release of Rook tells the CSI drivers the old port 6789'
-  cure: 'Upgrade Rook to 1.18.5 or later. Until then correct the port in spec.monitors of the CephConnection in {ns}, or set requireMsgr2 to false. Waiting claims go on by themselves.'
+  means: requireMsgr2 is on, so the mons listen only on port 3300, and this Rook version gives the CSI drivers the old port 6789
+  cure: Upgrade Rook to 1.18.5 or later. Until then correct the port in spec.monitors of the CephConnection in {ns}, or set requireMsgr2 to false. Pending PVCs continue automatically.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.18.5', if: 'on Rook 1.18, without Helm'}
   - {changes: 'kubectl -n {operator_ns} edit cephconnections.csi.ceph.io {ns}', if: 'until the upgrade, to write 3300 for 6789'}
@@ -72,8 +72,8 @@ messages:
   says: 'connecting failed: rados: ret=-110'
   if: ['CephCluster spec.network.connections.encryption.enabled = true', 'CephConnection/{ns} spec.monitors has :6789']
   releases: 'rook >=1.18.0, rook <1.18.5'
-  means: 'the network of Ceph is encrypted, so the mons listen only on port 3300, and this release of Rook tells the CSI drivers the old port 6789'
-  cure: 'Upgrade Rook to 1.18.5 or later. Until then correct the port in spec.monitors of the CephConnection in {ns}. Waiting claims go on by themselves.'
+  means: the Ceph network is encrypted, so the mons listen only on port 3300, and this Rook version gives the CSI drivers the old port 6789
+  cure: Upgrade Rook to 1.18.5 or later. Until then correct the port in spec.monitors of the CephConnection in {ns}. Pending PVCs continue automatically.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.18.5', if: 'on Rook 1.18, without Helm'}
   - {changes: 'kubectl -n {operator_ns} edit cephconnections.csi.ceph.io {ns}', if: 'until the upgrade, to write 3300 for 6789'}
@@ -85,7 +85,7 @@ messages:
   releases: 'rook >=1.18.0, rook <1.18.3'
   lasts: true
   means: 'the import script of Rook 1.18.0 to 1.18.2 wrote the key of another user into the Secrets of the CSI drivers when it ran a second time'
-  cure: 'Take import-external-cluster.sh of Rook 1.18.3 or later, and run it once more with the same variables. Volumes that are mounted are not touched; waiting claims then go on by themselves.'
+  cure: Use import-external-cluster.sh of Rook 1.18.3 or later, and run it again with the same variables. Volumes that are mounted are not affected; pending PVCs then continue automatically.
   seen: 'failed to provision volume with StorageClass "ceph-rbd": rpc error: code = Internal desc = failed to get connection: connecting failed: rados: ret=-13, Permission denied'
   source: https://github.com/rook/rook/commit/2169a3e78
 - id: rook-connecting-failed-rados-ret-22
@@ -94,15 +94,15 @@ messages:
   releases: 'rook >=1.18.0, rook <1.18.3'
   lasts: true
   means: 'the import script of Rook 1.18.0 to 1.18.2 wrote a name instead of the key into a Secret of the CSI drivers when it ran a second time'
-  cure: 'Take import-external-cluster.sh of Rook 1.18.3 or later, and run it once more with the same variables. Volumes that are mounted are not touched; waiting claims then go on by themselves.'
+  cure: Use import-external-cluster.sh of Rook 1.18.3 or later, and run it again with the same variables. Volumes that are mounted are not affected; pending PVCs then continue automatically.
   seen: 'failed to provision volume with StorageClass "ceph-rbd": rpc error: code = Internal desc = failed to get connection: connecting failed: rados: ret=-22, Invalid argument'
   source: https://github.com/rook/rook/commit/4ab4cdc0d
 - id: rook-create-csi-client-key-get
   says: 'failed to create CSI client "{client}" key: failed get-or-create-key'
   if: ['CephCluster spec.security.cephx.csi.keyType = aes', 'CephCluster spec.security.cephx.allowedCiphers.0 = aes256k', 'CephCluster no spec.security.cephx.allowedCiphers.1']
   lasts: true
-  means: 'the keys of CSI shall be of the type aes, and spec.security.cephx.allowedCiphers of the CephCluster allows only aes256k'
-  cure: 'If the kernels of all nodes know aes256k (7.0 and later), set spec.security.cephx.csi.keyType to aes256k. Otherwise write aes and aes256k into allowedCiphers.'
+  means: the CSI keys are set to type aes, and spec.security.cephx.allowedCiphers of the CephCluster allows only aes256k
+  cure: If the kernels of all nodes support aes256k (7.0 and later), set spec.security.cephx.csi.keyType to aes256k. Otherwise write aes and aes256k into allowedCiphers.
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"cephx":{"csi":{"keyType":"aes256k"}}}}}''', if: 'if all nodes have kernel 7.0 or later'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type json -p ''[{"op":"add","path":"/spec/security/cephx/allowedCiphers/-","value":"aes"}]''', if: 'otherwise'}
@@ -112,8 +112,8 @@ messages:
   says: 'csi-cephfs-provisioner-sa" cannot {verb} resource "csinodes"'
   releases: 'rook <1.15.0'
   lasts: true
-  means: 'the provisioner image is newer than this release of Rook and looks up nodes, which the roles of this release do not allow for CephFS'
-  cure: 'Remove ROOK_CSI_PROVISIONER_IMAGE from the ConfigMap rook-ceph-operator-config or the chart values, so that Rook takes the image that fits. Or upgrade Rook to 1.15 or later with its roles.'
+  means: the provisioner image is newer than this Rook version and looks up nodes, which the roles of this version do not allow for CephFS
+  cure: Remove ROOK_CSI_PROVISIONER_IMAGE from the ConfigMap rook-ceph-operator-config or the chart values, so that Rook uses the matching image. Or upgrade Rook to 1.15 or later with its roles.
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_PROVISIONER_IMAGE']
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_PROVISIONER_IMAGE":null}}'''}
@@ -123,7 +123,7 @@ messages:
   says: 'rook-csi-rbd-provisioner-sa" cannot watch resource "nodes"'
   releases: 'rook >=1.10.2, rook <1.10.13'
   lasts: true
-  means: 'common.yaml and the chart of this Rook release have the verb "watch" misspelt with a quotation mark, so the RBD provisioner may not watch nodes'
+  means: common.yaml and the chart of this Rook version have the verb "watch" misspelt with a quotation mark, so the RBD provisioner may not watch nodes
   cure: 'Correct the verb for nodes in the ClusterRole rbd-external-provisioner-runner to watch, then delete the provisioner pods. Or apply common.yaml of Rook 1.10.13, 1.11.2 or later.'
   run:
   - {disrupts: 'kubectl patch clusterrole rbd-external-provisioner-runner --type json -p ''[{"op":"add","path":"/rules/-","value":{"apiGroups":[""],"resources":["nodes"],"verbs":["watch"]}}]'''}
@@ -134,7 +134,7 @@ messages:
   says: 'rook-csi-rbd-provisioner-sa" cannot watch resource "nodes"'
   releases: 'rook >=1.11.0, rook <1.11.2'
   lasts: true
-  means: 'common.yaml and the chart of this Rook release have the verb "watch" misspelt with a quotation mark, so the RBD provisioner may not watch nodes'
+  means: common.yaml and the chart of this Rook version have the verb "watch" misspelt with a quotation mark, so the RBD provisioner may not watch nodes
   cure: 'Correct the verb for nodes in the ClusterRole rbd-external-provisioner-runner to watch, then delete the provisioner pods. Or apply common.yaml of Rook 1.10.13, 1.11.2 or later.'
   run:
   - {disrupts: 'kubectl patch clusterrole rbd-external-provisioner-runner --type json -p ''[{"op":"add","path":"/rules/-","value":{"apiGroups":[""],"resources":["nodes"],"verbs":["watch"]}}]'''}
@@ -145,7 +145,7 @@ messages:
   says: 'csiaddonsnodes.csiaddons.openshift.io "{name}" is forbidden: cannot set an ownerRef on a resource you can''t delete'
   releases: 'rook <1.16.0'
   lasts: true
-  means: 'this Kubernetes cluster checks owner references strictly, as OpenShift does, and the roles of this Rook release do not let the CSI-Addons sidecar delete its own CSIAddonsNode'
+  means: this Kubernetes cluster checks owner references strictly, as OpenShift does, and the roles of this Rook version do not let the CSI-Addons sidecar delete its own CSIAddonsNode
   cure: 'Upgrade Rook to 1.16 or later with its roles. Until then add the verb delete for csiaddonsnodes to the Roles rbd-csi-nodeplugin, rbd-external-provisioner-cfg and cephfs-external-provisioner-cfg.'
   run:
   - {changes: 'kubectl -n {operator_ns} patch role rbd-csi-nodeplugin rbd-external-provisioner-cfg cephfs-external-provisioner-cfg --type json -p ''[{"op":"add","path":"/rules/-","value":{"apiGroups":["csiaddons.openshift.io"],"resources":["csiaddonsnodes"],"verbs":["delete"]}}]'''}
@@ -155,7 +155,7 @@ messages:
   says: 'csiaddonsnodes.csiaddons.openshift.io "{name}" is forbidden: cannot set blockOwnerDeletion'
   releases: 'rook <1.16.0'
   lasts: true
-  means: 'this Kubernetes cluster checks owner references strictly, as OpenShift does, and the roles of this Rook release do not let the CSI-Addons sidecar tie its CSIAddonsNode to the Deployment or DaemonSet'
+  means: this Kubernetes cluster checks owner references strictly, as OpenShift does, and the roles of this Rook version do not let the CSI-Addons sidecar tie its CSIAddonsNode to the Deployment or DaemonSet
   cure: 'Upgrade Rook to 1.16 or later with its roles. Until then add the verb update for deployments/finalizers and daemonsets/finalizers (group apps) to the Roles rbd-csi-nodeplugin, rbd-external-provisioner-cfg and cephfs-external-provisioner-cfg.'
   run:
   - {changes: 'kubectl -n {operator_ns} patch role rbd-csi-nodeplugin rbd-external-provisioner-cfg cephfs-external-provisioner-cfg --type json -p ''[{"op":"add","path":"/rules/-","value":{"apiGroups":["apps"],"resources":["deployments/finalizers","daemonsets/finalizers"],"verbs":["update"]}}]'''}
@@ -167,7 +167,7 @@ messages:
   releases: 'rook <1.20.0'
   lasts: true
   means: 'this controller pod of the CSI driver is on the host network, and another CSI pod of the node already has its port for CSI-Addons'
-  cure: 'Give the pods different ports with CSIADDONS_RBD_PROVISIONER_PORT and CSIADDONS_CEPHFS_PROVISIONER_PORT in the ConfigMap rook-ceph-operator-config, which Rook 1.16.5 and later know. Or set CSI_ENABLE_CSIADDONS to "false" if nothing needs it.'
+  cure: Give the pods different ports with CSIADDONS_RBD_PROVISIONER_PORT and CSIADDONS_CEPHFS_PROVISIONER_PORT in the ConfigMap rook-ceph-operator-config, which Rook 1.16.5 and later support. Or set CSI_ENABLE_CSIADDONS to "false" if nothing needs it.
   run:
   - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSIADDONS_RBD_PROVISIONER_PORT":"9071","CSIADDONS_CEPHFS_PROVISIONER_PORT":"9072"}}''', if: 'from Rook 1.16.5 on, if these ports are free'}
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_CSIADDONS":"false"}}''', if: 'instead, if nothing needs CSI-Addons'}
@@ -178,8 +178,8 @@ messages:
   in: [rook-ceph.rbd.csi.ceph.com-ctrlplugin, rook-ceph.cephfs.csi.ceph.com-ctrlplugin]
   releases: 'rook >=1.18.0, rook <1.18.3'
   lasts: true
-  means: 'the CSI controller is being updated, and this release of Rook starts the new pod before an old one stops, for which there is no free node'
-  cure: 'Upgrade Rook to 1.18.3 or later. Until then set CSI_PROVISIONER_REPLICAS: "1" in the ConfigMap rook-ceph-operator-config, so that a node gets free. Mounted volumes are not touched.'
+  means: the CSI controller is being updated, and this Rook version starts the new pod before an old one stops, for which there is no free node
+  cure: 'Upgrade Rook to 1.18.3 or later. Until then set CSI_PROVISIONER_REPLICAS: "1" in the ConfigMap rook-ceph-operator-config, so that a node becomes free. Mounted volumes are not affected.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_PROVISIONER_REPLICAS":"1"}}'''}
   seen: '0/2 nodes are available: 2 node(s) didn''t match pod anti-affinity rules.'
@@ -204,7 +204,7 @@ messages:
   source: https://github.com/rook/rook/blob/v1.19.10/pkg/operator/ceph/csi/csi.go
 - id: rook-driver-namespace-exists-cannot-imported-into-current
   says: 'Driver "{name}" in namespace "{...}" exists and cannot be imported into the current release'
-  means: 'the operator made the Driver {name} before Rook 1.20, and the chart ceph-csi-drivers does not take over what it did not make'
+  means: the operator created the Driver {name} before Rook 1.20, and the chart ceph-csi-drivers does not adopt what it did not create
   cure: 'Mark the Driver for Helm with the two commands below, then install the chart again. Do not delete it: the pods that mount volumes belong to it. Rook 1.19.5 and later mark it before the upgrade.'
   run:
   - {changes: 'kubectl -n {operator_ns} label drivers.csi.ceph.io {name} app.kubernetes.io/managed-by=Helm --overwrite'}
@@ -215,8 +215,8 @@ messages:
   says: 'empty monitor list for cluster ID'
   releases: 'rook >=1.11.2, rook <1.11.3'
   overrides: [csi-empty-monitor-list-cluster-id-config]
-  means: 'this Rook release loses the IPv6 addresses of the mons when it writes the settings of the CSI driver for requireMsgr2'
-  cure: 'Upgrade Rook to 1.11.3 or later, which writes the list of mons anew. No volume is touched.'
+  means: this Rook version loses the IPv6 addresses of the mons when it writes the settings of the CSI driver for requireMsgr2
+  cure: Upgrade Rook to 1.11.3 or later, which rewrites the mon list. No volume is affected.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.11.3', if: 'on Rook 1.11, without Helm'}
   seen: 'rpc error: code = InvalidArgument desc = empty monitor list for cluster ID (rook-ceph) in config'
@@ -227,10 +227,10 @@ messages:
   - 'failed to find the secret {secret} in the namespace {where} with error: secrets'
   if: ['CephCluster spec.csi.skipUserCreation = true']
   lasts: true
-  means: 'spec.csi.skipUserCreation of the CephCluster is true, so Rook makes no users and Secrets for CSI, and has deleted those that it made before'
-  cure: 'Set spec.csi.skipUserCreation to false, and Rook makes them again. Or make users of your own, and write the names of their Secrets into the StorageClass.'
+  means: spec.csi.skipUserCreation of the CephCluster is true, so Rook creates no users or Secrets for CSI, and has deleted those that it created before
+  cure: Set spec.csi.skipUserCreation to false, and Rook recreates them. Or create users of your own, and write the names of their Secrets into the StorageClass.
   run:
-  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"csi":{"skipUserCreation":false}}}''', if: 'unless you make users of your own'}
+  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"csi":{"skipUserCreation":false}}}''', if: 'unless you create users of your own'}
   seen:
   - 'failed to provision volume with StorageClass "rook-ceph-block": error getting secret rook-csi-rbd-provisioner in namespace rook-ceph: secrets "rook-csi-rbd-provisioner" not found'
   - 'fetching NodeStageSecretRef rook-ceph/rook-csi-rbd-node failed: kubernetes.io/csi: failed to find the secret rook-csi-rbd-node in the namespace rook-ceph with error: secrets "rook-csi-rbd-node" not found'
@@ -238,12 +238,12 @@ messages:
 - id: rook-failed-extract-existing-mapping-data-config-map
   says: 'failed to extract existing mapping data from the config map'
   lasts: true
-  means: 'the entry csi-mapping-config-json of the ConfigMap rook-ceph-csi-mapping-config is no valid JSON, and Rook does not go on with CSI before it is'
-  cure: 'Correct the JSON. If nobody knows the right text, write [] there and restart the operator, which enters the mirrored pools again.'
+  means: the entry csi-mapping-config-json of the ConfigMap rook-ceph-csi-mapping-config is not valid JSON, and Rook does not continue with CSI until it is
+  cure: Correct the JSON. If nobody knows the right content, write [] there and restart the operator, which adds the mirrored pools again.
   run:
   - {reads: 'kubectl -n {operator_ns} get configmap rook-ceph-csi-mapping-config -o yaml > rook-ceph-csi-mapping-config.yaml'}
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-csi-mapping-config'}
-  - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-csi-mapping-config --type merge -p ''{"data":{"csi-mapping-config-json":"[]"}}''', if: 'if nobody knows the right text'}
+  - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-csi-mapping-config --type merge -p ''{"data":{"csi-mapping-config-json":"[]"}}''', if: 'if nobody knows the right content'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after that'}
   seen: 'failed to create pool ID mapping config map: failed to extract existing mapping data from the config map "rook-ceph-csi-mapping-config": failed to unmarshal peer cluster mapping config: unexpected end of JSON input'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/csi/peermap/config.go
@@ -262,8 +262,8 @@ messages:
   in: [rook-ceph-operator]
   releases: 'rook <1.20'
   lasts: true
-  means: 'CSI_{setting} in the settings of the operator is not the YAML that it must be, so the CSI pods start without it'
-  cure: 'Write CSI_{setting} in the ConfigMap rook-ceph-operator-config as a block: a vertical bar after the key, then the list as it stands in a pod. In the chart values give a list, not a text with a bar.'
+  means: CSI_{setting} in the settings of the operator is not the expected YAML, so the CSI pods start without it
+  cure: 'Write CSI_{setting} in the ConfigMap rook-ceph-operator-config as a block: a vertical bar after the key, then the list as it appears in a pod spec. In the chart values give a list, not a string with a bar.'
   look: ['ConfigMap/rook-ceph-operator-config data.CSI_{setting}']
   run:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config'}
@@ -272,20 +272,20 @@ messages:
 - id: rook-failed-parse-csi-cluster-config
   says: 'failed to parse csi cluster config'
   lasts: true
-  means: 'the entry csi-cluster-config-json of the ConfigMap rook-ceph-csi-config is no valid JSON, mostly after it was edited by hand'
-  cure: 'Correct the JSON. If nobody knows the right text, write [] there and restart the operator, which enters its clusters again. Volumes that are mounted go on meanwhile.'
+  means: the entry csi-cluster-config-json of the ConfigMap rook-ceph-csi-config is not valid JSON, usually after it was edited by hand
+  cure: Correct the JSON. If nobody knows the right content, write [] there and restart the operator, which adds its clusters again. Mounted volumes keep working meanwhile.
   run:
   - {reads: 'kubectl -n {operator_ns} get configmap rook-ceph-csi-config -o yaml > rook-ceph-csi-config.yaml'}
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-csi-config'}
-  - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-csi-config --type merge -p ''{"data":{"csi-cluster-config-json":"[]"}}''', if: 'if nobody knows the right text'}
+  - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-csi-config --type merge -p ''{"data":{"csi-cluster-config-json":"[]"}}''', if: 'if nobody knows the right content'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after that'}
   seen: 'failed to parse current csi cluster config: failed to parse csi cluster config: invalid character ''}'' looking for beginning of object key string'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/csi/cluster_config.go
 - id: rook-failed-parse-csi-defaulting
   says: 'failed to parse CSI_{setting}. Defaulting to'
   weak: true
-  means: 'CSI_{setting} in the settings of the operator has a value that Rook cannot read, so the default counts'
-  cure: 'Write a whole number for it in the ConfigMap rook-ceph-operator-config, and for times a unit behind the number, such as 137s.'
+  means: CSI_{setting} in the settings of the operator has a value that Rook cannot read, so the default applies
+  cure: Write an integer for it in the ConfigMap rook-ceph-operator-config, and for durations a unit after the number, such as 137s.
   look: ['ConfigMap/rook-ceph-operator-config data.CSI_{setting}']
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_{setting}":"<value>"}}''', if: 'with a whole number, and a unit for times'}
@@ -295,8 +295,8 @@ messages:
   says: 'failed to parse "- name{...}resource:'
   releases: 'rook <1.20'
   weak: true
-  means: 'one of the settings CSI_*_RESOURCE of the operator is no valid YAML, so its containers run without requests and limits'
-  cure: 'Correct its indentation in the ConfigMap rook-ceph-operator-config: a list of entries, each with name and resource, as operator.yaml of your release has it.'
+  means: one of the settings CSI_*_RESOURCE of the operator is not valid YAML, so its containers run without requests and limits
+  cure: 'Correct its indentation in the ConfigMap rook-ceph-operator-config: a list of entries, each with name and resource, as operator.yaml of your version has it.'
   run:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config'}
   seen: 'W | ceph-csi: failed to parse "- name : csi-provisioner\n  resource:\n   requests:\n      memory: 128Mi\n    cpu: 100m\n". error converting YAML to JSON: yaml: line 5: did not find expected key'
@@ -305,8 +305,8 @@ messages:
   says: 'failed to parse port value for "{setting}"'
   releases: 'rook <1.20'
   lasts: true
-  means: '{setting} in the settings of the Rook operator is no port number'
-  cure: 'Correct {setting} in the ConfigMap rook-ceph-operator-config, or take it out for the default.'
+  means: '{setting} in the settings of the Rook operator is not a port number'
+  cure: Correct {setting} in the ConfigMap rook-ceph-operator-config, or remove it for the default.
   look: ['ConfigMap/rook-ceph-operator-config data.{setting}']
   run:
   - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"{setting}":"<port>"}}''', if: 'with a port up to 65535'}
@@ -327,7 +327,7 @@ messages:
   says: 'Failed to pull image "{...}cephcsi/cephcsi:3.{version}"'
   lasts: true
   means: 'the tag lacks its first letter: the images of the CSI driver are called v3.{version}; the examples of Rook 1.15.2 to 1.15.4 have that mistake'
-  cure: 'Write v3.{version} in ROOK_CSI_CEPH_IMAGE in the ConfigMap rook-ceph-operator-config, or remove that setting, so that Rook chooses the image that fits.'
+  cure: Write v3.{version} in ROOK_CSI_CEPH_IMAGE in the ConfigMap rook-ceph-operator-config, or remove that setting, so that Rook chooses the matching image.
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_CEPH_IMAGE']
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_CEPH_IMAGE":"quay.io/cephcsi/cephcsi:v3.{version}"}}''', if: 'if the image comes from quay.io'}
@@ -338,7 +338,7 @@ messages:
   says: 'failed to validate CSI parameters: missing csi'
   lasts: true
   means: 'one of the settings ROOK_CSI_*_IMAGE of the operator is empty, so Rook starts no CSI driver'
-  cure: 'Remove the empty entry from the ConfigMap rook-ceph-operator-config and restart the operator. It then takes the image that fits its release.'
+  cure: Remove the empty entry from the ConfigMap rook-ceph-operator-config and restart the operator. It then uses the image that matches its version.
   run:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'}
@@ -348,8 +348,8 @@ messages:
   says: 'flag provided but not defined: -'
   in: [csi-, rook-ceph.]
   weak: true
-  means: the CSI image is older than the operator that starts it, and does not know a new option
-  cure: Remove own images (ROOK_CSI_CEPH_IMAGE and its neighbours) from the ConfigMap rook-ceph-operator-config or the chart values, so that Rook takes the release that fits.
+  means: the CSI image is older than the operator that starts it, and does not support a new option
+  cure: Remove custom images (ROOK_CSI_CEPH_IMAGE and related settings) from the ConfigMap rook-ceph-operator-config or the chart values, so that Rook uses the matching version.
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_CEPH_IMAGE']
   run:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'up to Rook 1.19, to remove the entries ROOK_CSI_*_IMAGE'}
@@ -358,7 +358,7 @@ messages:
 - id: rook-flag-provided-but-not-defined-enable-volume
   says: 'flag provided but not defined: -enable-volume-group-snapshots'
   in: [csi-, rook-ceph.]
-  means: the CRDs of VolumeGroupSnapshot are still the old v1alpha1, so Rook gives csi-snapshotter a flag that release 8.2 no longer knows
+  means: the CRDs of VolumeGroupSnapshot are still the old v1alpha1, so Rook gives csi-snapshotter a flag that version 8.2 no longer supports
   cure: Install the v1beta1 CRDs of external-snapshotter 8.2 in place of the old ones (groupsnapshot.storage.k8s.io); delete the old ones first if no group snapshot exists. Until then set ROOK_CSI_SNAPSHOTTER_IMAGE in ConfigMap rook-ceph-operator-config to registry.k8s.io/sig-storage/csi-snapshotter:v8.1.1.
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_SNAPSHOTTER_IMAGE":"registry.k8s.io/sig-storage/csi-snapshotter:v8.1.1"}}'''}
@@ -370,7 +370,7 @@ messages:
   releases: 'rook =1.16.0'
   lasts: true
   means: 'Rook 1.16.0 gives the snapshot sidecar a misspelt option as soon as the CRDs of VolumeGroupSnapshot are installed, so the controller pods of the CSI drivers do not start'
-  cure: 'Upgrade Rook to 1.16.1 or later. Volumes that are mounted go on working meanwhile.'
+  cure: Upgrade Rook to 1.16.1 or later. Mounted volumes keep working meanwhile.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.16.1', if: 'on Rook 1.16, without Helm'}
   seen: 'flag provided but not defined: -feature-gate'
@@ -379,8 +379,8 @@ messages:
   says: 'failed to get csiaddonsNode object: failed to get pod{...}cannot get resource "pods"'
   releases: 'rook >=1.16.0, rook <1.18'
   lasts: true
-  means: 'the roles of the CSI drivers are older than this release of Rook, whose CSI-Addons sidecar looks up its own pod when it starts'
-  cure: 'Apply common.yaml of the Rook release that runs. With the Helm chart rook-ceph set csi.csiAddons.enabled to true instead, which brings the roles along.'
+  means: the roles of the CSI drivers are older than this Rook version, whose CSI-Addons sidecar looks up its own pod when it starts
+  cure: Apply common.yaml of the running Rook version. With the Helm chart rook-ceph set csi.csiAddons.enabled to true instead, which includes the roles.
   run:
   - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator'}
   - {disrupts: 'helm upgrade rook-ceph rook-release/rook-ceph -n {operator_ns} --version {rook} --reuse-values --set csi.csiAddons.enabled=true', if: 'with Helm'}
@@ -389,18 +389,18 @@ messages:
 - id: rook-multus-csi-pod-networking-applied-but-version
   says: 'multus/csi pod networking is applied but the csi version "{version}" does not support it, need at least "{least}"'
   lasts: true
-  means: 'the CSI image has release {version}, and with Multus or without host network Rook needs at least {least}'
-  cure: 'Set ROOK_CSI_CEPH_IMAGE in the ConfigMap rook-ceph-operator-config to release {least} or later.'
+  means: the CSI image has version {version}, and with Multus or without host network Rook needs at least {least}
+  cure: Set ROOK_CSI_CEPH_IMAGE in the ConfigMap rook-ceph-operator-config to version {least} or later.
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_CEPH_IMAGE']
   run:
-  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_CEPH_IMAGE":"quay.io/cephcsi/cephcsi:<release>"}}''', if: 'with {least} or a later release'}
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_CEPH_IMAGE":"quay.io/cephcsi/cephcsi:<release>"}}''', if: 'with {least} or a later version'}
   seen: 'multus/csi pod networking is applied but the csi version "v3.5.1" does not support it, need at least "v3.6.0"'
   source: https://github.com/rook/rook/blob/v1.11.11/pkg/operator/ceph/csi/spec.go
 - id: rook-no-matches-kind-version-csi-ceph
   says: 'no matches for kind "{kind}" in version "csi.ceph.io/v1"'
   releases: 'rook >=1.18'
-  means: the CRDs of the ceph-csi-operator are missing or older than this Rook release needs
-  cure: 'Manifests: apply csi-operator.yaml of the Rook release that runs. Helm: update the chart rook-ceph with its subchart ceph-csi-operator enabled. Then restart the operator.'
+  means: the CRDs of the ceph-csi-operator are missing or older than this Rook version needs
+  cure: 'Manifests: apply csi-operator.yaml of the running Rook version. Helm: update the chart rook-ceph with its subchart ceph-csi-operator enabled. Then restart the operator.'
   run:
   - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml | sed -e ''s/namespace: rook-ceph$/namespace: {operator_ns}/'' -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' | kubectl apply --server-side -f -', if: 'without Helm'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the CRDs are there'}
@@ -408,7 +408,7 @@ messages:
   source: https://github.com/rook/rook/issues/16721
 - id: rook-operatorconfig-namespace-exists-cannot-imported-into
   says: 'OperatorConfig "{name}" in namespace "{...}" exists and cannot be imported into the current release'
-  means: 'the operator made the OperatorConfig {name} before Rook 1.20, and the chart ceph-csi-drivers does not take over what it did not make'
+  means: the operator created the OperatorConfig {name} before Rook 1.20, and the chart ceph-csi-drivers does not adopt what it did not create
   cure: 'Mark the OperatorConfig for Helm with the two commands below, then install the chart again. Rook 1.19.5 and later mark it before the upgrade.'
   run:
   - {changes: 'kubectl -n {operator_ns} label operatorconfigs.csi.ceph.io {name} app.kubernetes.io/managed-by=Helm --overwrite'}
@@ -418,8 +418,8 @@ messages:
 - id: rook-port-value-greater-than-65535
   says: 'port value is greater than 65535 for {setting}.'
   lasts: true
-  means: '{setting} in the settings of the Rook operator is no port number'
-  cure: 'Correct {setting} in the ConfigMap rook-ceph-operator-config, or take it out for the default.'
+  means: '{setting} in the settings of the Rook operator is not a port number'
+  cure: Correct {setting} in the ConfigMap rook-ceph-operator-config, or remove it for the default.
   look: ['ConfigMap/rook-ceph-operator-config data.{setting}']
   run:
   - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"{setting}":"<port>"}}''', if: 'with a port up to 65535'}
@@ -429,8 +429,8 @@ messages:
   says: 'rbd: map failed: (12) Cannot allocate memory'
   if: ['CephCluster spec.security.cephx.csi.keyType = aes256k']
   lasts: true
-  means: 'the keys of CSI are of the type aes256k, as spec.security.cephx.csi.keyType says, and the kernel of this node cannot use them'
-  cure: 'Set spec.security.cephx.csi of the CephCluster to keyType: aes with keyRotationPolicy: KeyGeneration and a keyGeneration that is one higher. Go back to aes256k once all nodes have kernel 7.0 or later. Volumes that are mounted go on.'
+  means: the CSI keys are of type aes256k, as spec.security.cephx.csi.keyType says, and the kernel of this node cannot use them
+  cure: 'Set spec.security.cephx.csi of the CephCluster to keyType: aes with keyRotationPolicy: KeyGeneration and a keyGeneration that is one higher. Go back to aes256k once all nodes have kernel 7.0 or later. Mounted volumes keep working.'
   look: ['Node status.nodeInfo.kernelVersion', 'CephCluster spec.security.cephx.csi']
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"cephx":{"csi":{"keyType":"aes","keyRotationPolicy":"KeyGeneration","keyGeneration":<number>}}}}}''', if: 'with a keyGeneration that is one higher'}
@@ -439,17 +439,17 @@ messages:
 - id: rook-read-affinity-disabled-ceph-version-v20-2
   says: 'read affinity disabled for Ceph version v20.2.0'
   weak: true
-  means: 'Ceph 20.2.0 can return damaged data when volumes are read from the nearest OSD, so Rook has switched that off'
-  cure: 'Upgrade Ceph to 20.2.1 or later; Rook then switches read affinity on again by itself.'
+  means: Ceph 20.2.0 can return corrupted data when volumes are read from the nearest OSD, so Rook has switched that off
+  cure: Upgrade Ceph to 20.2.1 or later; Rook then switches read affinity on again automatically.
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:<release>"}}}''', if: 'with 20.2.1 or a later release'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:<release>"}}}''', if: 'with 20.2.1 or a later version'}
   seen: 'W | ceph-csi: read affinity disabled for Ceph version v20.2.0'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/csi/ceph_connection.go
 - id: rook-resource-requirement-will-not-applied
   says: 'resource requirement for "{setting}" will not be applied'
   weak: true
-  means: 'one of the settings CSI_*_RESOURCE of the operator is no valid YAML, so its containers run without requests and limits'
-  cure: 'Correct its indentation in the ConfigMap rook-ceph-operator-config: a list of entries, each with name and resource, as operator.yaml of your release has it.'
+  means: one of the settings CSI_*_RESOURCE of the operator is not valid YAML, so its containers run without requests and limits
+  cure: 'Correct its indentation in the ConfigMap rook-ceph-operator-config: a list of entries, each with name and resource, as operator.yaml of your version has it.'
   run:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config'}
   seen: 'W | ceph-csi: resource requirement for "CSI_RBD_PROVISIONER_RESOURCE" will not be applied. error converting YAML to JSON: yaml: line 5: did not find expected key'
@@ -457,8 +457,8 @@ messages:
 - id: rook-run-cmdreporter-rook-ceph-csi-detect-version
   says: 'failed to run CmdReporter rook-ceph-csi-detect-version'
   releases: 'rook <1.16'
-  means: 'the operator could not learn the release of the CSI image, so it made no CSI pods, and it does not try again by itself'
-  cure: Get the Job rook-ceph-csi-detect-version to run. If its image is not pulled, correct ROOK_CSI_CEPH_IMAGE or the access to the registry; if no node takes it, correct CSI_PROVISIONER_TOLERATIONS or CSI_PROVISIONER_NODE_AFFINITY; if a webhook did not answer, bring that back. Then restart the operator.
+  means: the operator could not detect the version of the CSI image, so it created no CSI pods, and it does not try again automatically
+  cure: Get the Job rook-ceph-csi-detect-version to run. If its image is not pulled, correct ROOK_CSI_CEPH_IMAGE or the access to the registry; if it cannot be scheduled, correct CSI_PROVISIONER_TOLERATIONS or CSI_PROVISIONER_NODE_AFFINITY; if a webhook did not answer, bring that back. Then restart the operator.
   look: ['Pods {operator_ns} app=rook-ceph-csi-detect-version']
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after the repair'}
@@ -467,8 +467,8 @@ messages:
 - id: rook-secret-rook-csi-invalid-type-value-kubernetes
   says: 'Secret "rook-csi-{secret}" is invalid: type: Invalid value: "kubernetes.io/rook": field is immutable'
   lasts: true
-  means: 'the Secret rook-csi-{secret} has another type than kubernetes.io/rook, as it was made by hand or by another tool, and Kubernetes lets nobody change the type'
-  cure: 'Save the Secret rook-csi-{secret} to a file and delete it, but no other Secret. Then restart the operator, which makes it again. For an external cluster make it again yourself, with the same content and --type=kubernetes.io/rook.'
+  means: the Secret rook-csi-{secret} has a type other than kubernetes.io/rook, as it was created by hand or by another tool, and Kubernetes does not allow changing the type
+  cure: Save the Secret rook-csi-{secret} to a file and delete it, but no other Secret. Then restart the operator, which recreates it. For an external cluster recreate it yourself, with the same content and --type=kubernetes.io/rook.
   look: ['CephCluster spec.external.enable']
   run:
   - {reads: 'kubectl -n {ns} get secret rook-csi-{secret} -o yaml > rook-csi-{secret}.yaml'}
@@ -481,7 +481,7 @@ messages:
   says: 'secrets "csi-cephfs-{kind}" not found'
   lasts: true
   means: 'the StorageClass from the import script of Rook 1.9.6 or 1.9.7 names the Secret csi-cephfs-{kind}, and its real name begins with "rook-"'
-  cure: 'Make the StorageClass again with rook-csi-cephfs-provisioner and rook-csi-cephfs-node as names of its secrets. Volumes that exist keep the old names: for them copy each Secret to the name without "rook-".'
+  cure: 'Recreate the StorageClass with rook-csi-cephfs-provisioner and rook-csi-cephfs-node as names of its secrets. Existing volumes keep the old names: for them copy each Secret to the name without "rook-".'
   run:
   - {changes: 'kubectl -n {ns} get secret rook-csi-cephfs-{kind} -o json | jq ''.metadata={"name":"csi-cephfs-{kind}"}'' | kubectl -n {ns} create -f -'}
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
@@ -492,7 +492,7 @@ messages:
   says: 'secrets "csi-rbd-{kind}" not found'
   lasts: true
   means: 'the StorageClass from the import script of Rook 1.9.6 or 1.9.7 names the Secret csi-rbd-{kind}, and its real name begins with "rook-"'
-  cure: 'Make the StorageClass again with rook-csi-rbd-provisioner and rook-csi-rbd-node as names of its secrets. Volumes that exist keep the old names: for them copy each Secret to the name without "rook-".'
+  cure: 'Recreate the StorageClass with rook-csi-rbd-provisioner and rook-csi-rbd-node as names of its secrets. Existing volumes keep the old names: for them copy each Secret to the name without "rook-".'
   run:
   - {changes: 'kubectl -n {ns} get secret rook-csi-rbd-{kind} -o json | jq ''.metadata={"name":"csi-rbd-{kind}"}'' | kubectl -n {ns} create -f -'}
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
@@ -503,7 +503,7 @@ messages:
   says: 'serviceaccount "{account}-ctrlplugin-sa" not found'
   releases: 'rook >=1.20'
   means: since Rook 1.20 the drivers and their ServiceAccounts come from a chart of their own, ceph-csi-drivers, and it is not installed
-  cure: 'Helm: install the chart ceph-csi-drivers in the namespace of the operator, with the values file that Rook ships for it. Manifests: apply csi-operator.yaml of this Rook release. The pods then appear within minutes; mounted volumes are not touched.'
+  cure: 'Helm: install the chart ceph-csi-drivers in the namespace of the operator, with the values file that Rook ships for it. Manifests: apply csi-operator.yaml of this Rook version. The pods then appear within minutes; mounted volumes are not affected.'
   run:
   - {changes: 'helm repo add ceph-csi-operator https://ceph.github.io/ceph-csi-operator', if: 'with Helm'}
   - {changes: 'helm install ceph-csi-drivers ceph-csi-operator/ceph-csi-drivers -n {operator_ns} -f https://raw.githubusercontent.com/rook/rook/v1.20.6/deploy/charts/ceph-csi-drivers/values.yaml --set operatorConfig.namespace={operator_ns} --set drivers.rbd.name={operator_ns}.rbd.csi.ceph.com --set drivers.cephfs.name={operator_ns}.cephfs.csi.ceph.com', if: 'with Helm, if the chart is not installed, and these driver names are the provisioners of your StorageClasses'}
@@ -515,8 +515,8 @@ messages:
   if: ['ServiceAccount/rbd-ctrlplugin-sa metadata.name']
   releases: 'rook >=1.20'
   lasts: true
-  means: 'the Driver resources still ask for ServiceAccounts of an earlier release ({account}-ctrlplugin-sa), and the chart ceph-csi-drivers has made others'
-  cure: 'Set serviceAccountName of controllerPlugin and nodePlugin of each Driver to the names that exist (rbd-ctrlplugin-sa, rbd-nodeplugin-sa and so on), best in the values of the chart ceph-csi-drivers. The pods then appear within minutes; mounted volumes are not touched.'
+  means: the Driver resources still reference ServiceAccounts of an earlier version ({account}-ctrlplugin-sa), and the chart ceph-csi-drivers has created others
+  cure: Set serviceAccountName of controllerPlugin and nodePlugin of each Driver to the names that exist (rbd-ctrlplugin-sa, rbd-nodeplugin-sa and so on), ideally in the values of the chart ceph-csi-drivers. The pods then appear within minutes; mounted volumes are not affected.
   look: ['Driver/{operator_ns}.rbd.csi.ceph.com spec.*.serviceAccountName']
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io {operator_ns}.rbd.csi.ceph.com --type merge -p ''{"spec":{"controllerPlugin":{"serviceAccountName":"rbd-ctrlplugin-sa"},"nodePlugin":{"serviceAccountName":"rbd-nodeplugin-sa"}}}'''}
@@ -527,7 +527,7 @@ messages:
   says: 'serviceaccount "{account}-nodeplugin-sa" not found'
   releases: 'rook >=1.20'
   means: since Rook 1.20 the drivers and their ServiceAccounts come from a chart of their own, ceph-csi-drivers, and it is not installed
-  cure: 'Helm: install the chart ceph-csi-drivers in the namespace of the operator, with the values file that Rook ships for it. Manifests: apply csi-operator.yaml of this Rook release. The pods then appear within minutes.'
+  cure: 'Helm: install the chart ceph-csi-drivers in the namespace of the operator, with the values file that Rook ships for it. Manifests: apply csi-operator.yaml of this Rook version. The pods then appear within minutes.'
   run:
   - {changes: 'helm repo add ceph-csi-operator https://ceph.github.io/ceph-csi-operator', if: 'with Helm'}
   - {changes: 'helm install ceph-csi-drivers ceph-csi-operator/ceph-csi-drivers -n {operator_ns} -f https://raw.githubusercontent.com/rook/rook/v1.20.6/deploy/charts/ceph-csi-drivers/values.yaml --set operatorConfig.namespace={operator_ns} --set drivers.rbd.name={operator_ns}.rbd.csi.ceph.com --set drivers.cephfs.name={operator_ns}.cephfs.csi.ceph.com', if: 'with Helm, if the chart is not installed, and these driver names are the provisioners of your StorageClasses'}
@@ -539,8 +539,8 @@ messages:
   if: ['ServiceAccount/rbd-nodeplugin-sa metadata.name']
   releases: 'rook >=1.20'
   lasts: true
-  means: 'the Driver resources still ask for ServiceAccounts of an earlier release ({account}-nodeplugin-sa), and the chart ceph-csi-drivers has made others'
-  cure: 'Set serviceAccountName of controllerPlugin and nodePlugin of each Driver to the names that exist (rbd-ctrlplugin-sa, rbd-nodeplugin-sa and so on), best in the values of the chart ceph-csi-drivers. The pods then appear within minutes; mounted volumes are not touched.'
+  means: the Driver resources still reference ServiceAccounts of an earlier version ({account}-nodeplugin-sa), and the chart ceph-csi-drivers has created others
+  cure: Set serviceAccountName of controllerPlugin and nodePlugin of each Driver to the names that exist (rbd-ctrlplugin-sa, rbd-nodeplugin-sa and so on), ideally in the values of the chart ceph-csi-drivers. The pods then appear within minutes; mounted volumes are not affected.
   look: ['Driver/{operator_ns}.rbd.csi.ceph.com spec.*.serviceAccountName']
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io {operator_ns}.rbd.csi.ceph.com --type merge -p ''{"spec":{"controllerPlugin":{"serviceAccountName":"rbd-ctrlplugin-sa"},"nodePlugin":{"serviceAccountName":"rbd-nodeplugin-sa"}}}'''}
@@ -552,7 +552,7 @@ messages:
   releases: 'rook <1.19'
   lasts: true
   means: 'the node is back, but the CSI addons have not lifted its network fence, so Ceph still refuses its volumes'
-  cure: 'Read the message in the status of the NetworkFence {fence}, and repair the csi-addons controller or the provisioner pod that it works through. Delete the NetworkFence only when it says Unfenced and Succeeded; otherwise the address stays blocked.'
+  cure: Read the message in the status of the NetworkFence {fence}, and fix the csi-addons controller or the provisioner pod that it works through. Delete the NetworkFence only when it says Unfenced and Succeeded; otherwise the address stays blocked.
   look: ['Pods csi-addons-system app.kubernetes.io/name=csi-addons']
   run:
   - {changes: 'kubectl delete networkfences.csiaddons.openshift.io {fence}', if: 'only when it says Unfenced and Succeeded'}
@@ -572,8 +572,8 @@ messages:
   says: 'unable to validate against any security context constraint'
   in: [rook-ceph, csi-]
   lasts: true
-  means: 'OpenShift does not allow these pods, because no SecurityContextConstraints (SCC) of Rook permit host folders, the host network or devices in this namespace'
-  cure: Apply the SecurityContextConstraints from operator-openshift.yaml of Rook with the right namespaces; the Helm charts bring them on OpenShift. The pods then appear by themselves.
+  means: OpenShift does not allow these pods, because no SecurityContextConstraints (SCC) of Rook permit host directories, the host network or devices in this namespace
+  cure: Apply the SecurityContextConstraints from operator-openshift.yaml of Rook with the right namespaces; the Helm charts include them on OpenShift. The pods then appear automatically.
   seen: 'Error creating: pods "csi-cephfsplugin-provisioner-5b6959d889-" is forbidden: unable to validate against any security context constraint: [spec.volumes[1]: Invalid value: "hostPath"]'
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Getting-Started/ceph-openshift.md
 - id: rook-unable-validate-against-any-security-context-in-csi-rbdplugin-holder
@@ -581,8 +581,8 @@ messages:
   in: [csi-rbdplugin-holder, csi-cephfsplugin-holder]
   releases: 'rook >=1.10.0, rook <1.10.1'
   lasts: true
-  means: 'this release of Rook runs the holder pods of the CSI driver with the ServiceAccount default, which OpenShift does not let use the host'
-  cure: 'Upgrade Rook to 1.10.1 or later. Until then allow the ServiceAccount default of the namespace {operator_ns} to use the SCC rook-ceph-csi, and take it back afterwards.'
+  means: this Rook version runs the holder pods of the CSI driver with the ServiceAccount default, which OpenShift does not let use the host
+  cure: Upgrade Rook to 1.10.1 or later. Until then allow the ServiceAccount default of the namespace {operator_ns} to use the SCC rook-ceph-csi, and revoke that afterwards.
   run:
   - {changes: 'oc -n {operator_ns} adm policy add-scc-to-user rook-ceph-csi -z default', if: 'until the upgrade'}
   - {changes: 'oc -n {operator_ns} adm policy remove-scc-from-user rook-ceph-csi -z default', if: 'after the upgrade'}
@@ -592,8 +592,8 @@ messages:
   says: 'violates PodSecurity "{level}"'
   in: [rook-ceph, csi-]
   lasts: true
-  means: the namespace allows only pods of the level {level}, but Ceph daemons need disks and folders of the node
-  cure: Set the label pod-security.kubernetes.io/enforce of the namespace to privileged, at the source that makes the namespace (GitOps, Talos). Pending pods are then made by themselves within minutes.
+  means: the namespace allows only pods of the level {level}, but Ceph daemons need disks and directories of the node
+  cure: Set the label pod-security.kubernetes.io/enforce of the namespace to privileged, at the source that creates the namespace (GitOps, Talos). Pending pods are then created automatically within minutes.
   look: ['Namespace/{ns} metadata.labels.pod-security\.kubernetes\.io/enforce']
   run:
   - {changes: 'kubectl label namespace {object_ns} pod-security.kubernetes.io/enforce=privileged --overwrite'}
@@ -603,7 +603,7 @@ messages:
   says: 'waiting for CSI config map to be created'
   if: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_ENABLE_RBD = false', 'ConfigMap/rook-ceph-operator-config data.ROOK_CSI_ENABLE_CEPHFS = false']
   releases: 'rook >=1.14.2, rook <1.14.3'
-  means: 'the CSI drivers are switched off, and Rook 1.14.2 then never makes the ConfigMap rook-ceph-csi-config that it waits for'
+  means: the CSI drivers are switched off, and Rook 1.14.2 then never creates the ConfigMap rook-ceph-csi-config that it waits for
   cure: 'Upgrade Rook to 1.14.3 or later. Until then switch one CSI driver on with ROOK_CSI_ENABLE_RBD in the ConfigMap rook-ceph-operator-config.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.14.3', if: 'on Rook 1.14, without Helm'}
@@ -615,8 +615,8 @@ messages:
   if: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_DISABLE_DRIVER = true']
   releases: 'rook >=1.14.0, rook <1.14.3'
   lasts: true
-  means: 'the CSI drivers are switched off by ROOK_CSI_DISABLE_DRIVER, and this release then never makes the ConfigMap rook-ceph-csi-config that it waits for before the monitors'
-  cure: 'Set ROOK_CSI_DISABLE_DRIVER to "false" in the ConfigMap rook-ceph-operator-config, at least until the cluster stands, or upgrade Rook to 1.14.3 or later. The operator then goes on by itself.'
+  means: the CSI drivers are switched off by ROOK_CSI_DISABLE_DRIVER, and this version then never creates the ConfigMap rook-ceph-csi-config that it waits for before the monitors
+  cure: Set ROOK_CSI_DISABLE_DRIVER to "false" in the ConfigMap rook-ceph-operator-config, at least until the cluster is up, or upgrade Rook to 1.14.3 or later. The operator then continues automatically.
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_DISABLE_DRIVER":"false"}}''', if: 'unless you upgrade, and only if no ceph-csi of your own runs under the same driver names'}
   seen: 'failed to save mons: failed to update csi cluster config: waiting for CSI config map to be created: configmaps "rook-ceph-csi-config" not found'
@@ -626,7 +626,7 @@ messages:
   - 'waiting for csi volume attachments in cluster "{name}" to be cleaned up'
   - 'waiting for volume attachments in cluster "{name}" to be cleaned up'
   means: the CephCluster is being deleted, but PersistentVolumes of this cluster still exist
-  cure: 'Delete the PVCs that use its StorageClasses, then the PersistentVolumes; the deletion then goes on. If the volumes hold wanted data, stop here: the cluster still runs, and the disaster recovery guide shows how to bring a deleted CephCluster back.'
+  cure: 'Delete the PVCs that use its StorageClasses, then the PersistentVolumes; the deletion then continues. If the volumes hold wanted data, stop here: the cluster still runs, and the disaster recovery guide shows how to bring a deleted CephCluster back.'
   seen:
   - 'failed to clean up CephCluster "rook-ceph/rook-ceph": failed to check if volumes exist for CephCluster in namespace "rook-ceph": waiting for csi volume attachments in cluster "rook-ceph" to be cleaned up'
   - 'failed to check if volumes exist. waiting for volume attachments in cluster "rook-ceph" to be cleaned up.'
@@ -638,7 +638,7 @@ messages:
   if: ['CephCluster spec.cleanupPolicy.confirmation']
   lasts: true
   means: 'volumes of the cluster still exist, and as soon as they are gone, Rook wipes the disks, as spec.cleanupPolicy tells it'
-  cure: 'If any data is still wanted, scale the operator to 0 at once and leave the volumes alone: the cluster goes on without it. Then take the confirmation out of spec.cleanupPolicy, make a backup, and follow "Restoring CRDs After Deletion" of the disaster recovery guide. Only if nothing is wanted, delete the pods and claims that use the volumes; the deletion then goes on by itself.'
+  cure: 'If any data is still wanted, scale the operator to 0 at once and leave the volumes alone: the cluster keeps running without it. Then remove the confirmation from spec.cleanupPolicy, take a backup, and follow "Restoring CRDs After Deletion" of the disaster recovery guide. Only if nothing is wanted, delete the pods and PVCs that use the volumes; the deletion then continues automatically.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} scale deploy/rook-ceph-operator --replicas=0'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cleanupPolicy":{"confirmation":""}}}''', if: 'if any data is still wanted'}
@@ -650,7 +650,7 @@ messages:
   releases: 'rook >=1.20'
   weak: true
   means: 'the driver runs without its snapshot sidecar: since Rook 1.20 the chart ceph-csi-drivers leaves it out unless snapshotPolicy is set'
-  cure: 'If the snapshot does not get ready within minutes, set drivers.rbd.snapshotPolicy (or drivers.cephfs.snapshotPolicy) in the values of the chart ceph-csi-drivers to volumeSnapshot and upgrade it. Waiting snapshots then go on.'
+  cure: If the snapshot does not become ready within minutes, set drivers.rbd.snapshotPolicy (or drivers.cephfs.snapshotPolicy) in the values of the chart ceph-csi-drivers to volumeSnapshot and upgrade it. Pending snapshots then continue.
   look:
   - 'Driver/{operator_ns}.rbd.csi.ceph.com spec.snapshotPolicy'
   - 'Driver/{operator_ns}.cephfs.csi.ceph.com spec.snapshotPolicy'
@@ -664,7 +664,7 @@ messages:
   if: ['Driver/rook-ceph.rbd.csi.ceph.com no spec.snapshotPolicy', 'Object spec.volumeSnapshotClassName has block']
   lasts: true
   means: 'the Driver rook-ceph.rbd.csi.ceph.com has no snapshotPolicy, so it runs without its snapshot sidecar and no block volume gets a snapshot'
-  cure: 'Set drivers.rbd.snapshotPolicy: volumeSnapshot in the values of the chart ceph-csi-drivers and upgrade it. Snapshots that still have no status after some minutes can be deleted and made again.'
+  cure: 'Set drivers.rbd.snapshotPolicy: volumeSnapshot in the values of the chart ceph-csi-drivers and upgrade it. Snapshots that still have no status after a few minutes can be deleted and recreated.'
   look: ['Driver/{operator_ns}.rbd.csi.ceph.com spec.snapshotPolicy']
   run:
   - {disrupts: 'helm upgrade ceph-csi-drivers ceph-csi-operator/ceph-csi-drivers -n {operator_ns} --version <installed version> --reuse-values --set drivers.rbd.snapshotPolicy=volumeSnapshot', if: 'with Helm'}
@@ -676,7 +676,7 @@ messages:
   if: ['Driver/rook-ceph.rbd.csi.ceph.com spec.snapshotPolicy = none', 'Object spec.volumeSnapshotClassName has block']
   lasts: true
   means: 'the Driver rook-ceph.rbd.csi.ceph.com has no snapshotPolicy, so it runs without its snapshot sidecar and no block volume gets a snapshot'
-  cure: 'Set drivers.rbd.snapshotPolicy: volumeSnapshot in the values of the chart ceph-csi-drivers and upgrade it. Snapshots that still have no status after some minutes can be deleted and made again.'
+  cure: 'Set drivers.rbd.snapshotPolicy: volumeSnapshot in the values of the chart ceph-csi-drivers and upgrade it. Snapshots that still have no status after a few minutes can be deleted and recreated.'
   look: ['Driver/{operator_ns}.rbd.csi.ceph.com spec.snapshotPolicy']
   run:
   - {disrupts: 'helm upgrade ceph-csi-drivers ceph-csi-operator/ceph-csi-drivers -n {operator_ns} --version <installed version> --reuse-values --set drivers.rbd.snapshotPolicy=volumeSnapshot', if: 'with Helm'}

@@ -11,8 +11,8 @@ messages:
   says: 'failed to check PGs status to update OSDs{...}error parsing regexp'
   if: ['CephCluster spec.disruptionManagement.pgHealthyRegex']
   lasts: true
-  means: 'spec.disruptionManagement.pgHealthyRegex of the CephCluster is no valid regular expression, so Rook updates no OSD'
-  cure: 'Correct spec.disruptionManagement.pgHealthyRegex, or take it out for the default. The update then goes on by itself.'
+  means: spec.disruptionManagement.pgHealthyRegex of the CephCluster is not a valid regular expression, so Rook updates no OSD
+  cure: Correct spec.disruptionManagement.pgHealthyRegex, or remove it for the default. The update then continues automatically.
   look: ['CephCluster spec.disruptionManagement.pgHealthyRegex']
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"disruptionManagement":{"pgHealthyRegex":null}}}''', if: 'for the default'}
@@ -24,7 +24,7 @@ messages:
   in: [rook-ceph-operator]
   releases: 'rook <1.17.7'
   lasts: true
-  means: 'an OSD still belongs to the node {name}, which no longer exists, and this release of Rook stops adjusting the disruption budgets of all OSDs over that'
+  means: an OSD still belongs to the node {name}, which no longer exists, and this Rook version stops adjusting the disruption budgets of all OSDs as a result
   cure: 'Upgrade Rook to 1.17.7 or later. Or remove the OSDs of {name} once Ceph reports that they are safe to destroy.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.17.7', if: 'on Rook 1.17, without Helm'}
@@ -34,21 +34,21 @@ messages:
   says: 'error when evicting pods/"rook-ceph-osd-'
   if: ['Ceph health.checks.PG_BACKFILL_FULL']
   lasts: true
-  means: 'Ceph cannot place the missing copies, as the OSDs meant for them are too full, and Rook allows no drain here before all PGs are clean'
-  cure: 'Add OSDs in that failure domain, or delete volumes, snapshots or buckets that nobody needs. Ceph then goes on by itself.'
+  means: Ceph cannot place the missing replicas, as the OSDs meant for them are too full, and Rook allows no drain here until all PGs are clean
+  cure: Add OSDs in that failure domain, or delete volumes, snapshots or buckets that nobody needs. Ceph then continues automatically.
   seen: 'error when evicting pods/"rook-ceph-osd-1-7d9c5b6f4-x2x7k" -n "rook-ceph" (will retry after 5s): Cannot evict pod as it would violate the pod''s disruption budget.'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/disruption/clusterdisruption/osd.go
 - id: rook-error-when-evicting-pods-rook-ceph-mon
   says: 'error when evicting pods/"rook-ceph-mon-'
   means: one mon is already missing, and the budget rook-ceph-mon-pdb allows no second
-  cure: Bring the missing mon back first, or let Rook replace it (10 to 20 minutes, needs a free node); the drain then goes on by itself.
+  cure: Bring the missing mon back first, or let Rook replace it (10 to 20 minutes, needs a free node); the drain then continues automatically.
   look: ['Pods {ns} app=rook-ceph-mon']
   seen: 'error when evicting pods/"rook-ceph-mon-e-f96ff7588-nnwm9" -n "rook-ceph" (will retry after 5s): Cannot evict pod as it would violate the pod''s disruption budget.'
   source: https://github.com/rook/rook/issues/13168
 - id: rook-error-when-evicting-pods-rook-ceph-osd
   says: 'error when evicting pods/"rook-ceph-osd-'
-  means: OSDs in another failure domain are down or still recover, so the budget of Rook allows no drain here
-  cure: 'Wait until the placement groups are active+clean and all OSDs of other hosts are up; the drain then goes on by itself. Drain one failure domain at a time.'
+  means: OSDs in another failure domain are down or still recovering, so Rook's disruption budget allows no drain here
+  cure: Wait until the placement groups are active+clean and all OSDs of other hosts are up; the drain then continues automatically. Drain one failure domain at a time.
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: 'error when evicting pods/"rook-ceph-osd-1-7d9c5b6f4-x2x7k" -n "rook-ceph" (will retry after 5s): Cannot evict pod as it would violate the pod''s disruption budget.'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/disruption/clusterdisruption/osd.go
@@ -56,18 +56,18 @@ messages:
   says: 'error when evicting pods/"rook-ceph-osd-'
   if: ['Ceph health.checks.PG_DAMAGED.summary.message has inconsistent']
   lasts: true
-  means: 'scrubbing found copies that differ, which do not count as clean, and Rook allows no drain here before all PGs are clean'
-  cure: 'Before any repair, check the disk with the bad copy, and replace it if it is failing. Let Ceph repair the inconsistent PGs that ceph health detail names: ceph pg repair ID. Rook then allows the drain by itself. If errors come back on one OSD, replace its disk.'
+  means: scrubbing found replicas that differ, which do not count as clean, and Rook allows no drain here until all PGs are clean
+  cure: 'Before any repair, check the disk with the bad replica, and replace it if it is failing. Let Ceph repair the inconsistent PGs that ceph health detail names: ceph pg repair ID. Rook then allows the drain automatically. If errors come back on one OSD, replace its disk.'
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>', if: 'for each inconsistent PG, once no failing disk holds it'}
-  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rados list-inconsistent-obj <pg> --format=json-pretty', if: 'to see which copy is wrong'}
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rados list-inconsistent-obj <pg> --format=json-pretty', if: 'to see which replica is wrong'}
   seen: 'error when evicting pods/"rook-ceph-osd-1-7d9c5b6f4-x2x7k" -n "rook-ceph" (will retry after 5s): Cannot evict pod as it would violate the pod''s disruption budget.'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/disruption/clusterdisruption/osd.go
 - id: rook-error-when-evicting-pods-rook-someone-set-flag
   says: 'error when evicting pods/"rook-ceph-osd-'
   if: ['Ceph health.checks.OSDMAP_FLAGS.summary.message has norecover']
   lasts: true
-  means: 'someone set the flag norecover, so the PGs never become clean, and Rook allows no drain here before they are'
+  means: someone set the flag norecover, so the PGs never become clean, and Rook allows no drain here until they are
   cure: 'When the maintenance that it was set for is over, unset the flag with ceph osd unset norecover, and wait until all PGs are active+clean.'
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset norecover', if: 'when the maintenance is over'}
@@ -77,7 +77,7 @@ messages:
   says: 'error when evicting pods/"rook-ceph-osd-'
   if: ['Ceph health.checks.OSDMAP_FLAGS.summary.message has nobackfill']
   lasts: true
-  means: 'someone set the flag nobackfill, so the PGs never become clean, and Rook allows no drain here before they are'
+  means: someone set the flag nobackfill, so the PGs never become clean, and Rook allows no drain here until they are
   cure: 'When the maintenance that it was set for is over, unset the flag with ceph osd unset nobackfill, and wait until all PGs are active+clean.'
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset nobackfill', if: 'when the maintenance is over'}
@@ -85,8 +85,8 @@ messages:
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/disruption/clusterdisruption/osd.go
 - id: rook-failed-get-topology-location-label-osd-deployment
   says: 'failed to get the topology location label "{label}" in OSD deployment "{deployment}"'
-  means: pools spread their copies by a kind of place that the OSD {deployment} has no label for, so Rook manages no disruption budgets
-  cure: Give the nodes the topology label that failureDomain of the pools asks for (for example topology.kubernetes.io/zone), then restart the operator; or set failureDomain back to host.
+  means: pools spread their replicas by a failure domain type that the OSD {deployment} has no label for, so Rook manages no disruption budgets
+  cure: Give the nodes the topology label that failureDomain of the pools requires (for example topology.kubernetes.io/zone), then restart the operator; or set failureDomain back to host.
   run:
   - {changes: 'kubectl label node <node> <topology label>=<value>', if: 'for each node with OSDs that lacks its topology label'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'afterwards'}
@@ -95,7 +95,7 @@ messages:
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/disruption/clusterdisruption/osd.go
 - id: rook-mon-not-found-quorum-after-timeout-pod
   says: 'mon "{mon}" NOT found in quorum after timeout. Mon pod is not scheduled'
-  means: the pod of mon {mon} is Pending, mostly because its node is drained, cordoned or gone, and Rook waits once more before it replaces the mon
+  means: the pod of mon {mon} is Pending, usually because its node is drained, cordoned or gone, and Rook waits once more before it replaces the mon
   cure: Uncordon or repair the node of mon {mon}. If the node will not return, wait for the replacement or delete the Node object, which lets Rook replace the mon at once from 1.18 on.
   look: ['Pods {ns} mon={mon}']
   run:
@@ -106,8 +106,8 @@ messages:
 - id: rook-osd-down-pgs-not-clean
   says: 'OSD(s) {...} are down and PGs are not clean'
   refuted_by: ['OSDs up']
-  means: OSDs are down and data are not yet fully copied, so Rook lets no other failure domain be drained
-  cure: Bring the OSDs named there back, or wait until Ceph has copied their data; the budgets rook-ceph-osd-* then go away by themselves and the next drain succeeds.
+  means: OSDs are down and data is not yet fully replicated, so Rook allows no other failure domain to be drained
+  cure: Bring the OSDs named there back, or wait until Ceph has copied their data; the budgets rook-ceph-osd-* then go away automatically and the next drain succeeds.
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: 'OSD(s) [3 4] are down and PGs are not clean. PGs Status: "cluster is not fully clean. PGs: [{StateName:active+undersized+degraded Count:48}]"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/disruption/clusterdisruption/osd.go
@@ -116,7 +116,7 @@ messages:
   if: ['Ceph health.checks.OSDMAP_FLAGS.summary.message has nobackfill']
   lasts: true
   means: 'OSDs are down, and the flag nobackfill that someone set keeps Ceph from copying their data, so Rook lets no other node be drained'
-  cure: 'Bring the OSDs back, and take the flag back with ceph osd unset nobackfill. The next drain succeeds once all PGs are active+clean.'
+  cure: Bring the OSDs back, and unset the flag with ceph osd unset nobackfill. The next drain succeeds once all PGs are active+clean.
   look: ['Pods {ns} app=rook-ceph-osd']
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset nobackfill', if: 'when the OSDs are back, or are lost for good'}
@@ -127,7 +127,7 @@ messages:
   if: ['Ceph health.checks.OSDMAP_FLAGS.summary.message has norecover']
   lasts: true
   means: 'OSDs are down, and the flag norecover that someone set keeps Ceph from copying their data, so Rook lets no other node be drained'
-  cure: 'Bring the OSDs back, and take the flag back with ceph osd unset norecover. The next drain succeeds once all PGs are active+clean.'
+  cure: Bring the OSDs back, and unset the flag with ceph osd unset norecover. The next drain succeeds once all PGs are active+clean.
   look: ['Pods {ns} app=rook-ceph-osd']
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset norecover', if: 'when the OSDs are back, or are lost for good'}
@@ -137,11 +137,11 @@ messages:
   says: 'OSD(s) {...} are down and PGs are not clean'
   if: ['Ceph health.checks.POOL_NO_REDUNDANCY']
   lasts: true
-  means: 'OSDs are down that hold the only copy of some data, so the cluster never becomes clean without them'
-  cure: 'Bring exactly these OSDs back. Then set replicated.size of the pools with one copy to 3, or every drain stops their volumes.'
+  means: OSDs are down that hold the only replica of some data, so the cluster never becomes clean without them
+  cure: Bring exactly these OSDs back. Then set replicated.size of the pools with one replica to 3, or every drain stops their volumes.
   look: ['Pods {ns} app=rook-ceph-osd']
   run:
-  - {changes: 'kubectl -n {ns} patch cephblockpool <pool> --type merge -p ''{"spec":{"replicated":{"size":3}}}''', if: 'when they are back, for each CephBlockPool with a single copy'}
+  - {changes: 'kubectl -n {ns} patch cephblockpool <pool> --type merge -p ''{"spec":{"replicated":{"size":3}}}''', if: 'when they are back, for each CephBlockPool with a single replica'}
   seen: 'OSD(s) [3 4] are down and PGs are not clean. PGs Status: "cluster is not fully clean. PGs: [{StateName:active+undersized+degraded Count:48}]"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/disruption/clusterdisruption/osd.go
 - id: rook-osd-down-pgs-not-clean-osds-others-too
@@ -157,7 +157,7 @@ messages:
   says: 'osd.{id} is draining; not yet safe-to-destroy'
   weak: true
   means: 'Ceph copies the data of osd.{id} elsewhere before its disk is replaced, and has not finished'
-  cure: 'Wait, and do not pull the disk yet. If the misplaced share does not fall for an hour, the other OSDs lack room or there are too few hosts: add disks, or cancel by removing the annotation osd.rook.io/replace.'
+  cure: 'Wait, and do not pull the disk yet. If the misplaced percentage does not drop for an hour, the other OSDs lack space or there are too few hosts: add disks, or cancel by removing the annotation osd.rook.io/replace.'
   run:
   - {changes: 'kubectl -n {ns} annotate deployment rook-ceph-osd-{id} osd.rook.io/replace-', if: 'to cancel the replacement'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy {id}'}
@@ -165,8 +165,8 @@ messages:
   source: https://github.com/rook/rook/blob/d0c3b9ce6d64ff0c47074437aab7314b7adf7f2c/pkg/operator/ceph/cluster/osd/replace_destroy.go
 - id: rook-osds-up-but-pgs-not-clean-previous
   says: 'OSDs are up but PGs are not clean from previous drain event'
-  means: the drained node is back, but Ceph still brings its data up to date, and until then no other node may be drained
-  cure: 'Wait for active+clean; then the next drain succeeds. If it never comes, see which placement groups hang: a state like "scrubbing" or "remapped" that counts as unclean can be allowed in spec.disruptionManagement.pgHealthyRegex.'
+  means: the drained node is back, but Ceph is still bringing its data up to date, and until then no other node may be drained
+  cure: 'Wait for active+clean; then the next drain succeeds. If it never happens, check which placement groups are stuck: a state like "scrubbing" or "remapped" that counts as unclean can be allowed in spec.disruptionManagement.pgHealthyRegex.'
   look: ['CephCluster spec.disruptionManagement.pgHealthyRegex']
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"disruptionManagement":{"pgHealthyRegex":"<expression>"}}}''', if: 'only if a harmless state keeps the placement groups unclean'}
@@ -176,15 +176,15 @@ messages:
   says: 'PGs are not clean from previous drain event'
   if: ['Ceph health.checks.PG_BACKFILL_FULL']
   lasts: true
-  means: 'Ceph cannot place the missing copies, as the OSDs meant for them are too full, and Rook allows no next drain before all PGs are clean'
-  cure: 'Add OSDs in that failure domain, or delete volumes, snapshots or buckets that nobody needs. Ceph then goes on by itself.'
+  means: Ceph cannot place the missing replicas, as the OSDs meant for them are too full, and Rook allows no further drain until all PGs are clean
+  cure: Add OSDs in that failure domain, or delete volumes, snapshots or buckets that nobody needs. Ceph then continues automatically.
   seen: 'OSDs are up but PGs are not clean from previous drain event. PGs Status: "cluster is not fully clean. PGs: [{StateName:active+remapped+backfill_wait Count:5}]"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/disruption/clusterdisruption/osd.go
 - id: rook-pgs-not-clean-previous-drain-event
   says: 'PGs are not clean from previous drain event'
   if: ['Ceph health.checks.OSDMAP_FLAGS.summary.message has norecover']
   lasts: true
-  means: 'someone set the flag norecover, so the PGs never become clean, and Rook allows no next drain before they are'
+  means: someone set the flag norecover, so the PGs never become clean, and Rook allows no further drain until they are
   cure: 'When the maintenance that it was set for is over, unset the flag with ceph osd unset norecover, and wait until all PGs are active+clean.'
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset norecover', if: 'when the maintenance is over'}
@@ -193,7 +193,7 @@ messages:
 - id: rook-pgs-not-clean-previous-drain-event-statename
   says: 'PGs are not clean from previous drain event{...}StateName:active+clean+snaptrim'
   releases: 'rook <1.18.8'
-  means: 'Ceph is only tidying up after deleted snapshots, which this release of Rook takes for damage, so it allows no next drain'
+  means: Ceph is only trimming deleted snapshots, which this Rook version mistakes for damage, so it allows no further drain
   cure: 'The data is complete. Upgrade Rook to 1.18.8 or later, or set spec.disruptionManagement.pgHealthyRegex of the CephCluster as below; the next drain then succeeds.'
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"disruptionManagement":{"pgHealthyRegex":"^active([+](clean|deep|scrubbing|snaptrim|snaptrim_wait))+$"}}}'''}
@@ -203,18 +203,18 @@ messages:
   says: 'PGs are not clean from previous drain event'
   if: ['Ceph health.checks.PG_DAMAGED.summary.message has inconsistent']
   lasts: true
-  means: 'scrubbing found copies that differ, which do not count as clean, and Rook allows no next drain before all PGs are clean'
-  cure: 'Before any repair, check the disk with the bad copy, and replace it if it is failing. Let Ceph repair the inconsistent PGs that ceph health detail names: ceph pg repair ID. Rook then allows the drain by itself. If errors come back on one OSD, replace its disk.'
+  means: scrubbing found replicas that differ, which do not count as clean, and Rook allows no further drain until all PGs are clean
+  cure: 'Before any repair, check the disk with the bad replica, and replace it if it is failing. Let Ceph repair the inconsistent PGs that ceph health detail names: ceph pg repair ID. Rook then allows the drain automatically. If errors come back on one OSD, replace its disk.'
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>', if: 'for each inconsistent PG, once no failing disk holds it'}
-  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rados list-inconsistent-obj <pg> --format=json-pretty', if: 'to see which copy is wrong'}
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rados list-inconsistent-obj <pg> --format=json-pretty', if: 'to see which replica is wrong'}
   seen: 'OSDs are up but PGs are not clean from previous drain event. PGs Status: "cluster is not fully clean. PGs: [{StateName:active+remapped+backfill_wait Count:5}]"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/disruption/clusterdisruption/osd.go
 - id: rook-pgs-not-clean-previous-drain-someone-set-flag
   says: 'PGs are not clean from previous drain event'
   if: ['Ceph health.checks.OSDMAP_FLAGS.summary.message has nobackfill']
   lasts: true
-  means: 'someone set the flag nobackfill, so the PGs never become clean, and Rook allows no next drain before they are'
+  means: someone set the flag nobackfill, so the PGs never become clean, and Rook allows no further drain until they are
   cure: 'When the maintenance that it was set for is over, unset the flag with ceph osd unset nobackfill, and wait until all PGs are active+clean.'
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset nobackfill', if: 'when the maintenance is over'}
@@ -224,7 +224,7 @@ messages:
   says: 'PGs are not clean from previous drain event'
   if: ['Ceph health.checks.OSDMAP_FLAGS.summary.message has norebalance']
   lasts: true
-  means: 'someone set the flag norebalance, so the PGs never become clean, and Rook allows no next drain before they are'
+  means: someone set the flag norebalance, so the PGs never become clean, and Rook allows no further drain until they are
   cure: 'When the maintenance that it was set for is over, unset the flag with ceph osd unset norebalance, and wait until all PGs are active+clean.'
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset norebalance', if: 'when the maintenance is over'}

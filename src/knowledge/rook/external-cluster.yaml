@@ -2,7 +2,7 @@ messages:
 - id: rook-all-ip-address-not-same-type
   says: 'all ip address are not of same type'
   lasts: true
-  means: 'the external addresses in the CephCluster or CephObjectStore mix IPv4 and IPv6, and one service takes only one kind'
+  means: the external addresses in the CephCluster or CephObjectStore mix IPv4 and IPv6, and one service accepts only one family
   cure: 'Write addresses of one family into spec.monitoring.externalMgrEndpoints of the CephCluster and spec.gateway.externalRgwEndpoints of the CephObjectStore.'
   look:
   - 'CephCluster spec.monitoring.externalMgrEndpoints'
@@ -15,14 +15,14 @@ messages:
 - id: rook-auth-caps-command-failed
   says: '''auth caps {user}'' command failed'
   lasts: true
-  means: 'the script could not change the rights of the Ceph user {user}'
-  cure: 'Run it with the admin key of the Ceph cluster (--ceph-conf and --keyring), where "ceph status" works. If the text after it says that a capability is unknown, upgrade Ceph or take the script of the Rook release that fits it.'
+  means: the script could not change the caps of the Ceph user {user}
+  cure: Run it with the admin key of the Ceph cluster (--ceph-conf and --keyring), where "ceph status" works. If the text after it says that a capability is unknown, upgrade Ceph or use the script from a Rook version that matches it.
   seen: 'Execution Failed: ''auth caps client.csi-rbd-node'' command failed. Error: access denied'
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/create-external-cluster-resources.py
 - id: rook-cannot-find-monitoring-endpoint-prometheus-module
   says: 'can''t find monitoring_endpoint, prometheus module might not be enabled'
   means: the mgr module prometheus is off on the external Ceph cluster, so the script finds no address for metrics
-  cure: 'Run "ceph mgr module enable prometheus" on the Ceph side and start the script again, or give it --skip-monitoring-endpoint.'
+  cure: Run "ceph mgr module enable prometheus" on the Ceph side and rerun the script, or give it --skip-monitoring-endpoint.
   run:
   - {changes: 'ceph mgr module enable prometheus', on: 'external-ceph'}
   seen: 'Execution Failed: can''t find monitoring_endpoint, prometheus module might not be enabled, enable the module by running ''ceph mgr module enable prometheus'''
@@ -30,8 +30,8 @@ messages:
 - id: rook-cluster-name-not-found-set-flag
   says: 'k8s_cluster_name not found, please set the ''--k8s-cluster-name'' flag'
   lasts: true
-  means: 'the script shall renew users that belong to one Kubernetes cluster, and does not know which'
-  cure: 'Start create-external-cluster-resources.py with --upgrade again and give the same --k8s-cluster-name as when the users were made; "ceph auth ls" shows it as the end of their names.'
+  means: the script is asked to update users that belong to one Kubernetes cluster, and does not know which
+  cure: Rerun create-external-cluster-resources.py with --upgrade and pass the same --k8s-cluster-name as when the users were created; "ceph auth ls" shows it at the end of their names.
   seen: 'Execution Failed: k8s_cluster_name not found, please set the ''--k8s-cluster-name'' flag'
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/create-external-cluster-resources.py
 - id: rook-create-update-mgr-endpoint-ports-0-port
@@ -52,7 +52,7 @@ messages:
   releases: 'rook <1.18'
   lasts: true
   means: 'ROOK_CSI_DISABLE_DRIVER is true in the settings of the operator, so Rook starts no CSI driver, and no other one serves these volumes'
-  cure: 'Set ROOK_CSI_DISABLE_DRIVER to "false" in the ConfigMap rook-ceph-operator-config. If CSI is to be installed apart from Rook, install it with the same driver name.'
+  cure: Set ROOK_CSI_DISABLE_DRIVER to "false" in the ConfigMap rook-ceph-operator-config. If CSI is to be installed separately from Rook, install it with the same driver name.
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_DISABLE_DRIVER":"false"}}''', if: 'unless CSI is installed apart from Rook'}
   seen:
@@ -61,7 +61,7 @@ messages:
   source: https://github.com/rook/rook/blob/v1.17.9/pkg/operator/ceph/csi/controller.go
 - id: rook-datadirhostpath-must-specified
   says: 'dataDirHostPath must be specified'
-  means: the CephCluster of the external cluster names no folder in which Rook keeps its settings
+  means: the CephCluster of the external cluster names no directory in which Rook keeps its settings
   cure: Set spec.dataDirHostPath of the CephCluster to /var/lib/rook.
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"dataDirHostPath":"/var/lib/rook"}}'''}
@@ -72,7 +72,7 @@ messages:
   says: 'doesn''t match from the data-pools list'
   lasts: true
   means: 'the pool given with --cephfs-data-pool-name is not one of the data pools of that filesystem'
-  cure: 'Give one of the pools that the message lists, or leave --cephfs-data-pool-name out; the script then takes the first one.'
+  cure: Pass one of the pools that the message lists, or leave --cephfs-data-pool-name out; the script then uses the first one.
   seen: 'Execution Failed: Provided data-pool-name: ''myfs-data1'', doesn''t match from the data-pools list: [''myfs-data0'']'
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/external/create-external-cluster-resources.py
 - id: rook-endpointslice-discovery-invalid-ipv4-address
@@ -80,7 +80,7 @@ messages:
   in: [rook-ceph-operator, cephcluster, cephobjectstore]
   releases: 'rook >=1.18.0, rook <1.19.0'
   lasts: true
-  means: 'Rook 1.18 writes the addresses of an external cluster always as IPv4, but these are IPv6'
+  means: Rook 1.18 always writes the addresses of an external cluster as IPv4, but these are IPv6
   cure: 'Upgrade Rook to 1.19 or later. Until then leave out the IPv6 address: monitoring.externalMgrEndpoints of the CephCluster is only for metrics and may be empty.'
   look: ['CephCluster spec.monitoring.externalMgrEndpoints']
   run:
@@ -90,58 +90,58 @@ messages:
 - id: rook-error-eacces-access
   says: 'Error EACCES: access'
   if: ['CephCluster spec.external.enable = true']
-  means: 'the operator works with a restricted user of the external Ceph cluster, which may make and change nothing there'
-  cure: 'Empty cephBlockPools, cephFileSystems and cephObjectStores in the chart values, as in values-external.yaml. Make pools on the Ceph side, and use the StorageClasses of the import script (ceph-rbd, cephfs).'
+  means: the operator uses a restricted user of the external Ceph cluster, which may not create or change anything there
+  cure: Empty cephBlockPools, cephFileSystems and cephObjectStores in the chart values, as in values-external.yaml. Create pools on the Ceph side, and use the StorageClasses of the import script (ceph-rbd, cephfs).
   seen: 'failed to create pool "ceph-blockpool".: failed to create replicated crush rule "ceph-blockpool": failed to create crush rule ceph-blockpool. Error EACCES: access denied: exit status 13'
   source: 'https://github.com/rook/rook/issues/13088'
 - id: rook-error-eacces-access-denied
   says: 'Error EACCES: access denied'
-  means: the Ceph user of the operator may not make or change this; so it is with the restricted user of an external cluster
-  cure: 'Empty cephBlockPools, cephFileSystems and cephObjectStores in the chart values (as in values-external.yaml) if the Ceph cluster is external. Make pools on the Ceph side, and use the StorageClasses of the import script (ceph-rbd, cephfs). In a local cluster restore the caps of client.admin.'
+  means: the Ceph user of the operator may not create or change this, as is the case for the restricted user of an external cluster
+  cure: Empty cephBlockPools, cephFileSystems and cephObjectStores in the chart values (as in values-external.yaml) if the Ceph cluster is external. Create pools on the Ceph side, and use the StorageClasses of the import script (ceph-rbd, cephfs). In a local cluster restore the caps of client.admin.
   seen: 'failed to create pool "ceph-blockpool".: failed to create replicated crush rule "ceph-blockpool": failed to create crush rule ceph-blockpool. Error EACCES: access denied: exit status 13'
   source: https://github.com/rook/rook/issues/13088
 - id: rook-exit-status-13
   says: 'exit status 13'
   in: [rook-ceph-operator, cephblockpool, cephfilesystem, cephobjectstore]
   weak: true
-  means: Ceph refused a command, because the user of the operator may not give it; so it is with the restricted user of an external cluster
-  cure: 'External cluster: make pools, filesystems and users on the Ceph side and delete the objects here that should make them; or import the admin key instead of client.healthchecker. Local cluster: the admin key changed; put the one that the monitors know into the Secret rook-ceph-mon.'
+  means: Ceph refused a command, because the user of the operator may not run it, as is the case for the restricted user of an external cluster
+  cure: 'External cluster: create pools, filesystems and users on the Ceph side and delete the objects here that should create them; or import the admin key instead of client.healthchecker. Local cluster: the admin key changed; put the one that the monitors know into the Secret rook-ceph-mon.'
   seen: 'failed to create pool "replicapool": failed to create replicated crush rule "replicapool": failed to create crush rule replicapool: exit status 13'
   source: https://github.com/rook/rook/issues/6431
 - id: rook-external-cluster-ceph-version-major-higher
   says: 'external cluster ceph version is a major version higher'
   weak: true
-  means: 'the external Ceph cluster runs a newer major release than the programs of the operator, which can then fail in odd ways'
-  cure: 'Upgrade Rook to a release that supports the Ceph release of the provider, and set spec.cephVersion.image of the external CephCluster, if it has one, to the same release.'
+  means: the external Ceph cluster runs a newer major version than the operator's Ceph binaries, which can then fail in odd ways
+  cure: Upgrade Rook to a version that supports the Ceph version of the provider, and set spec.cephVersion.image of the external CephCluster, if it has one, to the same version.
   look: ['CephCluster spec.cephVersion.image']
   seen: 'external cluster ceph version is a major version higher "20.2.1-0 tentacle" than the local cluster "19.2.3-0 squid", consider upgrading'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/version/version.go
 - id: rook-external-rados-namespace-deletion-not-supported
   says: 'external rados namespace deletion is not supported'
   weak: true
-  means: 'the rados namespace lies in an external cluster, where Rook deletes nothing'
+  means: the rados namespace is in an external cluster, where Rook deletes nothing
   cure: 'Nothing is lost. If nobody needs its images any more, remove it on the external cluster with rbd namespace remove.'
   seen: 'external rados namespace deletion is not supported, delete it manually'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/pool/radosnamespace/controller.go
 - id: rook-external-subvolume-group-deletion-not-supported
   says: 'external subvolume group deletion is not supported, delete it manually'
-  means: the group lies on an external Ceph cluster, where Rook deletes nothing
-  cure: The Kubernetes object goes away by itself. Delete the group on the Ceph side only after its volumes are proved unused.
+  means: the group is on an external Ceph cluster, where Rook deletes nothing
+  cure: The Kubernetes object goes away automatically. Delete the group on the Ceph side only after its volumes are confirmed unused.
   seen: 'external subvolume group deletion is not supported, delete it manually'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/file/subvolumegroup/controller.go
 - id: rook-external-subvolume-group-deletion-not-supported-before-1-19
   says: 'external subvolume group "{group}" deletion is not supported'
   releases: 'rook <1.19'
   weak: true
-  means: 'the group lies on an external Ceph cluster, where Rook deletes nothing'
-  cure: 'The Kubernetes object goes away by itself. Delete the group on the Ceph side only after its volumes are proved unused.'
+  means: the group is on an external Ceph cluster, where Rook deletes nothing
+  cure: The Kubernetes object goes away automatically. Delete the group on the Ceph side only after its volumes are confirmed unused.
   seen: 'external subvolume group "rook-ceph/csi" deletion is not supported, delete it manually'
   source: https://github.com/rook/rook/blob/v1.17.9/pkg/operator/ceph/file/subvolumegroup/controller.go
 - id: rook-failed-create-client-crash-ceph-keyring
   says: 'failed to create "client.crash" ceph keyring'
   if: ['CephCluster spec.external.enable = true']
   lasts: true
-  means: 'Rook wants to make a key for the crash collector in the external Ceph cluster, and its user may not create keys there'
+  means: Rook wants to create a key for the crash collector in the external Ceph cluster, and its user may not create keys there
   cure: 'Set spec.crashCollector.disable of the CephCluster to true; an external cluster collects its crashes itself.'
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"crashCollector":{"disable":true}}}'''}
@@ -161,7 +161,7 @@ messages:
   says: 'failed to get the address type for ip address "{address}"'
   if: ['CephCluster spec.monitoring.externalMgrEndpoints']
   lasts: true
-  means: '{address} in spec.monitoring.externalMgrEndpoints of the CephCluster is no IP address'
+  means: '{address} in spec.monitoring.externalMgrEndpoints of the CephCluster is not an IP address'
   cure: 'Write the IP addresses of the managers of the external cluster into spec.monitoring.externalMgrEndpoints, not their names.'
   look: ['CephCluster spec.monitoring.externalMgrEndpoints']
   run:
@@ -171,8 +171,8 @@ messages:
 - id: rook-failed-get-ceph-status-operator-does-not-reach
   says: 'failed to get ceph status.'
   if: ['CephCluster spec.external.enable = true']
-  means: 'the operator does not reach the monitors of the external Ceph cluster, or they refuse its user'
-  cure: 'See that the addresses in the ConfigMap rook-ceph-mon-endpoints are still those of the external monitors, and that pods reach them on ports 3300 and 6789: if only the nodes do, give the pods a route, or let operator and CSI use the host network (ROOK_ENFORCE_HOST_NETWORK, CSI_ENABLE_HOST_NETWORK). If an address or the key changed, correct it there, or in ceph-secret of the Secret rook-ceph-mon: the import script overwrites neither.'
+  means: the operator cannot reach the monitors of the external Ceph cluster, or they reject its user
+  cure: 'Make sure that the addresses in the ConfigMap rook-ceph-mon-endpoints are still those of the external monitors, and that pods reach them on ports 3300 and 6789: if only the nodes do, give the pods a route, or let operator and CSI use the host network (ROOK_ENFORCE_HOST_NETWORK, CSI_ENABLE_HOST_NETWORK). If an address or the key changed, correct it there, or in ceph-secret of the Secret rook-ceph-mon: the import script overwrites neither.'
   look: ['ConfigMap/{ns}/rook-ceph-mon-endpoints data.data']
   run:
   - {changes: 'kubectl -n {ns} edit configmap rook-ceph-mon-endpoints', if: 'if an address changed'}
@@ -182,7 +182,7 @@ messages:
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Cluster/external-cluster/external-cluster.md
 - id: rook-failed-get-external-mon-quorum-status
   says: 'failed to get external mon quorum status'
-  means: the operator reaches none of the mons that the ConfigMap rook-ceph-mon-endpoints lists, or its user may not ask them
+  means: the operator can reach none of the mons that the ConfigMap rook-ceph-mon-endpoints lists, or its user may not query them
   cure: 'Open ports 3300 and 6789 from the pods to the mons of the provider. If all mons moved, correct the addresses in ConfigMap rook-ceph-mon-endpoints to those of "ceph mon dump". "Permission denied": put the right key into ceph-secret of the Secret rook-ceph-mon, which the import script does not overwrite.'
   look: ['ConfigMap/{ns}/rook-ceph-mon-endpoints data.data']
   run:
@@ -194,8 +194,8 @@ messages:
   says: 'failed to list watchers for cephfs subvolumeName'
   if: ['CephCluster spec.external.enable = true']
   releases: 'rook >=1.15.0, rook <1.15.4'
-  means: 'a node is tainted as out of service, and the Ceph user of this external cluster may not ask the MDS for its clients, so Rook cannot shut the lost node out'
-  cure: 'Run create-external-cluster-resources.py of Rook 1.15.3 or later with --upgrade on the external cluster, which adds that right. Rook 1.15.4 and later no longer shut nodes out. Prove in any case that the lost node is off before its volumes are used elsewhere.'
+  means: a node is tainted as out of service, and the Ceph user of this external cluster may not query the MDS for its clients, so Rook cannot fence the lost node
+  cure: Run create-external-cluster-resources.py of Rook 1.15.3 or later with --upgrade on the external cluster, which adds that cap. Rook 1.15.4 and later no longer fence nodes. In any case, confirm that the lost node is off before its volumes are used elsewhere.
   run:
   - {changes: 'python3 create-external-cluster-resources.py --upgrade', on: 'external-ceph', if: 'with the script of Rook 1.15.3 or later'}
   seen: 'E | ceph-cluster-controller: failed to handle node failure. failed to fence cephFS volumes: failed to list watchers for cephfs subvolumeName csi-vol-0d8a. exit status 13'
@@ -204,8 +204,8 @@ messages:
   says: 'failed to list watchers for pool/imageName'
   if: ['CephCluster spec.external.enable = true']
   lasts: true
-  means: 'the user of the external cluster may not ask which nodes use an RBD image, so volumes of a lost node are not released'
-  cure: 'Run create-external-cluster-resources.py of Rook 1.12.5 or later with --upgrade on the external cluster; it gives client.healthchecker the right "profile rbd-read-only".'
+  means: the user of the external cluster may not query which nodes use an RBD image, so volumes of a lost node are not released
+  cure: Run create-external-cluster-resources.py of Rook 1.12.5 or later with --upgrade on the external cluster; it gives client.healthchecker the cap "profile rbd-read-only".
   run:
   - {changes: 'python3 create-external-cluster-resources.py --upgrade', on: 'external-ceph', if: 'with the script of Rook 1.12.5 or later'}
   seen: 'failed to fence rbd volumes: failed to list watchers for pool/imageName replicapool/csi-vol-1: exit status 1'
@@ -215,11 +215,11 @@ messages:
   if: ['CephCluster spec.external.enable = true']
   releases: 'rook >=1.12.0, rook <1.12.8'
   lasts: true
-  means: 'this release of Rook asks an external cluster as client.admin which nodes use a volume, and it has no key for that user'
-  cure: 'Upgrade Rook to 1.12.8 or later, and run its create-external-cluster-resources.py with --upgrade on the external cluster, which gives client.healthchecker the right "profile rbd-read-only". Until then lock out the lost node by hand with "ceph osd blocklist add".'
+  means: this Rook version queries an external cluster as client.admin which nodes use a volume, and it has no key for that user
+  cure: Upgrade Rook to 1.12.8 or later, and run its create-external-cluster-resources.py with --upgrade on the external cluster, which gives client.healthchecker the cap "profile rbd-read-only". Until then fence the lost node by hand with "ceph osd blocklist add".
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.12.8', if: 'on Rook 1.12, without Helm'}
-  - {changes: 'python3 create-external-cluster-resources.py --upgrade', on: 'external-ceph', if: 'then, with the script of that release'}
+  - {changes: 'python3 create-external-cluster-resources.py --upgrade', on: 'external-ceph', if: 'then, with the script of that version'}
   - {disrupts: 'ceph osd blocklist add <address of the node> <seconds>', on: 'external-ceph', if: 'until then, only for the lost node, with a time that outlasts the repair (else one hour)'}
   seen: 'failed to fence rbd volumes: failed to list watchers for pool/imageName replicapool/csi-vol-1: exit status 1'
   source: https://github.com/rook/rook/commit/ef4dd76df
@@ -234,16 +234,16 @@ messages:
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/create-external-cluster-resources.py
 - id: rook-flag-rbd-data-pool-name-contains
   says: 'flag as the rbd data pool name contains ''.'' or ''_'''
-  means: the name of the pool has a dot or an underscore, which names of Kubernetes objects cannot have
-  cure: Start create-external-cluster-resources.py again with --alias-rbd-data-pool-name and a name without dot and underscore.
+  means: the name of the pool has a dot or an underscore, which Kubernetes object names cannot have
+  cure: Rerun create-external-cluster-resources.py with --alias-rbd-data-pool-name and a name without dots or underscores.
   seen: 'please set the ''--alias-rbd-data-pool-name'' flag as the rbd data pool name contains ''.'' or ''_'''
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/create-external-cluster-resources.py
 - id: rook-get-controller-publish-secret
   says: 'failed to get controller publish secret from k8s: failed to get secret "{secret}"'
   releases: 'rook >=1.19'
   lasts: true
-  means: 'the CSI driver needs the Secret {secret} to detach a volume, and it does not exist, mostly as this external cluster was imported with Secrets of other names'
-  cure: 'Make a Secret {secret} in the same namespace with userID and userKey of the provisioner Secret that the StorageClass names. Waiting volumes are then detached by themselves. Rook 1.19.8 and 1.20.2 name the right Secret in StorageClasses that are imported anew.'
+  means: the CSI driver needs the Secret {secret} to detach a volume, and it does not exist, usually since this external cluster was imported with differently named Secrets
+  cure: Create a Secret {secret} in the same namespace with userID and userKey of the provisioner Secret that the StorageClass names. Waiting volumes are then detached automatically. Rook 1.19.8 and 1.20.2 name the right Secret in StorageClasses that are reimported.
   look: ['StorageClass/{storageclass} parameters.csi\.storage\.k8s\.io/provisioner-secret-name']
   run:
   - {changes: 'kubectl -n {ns} get secret <provisioner secret> -o json | jq ''.metadata={"name":"{secret}"}'' | kubectl -n {ns} create -f -', if: 'with the provisioner Secret of the StorageClass'}
@@ -252,8 +252,8 @@ messages:
 - id: rook-higher-than-external-cluster-version
   says: 'is higher than the external cluster version'
   releases: 'rook <1.20.5'
-  means: 'the Ceph image of this external CephCluster is newer than what the provider runs; or, if the line names the same release twice, this release of Rook takes another build of it for a newer one'
-  cure: 'Set spec.cephVersion.image to the very image that the provider runs. For the same release in different builds Rook 1.20.5 or later is enough. Volumes that are mounted are not touched.'
+  means: the Ceph image of this external CephCluster is newer than what the provider runs; or, if the line names the same version twice, this Rook version mistakes another build of it for a newer one
+  cure: Set spec.cephVersion.image to the exact image that the provider runs. For the same version in different builds Rook 1.20.5 or later is enough. Volumes that are mounted are not affected.
   look: ['CephCluster spec.cephVersion.image']
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"<image>"}}}''', if: 'with the image that the provider runs'}
@@ -263,7 +263,7 @@ messages:
   says: 'ignore external mon IDs in cluster spec: cluster is running in {mode} mode'
   weak: true
   lasts: true
-  means: 'spec.mon.externalMonIDs has no effect in a cluster of this kind, and Rook leaves the mons that it names out'
+  means: spec.mon.externalMonIDs has no effect in a cluster of this kind, and Rook ignores the mons that it names
   cure: 'Remove spec.mon.externalMonIDs from the CephCluster. Mons outside Kubernetes can join only a cluster that Rook runs itself and that is not stretched.'
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"mon":{"externalMonIDs":null}}}'''}
@@ -273,7 +273,7 @@ messages:
 - id: rook-invalid-create-external-mode-enabled-cannot-mon
   says: 'invalid create : external mode enabled cannot have mon,dashboard,monitoring,network'
   releases: 'rook <1.13'
-  means: 'the CephCluster is external, and has settings that only a cluster of its own can have; Rook up to 1.12 refuses it then'
+  means: the CephCluster is external, and has settings that only a local cluster can have; Rook up to 1.12 rejects it then
   cure: 'Leave only spec.external, crashCollector, healthCheck and cephVersion in it, as cluster-external.yaml has them.'
   seen: 'admission webhook "cephcluster-wh-rook-ceph-admission-controller-rook-ceph.rook.io" denied the request: invalid create : external mode enabled cannot have mon,dashboard,monitoring,network,disruptionManagement,storage fields in CR'
   source: https://github.com/rook/rook/blob/v1.12.11/pkg/apis/ceph.rook.io/v1/cluster.go
@@ -288,15 +288,15 @@ messages:
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/cluster_external.go
 - id: rook-ip-enter-addresses-all-ceph-mgrs
   says: 'to IP failed. Please enter the IP addresses of all the ceph-mgrs'
-  means: the script cannot turn the host name of a mgr into an address
-  cure: Start create-external-cluster-resources.py again with --monitoring-endpoint and the addresses of all mgrs, separated by commas.
+  means: the script cannot resolve the hostname of a mgr to an address
+  cure: Rerun create-external-cluster-resources.py with --monitoring-endpoint and the addresses of all mgrs, separated by commas.
   seen: 'Conversion of host: pve1 to IP failed. Please enter the IP addresses of all the ceph-mgrs with the ''--monitoring-endpoint'' flag'
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/create-external-cluster-resources.py
 - id: rook-mandatory-flag-not-found-set-cluster-name
   says: 'mandatory flag not found, please set the ''--k8s-cluster-name'' flag'
   lasts: true
-  means: 'the script shall make users for this cluster only (--restricted-auth-permission), and needs a name to tell them apart'
-  cure: 'Start create-external-cluster-resources.py again with --k8s-cluster-name and a name of your own for this Kubernetes cluster, besides the pool or filesystem that it may use.'
+  means: the script is asked to create users for this cluster only (--restricted-auth-permission), and needs a name to tell them apart
+  cure: Rerun create-external-cluster-resources.py with --k8s-cluster-name and a name of your own for this Kubernetes cluster, in addition to the pool or filesystem that it may use.
   seen: 'Execution Failed: mandatory flag not found, please set the ''--k8s-cluster-name'' flag'
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/create-external-cluster-resources.py
 - id: rook-missing-configuration-cluster-id
@@ -304,8 +304,8 @@ messages:
   if: ['CephCluster spec.external.enable = true', 'ConfigMap/rook-ceph-operator-config data.ROOK_USE_CSI_OPERATOR = true']
   releases: 'rook >=1.15.0, rook <1.17.0'
   lasts: true
-  means: 'the CSI operator is switched on, and these releases of Rook do not tell it where an external Ceph cluster is'
-  cure: 'Set ROOK_USE_CSI_OPERATOR in the ConfigMap rook-ceph-operator-config to "false", or upgrade Rook to 1.17 or later. Waiting PVCs are then served by themselves.'
+  means: the CSI operator is switched on, and these Rook versions do not tell it where an external Ceph cluster is
+  cure: Set ROOK_USE_CSI_OPERATOR in the ConfigMap rook-ceph-operator-config to "false", or upgrade Rook to 1.17 or later. Pending PVCs are then provisioned automatically.
   run:
   - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_USE_CSI_OPERATOR":"false"}}''', if: 'unless Rook is upgraded to 1.17'}
   seen: 'rpc error: code = InvalidArgument desc = failed to fetch monitor list using clusterID (rook-ceph-external): missing configuration for cluster ID "rook-ceph-external"'
@@ -313,8 +313,8 @@ messages:
 - id: rook-mon-quorum-status-failed
   says: 'mon quorum status failed'
   if: ['CephCluster spec.external.enable = true']
-  means: 'the monitors of the external cluster do not answer the operator, or refuse the user that was imported'
-  cure: 'Reach ports 3300 and 6789 of the addresses in the ConfigMap rook-ceph-mon-endpoints from the nodes of Kubernetes. If the ports are open, run create-external-cluster-resources.py on the Ceph cluster again, and import what it prints anew.'
+  means: the monitors of the external cluster do not answer the operator, or reject the user that was imported
+  cure: Test ports 3300 and 6789 of the addresses in the ConfigMap rook-ceph-mon-endpoints from the nodes of Kubernetes. If the ports are open, run create-external-cluster-resources.py on the Ceph cluster again, and reimport its output.
   look: ['ConfigMap/{ns}/rook-ceph-mon-endpoints data.data']
   run:
   - {reads: 'nc -zv -w 5 <address> 3300', on: 'a node of Kubernetes', if: 'for each of these addresses'}
@@ -325,10 +325,10 @@ messages:
   in: [rook-ceph-operator]
   weak: true
   means: the Ceph image in the CephCluster is newer than the external Ceph cluster
-  cure: Set spec.cephVersion.image of the external CephCluster to the release that the provider runs, or upgrade the provider first.
+  cure: Set spec.cephVersion.image of the external CephCluster to the version that the provider runs, or upgrade the provider first.
   look: ['CephCluster spec.cephVersion.image']
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:<release>"}}}''', if: 'with the release that the provider runs'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:<release>"}}}''', if: 'with the version that the provider runs'}
   seen: 'local cluster ceph version "19.2.1-0 squid" is higher than the external cluster version "18.2.4-0 reef", this must never happen'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/version/version.go
 - id: rook-no-external-ip-found-exported-service
@@ -336,8 +336,8 @@ messages:
   - 'no external IP found in the exported service "{service}"'
   - 'no status conditions available in the exported service "{service}"'
   lasts: true
-  means: 'no controller takes care of exported services, so {service} has no address for other clusters'
-  cure: 'Repair the multi-cluster service controller (Submariner with Globalnet): its pods must run, and the ServiceExport must have the condition Valid. Or switch off spec.network.multiClusterService if the mons need not be reached from other clusters.'
+  means: no controller handles exported services, so {service} has no address for other clusters
+  cure: 'Fix the multi-cluster service controller (Submariner with Globalnet): its pods must run, and the ServiceExport must have the condition Valid. Or switch off spec.network.multiClusterService if the mons need not be reached from other clusters.'
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"network":{"multiClusterService":{"enabled":false}}}}''', if: 'if no other cluster must reach the mons'}
   seen:
@@ -347,7 +347,7 @@ messages:
 - id: rook-no-monitoring-endpoint-found
   says: 'No ''monitoring-endpoint'' found'
   lasts: true
-  means: 'the external Ceph cluster does not tell where its metrics are'
+  means: the external Ceph cluster does not report where its metrics are
   cure: 'Enable the module with ceph mgr module enable prometheus in the external cluster and run the script again; or give the addresses of the mgrs with --monitoring-endpoint, or leave monitoring out with --skip-monitoring-endpoint.'
   run:
   - {changes: 'ceph mgr module enable prometheus', on: 'external-ceph'}
@@ -355,15 +355,15 @@ messages:
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/external/create-external-cluster-resources.py
 - id: rook-not-able-call-admin-ops-api
   says: 'not able to call admin-ops api'
-  means: 'the object gateway did not answer within 30 seconds when the script asked it'
-  cure: 'See that the gateway runs and that this host reaches its port, then run the script again. A gateway that was just created needs a minute.'
+  means: the object gateway did not answer within 30 seconds when the script queried it
+  cure: Make sure that the gateway runs and that this host reaches its port, then run the script again. A gateway that was just created needs a minute.
   seen: 'invalid endpoint:, not able to call admin-ops api10.20.0.5:80'
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/external/create-external-cluster-resources.py
 - id: rook-not-part-external-cluster-monitor-quorum-removing
   says: 'is not part of the external cluster monitor quorum, removing it'
   weak: true
-  means: 'a monitor of the external cluster is down, and Rook has taken its address from the list that new volumes use'
-  cure: 'Bring that monitor back in the external cluster; Rook enters it again by itself.'
+  means: a monitor of the external cluster is down, and Rook has removed its address from the list that new volumes use
+  cure: Bring that monitor back in the external cluster; Rook adds it back automatically.
   seen: 'I | op-mon: monitor "c" is not part of the external cluster monitor quorum, removing it'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/health.go
 - id: rook-not-proper-endpoint
@@ -377,20 +377,20 @@ messages:
   says: 'Please populate the environment variable {variable}'
   lasts: true
   means: 'the script import-external-cluster.sh does not see the value {variable} from the Ceph side'
-  cure: 'Run create-external-cluster-resources.py with --format bash on the Ceph side, paste all its export lines into the shell, and start the import there with ". import-external-cluster.sh". Take both scripts from the Rook release that runs.'
+  cure: Run create-external-cluster-resources.py with --format bash on the Ceph side, paste all its export lines into the shell, and start the import there with ". import-external-cluster.sh". Use both scripts from the running Rook version.
   seen: 'Please populate the environment variable ROOK_EXTERNAL_FSID'
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/import-external-cluster.sh
 - id: rook-provide-all-topology-flags-pools-failure-domain
   says: 'provide all the topology flags --topology-pools, --topology-failure-domain-label, --topology-failure-domain-values'
   lasts: true
   means: 'the script got only some of the three flags for topology'
-  cure: 'Start create-external-cluster-resources.py again with all three, with as many pools as values, in the same order; or leave all of them out.'
+  cure: Rerun create-external-cluster-resources.py with all three, with as many pools as values, in the same order; or leave all of them out.
   seen: 'Execution Failed: provide all the topology flags --topology-pools, --topology-failure-domain-label, --topology-failure-domain-values'
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/create-external-cluster-resources.py
 - id: rook-provided-pool-does-not-exist
   says: 'The provided pool, ''{pool}'', does not exist'
   means: the pool {pool} given to the script does not exist on the external Ceph cluster
-  cure: 'Make the pool there ("ceph osd pool create {pool}", then "rbd pool init {pool}"), or give the script the right --rbd-data-pool-name.'
+  cure: Create the pool there ("ceph osd pool create {pool}", then "rbd pool init {pool}"), or give the script the right --rbd-data-pool-name.
   run:
   - {changes: 'ceph osd pool create {pool} && rbd pool init {pool}', on: 'external-ceph', if: 'if the name is right'}
   seen: 'Execution Failed: The provided pool, ''replicapool'', does not exist'
@@ -398,8 +398,8 @@ messages:
 - id: rook-provided-rados-namespace-contains-upper-case
   says: 'The provided rados Namespace, ''{name}'', contains upper case'
   lasts: true
-  means: 'the rados namespace {name} has large letters, which names of Kubernetes objects cannot have'
-  cure: 'Make a rados namespace in small letters on the Ceph side ("rbd namespace create") and give its name to the script with --rados-namespace.'
+  means: the rados namespace {name} has uppercase letters, which Kubernetes object names cannot have
+  cure: Create a rados namespace in lowercase on the Ceph side ("rbd namespace create") and give its name to the script with --rados-namespace.
   run:
   - {changes: 'rbd namespace create <pool>/<name>', on: 'external-ceph', if: 'with a name in small letters'}
   seen: 'The provided rados Namespace, ''TenantA'', contains upper case'
@@ -408,7 +408,7 @@ messages:
   says: 'The provided rados Namespace, ''{name}'', is not found in the pool'
   lasts: true
   means: 'the pool of the external Ceph cluster has no rados namespace {name}'
-  cure: 'Make it first with "rbd namespace create <pool>/{name}" on the Ceph side, or correct --rados-namespace, and start the script again.'
+  cure: Create it first with "rbd namespace create <pool>/{name}" on the Ceph side, or correct --rados-namespace, and rerun the script.
   run:
   - {changes: 'rbd namespace create <pool>/{name}', on: 'external-ceph', if: 'if the name is right'}
   seen: 'The provided rados Namespace, ''tenant-a'', is not found in the pool ''replicapool'''
@@ -424,27 +424,27 @@ messages:
   says: 'Provided rbd_ec_metadata_pool name, {pool}, does not exist'
   lasts: true
   means: '--rbd-metadata-ec-pool-name must name a replicated pool, and the external cluster has none called {pool}'
-  cure: 'Create a replicated pool for the metadata in the external cluster, give it the application rbd, and pass its name. The erasure-coded pool itself belongs to --rbd-data-pool-name.'
+  cure: Create a replicated pool for the metadata in the external cluster, give it the application rbd, and pass its name. The erasure-coded pool itself goes in --rbd-data-pool-name.
   seen: 'Execution Failed: Provided rbd_ec_metadata_pool name, rbd-meta, does not exist'
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/external/create-external-cluster-resources.py
 - id: rook-provided-rgw-endpoint-invalid-http-status-code
   says: 'The provided rgw endpoint, ''{endpoint}'', is invalid with http status code'
   lasts: true
-  means: 'the gateway {endpoint} answers, but refuses the admin user that the script made for Rook'
-  cure: 'Give the script the gateway of this very Ceph cluster with --rgw-endpoint, and with multisite its --rgw-realm-name, --rgw-zonegroup-name and --rgw-zone-name, so that the user is made where the gateway looks for it. Upgrade Ceph if it does not know the right info=read.'
+  means: the gateway {endpoint} answers, but rejects the admin user that the script created for Rook
+  cure: Give the script the gateway of this same Ceph cluster with --rgw-endpoint, and with multisite its --rgw-realm-name, --rgw-zonegroup-name and --rgw-zone-name, so that the user is created where the gateway looks for it. Upgrade Ceph if it does not support the cap info=read.
   seen: 'The provided rgw endpoint, ''10.0.0.5:8080'', is invalid with http status code: 403'
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/create-external-cluster-resources.py
 - id: rook-provided-topology-pools-different-length
   says: 'The provided topology pools, {...}are of different length'
   lasts: true
   means: 'not every topology pool has its own failure domain value'
-  cure: 'Give as many names with --topology-pools as values with --topology-failure-domain-values, in the same order and with commas without blanks.'
+  cure: Give as many names with --topology-pools as values with --topology-failure-domain-values, in the same order and comma-separated without spaces.
   seen: 'Execution Failed: The provided topology pools, ''[''p1'', ''p2'', ''p3'']'', and topology failure domain, ''[''a'', ''b'']'',are of different length, ''3'' and ''2'' respctively'
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Cluster/external-cluster/topology-for-external-mode.md
 - id: rook-providing-both-rook-external-admin-secret-user
   says: 'Providing both ROOK_EXTERNAL_ADMIN_SECRET and ROOK_EXTERNAL_USER_SECRET is not supported'
   means: both kinds of keys are set in the shell that runs import-external-cluster.sh
-  cure: Unset one of the two variables, as a rule ROOK_EXTERNAL_ADMIN_SECRET, and start the script again.
+  cure: Unset one of the two variables, usually ROOK_EXTERNAL_ADMIN_SECRET, and rerun the script.
   run:
   - {changes: 'unset ROOK_EXTERNAL_ADMIN_SECRET', if: 'in the shell of the import'}
   seen: 'Providing both ROOK_EXTERNAL_ADMIN_SECRET and ROOK_EXTERNAL_USER_SECRET is not supported, choose one only.'
@@ -459,7 +459,7 @@ messages:
   says: '"rgw-admin-ops-user" not found'
   lasts: true
   means: 'the object store is external, and the Secret rgw-admin-ops-user with the keys of the user that manages it was never imported'
-  cure: 'Run create-external-cluster-resources.py on the external Ceph cluster again, now with --rgw-endpoint, and import its output with import-external-cluster.sh. That makes the Secret, and the operator then goes on by itself.'
+  cure: Run create-external-cluster-resources.py on the external Ceph cluster again, now with --rgw-endpoint, and import its output with import-external-cluster.sh. That creates the Secret, and the operator then continues automatically.
   run:
   - {changes: 'python3 create-external-cluster-resources.py <former flags> --rgw-endpoint <address>:<port> --format bash', on: 'external-ceph', if: 'with the flags of the first time'}
   seen: 'failed to check for object buckets. failed to get admin ops API context: failed to create or retrieve rgw admin ops user: Secret "rgw-admin-ops-user" not found'
@@ -469,8 +469,8 @@ messages:
   if: ['CephCluster spec.external.enable = true']
   releases: 'rook >=1.12.0, rook <1.16.0'
   lasts: true
-  means: 'Rook before 1.16 makes no key for the exporter when the Ceph cluster is an external one, but starts the exporter all the same'
-  cure: 'Set spec.monitoring.metricsDisabled of the CephCluster to true: the external cluster brings its own metrics.'
+  means: Rook before 1.16 creates no key for the exporter when the Ceph cluster is an external one, but starts the exporter anyway
+  cure: 'Set spec.monitoring.metricsDisabled of the CephCluster to true: the external cluster provides its own metrics.'
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"monitoring":{"metricsDisabled":true}}}'''}
   fix: ['CephCluster spec.monitoring.metricsDisabled = true']
@@ -479,7 +479,7 @@ messages:
 - id: rook-unable-connect-endpoint-failed-error
   says: 'unable to connect to endpoint: {endpoint}, failed error'
   lasts: true
-  means: 'the script does not reach {endpoint}, given for metrics or for the object gateway'
+  means: the script cannot reach {endpoint}, given for metrics or for the object gateway
   cure: 'Try "curl" on {endpoint} from the machine of the script. Give it the address of the active mgr with --monitoring-endpoint and port 9283, or of a gateway with --rgw-endpoint as address and port; or leave both out for block and file storage alone (--skip-monitoring-endpoint).'
   run:
   - {reads: 'curl -sS -m 10 {endpoint}', on: 'the machine of the script', if: 'on the machine of the script'}
@@ -489,8 +489,8 @@ messages:
   says:
   - 'unsupported external ceph version "{version} {name}"'
   - 'unsupported ceph version "{version} {name}", need at least'
-  means: the external Ceph cluster runs {version}, which is too old for this Rook release
-  cure: Upgrade Ceph on the provider side, or use an older Rook release that still supports it.
+  means: the external Ceph cluster runs {version}, which is too old for this Rook version
+  cure: Upgrade Ceph on the provider side, or use an older Rook version that still supports it.
   seen:
   - 'failed to validate ceph version between external and local: unsupported external ceph version "14.2.22-0 nautilus", need at least octopus'
   - 'failed to validate ceph version between external and local: unsupported ceph version "14.2.22-0 nautilus", need at least octopus, delete your cluster CR and create a new one with a correct ceph version'
@@ -500,8 +500,8 @@ messages:
 - id: rook-v2-address-type-not-present-port-enable
   says: '''v2'' address type not present, and ''v2-port-enable'' flag is provided'
   lasts: true
-  means: 'the script shall use port 3300, and the mons of the external Ceph cluster do not listen there'
-  cure: 'Run "ceph mon enable-msgr2" on the Ceph side and start the script again, or leave out --v2-port-enable.'
+  means: the script is asked to use port 3300, and the mons of the external Ceph cluster do not listen there
+  cure: Run "ceph mon enable-msgr2" on the Ceph side and rerun the script, or leave out --v2-port-enable.
   run:
   - {changes: 'ceph mon enable-msgr2', on: 'external-ceph'}
   seen: 'Execution Failed: ''v2'' address type not present, and ''v2-port-enable'' flag is provided'
@@ -522,23 +522,23 @@ messages:
   says: 'waiting for radosNamespace to get created'
   releases: 'rook <1.20.4'
   weak: true
-  means: 'import-external-cluster.sh waits for the rados namespace before it has made the Secret by which the operator reaches the cluster, and gives up after 20 seconds'
-  cure: 'Take import-external-cluster.sh of Rook 1.20.4 or later, and run it with the same variables: it makes the Secrets first. Nothing is changed on the external cluster.'
+  means: import-external-cluster.sh waits for the rados namespace before it has created the Secret that the operator uses to reach the cluster, and gives up after 20 seconds
+  cure: 'Use import-external-cluster.sh of Rook 1.20.4 or later, and run it with the same variables: it creates the Secrets first. Nothing is changed on the external cluster.'
   seen: 'waiting for radosNamespace to get created'
   source: https://github.com/rook/rook/commit/56153b344
 - id: rook-waiting-subvolumegroup-get-created
   says: 'waiting for subVolumeGroup to get created'
   releases: 'rook >=1.18.7, rook <1.20.4'
   weak: true
-  means: 'import-external-cluster.sh waits for the subvolume group before it has made the Secret by which the operator reaches the cluster, and gives up after 20 seconds'
-  cure: 'Take import-external-cluster.sh of Rook 1.20.4 or later, and run it with the same variables: it makes the Secrets first. Nothing is changed on the external cluster.'
+  means: import-external-cluster.sh waits for the subvolume group before it has created the Secret that the operator uses to reach the cluster, and gives up after 20 seconds
+  cure: 'Use import-external-cluster.sh of Rook 1.20.4 or later, and run it with the same variables: it creates the Secrets first. Nothing is changed on the external cluster.'
   seen: 'waiting for subVolumeGroup to get created'
   source: https://github.com/rook/rook/commit/56153b344
 - id: rook-we-validating-calling-adminops-api-through-rgw
   says: 'We are validating by calling the adminops api through rgw-endpoint'
   lasts: true
-  means: 'the gateway behind --rgw-endpoint belongs to another Ceph cluster than the one from which the script runs'
-  cure: 'Give the address of a gateway of this Ceph cluster. If it is the right one, see that no proxy or load balancer in front of it leads elsewhere.'
+  means: the gateway behind --rgw-endpoint belongs to a different Ceph cluster than the one from which the script runs
+  cure: Give the address of a gateway of this Ceph cluster. If it is the right one, make sure that no proxy or load balancer in front of it leads elsewhere.
   run:
   - {reads: 'ceph orch ps --daemon-type rgw', on: 'external-ceph', if: 'if cephadm runs it, for its gateways'}
   seen: 'The provided rgw Endpoint, ''10.20.0.5:80'', is invalid. We are validating by calling the adminops api through rgw-endpoint and validating the cluster_id '''' is equal to the ceph cluster fsid ''6357d39c'''
@@ -549,8 +549,8 @@ messages:
   if: ['Object spec.gateway.sslCertificateRef', 'Object spec.gateway.externalRgwEndpoints']
   releases: 'rook <1.14.12'
   lasts: true
-  means: 'the external gateway has another certificate than the one that was imported, and this release of Rook trusts only that one and not the public authorities'
-  cure: 'Put the new certificate, or better that of its authority, into the Secret {value}. Rook 1.14.12, 1.15.5 and later also trust the public authorities.'
+  means: the external gateway has a different certificate than the one that was imported, and this Rook version trusts only that one and not the public CAs
+  cure: Put the new certificate, or better that of its CA, into the Secret {value}. Rook 1.14.12, 1.15.5 and later also trust the public CAs.
   run:
   - {changes: 'kubectl -n {ns} create secret generic {value} --from-file=cert=<file> --dry-run=client -o yaml | kubectl apply -f -', if: 'for an Opaque Secret, with the certificate in a file'}
   seen: 'failed to get user "rgw-admin-ops-user": Get "https://s3.example.com:443/admin/user?format=json": tls: failed to verify certificate: x509: certificate signed by unknown authority'
@@ -561,8 +561,8 @@ messages:
   if: ['Object spec.gateway.sslCertificateRef', 'Object spec.gateway.externalRgwEndpoints']
   releases: 'rook >=1.15.0, rook <1.15.5'
   lasts: true
-  means: 'the external gateway has another certificate than the one that was imported, and this release of Rook trusts only that one and not the public authorities'
-  cure: 'Put the new certificate, or better that of its authority, into the Secret {value}. Rook 1.14.12, 1.15.5 and later also trust the public authorities.'
+  means: the external gateway has a different certificate than the one that was imported, and this Rook version trusts only that one and not the public CAs
+  cure: Put the new certificate, or better that of its CA, into the Secret {value}. Rook 1.14.12, 1.15.5 and later also trust the public CAs.
   run:
   - {changes: 'kubectl -n {ns} create secret generic {value} --from-file=cert=<file> --dry-run=client -o yaml | kubectl apply -f -', if: 'for an Opaque Secret, with the certificate in a file'}
   seen: 'failed to get user "rgw-admin-ops-user": Get "https://s3.example.com:443/admin/user?format=json": tls: failed to verify certificate: x509: certificate signed by unknown authority'

@@ -4,8 +4,8 @@ failures:
   step: disk-search
   says: ['KeyError: ''osd_id''']
   name: stumbles
-  means: 'the search for its disk breaks off (KeyError: ''osd_id'') at an entry of ceph-volume raw list that is no OSD'
-  cure: 'do not replace the OSD, as its disk is whole: the log lists its device under its osd_id. Set ROOK_BLOCK_PATH of the Deployment to that device, or go back to Ceph 19.2.3 until your Rook release skips such entries'
+  means: 'the search for its disk aborts (KeyError: ''osd_id'') at an entry of ceph-volume raw list that is not an OSD'
+  cure: 'do not replace the OSD, as its disk is intact: the log lists its device under its osd_id. Set ROOK_BLOCK_PATH of the Deployment to that device, or go back to Ceph 19.2.3 until your Rook version skips such entries'
   run:
   - {disrupts: 'kubectl -n {ns} patch deployment rook-ceph-osd-{osd} -p ''{"spec":{"template":{"spec":{"initContainers":[{"name":"activate","env":[{"name":"ROOK_BLOCK_PATH","value":"<device>"}]}]}}}}''', if: 'with the disk that has this OSD'}
   lacks: []
@@ -45,28 +45,28 @@ failures:
   step: upgrade
   says: ['refusing to upgrade']
   name: health
-  means: Ceph is in HEALTH_ERR, and Rook upgrades no such cluster
-  cure: repair what is HEALTH_ERR; do not set skipUpgradeChecks instead
+  means: Ceph is in HEALTH_ERR, and Rook does not upgrade such a cluster
+  cure: fix what causes HEALTH_ERR; do not set skipUpgradeChecks instead
   seen: ceph status in namespace rook-ceph is not healthy, refusing to upgrade. Either fix the health issue or force an update by setting skipUpgradeChecks to true in the cluster CR
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/version.go
 - id: rook-upgrade-version
   step: upgrade
   says: ['does not meet the minimum version']
   name: version
-  means: this Ceph is too old for this release of Rook
-  cure: set an image of a release that this Rook supports
+  means: this Ceph is too old for this Rook version
+  cure: set an image of a version that this Rook supports
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:<release>"}}}''', if: 'with a release that this Rook supports, not older than the one that runs'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:<release>"}}}''', if: 'with a version that this Rook supports, not older than the one that runs'}
   seen: 'failed the ceph version check: the version does not meet the minimum version "19.2.0-0 squid"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/version/version.go
 - id: rook-upgrade-allowunsupported-must-set
   step: upgrade
   says: ['allowUnsupported must be set']
   name: version
-  means: this release of Rook does not know this Ceph
-  cure: set an image of a release that this Rook supports, or upgrade Rook first
+  means: this Rook version does not support this Ceph
+  cure: set an image of a version that this Rook supports, or upgrade Rook first
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:<release>"}}}''', if: 'with a release that this Rook supports, not older than the one that runs'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:<release>"}}}''', if: 'with a version that this Rook supports, not older than the one that runs'}
   seen: 'failed the ceph version check: allowUnsupported must be set to true to run with this version "19.2.1-0 squid"'
   source: https://github.com/rook/rook/issues/15630
 - id: rook-upgrade-image
@@ -75,7 +75,7 @@ failures:
   name: image
   weak: true
   means: the version of the new image could not be read
-  cure: 'get the job rook-ceph-detect-version to end: set spec.cephVersion.image to a Ceph image that can be pulled, correct spec.placement.mon if its pod is Pending, or repair the pod network of its node'
+  cure: 'get the job rook-ceph-detect-version to finish: set spec.cephVersion.image to a Ceph image that can be pulled, correct spec.placement.mon if its pod is Pending, or fix the pod network of its node'
   seen: 'failed the ceph version check: ceph version job returned failure with retcode 127. stdout: . stderr: ceph: command not found'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/version.go
 - id: rook-upgrade-quorum
@@ -92,7 +92,7 @@ failures:
   name: daemon
   weak: true
   means: Ceph does not let the next daemon be stopped, or the last one is not back
-  cure: see the daemon that the error names, and what of its kind is down
+  cure: check the daemon that the error names, and which daemons of its type are down
   seen: 'failed to check if deployment "rook-ceph-osd-5" can be updated. max retries exceeded, last err: deployment rook-ceph-osd-5 cannot be stopped. exit status 16'
   source: https://github.com/rook/rook/blob/v1.3.11/pkg/operator/ceph/cluster/mon/util.go
 - id: rook-operator-start-no-matches-kind
@@ -119,7 +119,7 @@ failures:
   step: operator-start
   says: ['i/o timeout', 'no route to host', 'connection refused', 'context deadline exceeded']
   means: it cannot reach the API server
-  cure: 'repair the way from its node to the API server''s Service address'
+  cure: fix the path from its node to the API server's Service address
   lacks: [NodeUp, PodReached]
   seen: 'Get "https://10.96.0.1:443/version": dial tcp 10.96.0.1:443: i/o timeout'
   source: https://github.com/rook/rook/blob/v1.20.6/cmd/rook/rook/rook.go
@@ -158,7 +158,7 @@ failures:
   step: gateway-certificate
   says: ['has expired or is not yet valid']
   means: its certificate has expired or is not yet valid
-  cure: put a new certificate into the Secret and restart the gateways; if it is new already, look at the clocks
+  cure: put a new certificate into the Secret and restart the gateways; if it is new already, check the clocks
   run:
   - {changes: 'kubectl -n {ns} create secret tls <secret> --cert=<certificate file> --key=<key file> --dry-run=client -o yaml | kubectl apply -f -', if: 'without cert-manager, for a Secret of the type kubernetes.io/tls'}
   - {disrupts: 'kubectl -n {ns} rollout restart deployment -l app=rook-ceph-rgw', if: 'when the Secret has the new certificate'}
@@ -196,7 +196,7 @@ failures:
 - id: rook-gateway-certificate-ssl-handshake-failed
   step: gateway-certificate
   says: ['ssl handshake failed']
-  means: 'clients refuse the certificate that its gateway serves: mostly it has expired, and a gateway does not reload it from its Secret'
+  means: 'clients reject the certificate that its gateway serves: usually it has expired, and a gateway does not reload it from its Secret'
   cure: restart the gateways, if the Secret has a new certificate already; they read it only when they start. Otherwise renew it in the Secret first
   run:
   - {changes: 'kubectl -n {ns} create secret tls <secret> --cert=<certificate file> --key=<key file> --dry-run=client -o yaml | kubectl apply -f -', if: 'without cert-manager, for a Secret of the type kubernetes.io/tls'}
@@ -207,7 +207,7 @@ failures:
 - id: rook-gateway-certificate-x509
   step: gateway-certificate
   says: ['x509:']
-  means: the operator refuses its certificate
+  means: the operator rejects its certificate
   cure: replace the certificate
   run:
   - {changes: 'kubectl -n {ns} create secret tls <secret> --cert=<certificate file> --key=<key file> --dry-run=client -o yaml | kubectl apply -f -', if: 'without cert-manager, for a Secret of the type kubernetes.io/tls'}
@@ -246,14 +246,14 @@ failures:
   step: reconcile
   says: ['refusing to upgrade']
   means: Ceph is not healthy, and Rook does not upgrade an unhealthy cluster
-  cure: repair what is HEALTH_ERR; do not set skipUpgradeChecks instead
+  cure: fix what causes HEALTH_ERR; do not set skipUpgradeChecks instead
   seen: ceph status in namespace rook-ceph is not healthy, refusing to upgrade
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/version.go
 - id: rook-reconcile-ceph-version-job
   step: reconcile
   says: ['ceph version job']
   weak: true
-  means: 'the job that asks the image for its version did not end: image, scheduling or network'
+  means: 'the job that queries the image for its version did not finish: image, scheduling or network'
   cure: set an image that the nodes can pull in spec.cephVersion.image, and a placement that the job can meet
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
@@ -264,9 +264,9 @@ failures:
   says: ['failed the ceph version check']
   weak: true
   means: 'the image''s version could not be read or is not supported'
-  cure: set an image of a release that this Rook supports
+  cure: set an image of a version that this Rook supports
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:<release>"}}}''', if: 'with a release that this Rook supports, not older than the one that runs'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:<release>"}}}''', if: 'with a version that this Rook supports, not older than the one that runs'}
   seen: 'failed the ceph version check: failed to detect ceph image version: failed to extract ceph version: failed to parse version from: ""'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/version.go
 - id: rook-reconcile-no-matches-kind
@@ -324,6 +324,6 @@ failures:
   says: ['context deadline exceeded']
   weak: true
   means: a request got no answer in time
-  cure: 'bring back what the error names, or open the way to it from the operator''s pod'
+  cure: bring back what the error names, or open the path to it from the operator's pod
   seen: 'failed to reconcile CephObjectStore "rook-ceph/my-store". context deadline exceeded'
   source: https://github.com/golang/go/blob/master/src/context/context.go

@@ -9,8 +9,8 @@ messages:
   says: 'failed to delete pool "{pool}": {...}contains images/snapshosts'
   if: ['CephBlockPool/{pool} metadata.deletionTimestamp']
   lasts: true
-  means: 'somebody, or a tool such as Argo CD or Flux, has deleted the CephBlockPool {pool}, and Rook keeps it as long as images are in it'
-  cure: 'Delete no image: they are volumes in use. A deletion cannot be taken back, so bring the resource back: the krew plugin rook-ceph does it with restore-deleted. By hand: save the CephBlockPool, scale the operator to 0, remove the finalizer from the resource so that it goes, create it again from the saved copy, and scale the operator back to 1. The pool in Ceph stays as it is.'
+  means: someone, or a tool such as Argo CD or Flux, has deleted the CephBlockPool {pool}, and Rook keeps it as long as images are in it
+  cure: 'Do not delete any images: they are volumes in use. A deletion cannot be undone, so bring the resource back: the krew plugin rook-ceph does it with restore-deleted. By hand: save the CephBlockPool, scale the operator to 0, remove the finalizer from the resource so that it is deleted, create it again from the saved copy, and scale the operator back to 1. The pool in Ceph stays as it is.'
   run:
   - {disrupts: 'kubectl rook-ceph --operator-namespace {operator_ns} -n {ns} restore-deleted cephblockpools {pool}', if: 'if the pool shall stay, with the plugin rook-ceph (it stops the operator and removes the finalizer)'}
   seen: 'ceph-block-pool-controller: failed to reconcile. failed to delete pool "replicapool". : failed to delete pool "replicapool": failed to check if pool "replicapool" has rbd images: pool "replicapool" contains images/snapshosts'
@@ -19,24 +19,24 @@ messages:
   says: 'mapping key "tolerations" already defined'
   lasts: true
   means: 'the chart rook-ceph 1.13.0 writes the tolerations of the operator twice when you set some, and Flux or Kustomize do not accept that'
-  cure: 'Use the chart 1.13.1 or later. Or leave tolerations out of its values. Storage runs on meanwhile.'
+  cure: Use the chart 1.13.1 or later. Or leave tolerations out of its values. Storage keeps running meanwhile.
   seen: 'error while running post render on files: yaml: unmarshal errors: line 32: mapping key "tolerations" already defined at line 25'
   source: https://github.com/rook/rook/issues/13416
 - id: rook-no-matches-kind-version-policy-v1beta1
   says: 'no matches for kind "{kind}" in version "policy/v1beta1"'
   lasts: true
   means: 'the last Helm release, or a manifest, has a {kind} in the version policy/v1beta1, which Kubernetes 1.25 removed'
-  cure: 'Helm: run the plugin mapkubeapis on the release, then the upgrade again. Manifests: take those of a Rook release that supports this Kubernetes release. In future upgrade Rook before Kubernetes.'
+  cure: 'Helm: run the plugin mapkubeapis on the release, then the upgrade again. Manifests: use those of a Rook version that supports this Kubernetes version. In future upgrade Rook before Kubernetes.'
   run:
   - {changes: 'helm plugin install https://github.com/helm/helm-mapkubeapis', if: 'with Helm, if the plugin is missing'}
-  - {changes: 'helm mapkubeapis <release> -n <namespace>', if: 'with Helm, for the release that fails (mostly rook-ceph)'}
+  - {changes: 'helm mapkubeapis <release> -n <namespace>', if: 'with Helm, for the release that fails (usually rook-ceph)'}
   seen: 'UPGRADE FAILED: unable to build kubernetes objects from current release manifest: resource mapping not found for name: "00-rook-privileged" namespace: "" from "": no matches for kind "PodSecurityPolicy" in version "policy/v1beta1"'
   source: https://github.com/rook/rook/issues/10826
 - id: rook-server-could-not-find-requested-resource-post
   says: the server could not find the requested resource (post servicemonitors.monitoring.coreos.com)
   lasts: true
   means: monitoring is switched on in the CephCluster, but the Prometheus operator is not installed
-  cure: Install the Prometheus operator with its CRDs, or set spec.monitoring.enabled to false. Rook before 1.17.3 makes no OSDs until then; later releases go on without metrics.
+  cure: Install the Prometheus operator with its CRDs, or set spec.monitoring.enabled to false. Rook before 1.17.3 creates no OSDs until then; later versions continue without metrics.
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"monitoring":{"enabled":false}}}''', if: 'if the Prometheus operator is not to be installed'}
   seen: 'failed to enable service monitor: service monitor could not be enabled: the server could not find the requested resource (post servicemonitors.monitoring.coreos.com)'

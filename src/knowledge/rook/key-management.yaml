@@ -2,7 +2,7 @@ messages:
 - id: rook-azure-cert-secret-name-not-provided-connection
   says: 'azure cert secret name is not provided in the connection details'
   lasts: true
-  means: 'the keys of encrypted OSDs shall lie in Azure Key Vault, and no Secret with the certificate for the login is named'
+  means: the keys of encrypted OSDs are to be stored in Azure Key Vault, and no Secret with the login certificate is named
   cure: 'Set AZURE_CERT_SECRET_NAME in spec.security.kms.connectionDetails of the CephCluster to a Secret in its namespace that holds the client certificate.'
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"kms":{"connectionDetails":{"AZURE_CERT_SECRET_NAME":"<secret>"}}}}}''', if: 'with the Secret that holds the client certificate'}
@@ -17,7 +17,7 @@ messages:
 - id: rook-failed-fetch-kms-token-secret
   says: 'failed to fetch kms token secret "{secret}"'
   means: the Secret {secret} with the token of the key store does not exist in the namespace of the CephCluster
-  cure: Create the Secret {secret} with the key token in the namespace {ns}, or correct spec.security.kms.tokenSecretName. The operator then goes on by itself.
+  cure: Create the Secret {secret} with the key token in the namespace {ns}, or correct spec.security.kms.tokenSecretName. The operator then continues automatically.
   run:
   - {changes: 'kubectl -n {ns} create secret generic {secret} --from-file=token=<file>', if: 'with a token of the key store in a file'}
   seen: 'failed to fetch kms token secret "rook-vault-token": secrets "rook-vault-token" not found'
@@ -35,7 +35,7 @@ messages:
   says: 'failed to find TLS connection details k8s secret "{secret}"'
   lasts: true
   means: 'the connectionDetails of the KMS name the Secret {secret} for TLS to Vault, and it is not in the namespace of the cluster'
-  cure: 'Create the Secret {secret} in the namespace {ns}, with the certificate under the key cert, or the private key under the key key. VAULT_CACERT, VAULT_CLIENT_CERT and VAULT_CLIENT_KEY take names of Secrets, not paths of files.'
+  cure: Create the Secret {secret} in the namespace {ns}, with the certificate under the key cert, or the private key under the key key. VAULT_CACERT, VAULT_CLIENT_CERT and VAULT_CLIENT_KEY take Secret names, not file paths.
   run:
   - {changes: 'kubectl -n {ns} create secret generic {secret} --from-file=cert=<file>', if: 'for a certificate'}
   - {changes: 'kubectl -n {ns} create secret generic {secret} --from-file=key=<file>', if: 'for a private key'}
@@ -52,8 +52,8 @@ messages:
 - id: rook-failed-get-secret-kms
   says: 'failed to get secret "{key}" in kms'
   lasts: true
-  means: 'before Rook stores the key of a new encrypted OSD it looks whether Vault has one already, and Vault does not let it look'
-  cure: 'Renew the token in the Secret that spec.security.kms.tokenSecretName names, if vault token lookup calls it expired, and let its policy read, list and write VAULT_BACKEND_PATH/*. If the message speaks of a connection, make VAULT_ADDR reachable from the operator.'
+  means: before Rook stores the key of a new encrypted OSD it checks whether Vault already has one, and Vault denies the lookup
+  cure: Renew the token in the Secret that spec.security.kms.tokenSecretName names, if vault token lookup reports it as expired, and let its policy read, list and write VAULT_BACKEND_PATH/*. If the message mentions a connection, make VAULT_ADDR reachable from the operator.
   look:
   - 'CephCluster spec.security.kms.tokenSecretName'
   - 'CephCluster spec.security.kms.connectionDetails.VAULT_BACKEND_PATH'
@@ -64,8 +64,8 @@ messages:
 - id: rook-failed-get-secret-vault
   says: 'failed to get secret from vault'
   lasts: true
-  means: 'Vault does not hand out the key of an encrypted OSD, so its disk cannot be opened'
-  cure: 'Renew the token in the Secret that spec.security.kms.tokenSecretName names, and let its policy read VAULT_BACKEND_PATH/*. If the key itself is missing in Vault, restore it from a backup of Vault: without it the data of this OSD is lost, so neither wipe the disk nor make a new key.'
+  means: Vault does not return the key of an encrypted OSD, so its disk cannot be opened
+  cure: 'Renew the token in the Secret that spec.security.kms.tokenSecretName names, and let its policy read VAULT_BACKEND_PATH/*. If the key itself is missing in Vault, restore it from a backup of Vault: without it the data of this OSD is lost, so neither wipe the disk nor create a new key.'
   look:
   - 'CephCluster spec.security.kms.tokenSecretName'
   - 'CephCluster spec.security.kms.connectionDetails.VAULT_BACKEND_PATH'
@@ -76,8 +76,8 @@ messages:
 - id: rook-failed-get-vault-authentication-token-kubernetes
   says: failed to get vault authentication token for kubernetes authentication
   lasts: true
-  means: Vault refuses the service account with which Rook logs in
-  cure: See that VAULT_AUTH_KUBERNETES_ROLE of spec.security.kms exists in Vault, and that this role names the service accounts rook-ceph-system and rook-ceph-osd and their namespace. The keys in Vault are untouched.
+  means: Vault rejects the service account with which Rook logs in
+  cure: Make sure that VAULT_AUTH_KUBERNETES_ROLE of spec.security.kms exists in Vault, and that this role names the service accounts rook-ceph-system and rook-ceph-osd and their namespace. The keys in Vault are untouched.
   look: ['CephCluster spec.security.kms.connectionDetails.VAULT_AUTH_KUBERNETES_ROLE']
   run:
   - {reads: 'vault read auth/kubernetes/role/<role>', if: 'logged in to Vault, to see the accounts and namespaces of the role'}
@@ -86,8 +86,8 @@ messages:
 - id: rook-failed-list-vault-system-mounts
   says: 'failed to list vault system mounts'
   lasts: true
-  means: 'Vault does not show its secrets engines to Rook, which asks for them to learn the version of the engine'
-  cure: 'Write VAULT_BACKEND (v1 or v2, as the engine is) to connectionDetails of the CephCluster; Rook then does not ask. Or let the policy of the token read sys/mounts. If the message speaks of a connection instead of a permission, make VAULT_ADDR reachable from the operator.'
+  means: Vault does not show its secrets engines to Rook, which lists them to detect the version of the engine
+  cure: Write VAULT_BACKEND (v1 or v2, matching the engine) to connectionDetails of the CephCluster; Rook then skips the query. Or let the policy of the token read sys/mounts. If the message mentions a connection instead of a permission, make VAULT_ADDR reachable from the operator.
   look: ['CephCluster spec.security.kms.connectionDetails.VAULT_ADDR']
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"kms":{"connectionDetails":{"VAULT_BACKEND":"<version>"}}}}}''', if: 'with v1 or v2, as the engine is'}
@@ -98,8 +98,8 @@ messages:
   if: ['CephCluster spec.security.kms.connectionDetails.VAULT_NAMESPACE']
   releases: 'rook <1.8.5'
   lasts: true
-  means: 'your Vault has namespaces, and Rook before 1.8.5 asks for the version of the secrets engine outside of VAULT_NAMESPACE'
-  cure: 'Write VAULT_BACKEND (v1 or v2, as the engine is) to connectionDetails of the CephCluster; Rook then does not ask. Rook 1.8.5 and later ask in the right namespace.'
+  means: your Vault has namespaces, and Rook before 1.8.5 queries the version of the secrets engine outside of VAULT_NAMESPACE
+  cure: Write VAULT_BACKEND (v1 or v2, matching the engine) to connectionDetails of the CephCluster; Rook then skips the query. Rook 1.8.5 and later query the right namespace.
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"kms":{"connectionDetails":{"VAULT_BACKEND":"<version>"}}}}}''', if: 'with v1 or v2, as the engine is'}
   seen: 'failed to validate kms connection details: failed to get backend version: failed to list vault system mounts: Error making API request.'
@@ -107,8 +107,8 @@ messages:
 - id: rook-failed-put-secret-kms
   says: 'failed to put secret "{key}" in kms'
   lasts: true
-  means: 'Vault did not take the key of a new encrypted OSD, mostly since the token expired or its policy does not let it write'
-  cure: 'See with vault token lookup whether the token in the Secret that spec.security.kms.tokenSecretName names still lives; if not, put a new one there. Its policy needs create, read, update, delete and list on VAULT_BACKEND_PATH/*. The OSD is then prepared at the next turn.'
+  means: Vault did not accept the key of a new encrypted OSD, usually because the token expired or its policy does not let it write
+  cure: Check with vault token lookup whether the token in the Secret that spec.security.kms.tokenSecretName names is still valid; if not, put a new one there. Its policy needs create, read, update, delete and list on VAULT_BACKEND_PATH/*. The OSD is then prepared on the next reconcile.
   look:
   - 'CephCluster spec.security.kms.tokenSecretName'
   - 'CephCluster spec.security.kms.connectionDetails.VAULT_BACKEND_PATH'
@@ -129,7 +129,7 @@ messages:
 - id: rook-failed-validate-kms-config-cannot-empty
   says: 'failed to validate kms config "{field}". cannot be empty'
   means: 'spec.security.kms.connectionDetails of the CephCluster lacks {field}'
-  cure: 'Add {field} to spec.security.kms.connectionDetails of the CephCluster. The operator then goes on by itself.'
+  cure: Add {field} to spec.security.kms.connectionDetails of the CephCluster. The operator then continues automatically.
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"kms":{"connectionDetails":{"{field}":"<value>"}}}}}''', if: 'with its value'}
   seen: 'failed to validate kms connection details: failed to validate kms config "VAULT_ADDR". cannot be empty'
@@ -147,7 +147,7 @@ messages:
 - id: rook-ibm-key-protect-environment-variable-not-set
   says: 'ibm key protect "{variable}" environment variable is not set'
   lasts: true
-  means: 'the keys of encrypted OSDs shall lie in IBM Key Protect, and {variable} is missing in the Secret for it'
+  means: the keys of encrypted OSDs are to be stored in IBM Key Protect, and {variable} is missing in the Secret for it
   cure: 'Put {variable} into the Secret that spec.security.kms.tokenSecretName of the CephCluster names, and IBM_KP_SERVICE_INSTANCE_ID into connectionDetails.'
   look: ['CephCluster spec.security.kms.tokenSecretName']
   run:
@@ -158,15 +158,15 @@ messages:
 - id: rook-invalid-discovered-protocol-version-expected
   says: 'invalid discovered protocol version {version} expected'
   lasts: true
-  means: 'the KMIP server speaks only the protocol {version}, and Rook needs 1.4'
-  cure: 'Switch on KMIP 1.4 in the server, or use one that has it.'
+  means: the KMIP server speaks only protocol {version}, and Rook needs 1.4
+  cure: Switch on KMIP 1.4 in the server, or use one that supports it.
   seen: 'failed to discover: invalid discovered protocol version 1.2 expected 1.4'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/kms/kmip.go
 - id: rook-invalid-x509-key-pair
   says: 'invalid X509 key pair:'
   in: [rook-ceph-]
   lasts: true
-  means: 'the client certificate and the private key for the KMIP server do not belong together, or one of them is no PEM'
+  means: the client certificate and the private key for the KMIP server do not match, or one of them is not PEM
   cure: 'Write a certificate and its own private key, both as PEM, to CLIENT_CERT and CLIENT_KEY of the Secret that spec.security.kms.tokenSecretName of the CephCluster names.'
   look: ['CephCluster spec.security.kms.tokenSecretName']
   run:
@@ -176,7 +176,7 @@ messages:
 - id: rook-namespace-not-authorized
   says: 'namespace not authorized'
   lasts: true
-  means: 'the role of Vault that Rook or ceph-csi uses does not admit service accounts of this namespace'
+  means: the Vault role that Rook or ceph-csi uses does not admit service accounts of this namespace
   cure: 'Add the namespace of the pod to bound_service_account_namespaces of that role in Vault; for the encryption of OSDs it is the one of the CephCluster.'
   look: ['CephCluster spec.security.kms.connectionDetails.VAULT_AUTH_KUBERNETES_ROLE']
   run:
@@ -187,8 +187,8 @@ messages:
 - id: rook-no-handler-route
   says: 'no handler for route "{path}"'
   lasts: true
-  means: 'Vault has no secrets engine at the path where the keys are to lie: it was never enabled there, was disabled, or VAULT_BACKEND_PATH is misspelt'
-  cure: 'See with "vault secrets list" where the keys of this cluster lie, and set VAULT_BACKEND_PATH to that. Only for a new cluster enable an engine with "vault secrets enable -path=rook kv". Never disable an engine that holds keys: the disks can then not be opened any more.'
+  means: 'Vault has no secrets engine at the path where the keys are to be stored: it was never enabled there, was disabled, or VAULT_BACKEND_PATH is misspelt'
+  cure: 'Check with "vault secrets list" where the keys of this cluster are, and set VAULT_BACKEND_PATH to that. Only for a new cluster enable an engine with "vault secrets enable -path=rook kv". Never disable an engine that holds keys: the disks can then no longer be opened.'
   look: ['CephCluster spec.security.kms.connectionDetails.VAULT_BACKEND_PATH']
   run:
   - {reads: 'vault secrets list', if: 'logged in to Vault, to see where the keys lie'}
@@ -200,8 +200,8 @@ messages:
   says: 'Not found: "vaultssekms'
   in: [rook-ceph-operator, cephobjectstore]
   lasts: true
-  means: 'spec.security.kms of the CephObjectStore uses the Kubernetes login of Vault, which Rook does not support for gateways'
-  cure: 'Set VAULT_AUTH_METHOD to token in spec.security.kms.connectionDetails of the CephObjectStore, and name a Secret with a token of Vault in spec.security.kms.tokenSecretName.'
+  means: spec.security.kms of the CephObjectStore uses Vault's Kubernetes auth, which Rook does not support for gateways
+  cure: Set VAULT_AUTH_METHOD to token in spec.security.kms.connectionDetails of the CephObjectStore, and name a Secret with a Vault token in spec.security.kms.tokenSecretName.
   run:
   - {changes: 'kubectl -n {ns} create secret generic <secret> --from-file=token=<file>', if: 'with a token of Vault in a file'}
   - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"security":{"kms":{"connectionDetails":{"VAULT_AUTH_METHOD":"token"},"tokenSecretName":"<secret>"}}}}''', if: 'then'}
@@ -209,7 +209,7 @@ messages:
   source: https://github.com/rook/rook/issues/15954
 - id: rook-read-kms-secret-key-not-found-empty
   says: 'failed to read k8s kms secret "{key}" key "{secret}" (not found or empty)'
-  means: the Secret {secret} with the access to the key store lacks the entry {key}, or it is empty
+  means: the Secret {secret} with the credentials for the key store lacks the entry {key}, or it is empty
   cure: Put the value under exactly the name {key} into the Secret {secret} in the namespace of the CephCluster; for Vault that is the token itself.
   run:
   - {changes: 'kubectl -n {ns} patch secret {secret} --type merge -p ''{"stringData":{"{key}":"<value>"}}''', if: 'with the value'}
@@ -218,8 +218,8 @@ messages:
 - id: rook-read-timeout-too-big
   says: 'read timeout {seconds} is too big'
   lasts: true
-  means: 'READ_TIMEOUT or WRITE_TIMEOUT of the KMIP server is {seconds}, and Rook takes at most 255 seconds'
-  cure: 'Lower the value in spec.security.kms.connectionDetails of the CephCluster, or leave it out: 10 seconds are the default.'
+  means: READ_TIMEOUT or WRITE_TIMEOUT of the KMIP server is {seconds}, and Rook accepts at most 255 seconds
+  cure: 'Lower the value in spec.security.kms.connectionDetails of the CephCluster, or leave it out: the default is 10 seconds.'
   look:
   - 'CephCluster spec.security.kms.connectionDetails.READ_TIMEOUT'
   - 'CephCluster spec.security.kms.connectionDetails.WRITE_TIMEOUT'
@@ -231,8 +231,8 @@ messages:
   says: 'Request to Vault failed with error'
   if: ['Object spec.gateway.caBundleRef']
   releases: 'rook =1.19.0, ceph >=20.0.0'
-  means: 'Rook 1.19.0 gives the gateway the certificates of {value} in a file that it must not read, so it trusts no server that needs them'
-  cure: 'Upgrade Rook to 1.19.1 or later, and let it restart the gateways. The objects are whole; never delete the keys.'
+  means: Rook 1.19.0 gives the gateway the certificates of {value} in a file that it is not allowed to read, so it trusts no server that needs them
+  cure: Upgrade Rook to 1.19.1 or later, and let it restart the gateways. The objects are intact; never delete the keys.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.19.1', if: 'on Rook 1.19, without Helm'}
   seen: 'ERROR: Request to Vault failed with error -5'
@@ -240,7 +240,7 @@ messages:
 - id: rook-secrets-engine-mount-path-not-found
   says: 'secrets engine with mount path "{path}" not found'
   means: Vault has no secrets engine at {path}, the path that VAULT_BACKEND_PATH names
-  cure: 'Enable a kv engine there ("vault secrets enable -path={path} kv"), or correct VAULT_BACKEND_PATH in spec.security.kms.connectionDetails. Do not change the path once encrypted OSDs exist, since their keys lie below it.'
+  cure: Enable a kv engine there ("vault secrets enable -path={path} kv"), or correct VAULT_BACKEND_PATH in spec.security.kms.connectionDetails. Do not change the path once encrypted OSDs exist, since their keys are under it.
   look: ['CephCluster spec.security.kms.connectionDetails.VAULT_BACKEND_PATH']
   run:
   - {changes: 'vault secrets enable -path={path} kv', if: 'if the path is right, logged in to Vault'}
@@ -250,7 +250,7 @@ messages:
 - id: rook-tokensecretname-must-not-set-when-vault-auth
   says: 'tokenSecretName must not be set when VAULT_AUTH_METHOD is agent'
   lasts: true
-  means: 'spec.security.s3 of the CephObjectStore uses an agent for the login to Vault and names a token at once'
+  means: spec.security.s3 of the CephObjectStore uses an agent to log in to Vault and also names a token
   cure: 'Remove tokenSecretName from spec.security.s3 of the CephObjectStore, or set VAULT_AUTH_METHOD to token there.'
   run:
   - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"security":{"s3":{"tokenSecretName":null}}}}''', if: 'to log in by the agent'}
@@ -260,15 +260,15 @@ messages:
 - id: rook-unexpected-result-status-expected-success
   says: 'unexpected result status "{status}" expected success'
   lasts: true
-  means: 'the KMIP server refuses to make, give or delete the key of an OSD'
-  cure: 'The reason stands at the end of the line and in the log of the KMIP server: mostly the client certificate of Rook has no right for keys. Give it that right; the disk and its data stay as they are.'
+  means: the KMIP server refuses to create, return or delete the key of an OSD
+  cure: 'The reason is at the end of the line and in the log of the KMIP server: usually Rook''s client certificate has no permission for keys. Grant it that permission; the disk and its data stay as they are.'
   seen: 'failed to get secret in kms: unexpected result status "OperationFailed" expected success "Success",result reason "PermissionDenied"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/kms/kmip.go
 - id: rook-update-secret-not-supported-kms
   says: 'update secret is not supported for the "{kms}" KMS'
   lasts: true
   means: 'spec.security.keyRotation of the CephCluster is on, and Rook cannot change keys in {kms}, only in Vault and in Kubernetes Secrets'
-  cure: 'Set spec.security.keyRotation.enabled of the CephCluster to false. The OSDs go on with their present keys.'
+  cure: Set spec.security.keyRotation.enabled of the CephCluster to false. The OSDs continue with their current keys.
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"keyRotation":{"enabled":false}}}}'''}
   fix: ['CephCluster spec.security.keyRotation.enabled = false']
@@ -276,8 +276,8 @@ messages:
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/kms/kms.go
 - id: rook-validate-kms-provider-connection-details-not-supported
   says: 'failed to validate kms provider connection details (provider "{provider}" not supported)'
-  means: KMS_PROVIDER in spec.security.kms.connectionDetails is {provider}, which Rook does not know
-  cure: Set KMS_PROVIDER to vault, ibmkeyprotect, kmip or azure-kv, in small letters.
+  means: KMS_PROVIDER in spec.security.kms.connectionDetails is {provider}, which Rook does not support
+  cure: Set KMS_PROVIDER to vault, ibmkeyprotect, kmip or azure-kv, in lowercase.
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"kms":{"connectionDetails":{"KMS_PROVIDER":"<provider>"}}}}}''', if: 'with vault, ibmkeyprotect, kmip or azure-kv'}
   seen: 'failed to validate kms connection details: failed to validate kms provider connection details (provider "hashicorp" not supported)'
@@ -285,7 +285,7 @@ messages:
 - id: rook-validate-tls-connection-details-not-supported-use
   says: 'failed to validate TLS connection details. "{wrong}" is not supported. use "{right}" instead'
   lasts: true
-  means: 'spec.security.kms.connectionDetails names a folder of certificates with {wrong}, which a pod does not have'
+  means: spec.security.kms.connectionDetails names a directory of certificates with {wrong}, which a pod does not have
   cure: 'Put the CA certificate into a Secret under the key cert, in the namespace of the CephCluster, and name that Secret in {right} instead of {wrong}.'
   run:
   - {changes: 'kubectl -n {ns} create secret generic <secret> --from-file=cert=<file>', if: 'with the CA certificate in a file'}
@@ -294,8 +294,8 @@ messages:
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/kms/vault.go
 - id: rook-validate-vault-kv-version-only-v2-supported
   says: 'failed to validate vault kv version, only v2 is supported'
-  means: spec.security.kms of the CephObjectStore asks for version 1 of the kv engine, which the gateway cannot use
-  cure: Set VAULT_BACKEND to v2 in spec.security.kms.connectionDetails and give the store an engine of version 2 in Vault.
+  means: spec.security.kms of the CephObjectStore requests version 1 of the kv engine, which the gateway cannot use
+  cure: Set VAULT_BACKEND to v2 in spec.security.kms.connectionDetails and give the store a version 2 engine in Vault.
   run:
   - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"security":{"kms":{"connectionDetails":{"VAULT_BACKEND":"v2"}}}}}''', if: 'when Vault has an engine of version 2 for the store'}
   seen: 'failed to validate vault kv version, only v2 is supported'
@@ -303,8 +303,8 @@ messages:
 - id: rook-vault-backend-not-set-assuming-only-supported
   says: 'VAULT_BACKEND is not set, assuming the only supported version 2'
   weak: true
-  means: 'the object store encrypts with Vault and takes for granted that the secrets engine is of version 2, since VAULT_BACKEND is not set'
-  cure: 'Set VAULT_BACKEND to v2 in spec.security.kms.connectionDetails of the CephObjectStore. If the engine is of version 1, upgrade it first with "vault kv enable-versioning": gateways cannot read keys from version 1.'
+  means: the object store encrypts with Vault and assumes that the secrets engine is version 2, since VAULT_BACKEND is not set
+  cure: 'Set VAULT_BACKEND to v2 in spec.security.kms.connectionDetails of the CephObjectStore. If the engine is version 1, upgrade it first with "vault kv enable-versioning": gateways cannot read keys from version 1.'
   run:
   - {changes: 'vault kv enable-versioning <path>', if: 'first, if the engine is of version 1, logged in to Vault'}
   - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"security":{"kms":{"connectionDetails":{"VAULT_BACKEND":"v2"}}}}}''', if: 'when the engine is of version 2'}
@@ -314,8 +314,8 @@ messages:
   says: 'Vault is sealed'
   in: [rook-ceph]
   lasts: true
-  means: 'Vault was started again and not unsealed, so nobody gets the keys of the encrypted OSDs'
-  cure: 'Unseal Vault ("vault operator unseal" with its key shares), or set up auto-unseal. The pods of the OSDs then start by themselves; the data are whole.'
+  means: Vault was restarted and not unsealed, so nothing can get the keys of the encrypted OSDs
+  cure: Unseal Vault ("vault operator unseal" with its key shares), or set up auto-unseal. The pods of the OSDs then start automatically; the data is intact.
   look: ['CephCluster spec.security.kms.connectionDetails.VAULT_ADDR']
   run:
   - {changes: 'vault operator unseal', if: 'where Vault is reached, once for each key share'}
@@ -323,7 +323,7 @@ messages:
   source: https://github.com/rook/rook/pull/7193
 - id: rook-vault-secret-engine-not-transit
   says: 'vault secret engine is not transit'
-  means: spec.security.s3 of the CephObjectStore names another engine of Vault than transit, the only one for SSE-S3
+  means: spec.security.s3 of the CephObjectStore names a Vault engine other than transit, the only one for SSE-S3
   cure: Set VAULT_SECRET_ENGINE to transit in spec.security.s3.connectionDetails and enable that engine in Vault.
   run:
   - {changes: 'vault secrets enable transit', if: 'if Vault has no such engine yet, logged in there'}
@@ -334,6 +334,6 @@ messages:
   says: 'failed to verify the new key in the KMS, the fetched key is not the same as the new key'
   lasts: true
   means: 'the key store did not keep the new key of an encrypted OSD, so the rotation was stopped; the disk still opens with the old key'
-  cure: 'See whether the key store is writable for Rook, and whether a replica or a cache answers with old values. Delete no key there. The job tries again at its next time.'
+  cure: Check whether the key store is writable for Rook, and whether a replica or a cache answers with old values. Do not delete any keys there. The job retries on its next run.
   seen: 'failed to verify the new key in the KMS, the fetched key is not the same as the new key'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/key_rotation.go

@@ -4,8 +4,8 @@ messages:
   in: [watch-active]
   if: ['NetworkPolicy/rook-ceph-mgr spec.egress']
   lasts: true
-  means: 'the NetworkPolicy rook-ceph-mgr limits what the mgr may reach, and that leaves out the API server of Kubernetes'
-  cure: 'Take egress out of the NetworkPolicy rook-ceph-mgr, as the example of Rook 1.20.2 and later does.'
+  means: the NetworkPolicy rook-ceph-mgr limits what the mgr may reach, and that leaves out the Kubernetes API server
+  cure: Remove egress from the NetworkPolicy rook-ceph-mgr, as the example of Rook 1.20.2 and later does.
   run:
   - {changes: 'kubectl -n {ns} edit networkpolicy rook-ceph-mgr', if: 'to take out both egress and the entry Egress of policyTypes'}
   seen: 'Get "https://10.96.0.1:443/api/v1/namespaces/rook-ceph/configmaps/rook-ceph-mon-endpoints": dial tcp 10.96.0.1:443: i/o timeout'
@@ -22,7 +22,7 @@ messages:
 - id: rook-cannot-more-than-2-mgrs
   says: 'cannot have more than 2 mgrs'
   lasts: true
-  means: 'spec.mgr.count of the CephCluster is above 2, the most that this release of Rook takes'
+  means: spec.mgr.count of the CephCluster is above 2, the most that this Rook version accepts
   cure: 'Set spec.mgr.count to 1 or 2.'
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"mgr":{"count":2}}}'''}
@@ -32,8 +32,8 @@ messages:
   says: 'cannot update the active mgr pod "{pod}"'
   releases: 'rook <1.13.9'
   restart_cures: true
-  means: 'the API server refused the new label once, and this release of Rook does not try again, so the Services of the dashboard and the metrics lead to a mgr that is not active'
-  cure: 'Delete the pod {pod}; its sidecar then sets the label anew. Rook 1.13.9, 1.14.4 and later try again by themselves.'
+  means: the API server rejected the new label once, and this Rook version does not try again, so the Services of the dashboard and the metrics point to a mgr that is not active
+  cure: Delete the pod {pod}; its sidecar then sets the label again. Rook 1.13.9, 1.14.4 and later retry automatically.
   run:
   - {disrupts: 'kubectl -n {ns} delete pod {pod}'}
   seen: 'I | op-mgr: cannot update the active mgr pod "rook-ceph-mgr-b-7c87bd47d8-rtzl6". err=Operation cannot be fulfilled on pods "rook-ceph-mgr-b-7c87bd47d8-rtzl6": the object has been modified'
@@ -42,8 +42,8 @@ messages:
   says: 'cannot update the active mgr pod "{pod}"'
   releases: 'rook >=1.14.0, rook <1.14.4'
   restart_cures: true
-  means: 'the API server refused the new label once, and this release of Rook does not try again, so the Services of the dashboard and the metrics lead to a mgr that is not active'
-  cure: 'Delete the pod {pod}; its sidecar then sets the label anew. Rook 1.13.9, 1.14.4 and later try again by themselves.'
+  means: the API server rejected the new label once, and this Rook version does not try again, so the Services of the dashboard and the metrics point to a mgr that is not active
+  cure: Delete the pod {pod}; its sidecar then sets the label again. Rook 1.13.9, 1.14.4 and later retry automatically.
   run:
   - {disrupts: 'kubectl -n {ns} delete pod {pod}'}
   seen: 'I | op-mgr: cannot update the active mgr pod "rook-ceph-mgr-b-7c87bd47d8-rtzl6". err=Operation cannot be fulfilled on pods "rook-ceph-mgr-b-7c87bd47d8-rtzl6": the object has been modified'
@@ -63,8 +63,8 @@ messages:
   in: [rook-ceph-mgr]
   releases: 'rook <1.19.4'
   lasts: true
-  means: 'the manifest common-second-cluster.yaml of these Rook releases forgets the Role rook-ceph-mgr, so the mgr of a second cluster has no rights'
-  cure: 'Apply common-second-cluster.yaml of Rook 1.19.4 or later with the namespaces of this cluster put in. In the first cluster apply common.yaml of the Rook release that runs.'
+  means: the manifest common-second-cluster.yaml of these Rook versions omits the Role rook-ceph-mgr, so the mgr of a second cluster has no permissions
+  cure: Apply common-second-cluster.yaml of Rook 1.19.4 or later with the namespaces of this cluster filled in. In the first cluster apply common.yaml of the running Rook version.
   run:
   - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/v1.19.4/deploy/examples/common-second-cluster.yaml | sed -e ''s/[a-z-]* # namespace:operator/{operator_ns}/'' -e ''s/[a-z-]* # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for a second cluster'}
   - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator'}
@@ -76,7 +76,7 @@ messages:
   releases: 'rook >=1.11.0, rook <1.11.1'
   lasts: true
   means: 'Rook 1.11.0 marks the standby mgr as not ready on purpose, so that no request goes to it'
-  cure: 'Nothing is broken: the other mgr serves. Upgrade Rook to 1.11.1 or later, where both are ready and alerts about it end.'
+  cure: 'Nothing is broken: the other mgr serves. Upgrade Rook to 1.11.1 or later, where both are ready and alerts about it stop.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.11.1', if: 'on Rook 1.11, without Helm'}
   seen: 'Readiness probe failed: Ceph standby manager does not process requests.'
@@ -97,7 +97,7 @@ messages:
 - id: rook-disabling-rook-mgr-module-ceph
   says: 'disabling the rook mgr module for Ceph'
   weak: true
-  means: 'the mgr module rook crashes or loses memory in Ceph 20.2.2 to 20.2.4, so the operator has switched it off'
+  means: the mgr module rook crashes or leaks memory in Ceph 20.2.2 to 20.2.4, so the operator has switched it off
   cure: 'Storage does not need the module. Upgrade Ceph beyond 20.2.4 if you want to see hosts and services in the dashboard.'
   seen: 'I | op-mgr: disabling the rook mgr module for Ceph 20.2.4-0 tentacle'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mgr/mgr.go
@@ -105,8 +105,8 @@ messages:
   says: 'failed to execute post actions after all the ceph monitors started{...}failed to set keys [mgr/'
   releases: 'rook <1.17.0'
   lasts: true
-  means: 'spec.cephConfig sets options of mgr modules, which Ceph knows only once a mgr runs, and this release of Rook sets them before it starts the first one'
-  cure: 'Take the options that begin with mgr/ out of spec.cephConfig of the CephCluster, and put them back once the mgr runs. Rook 1.17 and later set them after the start of the mgr.'
+  means: spec.cephConfig sets options of mgr modules, which Ceph knows only once a mgr runs, and this Rook version sets them before it starts the first one
+  cure: Remove the options that begin with mgr/ from spec.cephConfig of the CephCluster, and put them back once the mgr runs. Rook 1.17 and later set them after the mgr starts.
   look: ['CephCluster spec.cephConfig.mgr']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
@@ -116,7 +116,7 @@ messages:
   says: 'failed to complete command for set dashboard creds'
   releases: 'rook <1.11.5'
   lasts: true
-  means: 'Ceph needed longer than the time limit to store the password of the dashboard, and this release of Rook does not try a second time'
+  means: Ceph took longer than the timeout to store the dashboard password, and this Rook version does not try a second time
   cure: 'Write the password of the Secret rook-ceph-dashboard-password to a file in the toolbox and run "ceph dashboard ac-user-create admin -i FILE administrator". Rook 1.11.5 and later try several times.'
   run:
   - {changes: 'kubectl -n {ns} get secret rook-ceph-dashboard-password -o jsonpath=''{.data.password}'' | base64 -d | kubectl -n {ns} exec -i deploy/rook-ceph-tools -- ceph dashboard ac-user-create admin -i - administrator'}
@@ -126,11 +126,11 @@ messages:
   says: 'failed to create a self signed cert for the ceph dashboard'
   weak: true
   means: 'the mgr did not answer in time when its dashboard was to get a certificate'
-  cure: 'Storage is not touched by this. See that a mgr is active, then restart the operator; Rook 1.19.6 and later try again by themselves. If TLS ends at your Ingress, set spec.dashboard.ssl of the CephCluster to false.'
+  cure: Storage is not affected by this. Make sure that a mgr is active, then restart the operator; Rook 1.19.6 and later retry automatically. If TLS terminates at your Ingress, set spec.dashboard.ssl of the CephCluster to false.
   look: ['Pods {ns} app=rook-ceph-mgr']
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when a mgr is active'}
-  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"dashboard":{"ssl":false}}}''', if: 'instead, if TLS ends at your Ingress'}
+  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"dashboard":{"ssl":false}}}''', if: 'instead, if TLS terminates at your Ingress'}
   seen: 'failed to initialize dashboard: failed to create a self signed cert for the ceph dashboard: failed to create self signed cert on mgr: context deadline exceeded'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mgr/dashboard.go
 - id: rook-failed-disable-mgr-module
@@ -145,8 +145,8 @@ messages:
 - id: rook-failed-enable-mgr-module-exit-status-2
   says: 'failed to enable mgr module "{module}"{...}exit status 2'
   lasts: true
-  means: 'the module {module} is not in this Ceph release, or the manager cannot load it'
-  cure: 'See the list of modules. If {module} is not there, take it out of spec.mgr.modules of the CephCluster. If it is there and cannot be loaded, use an official image quay.io/ceph/ceph, which has what it needs.'
+  means: the module {module} is not in this Ceph version, or the manager cannot load it
+  cure: Check the list of modules. If {module} is not there, remove it from spec.mgr.modules of the CephCluster. If it is there and cannot be loaded, use an official image quay.io/ceph/ceph, which has what it needs.
   look: ['CephCluster spec.mgr.modules']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if the list of modules lacks {module}'}
@@ -159,7 +159,7 @@ messages:
   - 'failed to create a self signed cert for the ceph'
   if: ['Ceph no mgrmap.available']
   means: 'no mgr is active, so the dashboard cannot be set up'
-  cure: Bring a mgr up first. If its pod is Pending, free a node or loosen spec.placement.mgr of the CephCluster; if OOMKilled, raise spec.resources.mgr.limits.memory; if the image is not pulled, correct spec.cephVersion.image. The operator then goes on by itself.
+  cure: Bring a mgr up first. If its pod is Pending, free a node or loosen spec.placement.mgr of the CephCluster; if OOMKilled, raise spec.resources.mgr.limits.memory; if the image is not pulled, correct spec.cephVersion.image. The operator then continues automatically.
   look: ['Pods {ns} app=rook-ceph-mgr']
   seen:
   - 'failed modules: "dashboard". failed to initialize dashboard: failed to set login credentials for the ceph dashboard: failed to set login creds on mgr'
@@ -171,7 +171,7 @@ messages:
   says: 'failed to set login credentials for the ceph dashboard'
   weak: true
   means: 'the command that sets the dashboard password failed or timed out, so the dashboard may not accept the password in the Secret rook-ceph-dashboard-password'
-  cure: 'Storage is not touched by this. See that a mgr is active and the OSDs are up, then restart the operator, which sets the password again. If the login still fails, delete the Secret rook-ceph-dashboard-password first.'
+  cure: Storage is not affected by this. Make sure that a mgr is active and the OSDs are up, then restart the operator, which sets the password again. If the login still fails, delete the Secret rook-ceph-dashboard-password first.
   look: ['Pods {ns} app=rook-ceph-mgr']
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when a mgr is active and the OSDs are up'}
@@ -182,7 +182,7 @@ messages:
   says: 'failed to set set-require-min-compat-client to "{release}"'
   lasts: true
   means: 'the balancer mode needs clients of Ceph {release} or later, and older ones are connected'
-  cure: 'See which releases the clients have; mostly they are old kernels that mount volumes. Update those nodes, or set balancerMode of the module balancer in spec.mgr.modules to upmap.'
+  cure: Check which versions the clients have; usually they are old kernels that mount volumes. Update those nodes, or set balancerMode of the module balancer in spec.mgr.modules to upmap.
   look: ['CephCluster spec.mgr.modules']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'unless the old clients are updated, to set balancerMode to upmap'}
@@ -192,8 +192,8 @@ messages:
 - id: rook-failed-start-ceph-mgr
   says: 'failed to start ceph mgr'
   weak: true
-  means: the mgr did not come up, and no OSD is made before it does
-  cure: Get the mgr rook-ceph-mgr-a ready. If its pod is Pending, free a node or loosen spec.placement.mgr of the CephCluster; if OOMKilled, raise spec.resources.mgr.limits.memory; if the image is not pulled, correct spec.cephVersion.image. The operator then goes on.
+  means: the mgr did not come up, and no OSD is created until it does
+  cure: Get the mgr rook-ceph-mgr-a ready. If its pod is Pending, free a node or loosen spec.placement.mgr of the CephCluster; if OOMKilled, raise spec.resources.mgr.limits.memory; if the image is not pulled, correct spec.cephVersion.image. The operator then continues.
   look: ['Pods {ns} app=rook-ceph-mgr']
   seen: 'failed to create cluster: failed to start ceph mgr: failed to enable mgr services'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/cluster.go
@@ -201,8 +201,8 @@ messages:
   says: 'found but skipping reconcile since ceph health is'
   if: ['Ceph health.checks.MGR_MODULE_ERROR']
   releases: 'rook <1.16.5'
-  means: 'a module of the mgr has failed, and this release of Rook creates and changes nothing while Ceph reports any error'
-  cure: 'Start the mgr anew with ceph mgr fail; if the module fails again, ceph crash ls and the log of the mgr tell why. Since Rook 1.16.5 such an error no longer holds up the rest.'
+  means: a module of the mgr has failed, and this Rook version creates and changes nothing while Ceph reports any error
+  cure: Restart the mgr with ceph mgr fail; if the module fails again, ceph crash ls and the mgr log show why. Since Rook 1.16.5 such an error no longer holds up the rest.
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mgr fail'}
   seen: 'CephCluster "rook-ceph" found but skipping reconcile since ceph health is &{"HEALTH_ERR" map["MGR_MODULE_ERROR":{"ERROR" "Module ''devicehealth'' has failed"}]}'
@@ -212,7 +212,7 @@ messages:
   if: ['Ceph mgrmap.modules has rook']
   releases: 'ceph >=20.2.2, ceph <20.2.5'
   lasts: true
-  means: 'the mgr module rook of Ceph 20.2.2 to 20.2.4 crashes again and again'
+  means: the mgr module rook of Ceph 20.2.2 to 20.2.4 crashes repeatedly
   cure: 'Upgrade Rook to 1.20.6 or 1.19.10, which turn this module off, or set name: rook with enabled: false in spec.mgr.modules of the CephCluster. Then archive the reports, which clears the warning.'
   look: ['CephCluster spec.mgr.modules']
   run:
@@ -223,8 +223,8 @@ messages:
 - id: rook-module-cannot-configured-because-requires-least-ceph
   says: module "{module}" cannot be configured because it requires at least Ceph version
   lasts: true
-  means: the mgr module {module} in spec.mgr.modules needs a newer Ceph release than the one that runs
-  cure: Take {module} out of spec.mgr.modules of the CephCluster, or upgrade Ceph to the release that the message names.
+  means: the mgr module {module} in spec.mgr.modules needs a newer Ceph version than the one running
+  cure: Remove {module} from spec.mgr.modules of the CephCluster, or upgrade Ceph to the version that the message names.
   look: ['CephCluster spec.mgr.modules']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
@@ -233,7 +233,7 @@ messages:
 - id: rook-module-rook-failed
   says: 'Module ''rook'' has failed'
   means: the mgr module rook, which shows Kubernetes data in the dashboard and is not needed, has crashed; Ceph 20.2.2 to 20.2.4 are known for it
-  cure: Remove rook from spec.mgr.modules of the CephCluster, or set it to enabled false there. Rook 1.19.10 and 1.20.6 turn it off by themselves for these Ceph releases.
+  cure: Remove rook from spec.mgr.modules of the CephCluster, or set it to enabled false there. Rook 1.19.10 and 1.20.6 turn it off automatically for these Ceph versions.
   look: ['CephCluster spec.mgr.modules']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
@@ -242,8 +242,8 @@ messages:
 - id: rook-module-rook-failed-httpsconnectionpool
   says: 'Module ''rook'' has failed: HTTPSConnectionPool'
   restart_cures: true
-  means: 'the mgr module rook does not reach the Kubernetes API, or no longer trusts its certificate since that was renewed'
-  cure: 'Restart the mgr, which then reads the present certificate. Storage is not touched, and the module is not needed: to be rid of it, set rook to enabled false in spec.mgr.modules of the CephCluster.'
+  means: the mgr module rook cannot reach the Kubernetes API, or no longer trusts its certificate since that was renewed
+  cure: 'Restart the mgr, which then reads the current certificate. Storage is not affected, and the module is not needed: to get rid of it, set rook to enabled false in spec.mgr.modules of the CephCluster.'
   run:
   - {disrupts: 'kubectl -n {ns} rollout restart deploy -l app=rook-ceph-mgr'}
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to be rid of the module, in spec.mgr.modules'}
@@ -272,8 +272,8 @@ messages:
 - id: rook-not-healthy-refusing-upgrade-either
   says: 'not healthy, refusing to upgrade. Either'
   if: ['Ceph health.checks.MGR_MODULE_ERROR']
-  means: 'a module of the mgr has failed, which Ceph counts as HEALTH_ERR, and Rook starts no upgrade in that state; the data is not concerned'
-  cure: 'Let another mgr take over with "ceph mgr fail"; the error mostly clears, and the upgrade starts. If it comes back, disable the module that "ceph health detail" names, in spec.mgr.modules.'
+  means: a module of the mgr has failed, which Ceph counts as HEALTH_ERR, and Rook starts no upgrade in that state; the data is not affected
+  cure: Let another mgr take over with "ceph mgr fail"; the error usually clears, and the upgrade starts. If it comes back, disable the module that "ceph health detail" names, in spec.mgr.modules.
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mgr fail'}
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if the error comes back, to disable the module in spec.mgr.modules'}
@@ -282,7 +282,7 @@ messages:
 - id: rook-password-not-found-secret
   says: 'password not found in secret'
   means: 'the Secret rook-ceph-dashboard-password has no entry password, so the dashboard cannot be set up'
-  cure: 'Add the entry password to the Secret. Or delete the Secret; the operator then makes a new one with a new password.'
+  cure: Add the entry password to the Secret. Or delete the Secret; the operator then creates a new one with a new password.
   run:
   - {changes: 'kubectl -n {ns} patch secret rook-ceph-dashboard-password --type merge -p ''{"stringData":{"password":"<password>"}}''', if: 'with a password of your own'}
   - {changes: 'kubectl -n {ns} delete secret rook-ceph-dashboard-password', if: 'instead, for a new one from the operator'}
@@ -303,16 +303,16 @@ messages:
   if: ['CephCluster spec.dashboard.ssl = true']
   releases: 'rook <1.14.9'
   weak: true
-  means: 'with SSL this release of Rook starts the dashboard anew each time it goes over the cluster, and the active mgr may change by that'
-  cure: 'Upgrade Rook to 1.14.9 or later, which restarts it only after a change. Storage is not touched meanwhile.'
+  means: with SSL this Rook version restarts the dashboard each time it reconciles the cluster, and the active mgr may change as a result
+  cure: Upgrade Rook to 1.14.9 or later, which restarts it only after a change. Storage is not affected meanwhile.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.14.9', if: 'on Rook 1.14, without Helm'}
   seen: 'I | op-mgr: restarting the mgr module: dashboard'
   source: https://github.com/rook/rook/commit/6ce616bf9
 - id: rook-skipping-reconcile-mgr-labeled
   says: 'Skipping reconcile of mgr "{mgr}" labeled with'
-  means: 'somebody put the label ceph.rook.io/do-not-reconcile on the Deployment of mgr {mgr}, so the operator leaves it as it is'
-  cure: 'Take the label away when the repair by hand is over; the operator then updates the Deployment.'
+  means: someone put the label ceph.rook.io/do-not-reconcile on the Deployment of mgr {mgr}, so the operator leaves it as it is
+  cure: Remove the label when the manual repair is over; the operator then updates the Deployment.
   run:
   - {changes: 'kubectl -n {ns} label deployment rook-ceph-mgr-{mgr} ceph.rook.io/do-not-reconcile-', if: 'when the repair by hand is over'}
   seen: 'W | op-mgr: Skipping reconcile of mgr "a" labeled with "ceph.rook.io/do-not-reconcile"'
@@ -320,16 +320,16 @@ messages:
 - id: rook-spec-mgr-count-body-should-less
   says: 'spec.mgr.count in body should be less than or equal to'
   lasts: true
-  means: 'more mgrs are wanted than Rook allows'
-  cure: 'Set spec.mgr.count of the CephCluster to 2. Only one mgr works at a time, and one more is enough as a reserve.'
+  means: more mgrs are requested than Rook allows
+  cure: Set spec.mgr.count of the CephCluster to 2. Only one mgr is active at a time, and one more is enough as a standby.
   seen: 'The CephCluster "rook-ceph" is invalid: spec.mgr.count: Invalid value: 6: spec.mgr.count in body should be less than or equal to 5'
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Cluster/ceph-cluster-crd.md
 - id: rook-unable-get-active-mgr
   says: 'unable to get active mgr'
   in: [rook-ceph-mgr]
   restart_cures: true
-  means: 'the helper beside the manager does not learn which manager is active, so the Services of dashboard and metrics may lead to the wrong one or to none'
-  cure: 'Let the monitors answer first: see whether more than half of them run. Then delete this manager pod if the message goes on.'
+  means: the manager's sidecar cannot determine which manager is active, so the Services of dashboard and metrics may point to the wrong one or to none
+  cure: 'Let the monitors answer first: check whether more than half of them run. Then delete this manager pod if the message persists.'
   look: ['Pods {ns} app=rook-ceph-mon']
   run:
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'if the monitors answer and the message goes on'}
@@ -338,8 +338,8 @@ messages:
 - id: rook-username-account-blocked
   says: 'for username "{user}" so the account was blocked'
   lasts: true
-  means: 'the password of {user} was wrong too often, and Ceph locked this account of the dashboard'
-  cure: 'Let the account in again with the command below. The password that Rook set for admin stands in the Secret rook-ceph-dashboard-password. If it happens again, a program still logs in with an old password.'
+  means: the password of {user} was wrong too often, and Ceph locked this dashboard account
+  cure: Unlock the account with the command below. The password that Rook set for admin is in the Secret rook-ceph-dashboard-password. If it happens again, a program still logs in with an old password.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph dashboard ac-user-enable {user}', if: 'if the wrong passwords came from your own people or programs'}
   seen: 'Maximum number of unsuccessful log-in attempts (10) reached for username "admin" so the account was blocked. An administrator will need to re-enable the account'
@@ -348,8 +348,8 @@ messages:
   says: '-wh-rook-ceph-admission-controller{...}x509: certificate has expired'
   releases: 'rook <1.13'
   restart_cures: true
-  means: 'the operator still answers as webhook with the old certificate, although cert-manager has renewed it long ago'
-  cure: 'Restart the operator, which then reads the new certificate. To be rid of it, set ROOK_DISABLE_ADMISSION_CONTROLLER to "true" in the ConfigMap rook-ceph-operator-config.'
+  means: the operator still serves the webhook with the old certificate, although cert-manager renewed it long ago
+  cure: Restart the operator, which then reads the new certificate. To get rid of it, set ROOK_DISABLE_ADMISSION_CONTROLLER to "true" in the ConfigMap rook-ceph-operator-config.
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deploy/rook-ceph-operator'}
   seen: 'failed calling webhook "cephcluster-wh-rook-ceph-admission-controller-rook-ceph.rook.io": failed to call webhook: Post "https://rook-ceph-admission-controller.rook-ceph.svc:443/validate": x509: certificate has expired or is not yet valid'

@@ -2,7 +2,7 @@ messages:
 - id: rook-add-rbd-mirror-peer-token-pool-signal
   says: 'failed to add rbd-mirror peer token for pool "{pool}"{...}signal: interrupt'
   lasts: true
-  means: 'this cluster does not reach the mons of the other one, whose addresses stand in the token, so pool {pool} gets no peer'
+  means: this cluster cannot reach the mons of the other one, whose addresses are in the token, so pool {pool} gets no peer
   cure: 'Decode the token and try its mon_host addresses from the pod of the operator, ports 3300 and 6789. Addresses of a pod network reach only their own cluster: both CephClusters need the host network or joined service networks (Submariner). All OSDs must be reachable, too.'
   look: ['CephBlockPool/{pool} spec.mirroring.peers.secretNames']
   run:
@@ -13,7 +13,7 @@ messages:
   says: 'cannot import token for local cluster'
   lasts: true
   means: 'the bootstrap token in the Secret is that of this cluster itself, not of the other one'
-  cure: 'Take the token from the Secret that status.info.rbdMirrorBootstrapPeerSecretName of the pool on the OTHER cluster names, and put it here under the key token.'
+  cure: Get the token from the Secret that status.info.rbdMirrorBootstrapPeerSecretName of the pool on the OTHER cluster names, and put it here under the key token.
   look: ['CephBlockPool/{pool} spec.mirroring.peers.secretNames']
   run:
   - {changes: 'kubectl -n {ns} patch secret <peer secret> --type merge -p ''{"stringData":{"token":"<token>"}}''', if: 'with the present token of the other cluster'}
@@ -22,15 +22,15 @@ messages:
 - id: rook-cephfs-mirror-peer-token-filesystem-add
   says: 'cephfs-mirror peer token for filesystem "{fs}"{...}failed to add peer'
   weak: true
-  means: 'the mgr does not reach the monitors of the second cluster, or they refuse the key in the bootstrap token'
-  cure: 'Open the ports 3300 and 6789 of the monitors there, and 6800 to 7568 for MDS and OSDs, to the nodes of this cluster. Monitors in the pod network of the other cluster cannot be reached: that cluster needs host networking or Multus. If the key was rotated, take over the new token.'
+  means: the mgr cannot reach the monitors of the second cluster, or they reject the key in the bootstrap token
+  cure: 'Open the ports 3300 and 6789 of the monitors there, and 6800 to 7568 for MDS and OSDs, to the nodes of this cluster. Monitors in the pod network of the other cluster cannot be reached: that cluster needs host networking or Multus. If the key was rotated, import the new token.'
   seen: 'failed to import cephfs-mirror peer token for filesystem "media". Error EINVAL: failed to add peer: exit status 22'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/mirroring/fs/snapshot_mirror.py
 - id: rook-cephfs-mirror-peer-token-filesystem-already-active
   says: 'cephfs-mirror peer token for filesystem "{fs}"{...}already an active peer'
   lasts: true
-  means: 'the filesystem in the second cluster bears the mark of another source that mirrors to it'
-  cure: 'Remove the peer on the side that mirrors no longer, with "ceph fs snapshot mirror peer_remove". If that cluster does not exist any more, remove the attribute ceph.mirror.info from the root folder of the target filesystem (setfattr -x).'
+  means: the filesystem in the second cluster is marked by another source that mirrors to it
+  cure: Remove the peer on the side that no longer mirrors, with "ceph fs snapshot mirror peer_remove". If that cluster does not exist any more, remove the attribute ceph.mirror.info from the root directory of the target filesystem (setfattr -x).
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs snapshot mirror peer_remove <filesystem> <uuid>', if: 'on the side that mirrors no longer'}
   - {changes: 'setfattr -x ceph.mirror.info <mount point>', on: 'a host that mounts the filesystem', if: 'only if that cluster is gone, where the root of the target filesystem is mounted'}
@@ -40,7 +40,7 @@ messages:
   says: 'cephfs-mirror peer token for filesystem "{fs}"{...}filesystem {again} is not mirrored'
   weak: true
   means: 'the mgr module mirroring does not know yet that {fs} is mirrored'
-  cure: 'Wait a minute: the operator tries again. If the message stays, restart the active mgr, so that its module reads the list of filesystems anew.'
+  cure: 'Wait a minute: the operator tries again. If the message persists, restart the active mgr, so that its module rereads the list of filesystems.'
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mgr fail', if: 'if the message stays'}
   seen: 'failed to import cephfs-mirror peer token for filesystem "media". Error EINVAL: filesystem media is not mirrored: exit status 22'
@@ -48,8 +48,8 @@ messages:
 - id: rook-cephfs-mirror-peer-token-filesystem-parse
   says: 'cephfs-mirror peer token for filesystem "{fs}"{...}failed to parse token'
   lasts: true
-  means: 'the value token in the Secret of spec.mirroring.peers is no bootstrap token of a Ceph filesystem'
-  cure: 'Read the token anew in the second cluster: it lies in the Secret that status.info.fsMirrorBootstrapPeerSecretName of its CephFilesystem names. Write it into the Secret here whole, and without a line break at its end.'
+  means: the value token in the Secret of spec.mirroring.peers is not a bootstrap token of a Ceph filesystem
+  cure: 'Read the token again in the second cluster: it is in the Secret that status.info.fsMirrorBootstrapPeerSecretName of its CephFilesystem names. Write all of it into the Secret here, without a trailing newline.'
   look: ['CephFilesystem/{fs} spec.mirroring.peers.secretNames']
   run:
   - {changes: 'kubectl -n {ns} patch secret <peer secret> --type merge -p ''{"stringData":{"token":"<token>"}}''', if: 'with the token of the second cluster'}
@@ -74,8 +74,8 @@ messages:
 - id: rook-does-not-support-mirroring-mode-minimum-ceph
   says: does not support mirroring mode {mode}, minimum ceph version required is
   lasts: true
-  means: the mirroring mode {mode} needs a newer Ceph release than the one that runs
-  cure: Set spec.mirroring.mode of the CephBlockPool to image, or upgrade Ceph first to the release that the message names.
+  means: the mirroring mode {mode} needs a newer Ceph version than the one running
+  cure: Set spec.mirroring.mode of the CephBlockPool to image, or upgrade Ceph first to the version that the message names.
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"mirroring":{"mode":"image"}}}''', if: 'unless Ceph is upgraded first'}
   seen: ceph version "19.2.3-0 squid" does not support mirroring mode init-only, minimum ceph version required is "20.2.0-0 tentacle"
@@ -83,7 +83,7 @@ messages:
 - id: rook-does-not-support-mirroring-rados-namespace-remote
   says: 'does not support mirroring in rados namespace "{namespace}" with --remote-namespace flag'
   lasts: true
-  means: 'the rados namespace {namespace} shall mirror to one of another name, which Ceph can do only since release 20'
+  means: the rados namespace {namespace} is set to mirror to one with a different name, which Ceph can do only since version 20
   cure: 'Remove spec.mirroring.remoteNamespace from the CephBlockPoolRadosNamespace and use the same name on both clusters, or upgrade both to Ceph 20.'
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpoolradosnamespace <name> --type merge -p ''{"spec":{"mirroring":{"remoteNamespace":null}}}''', if: 'if both clusters use the same name'}
@@ -93,8 +93,8 @@ messages:
   says: 'failed to create temporary token file for pool "{pool}"'
   releases: 'rook <1.20.4'
   lasts: true
-  means: 'this release of Rook writes the token of the mirroring peer to /tmp, and the operator''s /tmp cannot be written'
-  cure: 'Mount an emptyDir at /tmp in the Deployment rook-ceph-operator, or let its root filesystem be written. Since Rook 1.20.4 it is enough to set TMPDIR to a directory that can be written.'
+  means: this Rook version writes the token of the mirroring peer to /tmp, and the operator's /tmp is not writable
+  cure: Mount an emptyDir at /tmp in the Deployment rook-ceph-operator, or make its root filesystem writable. Since Rook 1.20.4 it is enough to set TMPDIR to a writable directory.
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch deployment rook-ceph-operator --type strategic -p ''{"spec":{"template":{"spec":{"volumes":[{"name":"tmp","emptyDir":{}}],"containers":[{"name":"rook-ceph-operator","volumeMounts":[{"name":"tmp","mountPath":"/tmp"}]}]}}}}'''}
   seen: 'failed to import bootstrap peer token: failed to create temporary token file for pool "mirroredpool": open /tmp/rbd-mirror-token-123: read-only file system'
@@ -102,8 +102,8 @@ messages:
 - id: rook-failed-decode-bootstrap-peer-token
   says: 'failed to decode bootstrap peer token'
   lasts: true
-  means: 'the token in the Secret of the mirroring peer is damaged, or was encoded to base64 once too often'
-  cure: 'Take the token from the Secret in the peer cluster anew and decode it once; what remains begins with eyJ. Create the Secret here from it with kubectl create secret generic --from-literal, which encodes it again by itself.'
+  means: the token in the Secret of the mirroring peer is corrupt, or was base64-encoded once too often
+  cure: Get the token from the Secret in the peer cluster again and decode it once; what remains begins with eyJ. Create the Secret here from it with kubectl create secret generic --from-literal, which encodes it again automatically.
   look: ['CephBlockPool/{pool} spec.mirroring.peers.secretNames']
   run:
   - {changes: 'kubectl -n {ns} patch secret <peer secret> --type merge -p ''{"stringData":{"token":"<token>"}}''', if: 'with the token of the peer, which begins with eyJ'}
@@ -112,8 +112,8 @@ messages:
 - id: rook-failed-disable-mirroring-pool-exit-status-16
   says: 'failed to disable mirroring for pool "{pool}"{...}exit status 16'
   lasts: true
-  means: 'another cluster is still a mirror peer of the pool {pool}: its mirror daemon enters itself again'
-  cure: 'Switch off mirroring of {pool} on the other cluster first, or stop its CephRBDMirror. Then remove the peers that are left here; the operator goes on by itself.'
+  means: 'another cluster is still a mirror peer of the pool {pool}: its mirror daemon registers itself again'
+  cure: Switch off mirroring of {pool} on the other cluster first, or stop its CephRBDMirror. Then remove the peers that are left here; the operator continues automatically.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror pool peer remove {pool} <uuid>', if: 'when the other cluster mirrors no more, for each peer that is left'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror pool info {pool}'}
@@ -132,7 +132,7 @@ messages:
   says: 'failed to fetch kubernetes secret "{secret}" bootstrap peer'
   lasts: true
   means: 'the pool names the Secret {secret} as its mirroring peer, and there is none in the namespace of the cluster'
-  cure: 'Create the Secret {secret} in the namespace {ns} with the keys token and pool, from the bootstrap Secret of the peer cluster; or take the name out of spec.mirroring.peers.secretNames.'
+  cure: Create the Secret {secret} in the namespace {ns} with the keys token and pool, from the bootstrap Secret of the peer cluster; or remove the name from spec.mirroring.peers.secretNames.
   run:
   - {changes: 'kubectl -n {ns} create secret generic {secret} --from-file=token=<file> --from-literal=pool=<pool>', if: 'with the token of the peer in a file'}
   seen: 'failed to add ceph rbd mirror peer: failed to fetch kubernetes secret "rbd-primary-site-secret" bootstrap peer: secrets "rbd-primary-site-secret" not found'
@@ -140,7 +140,7 @@ messages:
 - id: rook-failed-get-pool-details-peer-cluster
   says: 'failed to get pool details from peer cluster "{peer}"'
   lasts: true
-  means: 'the peer cluster has no pool of the same name, or its monitors are out of reach from here'
+  means: the peer cluster has no pool of the same name, or its monitors are unreachable from here
   cure: 'Mirroring joins pools of the same name only. Create the pool with this name in the peer cluster {peer} too. If it exists there, open ports 3300 and 6789 of the peer''s monitors to the operator of this cluster.'
   seen: 'failed to get peer pool ID mappings for the pool "mirroredpool": failed to get pool details from peer cluster "rook-ceph": exit status 2'
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Storage-Configuration/Block-Storage-RBD/rbd-mirroring.md
@@ -157,7 +157,7 @@ messages:
   says: failed to lookup "{key}" key in secret bootstrap peer
   lasts: true
   means: the Secret with the token of the other cluster lacks the key {key}
-  cure: 'Take the token from the other cluster: the status of its pool or filesystem names the Secret that holds it. Create the Secret here with the keys pool and token, and name it in spec.mirroring.peers.secretNames.'
+  cure: 'Get the token from the other cluster: the status of its pool or filesystem names the Secret that holds it. Create the Secret here with the keys pool and token, and name it in spec.mirroring.peers.secretNames.'
   run:
   - {changes: 'kubectl -n {ns} patch secret <peer secret> --type merge -p ''{"stringData":{"token":"<token>","pool":"<pool>"}}''', if: 'with the token of the other cluster'}
   seen: failed to lookup "token" key in secret bootstrap peer (missing or empty)
@@ -166,7 +166,7 @@ messages:
   says: 'failed to fetch kubernetes secret "{secret}" fs-mirror bootstrap peer'
   lasts: true
   means: 'the filesystem names the Secret {secret} as its mirroring peer, and there is none in the namespace of the cluster'
-  cure: 'Create the Secret {secret} in the namespace {ns} with the token of the peer cluster under the key token; or take the name out of spec.mirroring.peers.secretNames of the CephFilesystem.'
+  cure: Create the Secret {secret} in the namespace {ns} with the token of the peer cluster under the key token; or remove the name from spec.mirroring.peers.secretNames of the CephFilesystem.
   run:
   - {changes: 'kubectl -n {ns} create secret generic {secret} --from-file=token=<file>', if: 'with the token of the peer in a file'}
   seen: 'failed to create cephfs-mirror bootstrap peer for filesystem "myfs".: failed to fetch kubernetes secret "fs-peer" fs-mirror bootstrap peer: secrets "fs-peer" not found'
@@ -175,7 +175,7 @@ messages:
   says: 'file system is an active peer for file system: {remote}'
   lasts: true
   means: 'the filesystem {remote} of the second cluster already mirrors to this one, and CephFS mirrors in one direction only'
-  cure: 'Decide which side is the source. On the other side take spec.mirroring.peers out of the CephFilesystem and remove the peer with "ceph fs snapshot mirror peer_remove".'
+  cure: Decide which side is the source. On the other side remove spec.mirroring.peers from the CephFilesystem and remove the peer with "ceph fs snapshot mirror peer_remove".
   run:
   - {changes: 'kubectl -n {ns} patch cephfilesystem {filesystem} --type merge -p ''{"spec":{"mirroring":{"peers":null}}}''', if: 'on the side that is not the source'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs snapshot mirror peer_remove {filesystem} <uuid>', if: 'then, there'}
@@ -185,7 +185,7 @@ messages:
 - id: rook-invalid-interval
   says: 'Invalid interval ({interval})'
   lasts: true
-  means: 'the schedule for mirror snapshots says {interval}, and Ceph takes only whole numbers of minutes, hours or days'
+  means: the schedule for mirror snapshots says {interval}, and Ceph accepts only whole numbers of minutes, hours or days
   cure: 'Write the interval as 30m, 12h or 1d under spec.mirroring.snapshotSchedules of the pool.'
   look: ['CephBlockPool/{pool} spec.mirroring.snapshotSchedules']
   run:
@@ -196,7 +196,7 @@ messages:
 - id: rook-manually-disable-mirroring-each-image
   says: 'Please manually disable mirroring for each image'
   lasts: true
-  means: 'mirroring is to be turned off for a pool or rados namespace in which single images still mirror'
+  means: mirroring is to be turned off for a pool or rados namespace in which individual images are still mirrored
   cure: 'Turn it off for each image first ("rbd mirror image disable POOL/IMAGE"), or delete the VolumeReplications that turned it on. Rook then turns it off for the pool. Do so on the primary side, so that no image is lost.'
   run:
   - {destroys: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror image disable {pool}/<image>', if: 'on the primary side, for each image that shall mirror no more'}
@@ -207,8 +207,8 @@ messages:
   says: 'mirrorChecker).CheckMirroringHealth('
   releases: 'rook <1.16.8'
   lasts: true
-  means: 'Ceph gave no mirroring status for a moment, as while OSDs restart, and this release of Rook crashes on that'
-  cure: 'Upgrade Rook to 1.16.8, 1.17.5 or later. Until then set spec.statusCheck.mirror.disabled of the mirrored CephBlockPools to true: the mirroring itself goes on, only its status is no longer read.'
+  means: Ceph returned no mirroring status for a moment, such as while OSDs restart, and this Rook version crashes on that
+  cure: 'Upgrade Rook to 1.16.8, 1.17.5 or later. Until then set spec.statusCheck.mirror.disabled of the mirrored CephBlockPools to true: the mirroring itself continues, only its status is no longer read.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.16.8', if: 'on Rook 1.16, without Helm'}
   - {changes: 'kubectl -n {ns} patch cephblockpool <pool> --type merge -p ''{"spec":{"statusCheck":{"mirror":{"disabled":true}}}}''', if: 'until the upgrade, for each mirrored pool'}
@@ -218,8 +218,8 @@ messages:
   says: 'mirrorChecker).CheckMirroringHealth('
   releases: 'rook >=1.17.0, rook <1.17.5'
   lasts: true
-  means: 'Ceph gave no mirroring status for a moment, as while OSDs restart, and this release of Rook crashes on that'
-  cure: 'Upgrade Rook to 1.16.8, 1.17.5 or later. Until then set spec.statusCheck.mirror.disabled of the mirrored CephBlockPools to true: the mirroring itself goes on, only its status is no longer read.'
+  means: Ceph returned no mirroring status for a moment, such as while OSDs restart, and this Rook version crashes on that
+  cure: 'Upgrade Rook to 1.16.8, 1.17.5 or later. Until then set spec.statusCheck.mirror.disabled of the mirrored CephBlockPools to true: the mirroring itself continues, only its status is no longer read.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.17.5', if: 'on Rook 1.17, without Helm'}
   - {changes: 'kubectl -n {ns} patch cephblockpool <pool> --type merge -p ''{"spec":{"statusCheck":{"mirror":{"disabled":true}}}}''', if: 'until the upgrade, for each mirrored pool'}
@@ -236,7 +236,7 @@ messages:
 - id: rook-mirroring-must-enabled-configure-snapshot-scheduling
   says: 'mirroring must be enabled to configure snapshot scheduling'
   lasts: true
-  means: 'the pool has snapshotSchedules, but its mirroring is off, so no snapshots are made'
+  means: the pool has snapshotSchedules, but its mirroring is off, so no snapshots are created
   cure: 'Set spec.mirroring.enabled of the CephBlockPool to true, with mode image, or remove snapshotSchedules.'
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"mirroring":{"enabled":true,"mode":"image"}}}''', if: 'if the pool shall mirror'}
@@ -256,7 +256,7 @@ messages:
 - id: rook-rbd-failed-import-peer-bootstrap-token
   says: 'rbd: failed to import peer bootstrap token'
   weak: true
-  means: 'the other cluster cannot be added as a mirror, mostly since it has no pool of the same name or the token is no longer valid'
+  means: the other cluster cannot be added as a mirror, usually because it has no pool of the same name or the token is no longer valid
   cure: 'Give both pools the same name and turn on mirroring in both. If they match, copy the token from the other cluster again, as it changes when keys are rotated there.'
   look: ['CephBlockPool/{pool} spec.mirroring.peers.secretNames']
   run:
@@ -276,7 +276,7 @@ messages:
   says: 'rbd: mirroring is not enabled on remote peer'
   lasts: true
   means: 'the pool of the same name on the other cluster does not exist or has no mirroring'
-  cure: 'Turn on spec.mirroring in the CephBlockPool of the same name on the other cluster; RBD mirrors only between pools of equal name. The operator then adds the peer by itself.'
+  cure: Turn on spec.mirroring in the CephBlockPool of the same name on the other cluster; RBD mirrors only between pools of the same name. The operator then adds the peer automatically.
   run:
   - {changes: 'kubectl --context <other cluster> -n <namespace> patch cephblockpool {pool} --type merge -p ''{"spec":{"mirroring":{"enabled":true,"mode":"image"}}}''', if: 'against the other cluster, if the pool exists there without a mode'}
   seen: 'rbd: mirroring is not enabled on remote peer'
@@ -292,8 +292,8 @@ messages:
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/pool/validate.go
 - id: rook-skipping-rbd-mirror-reconcile-daemons-labeled
   says: 'skipping RBD mirror reconcile since RBD mirror daemons are labeled with'
-  means: 'somebody put the label ceph.rook.io/do-not-reconcile on the Deployment of the RBD mirror, so the operator leaves it as it is'
-  cure: 'Take the label away when the repair by hand is over; the operator then updates the Deployment.'
+  means: someone put the label ceph.rook.io/do-not-reconcile on the Deployment of the RBD mirror, so the operator leaves it as it is
+  cure: Remove the label when the manual repair is over; the operator then updates the Deployment.
   run:
   - {changes: 'kubectl -n {ns} label deployment -l app=rook-ceph-rbd-mirror ceph.rook.io/do-not-reconcile-', if: 'when the repair by hand is over'}
   seen: 'W | ceph-rbd-mirror-controller: skipping RBD mirror reconcile since RBD mirror daemons are labeled with ceph.rook.io/do-not-reconcile: [a]'
@@ -314,7 +314,7 @@ messages:
   says: 'snapshot schedule retention {...}already exists{...}is already present with value'
   weak: true
   means: 'the schedule already has a number of snapshots to keep for this unit; Rook does not replace it, so a changed duration in snapshotRetention has no effect'
-  cure: 'Nothing to do if the number was not changed. Else remove the old one with "ceph fs snap-schedule retention remove"; the operator then sets the new one.'
+  cure: Nothing to do if the number was not changed. Otherwise remove the old one with "ceph fs snap-schedule retention remove"; the operator then sets the new one.
   look: ['CephFilesystem/{filesystem} spec.mirroring.snapshotRetention']
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs snap-schedule retention remove <path> <old duration> --fs {filesystem}', if: 'if the number was changed, with the old duration such as 24h'}
@@ -324,7 +324,7 @@ messages:
 - id: rook-snapshot-schedule-retention-already-exists-spec
   says: 'snapshot schedule retention {...}already exists{...}Retention spec {...}is invalid'
   lasts: true
-  means: 'Ceph does not understand the duration in spec.mirroring.snapshotRetention of the CephFilesystem, so no old snapshot is ever deleted; the words "already exists" mislead'
+  means: Ceph does not understand the duration in spec.mirroring.snapshotRetention of the CephFilesystem, so no old snapshot is ever deleted; the message "already exists" is misleading
   cure: 'Write the duration as a number directly followed by its unit, such as 24h or 7d, without a space. Compare the result with "ceph fs snap-schedule status".'
   look: ['CephFilesystem/{filesystem} spec.mirroring.snapshotRetention']
   run:
@@ -335,7 +335,7 @@ messages:
 - id: rook-source-destination-cluster-fsid-file-system-name
   says: 'Source and destination cluster fsid and file-system name can''t be the same'
   lasts: true
-  means: 'the bootstrap token of the mirror is that of this very filesystem, not that of the second cluster'
+  means: the bootstrap token of the mirror is that of this same filesystem, not that of the second cluster
   cure: 'Put the token of the CephFilesystem in the second cluster into the Secret of spec.mirroring.peers. Each cluster gets the token of the other.'
   look: ['CephFilesystem/{filesystem} spec.mirroring.peers.secretNames']
   run:
@@ -345,21 +345,21 @@ messages:
 - id: rook-spec-mirroring-mode-unsupported-value
   says: 'spec.mirroring.mode: Unsupported value'
   lasts: true
-  means: 'the CephBlockPool asks for a kind of mirroring that Rook does not know'
-  cure: 'Set spec.mirroring.mode to image, where each volume is mirrored as asked for, or to pool, where all volumes with journaling are. Volume replication with snapshots needs image.'
+  means: the CephBlockPool requests a kind of mirroring that Rook does not support
+  cure: Set spec.mirroring.mode to image, where each volume is mirrored on request, or to pool, where all volumes with journaling are. Volume replication with snapshots needs image.
   seen: 'The CephBlockPool "replicapool" is invalid: spec.mirroring.mode: Unsupported value: "snapshot": supported values: "pool", "image", "init-only"'
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Block-Storage/ceph-block-pool-crd.md
 - id: rook-unknown-field-spec-rbdmirroring
   says: 'unknown field "spec.rbdMirroring"'
   lasts: true
-  means: 'the manifest of the CephCluster is of an old Rook release; since 1.4 the mirror daemons have a resource of their own'
-  cure: 'Remove rbdMirroring from the CephCluster and make a CephRBDMirror with spec.count instead.'
+  means: the manifest of the CephCluster is from an old Rook version; since 1.4 the mirror daemons have a resource of their own
+  cure: Remove rbdMirroring from the CephCluster and create a CephRBDMirror with spec.count instead.
   seen: 'strict decoding error: unknown field "spec.rbdMirroring"'
   source: https://github.com/rook/rook/commit/c1b8a7aa9
 - id: rook-unrecognized-mirroring-mode
   says: unrecognized mirroring mode "{mode}"
   lasts: true
-  means: '{mode} is no mirroring mode that Rook knows'
+  means: '{mode} is not a mirroring mode that Rook supports'
   cure: Set spec.mirroring.mode of the CephBlockPool to image, or to pool for images with journals.
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"mirroring":{"mode":"image"}}}''', if: 'for mirroring of single images'}
@@ -369,15 +369,15 @@ messages:
 - id: rook-validate-rbd-mirror-bootstrap-peer-secret-data
   says: 'failed to validate rbd-mirror bootstrap peer secret "{secret}" data'
   means: the Secret {secret} named in the pool lacks the key token or pool that mirroring needs
-  cure: Take the token from the Secret that status.info.rbdMirrorBootstrapPeerSecretName of the pool on the other cluster names, and put it with the key pool into {secret}.
+  cure: Get the token from the Secret that status.info.rbdMirrorBootstrapPeerSecretName of the pool on the other cluster names, and put it with the key pool into {secret}.
   run:
   - {changes: 'kubectl -n {ns} patch secret {secret} --type merge -p ''{"stringData":{"token":"<token>","pool":"<pool>"}}''', if: 'with the token of the other cluster'}
   seen: 'failed to validate rbd-mirror bootstrap peer secret "peer-a" data: key "token" not found in secret "peer-a" data'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/pool/peers.go
 - id: rook-waiting-ceph-monitors-upgrade-finish-current-version
   says: 'waiting for ceph monitors upgrade to finish. current version:'
-  means: mons still run the old Ceph release, and filesystems, object stores and mirrors are upgraded only after the mons
-  cure: Wait while the mons are being replaced. If it lasts more than half an hour, see which mon deployment still has the old image and why its pod does not become ready; the other controllers go on by themselves.
+  means: mons still run the old Ceph version, and filesystems, object stores and mirrors are upgraded only after the mons
+  cure: Wait while the mons are being replaced. If it takes more than half an hour, check which mon deployment still has the old image and why its pod does not become ready; the other controllers continue automatically.
   look: ['Pods {ns} app=rook-ceph-mon']
   seen: 'waiting for ceph monitors upgrade to finish. current version: 18.2.4-0 reef. expected version: 19.2.1-0 squid. will reconcile again in 1m0s'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/version.go

@@ -1,7 +1,7 @@
 messages:
 - id: rook-both-mons-node-evicting-mon
   says: 'Both mons "{mon}" and "{other}" are on node "{name}". Evicting mon'
-  means: 'the mons {mon} and {other} run on the same node {name}, which would take both along, so Rook moves one of them'
+  means: the mons {mon} and {other} run on the same node {name}, which would take both down with it, so Rook moves one of them
   cure: 'Let Rook finish. If the mon comes back to {name} or stays Pending, there is no other node for it: add one, or let spec.placement.mon of the CephCluster allow more nodes.'
   look: ['Pods {ns} app=rook-ceph-mon']
   seen: 'Both mons "b" and "a" are on node "worker-1". Evicting mon "b"'
@@ -11,7 +11,7 @@ messages:
   if: ['CephCluster no spec.mon.count']
   lasts: true
   means: 'spec.mon.count of the CephCluster is not set, so Rook wants 3 monitors on 3 nodes, and there are only {nodes}'
-  cure: 'Set spec.mon.count of the CephCluster to 1, or add nodes until there are three. The operator then goes on by itself.'
+  cure: Set spec.mon.count of the CephCluster to 1, or add nodes until there are three. The operator then continues automatically.
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"mon":{"count":1}}}''', if: 'unless nodes are added'}
   seen: 'failed to perform validation before cluster creation: cannot start 3 mons on 1 node(s) when allowMultiplePerNode is false'
@@ -29,8 +29,8 @@ messages:
   says: 'cat: /host/etc/hostname: No such file or directory'
   in: [rook-ceph-mon]
   releases: 'rook >=1.20.0, rook <1.20.3'
-  means: 'this release of Rook reads the name of the node from /etc/hostname before it starts the floating mon, and this node has no such file'
-  cure: 'Upgrade Rook to 1.20.3 or later, which takes the name from Kubernetes. Until then write the name of the node into /etc/hostname there; the mon then starts by itself.'
+  means: this Rook version reads the name of the node from /etc/hostname before it starts the floating mon, and this node has no such file
+  cure: Upgrade Rook to 1.20.3 or later, which gets the name from Kubernetes. Until then write the name of the node into /etc/hostname there; the mon then starts automatically.
   run:
   - {changes: 'sh -c ''test -e /etc/hostname || echo {node} > /etc/hostname''', on: '{node}'}
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.20.3', if: 'on Rook 1.20, without Helm'}
@@ -49,8 +49,8 @@ messages:
   says: '"rook-ceph-mon-{mon}" is invalid{...}is not in the valid range'
   overrides: [kubernetes-not-valid-range-ips]
   lasts: true
-  means: 'the mons were made in a Kubernetes cluster with another range of Service addresses, and mon.{mon} wants its old address back'
-  cure: 'Set up Kubernetes with the old range (--service-cluster-ip-range), which is the simplest. Else the monmap must get new addresses: with the operator stopped, follow the guide to adopt an existing Ceph cluster in a new Kubernetes cluster, and keep copies of the mon directories first.'
+  means: the mons were created in a Kubernetes cluster with a different Service IP range, and mon.{mon} wants its old address back
+  cure: 'Set up Kubernetes with the old range (--service-cluster-ip-range), which is the simplest. Otherwise the monmap must get new addresses: with the operator stopped, follow the guide for adopting an existing Ceph cluster in a new Kubernetes cluster, and keep copies of the mon directories first.'
   look: ['ConfigMap/{ns}/rook-ceph-mon-endpoints data.data']
   seen: 'Service "rook-ceph-mon-a" is invalid: spec.clusterIPs: Invalid value: ["10.43.1.2"]: failed to allocate IP 10.43.1.2: the provided IP (10.43.1.2) is not in the valid range. The range of valid IPs is 10.96.0.0/12'
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Troubleshooting/disaster-recovery.md
@@ -58,18 +58,18 @@ messages:
   says: '"rook-ceph-mon-{mon}" is invalid{...}provided IP is already allocated'
   lasts: true
   means: 'the Service of mon.{mon} is gone, a mon keeps its address for life, and another Service has taken that address meanwhile'
-  cure: 'Find the Service with this address and delete it; made again, it gets another one. Rook then creates the Service of the mon with its old address. Do not change the address in the ConfigMap rook-ceph-mon-endpoints instead.'
+  cure: Find the Service with this address and delete it; when recreated, it gets another one. Rook then creates the Service of the mon with its old address. Do not change the address in the ConfigMap rook-ceph-mon-endpoints instead.
   look: ['ConfigMap/{ns}/rook-ceph-mon-endpoints data.data']
   run:
   - {reads: 'kubectl -n <namespace> get service <service> -o yaml > <service>.yaml', if: 'for the Service that has taken the address'}
-  - {changes: 'kubectl -n <namespace> delete service <service>', if: 'then, to make it again without clusterIP'}
+  - {changes: 'kubectl -n <namespace> delete service <service>', if: 'then, to recreate it without clusterIP'}
   seen: 'failed to create service for mon a: failed to create service rook-ceph-mon-a. Service "rook-ceph-mon-a" is invalid: spec.clusterIPs: Invalid value: ["10.96.1.2"]: failed to allocate IP 10.96.1.2: provided IP is already allocated'
   source: https://github.com/rook/rook/pull/6658
 - id: rook-ceph-secret-empty
   says: 'ceph secret is empty'
   lasts: true
-  means: 'the Secret rook-ceph-mon does not hold the key of the Ceph user with which Rook works'
-  cure: 'Write the key to ceph-secret of the Secret rook-ceph-mon. For an external cluster it is the key of the user in ceph-username, which ceph auth get-key tells; run the import script again if other entries are missing too.'
+  means: the Secret rook-ceph-mon does not hold the key of the Ceph user that Rook uses
+  cure: Write the key to ceph-secret of the Secret rook-ceph-mon. For an external cluster it is the key of the user in ceph-username, which ceph auth get-key prints; run the import script again if other entries are missing too.
   run:
   - {changes: 'kubectl -n {ns} patch secret rook-ceph-mon --type merge -p ''{"stringData":{"ceph-secret":"<key>"}}''', if: 'with the key of the user in ceph-username'}
   seen: 'the cluster identity was not established: ceph secret is empty'
@@ -77,8 +77,8 @@ messages:
 - id: rook-ceph-username-empty
   says: 'ceph username is empty'
   lasts: true
-  means: 'the Secret rook-ceph-mon does not name the Ceph user with which Rook works'
-  cure: 'Write client.admin to ceph-username of the Secret rook-ceph-mon, or for an external cluster the user whose key stands in ceph-secret, mostly client.healthchecker.'
+  means: the Secret rook-ceph-mon does not name the Ceph user that Rook uses
+  cure: Write client.admin to ceph-username of the Secret rook-ceph-mon, or for an external cluster the user whose key is in ceph-secret, usually client.healthchecker.
   look: ['CephCluster spec.external.enable']
   run:
   - {changes: 'kubectl -n {ns} patch secret rook-ceph-mon --type merge -p ''{"stringData":{"ceph-username":"client.admin"}}''', if: 'for a cluster that Rook runs'}
@@ -89,7 +89,7 @@ messages:
   says: 'cluster fsid is empty'
   lasts: true
   means: 'the Secret rook-ceph-mon has no fsid, so Rook does not know which Ceph cluster is meant'
-  cure: 'Write the fsid back to the key fsid of the Secret rook-ceph-mon, without a line break at its end. For a cluster that Rook runs, it stands in rook-ceph.config under dataDirHostPath of a node; for an external one, ceph fsid tells it.'
+  cure: Write the fsid back to the key fsid of the Secret rook-ceph-mon, without a trailing newline. For a cluster that Rook runs, it is in rook-ceph.config under dataDirHostPath of a node; for an external one, ceph fsid prints it.
   run:
   - {changes: 'kubectl -n {ns} patch secret rook-ceph-mon --type merge -p ''{"stringData":{"fsid":"<fsid>"}}''', if: 'with the fsid of the cluster'}
   - {reads: 'grep fsid /var/lib/rook/{ns}/{ns}.config', on: 'the node of a mon', if: 'if dataDirHostPath is /var/lib/rook'}
@@ -97,7 +97,7 @@ messages:
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/info.go
 - id: rook-configuring-pool-size-1-disabled-default
   says: 'configuring pool size as 1 is disabled by default'
-  means: the pool shall keep a single copy, which Ceph forbids unless it is told that this is meant
+  means: the pool is set to keep a single replica, which Ceph forbids unless it is told that this is intended
   cure: 'Set replicated.size of the pool to 3. Only for a test cluster whose data may be lost set replicated.requireSafeReplicaSize to false instead.'
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"replicated":{"size":3}}}''', if: 'for a CephBlockPool'}
@@ -108,10 +108,10 @@ messages:
 - id: rook-deployment-rook-ceph-osd-cannot-stopped-exit
   says: 'deployment rook-ceph-osd-{id} cannot be stopped{...}exit status 16'
   lasts: true
-  means: 'Ceph does not let osd.{id} stop for its update: data would be out of reach, since a pool keeps a single copy there (size 1), or other copies are missing'
-  cure: 'Give that pool a second copy on another OSD, or delete it if nobody needs it; if copies are missing, wait for the recovery. To go on at once, set spec.skipUpgradeChecks of the CephCluster to true until the upgrade is through: the pool then stands still while osd.{id} restarts.'
+  means: 'Ceph does not let osd.{id} stop for its update: data would be unavailable, since a pool keeps a single replica there (size 1), or other replicas are missing'
+  cure: 'Give that pool a second replica on another OSD, or delete it if nobody needs it; if replicas are missing, wait for the recovery. To continue at once, set spec.skipUpgradeChecks of the CephCluster to true until the upgrade is finished: the pool is then unavailable while osd.{id} restarts.'
   run:
-  - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"replicated":{"size":2}}}''', if: 'for a CephBlockPool with a single copy'}
+  - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"replicated":{"size":2}}}''', if: 'for a CephBlockPool with a single replica'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"skipUpgradeChecks":true}}''', if: 'instead, if the pool may stand still meanwhile'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"skipUpgradeChecks":false}}''', if: 'after the upgrade'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd ok-to-stop {id}'}
@@ -121,8 +121,8 @@ messages:
   says: 'exec timeout waiting for process {command} to'
   if: ['Setting paxos_propose_interval > 5']
   lasts: true
-  means: 'the monitors gather changes for {value} seconds before they carry them out (paxos_propose_interval), so commands take longer than the operator waits'
-  cure: 'Remove paxos_propose_interval with "ceph config rm" from the sections that "ceph config dump" shows, and from spec.cephConfig of the CephCluster if it stands there; the default is 1 second. The operator then goes on by itself.'
+  means: the monitors batch changes for {value} seconds before they commit them (paxos_propose_interval), so commands take longer than the operator waits
+  cure: Remove paxos_propose_interval with "ceph config rm" from the sections that "ceph config dump" shows, and from spec.cephConfig of the CephCluster if it is there; the default is 1 second. The operator then continues automatically.
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'first, if it stands in spec.cephConfig'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config rm global paxos_propose_interval'}
@@ -132,7 +132,7 @@ messages:
 - id: rook-failed-assign-pods-mons-schedule
   says: 'failed to assign pods to mons: failed to schedule mons'
   weak: true
-  means: 'there are not enough nodes for the mons: each needs one of its own that has no taint against it'
+  means: 'there are not enough nodes for the mons: each needs one of its own with no taint that blocks it'
   cure: 'Add a node, or tolerate the taint of a free one in spec.placement.mon of the CephCluster. For a test set spec.mon.count: 1 or spec.mon.allowMultiplePerNode: true.'
   look: ['Pods {ns} mon_canary=true', 'CephCluster spec.mon.count']
   run:
@@ -144,8 +144,8 @@ messages:
   says: 'failed to fetch pvc for mon "{pvc}"'
   releases: 'rook >=1.12'
   lasts: true
-  means: 'the volume claim {pvc}, which holds the data of a monitor, is gone'
-  cure: 'Delete no other claim. If the other monitors have quorum, scale the Deployment {pvc} to 0; Rook replaces this monitor with a new one after about 10 minutes.'
+  means: the PVC {pvc}, which holds the data of a monitor, is gone
+  cure: Do not delete any other PVC. If the other monitors have quorum, scale the Deployment {pvc} to 0; Rook replaces this monitor with a new one after about 10 minutes.
   look: ['Pods {ns} app=rook-ceph-mon']
   run:
   - {disrupts: 'kubectl -n {ns} scale deployment {pvc} --replicas=0', if: 'only if the other monitors have quorum'}
@@ -156,8 +156,8 @@ messages:
   if: ['CephCluster spec.mon.volumeClaimTemplate']
   releases: 'rook <1.12'
   lasts: true
-  means: 'spec.mon.volumeClaimTemplate was added while the monitors keep their data on their nodes, and this release of Rook looks for volumes that never existed'
-  cure: 'Take spec.mon.volumeClaimTemplate out of the CephCluster again; the monitors are whole. Rook 1.12 and later move them to volumes one after the other.'
+  means: spec.mon.volumeClaimTemplate was added while the monitors keep their data on their nodes, and this Rook version looks for volumes that never existed
+  cure: Remove spec.mon.volumeClaimTemplate from the CephCluster again; the monitors are intact. Rook 1.12 and later move them to volumes one at a time.
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"mon":{"volumeClaimTemplate":null}}}'''}
   seen: 'failed to fetch pvc for mon "rook-ceph-mon-a": persistentvolumeclaims "rook-ceph-mon-a" not found'
@@ -176,7 +176,7 @@ messages:
   if: ['CephCluster spec.mon.count > 3']
   lasts: true
   means: 'spec.mon.count is {value}, and each monitor needs a node of its own; no free one is left for the new monitor'
-  cure: 'Bring the node of the lost monitor back, or add a node. With three storage nodes keep spec.mon.count at 3, not 5; the operator then takes the surplus monitors away by itself.'
+  cure: Bring the node of the lost monitor back, or add a node. With three storage nodes keep spec.mon.count at 3, not 5; the operator then removes the surplus monitors automatically.
   look: ['Pods {ns} app=rook-ceph-mon']
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"mon":{"count":3}}}''', if: 'with three storage nodes'}
@@ -185,8 +185,8 @@ messages:
 - id: rook-failed-read-ceph-secret-file
   says: 'failed to read ceph secret file from'
   lasts: true
-  means: 'the Job was made from an example of an older release, and does not mount the Secret rook-ceph-mon as this image of Rook expects it'
-  cure: 'Take osd-purge.yaml from the release of Rook that runs, enter the OSDs there, and create the Job anew.'
+  means: the Job was created from an example of an older version, and does not mount the Secret rook-ceph-mon as this Rook image expects
+  cure: Use osd-purge.yaml from the running Rook version, enter the OSDs there, and recreate the Job.
   run:
   - {changes: 'kubectl -n {ns} delete job rook-ceph-purge-osd', if: 'if the Job is rook-ceph-purge-osd'}
   - {reads: 'curl -fsSL -o osd-purge-{rook}.yaml https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/osd-purge.yaml'}
@@ -197,7 +197,7 @@ messages:
   - 'failed to read existing maxMonId'
   - 'invalid max mon id'
   lasts: true
-  means: 'maxMonId in the ConfigMap rook-ceph-mon-endpoints is no number, and Rook needs it to name new monitors'
+  means: maxMonId in the ConfigMap rook-ceph-mon-endpoints is not a number, and Rook needs it to name new monitors
   cure: 'Set data.maxMonId of the ConfigMap rook-ceph-mon-endpoints to the number of the highest monitor that ever ran: 0 for a, 1 for b, 2 for c. Change nothing else there.'
   look: ['ConfigMap/{ns}/rook-ceph-mon-endpoints data.maxMonId', 'ConfigMap/{ns}/rook-ceph-mon-endpoints data.data']
   run:
@@ -212,8 +212,8 @@ messages:
   says:
   - 'failed to schedule canary pod(s)'
   - 'canary pod scheduling failed retries'
-  means: no node accepts the trial pod of a new mon within 150 seconds, because of taints, node selectors, anti-affinity, lack of memory or an unbound volume
-  cure: Add the missing toleration or node label in spec.placement.mon of the CephCluster, lower spec.resources.mon, or provide one more free node; the event FailedScheduling of the pod rook-ceph-mon-*-canary says which. The operator tries again by itself.
+  means: no node accepts the canary pod of a new mon within 150 seconds, because of taints, node selectors, anti-affinity, lack of memory or an unbound volume
+  cure: Add the missing toleration or node label in spec.placement.mon of the CephCluster, lower spec.resources.mon, or provide one more free node; the event FailedScheduling of the pod rook-ceph-mon-*-canary says which. The operator retries automatically.
   look: ['Pods {ns} mon_canary=true', 'CephCluster spec.placement.mon']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to correct spec.placement.mon or spec.resources.mon'}
@@ -238,8 +238,8 @@ messages:
 - id: rook-hostname-label-missing-node
   says: 'hostname label "{label}" is missing for node "{name}"'
   lasts: true
-  means: 'the node {name} lacks the label {label}, by which Rook ties monitors and OSDs to their nodes, so their pods find no place there'
-  cure: 'Give the node the label again, with the value that the nodeSelector of its OSD Deployments has. Another value would make a new host in the CRUSH map and move data.'
+  means: the node {name} lacks the label {label}, by which Rook ties monitors and OSDs to their nodes, so their pods cannot be scheduled there
+  cure: Give the node the label again, with the value that the nodeSelector of its OSD Deployments has. Another value would create a new host in the CRUSH map and move data.
   run:
   - {changes: 'kubectl label node {name} {label}=<value>', if: 'with the value in the nodeSelector of its OSDs'}
   seen: 'W | op-k8sutil: hostname label "kubernetes.io/hostname" is missing for node "worker-2". Fallback to node name'
@@ -249,7 +249,7 @@ messages:
   in: [rook-ceph-operator, cephcluster]
   lasts: true
   means: 'a node lacks the label kubernetes.io/hostname, by which Rook pins mons and OSDs to nodes'
-  cure: 'Set the label kubernetes.io/hostname of that node to its host name, the same as before if OSDs lie on it. The kubelet sets it when the node registers, so see what removed it.'
+  cure: Set the label kubernetes.io/hostname of that node to its host name, the same as before if OSDs are on it. The kubelet sets it when the node registers, so check what removed it.
   run:
   - {changes: 'kubectl label node <node> kubernetes.io/hostname=<host name>', if: 'for the node that lacks it, with the name that it had before'}
   seen: 'failed to get node info for node "worker-1": hostname not found on the node'
@@ -258,7 +258,7 @@ messages:
   says: 'ignoring invalid monitor {mon}'
   lasts: true
   means: 'the entry {mon} in the list of mons is not written as name=address:port, and Rook leaves it out'
-  cure: 'Correct the key data in the ConfigMap rook-ceph-mon-endpoints: a=10.96.1.2:6789,b=10.96.1.3:6789 with a comma between two mons and neither blanks nor line breaks.'
+  cure: 'Correct the key data in the ConfigMap rook-ceph-mon-endpoints: a=10.96.1.2:6789,b=10.96.1.3:6789 with a comma between two mons and no spaces or line breaks.'
   look: ['ConfigMap/{ns}/rook-ceph-mon-endpoints data.data']
   run:
   - {changes: 'kubectl -n {ns} edit configmap rook-ceph-mon-endpoints'}
@@ -278,7 +278,7 @@ messages:
   says: 'invalid JSON in mon mapping'
   if: ['CephCluster no spec.external.enable']
   lasts: true
-  means: 'the entry mapping of the ConfigMap rook-ceph-mon-endpoints is damaged, so Rook does not know on which nodes the monitors have their data, and may start them elsewhere'
+  means: the entry mapping of the ConfigMap rook-ceph-mon-endpoints is corrupt, so Rook does not know on which nodes the monitors have their data, and may start them elsewhere
   cure: 'Scale the operator to 0 first. Write mapping as valid JSON again: below node, one entry for each monitor letter, with Name, Hostname and Address of the node that the node selector of its Deployment names. Then start the operator again.'
   look: ['ConfigMap/{ns}/rook-ceph-mon-endpoints data.mapping']
   run:
@@ -290,7 +290,7 @@ messages:
 - id: rook-invalid-update-datadirhostpath-change-not-allowed
   says: 'invalid update: DataDirHostPath change from "{old}" to "{new}" is not allowed'
   releases: 'rook <1.13'
-  means: 'dataDirHostPath of a running cluster cannot be changed: the data of its monitors lies in {old}'
+  means: 'dataDirHostPath of a running cluster cannot be changed: the data of its monitors is in {old}'
   cure: 'Set spec.dataDirHostPath of the CephCluster back to {old}.'
   seen: 'invalid update: DataDirHostPath change from "/var/lib/rook" to "/data/rook" is not allowed'
   source: https://github.com/rook/rook/blob/v1.12.11/pkg/apis/ceph.rook.io/v1/cluster.go
@@ -298,8 +298,8 @@ messages:
   says: 'mon_cmd_maybe_osd_create fail: ''(22) Invalid argument'''
   in: [rook-ceph-osd]
   lasts: true
-  means: 'the mons refuse the place of this OSD, as two of its names are one: two topology labels of its node have the same value, as rack and room, or a zone or region is called default, like the root'
-  cure: 'Change the topology labels of the nodes so that each value stands for one place only, and none is default, or set crushRoot in spec.storage.config of a CephCluster without data to another name. Then restart the operator.'
+  means: 'the mons reject the CRUSH location of this OSD, as two of its names are the same: two topology labels of its node have the same value, as rack and room, or a zone or region is called default, like the root'
+  cure: Change the topology labels of the nodes so that each value stands for one location only, and none is default, or set crushRoot in spec.storage.config of a CephCluster without data to another name. Then restart the operator.
   look: ['Node metadata.labels.topology\.kubernetes\.io/zone', 'Node metadata.labels.topology\.kubernetes\.io/region']
   run:
   - {changes: 'kubectl label node {node} <label>=<new value> --overwrite', if: 'for the label whose value is used twice or is default'}
@@ -312,8 +312,8 @@ messages:
   in: [rook-ceph-mon]
   weak: true
   lasts: true
-  means: 'the mon is too busy to answer its probe; so it is where containerd sets no limit for open files (LimitNOFILE=infinity), and each command of Ceph then takes minutes'
-  cure: 'On each node write LimitNOFILE=1048576 into /etc/systemd/system/containerd.service.d/override.conf, run "systemctl daemon-reload" and "systemctl restart containerd", then restart the mons one after the other. If the limit is right already, see whether the disk or the CPU of this node is overloaded.'
+  means: the mon is too busy to answer its probe; this happens where containerd sets no limit for open files (LimitNOFILE=infinity), and each Ceph command then takes minutes
+  cure: On each node write LimitNOFILE=1048576 into /etc/systemd/system/containerd.service.d/override.conf, run "systemctl daemon-reload" and "systemctl restart containerd", then restart the mons one at a time. If the limit is right already, check whether the disk or the CPU of this node is overloaded.
   run:
   - {changes: 'mkdir -p /etc/systemd/system/containerd.service.d && printf ''\n[Service]\nLimitNOFILE=1048576\n'' >> /etc/systemd/system/containerd.service.d/override.conf', on: '{node}', if: 'if the limit is infinity'}
   - {disrupts: 'systemctl daemon-reload && systemctl restart containerd', on: '{node}', if: 'then'}
@@ -325,7 +325,7 @@ messages:
   says: 'not enough monitors would be available'
   if: ['CephCluster spec.mon.count = 1']
   means: 'the cluster has a single monitor, so none is left while it restarts'
-  cure: 'Accept the short pause on a cluster with one node; the operator restarts the monitor all the same. With three nodes or more set spec.mon.count to 3, so that two always remain.'
+  cure: Accept the short pause on a cluster with one node; the operator restarts the monitor anyway. With three nodes or more set spec.mon.count to 3, so that two always remain.
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"mon":{"count":3}}}''', if: 'with three nodes or more'}
   seen: 'Error EBUSY: not enough monitors would be available (a) after stopping mons [a]'
@@ -334,8 +334,8 @@ messages:
   says: 'not enough monitors would be available {...} after stopping mons'
   lasts: true
   refuted_by: ['Pods {ns} app=rook-ceph-mon ready']
-  means: 'a mon is down already, so the operator stops no other one for its update, and it waits on and on'
-  cure: 'Bring the missing mon back first: uncordon or repair its node, or let the operator replace it. If the mon is down because it needs the very change that waits (memory, placement), write the change into its Deployment by hand, or set spec.skipUpgradeChecks of the CephCluster to true until all mons are up.'
+  means: a mon is down already, so the operator stops no other one for its update, and keeps waiting
+  cure: 'Bring the missing mon back first: uncordon or repair its node, or let the operator replace it. If the mon is down because it needs the pending change itself (memory, placement), write the change into its Deployment by hand, or set spec.skipUpgradeChecks of the CephCluster to true until all mons are up.'
   look: ['Pods {ns} app=rook-ceph-mon']
   run:
   - {changes: 'kubectl uncordon <node of the mon>', if: 'if its node is cordoned and the maintenance is over'}
@@ -351,8 +351,8 @@ messages:
 - id: rook-place-new-mon-node-schedule-mons
   says: 'failed to place new mon on a node: failed to schedule mons'
   weak: true
-  means: 'no node can take a new mon instead of the one that is lost: each node has one already, or spec.placement.mon forbids the rest'
-  cure: 'Bring the node of the lost mon back, or add a node that spec.placement.mon of the CephCluster allows and its taints let in. The operator then replaces the mon by itself; until then no further mon may fail.'
+  means: 'no node can take a new mon in place of the one that is lost: each node has one already, or spec.placement.mon forbids the rest'
+  cure: Bring the node of the lost mon back, or add a node that spec.placement.mon of the CephCluster allows and whose taints are tolerated. The operator then replaces the mon automatically; until then no further mon may fail.
   look: ['Pods {ns} app=rook-ceph-mon']
   seen: 'op-mon: failed to failover mon "a". failed to place new mon on a node: failed to schedule mons'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/health.go
@@ -361,8 +361,8 @@ messages:
   in: [rook-ceph-mon]
   if: ['CephCluster spec.mon.volumeClaimTemplate.spec.storageClassName']
   lasts: true
-  means: 'the StorageClass {value} has not made the volume for the monitor'
-  cure: 'Create the StorageClass {value} if it is missing, or get its provisioner to run; if it has none, create a PersistentVolume for each monitor. The claim''s events name any other reason. Monitors cannot live on storage of the same Ceph cluster. Change spec.mon.volumeClaimTemplate if another class is meant.'
+  means: the StorageClass {value} has not created the volume for the monitor
+  cure: Create the StorageClass {value} if it is missing, or get its provisioner to run; if it has none, create a PersistentVolume for each monitor. The PVC's events name any other reason. Monitors cannot live on storage of the same Ceph cluster. Change spec.mon.volumeClaimTemplate if another class is intended.
   look: ['StorageClass/{value} provisioner']
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"mon":{"volumeClaimTemplate":{"spec":{"storageClassName":"<class>"}}}}}''', if: 'if another class is meant'}
@@ -373,8 +373,8 @@ messages:
   in: ['rook-ceph-operator', 'ceph']
   if: ['Setting paxos_propose_interval > 5']
   lasts: true
-  means: 'the monitors gather changes for {value} seconds before they carry them out (paxos_propose_interval), so commands take longer than the operator waits'
-  cure: 'Remove paxos_propose_interval with "ceph config rm" from the sections that "ceph config dump" shows, and from spec.cephConfig of the CephCluster if it stands there; the default is 1 second. The operator then goes on by itself.'
+  means: the monitors batch changes for {value} seconds before they commit them (paxos_propose_interval), so commands take longer than the operator waits
+  cure: Remove paxos_propose_interval with "ceph config rm" from the sections that "ceph config dump" shows, and from spec.cephConfig of the CephCluster if it is there; the default is 1 second. The operator then continues automatically.
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'first, if it stands in spec.cephConfig'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config rm global paxos_propose_interval'}
@@ -384,14 +384,14 @@ messages:
 - id: rook-spec-mon-count-body-should-less
   says: 'spec.mon.count in body should be less than or equal to 9'
   lasts: true
-  means: 'spec.mon.count of the CephCluster asks for more than 9 mons'
+  means: spec.mon.count of the CephCluster requests more than 9 mons
   cure: 'Set spec.mon.count to 3 or 5; more mons make the quorum slower, not safer.'
   seen: 'CephCluster.ceph.rook.io "rook-ceph" is invalid: spec.mon.count: Invalid value: 11: spec.mon.count in body should be less than or equal to 9'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/types.go
 - id: rook-unrecognized-config-option
   says: 'unrecognized config option ''{option}'''
   lasts: true
-  means: 'Ceph of this release knows no option {option}, because the name is misspelt or the option was removed'
+  means: this Ceph version has no option {option}, because the name is misspelt or the option was removed
   cure: 'Correct or remove {option} where it is set: spec.cephConfig of the CephCluster, or the script that calls "ceph config set".'
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if it stands in spec.cephConfig'}
@@ -401,8 +401,8 @@ messages:
   says: 'had volume node affinity conflict'
   in: [rook-ceph-mon]
   if: ['CephCluster spec.mon.volumeClaimTemplate']
-  means: 'the volume of this monitor lies on a node or in a zone that is down, and its pod cannot start anywhere else'
-  cure: 'Bring that node back, or a node in that zone. If it stays away, the operator replaces the monitor after 10 minutes, provided that the others have quorum. Do not delete the claim meanwhile.'
+  means: the volume of this monitor is on a node or in a zone that is down, and its pod cannot start anywhere else
+  cure: Bring that node back, or a node in that zone. If it stays down, the operator replaces the monitor after 10 minutes, provided that the others have quorum. Do not delete the PVC meanwhile.
   look: ['PersistentVolume/{pv} spec.nodeAffinity']
   seen: '0/3 nodes are available: 3 node(s) had volume node affinity conflict.'
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Storage-Configuration/Advanced/ceph-mon-health.md
@@ -410,14 +410,14 @@ messages:
   says: 'where path has changed from hostPath to pvc'
   weak: true
   means: 'spec.mon.volumeClaimTemplate was added to the CephCluster, so Rook replaces its monitors one by one with new ones on volumes'
-  cure: 'Wait until each monitor has been replaced. If a new one stays Pending, see whether the StorageClass of the template makes volumes; it must not come from this Ceph cluster itself.'
+  cure: Wait until each monitor has been replaced. If a new one stays Pending, check whether the StorageClass of the template provisions volumes; it must not come from this Ceph cluster itself.
   look: ['Pods {ns} app=rook-ceph-mon']
   seen: 'I | op-mon: skipping update for mon "rook-ceph-mon-a" where path has changed from hostPath to pvc'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/mon.go
 - id: rook-you-may-need-use-rook-config-override
   says: 'you may need to use the rook-config-override ConfigMap. output: {...}timed out'
   means: 'the first monitor runs, but does not answer the operator, so no setting can be written to Ceph'
-  cure: 'Open ports 3300 and 6789 from the pod of the operator to the monitor: see the pod network between their nodes, NetworkPolicies and firewalls. The operator then goes on by itself.'
+  cure: 'Open ports 3300 and 6789 from the pod of the operator to the monitor: check the pod network between their nodes, NetworkPolicies and firewalls. The operator then continues automatically.'
   look: ['ConfigMap/{ns}/rook-ceph-mon-endpoints data.data']
   run:
   - {reads: 'kubectl -n {operator_ns} exec deploy/rook-ceph-operator -- curl -sS -m 5 telnet://<address>:3300', if: 'with the address of the monitor, which must answer with ceph v2'}

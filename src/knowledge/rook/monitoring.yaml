@@ -4,8 +4,8 @@ messages:
   in: [rook-ceph-crashcollector-pruner]
   releases: 'rook >=1.12.5, rook <1.12.7'
   lasts: true
-  means: 'this release of Rook gives client.crash too few rights for the job that deletes old crash reports'
-  cure: 'Upgrade Rook to 1.12.7 or later, which gives the rights back. Storage is not touched; only old crash reports stay.'
+  means: this Rook version gives client.crash too few caps for the job that deletes old crash reports
+  cure: Upgrade Rook to 1.12.7 or later, which restores the caps. Storage is not affected; only old crash reports stay.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.12.7', if: 'on Rook 1.12, without Helm'}
   seen: 'Error EACCES: access denied: does your client key have mgr caps? See http://docs.ceph.com/en/latest/mgr/administrator/#client-authentication'
@@ -13,8 +13,8 @@ messages:
 - id: rook-cannot-resource-servicemonitors-api-group-monitoring
   says: 'cannot {verb} resource "servicemonitors" in API group "monitoring.coreos.com"'
   lasts: true
-  means: 'monitoring is on in the CephCluster, but the operator was installed without the right to handle ServiceMonitors'
-  cure: 'Helm: set monitoring.enabled to true in the values of the chart rook-ceph, the one of the operator, and upgrade it. Manifests: apply deploy/examples/monitoring/rbac.yaml of the Rook release that runs. Or set spec.monitoring.enabled of the CephCluster to false. The operator then goes on by itself.'
+  means: monitoring is on in the CephCluster, but the operator was installed without permission to manage ServiceMonitors
+  cure: 'Helm: set monitoring.enabled to true in the values of the chart rook-ceph, the one of the operator, and upgrade it. Manifests: apply deploy/examples/monitoring/rbac.yaml of the running Rook version. Or set spec.monitoring.enabled of the CephCluster to false. The operator then continues automatically.'
   run:
   - {disrupts: 'helm upgrade rook-ceph rook-release/rook-ceph -n {operator_ns} --version {rook} --reuse-values --set monitoring.enabled=true', if: 'with Helm'}
   - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/monitoring/rbac.yaml', if: 'without Helm, if operator and cluster lie in the namespace rook-ceph'}
@@ -25,7 +25,7 @@ messages:
   says: 'didn''t have free ports for the requested pod ports'
   if: ['Object metadata.labels.app = rook-ceph-exporter']
   lasts: true
-  means: 'the exporter uses the network of the host, and another program of this node already has its port, by default 9926'
+  means: the exporter uses the host network, and another program of this node already has its port, by default 9926
   cure: 'Set spec.monitoring.exporter.port of the CephCluster to a free port (Rook 1.19.3 or later), or spec.monitoring.exporter.hostNetwork to false. Only metrics are missing until then.'
   look: ['CephCluster spec.monitoring.exporter']
   run:
@@ -38,8 +38,8 @@ messages:
   in: [rook-ceph-exporter]
   releases: 'rook <1.18.10'
   lasts: true
-  means: 'the node of this pod was deleted while the operator did not run, and this release of Rook forgets the pod then'
-  cure: 'Nothing is missing in storage. See whether the node in the nodeSelector of its Deployment is gone for good, and delete that Deployment. Rook 1.18.10 and 1.19.3 do so by themselves.'
+  means: the node of this pod was deleted while the operator was not running, and this Rook version then leaves the pod behind
+  cure: Nothing is missing in storage. Check whether the node in the nodeSelector of its Deployment is gone for good, and delete that Deployment. Rook 1.18.10 and 1.19.3 do so automatically.
   look: ['Object spec.nodeSelector']
   run:
   - {disrupts: 'kubectl -n {object_ns} delete {workload}', if: 'if that node is gone for good'}
@@ -50,8 +50,8 @@ messages:
   in: [rook-ceph-exporter]
   releases: 'rook >=1.19.0, rook <1.19.3'
   lasts: true
-  means: 'the node of this pod was deleted while the operator did not run, and this release of Rook forgets the pod then'
-  cure: 'Nothing is missing in storage. See whether the node in the nodeSelector of its Deployment is gone for good, and delete that Deployment. Rook 1.18.10 and 1.19.3 do so by themselves.'
+  means: the node of this pod was deleted while the operator was not running, and this Rook version then leaves the pod behind
+  cure: Nothing is missing in storage. Check whether the node in the nodeSelector of its Deployment is gone for good, and delete that Deployment. Rook 1.18.10 and 1.19.3 do so automatically.
   look: ['Object spec.nodeSelector']
   run:
   - {disrupts: 'kubectl -n {object_ns} delete {workload}', if: 'if that node is gone for good'}
@@ -60,7 +60,7 @@ messages:
 - id: rook-enable-service-monitor-prometheus-may-need-installed
   says: 'failed to enable service monitor, prometheus may need to be installed'
   means: spec.monitoring.enabled is true, but the Prometheus operator with its CRD ServiceMonitor is not installed
-  cure: Install the Prometheus operator and restart the Rook operator, or set spec.monitoring.enabled of the CephCluster to false. Storage itself is not touched by this.
+  cure: Install the Prometheus operator and restart the Rook operator, or set spec.monitoring.enabled of the CephCluster to false. Storage itself is not affected by this.
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the Prometheus operator is installed'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"monitoring":{"enabled":false}}}''', if: 'instead'}
@@ -80,8 +80,8 @@ messages:
   in: [rook-ceph-exporter]
   releases: 'rook >=1.11.0, rook <1.11.2'
   lasts: true
-  means: 'this release of Rook mounts a folder of the node into the exporter that exists only where a daemon has kept its data in dataDirHostPath'
-  cure: 'Make the folder {ns} below dataDirHostPath (/var/lib/rook/{ns}) on {node}; the exporter then starts. Rook 1.11.2 and later do not need it. Only metrics are missing meanwhile.'
+  means: this Rook version mounts a directory of the node into the exporter that exists only where a daemon has kept its data in dataDirHostPath
+  cure: Create the directory {ns} below dataDirHostPath (/var/lib/rook/{ns}) on {node}; the exporter then starts. Rook 1.11.2 and later do not need it. Only metrics are missing meanwhile.
   run:
   - {changes: 'mkdir -p /var/lib/rook/{ns}', on: '{node}'}
   seen: 'MountVolume.SetUp failed for volume "ceph-conf-dir" : hostPath type check failed: /var/lib/rook/rook-ceph is not a directory'
@@ -93,7 +93,7 @@ messages:
   if: ['CephCluster spec.monitoring.enabled = true']
   releases: 'rook <1.17.3'
   lasts: true
-  means: 'monitoring is on in the CephCluster without the Prometheus operator being installed, and these Rook releases make no OSD until that is settled'
+  means: monitoring is on in the CephCluster without the Prometheus operator being installed, and these Rook versions create no OSD until that is resolved
   cure: 'Set spec.monitoring.enabled of the CephCluster to false; set it to true again once the Prometheus operator is installed.'
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"monitoring":{"enabled":false}}}'''}
@@ -107,7 +107,7 @@ messages:
 - id: rook-no-matches-kind-servicemonitor-version-monitoring
   says: 'no matches for kind "ServiceMonitor" in version "monitoring.coreos.com/v1"'
   means: spec.monitoring.enabled is true, but the Prometheus operator with its CRD ServiceMonitor is not installed
-  cure: Install the Prometheus operator, or set spec.monitoring.enabled of the CephCluster to false (chart rook-ceph-cluster, monitoring.enabled). Before Rook 1.17.3 no OSD is made until this is repaired. Restart the operator afterwards.
+  cure: Install the Prometheus operator, or set spec.monitoring.enabled of the CephCluster to false (chart rook-ceph-cluster, monitoring.enabled). Before Rook 1.17.3 no OSD is created until this is fixed. Restart the operator afterwards.
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"monitoring":{"enabled":false}}}''', if: 'if the Prometheus operator is not to be installed'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after either'}
@@ -118,7 +118,7 @@ messages:
   in: [rook-ceph-exporter, rook-ceph-crashcollector]
   weak: true
   lasts: true
-  means: 'this helper of the monitoring needs more memory than its limit allows; storage is not touched by it'
+  means: this monitoring helper needs more memory than its limit allows; storage is not affected by it
   cure: 'Raise the limits.memory of exporter or crashcollector in spec.resources of the CephCluster to 128Mi or more.'
   look: ['CephCluster spec.resources.exporter', 'CephCluster spec.resources.crashcollector']
   run:
@@ -138,7 +138,7 @@ messages:
   says: 'had untolerated taint'
   in: [rook-ceph-crashcollector-pruner]
   releases: 'rook <1.16.2'
-  means: 'this release of Rook does not give the tolerations of spec.placement.all to the job that tidies up old crash reports; storage does not need it'
+  means: this Rook version does not give the tolerations of spec.placement.all to the job that prunes old crash reports; storage does not need it
   cure: 'Upgrade Rook to 1.16.2 or later. Until then set spec.crashCollector.daysToRetain of the CephCluster to 0, so that the job is not started.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.16.2', if: 'on Rook 1.16, without Helm'}

@@ -11,8 +11,8 @@ messages:
 - id: rook-addressranges-body-should-match
   says: 'addressRanges.{net} in body should match'
   lasts: true
-  means: 'the range of the Ceph network is no network in CIDR notation'
-  cure: 'Write each entry under spec.network.addressRanges as network and length of the prefix, for example 10.20.0.0/16, and not as a single address.'
+  means: the range of the Ceph network is not a network in CIDR notation
+  cure: Write each entry under spec.network.addressRanges as network and prefix length, for example 10.20.0.0/16, and not as a single address.
   seen: 'The CephCluster "rook-ceph" is invalid: spec.network.addressRanges.public[0]: Invalid value: "10.20.0.0": spec.network.addressRanges.public[0] in body should match ''^[0-9a-fA-F:.]{2,}\/[0-9]{1,3}$'''
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Cluster/network-providers.md
 - id: rook-applymultus-ca-not-mix-short-json-form
@@ -20,7 +20,7 @@ messages:
   releases: 'rook <1.12'
   lasts: true
   means: 'of spec.network.selectors in the CephCluster one is written as a name and the other as JSON'
-  cure: 'Write both in the same way, best as NAMESPACE/NAME.'
+  cure: Write both in the same way, ideally as NAMESPACE/NAME.
   look: ['CephCluster spec.network.selectors']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
@@ -30,7 +30,7 @@ messages:
   says: 'both network selector values for public and cluster selector cannot be empty'
   lasts: true
   means: 'spec.network.provider is multus, but spec.network.selectors is empty'
-  cure: 'Set spec.network.selectors.public, and cluster if wanted, to the namespace/name of a NetworkAttachmentDefinition; or set the provider to "" for the usual pod network.'
+  cure: Set spec.network.selectors.public, and cluster if wanted, to the namespace/name of a NetworkAttachmentDefinition; or set the provider to "" for the default pod network.
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"network":{"selectors":{"public":"<namespace>/<name>"}}}}''', if: 'with the NetworkAttachmentDefinition'}
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"network":{"provider":""}}}''', if: 'instead, for a new cluster on the pod network'}
@@ -40,7 +40,7 @@ messages:
   says: 'rook-ceph-system" cannot {verb} resource "network-attachment-definitions"'
   lasts: true
   means: 'the operator may read NetworkAttachmentDefinitions only in its own namespace or not at all, so the Multus networks of the CephCluster are hidden from it'
-  cure: 'Apply common.yaml of the Rook release that runs, or upgrade its chart; since Rook 1.5.9 the right holds for all namespaces. Or put the NetworkAttachmentDefinitions into the namespace of the CephCluster.'
+  cure: Apply common.yaml of the running Rook version, or upgrade its chart; since Rook 1.5.9 the permission applies to all namespaces. Or put the NetworkAttachmentDefinitions into the namespace of the CephCluster.
   run:
   - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator'}
   seen: 'network-attachment-definitions.k8s.cni.cncf.io "public-net" is forbidden: User "system:serviceaccount:rook-ceph:rook-ceph-system" cannot get resource "network-attachment-definitions" in API group "k8s.cni.cncf.io" in the namespace "default"'
@@ -51,8 +51,8 @@ messages:
   if: ['CephCluster spec.network.provider = multus']
   releases: 'rook <1.10.2'
   lasts: true
-  means: 'with Multus a command of Ceph only printed a warning, and Rook before 1.10.2 takes that for an error that it does not have, and panics'
-  cure: 'Upgrade Rook to 1.10.2 or later. Volumes and data are not touched; the daemons run on without the operator.'
+  means: with Multus a Ceph command only printed a warning, and Rook before 1.10.2 treats that as an error that it does not have, and panics
+  cure: Upgrade Rook to 1.10.2 or later. Volumes and data are not affected; the daemons keep running without the operator.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.10.2', if: 'on Rook 1.10, without Helm'}
   seen: 'github.com/rook/rook/pkg/daemon/ceph/client.(*CephToolCommand).run(0xc0015f7a10)'
@@ -61,23 +61,23 @@ messages:
   says: 'curl: (3)'
   in: [multus-validation-test-host-checker, readiness-check-web-server]
   releases: 'rook <1.19.9'
-  means: 'the public network has IPv6 addresses, which the network test of this release of Rook writes in a wrong way for its host check'
-  cure: 'The network need not be wrong. Run the test with the image of Rook 1.19.9, 1.20.4 or later.'
+  means: the public network has IPv6 addresses, which the network test of this Rook version writes incorrectly for its host check
+  cure: The network is not necessarily at fault. Run the test with the image of Rook 1.19.9, 1.20.4 or later.
   seen: 'Readiness probe failed: curl: (3) URL rejected: Port number was not a decimal number between 0 and 65535'
   source: https://github.com/rook/rook/commit/62e05a464
 - id: rook-curl-3-in-multus-validation-test-host-checker
   says: 'curl: (3)'
   in: [multus-validation-test-host-checker, readiness-check-web-server]
   releases: 'rook >=1.20.0, rook <1.20.4'
-  means: 'the public network has IPv6 addresses, which the network test of this release of Rook writes in a wrong way for its host check'
-  cure: 'The network need not be wrong. Run the test with the image of Rook 1.19.9, 1.20.4 or later.'
+  means: the public network has IPv6 addresses, which the network test of this Rook version writes incorrectly for its host check
+  cure: The network is not necessarily at fault. Run the test with the image of Rook 1.19.9, 1.20.4 or later.
   seen: 'Readiness probe failed: curl: (3) URL rejected: Port number was not a decimal number between 0 and 65535'
   source: https://github.com/rook/rook/commit/62e05a464
 - id: rook-did-not-free-ports-requested-pod
   says: 'didn''t have free ports for the requested pod ports'
   releases: 'rook >=1.11.0, rook <1.11.1'
   means: 'Rook 1.11.0 declares port 6800 for every OSD, so on the host network only one of them fits on a node'
-  cure: 'Upgrade Rook to 1.11.1 or newer: it no longer declares the port, and the OSDs start by themselves.'
+  cure: 'Upgrade Rook to 1.11.1 or newer: it no longer declares the port, and the OSDs start automatically.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.11.1', if: 'on Rook 1.11, without Helm'}
   seen: '0/4 nodes are available: 1 node(s) didn''t have free ports for the requested pod ports'
@@ -87,8 +87,8 @@ messages:
   if: ['CephCluster spec.network.provider = host']
   releases: 'rook <1.17.6'
   lasts: true
-  means: 'this release of Rook replaced a mon by one on the same node, which with the host network has the same address, and every Ceph program stops when it reads two mons at one address'
-  cure: 'Stop the operator, take the mon that no longer runs out of the key data of the ConfigMap rook-ceph-mon-endpoints, and start the operator again. Rook 1.17.6 and later wait for another node; so let Ceph have one more node than mons.'
+  means: this Rook version replaced a mon with one on the same node, which with the host network has the same address, and every Ceph program stops when it reads two mons at one address
+  cure: Stop the operator, remove the mon that no longer runs from the key data of the ConfigMap rook-ceph-mon-endpoints, and start the operator again. Rook 1.17.6 and later wait for another node; so let Ceph have one more node than mons.
   look: ['ConfigMap/{ns}/rook-ceph-mon-endpoints data.data', 'Pods {ns} app=rook-ceph-mon']
   run:
   - {disrupts: 'kubectl -n {operator_ns} scale deployment rook-ceph-operator --replicas=0'}
@@ -100,7 +100,7 @@ messages:
   says: 'failed to create exported service "{service}"'
   lasts: true
   means: 'spec.network.multiClusterService is on, and this Kubernetes cluster has nothing that exports Services to other clusters'
-  cure: 'Install an implementation of the Multi-Cluster Services API, such as Submariner with Globalnet; or set spec.network.multiClusterService.enabled of the CephCluster to false if no other cluster shall reach this Ceph.'
+  cure: Install an implementation of the Multi-Cluster Services API, such as Submariner with Globalnet; or set spec.network.multiClusterService.enabled of the CephCluster to false if no other cluster needs to reach this Ceph.
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"network":{"multiClusterService":{"enabled":false}}}}''', if: 'if no other cluster shall reach this Ceph'}
   seen: 'failed to export service "rook-ceph-mon-a": failed to create exported service "rook-ceph-mon-a": the server could not find the requested resource (post serviceexports.multicluster.x-k8s.io)'
@@ -108,7 +108,7 @@ messages:
 - id: rook-failed-discover-network-cidrs-multus
   says: 'failed to discover network CIDRs for multus'
   means: the test pods that should tell Rook the address ranges of the Multus networks failed
-  cure: 'Correct spec.network.selectors: each must name an existing NetworkAttachmentDefinition as namespace/name. Or leave the test out by writing the ranges into spec.network.addressRanges.public and .cluster of the CephCluster.'
+  cure: 'Correct spec.network.selectors: each must name an existing NetworkAttachmentDefinition as namespace/name. Or skip the test by writing the ranges into spec.network.addressRanges.public and .cluster of the CephCluster.'
   look: ['Pods {ns} app=rook-ceph-network-canary', 'CephCluster spec.network.selectors']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to correct spec.network.selectors, or to write spec.network.addressRanges'}
@@ -119,8 +119,8 @@ messages:
   if: ['CephCluster spec.placement.all', 'CephCluster no spec.placement.osd']
   releases: 'rook >=1.12.4, rook <1.12.8'
   lasts: true
-  means: 'the job that looks up the ranges of the Multus networks ignores spec.placement.all in this release of Rook, so it finds no node or one without these networks'
-  cure: 'Copy spec.placement.all of the CephCluster to spec.placement.osd, or write the ranges to spec.network.addressRanges; the job is then not needed. Rook 1.12.8 and later heed both.'
+  means: the job that looks up the ranges of the Multus networks ignores spec.placement.all in this Rook version, so it finds no node or one without these networks
+  cure: Copy spec.placement.all of the CephCluster to spec.placement.osd, or write the ranges to spec.network.addressRanges; the job is then not needed. Rook 1.12.8 and later honor both.
   look: ['CephCluster spec.placement.all']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
@@ -131,7 +131,7 @@ messages:
   - 'failed to find any IP on node {name}'
   - 'failed to find any internal IP on node {name}'
   means: the Node object {name} lists no address, and a mon on the host network needs one
-  cure: Set the address of the node with --node-ip of its kubelet, or repair the cloud controller that should write it; then the mon is made by itself.
+  cure: Set the address of the node with --node-ip of its kubelet, or fix the cloud controller that should write it; then the mon is created automatically.
   seen:
   - 'failed to get node info for node "worker-1": failed to find any IP on node worker-1'
   - 'assignmon: couldn''t get node info for node "worker-1". failed to find any internal IP on node worker-1'
@@ -152,7 +152,7 @@ messages:
   says: 'failed to parse "{net}" network selector "{selector}"'
   lasts: true
   means: '{selector} under spec.network.selectors of the CephCluster does not name a NetworkAttachmentDefinition'
-  cure: 'Write NAMESPACE/NAME of the NetworkAttachmentDefinition, for example rook-ceph/public-net, in small letters and without blanks.'
+  cure: Write NAMESPACE/NAME of the NetworkAttachmentDefinition, for example rook-ceph/public-net, in lowercase and without spaces.
   look: ['CephCluster spec.network.selectors']
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"network":{"selectors":{"{net}":"<namespace>/<name>"}}}}''', if: 'with the NetworkAttachmentDefinition'}
@@ -163,8 +163,8 @@ messages:
   if: ['CephCluster spec.network.provider = host']
   releases: 'rook >=1.17.6'
   lasts: true
-  means: 'with host networking a new monitor needs another node than the lost one, and no other node is free for it'
-  cure: 'Bring the node of the lost monitor back, and it joins again by itself. Or add a node that spec.placement.mon allows. Until then no further monitor may fail.'
+  means: with host networking a new monitor needs a node other than the lost one, and no other node is free for it
+  cure: Bring the node of the lost monitor back, and it rejoins automatically. Or add a node that spec.placement.mon allows. Until then no further monitor may fail.
   look: ['Pods {ns} app=rook-ceph-mon']
   seen: 'E | op-mon: failed to failover mon "a". failed to place new mon on a node: failed to schedule mons'
   source: https://github.com/rook/rook/pull/16056
@@ -174,7 +174,7 @@ messages:
   unless: 'Trying again'
   lasts: true
   means: 'spec.network.multiClusterService is on, and the exported name {host} of a mon is not known to the cluster DNS'
-  cure: 'Repair the service that joins the clusters (Submariner with Lighthouse, or another one for ServiceExports): its DNS must answer for clusterset.local in this cluster. Or set multiClusterService.enabled to false if no other cluster uses these mons.'
+  cure: 'Fix the service that joins the clusters (Submariner with Lighthouse, or another one for ServiceExports): its DNS must answer for clusterset.local in this cluster. Or set multiClusterService.enabled to false if no other cluster uses these mons.'
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"network":{"multiClusterService":{"enabled":false}}}}''', if: 'if no other cluster uses these mons'}
   seen: 'failed to export service "rook-ceph-mon-a": failed to resolve DNS for "c1.rook-ceph-mon-a.rook-ceph.svc.clusterset.local". no such host'
@@ -195,7 +195,7 @@ messages:
   in: ['rook-ceph-operator']
   if: ['ConfigMap/rook-ceph-operator-config data.ROOK_OPERATOR_METRICS_BIND_ADDRESS', 'Deployment/rook-ceph-operator spec.template.spec.hostNetwork = true']
   lasts: true
-  means: 'another process on the node has the port for the metrics of the operator, which is {value} and lies on the host network'
+  means: another process on the node has the port for the metrics of the operator, which is {value} and is on the host network
   cure: 'Give ROOK_OPERATOR_METRICS_BIND_ADDRESS in the ConfigMap rook-ceph-operator-config another port, or set it to "0" to do without these metrics. Then restart the operator.'
   run:
   - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_OPERATOR_METRICS_BIND_ADDRESS":"0"}}''', if: 'to do without metrics of the operator'}
@@ -207,22 +207,22 @@ messages:
   says: 'host network is {state} for the cluster but mon "{mon}" is'
   weak: true
   means: the network setting of the CephCluster changed, and mon {mon} still has an address of the old kind
-  cure: Let Rook replace the mons one after the other, which takes some minutes each; keep a free node for it. Do not restart several mons at once.
+  cure: Let Rook replace the mons one at a time, which takes a few minutes each; keep a free node for it. Do not restart several mons at once.
   look: ['Pods {ns} app=rook-ceph-mon']
   seen: 'host network is enabled for the cluster but mon "a" is not running on host IP address'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/mon.go
 - id: rook-host-network-not-allowed-used
   says: 'Host network is not allowed to be used'
   lasts: true
-  means: 'the SecurityContextConstraints that Rook has on OpenShift forbid the host network, which the CephCluster asks for'
-  cure: 'Set allowHostNetwork and allowHostPorts to true in the SecurityContextConstraints rook-ceph, which the Helm chart writes with useOperatorHostNetwork: true. The pods then appear by themselves.'
+  means: the SecurityContextConstraints that Rook has on OpenShift forbid the host network, which the CephCluster requests
+  cure: 'Set allowHostNetwork and allowHostPorts to true in the SecurityContextConstraints rook-ceph, which the Helm chart writes with useOperatorHostNetwork: true. The pods then appear automatically.'
   run:
   - {changes: 'kubectl patch securitycontextconstraints rook-ceph --type merge -p ''{"allowHostNetwork":true,"allowHostPorts":true}'''}
   seen: 'pods "rook-ceph-mgr-a-" is forbidden: unable to validate against any security context constraint: [provider "rook-ceph": .spec.securityContext.hostNetwork: Invalid value: true: Host network is not allowed to be used]'
   source: https://github.com/rook/rook/issues/15981
 - id: rook-invalid-update-network-provider-change
   says: 'invalid update: network provider change from'
-  means: spec.network.provider was changed on a running cluster, which Rook refuses, since daemons would no longer find each other
+  means: spec.network.provider was changed on a running cluster, which Rook rejects, since daemons would no longer find each other
   cure: Set spec.network.provider of the CephCluster back to its former value. A running cluster can only be moved to the provider host and back from it.
   look: ['CephCluster spec.network.provider']
   run:
@@ -232,7 +232,7 @@ messages:
 - id: rook-least-one-network-selector-must-specified
   says: 'at least one network selector must be specified when using'
   means: spec.network.provider is multus, but spec.network.selectors is empty
-  cure: Set spec.network.selectors.public, and cluster if wanted, to the namespace/name of a NetworkAttachmentDefinition; or set the provider to "" for the usual pod network.
+  cure: Set spec.network.selectors.public, and cluster if wanted, to the namespace/name of a NetworkAttachmentDefinition; or set the provider to "" for the default pod network.
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"network":{"selectors":{"public":"<namespace>/<name>"}}}}''', if: 'with the NetworkAttachmentDefinition'}
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"network":{"provider":""}}}''', if: 'instead, for a new cluster on the pod network'}
@@ -240,7 +240,7 @@ messages:
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/network.go
 - id: rook-legacy-hostnetwork-setting
   says: 'the legacy hostNetwork setting'
-  means: spec.network.hostNetwork is true beside a provider, and the two exclude each other
+  means: spec.network.hostNetwork is true together with a provider, and the two are mutually exclusive
   cure: Remove spec.network.hostNetwork from the CephCluster; the provider host does the same.
   look: ['CephCluster spec.network.provider']
   run:
@@ -252,8 +252,8 @@ messages:
   says: 'listen tcp {address}: bind: address already in use'
   in: [rook-ceph-operator]
   lasts: true
-  means: 'the operator shall listen on {address}, and another program on its host network has that port'
-  cure: 'Set ROOK_OPERATOR_METRICS_BIND_ADDRESS in the ConfigMap rook-ceph-operator-config to "0" (no metrics) or to another port, then restart the operator. Or take hostNetwork out of its Deployment.'
+  means: the operator is set to listen on {address}, and another program on its host network has that port
+  cure: Set ROOK_OPERATOR_METRICS_BIND_ADDRESS in the ConfigMap rook-ceph-operator-config to "0" (no metrics) or to another port, then restart the operator. Or remove hostNetwork from its Deployment.
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_OPERATOR_METRICS_BIND_ADDRESS']
   run:
   - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_OPERATOR_METRICS_BIND_ADDRESS":"0"}}''', if: 'to do without metrics of the operator'}
@@ -264,7 +264,7 @@ messages:
 - id: rook-minimum-ceph-version-support-multi-cluster-service
   says: 'minimum ceph version to support multi cluster service is "{least} {name}"'
   lasts: true
-  means: 'spec.network.multiClusterService is on, and the running Ceph release is older than {least}, which it needs'
+  means: spec.network.multiClusterService is on, and the running Ceph version is older than {least}, which it needs
   cure: 'Set spec.network.multiClusterService.enabled of the CephCluster to false; it can be switched on again after an upgrade to Ceph {least}.'
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"network":{"multiClusterService":{"enabled":false}}}}'''}
@@ -294,7 +294,7 @@ messages:
 - id: rook-network-compression-requires-ceph-quincy-v17-newer
   says: 'network compression requires Ceph Quincy (v17) or newer'
   weak: true
-  means: 'spec.network.connections.compression is switched on, which Ceph can do since release 17, so the data go uncompressed'
+  means: spec.network.connections.compression is switched on, which Ceph can do since version 17, so the data is sent uncompressed
   cure: 'Upgrade Ceph to 17 or later if you want the compression. Nothing is broken.'
   seen: 'W | ceph-cluster-controller: network compression requires Ceph Quincy (v17) or newer, skipping for current ceph "16.2.15-0 pacific"'
   source: https://github.com/rook/rook/blob/v1.13.10/pkg/operator/ceph/cluster/cluster.go
@@ -303,8 +303,8 @@ messages:
   if: ['CephCluster no spec.network.provider']
   releases: 'rook >=1.13.0, rook <1.17.3'
   lasts: true
-  means: 'spec.network.provider of the CephCluster stands there with an empty value, and the CRD of these Rook releases refuses every change from that'
-  cure: 'Remove the field spec.network.provider altogether, save, and then set it to host. Or upgrade Rook with its CRDs to 1.17.3 or later, which allow it in one step. The operator replaces all mons one after the other for that change.'
+  means: spec.network.provider of the CephCluster is present with an empty value, and the CRD of these Rook versions rejects every change from that
+  cure: Remove the field spec.network.provider altogether, save, and then set it to host. Or upgrade Rook with its CRDs to 1.17.3 or later, which allow it in one step. The operator replaces all mons one at a time for that change.
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"network":{"provider":null}}}'''}
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"network":{"provider":"host"}}}''', if: 'then, when all mons may be replaced one after the other'}
@@ -320,7 +320,7 @@ messages:
 - id: rook-network-ranges-can-only-specified
   says: 'network ranges can only be specified for'
   means: spec.network.addressRanges is set, but the provider is neither host nor multus
-  cure: Remove spec.network.addressRanges, or set spec.network.provider to host or multus when the cluster is made.
+  cure: Remove spec.network.addressRanges, or set spec.network.provider to host or multus when the cluster is created.
   look: ['CephCluster spec.network.provider']
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"network":{"addressRanges":null}}}''', if: 'if the cluster stays on the pod network'}
@@ -338,13 +338,13 @@ messages:
 - id: rook-network-seems-flaky-time-clients-started-becoming
   says: 'network seems flaky; the time since clients started becoming ready'
   weak: true
-  means: 'in the network test the pods got ready far apart, which shows that the Multus network loses packets or is too slow for Ceph'
+  means: in the network test the pods became ready at very different times, which shows that the Multus network loses packets or is too slow for Ceph
   cure: 'Run the test again when the network is quiet. If the message comes back, look at switches, MTU and bandwidth of that network before you put a CephCluster on it.'
   seen: 'network seems flaky; the time since clients started becoming ready until now is greater than 30s'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/multus/validation.go
 - id: rook-results-configmap-rook-ceph-network-canary-timed
   says: 'results ConfigMap rook-ceph-network-{net}-canary. timed out waiting for results ConfigMap'
-  means: the test pod for the {net} network did not run, mostly because Multus cannot attach the network or no node accepts the pod
+  means: the test pod for the {net} network did not run, usually because Multus cannot attach the network or no node accepts the pod
   cure: Correct the NetworkAttachmentDefinition (master interface, IPAM) if the pod rook-ceph-network-{net}-canary hangs in ContainerCreating, or placement and taints if it is Pending. Or write the ranges into spec.network.addressRanges of the CephCluster, which skips the test.
   look: ['Pods {ns} app=rook-ceph-network-canary', 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
@@ -379,7 +379,7 @@ messages:
 - id: rook-spec-network-provider-unsupported-value
   says: 'spec.network.provider: Unsupported value: "{value}"'
   lasts: true
-  means: 'spec.network.provider of the CephCluster is {value}, and Rook knows only host and multus'
+  means: spec.network.provider of the CephCluster is {value}, and Rook supports only host and multus
   cure: 'Set spec.network.provider to host or multus, or remove it for the ordinary pod network.'
   seen: 'CephCluster.ceph.rook.io "rook-ceph" is invalid: spec.network.provider: Unsupported value: "hostNetwork": supported values: "", "host", "multus"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/types.go
@@ -389,7 +389,7 @@ messages:
   - 'specified network attachment definition "{definition}" in namespace "{...}" for selector "{selector}" does not exist'
   lasts: true
   means: 'spec.network.selectors of the CephCluster names for {selector} a NetworkAttachmentDefinition that does not exist'
-  cure: 'Create the NetworkAttachmentDefinition, or correct its name in spec.network.selectors. Write namespace/name if it lies outside the namespace of the CephCluster.'
+  cure: Create the NetworkAttachmentDefinition, or correct its name in spec.network.selectors. Write namespace/name if it is outside the namespace of the CephCluster.
   look: ['CephCluster spec.network.selectors']
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"network":{"selectors":{"{selector}":"<namespace>/<name>"}}}}''', if: 'if the name is wrong'}
@@ -404,11 +404,11 @@ messages:
   in: [rook-ceph-mon]
   releases: 'rook <1.14.5'
   lasts: true
-  means: 'these Rook releases join IPv6 address and port of the mon without brackets when requireMsgr2 is on, so the port becomes a part of the address'
-  cure: 'Upgrade Rook to 1.14.5 or later. Until then set spec.network.connections.requireMsgr2 of the CephCluster to false while the cluster is made.'
+  means: these Rook versions join IPv6 address and port of the mon without brackets when requireMsgr2 is on, so the port becomes a part of the address
+  cure: Upgrade Rook to 1.14.5 or later. Until then set spec.network.connections.requireMsgr2 of the CephCluster to false while the cluster is created.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.14.5', if: 'on Rook 1.14, without Helm'}
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"network":{"connections":{"requireMsgr2":false}}}}''', if: 'until the upgrade, while the cluster is made'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"network":{"connections":{"requireMsgr2":false}}}}''', if: 'until the upgrade, while the cluster is created'}
   seen: 'unable to bind monitor to [v2:[fd07:aaaa:bbbb:cccc::12:3300]:3300/0]'
   source: https://github.com/rook/rook/issues/11858
 - id: rook-unable-find-any-ipv4-address-spec-network-addressranges
@@ -438,7 +438,7 @@ messages:
 - id: rook-validation-test-config-invalid-least-one
   says: 'validation test config is invalid: {...}at least one of publicNetwork and clusterNetwork must be specified'
   means: 'the network test was not told which network to test'
-  cure: 'Name the NetworkAttachmentDefinition as NAMESPACE/NAME with --public-network or --cluster-network, or in the config file: the same that spec.network.selectors of the CephCluster is to get.'
+  cure: 'Name the NetworkAttachmentDefinition as NAMESPACE/NAME with --public-network or --cluster-network, or in the config file: the same one that spec.network.selectors of the CephCluster is to get.'
   seen: 'validation test config is invalid: at least one of publicNetwork and clusterNetwork must be specified'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/multus/config.go
 - id: rook-validation-test-config-invalid-osdspernode-must-set

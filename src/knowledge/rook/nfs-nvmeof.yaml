@@ -1,7 +1,7 @@
 messages:
 - id: rook-ceph-built-pool-cannot-erasure-coded
   says: 'ceph built-in pool "{pool}" cannot be erasure coded'
-  means: the CephBlockPool {pool} stands for .mgr, .nfs or .rgw.root, which Ceph needs as replicated pools
+  means: the CephBlockPool {pool} represents .mgr, .nfs or .rgw.root, which Ceph needs as replicated pools
   cure: Use replicated with size 3 instead of erasureCoded.
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool <name> --type merge -p ''{"spec":{"erasureCoded":null,"replicated":{"size":3}}}''', if: 'with the name of its CephBlockPool'}
@@ -12,8 +12,8 @@ messages:
   in: [rook-ceph-operator]
   releases: 'rook <1.12.1'
   lasts: true
-  means: 'it wants to fence a node that is tainted as out of service, and this release expects every PersistentVolume to be one of CSI, which those of NFS or local disks are not'
-  cure: 'Upgrade Rook to 1.12.1 or later. Until then take the taint node.kubernetes.io/out-of-service off the node once its pods run elsewhere, or set ROOK_WATCH_FOR_NODE_FAILURE to false; the operator then runs at once. Volumes and data are not touched.'
+  means: it wants to fence a node that is tainted as out of service, and this version expects every PersistentVolume to be a CSI volume, which NFS and local volumes are not
+  cure: Upgrade Rook to 1.12.1 or later. Until then remove the taint node.kubernetes.io/out-of-service from the node once its pods run elsewhere, or set ROOK_WATCH_FOR_NODE_FAILURE to false; the operator then runs at once. Volumes and data are not affected.
   run:
   - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_WATCH_FOR_NODE_FAILURE":"false"}}''', if: 'until the upgrade, if Rook need not fence lost nodes'}
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.12.1', if: 'on Rook 1.12, without Helm'}
@@ -22,21 +22,21 @@ messages:
 - id: rook-create-initial-rados-config-object-signal-interrupt
   says: 'failed to create initial rados config object: signal: interrupt'
   lasts: true
-  means: 'the pool .nfs, which keeps the settings of the NFS servers, did not answer in time, mostly because its placement groups are not active'
-  cure: 'Bring OSDs up until all placement groups are active; each failure domain of the pool needs one. The operator then goes on by itself.'
+  means: the pool .nfs, which keeps the settings of the NFS servers, did not answer in time, usually because its placement groups are not active
+  cure: Bring OSDs up until all placement groups are active; each failure domain of the pool needs one. The operator then continues automatically.
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: 'failed to update ceph nfs "my-nfs": failed to create RADOS config object: failed to create initial rados config object: signal: interrupt'
   source: https://github.com/rook/nfs/issues/51
 - id: rook-error-opening-pool-nvmeof
   says: 'error opening pool ''.nvmeof'''
   means: 'the NVMe-oF gateway keeps its state in the pool .nvmeof, and that pool does not exist yet'
-  cure: 'Create a CephBlockPool with spec.name: .nvmeof, and wait until it is Ready. The gateway then starts by itself.'
+  cure: 'Create a CephBlockPool with spec.name: .nvmeof, and wait until it is Ready. The gateway then starts automatically.'
   seen: 'rados.ObjectNotFound: [errno 2] RADOS object not found (error opening pool ''.nvmeof'')'
   source: https://github.com/red-hat-storage/ocs-operator/pull/4134
 - id: rook-failed-enabling-ceph-fs
   says: 'failed enabling ceph fs "{fs}"'
-  means: Ceph refuses to make the filesystem {fs} from its pools, mostly because its first data pool is already marked for another use, such as NFS or RBD
-  cure: Give the CephFilesystem pools of its own, which no RBD or NFS uses ("ceph osd pool ls detail" shows the mark). Do not change the mark of a pool that holds data of another kind.
+  means: Ceph refuses to create the filesystem {fs} from its pools, usually because its first data pool is already tagged for another use, such as NFS or RBD
+  cure: Give the CephFilesystem pools of its own, which no RBD or NFS uses ("ceph osd pool ls detail" shows the tag). Do not change the tag of a pool that holds data of another kind.
   look: ['CephFilesystem/{fs} spec.dataPools.*.name']
   run:
   - {changes: 'kubectl -n {ns} edit cephfilesystem {fs}', if: 'to give its pools other names'}
@@ -45,8 +45,8 @@ messages:
 - id: rook-failed-pr-set-flusher-eperm
   says: Failed to PR_SET_IO_FLUSHER with EPERM
   lasts: true
-  means: the NFS server of this Ceph image asks for a right that its pod does not have
-  cure: Upgrade Rook to 1.16.7 or later, which tells the server to go on without it. Until then use a Ceph image with NFS-Ganesha 5, or allow_set_io_flusher_fail = true in the NFS_CORE_PARAM block of its configuration.
+  means: the NFS server of this Ceph image requests a permission that its pod does not have
+  cure: Upgrade Rook to 1.16.7 or later, which tells the server to continue without it. Until then use a Ceph image with NFS-Ganesha 5, or allow_set_io_flusher_fail = true in the NFS_CORE_PARAM block of its configuration.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.16.7', if: 'on Rook 1.16 before 1.16.7, without Helm'}
   seen: ganesha.nfsd-1[main] main :NFS STARTUP :FATAL :Failed to PR_SET_IO_FLUSHER with EPERM. Take a look at config option allow_set_io_flusher_fail to see if you should allow it
@@ -56,7 +56,7 @@ messages:
   in: [rook-ceph-nfs]
   releases: 'rook <1.12.2'
   lasts: true
-  means: 'the D-Bus container of the NFS server runs as root in this Rook release, and its program refuses that'
+  means: the D-Bus container of the NFS server runs as root in this Rook version, and its program refuses that
   cure: 'Upgrade Rook to 1.12.2 or later, which runs it as the user dbus.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.12.2', if: 'on Rook 1.12, without Helm'}
@@ -84,10 +84,10 @@ messages:
 - id: rook-get-nvme-image-ceph-config-mgr-cephadm
   says: 'failed to get NVMe-oF image from ceph config (mgr/cephadm/container_image_nvmeof)'
   lasts: true
-  means: 'the CephNVMeOFGateway names no image, and Ceph does not tell the operator its own'
-  cure: 'Set spec.image of the CephNVMeOFGateway to an image of quay.io/ceph/nvmeof that fits the Ceph release.'
+  means: the CephNVMeOFGateway names no image, and Ceph does not report its own to the operator
+  cure: Set spec.image of the CephNVMeOFGateway to an image of quay.io/ceph/nvmeof that matches the Ceph version.
   run:
-  - {changes: 'kubectl -n {ns} patch cephnvmeofgateway <name> --type merge -p ''{"spec":{"image":"quay.io/ceph/nvmeof:<release>"}}''', if: 'with a release that fits Ceph'}
+  - {changes: 'kubectl -n {ns} patch cephnvmeofgateway <name> --type merge -p ''{"spec":{"image":"quay.io/ceph/nvmeof:<release>"}}''', if: 'with a version that matches Ceph'}
   seen: 'failed to make deployment for "a": failed to get NVMe-oF image from ceph config (mgr/cephadm/container_image_nvmeof): failed to get config setting "mgr/cephadm/container_image_nvmeof" for user "mgr": exit status 2'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/nvmeof/spec.go
 - id: rook-invalid-configuration-pool-name-required
@@ -119,10 +119,10 @@ messages:
 - id: rook-nvme-gateway-image-not-specified-cr
   says: 'NVMe-oF gateway image not specified in the CR'
   lasts: true
-  means: 'the NVMe-oF gateway names no image, and the Ceph cluster knows no default'
+  means: the NVMe-oF gateway names no image, and the Ceph cluster has no default
   cure: 'Set spec.image of the CephNVMeOFGateway to an image quay.io/ceph/nvmeof.'
   run:
-  - {changes: 'kubectl -n {ns} patch cephnvmeofgateway <name> --type merge -p ''{"spec":{"image":"quay.io/ceph/nvmeof:<release>"}}''', if: 'with a release of the gateway'}
+  - {changes: 'kubectl -n {ns} patch cephnvmeofgateway <name> --type merge -p ''{"spec":{"image":"quay.io/ceph/nvmeof:<release>"}}''', if: 'with a gateway version'}
   seen: 'NVMe-oF gateway image not specified in the CR and ceph config key mgr/cephadm/container_image_nvmeof is empty'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/nvmeof/spec.go
 - id: rook-pull-access-denied
@@ -134,8 +134,8 @@ messages:
   if: ['ServiceAccount/rook-ceph-default no imagePullSecrets']
   releases: 'rook >=1.14'
   lasts: true
-  means: 'the registry wants a login, and the ServiceAccount rook-ceph-default, with which Rook runs this pod, names no pull secret'
-  cure: 'Add the pull secret to imagePullSecrets of the ServiceAccount rook-ceph-default and of all others that begin with rook-; with Helm set imagePullSecrets in the values of both charts. The Secret must lie in the same namespace. Then delete the waiting pods.'
+  means: the registry requires authentication, and the ServiceAccount rook-ceph-default, with which Rook runs this pod, names no pull secret
+  cure: Add the pull secret to imagePullSecrets of the ServiceAccount rook-ceph-default and of all others that begin with rook-; with Helm set imagePullSecrets in the values of both charts. The Secret must be in the same namespace. Then delete the waiting pods.
   run:
   - {changes: 'kubectl -n {ns} patch serviceaccount rook-ceph-default --type json -p ''[{"op":"add","path":"/imagePullSecrets","value":[{"name":"<secret>"}]}]''', if: 'with the pull secret, and likewise for the other accounts of Rook'}
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'afterwards'}
@@ -153,8 +153,8 @@ messages:
   if: ['ServiceAccount/default no imagePullSecrets']
   releases: 'rook <1.14'
   lasts: true
-  means: 'the registry wants a login, and the ServiceAccount default, with which Rook runs this pod, names no pull secret'
-  cure: 'Add the pull secret to imagePullSecrets of the ServiceAccount default and of all others that begin with rook-; with Helm set imagePullSecrets in the values of both charts. The Secret must lie in the same namespace. Then delete the waiting pods.'
+  means: the registry requires authentication, and the ServiceAccount default, with which Rook runs this pod, names no pull secret
+  cure: Add the pull secret to imagePullSecrets of the ServiceAccount default and of all others that begin with rook-; with Helm set imagePullSecrets in the values of both charts. The Secret must be in the same namespace. Then delete the waiting pods.
   run:
   - {changes: 'kubectl -n {ns} patch serviceaccount default --type json -p ''[{"op":"add","path":"/imagePullSecrets","value":[{"name":"<secret>"}]}]''', if: 'with the pull secret, and likewise for the accounts of Rook'}
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'afterwards'}
@@ -175,7 +175,7 @@ messages:
 - id: rook-sidecar-enabled-config-volumesource-but-no-source
   says: 'sidecar is enabled with config from a VolumeSource, but no source is specified'
   lasts: true
-  means: 'the CephNFS wants an SSSD sidecar with a file of its own, but does not say where the file lies'
+  means: the CephNFS wants an SSSD sidecar with a custom file, but does not say where the file is
   cure: 'Name a ConfigMap, a Secret or another volume under spec.security.sssd.sidecar.sssdConfigFile.volumeSource, with the file sssd.conf in it and mode 0600; or remove sssdConfigFile.'
   run:
   - {changes: 'kubectl -n {ns} edit cephnfs <name>', if: 'to correct spec.security.sssd.sidecar'}
@@ -183,8 +183,8 @@ messages:
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/nfs.go
 - id: rook-skipping-reconcile-nfs-daemon-label
   says: 'skipping reconcile of nfs daemon "{nfs}" with label'
-  means: 'somebody put the label ceph.rook.io/do-not-reconcile on the Deployment of an NFS server, so the operator leaves it as it is'
-  cure: 'Take the label away when the repair by hand is over; the operator then updates the Deployment.'
+  means: someone put the label ceph.rook.io/do-not-reconcile on the Deployment of an NFS server, so the operator leaves it as it is
+  cure: Remove the label when the manual repair is over; the operator then updates the Deployment.
   run:
   - {changes: 'kubectl -n {ns} label deployment -l app=rook-ceph-nfs ceph.rook.io/do-not-reconcile-', if: 'when the repair by hand is over'}
   seen: 'W | ceph-nfs-controller: skipping reconcile of nfs daemon "a" with label "ceph.rook.io/do-not-reconcile"'
@@ -213,7 +213,7 @@ messages:
   in: [rook-ceph-nfs]
   releases: 'rook <1.11.2'
   lasts: true
-  means: 'the NFS server shall export a bucket, and these Rook releases give it no settings for the object gateway'
+  means: the NFS server is set to export a bucket, and these Rook versions give it no settings for the object gateway
   cure: 'Upgrade Rook to 1.11.2 or later. Until then delete the export of the bucket ("ceph nfs export rm"), so that the server starts again and serves its CephFS exports.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.11.2', if: 'on Rook 1.11, without Helm'}
@@ -226,7 +226,7 @@ messages:
   in: [rook-ceph-nvmeof]
   releases: 'rook <1.20.0'
   lasts: true
-  means: 'the SecurityContextConstraints rook-ceph of this Rook release do not permit what the NVMe-oF gateway needs on OpenShift'
+  means: the SecurityContextConstraints rook-ceph of this Rook version do not permit what the NVMe-oF gateway needs on OpenShift
   cure: 'Upgrade Rook and its SecurityContextConstraints to 1.20 or later. Or add SYS_ADMIN to allowedCapabilities there, and the service account rook-ceph-nvmeof to users.'
   run:
   - {changes: 'kubectl edit securitycontextconstraints rook-ceph', if: 'until the upgrade, to add the capability and the account'}
@@ -236,8 +236,8 @@ messages:
   says: 'Unknown token (''rados_cluster'')'
   releases: 'rook <1.15.9'
   lasts: true
-  means: 'this NFS-Ganesha takes no words in single quotes, and this release of Rook writes its settings so, so the server does not keep its state in the cluster'
-  cure: 'Upgrade Rook to 1.15.9, 1.16.4 or later. The operator then restarts the NFS servers with settings that they can read; clients come back by themselves.'
+  means: this NFS-Ganesha does not accept single-quoted values, and this Rook version writes its settings that way, so the server does not keep its state in the cluster
+  cure: Upgrade Rook to 1.15.9, 1.16.4 or later. The operator then restarts the NFS servers with settings that they can read; clients reconnect automatically.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.15.9', if: 'on Rook 1.15, without Helm'}
   seen: 'ganesha.nfsd-2[main] config_errs_to_log :CONFIG :WARN :Config File (/etc/ganesha/ganesha.conf:13): Unknown token (''rados_cluster'')'
@@ -246,8 +246,8 @@ messages:
   says: 'Unknown token (''rados_cluster'')'
   releases: 'rook >=1.16.0, rook <1.16.4'
   lasts: true
-  means: 'this NFS-Ganesha takes no words in single quotes, and this release of Rook writes its settings so, so the server does not keep its state in the cluster'
-  cure: 'Upgrade Rook to 1.15.9, 1.16.4 or later. The operator then restarts the NFS servers with settings that they can read; clients come back by themselves.'
+  means: this NFS-Ganesha does not accept single-quoted values, and this Rook version writes its settings that way, so the server does not keep its state in the cluster
+  cure: Upgrade Rook to 1.15.9, 1.16.4 or later. The operator then restarts the NFS servers with settings that they can read; clients reconnect automatically.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.16.4', if: 'on Rook 1.16, without Helm'}
   seen: 'ganesha.nfsd-2[main] config_errs_to_log :CONFIG :WARN :Config File (/etc/ganesha/ganesha.conf:13): Unknown token (''rados_cluster'')'

@@ -2,7 +2,7 @@ messages:
 - id: rook-cabundle-secret-should-opaque-type
   says: CaBundle secret should be 'Opaque' type
   lasts: true
-  means: the Secret in spec.gateway.caBundleRef of the CephObjectStore has another type than Opaque
+  means: the Secret in spec.gateway.caBundleRef of the CephObjectStore has a type other than Opaque
   cure: Create a Secret of type Opaque (`kubectl create secret generic`) with the certificates under the key cabundle, and name it there. The type of a Secret cannot be changed.
   look: ['CephObjectStore/{store} spec.gateway.caBundleRef']
   run:
@@ -15,8 +15,8 @@ messages:
   if: ['Object spec.gateway.caBundleRef']
   releases: 'rook <1.16.3'
   lasts: true
-  means: 'the Secret {value} in spec.gateway.caBundleRef is missing or not of type Opaque; this release of Rook says the same for both'
-  cure: 'Make the Secret {value} with kubectl create secret generic in the namespace of the object store, with the certificates under the key cabundle. One of another type must be deleted first.'
+  means: the Secret {value} in spec.gateway.caBundleRef is missing or not of type Opaque; this Rook version reports the same error for both
+  cure: Create the Secret {value} with kubectl create secret generic in the namespace of the object store, with the certificates under the key cabundle. One of another type must be deleted first.
   run:
   - {changes: 'kubectl -n {ns} get secret {value} -o yaml > {value}.yaml && kubectl -n {ns} delete secret {value}', if: 'if the Secret exists with another type'}
   - {changes: 'kubectl -n {ns} create secret generic {value} --from-file=cabundle=<file>', if: 'with the certificates in a file'}
@@ -26,15 +26,15 @@ messages:
   says: 'can''t set RGW read affinity for ceph version below v20'
   weak: true
   means: 'spec.gateway.readAffinity of the CephObjectStore needs Ceph 20, so the gateways still read from the primary OSD only'
-  cure: 'Remove spec.gateway.readAffinity, or upgrade Ceph to release 20 (Tentacle); it then works by itself.'
+  cure: Remove spec.gateway.readAffinity, or upgrade Ceph to version 20 (Tentacle); it then works automatically.
   run:
-  - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"readAffinity":null}}}''', if: 'unless Ceph is upgraded to release 20'}
+  - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"readAffinity":null}}}''', if: 'unless Ceph is upgraded to version 20'}
   seen: 'can''t set RGW read affinity for ceph version below v20 (tentacle)'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/spec.go
 - id: rook-ceph-zone-not-found
   says: 'ceph zone "{zone}" not found'
   means: 'the zone {zone} does not exist in Ceph yet, so no gateway can serve it'
-  cure: 'See why the CephObjectZone {zone} is not Ready; its event names the reason. If spec.zone.name of the CephObjectStore is misspelt, make the store again with the right name.'
+  cure: Check why the CephObjectZone {zone} is not Ready; its event names the reason. If spec.zone.name of the CephObjectStore is misspelt, recreate the store with the right name.
   seen: 'failed to reconcile CephObjectStore "rook-ceph/my-store". ceph zone "zone-a" not found: exit status 2'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/controller.go
 - id: rook-ciphers-requires-least-one-tls-version-1
@@ -49,8 +49,8 @@ messages:
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/object.go
 - id: rook-commit-rgw-configuration-period-changes-signal
   says: 'failed to commit RGW configuration period changes{...}signal: interrupt'
-  means: Ceph answered too slowly for the last step in making the object store
-  cure: 'Bring all placement groups to active+clean. If they are, set ROOK_CEPH_COMMANDS_TIMEOUT_SECONDS in the ConfigMap rook-ceph-operator-config to "60". The operator then tries again by itself.'
+  means: Ceph answered too slowly for the last step in creating the object store
+  cure: Bring all placement groups to active+clean. If they are, set ROOK_CEPH_COMMANDS_TIMEOUT_SECONDS in the ConfigMap rook-ceph-operator-config to "60". The operator then retries automatically.
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CEPH_COMMANDS_TIMEOUT_SECONDS']
   run:
   - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CEPH_COMMANDS_TIMEOUT_SECONDS":"60"}}''', if: 'if all placement groups are active+clean'}
@@ -61,11 +61,11 @@ messages:
   if: ['Ceph no health.checks.PG_AVAILABILITY', 'Ceph osdmap.num_up_osds']
   releases: 'rook <1.17.7'
   lasts: true
-  means: 'making this user takes some gateways about two minutes, and this release of Rook gives up after 15 seconds'
-  cure: 'Set ROOK_CEPH_COMMANDS_TIMEOUT_SECONDS in the ConfigMap rook-ceph-operator-config to "300" until the user is made; the operator tries again by itself. Rook 1.17.7 and later wait up to ten minutes for it.'
+  means: creating this user takes some gateways about two minutes, and this Rook version gives up after 15 seconds
+  cure: Set ROOK_CEPH_COMMANDS_TIMEOUT_SECONDS in the ConfigMap rook-ceph-operator-config to "300" until the user is created; the operator retries automatically. Rook 1.17.7 and later wait up to ten minutes for it.
   run:
   - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CEPH_COMMANDS_TIMEOUT_SECONDS":"300"}}'''}
-  - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CEPH_COMMANDS_TIMEOUT_SECONDS":"15"}}''', if: 'when the user is made'}
+  - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CEPH_COMMANDS_TIMEOUT_SECONDS":"15"}}''', if: 'when the user is created'}
   seen: 'failed to create object user "rgw-admin-ops-user". error code 1 for object store "my-store": failed to create s3 user. . : signal: interrupt'
   source: https://github.com/rook/rook/pull/16203
 - id: rook-create-object-user-rgw-admin-osd-full-operator
@@ -73,7 +73,7 @@ messages:
   if: ['Ceph health.checks.OSD_FULL']
   lasts: true
   means: 'an OSD is full, so the user of the operator cannot be written to the object store'
-  cure: 'Make room first: add OSDs, or delete volumes, snapshots or buckets that nobody needs. The operator then goes on by itself.'
+  cure: 'Make room first: add OSDs, or delete volumes, snapshots or buckets that nobody needs. The operator then continues automatically.'
   seen: 'failed to create or retrieve rgw admin ops user: failed to create object user "rgw-admin-ops-user". error code 1 for object store "my-store": failed to create s3 user. : signal: interrupt'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/admin.go
 - id: rook-did-not-match-pod-anti-gateways-host-network
@@ -102,8 +102,8 @@ messages:
   says: 'error when evicting pods/"rook-ceph-rgw-{store}-a-{pod}"'
   if: ['PodDisruptionBudget/rook-ceph-rgw-{store} status.expectedPods = 1']
   releases: 'rook <1.19.7'
-  means: 'the object store {store} had several gateways before and now has one, and this release of Rook leaves the old budget, which forbids to stop it'
-  cure: 'Delete the PodDisruptionBudget rook-ceph-rgw-{store}; the drain then goes on, and the gateway starts on another node. Rook 1.19.7 and 1.20.1 delete it by themselves.'
+  means: the object store {store} had several gateways before and now has one, and this Rook version leaves the old budget, which forbids stopping it
+  cure: Delete the PodDisruptionBudget rook-ceph-rgw-{store}; the drain then continues, and the gateway starts on another node. Rook 1.19.7 and 1.20.1 delete it automatically.
   run:
   - {changes: 'kubectl -n {ns} delete pdb rook-ceph-rgw-{store}'}
   seen: 'error when evicting pods/"rook-ceph-rgw-my-store-a-5d8f9c7b6-x2x4z" -n "rook-ceph" (will retry after 5s): Cannot evict pod as it would violate the pod''s disruption budget.'
@@ -112,8 +112,8 @@ messages:
   says: 'error when evicting pods/"rook-ceph-rgw-{store}-a-{pod}"'
   if: ['PodDisruptionBudget/rook-ceph-rgw-{store} status.expectedPods = 1']
   releases: 'rook >=1.20.0, rook <1.20.1'
-  means: 'the object store {store} had several gateways before and now has one, and this release of Rook leaves the old budget, which forbids to stop it'
-  cure: 'Delete the PodDisruptionBudget rook-ceph-rgw-{store}; the drain then goes on, and the gateway starts on another node. Rook 1.19.7 and 1.20.1 delete it by themselves.'
+  means: the object store {store} had several gateways before and now has one, and this Rook version leaves the old budget, which forbids stopping it
+  cure: Delete the PodDisruptionBudget rook-ceph-rgw-{store}; the drain then continues, and the gateway starts on another node. Rook 1.19.7 and 1.20.1 delete it automatically.
   run:
   - {changes: 'kubectl -n {ns} delete pdb rook-ceph-rgw-{store}'}
   seen: 'error when evicting pods/"rook-ceph-rgw-my-store-a-5d8f9c7b6-x2x4z" -n "rook-ceph" (will retry after 5s): Cannot evict pod as it would violate the pod''s disruption budget.'
@@ -122,8 +122,8 @@ messages:
   says: 'failed to check if account exists{...}AccessDenied'
   releases: 'rook >=1.20'
   lasts: true
-  means: 'the user rgw-admin-ops-user was made by Rook before 1.20, and has no right to manage accounts'
-  cure: 'Give the user the missing right once with radosgw-admin, as below; its keys stay. The account is then made by itself.'
+  means: the user rgw-admin-ops-user was created by Rook before 1.20, and has no cap to manage accounts
+  cure: Give the user the missing cap once with radosgw-admin, as below; its keys stay. The account is then created automatically.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin caps add --uid=rgw-admin-ops-user --caps="accounts=*" --rgw-realm={store} --rgw-zonegroup={store} --rgw-zone={store} > /dev/null'}
   seen: 'failed to reconcile CephObjectStoreAccount "rook-ceph/team". failed to check if account exists: AccessDenied tx00000 my-store'
@@ -133,13 +133,13 @@ messages:
   if: ['Ceph health.checks.OSD_FULL']
   lasts: true
   means: 'an OSD is full, so the settings of the object store cannot be written'
-  cure: 'Make room first: add OSDs, or delete volumes, snapshots or buckets that nobody needs. The operator then goes on by itself.'
+  cure: 'Make room first: add OSDs, or delete volumes, snapshots or buckets that nobody needs. The operator then continues automatically.'
   seen: 'failed to commit RGW configuration period changes%!(EXTRA []string=[]): signal: interrupt'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/admin.go
 - id: rook-failed-fetch-tls-certificate
   says: 'failed to fetch TLS certificate from "{path}"'
   lasts: true
-  means: 'the object store asks OpenShift for its certificate by an annotation, and the operator has no authority file of OpenShift at {path}'
+  means: the object store asks OpenShift for its certificate through an annotation, and the operator has no OpenShift CA file at {path}
   cure: 'On other distributions remove service.beta.openshift.io/serving-cert-secret-name from spec.gateway.service.annotations of the CephObjectStore, and name a Secret with a certificate in spec.gateway.sslCertificateRef.'
   run:
   - {disrupts: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"service":{"annotations":{"service.beta.openshift.io/serving-cert-secret-name":null}},"sslCertificateRef":"<secret>"}}}''', if: 'outside OpenShift, with the Secret of a certificate'}
@@ -148,7 +148,7 @@ messages:
 - id: rook-failed-get-secret-containing-tls-certificate-defined
   says: 'failed to get secret "{secret}" containing TLS certificate defined in'
   means: spec.gateway.sslCertificateRef of the CephObjectStore names the Secret {secret}, which does not exist
-  cure: Make the Secret {secret} in the namespace of the store, with type kubernetes.io/tls or with the key cert, or correct spec.gateway.sslCertificateRef.
+  cure: Create the Secret {secret} in the namespace of the store, with type kubernetes.io/tls or with the key cert, or correct spec.gateway.sslCertificateRef.
   run:
   - {changes: 'kubectl -n {ns} create secret tls {secret} --cert=<certificate file> --key=<key file>', if: 'with the certificate and its key in files'}
   - {disrupts: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"sslCertificateRef":"<secret>"}}}''', if: 'instead, if the name is wrong'}
@@ -169,7 +169,7 @@ messages:
   in: [rook-ceph-operator]
   lasts: true
   means: 'spec.protocols.swift.urlPrefix of the CephObjectStore is /, which leaves no room for S3, so the gateway turns S3 off'
-  cure: 'Set spec.protocols.swift.urlPrefix to another word, such as swift, if S3 clients and bucket claims shall work, too.'
+  cure: Set spec.protocols.swift.urlPrefix to another value, such as swift, if S3 clients and OBCs should work, too.
   run:
   - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"protocols":{"swift":{"urlPrefix":"swift"}}}}''', if: 'if S3 shall work, too, and Swift clients can take another path'}
   seen: 'W | ceph-object-controller: Forcefully disabled S3 as the swift prefix is given as a slash /. Ignoring any S3 options (including Enabled=true)!'
@@ -178,7 +178,7 @@ messages:
   says: 'failed to get Kubernetes secrets referring the TLS certificates: secrets "{secret}" not found'
   lasts: true
   means: 'spec.gateway of the CephObjectStore names the Secret {secret} (sslCertificateRef or caBundleRef), and it does not exist in the namespace of the store'
-  cure: 'Make the Secret {secret} there, see why cert-manager has not issued it yet, or remove the field from spec.gateway. The operator tries again by itself.'
+  cure: Create the Secret {secret} there, check why cert-manager has not issued it yet, or remove the field from spec.gateway. The operator retries automatically.
   look: ['CephObjectStore/{store} spec.gateway.sslCertificateRef', 'CephObjectStore/{store} spec.gateway.caBundleRef']
   run:
   - {changes: 'kubectl -n {ns} create secret tls {secret} --cert=<certificate file> --key=<key file>', if: 'for sslCertificateRef, without cert-manager'}
@@ -188,7 +188,7 @@ messages:
 - id: rook-get-tls-certificate-secret-token-but-key
   says: 'failed to get TLS certificate from secret, token is "{type}" but key "{key}" does not exist'
   means: the Secret with the certificate of the object store has the type {type} but lacks the key {key}
-  cure: Put the certificate and its private key together under the key cert of an Opaque Secret, or make a Secret of the type kubernetes.io/tls with tls.crt and tls.key.
+  cure: Put the certificate and its private key together under the key cert of an Opaque Secret, or create a Secret of the type kubernetes.io/tls with tls.crt and tls.key.
   look: ['CephObjectStore/{store} spec.gateway.sslCertificateRef']
   run:
   - {changes: 'kubectl -n {ns} create secret tls <new-secret> --cert=<certificate file> --key=<key file>', if: 'with the certificate and its key in files'}
@@ -220,7 +220,7 @@ messages:
 - id: rook-implicittenantsetting-can-only-swift-s3-true-false
   says: 'ImplicitTenantSetting can only be ''swift'', ''s3'', ''true'' or ''false'', not "{value}"'
   lasts: true
-  means: 'spec.auth.keystone.implicitTenants of the CephObjectStore is {value}, which the gateway does not know'
+  means: spec.auth.keystone.implicitTenants of the CephObjectStore is {value}, which the gateway does not support
   cure: 'Set spec.auth.keystone.implicitTenants of the CephObjectStore to swift, s3, true or false.'
   run:
   - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"auth":{"keystone":{"implicitTenants":"<choice>"}}}}''', if: 'with swift, s3, true or false'}
@@ -231,8 +231,8 @@ messages:
   in: [rook-ceph-mon, rook-ceph-mgr, rook-ceph-osd, rook-ceph-mds, rook-ceph-rgw]
   if: ['Object spec.containers.*.resources.requests.cpu']
   lasts: true
-  means: 'this daemon asks for {value} CPU, and no allowed node has so much left; the chart rook-ceph-cluster sets such requests for all daemons'
-  cure: 'Lower requests.cpu of the daemon in spec.resources of the CephCluster, or in the metadataServer or gateway section of its filesystem or object store. What counts are requests, not the real load. Or add a node.'
+  means: this daemon requests {value} CPU, and no allowed node has that much left; the chart rook-ceph-cluster sets such requests for all daemons
+  cure: Lower requests.cpu of the daemon in spec.resources of the CephCluster, or in the metadataServer or gateway section of its filesystem or object store. Requests count, not the actual load. Or add a node.
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"resources":{"<daemon>":{"requests":{"cpu":"<cpu>"}}}}}''', if: 'for a mon, mgr or osd'}
   - {disrupts: 'kubectl -n {ns} patch cephfilesystem {filesystem} --type merge -p ''{"spec":{"metadataServer":{"resources":{"requests":{"cpu":"<cpu>"}}}}}''', if: 'for an MDS'}
@@ -244,7 +244,7 @@ messages:
   in: [rook-ceph-mon, rook-ceph-mgr, rook-ceph-osd, rook-ceph-mds, rook-ceph-rgw]
   if: ['Object spec.containers.*.resources.requests.memory']
   lasts: true
-  means: 'this daemon asks for {value} of memory, and no allowed node has so much left; the chart rook-ceph-cluster sets such requests for all daemons'
+  means: this daemon requests {value} of memory, and no allowed node has that much left; the chart rook-ceph-cluster sets such requests for all daemons
   cure: 'Free memory on the nodes or add one. Or lower requests.memory of the daemon in spec.resources of the CephCluster, or in the section of its filesystem or object store; leave its limit alone, and do not go below 2Gi for an OSD.'
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"resources":{"<daemon>":{"requests":{"memory":"<size>"}}}}}''', if: 'for a mon, mgr or osd, and not below 2Gi for an OSD'}
@@ -265,8 +265,8 @@ messages:
   says: 'lookup rook-ceph-rgw-{store} on {server}: no such host'
   if: ['Deployment/rook-ceph-operator spec.template.spec.hostNetwork', 'Deployment/rook-ceph-operator spec.template.spec.dnsPolicy = ClusterFirst']
   lasts: true
-  means: 'the operator runs on the host network and asks the DNS of the node, which does not know the Services of the cluster'
-  cure: 'Set dnsPolicy of the Deployment rook-ceph-operator to ClusterFirstWithHostNet; the chart does that since Rook 1.16.6. Or take hostNetwork away from the operator, if it need not reach a Ceph outside.'
+  means: the operator runs on the host network and queries the DNS of the node, which cannot resolve the cluster's Services
+  cure: Set dnsPolicy of the Deployment rook-ceph-operator to ClusterFirstWithHostNet; the chart does that since Rook 1.16.6. Or remove hostNetwork from the operator, if it need not reach an external Ceph cluster.
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch deploy rook-ceph-operator -p ''{"spec":{"template":{"spec":{"dnsPolicy":"ClusterFirstWithHostNet"}}}}'''}
   seen: 'failed to create object store deployments: Get "http://rook-ceph-rgw-my-store.rook-ceph.svc:80/admin/user?format=json": dial tcp: lookup rook-ceph-rgw-my-store.rook-ceph.svc on 8.8.8.8:53: no such host'
@@ -275,8 +275,8 @@ messages:
   says: 'minimum ceph quincy is required for AWS-SSE:S3'
   releases: 'rook <1.16'
   lasts: true
-  means: 'spec.security.s3 of the CephObjectStore asks for encryption by the gateway, which needs Ceph 17'
-  cure: 'Upgrade Ceph to release 17 or later, or remove spec.security.s3.'
+  means: spec.security.s3 of the CephObjectStore requests encryption by the gateway, which needs Ceph 17
+  cure: Upgrade Ceph to version 17 or later, or remove spec.security.s3.
   look: ['CephCluster spec.cephVersion.image']
   run:
   - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"security":{"s3":null}}}''', if: 'if the gateway need not encrypt'}
@@ -288,7 +288,7 @@ messages:
   if: ['Object metadata.labels.rook_object_store']
   weak: true
   lasts: true
-  means: 'the gateway of the object store needs more memory than its limit allows; many clients at once take the most'
+  means: the gateway of the object store needs more memory than its limit allows; many clients at once use the most
   cure: 'Raise limits.memory in spec.gateway.resources of the CephObjectStore to 2Gi or more, or spread the load with more spec.gateway.instances.'
   look: ['CephObjectStore/{value} spec.gateway.resources']
   run:
@@ -300,7 +300,7 @@ messages:
   in: [rook-ceph-rgw]
   weak: true
   lasts: true
-  means: 'the gateway of the object store needs more memory than its limit allows; many clients at once take the most'
+  means: the gateway of the object store needs more memory than its limit allows; many clients at once use the most
   cure: 'Raise limits.memory in spec.gateway.resources of the CephObjectStore to 2Gi or more, or spread the load with more spec.gateway.instances.'
   look: ['CephObjectStore/{store} spec.gateway.resources']
   run:
@@ -310,7 +310,7 @@ messages:
 - id: rook-os-authtype-not-supported
   says: 'OS_AUTHTYPE {type} is not supported'
   lasts: true
-  means: 'the Secret with the access to Keystone asks for the login {type}, and the gateway knows only passwords'
+  means: the Secret with the Keystone credentials specifies the auth type {type}, and the gateway supports only passwords
   cure: 'Set OS_AUTH_TYPE to password in the Secret that spec.auth.keystone.serviceUserSecretName of the CephObjectStore names, together with OS_USERNAME and OS_PASSWORD of a service user.'
   look: ['CephObjectStore/{store} spec.auth.keystone.serviceUserSecretName']
   run:
@@ -320,8 +320,8 @@ messages:
 - id: rook-os-identity-api-version-not-supported
   says: 'OS_IDENTITY_API_VERSION {version} is not supported'
   lasts: true
-  means: 'the Secret with the access to Keystone names version {version} of its API, and the gateway speaks only version 3'
-  cure: 'Set OS_IDENTITY_API_VERSION to 3 in the Secret that spec.auth.keystone.serviceUserSecretName of the CephObjectStore names, and let spec.auth.keystone.url end without /v2.0.'
+  means: the Secret with the Keystone credentials names version {version} of its API, and the gateway speaks only version 3
+  cure: Set OS_IDENTITY_API_VERSION to 3 in the Secret that spec.auth.keystone.serviceUserSecretName of the CephObjectStore names, and make sure spec.auth.keystone.url does not end in /v2.0.
   look:
   - 'CephObjectStore/{store} spec.auth.keystone.serviceUserSecretName'
   - 'CephObjectStore/{store} spec.auth.keystone.url'
@@ -333,8 +333,8 @@ messages:
 - id: rook-plain-http-request-sent-https-port
   says: 'The plain HTTP request was sent to HTTPS port'
   lasts: true
-  means: 'Rook speaks plain HTTP with the gateway, and its port answers HTTPS only'
-  cure: 'Tell Rook that the port is one of HTTPS: in the CephObjectStore set gateway.securePort to it in place of gateway.port, and gateway.sslCertificateRef to a Secret with the certificate (cert) of the gateway or of its CA. Buckets and users are then made by themselves.'
+  means: Rook speaks plain HTTP to the gateway, and its port answers HTTPS only
+  cure: 'Tell Rook that the port uses HTTPS: in the CephObjectStore set gateway.securePort to it in place of gateway.port, and gateway.sslCertificateRef to a Secret with the certificate (cert) of the gateway or of its CA. Buckets and users are then created automatically.'
   look: ['CephObjectStore/{store} spec.gateway.port']
   run:
   - {changes: 'kubectl -n {ns} edit cephobjectstore {store}'}
@@ -345,8 +345,8 @@ messages:
   in: [rook-ceph-rgw]
   releases: rook <1.11
   lasts: true
-  means: Rook before 1.11 asks the gateway for a page of the Swift protocol, which this object store does not offer
-  cure: Upgrade Rook to 1.11 or later, which probes in another way. Until then set spec.healthCheck.readinessProbe.disabled of the CephObjectStore to true.
+  means: Rook before 1.11 requests a Swift endpoint from the gateway, which this object store does not offer
+  cure: Upgrade Rook to 1.11 or later, which probes differently. Until then set spec.healthCheck.readinessProbe.disabled of the CephObjectStore to true.
   run:
   - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"healthCheck":{"readinessProbe":{"disabled":true}}}}''', if: 'until the upgrade'}
   seen: 'Readiness probe failed: HTTP probe failed with statuscode: 404'
@@ -356,7 +356,7 @@ messages:
   releases: 'rook >=1.14, rook <1.19'
   lasts: true
   means: 'spec.hosting of the CephObjectStore has dnsNames, which need Ceph 18'
-  cure: 'Upgrade Ceph to release 18 or later, or remove spec.hosting until then.'
+  cure: Upgrade Ceph to version 18 or later, or remove spec.hosting until then.
   look: ['CephCluster spec.cephVersion.image']
   run:
   - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"hosting":null}}''', if: 'until Ceph is upgraded'}
@@ -367,14 +367,14 @@ messages:
   in: ['rook-ceph-rgw']
   if: ['Ceph health.checks.PG_AVAILABILITY']
   means: 'the gateway does not start, because some placement groups are not active'
-  cure: 'Get all placement groups active first; "ceph health detail" names the OSDs that are missing. The gateway then starts by itself.'
+  cure: Get all placement groups active first; "ceph health detail" names the OSDs that are missing. The gateway then starts automatically.
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: 'Startup probe failed: RGW health check failed with error code: 7. the RGW likely cannot be reached by clients'
   source: 'https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/rgw-probe.sh'
 - id: rook-rgw-rest-api-connection-url-name-service
   says: 'RGW REST API failed {method}, connection error (url={scheme}://{host}:{port}/{...}Name or service not known'
-  means: 'the dashboard calls the gateway by the name {host}, mostly that of its node, and the DNS of the cluster does not know this name'
-  cure: 'Let the DNS of the cluster answer for {host}, for example with a hosts entry in the ConfigMap coredns. Only the object pages of the dashboard need this; buckets work without it.'
+  means: the dashboard calls the gateway by the name {host}, usually that of its node, and the cluster DNS cannot resolve this name
+  cure: Make the cluster DNS resolve {host}, for example with a hosts entry in the ConfigMap coredns. Only the object pages of the dashboard need this; buckets work without it.
   run:
   - {changes: 'kubectl -n kube-system edit configmap coredns', if: 'with CoreDNS, for a hosts entry of {host}'}
   seen: '[dashboard ERROR rest_client] RGW REST API failed GET, connection error (url=https://node05:443/admin/metadata/user?myself): [errno: -2] Name or service not known'
@@ -384,7 +384,7 @@ messages:
   in: [rook-ceph-mgr]
   lasts: true
   means: 'the dashboard does not trust the certificate of the object gateway'
-  cure: 'If the certificate is signed by your own authority, tell the dashboard not to check it, with the command below. The object store itself is not concerned.'
+  cure: If the certificate is signed by your own CA, tell the dashboard not to check it, with the command below. The object store itself is not affected.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph dashboard set-rgw-api-ssl-verify False', if: 'if the certificate is signed by your own authority'}
   seen: '[dashboard ERROR rest_client] RGW REST API failed GET, SSL error (url=https://rook-ceph-rgw-my-store.rook-ceph.svc:443/admin/metadata/user).'
@@ -393,7 +393,7 @@ messages:
   says: 'rgwConfigFromSecret value "{option}"='
   lasts: true
   means: 'the option {option} in spec.gateway.rgwConfigFromSecret of the object store lacks the name of its Secret or the key in it'
-  cure: 'Write both name and key for {option}, or take it out.'
+  cure: Write both name and key for {option}, or remove it.
   look: ['CephObjectStore/{store} spec.gateway.rgwConfigFromSecret']
   run:
   - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"rgwConfigFromSecret":{"{option}":{"name":"<secret>","key":"<key>"}}}}}''', if: 'with the Secret and its key'}
@@ -403,15 +403,15 @@ messages:
   says: 'securePort value of {port} must be between 0 and 65535'
   lasts: true
   means: 'spec.gateway.securePort of the object store is {port}, and there is no such port'
-  cure: 'Set spec.gateway.securePort to the port for TLS, mostly 443, or take it out.'
+  cure: Set spec.gateway.securePort to the port for TLS, usually 443, or remove it.
   run:
   - {disrupts: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"securePort":443}}}''', if: 'for TLS on the usual port'}
   seen: 'invalid object store "my-store": securePort value of 70000 must be between 0 and 65535'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/object.go
 - id: rook-skipping-reconcile-rgw
   says: 'skipping reconcile of rgw'
-  means: 'somebody put the label ceph.rook.io/do-not-reconcile on the Deployment of the object store, so the operator leaves it as it is'
-  cure: 'Take the label away when the repair by hand is over; the operator then updates the Deployment.'
+  means: someone put the label ceph.rook.io/do-not-reconcile on the Deployment of the object store, so the operator leaves it as it is
+  cure: Remove the label when the manual repair is over; the operator then updates the Deployment.
   run:
   - {changes: 'kubectl -n {ns} label deployment -l app=rook-ceph-rgw ceph.rook.io/do-not-reconcile-', if: 'when the repair by hand is over'}
   seen: 'W | ceph-object-controller: skipping reconcile of rgw deployment with label "ceph.rook.io/do-not-reconcile"'
@@ -428,7 +428,7 @@ messages:
   says: 'unable to lookup secret for object store "{where}/{store}" rgwConfigFromSecret'
   lasts: true
   means: 'spec.gateway.rgwConfigFromSecret of the object store {store} names a Secret or a key that does not exist'
-  cure: 'Make the Secret with that key in the namespace of the object store, or correct spec.gateway.rgwConfigFromSecret. The operator then goes on by itself.'
+  cure: Create the Secret with that key in the namespace of the object store, or correct spec.gateway.rgwConfigFromSecret. The operator then continues automatically.
   look: ['CephObjectStore/{store} spec.gateway.rgwConfigFromSecret']
   run:
   - {changes: 'kubectl -n {where} create secret generic <secret> --from-file=<key>=<file>', if: 'if the Secret is missing'}
@@ -438,22 +438,22 @@ messages:
 - id: rook-unknown-field-spec-gateway-allnodes
   says: 'unknown field "spec.gateway.allNodes"'
   lasts: true
-  means: 'the manifest of the CephObjectStore is of an old Rook release; a gateway on every node no longer exists'
-  cure: 'Remove allNodes from spec.gateway and set instances to the number of gateways, with spec.gateway.placement for the nodes that shall have them.'
+  means: the manifest of the CephObjectStore is from an old Rook version; a gateway on every node no longer exists
+  cure: Remove allNodes from spec.gateway and set instances to the number of gateways, with spec.gateway.placement for the nodes that should run them.
   seen: 'strict decoding error: unknown field "spec.gateway.allNodes"'
   source: https://github.com/rook/rook/commit/93b244861
 - id: rook-unknown-field-spec-gateway-type
   says: 'unknown field "spec.gateway.type"'
   lasts: true
-  means: 'the manifest of the CephObjectStore is of an old Rook release; the field type never had an effect and is gone'
+  means: the manifest of the CephObjectStore is from an old Rook version; the field type never had an effect and is gone
   cure: 'Remove type from spec.gateway of the CephObjectStore.'
   seen: 'strict decoding error: unknown field "spec.gateway.type"'
   source: https://github.com/rook/rook/commit/c2adbdd8a
 - id: rook-user-domain-name-does-not-match-project
   says: 'The user domain name does not match the project domain name'
   lasts: true
-  means: 'the Secret for Keystone names different domains for user and project, and the gateway knows only one'
-  cure: 'Use a service user whose project lies in its own domain, and write the same value into OS_USER_DOMAIN_NAME and OS_PROJECT_DOMAIN_NAME of that Secret.'
+  means: the Secret for Keystone names different domains for user and project, and the gateway supports only one
+  cure: Use a service user whose project is in its own domain, and write the same value into OS_USER_DOMAIN_NAME and OS_PROJECT_DOMAIN_NAME of that Secret.
   look: ['CephObjectStore/{store} spec.auth.keystone.serviceUserSecretName']
   run:
   - {changes: 'kubectl -n {ns} patch secret <secret> --type merge -p ''{"stringData":{"OS_USER_DOMAIN_NAME":"<domain>","OS_PROJECT_DOMAIN_NAME":"<domain>"}}''', if: 'for a service user whose project lies in its own domain'}

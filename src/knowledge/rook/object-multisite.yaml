@@ -3,40 +3,40 @@ messages:
   says: 'cannot unmarshal bool into Go struct field zoneGroupType.is_master'
   releases: 'rook <1.13'
   lasts: true
-  means: 'newer releases of Ceph answer in another form whether a zone group is the master, and Rook before 1.13 cannot read it'
-  cure: 'Upgrade Rook to 1.13 or later. The gateways that run and their buckets are not touched; only changes to the CephObjectStore wait.'
+  means: newer versions of Ceph report in a different format whether a zone group is the master, and Rook before 1.13 cannot read it
+  cure: Upgrade Rook to 1.13 or later. Running gateways and their buckets are not affected; only changes to the CephObjectStore wait.
   seen: 'failed to parse master zone id: failed to unmarshal json: json: cannot unmarshal bool into Go struct field zoneGroupType.is_master of type string'
   source: https://github.com/rook/rook/commit/80244fa6b
 - id: rook-cannot-unmarshal-string-into-go-struct-field
   says: 'cannot unmarshal string into Go struct field zoneGroupType.is_master'
   releases: 'rook >=1.13'
   lasts: true
-  means: 'this release of Rook can read only the answer of newer Ceph releases about the master zone group, and the Ceph that runs is older'
-  cure: 'Upgrade Ceph to the newest 17.2 or 18.2 release: set spec.cephVersion.image of the CephCluster. The gateways that run and their buckets are not touched meanwhile.'
+  means: this Rook version can read only the response of newer Ceph versions about the master zone group, and the running Ceph is older
+  cure: 'Upgrade Ceph to the newest 17.2 or 18.2 version: set spec.cephVersion.image of the CephCluster. Running gateways and their buckets are not affected meanwhile.'
   look: ['CephCluster spec.cephVersion.image']
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:<release>"}}}''', if: 'with the newest 17.2 or 18.2 release'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:<release>"}}}''', if: 'with the newest 17.2 or 18.2 version'}
   seen: 'failed to parse master zone id: failed to unmarshal json: json: cannot unmarshal string into Go struct field zoneGroupType.is_master of type bool'
   source: https://github.com/rook/rook/commit/80244fa6b
 - id: rook-ceph-realm-not-found
   says: 'ceph realm "{realm}" not found'
   weak: true
   means: 'the CephObjectRealm {realm} exists, but Ceph does not have that realm yet'
-  cure: 'Wait a minute; Rook tries again by itself. If the message stays, the events of the CephObjectRealm {realm} tell why it was not created or pulled.'
+  cure: Wait a minute; Rook retries automatically. If the message persists, the events of the CephObjectRealm {realm} show why it was not created or pulled.
   seen: 'failed to reconcile CephObjectZoneGroup "rook-ceph/zonegroup-a". ceph realm "realm-a" not found: exit status 2'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/zonegroup/controller.go
 - id: rook-ceph-zone-group-not-found
   says: 'ceph zone group "{group}" not found'
   weak: true
   means: 'the CephObjectZoneGroup {group} exists, but Ceph does not have that zone group yet'
-  cure: 'Wait a minute; Rook tries again by itself. If the message stays, the events of the CephObjectZoneGroup {group} tell why it was not made in Ceph.'
+  cure: Wait a minute; Rook retries automatically. If the message persists, the events of the CephObjectZoneGroup {group} show why it was not created in Ceph.
   seen: 'failed to reconcile CephObjectZone "rook-ceph/zone-a". ceph zone group "zonegroup-a" not found: exit status 2'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/zone/controller.go
 - id: rook-cephobjectrealm-ceph-rook-not-found
   says: 'CephObjectRealm.ceph.rook.io "{realm}" not found'
   lasts: true
   means: 'spec.realm of a CephObjectZoneGroup names the CephObjectRealm {realm}, which does not exist in its namespace'
-  cure: 'Make the CephObjectRealm {realm} first, or correct spec.realm. Realm, zone group, zone and object store must lie in one namespace; each follows by itself.'
+  cure: Create the CephObjectRealm {realm} first, or correct spec.realm. Realm, zone group, zone and object store must be in one namespace; each follows automatically.
   run:
   - {changes: 'kubectl -n {ns} patch cephobjectzonegroup <name> --type merge -p ''{"spec":{"realm":"<realm>"}}''', if: 'if spec.realm is wrong'}
   seen: 'failed to reconcile CephObjectZoneGroup "rook-ceph/zonegroup-a". CephObjectRealm.ceph.rook.io "realm-a" not found'
@@ -45,20 +45,20 @@ messages:
   says: 'CephObjectZone.ceph.rook.io "{zone}" not found'
   lasts: true
   means: 'spec.zone.name of a CephObjectStore names the CephObjectZone {zone}, which does not exist in its namespace'
-  cure: 'Make the CephObjectZone {zone} in the namespace of the object store. If the name is misspelt, make the CephObjectStore again with the right one. A store that stands alone needs no spec.zone.'
+  cure: Create the CephObjectZone {zone} in the namespace of the object store. If the name is misspelt, recreate the CephObjectStore with the right one. A standalone store needs no spec.zone.
   seen: 'failed to reconcile CephObjectStore "rook-ceph/my-store". CephObjectZone.ceph.rook.io "zone-a" not found'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/controller.go
 - id: rook-cephobjectzone-not-ready
   says: 'CephObjectZone "{zone}" is not ready'
   means: 'the object store waits for its zone, and the CephObjectZone {zone} has not reached the phase Ready'
-  cure: 'See why the CephObjectZone is not Ready; its events name the cause, mostly a missing pool, zone group or realm. The object store follows by itself.'
+  cure: Check why the CephObjectZone is not Ready; its events name the cause, usually a missing pool, zone group or realm. The object store follows automatically.
   seen: 'failed to reconcile CephObjectStore "rook-ceph/my-store". CephObjectZone "zone-a" is not ready'
   source: https://github.com/rook/rook/pull/17101
 - id: rook-cephobjectzone-spec-metadatapool-required-value
   says: 'CephObjectZone{...}spec.metadataPool: Required value'
   releases: 'rook <1.15.3'
   lasts: true
-  means: 'the CRD of this Rook release wants metadataPool and dataPool in a CephObjectZone even if it takes existing pools through sharedPools'
+  means: the CRD of this Rook version requires metadataPool and dataPool in a CephObjectZone even if it uses existing pools through sharedPools
   cure: 'Upgrade Rook with its CRDs to 1.15.3 or later. Until then let the zone have pools of its own.'
   seen: 'CephObjectZone.ceph.rook.io "zone-a" is invalid: [spec.dataPool: Required value, spec.metadataPool: Required value]'
   source: https://github.com/rook/rook/commit/76fa77679
@@ -66,7 +66,7 @@ messages:
   says: 'CephObjectZoneGroup.ceph.rook.io "{group}" not found'
   lasts: true
   means: 'spec.zoneGroup of a CephObjectZone names the CephObjectZoneGroup {group}, which does not exist in its namespace'
-  cure: 'Make the CephObjectZoneGroup {group}, or correct spec.zoneGroup. If it was deleted before its zones, make it again so that they can be cleaned up. The zone then follows by itself.'
+  cure: Create the CephObjectZoneGroup {group}, or correct spec.zoneGroup. If it was deleted before its zones, recreate it so that they can be cleaned up. The zone then follows automatically.
   run:
   - {changes: 'kubectl -n {ns} patch cephobjectzone <name> --type merge -p ''{"spec":{"zoneGroup":"<group>"}}''', if: 'if spec.zoneGroup is wrong'}
   seen: 'failed to reconcile CephObjectZone "rook-ceph/zone-b". CephObjectZoneGroup.ceph.rook.io "zonegroup-a" not found'
@@ -83,7 +83,7 @@ messages:
 - id: rook-defaultrealm-must-not-true-when-zone-name
   says: 'defaultRealm must not be true when zone.name is set'
   lasts: true
-  means: 'the CephObjectStore belongs to a CephObjectZone, whose realm stands there, and asks for a default realm of its own at once'
+  means: the CephObjectStore belongs to a CephObjectZone, which sets its realm, and also requests a default realm of its own
   cure: 'Remove defaultRealm from the spec of the CephObjectStore, or remove zone, if the store does not take part in multisite.'
   seen: 'CephObjectStore.ceph.rook.io "media" is invalid: spec: Invalid value: "object": defaultRealm must not be true when zone.name is set (multisite configuration)'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/types.go
@@ -91,8 +91,8 @@ messages:
   says: 'failed to create ceph "zonegroup"'
   releases: 'rook >=1.13.0, rook <1.13.4'
   lasts: true
-  means: 'this release of Rook looks for the zone group outside of its realm, does not find it there, and fails when it makes it a second time'
-  cure: 'Upgrade Rook to 1.13.4 or later. The zone group and its buckets are whole; delete neither. Gateways that run go on, only changes to the CephObjectStore wait.'
+  means: this Rook version looks for the zone group outside of its realm, does not find it there, and fails when it creates it a second time
+  cure: Upgrade Rook to 1.13.4 or later. The zone group and its buckets are intact; do not delete either. Running gateways keep working; only changes to the CephObjectStore wait.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.13.4', if: 'on Rook 1.13, without Helm'}
   seen: 'failed create ceph multisite for object-store ["my-store"]: failed to create ceph "zonegroup" "--rgw-zonegroup=my-store", for reason "request zonegroup create failed: (17) File exists"'
@@ -100,30 +100,30 @@ messages:
 - id: rook-failed-find-realm-object-store
   says: 'failed to find realm for object-store "{store}"'
   lasts: true
-  means: 'the CephObjectRealm of the store {store} does not exist in Kubernetes; mostly it was deleted too early'
-  cure: 'Create the CephObjectRealm again with the name that stands in spec.realm of the CephObjectZoneGroup. What exists in Ceph is taken over, and nothing is overwritten. Always delete the store first, and then zone, zone group and realm.'
+  means: the CephObjectRealm of the store {store} does not exist in Kubernetes; usually it was deleted too early
+  cure: Create the CephObjectRealm again with the name set in spec.realm of the CephObjectZoneGroup. What exists in Ceph is adopted, and nothing is overwritten. Always delete the store first, and then zone, zone group and realm.
   seen: 'failed to find realm for object-store "my-store": cephobjectrealms.ceph.rook.io "a" not found'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/objectstore.go
 - id: rook-failed-find-zone-group-object-store
   says: 'failed to find zone group for object-store "{store}"'
   lasts: true
-  means: 'the CephObjectZoneGroup of the store {store} does not exist in Kubernetes; mostly it was deleted too early'
-  cure: 'Create the CephObjectZoneGroup again with the name that stands in spec.zoneGroup of the CephObjectZone. What exists in Ceph is taken over, and nothing is overwritten. Always delete the store first, and then zone, zone group and realm.'
+  means: the CephObjectZoneGroup of the store {store} does not exist in Kubernetes; usually it was deleted too early
+  cure: Create the CephObjectZoneGroup again with the name set in spec.zoneGroup of the CephObjectZone. What exists in Ceph is adopted, and nothing is overwritten. Always delete the store first, and then zone, zone group and realm.
   seen: 'failed to find zone group for object-store "my-store": cephobjectzonegroups.ceph.rook.io "a" not found'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/objectstore.go
 - id: rook-failed-find-zone-object-store
   says: 'failed to find zone for object-store "{store}"'
   lasts: true
-  means: 'the CephObjectZone of the store {store} does not exist in Kubernetes; mostly it was deleted too early'
-  cure: 'Create the CephObjectZone again with the name that stands in spec.zone.name of the CephObjectStore. What exists in Ceph is taken over, and nothing is overwritten. Always delete the store first, and then zone, zone group and realm.'
+  means: the CephObjectZone of the store {store} does not exist in Kubernetes; usually it was deleted too early
+  cure: Create the CephObjectZone again with the name set in spec.zone.name of the CephObjectStore. What exists in Ceph is adopted, and nothing is overwritten. Always delete the store first, and then zone, zone group and realm.
   seen: 'failed to find zone for object-store "my-store": cephobjectzones.ceph.rook.io "a" not found'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/objectstore.go
 - id: rook-failed-get-object-context
   says: 'failed to get object context'
   if: ['Object metadata.deletionTimestamp']
   releases: 'rook <1.19.3'
-  means: 'the object store shall be deleted, but its realm, zone group or zone is gone already, and this release of Rook then stops'
-  cure: 'Upgrade Rook to 1.19.3 or later, which deletes it all the same. Or make the missing CephObjectRealm, CephObjectZoneGroup or CephObjectZone again until the object store is gone.'
+  means: the object store is to be deleted, but its realm, zone group or zone is already gone, and this Rook version then stops
+  cure: Upgrade Rook to 1.19.3 or later, which deletes it anyway. Or recreate the missing CephObjectRealm, CephObjectZoneGroup or CephObjectZone until the object store is gone.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.19.3', if: 'on Rook 1.19, without Helm'}
   seen: 'failed to reconcile CephObjectStore "rook-ceph/my-store". failed to get object context: failed to get realm/zone group/zone for object store "rook-ceph/my-store"'
@@ -131,7 +131,7 @@ messages:
 - id: rook-find-key-secret-data-user-likely-created
   says: 'failed to find key "{key}" in secret "{secret}" data. user likely created or modified the secret manually'
   means: the Secret {secret} with the keys of a realm lacks the entry {key}
-  cure: 'Put access-key and secret-key of the system user of the master zone into {secret}. On the master cluster they stand in the Secret <realm>-keys, or in "radosgw-admin user info --uid=<realm>-system-user".'
+  cure: Put access-key and secret-key of the system user of the master zone into {secret}. On the master cluster they are in the Secret <realm>-keys, or in "radosgw-admin user info --uid=<realm>-system-user".
   run:
   - {changes: 'kubectl -n {ns} patch secret {secret} --type merge -p ''{"stringData":{"access-key":"<access-key>","secret-key":"<secret-key>"}}''', if: 'with the keys of the system user of the master zone'}
   seen: 'failed to find key "access-key" in secret "realm-a-keys" data. user likely created or modified the secret manually and should add the missing key back into the secret'
@@ -148,8 +148,8 @@ messages:
 - id: rook-metadata-sync-read-status-2-no-such
   says: 'metadata sync failed to read sync status: (2) No such file or directory'
   lasts: true
-  means: 'the second zone took part in the realm before it knew its system user, refused the first news of the master zone, and never asks again by itself'
-  cure: 'On the cluster of the second zone run "radosgw-admin period pull" with the endpoint and keys of the master zone, then restart the gateways there. Data that are in the master zone are copied afterwards.'
+  means: the second zone joined the realm before it knew its system user, rejected the first update from the master zone, and never retries on its own
+  cure: On the cluster of the second zone run "radosgw-admin period pull" with the endpoint and keys of the master zone, then restart the gateways there. Data in the master zone is copied afterwards.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin period pull --rgw-realm=<realm> --url=<endpoint> --access-key=<access key> --secret=<secret key>', if: 'on the second cluster, with endpoint and keys of the master zone'}
   - {disrupts: 'kubectl -n {ns} rollout restart deployment -l app=rook-ceph-rgw', if: 'afterwards, there'}
@@ -159,7 +159,7 @@ messages:
   says: 'No other zone in realm "{realm}" can commit to the period or pull the realm until'
   lasts: true
   means: 'the last object store of the master zone was deleted, and without its gateways no other zone of the realm {realm} gets changes: new users, buckets and settings fail there'
-  cure: 'Make a CephObjectStore in that zone again. If the zone is to go for good, first make another zone the master ("radosgw-admin zone modify --master --default", then "period update --commit").'
+  cure: Recreate a CephObjectStore in that zone. If the zone is to be removed for good, first make another zone the master ("radosgw-admin zone modify --master --default", then "period update --commit").
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin zone modify --rgw-realm={realm} --rgw-zonegroup=<zone group> --rgw-zone=<zone> --master --default', if: 'only if the zone is to go for good, on the cluster of the new master zone'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin period update --commit --rgw-realm={realm} --rgw-zonegroup=<zone group> --rgw-zone=<zone>', if: 'then, there'}
@@ -167,8 +167,8 @@ messages:
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/objectstore.go
 - id: rook-realm-pull-failed-reason
   says: 'realm pull failed for reason'
-  means: this cluster could not fetch the realm from the other one, because the endpoint or the keys in its Secret are not right
-  cure: 'Try "curl" on spec.pull.endpoint of the CephObjectRealm from the operator pod: it must be a gateway of the master zone, and its certificate must be trusted here. If it answers, copy the Secret <realm>-keys from the master cluster again, and see there with "radosgw-admin user list" that <realm>-system-user exists.'
+  means: this cluster could not fetch the realm from the other one, because the endpoint or the keys in its Secret are wrong
+  cure: 'Try "curl" on spec.pull.endpoint of the CephObjectRealm from the operator pod: it must be a gateway of the master zone, and its certificate must be trusted here. If it answers, copy the Secret <realm>-keys from the master cluster again, and check there with "radosgw-admin user list" that <realm>-system-user exists.'
   run:
   - {reads: 'kubectl -n {operator_ns} exec deploy/rook-ceph-operator -- curl -sS -m 10 <endpoint>', if: 'with spec.pull.endpoint of the CephObjectRealm'}
   - {changes: 'kubectl -n {ns} patch secret <realm>-keys --type merge -p ''{"stringData":{"access-key":"<access-key>","secret-key":"<secret-key>"}}''', if: 'if it answers, with the keys of the master cluster'}
@@ -177,8 +177,8 @@ messages:
 - id: rook-realm-pull-failed-reason-22-invalid-argument
   says: 'realm pull failed for reason{...}(22) Invalid argument'
   lasts: true
-  means: 'the access key of the realm has a slash or plus in it, as Rook before 1.20.2 made them, and the gateway of the master zone refuses a request that is signed with it'
-  cure: 'On the master cluster give the system user of the realm a new key without such characters ("radosgw-admin key create"), and write it into the Secret of the realm on both clusters, the one called <realm>-keys. Rook 1.20.2 and later make good keys for new realms.'
+  means: the access key of the realm has a slash or plus in it, as Rook before 1.20.2 generated them, and the gateway of the master zone rejects a request that is signed with it
+  cure: On the master cluster give the system user of the realm a new key without such characters ("radosgw-admin key create"), and write it into the Secret of the realm on both clusters, the one called <realm>-keys. Rook 1.20.2 and later generate valid keys for new realms.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin key create --rgw-realm=<realm> --uid=<realm>-system-user --key-type=s3 --access-key=<access key> --secret-key=<secret key>', if: 'on the master cluster, with keys of letters and digits only'}
   - {changes: 'kubectl -n {ns} patch secret <realm>-keys --type merge -p ''{"stringData":{"access-key":"<access-key>","secret-key":"<secret-key>"}}''', if: 'then, on both clusters'}
@@ -188,6 +188,6 @@ messages:
   says: 'skipping realm/pool deletion: multisite context not available'
   weak: true
   means: 'the CephObjectZone, its zone group or realm was deleted before the object store, so Rook could not clean up in Ceph: pools, zone and realm are still there'
-  cure: 'If the data is to stay, leave it so. If nobody needs it any more, remove zone, zone group and realm with radosgw-admin, and then the pools of the zone. Next time delete the CephObjectStore first.'
+  cure: If the data is to stay, leave it as is. If nobody needs it any more, remove zone, zone group and realm with radosgw-admin, and then the pools of the zone. Next time delete the CephObjectStore first.
   seen: 'skipping realm/pool deletion: multisite context not available (zone/zonegroup/realm CRDs may already be deleted)'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/rgw.go

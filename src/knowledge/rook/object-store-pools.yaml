@@ -2,7 +2,7 @@ messages:
 - id: rook-commit-rgw-configuration-period-changes-exit-status
   says: 'failed to commit RGW configuration period changes{...}exit status 22'
   means: a metadata pool of the object store has fewer than 8 placement groups, so the gateway commands cannot set its minimum
-  cure: 'Set parameters pg_num "8" and pg_num_min "8" in each CephBlockPool that serves as shared metadata pool, and raise .rgw.root with "ceph osd pool set .rgw.root pg_num 8". The operator tries again by itself.'
+  cure: Set parameters pg_num "8" and pg_num_min "8" in each CephBlockPool that serves as shared metadata pool, and raise .rgw.root with "ceph osd pool set .rgw.root pg_num 8". The operator retries automatically.
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool <pool> --type merge -p ''{"spec":{"parameters":{"pg_num":"8","pg_num_min":"8"}}}''', if: 'for each CephBlockPool that is a shared metadata pool with fewer than 8 PGs'}
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool set .rgw.root pg_num 8', if: 'if .rgw.root has fewer than 8 PGs'}
@@ -22,7 +22,7 @@ messages:
   if: ['Object spec.erasureCoded.algorithm']
   releases: 'rook >=1.17.8'
   lasts: true
-  means: 'the pool {pool} has another erasure code profile than its CephBlockPool or object store asks for, mostly since Rook before 1.17.8 ignored the algorithm, which is {value} there, and Ceph refuses the change'
+  means: the pool {pool} has a different erasure code profile than its CephBlockPool or object store specifies, usually because Rook before 1.17.8 ignored the algorithm, which is {value} there, and Ceph refuses the change
   cure: 'Look up the plugin of the profile, and write that one as algorithm, or leave algorithm out. Never force another plugin on the profile: the data of the pool could no longer be read.'
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd erasure-code-profile get {pool}_ecprofile'}
@@ -33,7 +33,7 @@ messages:
   in: ['cephcluster', 'cephblockpool', 'cephfilesystem', 'cephobjectstore']
   weak: true
   means: 'Ceph does not have what this step needs (ENOENT): a pool, a filesystem, a user or a rule'
-  cure: Correct the name in the resource if it is wrong. If somebody removed that thing in Ceph, or the step that makes it has failed, make it again or repair that step; the operator tries again by itself.
+  cure: Correct the name in the resource if it is wrong. If someone removed that object in Ceph, or the step that creates it has failed, recreate it or fix that step; the operator retries automatically.
   run:
   - {changes: 'kubectl -n {object_ns} edit {object_kind} {object}', if: 'if a name is wrong'}
   seen: 'failed to get filesystem "projects": exit status 2'
@@ -42,8 +42,8 @@ messages:
   says: 'exit status 22'
   in: ['rook-ceph-operator', 'cephcluster', 'cephblockpool', 'cephfilesystem', 'cephobjectstore']
   weak: true
-  means: Ceph refuses the command of this step as invalid (EINVAL)
-  cure: 'If it began with a change, correct the value that this step takes from the resource. If it began with an upgrade of Ceph, the new release no longer takes what this Rook sends: upgrade Rook to its newest patch release. The audit log of the monitors has the command; run by hand, it tells the reason.'
+  means: Ceph rejects the command of this step as invalid (EINVAL)
+  cure: 'If it began with a change, correct the value that this step reads from the resource. If it began with an upgrade of Ceph, the new version no longer accepts what this Rook sends: upgrade Rook to its newest patch version. The audit log of the monitors has the command; run by hand, it shows the reason.'
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph log last 50 debug audit'}
   - {changes: 'kubectl -n {object_ns} edit {object_kind} {object}', if: 'if it began with a change'}
@@ -51,15 +51,15 @@ messages:
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/ceph.in
 - id: rook-found-but-skipping-reconcile-ceph-health
   says: 'found but skipping reconcile since ceph health is'
-  means: Ceph reports HEALTH_ERR, and until that is over Rook changes no pools, filesystems, object stores or clients
-  cure: Repair the codes with severity HEALTH_ERR that the line names; all waiting objects are then handled by themselves. A single entry "error" means that the operator does not reach the mons.
+  means: Ceph reports HEALTH_ERR, and until that clears Rook changes no pools, filesystems, object stores or clients
+  cure: Fix the codes with severity HEALTH_ERR that the line names; all waiting objects are then handled automatically. A single entry "error" means that the operator cannot reach the mons.
   seen: '"ceph-block-pool-controller": CephCluster "rook-ceph" found but skipping reconcile since ceph health is …'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/controller_utils.go
 - id: rook-get-config-setting-rgw-rados-pool-pg
   says: 'failed to get config setting "rgw_rados_pool_pg_num_min"'
   releases: 'rook <1.10.7, ceph >=17.2.2'
   lasts: true
-  means: 'this release of Ceph no longer has the setting by which Rook keeps the small pools of an object store small, so each of them gets 32 placement groups instead of 8'
+  means: this Ceph version no longer has the setting by which Rook keeps the small pools of an object store small, so each of them gets 32 placement groups instead of 8
   cure: 'Upgrade Rook to 1.10.12 or later. If a pool is refused with "exceeds max" meanwhile, raise mon_max_pg_per_osd a little or add OSDs; lower pg_num of the pools to 8 afterwards.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.10.12', if: 'on Rook 1.10, without Helm'}
@@ -70,7 +70,7 @@ messages:
   says: 'failed to get config setting "rgw_rados_pool_pg_num_min"'
   releases: 'rook <1.10.12, ceph >=16.2.11, ceph <17.0.0'
   lasts: true
-  means: 'this release of Ceph no longer has the setting by which Rook keeps the small pools of an object store small, so each of them gets 32 placement groups instead of 8'
+  means: this Ceph version no longer has the setting by which Rook keeps the small pools of an object store small, so each of them gets 32 placement groups instead of 8
   cure: 'Upgrade Rook to 1.10.12 or later. If a pool is refused with "exceeds max" meanwhile, raise mon_max_pg_per_osd a little or add OSDs; lower pg_num of the pools to 8 afterwards.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.10.12', if: 'on Rook 1.10, without Helm'}
@@ -90,7 +90,7 @@ messages:
   says: 'invalid placement StorageClass "{class}": "{name}" name is reserved'
   lasts: true
   means: 'a placement of the object store names a storage class {class}, and that one always exists already'
-  cure: 'Give the storage class in spec.sharedPools.poolPlacements another name; the pools of the placement itself serve {name}.'
+  cure: Give the storage class in spec.sharedPools.poolPlacements another name; the placement's own pools serve {name}.
   run:
   - {changes: 'kubectl -n {ns} edit cephobjectstore {store}'}
   seen: 'invalidObjStorePoolConfig: invalid placement fast: invalid placement StorageClass "STANDARD": "STANDARD" name is reserved'
@@ -109,7 +109,7 @@ messages:
   says: 'invalidObjStorePoolConfig: only one placement can be set as default'
   lasts: true
   means: several placements of the object store are marked as the default
-  cure: 'Leave default: true at one entry of spec.sharedPools.poolPlacements of the CephObjectStore only.'
+  cure: 'Leave default: true on one entry of spec.sharedPools.poolPlacements of the CephObjectStore only.'
   look: ['CephObjectStore/{store} spec.sharedPools.poolPlacements.*.name']
   run:
   - {changes: 'kubectl -n {ns} edit cephobjectstore {store}'}
@@ -118,8 +118,8 @@ messages:
 - id: rook-invalidobjstorepoolconfig-placement-name-must-marked
   says: 'invalidObjStorePoolConfig: placement with name {name} must be marked as default'
   lasts: true
-  means: the placement {name} of the object store must be the default one, and is not marked so
-  cure: 'Set default: true at the placement {name} in spec.sharedPools.poolPlacements of the CephObjectStore, or call it something else.'
+  means: the placement {name} of the object store must be the default one, and is not marked as such
+  cure: 'Set default: true on the placement {name} in spec.sharedPools.poolPlacements of the CephObjectStore, or call it something else.'
   look: ['CephObjectStore/{store} spec.sharedPools.poolPlacements.*.name']
   run:
   - {changes: 'kubectl -n {ns} edit cephobjectstore {store}'}
@@ -132,7 +132,7 @@ messages:
   releases: 'rook >=1.14, rook <1.15'
   lasts: true
   means: 'the CephObjectStore is to use the shared pool {pool}, which does not exist'
-  cure: 'Make a CephBlockPool with that name and with application rgw, or correct spec.sharedPools. The object store then follows by itself.'
+  cure: Create a CephBlockPool with that name and with application rgw, or correct spec.sharedPools. The object store then follows automatically.
   look: ['CephObjectStore/{store} spec.sharedPools']
   run:
   - {changes: 'kubectl -n {ns} edit cephobjectstore {store}', if: 'if a name is wrong and the store is not in use'}
@@ -153,8 +153,8 @@ messages:
 - id: rook-non-cephfs-application-enabled
   says: 'has a non-CephFS application enabled'
   lasts: true
-  means: 'the CephFilesystem shall use a pool that is marked for another use, such as RBD or RGW'
-  cure: 'Give the CephFilesystem pools of its own: choose names in spec.dataPools that no CephBlockPool has. Only for an empty pool that nothing uses take the mark away with "ceph osd pool application disable".'
+  means: the CephFilesystem is set to use a pool that is tagged for another use, such as RBD or RGW
+  cure: 'Give the CephFilesystem pools of its own: choose names in spec.dataPools that no CephBlockPool has. Only for an empty pool that nothing uses remove the tag with "ceph osd pool application disable".'
   look: ['CephFilesystem/{filesystem} spec.dataPools.*.name']
   run:
   - {changes: 'kubectl -n {ns} edit cephfilesystem {filesystem}', if: 'to give its pools other names'}
@@ -163,8 +163,8 @@ messages:
 - id: rook-object-store-shared-pool-immutable
   says: 'object store shared {kind} pool is immutable'
   lasts: true
-  means: 'spec.sharedPools of a CephObjectStore was changed, and the {kind} pool of a store is fixed once it exists'
-  cure: 'Put the former name back into the manifest, the chart values or the GitOps source. For another pool add a placement to spec.sharedPools.poolPlacements, or make a new store and copy the buckets.'
+  means: spec.sharedPools of a CephObjectStore was changed, and the {kind} pool of a store is immutable once it exists
+  cure: Put the former name back into the manifest, the chart values or the GitOps source. For another pool add a placement to spec.sharedPools.poolPlacements, or create a new store and copy the buckets.
   seen: 'CephObjectStore.ceph.rook.io "media" is invalid: spec.sharedPools.dataPoolName: Invalid value: "string": object store shared data pool is immutable'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/types.go
 - id: rook-object-store-shared-pools-can-only-specified
@@ -183,7 +183,7 @@ messages:
   releases: 'rook >=1.14, rook <1.15'
   lasts: true
   means: 'the CephObjectStore is to use the shared pools {metadata} and {data}, and neither exists'
-  cure: 'Make both as CephBlockPools with application rgw, or correct spec.sharedPools. The object store then follows by itself.'
+  cure: Create both as CephBlockPools with application rgw, or correct spec.sharedPools. The object store then follows automatically.
   look: ['CephObjectStore/{store} spec.sharedPools']
   run:
   - {changes: 'kubectl -n {ns} edit cephobjectstore {store}', if: 'if a name is wrong and the store is not in use'}
@@ -193,7 +193,7 @@ messages:
   says: 'radosgw-admin {...}: signal: interrupt'
   if: ['Ceph no osdmap.num_up_osds']
   means: 'no OSD is up, so the pools of the object store do not answer'
-  cure: If no OSD was made yet, select empty disks in spec.storage of the CephCluster and restart the operator; the prepare jobs log why they skip a disk. If OSDs are down, bring back their nodes or disks, or raise spec.resources.osd after OOMKilled. The object store goes on by itself once they are up.
+  cure: If no OSD was created yet, select empty disks in spec.storage of the CephCluster and restart the operator; the prepare jobs log why they skip a disk. If OSDs are down, bring back their nodes or disks, or raise spec.resources.osd after OOMKilled. The object store continues automatically once they are up.
   look: ['Pods {ns} app=rook-ceph-osd', 'Pods {ns} app=rook-ceph-osd-prepare']
   seen: 'ceph-object-zonegroup-controller: failed to reconcile: radosgw-admin realm get failed with code -1: signal: interrupt'
   source: 'https://github.com/rook/rook/issues/10268'
@@ -201,8 +201,8 @@ messages:
   says: 'RGW health check failed with error code: 7.'
   in: [rook-ceph-rgw]
   weak: true
-  means: 'the gateway does not listen on its port yet, mostly because the pools of the object store do not answer'
-  cure: 'Bring all placement groups of the pools *.rgw.* and .rgw.root to active; the gateway then starts by itself. If they are active, the last lines of its log say what it waits for.'
+  means: the gateway does not listen on its port yet, usually because the pools of the object store do not answer
+  cure: Bring all placement groups of the pools *.rgw.* and .rgw.root to active; the gateway then starts automatically. If they are active, the last lines of its log show what it is waiting for.
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: 'Startup probe failed: RGW health check failed with error code: 7. the RGW likely cannot be reached by clients'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/rgw-probe.sh
@@ -212,7 +212,7 @@ messages:
   - 'object store cannot be configured until shared pools exist'
   lasts: true
   means: 'spec.sharedPools of the CephObjectStore names a pool that Ceph does not have yet'
-  cure: 'Make a CephBlockPool with the name that the message gives and application rgw, wait until it is Ready, or correct the name in spec.sharedPools. The store then follows by itself.'
+  cure: Create a CephBlockPool with the name that the message gives and application rgw, wait until it is Ready, or correct the name in spec.sharedPools. The store then follows automatically.
   look: ['CephObjectStore/{store} spec.sharedPools']
   run:
   - {changes: 'kubectl -n {ns} edit cephobjectstore {store}', if: 'if a name is wrong and the store is not in use'}
@@ -222,8 +222,8 @@ messages:
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/objectstore.go
 - id: rook-sharedpool-does-not-exist-pool-placement
   says: 'sharedPool does not exist: pool {pool} for placement {placement}'
-  means: 'the object store shall keep the index of a placement in the pool {pool}, which Ceph does not have'
-  cure: 'Create a CephBlockPool {pool}, or correct metadataPoolName of this placement in spec.sharedPools.poolPlacements. The object store then goes on by itself.'
+  means: the object store is set to keep the index of a placement in the pool {pool}, which Ceph does not have
+  cure: Create a CephBlockPool {pool}, or correct metadataPoolName of this placement in spec.sharedPools.poolPlacements. The object store then continues automatically.
   look: ['CephObjectStore/{store} spec.sharedPools.poolPlacements.*.metadataPoolName']
   run:
   - {changes: 'kubectl -n {ns} edit cephobjectstore {store}', if: 'if the name is wrong'}
@@ -232,7 +232,7 @@ messages:
 - id: rook-spec-name-unsupported-value-supported-values-rgw
   says: 'spec.name: Unsupported value: "{name}": supported values: ".rgw.root"'
   lasts: true
-  means: 'spec.name of the CephBlockPool is {name}, but this field is only for the pools that Ceph makes itself'
+  means: spec.name of the CephBlockPool is {name}, but this field is only for the pools that Ceph creates itself
   cure: 'Remove spec.name, and give the pool its name in metadata.name.'
   seen: 'CephBlockPool.ceph.rook.io "replicapool" is invalid: spec.name: Unsupported value: "replicapool": supported values: ".rgw.root", ".nfs", ".mgr", ".nvmeof"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/types.go
@@ -244,7 +244,7 @@ messages:
   - 'failed to create object user "rgw-admin-ops-user".'
   if: ['Ceph health.checks.PG_AVAILABILITY']
   means: 'the pools of the object store do not answer, because some placement groups are not active'
-  cure: 'Get all placement groups active first, by bringing back OSDs that are down, or by adding the first ones. The object store then goes on by itself.'
+  cure: Get all placement groups active first, by bringing back OSDs that are down, or by adding the first ones. The object store then continues automatically.
   look: ['Pods {ns} app=rook-ceph-osd']
   seen:
   - 'exec timeout waiting for process radosgw-admin to return. Sending interrupt signal to the process'
@@ -259,15 +259,15 @@ messages:
 - id: rook-zone-config-contains-unknown-pool
   says: 'zone config "{zone}" contains unknown pool "{field}"'
   weak: true
-  means: 'this release of Ceph has a pool {field} in its zones that this release of Rook does not know, so Rook does not lay it into the shared pools'
-  cure: 'The object store works. Upgrade Rook to a release that supports this Ceph release; it then moves the entry. Do not delete the pool.'
+  means: this Ceph version has a pool {field} in its zones that this Rook version does not know, so Rook does not map it to the shared pools
+  cure: The object store works. Upgrade Rook to a version that supports this Ceph version; it then moves the entry. Do not delete the pool.
   seen: 'zone config "my-store" contains unknown pool "restore_pool"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/objectstore.go
 - id: rook-zone-pool-field-being-remapped-still-contains
   says: 'zone pool field "{field}" is being remapped from "{pool}" which still contains data'
   releases: 'rook >=1.19.3'
   means: 'another pool was set for the object store, but the former one, {pool}, still has data for {field}, so Rook leaves this part where it is'
-  cure: 'Put the former pool back under sharedPools, so that all parts lie together. To use other pools, make a new object store with them and copy the buckets. Do not delete {pool}.'
+  cure: Put the former pool back under sharedPools, so that all parts are together. To use other pools, create a new object store with them and copy the buckets. Do not delete {pool}.
   look: ['CephObjectStore/{store} spec.sharedPools']
   run:
   - {changes: 'kubectl -n {ns} edit cephobjectstore {store}', if: 'to put the former pool back'}

@@ -1,15 +1,15 @@
 messages:
 - id: rook-all-peer-zones-must-deleted-zone-manually
   says: 'all peer zones must be deleted, or a peer zone must be manually set as the master zone'
-  means: the object store that is being deleted is the master zone, and other zones still copy from it
-  cure: Make another zone the master after it has all data, or delete the other zones first; the deletion then goes on.
+  means: the object store that is being deleted is the master zone, and other zones still replicate from it
+  cure: Make another zone the master after it has all data, or delete the other zones first; the deletion then continues.
   seen: 'all peer zones must be deleted, or a peer zone must be manually set as the master zone after that peer has all necessary data synched to it'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/dependents.go
 - id: rook-cannot-find-keystone-secret
   says: 'Cannot find keystone secret'
   lasts: true
-  means: 'the CephObjectStore shall ask Keystone for its users, and the Secret with the access to Keystone is missing'
-  cure: 'Make the Secret that spec.auth.keystone.serviceUserSecretName names, in the namespace of the store, with OS_USERNAME, OS_PASSWORD, OS_PROJECT_NAME and the domains.'
+  means: the CephObjectStore is set to query Keystone for its users, and the Secret with the Keystone credentials is missing
+  cure: Create the Secret that spec.auth.keystone.serviceUserSecretName names, in the namespace of the store, with OS_USERNAME, OS_PASSWORD, OS_PROJECT_NAME and the domains.
   look: ['CephObjectStore/{store} spec.auth.keystone.serviceUserSecretName']
   run:
   - {changes: 'kubectl -n {ns} create secret generic <secret> --from-env-file=<file>', if: 'with the OS_ variables of the service user in a file'}
@@ -19,22 +19,22 @@ messages:
   says: 'cephobjectstore-ingress.yaml: error converting YAML to JSON'
   releases: 'rook <1.17.3'
   lasts: true
-  means: 'the host name for the Ingress of the object store begins with "*", which this release of the chart writes without quotes'
-  cure: 'Upgrade the chart rook-ceph-cluster to 1.17.3 or later. Until then take the wildcard host out of cephObjectStores in the values, and make that Ingress by hand.'
+  means: the host name for the Ingress of the object store begins with "*", which this chart version writes without quotes
+  cure: Upgrade the chart rook-ceph-cluster to 1.17.3 or later. Until then remove the wildcard host from cephObjectStores in the values, and create that Ingress by hand.
   seen: 'YAML parse error on rook-ceph-cluster/templates/cephobjectstore-ingress.yaml: error converting YAML to JSON: yaml: line 21: did not find expected alphabetic or numeric character'
   source: https://github.com/rook/rook/pull/15908
 - id: rook-cephobjectstore-ingress-yaml-nil-pointer-evaluating
   says: 'cephobjectstore-ingress.yaml{...}nil pointer evaluating interface {}.Namespace'
   lasts: true
   means: 'the chart rook-ceph-cluster 1.12.9 has a mistake in its template for the Ingress of an object store'
-  cure: 'Use the chart 1.12.10 or later, or set ingress.enabled of the cephObjectStores in its values to false and make the Ingress yourself.'
+  cure: Use the chart 1.12.10 or later, or set ingress.enabled of the cephObjectStores in its values to false and create the Ingress yourself.
   seen: 'Error: template: rook-ceph-cluster/templates/cephobjectstore-ingress.yaml:8:24: executing "rook-ceph-cluster/templates/cephobjectstore-ingress.yaml" at <.Release.Namespace>: nil pointer evaluating interface {}.Namespace'
   source: https://github.com/rook/rook/issues/13317
 - id: rook-creating-empty-object-store-11-resource-temporarily
   says: 'error creating empty object store in {path}: (11) Resource temporarily unavailable'
   in: [rook-ceph-osd-prepare, rook-ceph-operator, cephcluster]
   means: 'another program had the disk locked at the moment when the new OSD was written, such as udev or a second prepare job'
-  cure: 'Let the job try again, which mostly helps. If it repeats, see with "lsblk" and "fuser" on the node who holds the disk, and that no two entries of spec.storage or PersistentVolumes mean the same disk.'
+  cure: Let the job try again, which usually helps. If it repeats, check with "lsblk" and "fuser" on the node what holds the disk, and that no two entries of spec.storage or PersistentVolumes refer to the same disk.
   run:
   - {reads: 'lsblk', on: '{node}'}
   - {reads: 'fuser -v /dev/<disk>', on: '{node}', if: 'if it repeats'}
@@ -44,8 +44,8 @@ messages:
   says: 'error creating empty object store in {path}: (16) Device or resource busy'
   in: [rook-ceph-osd-prepare, rook-ceph-operator, cephcluster]
   lasts: true
-  means: 'another program holds the disk open that the new OSD shall take: LVM, multipath, a leftover mapping, or an OSD that runs on it already'
-  cure: 'See with lsblk on the node what lies on the disk. If a running OSD has it, two PersistentVolumes or two entries of spec.storage name the same disk: remove the second one. Otherwise take the disk out of multipath or LVM, then restart the operator. Clear nothing that holds data.'
+  means: 'another program holds the disk open that the new OSD is meant to use: LVM, multipath, a leftover mapping, or an OSD that runs on it already'
+  cure: 'Check with lsblk on the node what is on the disk. If a running OSD has it, two PersistentVolumes or two entries of spec.storage name the same disk: remove the second one. Otherwise remove the disk from multipath or LVM, then restart the operator. Do not wipe anything that holds data.'
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if two entries of spec.storage name the same disk'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the disk is free'}
@@ -57,8 +57,8 @@ messages:
   in: [rook-ceph-osd-prepare, rook-ceph-operator, cephcluster]
   lasts: true
   scope: disk
-  means: 'a disk of this node fails when it is written, and the prepare job ends there, so the healthy disks of the node get no OSD either'
-  cure: 'Find the disk: it is the device in the line "ceph-volume raw prepare" or "ln -s" before the error, and the kernel log of the node names it, too. Take it out of spec.storage of the CephCluster (name the good disks, or narrow deviceFilter) or replace it, then restart the operator.'
+  means: a disk of this node fails when it is written, and the prepare job exits there, so the healthy disks of the node get no OSD either
+  cure: 'Find the disk: it is the device in the line "ceph-volume raw prepare" or "ln -s" before the error, and the kernel log of the node names it, too. Remove it from spec.storage of the CephCluster (name the good disks, or narrow deviceFilter) or replace it, then restart the operator.'
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to take the faulty disk out of spec.storage'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when it is taken out or replaced'}
@@ -70,8 +70,8 @@ messages:
   if: ['CephCluster spec.network.provider = multus']
   releases: 'rook >=1.14.0, rook <1.17.7'
   lasts: true
-  means: 'with Multus this release of Rook starts radosgw-admin in the pod of the mgr, and the file with the settings of the shared pools lies in the pod of the operator'
-  cure: 'Upgrade Rook to 1.17.7 or later; the object store is then made. Until then give a new store pools of its own (metadataPool and dataPool) in place of sharedPools.'
+  means: with Multus this Rook version starts radosgw-admin in the pod of the mgr, and the file with the settings of the shared pools is in the pod of the operator
+  cure: Upgrade Rook to 1.17.7 or later; the object store is then created. Until then give a new store pools of its own (metadataPool and dataPool) in place of sharedPools.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.17.7', if: 'on Rook 1.17, without Helm'}
   seen: 'failed to reconcile CephObjectStore "rook-ceph/my-store". failed to configure rados namespaces for zone: failed to set zone config: command terminated with exit code 2'
@@ -79,8 +79,8 @@ messages:
 - id: rook-hosting-advertiseendpoint-dnsname-must-valid-dns
   says: 'hosting.advertiseEndpoint.dnsName "{name}" must be a valid DNS-1123 subdomain'
   lasts: true
-  means: 'spec.hosting.advertiseEndpoint.dnsName of the CephObjectStore is {name}, which is no plain host name'
-  cure: 'Write a host name in small letters without https://, port, path or wildcard into spec.hosting.advertiseEndpoint.dnsName; the port has a field of its own.'
+  means: spec.hosting.advertiseEndpoint.dnsName of the CephObjectStore is {name}, which is not a plain host name
+  cure: Write a host name in lowercase letters without https://, port, path or wildcard into spec.hosting.advertiseEndpoint.dnsName; the port has a field of its own.
   run:
   - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"hosting":{"advertiseEndpoint":{"dnsName":"<host>"}}}}''', if: 'with a plain host name'}
   seen: 'invalid object store "media" arguments: hosting.advertiseEndpoint.dnsName "https://s3.example.com" must be a valid DNS-1123 subdomain: [a lowercase RFC 1123 subdomain must consist of lower case]'
@@ -89,7 +89,7 @@ messages:
   says: 'hosting.advertiseEndpoint.port {port} must be between 1 and 65535'
   lasts: true
   means: 'spec.hosting.advertiseEndpoint of the object store has no valid port'
-  cure: 'Write the port there at which clients reach the object store, mostly 443 with useTls true or 80 without.'
+  cure: Write the port there at which clients reach the object store, usually 443 with useTls true or 80 without.
   look: ['CephObjectStore/{store} spec.hosting.advertiseEndpoint']
   run:
   - {disrupts: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"hosting":{"advertiseEndpoint":{"port":443,"useTls":true}}}}''', if: 'if clients come with TLS on 443'}
@@ -99,8 +99,8 @@ messages:
 - id: rook-hosting-dnsnames-not-valid-dns-1123-subdomain
   says: 'hosting.dnsNames is not a valid DNS-1123 subdomain'
   lasts: true
-  means: 'an entry of spec.hosting.dnsNames of the CephObjectStore is no plain host name'
-  cure: 'Write each as a host name in small letters, without https://, port, path or a leading "*.": the gateway serves buckets below these names anyway.'
+  means: an entry of spec.hosting.dnsNames of the CephObjectStore is not a plain host name
+  cure: 'Write each as a host name in lowercase letters, without https://, port, path or a leading "*.": the gateway serves buckets below these names anyway.'
   look: ['CephObjectStore/{store} spec.hosting.dnsNames']
   run:
   - {changes: 'kubectl -n {ns} edit cephobjectstore {store}'}
@@ -110,7 +110,7 @@ messages:
   says: 'hostname "{host}" parsed from endpoint "{endpoint}" is not a valid DNS-1123 subdomain'
   lasts: true
   means: 'the object store is reached by {endpoint}, whose host name cannot be read'
-  cure: 'Write a plain host name or an address into spec.hosting.advertiseEndpoint.dnsName or spec.gateway.externalRgwEndpoints of the CephObjectStore, with small letters, digits, dots and dashes only.'
+  cure: Write a plain host name or an address into spec.hosting.advertiseEndpoint.dnsName or spec.gateway.externalRgwEndpoints of the CephObjectStore, with lowercase letters, digits, dots and dashes only.
   look:
   - 'CephObjectStore/{store} spec.hosting.advertiseEndpoint'
   - 'CephObjectStore/{store} spec.gateway.externalRgwEndpoints'
@@ -121,8 +121,8 @@ messages:
 - id: rook-http-443
   says: 'http://{host}:443/'
   lasts: true
-  means: 'Rook speaks plain HTTP with port 443 of the object store, which expects HTTPS'
-  cure: 'In the CephObjectStore name the port as gateway.securePort: 443 in place of gateway.port, and give gateway.sslCertificateRef a Secret with the certificate of its CA. Rook speaks HTTPS only with the port in securePort; hosting.advertiseEndpoint.useTls alone is not enough.'
+  means: Rook speaks plain HTTP to port 443 of the object store, which expects HTTPS
+  cure: 'In the CephObjectStore name the port as gateway.securePort: 443 in place of gateway.port, and give gateway.sslCertificateRef a Secret with the certificate of its CA. Rook speaks HTTPS only to the port in securePort; hosting.advertiseEndpoint.useTls alone is not enough.'
   look: ['CephObjectStore/{store} spec.gateway.port']
   run:
   - {disrupts: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"port":null,"securePort":443,"sslCertificateRef":"<secret>"}}}''', if: 'with a Secret that holds the certificate of its CA'}
@@ -132,7 +132,7 @@ messages:
   says: 'Missing or empty OS_{key}'
   in: [rook-ceph-operator, cephobjectstore]
   lasts: true
-  means: 'the Secret with the access to Keystone lacks the entry OS_{key}, or it is empty'
+  means: the Secret with the Keystone credentials lacks the entry OS_{key}, or it is empty
   cure: 'Put OS_{key} into the Secret that spec.auth.keystone.serviceUserSecretName of the CephObjectStore names. It needs OS_USERNAME, OS_PASSWORD, OS_PROJECT_NAME, OS_USER_DOMAIN_NAME and OS_PROJECT_DOMAIN_NAME.'
   look: ['CephObjectStore/{store} spec.auth.keystone.serviceUserSecretName']
   run:
@@ -144,7 +144,7 @@ messages:
   if: ['CephCluster spec.network.provider = multus']
   refuted_by: ['Pods {ns} app=rook-ceph-mgr ready']
   means: 'with Multus the operator runs its rbd and radosgw-admin commands in the manager pod, and there is none'
-  cure: Get a pod rook-ceph-mgr to run. If its Deployment makes none, lift the quota, policy or webhook that its events name. If the pod is Pending, free a node or loosen spec.placement.mgr of the CephCluster; if it gets no interface, correct the NetworkAttachmentDefinition. Everything else then goes on by itself.
+  cure: Get a pod rook-ceph-mgr to run. If its Deployment creates none, lift the quota, policy or webhook that its events name. If the pod is Pending, free a node or loosen spec.placement.mgr of the CephCluster; if it gets no interface, correct the NetworkAttachmentDefinition. Everything else then continues automatically.
   look: ['Pods {ns} app=rook-ceph-mgr']
   seen: 'failed to create object pools: failed to run radosgw-admin: no pods found with selector "rook-ceph-mgr"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/util/exec/exec_pod.go
@@ -153,7 +153,7 @@ messages:
   in: [rook-ceph-operator, cephobjectstore]
   lasts: true
   means: 'the CephObjectStore has a securePort, but names no certificate for it'
-  cure: 'Name a Secret with the certificate in spec.gateway.sslCertificateRef of the CephObjectStore, or remove securePort and let port answer without TLS. On OpenShift the annotation service.beta.openshift.io/serving-cert-secret-name in spec.gateway.service makes one.'
+  cure: Name a Secret with the certificate in spec.gateway.sslCertificateRef of the CephObjectStore, or remove securePort and let port answer without TLS. On OpenShift the annotation service.beta.openshift.io/serving-cert-secret-name in spec.gateway.service creates one.
   run:
   - {disrupts: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"sslCertificateRef":"<secret>"}}}''', if: 'with a Secret that holds the certificate'}
   - {disrupts: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"securePort":null}}}''', if: 'instead, if port is set and may answer without TLS'}
@@ -162,7 +162,7 @@ messages:
 - id: rook-object-store-name-cannot-longer-than-38
   says: 'object store name cannot be longer than 38 characters'
   means: the name of the CephObjectStore is too long for the objects that Rook derives from it
-  cure: Make the CephObjectStore under a name of at most 38 characters; with the chart rook-ceph-cluster set cephObjectStores[].name.
+  cure: Create the CephObjectStore under a name of at most 38 characters; with the chart rook-ceph-cluster set cephObjectStores[].name.
   seen: 'invalid object store "a-very-long-name-of-an-object-store-in-test" arguments: object store name cannot be longer than 38 characters'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/object.go
 - id: rook-parsed-endpoint-invalid-colon-placement
@@ -177,11 +177,11 @@ messages:
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/spec.go
 - id: rook-radosgw-admin-failed-code-1-signal-interrupt
   says: 'radosgw-admin {...}failed with code -1: signal: interrupt'
-  means: 'radosgw-admin took longer than the operator waits for it, which is 15 seconds if nothing else is set'
-  cure: 'See with "ceph status" whether Ceph is well, and whether the pod of the operator reaches mons and OSDs (ports 3300, 6789 and 6800 to 7568). If Ceph is only slow, set ROOK_CEPH_COMMANDS_TIMEOUT_SECONDS in the ConfigMap rook-ceph-operator-config to "60". The operator then tries again by itself.'
+  means: radosgw-admin took longer than the operator waits for it, which is 15 seconds by default
+  cure: Check with "ceph status" whether Ceph is healthy, and whether the pod of the operator reaches mons and OSDs (ports 3300, 6789 and 6800 to 7568). If Ceph is only slow, set ROOK_CEPH_COMMANDS_TIMEOUT_SECONDS in the ConfigMap rook-ceph-operator-config to "60". The operator then retries automatically.
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CEPH_COMMANDS_TIMEOUT_SECONDS']
   run:
-  - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CEPH_COMMANDS_TIMEOUT_SECONDS":"60"}}''', if: 'if Ceph is well and only slow'}
+  - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CEPH_COMMANDS_TIMEOUT_SECONDS":"60"}}''', if: 'if Ceph is healthy and only slow'}
   seen: 'ceph-object-zonegroup-controller: failed to reconcile: radosgw-admin realm get failed with code -1: signal: interrupt'
   source: https://github.com/rook/rook/issues/10268
 - id: rook-radosgw-admin-get-failed-code-0
@@ -189,8 +189,8 @@ messages:
   if: ['CephCluster spec.network.provider = multus']
   releases: 'rook <1.12.9'
   lasts: true
-  means: 'with Multus this release of Rook runs radosgw-admin in a pod, loses its exit code there, and takes what does not exist yet for a failure'
-  cure: 'Update Rook to 1.12.9 or newer; realms, zone groups and zones are then made by themselves.'
+  means: with Multus this Rook version runs radosgw-admin in a pod, loses its exit code there, and treats what does not exist yet as a failure
+  cure: Update Rook to 1.12.9 or newer; realms, zone groups and zones are then created automatically.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.12.9', if: 'on Rook 1.12, without Helm'}
   seen: 'failed to create ceph realm: radosgw-admin realm get failed with code 0: command terminated with exit code 2'
@@ -198,15 +198,15 @@ messages:
 - id: rook-radosgw-admin-output-failed-unmarshal-json
   says: 'radosgw-admin {...} output: Failed to unmarshal json'
   lasts: true
-  means: 'radosgw-admin prints warnings beside its answer, and this release of Rook cannot read the two together'
-  cure: 'Update Rook to the newest patch release, which reads the answer alone. Realms, zone groups and zones that wait are then made by themselves.'
+  means: radosgw-admin prints warnings alongside its output, and this Rook version cannot read the two together
+  cure: Update Rook to the newest patch release, which ignores the warnings. Realms, zone groups and zones that are waiting are then created automatically.
   seen: 'failed to create ceph zone group: failed to parse `radosgw-admin period get` output: Failed to unmarshal json: invalid character ''p'' looking for beginning of value'
   source: https://github.com/rook/rook/issues/7318
 - id: rook-status-endpoints-invalid-value-null
   says: 'status.endpoints.{field}: Invalid value: "null"'
   lasts: true
-  means: 'the CRDs of Rook are already of a newer release than the operator, which cannot note the state of the object store in them'
-  cure: 'Upgrade the operator to the release of the CRDs. The object store itself goes on.'
+  means: the CRDs of Rook are already from a newer version than the operator, which cannot record the state of the object store in them
+  cure: Upgrade the operator to the version of the CRDs. The object store itself keeps working.
   seen: 'CephObjectStore.ceph.rook.io "my-store" is invalid: status.endpoints.insecure: Invalid value: "null": status.endpoints.insecure in body must be of type array: "null"'
   source: https://github.com/rook/rook/pull/11283
 - id: rook-waiting-process-radosgw-admin-return-osd-full-settings
@@ -214,6 +214,6 @@ messages:
   if: ['Ceph health.checks.OSD_FULL']
   lasts: true
   means: 'an OSD is full, so the settings of the object store cannot be written, and the command hangs'
-  cure: 'Make room first: add OSDs, or delete volumes, snapshots or buckets that nobody needs. The operator then goes on by itself.'
+  cure: 'Make room first: add OSDs, or delete volumes, snapshots or buckets that nobody needs. The operator then continues automatically.'
   seen: 'exec timeout waiting for process radosgw-admin to return. Sending interrupt signal to the process'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/util/exec/exec.go

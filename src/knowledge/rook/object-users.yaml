@@ -20,8 +20,8 @@ messages:
 - id: rook-account-id-name-already-exists-rgw-before-1-20-3
   says: 'an account with this ID or name already exists in RGW'
   releases: 'rook >=1.20.0, rook <1.20.3'
-  means: 'a CephObjectStoreAccount of this name existed before, and this release of Rook leaves the account in the object store when its object is deleted'
-  cure: 'Look which users belong to the old account. If there are none, remove it with "radosgw-admin account rm"; Rook then makes the new one. Rook 1.20.3 and later remove it by themselves.'
+  means: a CephObjectStoreAccount of this name existed before, and this Rook version leaves the account in the object store when its object is deleted
+  cure: Check which users belong to the old account. If there are none, remove it with "radosgw-admin account rm"; Rook then creates the new one. Rook 1.20.3 and later remove it automatically.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin account list --rgw-realm={store}'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin user list --account-id=<account> --rgw-realm={store}', if: 'to see the users of the old account'}
@@ -30,8 +30,8 @@ messages:
 - id: rook-already-exists-rgw-but-not-managed-cr
   says: already exists in RGW but is not managed by this CR
   lasts: true
-  means: the object store already has an account with this ID, which someone else made
-  cure: 'Choose another accountID in the spec of the CephObjectStoreAccount, or leave it out so that Rook makes one. Do not delete the account that exists: its users and buckets belong to it.'
+  means: the object store already has an account with this ID, which someone else created
+  cure: 'Choose another accountID in the spec of the CephObjectStoreAccount, or leave it out so that Rook creates one. Do not delete the account that exists: its users and buckets belong to it.'
   seen: account ID "RGW12345678901234567" already exists in RGW but is not managed by this CR; refusing to adopt a foreign account
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/account/controller.go
 - id: rook-cephobjectstoreuser-does-not-match-store-referenced
@@ -46,7 +46,7 @@ messages:
 - id: rook-could-not-find-cephobjectstore-referenced
   says: 'could not find CephObjectStore "{store}" referenced by CephObjectStoreUser'
   means: spec.store of the CephObjectStoreUser names {store}, and no such CephObjectStore exists in that namespace
-  cure: 'Correct spec.store. If the store lies in another namespace, set spec.clusterNamespace of the user and list the namespace of the user in spec.allowUsersInNamespaces of the store.'
+  cure: Correct spec.store. If the store is in another namespace, set spec.clusterNamespace of the user and list the namespace of the user in spec.allowUsersInNamespaces of the store.
   run:
   - {changes: 'kubectl -n <namespace> edit cephobjectstoreuser <user>', if: 'to correct spec.store or spec.clusterNamespace'}
   seen: 'could not find CephObjectStore "my-store" referenced by CephObjectStoreUser "app/my-user"'
@@ -62,10 +62,10 @@ messages:
 - id: rook-does-not-allow-creating-users-namespace
   says: 'does not allow creating users namespace "{namespace}"'
   means: the CephObjectStoreUser lives in {namespace}, which spec.allowUsersInNamespaces of its store does not list
-  cure: Add {namespace} to spec.allowUsersInNamespaces of the CephObjectStore; the user follows by itself.
+  cure: Add {namespace} to spec.allowUsersInNamespaces of the CephObjectStore; the user follows automatically.
   look: ['CephObjectStore/{store} spec.allowUsersInNamespaces']
   run:
-  - {changes: 'kubectl -n {ns} edit cephobjectstore {store}', if: 'if that namespace may make users'}
+  - {changes: 'kubectl -n {ns} edit cephobjectstore {store}', if: 'if that namespace may create users'}
   seen: 'object store "my-store" does not allow creating users namespace "app", the namespace must first be added to allowUsersInNamespaces'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/user/controller.go
 - id: rook-failed-create-key-user-keyexists
@@ -73,7 +73,7 @@ messages:
   overrides: [ceph-key-exists-tx]
   lasts: true
   means: 'another user of the object store already has the access key {key}'
-  cure: 'Put another access key into the Secret that spec.keys of the CephObjectStoreUser names, or take this key from the other user first. Each access key can belong to one user only.'
+  cure: Put another access key into the Secret that spec.keys of the CephObjectStoreUser names, or remove this key from the other user first. Each access key can belong to one user only.
   run:
   - {changes: 'kubectl -n <namespace> patch secret <secret> --type merge -p ''{"stringData":{"<entry>":"<access-key>"}}''', if: 'with another access key, in the Secret that spec.keys names'}
   seen: 'failed to reconcile keys for user "app": failed to create key "APPKEY1" for user "app": KeyExists tx0000 my-store'
@@ -91,8 +91,8 @@ messages:
 - id: rook-failed-update-ceph-object-user-capabilities
   says: 'failed to update ceph object user "{user}" capabilities{...}InvalidCapability'
   lasts: true
-  means: 'spec.capabilities of the CephObjectStoreUser {user} has one that this release of Ceph does not know'
-  cure: 'Take the newest ones out of spec.capabilities, or upgrade Ceph. The documentation of radosgw for your Ceph release lists those that it has.'
+  means: spec.capabilities of the CephObjectStoreUser {user} has one that this Ceph version does not support
+  cure: Remove the newest ones from spec.capabilities, or upgrade Ceph. The documentation of radosgw for your Ceph version lists those that it has.
   look: ['Object spec.capabilities']
   run:
   - {changes: 'kubectl -n <namespace> edit cephobjectstoreuser <user>', if: 'to take the newest ones out of spec.capabilities'}
@@ -102,8 +102,8 @@ messages:
   says: 'failed to generate UserKeySpec for "{user}": failed to get secret value: failed to get secret "{secret}"'
   releases: 'rook >=1.17.0, rook <1.17.6'
   lasts: true
-  means: 'the Secret {secret}, which spec.keys of the CephObjectStoreUser names, does not exist, and these releases of Rook want it even to delete the user'
-  cure: 'If the user is to be deleted, make the Secret again with any values under the names in spec.keys; the deletion then goes on. If the user stays, give the Secret its right keys. Rook 1.17.6 and later delete a user without it.'
+  means: the Secret {secret}, which spec.keys of the CephObjectStoreUser names, does not exist, and these Rook versions require it even to delete the user
+  cure: If the user is to be deleted, recreate the Secret with any values under the names in spec.keys; the deletion then continues. If the user stays, give the Secret the correct keys. Rook 1.17.6 and later delete a user without it.
   look: ['Object spec.keys']
   run:
   - {changes: 'kubectl -n <namespace> create secret generic <secret> --from-literal=<access entry>=<access key> --from-literal=<secret entry>=<secret key>', if: 'with the names that spec.keys gives'}
@@ -112,7 +112,7 @@ messages:
 - id: rook-invalid-op-mask-specified-user
   says: 'invalid op-mask specified for user "{user}"'
   lasts: true
-  means: 'spec.opMask of the CephObjectStoreUser {user} has a word that the gateway does not know'
+  means: spec.opMask of the CephObjectStoreUser {user} has a value that the gateway does not support
   cure: 'List only read, write and delete in spec.opMask; leave the field out to allow all three.'
   run:
   - {changes: 'kubectl -n <namespace> edit cephobjectstoreuser <user>', if: 'to correct spec.opMask'}
@@ -122,7 +122,7 @@ messages:
   says: 'no keys set for user "{user}"'
   lasts: true
   means: 'someone removed all keys of the user {user} in the object store, and the CephObjectStoreUser names none'
-  cure: 'Make a key with the command below; the operator then writes it to the Secret of the user. The buckets of {user} stay.'
+  cure: Create a key with the command below; the operator then writes it to the Secret of the user. The buckets of {user} stay.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin key create --uid={user} --rgw-realm={store} --rgw-zonegroup={store} --rgw-zone={store} --key-type=s3 --gen-access-key --gen-secret > /dev/null'}
   seen: 'failed to create/update object store user "app": no keys set for user "app"'
@@ -130,33 +130,33 @@ messages:
 - id: rook-referenced-cephobjectstoreaccount-no-account-id-yet
   says: 'referenced CephObjectStoreAccount "{account}" has no account ID yet'
   releases: 'rook >=1.20'
-  means: 'the account {account} is still being made, and the user has to wait for it'
-  cure: 'Wait a minute. If it stays, the events of the CephObjectStoreAccount {account} tell why the object store does not make it.'
+  means: the account {account} is still being created, and the user has to wait for it
+  cure: Wait a minute. If it persists, the events of the CephObjectStoreAccount {account} show why the object store does not create it.
   seen: 'referenced CephObjectStoreAccount "team-a" has no account ID yet'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/user/controller.go
 - id: rook-referenced-cephobjectstoreaccount-not-found
   says: 'referenced CephObjectStoreAccount "{account}" not found'
   means: spec.accountRef of the CephObjectStoreUser names {account}, which does not exist
-  cure: Make the CephObjectStoreAccount {account}; the user then follows by itself. accountRef cannot be changed later, so for another account recreate the user.
+  cure: Create the CephObjectStoreAccount {account}; the user then follows automatically. accountRef cannot be changed later, so for another account recreate the user.
   seen: 'referenced CephObjectStoreAccount "team-a" not found'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/user/controller.go
 - id: rook-referenced-cephobjectstoreaccount-not-ready
   says: 'referenced CephObjectStoreAccount "{account}" is not ready'
-  means: 'the user belongs to the account {account}, which the object store has not made yet'
-  cure: 'See why the CephObjectStoreAccount is not Ready; its events name the cause. The user follows within seconds.'
+  means: the user belongs to the account {account}, which the object store has not created yet
+  cure: Check why the CephObjectStoreAccount is not Ready; its events name the cause. The user follows within seconds.
   seen: 'referenced CephObjectStoreAccount "team-a" is not ready'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/user/controller.go
 - id: rook-spec-capabilities-unsupported-value
   says: 'spec.capabilities.{kind}: Unsupported value'
   lasts: true
   means: 'the permissions of the CephObjectStoreUser are not written as Rook expects them'
-  cure: 'Write each entry under spec.capabilities as "read", "write", "read, write" with a blank after the comma, or "*".'
+  cure: Write each entry under spec.capabilities as "read", "write", "read, write" with a space after the comma, or "*".
   seen: 'The CephObjectStoreUser "app" is invalid: spec.capabilities.buckets: Unsupported value: "read,write": supported values: "*", "read", "write", "read, write"'
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Object-Storage/ceph-object-store-user-crd.md
 - id: rook-user-reconcile-object-store-generate-ceph-secret
   says: 'user.(*ReconcileObjectStoreUser).generateCephUserSecret'
-  means: 'the user has no key in the object store any more, and this release of Rook crashes over that and does not try again'
-  cure: 'Make a key for the user with the command below (its name is that of the CephObjectStoreUser), then restart the operator, which writes it to the Secret. The buckets stay.'
+  means: the user has no key in the object store any more, and this Rook version crashes on that and does not try again
+  cure: Create a key for the user with the command below (its name is that of the CephObjectStoreUser), then restart the operator, which writes it to the Secret. The buckets stay.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin key create --uid=<user> --rgw-realm=<store> --key-type=s3 --gen-access-key --gen-secret', if: 'with the name of the CephObjectStoreUser and of its store'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'afterwards'}

@@ -3,7 +3,7 @@ objects:
   object: Secret rook-ceph-config
   made_by: 'the Rook operator, after the first mon runs'
   needed_by: 'all Ceph daemons, which read the addresses of the mons from it'
-  cure: 'Restart the operator; it makes the Secret again once the mons have quorum.'
+  cure: Restart the operator; it recreates the Secret once the mons have quorum.
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deploy/rook-ceph-operator'}
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/config/store.go
@@ -11,7 +11,7 @@ objects:
   object: Secret rook-ceph-mons-keyring
   made_by: 'the Rook operator, from the Secret rook-ceph-mon'
   needed_by: 'the mon pods'
-  cure: 'Restart the operator; it makes the Secret again from rook-ceph-mon, which must exist.'
+  cure: Restart the operator; it recreates the Secret from rook-ceph-mon, which must exist.
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deploy/rook-ceph-operator'}
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/mon.go
@@ -19,7 +19,7 @@ objects:
   object: Secret rook-ceph-admin-keyring
   made_by: 'the Rook operator, from the Secret rook-ceph-mon'
   needed_by: 'encrypted OSDs, the cmd-proxy of the mgr and other pods that need the admin key'
-  cure: 'Restart the operator; it makes the Secret again from rook-ceph-mon, which must exist.'
+  cure: Restart the operator; it recreates the Secret from rook-ceph-mon, which must exist.
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deploy/rook-ceph-operator'}
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/config/keyring/admin.go
@@ -27,7 +27,7 @@ objects:
   object: 'Secret rook-ceph-mgr-*-keyring'
   made_by: 'the Rook operator, before it makes the mgr'
   needed_by: 'the pod of that mgr'
-  cure: 'Restart the operator; it asks the mons for the key again.'
+  cure: Restart the operator; it fetches the key from the mons again.
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deploy/rook-ceph-operator'}
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mgr/config.go
@@ -35,7 +35,7 @@ objects:
   object: 'Secret rook-ceph-mds-*-keyring'
   made_by: 'the Rook operator, for each CephFilesystem'
   needed_by: 'the pods of its metadata servers'
-  cure: 'Restart the operator; it makes the Secret again as soon as Ceph is not in HEALTH_ERR.'
+  cure: Restart the operator; it recreates the Secret as soon as Ceph is not in HEALTH_ERR.
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deploy/rook-ceph-operator'}
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/file/mds/config.go
@@ -43,7 +43,7 @@ objects:
   object: 'Secret rook-ceph-rgw-*-keyring'
   made_by: 'the Rook operator, for each CephObjectStore'
   needed_by: 'the pods of its gateways'
-  cure: 'Restart the operator; it makes the Secret again as soon as Ceph is not in HEALTH_ERR.'
+  cure: Restart the operator; it recreates the Secret as soon as Ceph is not in HEALTH_ERR.
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deploy/rook-ceph-operator'}
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/config.go
@@ -51,19 +51,19 @@ objects:
   object: Secret rook-ceph-crash-collector-keyring
   made_by: 'the Rook operator, once the mons have quorum'
   needed_by: 'the crash collector pods'
-  cure: 'Nothing by hand: it comes with the first quorum. If it stays away, bring the mons to quorum: give Pending ones a node each, and open ports 3300 and 6789 between the nodes.'
+  cure: 'No manual action: it is created with the first quorum. If it does not appear, bring the mons to quorum: give Pending ones a node each, and open ports 3300 and 6789 between the nodes.'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/nodedaemon/crash.go
 - id: rook-object-secret-rook-ceph-exporter-keyring
   object: Secret rook-ceph-exporter-keyring
   made_by: 'the Rook operator, once the mons have quorum'
   needed_by: 'the pods rook-ceph-exporter'
-  cure: 'Nothing by hand: it comes with the first quorum. If it stays away, bring the mons to quorum: give Pending ones a node each, and open ports 3300 and 6789 between the nodes.'
+  cure: 'No manual action: it is created with the first quorum. If it does not appear, bring the mons to quorum: give Pending ones a node each, and open ports 3300 and 6789 between the nodes.'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/nodedaemon/exporter.go
 - id: rook-object-secret-rook-csi-rbd
   object: 'Secret rook-csi-rbd-*'
   made_by: 'the Rook operator once the mons have quorum, unless spec.csi.skipUserCreation is true; for an external cluster import-external-cluster.sh'
   needed_by: 'StorageClasses and the CSI pods for RBD volumes'
-  cure: 'Local cluster: restart the operator and see that the mons have quorum. External cluster: run import-external-cluster.sh again. The names in the StorageClass must match, also the namespace.'
+  cure: 'Local cluster: restart the operator and make sure that the mons have quorum. External cluster: run import-external-cluster.sh again. The names in the StorageClass must match, including the namespace.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'unless the cluster is external'}
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/csi/secrets.go
@@ -71,7 +71,7 @@ objects:
   object: 'Secret rook-csi-cephfs-*'
   made_by: 'the Rook operator once the mons have quorum, unless spec.csi.skipUserCreation is true; for an external cluster import-external-cluster.sh'
   needed_by: 'StorageClasses and the CSI pods for CephFS volumes'
-  cure: 'Local cluster: restart the operator and see that the mons have quorum. External cluster: run import-external-cluster.sh again. The names in the StorageClass must match, also the namespace.'
+  cure: 'Local cluster: restart the operator and make sure that the mons have quorum. External cluster: run import-external-cluster.sh again. The names in the StorageClass must match, including the namespace.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'unless the cluster is external'}
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/csi/secrets.go
@@ -79,7 +79,7 @@ objects:
   object: ConfigMap rook-config-override
   made_by: 'the Rook operator, empty, for settings of the administrator'
   needed_by: 'all Ceph daemons, which mount it as part of ceph.conf'
-  cure: 'Restart the operator; it makes an empty one. Put own settings back under the key config, with a line break at the end, and restart the daemons.'
+  cure: Restart the operator; it creates an empty one. Put custom settings back under the key config, with a trailing newline, and restart the daemons.
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deploy/rook-ceph-operator'}
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/utils.go
@@ -87,13 +87,13 @@ objects:
   object: ConfigMap rook-ceph-pdbstatemap
   made_by: 'the Rook operator'
   needed_by: 'the operator itself, to remember which failure domain is being drained'
-  cure: 'Nothing by hand; the operator makes it again.'
+  cure: No manual action; the operator recreates it.
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/disruption/clusterdisruption/osd.go
 - id: rook-object-secret-rook-ceph-dashboard-password
   object: Secret rook-ceph-dashboard-password
   made_by: 'the Rook operator, when spec.dashboard.enabled is true'
   needed_by: 'people who log in to the dashboard as admin'
-  cure: 'Restart the operator; it makes a new password and sets it in Ceph.'
+  cure: Restart the operator; it creates a new password and sets it in Ceph.
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deploy/rook-ceph-operator'}
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mgr/dashboard.go
@@ -109,13 +109,13 @@ objects:
   object: 'Secret rook-ceph-object-user-*'
   made_by: 'the Rook operator, for each CephObjectStoreUser'
   needed_by: 'applications that use the object store'
-  cure: 'Bring the CephObjectStoreUser to the phase Ready: correct its spec.store, or get the gateways of that object store to run; its status names any other reason. The Secret then comes in its namespace.'
+  cure: 'Bring the CephObjectStoreUser to the phase Ready: correct its spec.store, or get the gateways of that object store to run; its status names any other reason. The Secret then appears in its namespace.'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/user/controller.go
 - id: rook-object-service-rook-ceph-mon
   object: 'Service rook-ceph-mon-*'
   made_by: 'the Rook operator, one per mon, unless the mons use the host network'
   needed_by: 'all clients, whose list of mons holds the address of this Service'
-  cure: 'Do not make it by hand with a new address. Restart the operator; if the address changed, the mon is lost for the others, and Rook must replace it while the rest has quorum.'
+  cure: Do not create it by hand with a new address. Restart the operator; if the address changed, the mon is unreachable for the others, and Rook must replace it while the rest has quorum.
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deploy/rook-ceph-operator'}
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/service.go
@@ -123,7 +123,7 @@ objects:
   object: Service rook-ceph-mgr-dashboard
   made_by: 'the Rook operator, when spec.dashboard.enabled is true'
   needed_by: 'the dashboard and Ingresses in front of it'
-  cure: 'Set spec.dashboard.enabled of the CephCluster to true; the Service follows by itself.'
+  cure: Set spec.dashboard.enabled of the CephCluster to true; the Service follows automatically.
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"dashboard":{"enabled":true}}}'''}
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mgr/dashboard.go
@@ -131,13 +131,13 @@ objects:
   object: 'Service rook-ceph-rgw-*'
   made_by: 'the Rook operator, for each CephObjectStore'
   needed_by: 'applications and the operator itself, to reach the object store'
-  cure: Bring the mons to quorum and the OSDs up, and correct any field that the status of the CephObjectStore names. The Service comes as soon as Ceph is healthy enough for the operator to work on it.
+  cure: Bring the mons to quorum and the OSDs up, and correct any field that the status of the CephObjectStore names. The Service appears as soon as Ceph is healthy enough for the operator to work on it.
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/rgw.go
 - id: rook-object-serviceaccount-rook-ceph-system
   object: ServiceAccount rook-ceph-system
   made_by: 'common.yaml or the Rook charts'
   needed_by: 'the Rook operator'
-  cure: 'Apply common.yaml of the Rook release that runs, with the namespaces of this cluster put in; with Helm upgrade the charts rook-ceph and rook-ceph-cluster. The pods then appear by themselves.'
+  cure: Apply common.yaml of the running Rook version, with the namespaces of this cluster filled in; with Helm upgrade the charts rook-ceph and rook-ceph-cluster. The pods then appear automatically.
   run:
   - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator'}
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/common.yaml
@@ -145,7 +145,7 @@ objects:
   object: ServiceAccount rook-ceph-osd
   made_by: 'common.yaml or the Rook charts'
   needed_by: 'the OSD pods and their prepare jobs'
-  cure: 'Apply common.yaml of the Rook release that runs, with the namespaces of this cluster put in; with Helm upgrade the charts rook-ceph and rook-ceph-cluster. The pods then appear by themselves.'
+  cure: Apply common.yaml of the running Rook version, with the namespaces of this cluster filled in; with Helm upgrade the charts rook-ceph and rook-ceph-cluster. The pods then appear automatically.
   run:
   - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator'}
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/common.yaml
@@ -153,7 +153,7 @@ objects:
   object: ServiceAccount rook-ceph-mgr
   made_by: 'common.yaml or the Rook charts'
   needed_by: 'the mgr pods'
-  cure: 'Apply common.yaml of the Rook release that runs, with the namespaces of this cluster put in; with Helm upgrade the charts rook-ceph and rook-ceph-cluster. The pods then appear by themselves.'
+  cure: Apply common.yaml of the running Rook version, with the namespaces of this cluster filled in; with Helm upgrade the charts rook-ceph and rook-ceph-cluster. The pods then appear automatically.
   run:
   - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator'}
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/common.yaml
@@ -161,7 +161,7 @@ objects:
   object: ServiceAccount rook-ceph-cmd-reporter
   made_by: 'common.yaml or the Rook charts'
   needed_by: 'the version job and the tests of Multus networks'
-  cure: 'Apply common.yaml of the Rook release that runs, with the namespaces of this cluster put in; with Helm upgrade the charts rook-ceph and rook-ceph-cluster. The pods then appear by themselves.'
+  cure: Apply common.yaml of the running Rook version, with the namespaces of this cluster filled in; with Helm upgrade the charts rook-ceph and rook-ceph-cluster. The pods then appear automatically.
   run:
   - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator'}
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/common.yaml
@@ -169,7 +169,7 @@ objects:
   object: ServiceAccount rook-ceph-default
   made_by: 'common.yaml or the Rook charts'
   needed_by: 'mons, metadata servers and most other Ceph pods'
-  cure: 'Apply common.yaml of the Rook release that runs, with the namespaces of this cluster put in; with Helm upgrade the charts rook-ceph and rook-ceph-cluster. The pods then appear by themselves.'
+  cure: Apply common.yaml of the running Rook version, with the namespaces of this cluster filled in; with Helm upgrade the charts rook-ceph and rook-ceph-cluster. The pods then appear automatically.
   run:
   - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator'}
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/common.yaml
@@ -177,7 +177,7 @@ objects:
   object: ServiceAccount rook-ceph-rgw
   made_by: 'common.yaml or the Rook charts'
   needed_by: 'the gateways of object stores'
-  cure: 'Apply common.yaml of the Rook release that runs, with the namespaces of this cluster put in; with Helm upgrade the charts rook-ceph and rook-ceph-cluster. The pods then appear by themselves.'
+  cure: Apply common.yaml of the running Rook version, with the namespaces of this cluster filled in; with Helm upgrade the charts rook-ceph and rook-ceph-cluster. The pods then appear automatically.
   run:
   - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator'}
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/common.yaml
@@ -185,7 +185,7 @@ objects:
   object: ServiceAccount rook-ceph-purge-osd
   made_by: 'common.yaml or the Rook charts'
   needed_by: 'the job that removes an OSD'
-  cure: 'Apply common.yaml of the Rook release that runs, with the namespaces of this cluster put in; with Helm upgrade the charts rook-ceph and rook-ceph-cluster. The pods then appear by themselves.'
+  cure: Apply common.yaml of the running Rook version, with the namespaces of this cluster filled in; with Helm upgrade the charts rook-ceph and rook-ceph-cluster. The pods then appear automatically.
   run:
   - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator'}
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/common.yaml
@@ -193,7 +193,7 @@ objects:
   object: ServiceAccount objectstorage-provisioner
   made_by: 'common.yaml or the chart rook-ceph'
   needed_by: 'the Ceph COSI driver'
-  cure: 'Apply common.yaml of the Rook release that runs, or upgrade the chart rook-ceph.'
+  cure: Apply common.yaml of the running Rook version, or upgrade the chart rook-ceph.
   run:
   - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator'}
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/common.yaml
@@ -201,7 +201,7 @@ objects:
   object: 'ServiceAccount rook-csi-*-sa'
   made_by: 'common.yaml or the chart rook-ceph, in Rook releases before 1.20'
   needed_by: 'the CSI pods that the Rook operator runs itself (csi-rbdplugin, csi-cephfsplugin)'
-  cure: 'Apply common.yaml of the Rook release that runs, or upgrade the chart rook-ceph.'
+  cure: Apply common.yaml of the running Rook version, or upgrade the chart rook-ceph.
   run:
   - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator'}
   source: https://github.com/rook/rook/blob/v1.19.10/deploy/examples/common.yaml
@@ -209,7 +209,7 @@ objects:
   object: 'CustomResourceDefinition *.ceph.rook.io'
   made_by: 'crds.yaml, or the chart rook-ceph with crds.enabled'
   needed_by: 'the Rook operator, which does not start without any one of them'
-  cure: 'Apply crds.yaml of the Rook release that runs. If CRDs were deleted together with their objects, first read "Restoring CRDs After Deletion" in the disaster recovery guide.'
+  cure: Apply crds.yaml of the running Rook version. If CRDs were deleted together with their objects, first read "Restoring CRDs After Deletion" in the disaster recovery guide.
   run:
   - {changes: 'kubectl apply --server-side -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/crds.yaml', if: 'if the CRDs were never there, or as a step of "Restoring CRDs After Deletion"'}
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/crds.yaml
@@ -217,7 +217,7 @@ objects:
   object: 'CustomResourceDefinition *.csi.ceph.io'
   made_by: 'csi-operator.yaml, or the chart rook-ceph with its subchart'
   needed_by: 'the Rook operator since 1.18 and the ceph-csi-operator'
-  cure: 'Apply csi-operator.yaml of the Rook release that runs, then restart the Rook operator.'
+  cure: Apply csi-operator.yaml of the running Rook version, then restart the Rook operator.
   run:
   - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml | sed -e ''s/namespace: rook-ceph$/namespace: {operator_ns}/'' -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' | kubectl apply --server-side -f -', if: 'without Helm'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the CRDs are there'}
@@ -226,7 +226,7 @@ objects:
   object: 'CustomResourceDefinition *.objectbucket.io'
   made_by: 'crds.yaml, or the chart rook-ceph'
   needed_by: 'the Rook operator, to serve bucket claims'
-  cure: 'Apply crds.yaml of the Rook release that runs, then restart the operator.'
+  cure: Apply crds.yaml of the running Rook version, then restart the operator.
   run:
   - {changes: 'kubectl apply --server-side -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/crds.yaml'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'}
@@ -244,7 +244,7 @@ objects:
   object: 'ClusterRole rook-ceph-*'
   made_by: 'common.yaml or the Rook charts'
   needed_by: 'the operator and its pods, for their rights'
-  cure: 'Apply common.yaml of the Rook release that runs, or upgrade the charts.'
+  cure: Apply common.yaml of the running Rook version, or upgrade the charts.
   run:
   - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator'}
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/common.yaml
@@ -252,19 +252,19 @@ objects:
   object: StorageClass ceph-bucket
   made_by: 'the chart rook-ceph-cluster'
   needed_by: 'claims that ask for this class'
-  cure: 'Set storageClass.enabled to true below cephObjectStores in the values of the chart rook-ceph-cluster. Clusters made from the example manifests call this class rook-ceph-bucket; a claim must use the name that exists.'
+  cure: Set storageClass.enabled to true below cephObjectStores in the values of the chart rook-ceph-cluster. Clusters created from the example manifests call this class rook-ceph-bucket; an OBC must use the name that exists.
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/charts/rook-ceph-cluster/values.yaml
 - id: rook-object-secret-rook-ceph-osd-encryption-key
   object: 'Secret rook-ceph-osd-encryption-key-*'
   made_by: 'the Rook operator, when it makes an encrypted OSD on a PVC'
   needed_by: 'the OSD, whose disk cannot be read without it'
-  cure: 'Put the Secret back from a backup, with its key dmcrypt-key. Nothing else opens the disk: without a backup the data of this OSD are lost, so see first that they have full copies on other OSDs. Do not delete the PVC or the OSD before that.'
+  cure: 'Put the Secret back from a backup, with its key dmcrypt-key. Nothing else opens the disk: without a backup the data of this OSD is lost, so first make sure that it has full replicas on other OSDs. Do not delete the PVC or the OSD before that.'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/kms/k8s.go
 - id: rook-object-configmap-rook-ceph-rgw-mime-types
   object: 'ConfigMap rook-ceph-rgw-*-mime-types'
   made_by: 'the Rook operator, for each CephObjectStore'
   needed_by: 'the gateways of that object store, which start only with it'
-  cure: 'Restart the operator; it makes the ConfigMap again for each CephObjectStore.'
+  cure: Restart the operator; it recreates the ConfigMap for each CephObjectStore.
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deploy/rook-ceph-operator'}
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/mime.go
@@ -272,7 +272,7 @@ objects:
   object: 'Secret rook-ceph-client-*'
   made_by: 'the Rook operator, for each CephClient'
   needed_by: 'applications that reach Ceph with the key of that CephClient'
-  cure: 'Restart the operator; it writes the key of the CephClient into the Secret again. If no CephClient of that name exists, make it first.'
+  cure: Restart the operator; it writes the key of the CephClient into the Secret again. If no CephClient of that name exists, create it first.
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deploy/rook-ceph-operator'}
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/client/controller.go
@@ -280,7 +280,7 @@ objects:
   object: 'Secret pool-peer-token-*'
   made_by: 'the Rook operator, for each CephBlockPool with mirroring'
   needed_by: 'the other cluster, which copies from this pool with it'
-  cure: 'Set spec.mirroring.enabled of the CephBlockPool to true, with a mode; the operator then makes the Secret. On the other cluster make a Secret with its token and pool and name it in spec.mirroring.peers.'
+  cure: Set spec.mirroring.enabled of the CephBlockPool to true, with a mode; the operator then creates the Secret. On the other cluster create a Secret with its token and pool and name it in spec.mirroring.peers.
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"mirroring":{"enabled":true,"mode":"image"}}}''', if: 'if the pool shall mirror single images'}
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/mirror_peer.go

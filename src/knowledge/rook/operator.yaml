@@ -14,15 +14,15 @@ messages:
   says: 'in body must be of type string: "{type}"'
   unless: 'of type string: "null"'
   lasts: true
-  means: 'a value that must be text stands there without quotes, so YAML reads it as {type}'
-  cure: 'Put the value into quotes, as "2" or "true". All values under storage.config, storage.nodes[].config, devices[].config and cephConfig must be quoted.'
+  means: a value that must be a string is unquoted, so YAML reads it as {type}
+  cure: Quote the value, as in "2" or "true". All values under storage.config, storage.nodes[].config, devices[].config and cephConfig must be quoted.
   seen: 'The CephCluster "rook-ceph" is invalid: spec.storage.config.osdsPerDevice: Invalid value: "integer": spec.storage.config.osdsPerDevice in body must be of type string: "integer"'
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Cluster/ceph-cluster-crd.md
 - id: rook-calling-webhook-wh-rook-ceph-admission-controller
   says: 'failed calling webhook "{kind}-wh-rook-ceph-admission-controller'
   releases: 'rook >=1.13'
   lasts: true
-  means: 'Rook 1.13 no longer has an admission webhook, but the configuration of the old one is still there, so the API server calls nobody and refuses changes'
+  means: Rook 1.13 no longer has an admission webhook, but the configuration of the old one is still there, so the API server calls a missing webhook and rejects changes
   cure: 'Delete the ValidatingWebhookConfiguration rook-ceph-webhook and the Service rook-ceph-admission-controller. No data and no daemon depends on them.'
   run:
   - {changes: 'kubectl delete validatingwebhookconfiguration rook-ceph-webhook'}
@@ -32,14 +32,14 @@ messages:
 - id: rook-cannot-detect-pod-name-provide-using-downward
   says: 'cannot detect the pod name{...}Please provide it using the downward API'
   lasts: true
-  means: 'the Deployment of the operator lacks the variables POD_NAME and POD_NAMESPACE, mostly as its manifest is older or was written by hand'
-  cure: 'Apply operator.yaml of the Rook release that runs, or install the chart rook-ceph; both set POD_NAME and POD_NAMESPACE from metadata.name and metadata.namespace.'
+  means: the Deployment of the operator lacks the variables POD_NAME and POD_NAMESPACE, usually because its manifest is older or was written by hand
+  cure: Apply operator.yaml of the running Rook version, or install the chart rook-ceph; both set POD_NAME and POD_NAMESPACE from metadata.name and metadata.namespace.
   seen: 'failed to run operator: cannot detect the pod name. Please provide it using the downward API in the manifest file'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/k8sutil/pod.go
 - id: rook-cannot-expand-pvc-storage-class-does-not-allow
   says: 'cannot expand PVC "{pvc}". storage class "{class}" does not allow expansion'
-  means: the storage of a device set was raised, but the StorageClass {class} forbids larger volumes
-  cure: Set allowVolumeExpansion to true in the StorageClass {class}, if its driver can do it; else put the old size back into the device set and add new volumes instead.
+  means: the storage of a device set was raised, but the StorageClass {class} forbids volume expansion
+  cure: Set allowVolumeExpansion to true in the StorageClass {class}, if its driver can do it; otherwise put the old size back into the device set and add new volumes instead.
   look: ['StorageClass/{class} provisioner']
   run:
   - {changes: 'kubectl patch storageclass {class} --type merge -p ''{"allowVolumeExpansion":true}''', if: 'if its driver can expand volumes'}
@@ -49,8 +49,8 @@ messages:
 - id: rook-cannot-unmarshal-affinity
   says: 'cannot unmarshal affinity:'
   lasts: true
-  means: 'a node affinity in the settings of the operator is written as YAML or JSON, but is no node affinity'
-  cure: 'Write it as labels, for example "role=storage-node; storage=rook,ceph", or as the object that stands under nodeAffinity in a pod, beginning with requiredDuringSchedulingIgnoredDuringExecution.'
+  means: a node affinity in the settings of the operator is written as YAML or JSON, but is not a valid node affinity
+  cure: Write it as labels, for example "role=storage-node; storage=rook,ceph", or as the object that goes under nodeAffinity in a pod, beginning with requiredDuringSchedulingIgnoredDuringExecution.
   run:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config'}
   seen: 'failed to parse DISCOVER_AGENT_NODE_AFFINITY. cannot unmarshal affinity: json: cannot unmarshal string into Go value of type v1.NodeAffinity'
@@ -59,7 +59,7 @@ messages:
   says: 'ROOK_CEPH_ALLOW_LOOP_DEVICES is set to an invalid value'
   lasts: true
   means: 'ROOK_CEPH_ALLOW_LOOP_DEVICES is neither true nor false, so Rook leaves loop devices alone'
-  cure: 'Set ROOK_CEPH_ALLOW_LOOP_DEVICES to "true" in the ConfigMap rook-ceph-operator-config if this is a test cluster whose OSDs shall use loop devices.'
+  cure: Set ROOK_CEPH_ALLOW_LOOP_DEVICES to "true" in the ConfigMap rook-ceph-operator-config if this is a test cluster whose OSDs should use loop devices.
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CEPH_ALLOW_LOOP_DEVICES']
   run:
   - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CEPH_ALLOW_LOOP_DEVICES":"true"}}''', if: 'for a test cluster on loop devices'}
@@ -70,7 +70,7 @@ messages:
   says: 'ROOK_CEPH_COMMANDS_TIMEOUT is "{value}" but it should be >= 1'
   weak: true
   lasts: true
-  means: 'ROOK_CEPH_COMMANDS_TIMEOUT_SECONDS is {value}, which is no whole number of seconds, and Rook takes 15 instead'
+  means: ROOK_CEPH_COMMANDS_TIMEOUT_SECONDS is {value}, which is not a whole number of seconds, and Rook uses 15 instead
   cure: 'Write only digits to ROOK_CEPH_COMMANDS_TIMEOUT_SECONDS in the ConfigMap rook-ceph-operator-config, for example "60" and not "60s".'
   run:
   - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CEPH_COMMANDS_TIMEOUT_SECONDS":"<seconds>"}}''', if: 'with digits only, such as 60'}
@@ -88,15 +88,15 @@ messages:
   says: 'cephfs-provisioner-sa" cannot {verb} resource "nodes"'
   releases: 'rook <1.10.12'
   lasts: true
-  means: 'a StorageClass with WaitForFirstConsumer makes the CephFS provisioner look up nodes, and the roles of Rook before 1.10.12 do not allow it'
+  means: a StorageClass with WaitForFirstConsumer creates the CephFS provisioner look up nodes, and the roles of Rook before 1.10.12 do not allow it
   cure: 'Upgrade Rook to 1.10.12 or later together with its common.yaml or chart. Until then use a StorageClass for CephFS with volumeBindingMode Immediate.'
   seen: 'failed to list *v1.Node: nodes is forbidden: User "system:serviceaccount:rook-ceph:rook-csi-cephfs-provisioner-sa" cannot list resource "nodes" in API group "" at the cluster scope'
   source: https://github.com/rook/rook/issues/11694
 - id: rook-client-exists-update-caps-exit-status-22
   says: 'client "{client}" exists, failed to update client caps{...}exit status 22'
   lasts: true
-  means: 'Ceph does not understand the new rights that spec.caps gives the user {client}; it keeps the old ones'
-  cure: 'Correct spec.caps of the CephClient: one line each for mon, mgr, osd and mds, for example osd: "profile rbd pool=replicapool". The operator then makes the user by itself.'
+  means: Ceph does not understand the new caps that spec.caps gives the user {client}; it keeps the old ones
+  cure: 'Correct spec.caps of the CephClient: one line each for mon, mgr, osd and mds, for example osd: "profile rbd pool=replicapool". The operator then creates the user automatically.'
   look: ['Object spec.caps']
   run:
   - {changes: 'kubectl -n {ns} edit cephclient {client}'}
@@ -106,7 +106,7 @@ messages:
   says: 'config data must end with a trailing newline'
   releases: 'rook >=1.20.2'
   means: the key config of the ConfigMap rook-config-override does not end with a line break
-  cure: Write the value of the key config as a block (config with a vertical bar, then the lines) or add an empty last line. The operator then goes on by itself.
+  cure: Write the value of the key config as a block (config with a vertical bar, then the lines) or add an empty last line. The operator then continues automatically.
   run:
   - {changes: 'kubectl -n {ns} edit configmap rook-config-override'}
   seen: 'invalid configmap "rook-config-override": config data must end with a trailing newline'
@@ -115,8 +115,8 @@ messages:
   says: 'failed to copy connection config to /etc/ceph. failed to write'
   releases: 'rook <1.10.8'
   restart_cures: true
-  means: 'the file ceph.conf of this pod was written once without the right to change it, and this release of Rook wants to write it again'
-  cure: 'Delete this pod; the new one starts with a fresh folder. Rook 1.10.8 and later do not have this fault.'
+  means: the file ceph.conf of this pod was written once without permission to change it, and this Rook version wants to write it again
+  cure: Delete this pod; the new one starts with a fresh directory. Rook 1.10.8 and later do not have this bug.
   run:
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}'}
   seen: 'failed to copy connection config to /etc/ceph. failed to write "/etc/ceph/ceph.conf": open /etc/ceph/ceph.conf: permission denied'
@@ -124,8 +124,8 @@ messages:
 - id: rook-could-not-find-node-hostname-label-before-1-19-7
   says: 'could not find node "{name}" hostname label'
   releases: 'rook <1.19.7'
-  means: 'no node is called {name}; if {name} is only the label kubernetes.io/hostname of a node, this release of Rook looks for it in a wrong way'
-  cure: 'If the node was removed for good, take it out of spec.storage.nodes. If its hostname label differs from its name, upgrade Rook to 1.19.7, 1.20.1 or later.'
+  means: no node is called {name}; if {name} is only the label kubernetes.io/hostname of a node, this Rook version looks it up incorrectly
+  cure: If the node was removed for good, remove it from spec.storage.nodes. If its hostname label differs from its name, upgrade Rook to 1.19.7, 1.20.1 or later.
   look: ['CephCluster spec.storage.nodes.*.name']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if the node was removed for good'}
@@ -135,8 +135,8 @@ messages:
 - id: rook-could-not-find-node-hostname-label-before-1-20-1
   says: 'could not find node "{name}" hostname label'
   releases: 'rook >=1.20.0, rook <1.20.1'
-  means: 'no node is called {name}; if {name} is only the label kubernetes.io/hostname of a node, this release of Rook looks for it in a wrong way'
-  cure: 'If the node was removed for good, take it out of spec.storage.nodes. If its hostname label differs from its name, upgrade Rook to 1.19.7, 1.20.1 or later.'
+  means: no node is called {name}; if {name} is only the label kubernetes.io/hostname of a node, this Rook version looks it up incorrectly
+  cure: If the node was removed for good, remove it from spec.storage.nodes. If its hostname label differs from its name, upgrade Rook to 1.19.7, 1.20.1 or later.
   look: ['CephCluster spec.storage.nodes.*.name']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if the node was removed for good'}
@@ -146,19 +146,19 @@ messages:
 - id: rook-exec-timeout-waiting-process-return
   says: 'exec timeout waiting for process {command} to return'
   weak: true
-  means: 'a {command} command of the operator got no answer within its time limit, which is 15 seconds if nothing else is set'
-  cure: 'See whether Ceph is well: mons without quorum or inactive placement groups make it hang. If the nodes also show full CPUs, their containerd has LimitNOFILE=infinity: set it to 1048576 and restart containerd and the mons. If Ceph is only slow, raise ROOK_CEPH_COMMANDS_TIMEOUT_SECONDS in the ConfigMap rook-ceph-operator-config to 60.'
+  means: a {command} command of the operator got no answer within its timeout, which is 15 seconds by default
+  cure: 'Check whether Ceph is healthy: mons without quorum or inactive placement groups make it hang. If the nodes also show saturated CPUs, their containerd has LimitNOFILE=infinity: set it to 1048576 and restart containerd and the mons. If Ceph is only slow, raise ROOK_CEPH_COMMANDS_TIMEOUT_SECONDS in the ConfigMap rook-ceph-operator-config to 60.'
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CEPH_COMMANDS_TIMEOUT_SECONDS']
   run:
-  - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CEPH_COMMANDS_TIMEOUT_SECONDS":"60"}}''', if: 'if Ceph is well and only slow'}
+  - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CEPH_COMMANDS_TIMEOUT_SECONDS":"60"}}''', if: 'if Ceph is healthy and only slow'}
   - {reads: 'systemctl show containerd -p LimitNOFILE', on: 'that node', if: 'on a node with full CPUs'}
   seen: 'exec timeout waiting for process radosgw-admin to return. Sending interrupt signal to the process'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/util/exec/exec.go
 - id: rook-exec-timeout-waiting-process-rook-ceph-commands
   says: 'exec timeout waiting for process {command}'
   if: ['ConfigMap/rook-ceph-operator-config data.ROOK_CEPH_COMMANDS_TIMEOUT_SECONDS < 15', 'Ceph no health.checks.PG_AVAILABILITY']
-  means: 'ROOK_CEPH_COMMANDS_TIMEOUT_SECONDS is {value}, so the operator gives up its Ceph commands sooner than after the usual 15 seconds'
-  cure: 'Set ROOK_CEPH_COMMANDS_TIMEOUT_SECONDS in the ConfigMap rook-ceph-operator-config to "15". The operator then tries again by itself.'
+  means: ROOK_CEPH_COMMANDS_TIMEOUT_SECONDS is {value}, so the operator gives up on its Ceph commands sooner than after the usual 15 seconds
+  cure: Set ROOK_CEPH_COMMANDS_TIMEOUT_SECONDS in the ConfigMap rook-ceph-operator-config to "15". The operator then retries automatically.
   run:
   - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CEPH_COMMANDS_TIMEOUT_SECONDS":"15"}}'''}
   fix: ['ConfigMap/rook-ceph-operator-config data.ROOK_CEPH_COMMANDS_TIMEOUT_SECONDS = 15']
@@ -167,19 +167,19 @@ messages:
 - id: rook-exists-but-cap-does-not-match
   says: 'exists but cap {cap} does not match'
   lasts: true
-  means: 'the Ceph user exists already with other rights, so it is not made anew'
-  cure: 'External cluster: start create-external-cluster-resources.py of the Rook release that runs with --upgrade and the former --run-as-user, which gives the users their new rights. For a user of your own set the rights with "ceph auth caps".'
+  means: the Ceph user already exists with different caps, so it is not recreated
+  cure: 'External cluster: run create-external-cluster-resources.py of the running Rook version with --upgrade and the former --run-as-user, which gives the users their new caps. For a user of your own set the caps with "ceph auth caps".'
   run:
   - {changes: 'python3 create-external-cluster-resources.py --upgrade --run-as-user <former user>', on: 'external-ceph', if: 'for an external cluster'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps <user> mon ''<rights>'' osd ''<rights>''', if: 'for a user of your own, with all rights that it shall have'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps <user> mon ''<rights>'' osd ''<rights>''', if: 'for a user of your own, with all caps that it should have'}
   seen: 'Error EINVAL: key for client.csi-rbd-node exists but cap osd does not match'
   source: https://github.com/rook/rook/issues/9589
 - id: rook-failed-add-blocklist-range-0-32
   says: 'failed to add blocklist range "{ip}:0/32"'
   releases: 'rook >=1.12.0, rook <1.12.3'
   lasts: true
-  means: 'this release of Rook writes the address of the lost node with a port into the NetworkFence, so Ceph refuses it and the node is not locked out'
-  cure: 'Correct spec.cidrs of the NetworkFence: {ip}/32, without :0. Its volumes are then released for other nodes. Rook 1.12.3 and later write the address right.'
+  means: this Rook version writes the address of the lost node with a port into the NetworkFence, so Ceph rejects it and the node is not fenced
+  cure: 'Correct spec.cidrs of the NetworkFence: {ip}/32, without :0. Its volumes are then released for other nodes. Rook 1.12.3 and later write the address correctly.'
   run:
   - {changes: 'kubectl edit networkfences.csiaddons.openshift.io <fence>', if: 'to write {ip}/32 into spec.cidrs'}
   seen: 'failed to add blocklist range "10.63.0.5:0/32": failed to blocklist IP "10.63.0.5:0/32": exit status 22'
@@ -188,8 +188,8 @@ messages:
   says: 'failed to create assimilateConf temp dir for'
   releases: 'rook >=1.10.2, rook <1.12.6'
   lasts: true
-  means: 'the container of the operator has no folder /tmp to write to, and this release of Rook wants to put the settings for Ceph there'
-  cure: 'Mount an emptyDir at /tmp in the Deployment rook-ceph-operator, or take readOnlyRootFilesystem out of it. Rook 1.12.6 and later use /var/lib/rook, which is always there.'
+  means: the container of the operator has no /tmp directory to write to, and this Rook version wants to put the settings for Ceph there
+  cure: Mount an emptyDir at /tmp in the Deployment rook-ceph-operator, or remove readOnlyRootFilesystem from it. Rook 1.12.6 and later use /var/lib/rook, which is always there.
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch deployment rook-ceph-operator --type strategic -p ''{"spec":{"template":{"spec":{"volumes":[{"name":"tmp","emptyDir":{}}],"containers":[{"name":"rook-ceph-operator","volumeMounts":[{"name":"tmp","mountPath":"/tmp"}]}]}}}}'''}
   seen: 'failed to create assimilateConf temp dir for  global.: open /tmp/2183: read-only file system'
@@ -197,8 +197,8 @@ messages:
 - id: rook-failed-create-client-exit-status-22
   says: 'failed to create client "{client}"{...}exit status 22'
   lasts: true
-  means: 'Ceph does not understand the rights that spec.caps gives the user {client}'
-  cure: 'Correct spec.caps of the CephClient: one line each for mon, mgr, osd and mds, for example osd: "profile rbd pool=replicapool". The operator then makes the user by itself.'
+  means: Ceph does not understand the caps that spec.caps gives the user {client}
+  cure: 'Correct spec.caps of the CephClient: one line each for mon, mgr, osd and mds, for example osd: "profile rbd pool=replicapool". The operator then creates the user automatically.'
   look: ['Object spec.caps']
   run:
   - {changes: 'kubectl -n {ns} edit cephclient {client}'}
@@ -207,7 +207,7 @@ messages:
 - id: rook-failed-delete-existing-results-configmap
   says: 'failed to delete existing results ConfigMap {map}.'
   means: the garbage collector of Kubernetes does not delete the ConfigMap {map} of an earlier job, and the next job must wait for that
-  cure: 'Repair the garbage collector: the log of kube-controller-manager names the CRD whose conversion webhook does not answer; bring that webhook back, or delete the CRD if nobody needs it. To go on at once, remove the finalizers of the ConfigMap {map}; that helps only once.'
+  cure: 'Fix the garbage collector: the log of kube-controller-manager names the CRD whose conversion webhook does not answer; bring that webhook back, or delete the CRD if nobody needs it. To continue at once, remove the finalizers of the ConfigMap {map}; that helps only once.'
   look: ['ConfigMap/{map} metadata.finalizers']
   run:
   - {changes: 'kubectl -n {ns} patch configmap {map} --type merge -p ''{"metadata":{"finalizers":null}}''', if: 'to go on at once, which helps only once'}
@@ -225,8 +225,8 @@ messages:
 - id: rook-failed-get-create-update-auth-key
   says: 'failed to get, create, or update auth key for {user}'
   releases: 'rook <1.19.10'
-  means: 'the operator could neither make the Ceph user {user} nor change its rights, and this release of Rook shows the error of the first attempt, not the one that matters'
-  cure: 'See with the command below whether {user} exists. If the mons answer, restart the operator to let it try again; Rook 1.19.10 and 1.20.6 show the true error.'
+  means: the operator could neither create the Ceph user {user} nor change its caps, and this Rook version shows the error of the first attempt, not the one that matters
+  cure: Check with the command below whether {user} exists. If the mons answer, restart the operator to let it try again; Rook 1.19.10 and 1.20.6 show the real error.
   look: ['Pods {ns} app=rook-ceph-mon']
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if the mons answer'}
@@ -236,8 +236,8 @@ messages:
 - id: rook-failed-get-create-update-auth-key-before-1-20-6
   says: 'failed to get, create, or update auth key for {user}'
   releases: 'rook >=1.20.0, rook <1.20.6'
-  means: 'the operator could neither make the Ceph user {user} nor change its rights, and this release of Rook shows the error of the first attempt, not the one that matters'
-  cure: 'See with the command below whether {user} exists. If the mons answer, restart the operator to let it try again; Rook 1.19.10 and 1.20.6 show the true error.'
+  means: the operator could neither create the Ceph user {user} nor change its caps, and this Rook version shows the error of the first attempt, not the one that matters
+  cure: Check with the command below whether {user} exists. If the mons answer, restart the operator to let it try again; Rook 1.19.10 and 1.20.6 show the real error.
   look: ['Pods {ns} app=rook-ceph-mon']
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if the mons answer'}
@@ -247,15 +247,15 @@ messages:
 - id: rook-failed-get-storageclass-not-found
   says: 'failed to get storageClass "{class}". {...}not found'
   lasts: true
-  means: 'the StorageClass {class} of a claim that Rook should enlarge does not exist any more'
-  cure: 'Make the StorageClass {class} again with the same provisioner and with allowVolumeExpansion true; its volumes were not touched. The operator then enlarges the claim at its next run.'
+  means: the StorageClass {class} of a PVC that Rook should expand does not exist any more
+  cure: Recreate the StorageClass {class} with the same provisioner and with allowVolumeExpansion true; its volumes were not affected. The operator then expands the PVC on its next run.
   seen: 'E | op-k8sutil: failed to get storageClass "fast-local". storageclasses.storage.k8s.io "fast-local" not found'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/k8sutil/pvc.go
 - id: rook-failed-getting-cidr-ip-no-info
   says: 'failed getting CIDR for IP "{ip}": no info for ip'
   lasts: true
-  means: 'the network plugin reported the address {ip} for the Ceph network, but the trial pod has no such address on that interface'
-  cure: 'Write the address range of the network into spec.network.addressRanges.public (and cluster, if there is one) of the CephCluster; Rook then starts no trial pod.'
+  means: the network plugin reported the address {ip} for the Ceph network, but the canary pod has no such address on that interface
+  cure: Write the address range of the network into spec.network.addressRanges.public (and cluster, if there is one) of the CephCluster; Rook then starts no canary pod.
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
@@ -265,8 +265,8 @@ messages:
   says: 'failed to list *v1.Ceph{kind}: json: cannot unmarshal'
   in: [rook-ceph-operator]
   lasts: true
-  means: 'a field of some Ceph{kind} has another shape than the operator can read, so it sees none of them'
-  cure: 'The words after "Go struct field" name the field and what it must be: correct it in the manifest or chart values. Apply the CRDs of the Rook release that runs, which refuse such mistakes at once.'
+  means: a field of some Ceph{kind} has a format that the operator cannot parse, so it sees none of them
+  cure: 'The text after "Go struct field" names the field and what it must be: correct it in the manifest or chart values. Apply the CRDs of the running Rook version, which reject such mistakes immediately.'
   run:
   - {changes: 'kubectl -n {ns} edit Ceph{kind} <name>', if: 'to correct the field'}
   - {changes: 'kubectl apply --server-side -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/crds.yaml', if: 'unless Helm manages the CRDs'}
@@ -276,8 +276,8 @@ messages:
   says: 'failed to list *v1.Ceph{kind}: {...}ReadString: expects'
   in: [rook-ceph-operator]
   lasts: true
-  means: 'a field of some Ceph{kind} has another shape than the operator can read, mostly as lines are indented wrongly (nodes below config in spec.storage), so it sees none of them'
-  cure: 'Correct the field that the message names last in the manifest or chart values: spec.storage.config takes only plain words and numbers in quotes, and nodes stands beside it, not below. Apply the CRDs of the Rook release that runs, which refuse such mistakes at once.'
+  means: a field of some Ceph{kind} has a format that the operator cannot parse, usually because lines are indented wrongly (nodes below config in spec.storage), so it sees none of them
+  cure: 'Correct the field that the message names last in the manifest or chart values: spec.storage.config accepts only plain strings and quoted numbers, and nodes goes next to it, not under it. Apply the CRDs of the running Rook version, which reject such mistakes at once.'
   run:
   - {changes: 'kubectl -n {ns} edit Ceph{kind} <name>', if: 'to correct the field'}
   - {changes: 'kubectl apply --server-side -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/crds.yaml', if: 'unless Helm manages the CRDs'}
@@ -286,8 +286,8 @@ messages:
 - id: rook-failed-load-config-data-rook-override
   says: 'failed to load config data from "rook-config-override"'
   weak: true
-  means: 'the text in the ConfigMap rook-config-override is no valid ceph.conf, so the operator cannot write its own and sets up nothing more'
-  cure: 'Correct data.config of the ConfigMap rook-config-override; the end of the message says what is wrong there. Take out what you do not need: most settings belong in spec.cephConfig of the CephCluster.'
+  means: the text in the ConfigMap rook-config-override is not a valid ceph.conf, so the operator cannot write its own and sets up nothing more
+  cure: 'Correct data.config of the ConfigMap rook-config-override; the end of the message says what is wrong there. Remove what you do not need: most settings belong in spec.cephConfig of the CephCluster.'
   run:
   - {changes: 'kubectl -n {ns} edit configmap rook-config-override'}
   seen: 'failed to merge global config with "rook-config-override": failed to load config data from "rook-config-override": empty key name: = 3'
@@ -296,8 +296,8 @@ messages:
   says: 'failed to load operator settings configmap.'
   weak: true
   overrides: [kubernetes-443-i-o-timeout]
-  means: 'the operator could not read its settings when it started, and ended'
-  cure: 'See what stands behind this in the line. With "forbidden", apply common.yaml of this release of Rook, or the chart, once more. With a timeout, repair the way from the pods to the API server of Kubernetes.'
+  means: the operator could not read its settings when it started, and exited
+  cure: Check what follows this in the line. With "forbidden", apply common.yaml of this Rook version, or the chart, once more. With a timeout, fix the path from the pods to the Kubernetes API server.
   run:
   - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'if it says forbidden, without Helm, for the first cluster of this operator'}
   seen: 'panic: failed to load operator settings configmap. Get "https://10.96.0.1:443/api/v1/namespaces/rook-ceph/configmaps/rook-ceph-operator-config": dial tcp 10.96.0.1:443: i/o timeout'
@@ -305,7 +305,7 @@ messages:
 - id: rook-failed-parse-log-level-defaulting
   says: 'failed to parse log level "{level}". defaulting to'
   weak: true
-  means: 'ROOK_LOG_LEVEL is {level}, which is no log level, so the operator logs at the level INFO'
+  means: ROOK_LOG_LEVEL is {level}, which is not a log level, so the operator logs at the level INFO
   cure: 'Set ROOK_LOG_LEVEL in the ConfigMap rook-ceph-operator-config (in the chart: logLevel) to ERROR, WARNING, INFO or DEBUG, in capital letters.'
   run:
   - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_LOG_LEVEL":"<level>"}}''', if: 'with ERROR, WARNING, INFO or DEBUG'}
@@ -336,7 +336,7 @@ messages:
   in: [rook-ceph-operator]
   weak: true
   means: the ConfigMap {map} is missing in the namespace of the operator
-  cure: Make the ConfigMap; for rook-ceph-operator-config an empty one is enough, since the operator only needs it to exist.
+  cure: Create the ConfigMap; for rook-ceph-operator-config an empty one is enough, since the operator only needs it to exist.
   run:
   - {changes: 'kubectl -n {operator_ns} create configmap rook-ceph-operator-config', if: 'if it is rook-ceph-operator-config that is missing'}
   seen: 'failed to retrieve "rook-ceph-operator-config" configmap. configmaps "rook-ceph-operator-config" not found'
@@ -345,16 +345,16 @@ messages:
   says: 'fatal error: concurrent map'
   in: [rook-ceph-operator]
   releases: 'rook <1.19'
-  means: 'the Rook operator ended itself over a known fault, in which two of its checks write to the same list'
-  cure: 'It starts again by itself and goes on; Ceph is not touched. Upgrade Rook to 1.19 or later if it happens often.'
+  means: the Rook operator aborted on a known bug, in which two of its checks write to the same list
+  cure: It restarts automatically and continues; Ceph is not affected. Upgrade Rook to 1.19 or later if it happens often.
   seen: 'fatal error: concurrent map read and map write'
   source: https://github.com/rook/rook/commit/bf6c295d0
 - id: rook-gave-up-waiting-batch-job-deleted
   says: 'gave up waiting for batch job {job} to be deleted'
   in: [rook-ceph-operator]
   lasts: true
-  means: 'the former job {job} does not go away, mostly because its pod hangs on a node that does not answer, and so no new one starts'
-  cure: 'Bring the node of that pod back. If it is gone for good, delete its Node object or force the deletion of the pod; the operator then starts the job again. The disks are not touched by this.'
+  means: the former job {job} does not go away, usually because its pod hangs on a node that does not answer, and so no new one starts
+  cure: Bring the node of that pod back. If it is gone for good, delete its Node object or force the deletion of the pod; the operator then starts the job again. The disks are not affected by this.
   look: ['Pods {ns} job-name={job}']
   run:
   - {disrupts: 'kubectl -n {ns} delete pods -l job-name={job} --force --grace-period=0', if: 'only if the node of that pod is gone for good'}
@@ -364,15 +364,15 @@ messages:
   says: 'gave up waiting for deployment "{deployment}" to update'
   weak: true
   means: the new pod of {deployment} did not become ready in time, so the operator stops here and tries again later
-  cure: 'Get the pod of {deployment} ready. If it is Pending, make room on its node or lower its requests; if OOMKilled, raise its memory limit; if its image is not pulled, correct that. Change these in the Rook resource, not the Deployment. After a crash mend the fault in its log. The reconcile goes on once it is ready.'
+  cure: Get the pod of {deployment} ready. If it is Pending, make room on its node or lower its requests; if OOMKilled, raise its memory limit; if its image is not pulled, correct that. Change these in the Rook resource, not the Deployment. After a crash fix the fault in its log. The reconcile continues once it is ready.
   look: ['Pods {ns} rook_cluster={ns}']
   seen: 'failed to start ceph mgr: gave up waiting for deployment "rook-ceph-mgr-a" to update because "ProgressDeadlineExceeded"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/k8sutil/deployment.go
 - id: rook-gave-up-waiting-pods-terminated
   says: 'gave up waiting for {pods} pods to be terminated'
   lasts: true
-  means: 'pods of {pods} do not end, mostly because the node that they run on does not answer, and the operator waits for that'
-  cure: 'Bring the node back. If it is off for good, give it the taint node.kubernetes.io/out-of-service=nodeshutdown:NoExecute or delete its Node object; the pods then go, and the operator goes on.'
+  means: pods of {pods} do not terminate, usually because the node that they run on does not answer, and the operator waits for that
+  cure: Bring the node back. If it is off for good, give it the taint node.kubernetes.io/out-of-service=nodeshutdown:NoExecute or delete its Node object; the pods are then removed, and the operator continues.
   run:
   - {disrupts: 'kubectl taint node <node> node.kubernetes.io/out-of-service=nodeshutdown:NoExecute', if: 'only if the node is switched off for good'}
   seen: 'error deleting canary deployment rook-ceph-mon-a-canary. gave up waiting for rook-ceph-mon-a-canary pods to be terminated'
@@ -380,7 +380,7 @@ messages:
 - id: rook-hotplug-orchestration-disabled
   says: 'hotplug orchestration disabled'
   weak: true
-  means: 'ROOK_DISABLE_DEVICE_HOTPLUG is true in the settings of the operator, so Rook does not notice new disks by itself'
+  means: ROOK_DISABLE_DEVICE_HOTPLUG is true in the settings of the operator, so Rook does not notice new disks automatically
   cure: 'Restart the operator after you have added disks. Or set ROOK_DISABLE_DEVICE_HOTPLUG to "false" in the ConfigMap rook-ceph-operator-config.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after disks were added'}
@@ -400,14 +400,14 @@ messages:
   says: '.ceph.rook.io "{name}" is invalid: {...}: {field} is immutable'
   unless: 'field is immutable'
   lasts: true
-  means: '{field} of a Rook object was changed, and it is fixed once the object exists'
-  cure: 'Put the former value of {field} back into the manifest, the chart values or the GitOps source. For another value make a new object under another name. Do not delete the old one for that: what it describes can go with it.'
+  means: '{field} of a Rook object was changed, and it is immutable once the object exists'
+  cure: 'Put the former value of {field} back into the manifest, the chart values or the GitOps source. For another value create a new object under another name. Do not delete the old one for that: what it describes can be deleted with it.'
   seen: 'CephBlockPoolRadosNamespace.ceph.rook.io "team-a" is invalid: spec.blockPoolName: Invalid value: "string": blockPoolName is immutable'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/types.go
 - id: rook-invalid-label-key
   says: 'invalid label key: {key} err:'
   lasts: true
-  means: '{key} in a node affinity of the operator is no name that a label can have'
+  means: '{key} in a node affinity of the operator is not a valid label name'
   cure: 'Write the affinity as LABEL=VALUE,VALUE; LABEL=VALUE without quotes inside, for example "role=storage-node; topology.kubernetes.io/zone=a,b".'
   run:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config'}
@@ -418,7 +418,7 @@ messages:
   in: [rook-ceph-operator]
   releases: 'rook <1.13'
   lasts: true
-  means: 'the operator runs in the network of its node, where another program has port 9443, which its webhook needs'
+  means: the operator runs on the host network, where another program has port 9443, which its webhook needs
   cure: 'Set the variable ROOK_DISABLE_ADMISSION_CONTROLLER of the Deployment rook-ceph-operator to "true" (in the chart disableAdmissionController), or let the operator run on another node or without host network. Since Rook 1.13 there is no webhook.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} set env deploy/rook-ceph-operator ROOK_DISABLE_ADMISSION_CONTROLLER=true', if: 'if you can do without the checks of the webhook'}
@@ -428,8 +428,8 @@ messages:
   says: 'Liveness probe failed: no valid command found; 10 closest matches'
   in: [rook-ceph]
   lasts: true
-  means: 'the daemon still starts when its liveness probe begins, so Kubernetes kills it before it is ready, again and again'
-  cure: 'Upgrade Rook to 1.8.2 or later, which waits with a startup probe. If it is so with a newer release, raise failureThreshold of the daemon in spec.healthCheck.startupProbe of the CephCluster, for an MDS in spec.metadataServer.startupProbe of the CephFilesystem.'
+  means: the daemon is still starting when its liveness probe begins, so Kubernetes kills it before it is ready, repeatedly
+  cure: Upgrade Rook to 1.8.2 or later, which waits with a startup probe. If it happens with a newer version, raise failureThreshold of the daemon in spec.healthCheck.startupProbe of the CephCluster, for an MDS in spec.metadataServer.startupProbe of the CephFilesystem.
   look: ['CephCluster spec.healthCheck.startupProbe']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'from Rook 1.8.2 on, to raise failureThreshold in spec.healthCheck.startupProbe'}
@@ -439,8 +439,8 @@ messages:
 - id: rook-load-config-data-rook-override-key-value
   says: 'failed to load config data from "rook-config-override": key-value delimiter not found'
   lasts: true
-  means: 'a line in the ConfigMap rook-config-override is no setting of the form "name = value", so the operator cannot write its ceph.conf and sets up nothing more'
-  cure: 'Correct that line in data.config of the ConfigMap rook-config-override: section names stand in square brackets, settings have an equals sign, comments begin with #. The operator then goes on by itself.'
+  means: a line in the ConfigMap rook-config-override is not a setting of the form "name = value", so the operator cannot write its ceph.conf and sets up nothing more
+  cure: 'Correct that line in data.config of the ConfigMap rook-config-override: section names go in square brackets, settings have an equals sign, comments begin with #. The operator then continues automatically.'
   run:
   - {changes: 'kubectl -n {ns} edit configmap rook-config-override'}
   seen: 'failed to merge global config with "rook-config-override": failed to load config data from "rook-config-override": key-value delimiter not found: osd_pool_default_size 3'
@@ -449,7 +449,7 @@ messages:
   says: 'failed to load config data from "rook-config-override": unclosed section'
   lasts: true
   means: 'the name of a section in the ConfigMap rook-config-override lacks its closing bracket, so the operator cannot write its ceph.conf and sets up nothing more'
-  cure: 'Close the bracket in data.config of the ConfigMap rook-config-override, as in "[global]". The operator then goes on by itself.'
+  cure: Close the bracket in data.config of the ConfigMap rook-config-override, as in "[global]". The operator then continues automatically.
   run:
   - {changes: 'kubectl -n {ns} edit configmap rook-config-override'}
   seen: 'failed to load config data from "rook-config-override": unclosed section: [global'
@@ -458,7 +458,7 @@ messages:
   says: 'Module rbd not found in directory'
   if: ['Node status.nodeInfo.osImage has Container-Optimized']
   lasts: true
-  means: 'the Container-Optimized OS of Google on {node} has no module rbd, which maps volumes of Ceph'
+  means: Google's Container-Optimized OS on {node} has no rbd module, which maps Ceph volumes
   cure: 'Use a node pool with the image type Ubuntu (ubuntu_containerd) for all nodes that mount RBD volumes. CephFS is an alternative only if its module loads there.'
   seen: 'modprobe: FATAL: Module rbd not found in directory /lib/modules/5.10.147+'
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Getting-Started/Prerequisites/prerequisites.md
@@ -466,7 +466,7 @@ messages:
   says: 'Module rbd not found in directory /lib/modules/{kernel}'
   if: ['Node status.nodeInfo.kernelVersion has rpi']
   lasts: true
-  means: 'the kernel {kernel} of Raspberry Pi OS was built without the module rbd, which maps volumes of Ceph'
+  means: the kernel {kernel} of Raspberry Pi OS was built without the module rbd, which maps Ceph volumes
   cure: 'Update the kernel of {node} and try "modprobe rbd" there. If it is still missing, install Debian or Ubuntu for the Raspberry Pi, whose kernels have it. CephFS and the object store need no rbd.'
   run:
   - {changes: 'modprobe rbd', on: '{node}', if: 'after the update of the kernel'}
@@ -475,7 +475,7 @@ messages:
 - id: rook-module-secret-missing-key
   says: 'in module "{module}" from secret "{secret}"{...}is missing key "{key}"'
   lasts: true
-  means: 'spec.cephConfigFromSecret asks for the entry {key} of the Secret {secret}, which is not there'
+  means: spec.cephConfigFromSecret references the entry {key} of the Secret {secret}, which is not there
   cure: 'Put the value under exactly the name {key} into the Secret {secret} in the namespace {ns}, or correct spec.cephConfigFromSecret of the CephCluster.'
   run:
   - {changes: 'kubectl -n {ns} patch secret {secret} --type merge -p ''{"stringData":{"{key}":"<value>"}}''', if: 'with the value'}
@@ -486,7 +486,7 @@ messages:
   says:
   - 'must not be used, conflicts with "{path}" internal path'
   - 'dataDirHostPath (given: "{path}") must not be used'
-  means: spec.dataDirHostPath is {path}, a folder that the containers need for themselves
+  means: spec.dataDirHostPath is {path}, a directory that the containers need for themselves
   cure: Recreate the CephCluster with spec.dataDirHostPath /var/lib/rook; the field cannot be changed later, and nothing was deployed yet.
   seen:
   - 'dataDirHostPath (given: "/etc/ceph") must not be used, conflicts with "/etc/ceph" internal path'
@@ -498,8 +498,8 @@ messages:
   says: 'as no devices matched the storage settings for this node'
   if: ['CephCluster spec.storage.devicePathFilter', 'CephCluster no spec.storage.nodes']
   lasts: true
-  means: 'no empty disk of this node has a path that fits devicePathFilter "{value}"'
-  cure: 'Compare the links below /dev/disk on the node with spec.storage.devicePathFilter; it is a regular expression for the whole path. The lines "skipping device" above tell why a fitting disk was left out.'
+  means: no empty disk of this node has a path that matches devicePathFilter "{value}"
+  cure: Compare the links below /dev/disk on the node with spec.storage.devicePathFilter; it is a regular expression for the full path. The lines "skipping device" above show why a matching disk was skipped.
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"storage":{"devicePathFilter":"<expression>"}}}''', if: 'if the filter misses the disk'}
   - {reads: 'ls -l /dev/disk/by-id /dev/disk/by-path', on: '{node}'}
@@ -518,8 +518,8 @@ messages:
 - id: rook-not-valid-node-selector-operator
   says: '"{operator}" is not a valid node selector operator'
   lasts: true
-  means: 'spec.placement has a nodeAffinity with the operator {operator}, which Kubernetes does not know'
-  cure: 'Write In, NotIn, Exists, DoesNotExist, Gt or Lt there, with this very spelling.'
+  means: spec.placement has a nodeAffinity with the operator {operator}, which Kubernetes does not support
+  cure: Write In, NotIn, Exists, DoesNotExist, Gt or Lt there, with this exact spelling.
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   seen: 'failed to check if node node1 meets affinity terms. regarding as not match. "in" is not a valid node selector operator'
@@ -529,8 +529,8 @@ messages:
   in: [rook-ceph-operator]
   weak: true
   lasts: true
-  means: 'the operator needs more memory than its limit allows, mostly at its start, when it handles all objects at once'
-  cure: 'Raise resources.limits.memory in the values of the chart rook-ceph, to 512Mi at least, and to 1Gi with many pools, buckets and nodes; without Helm in the Deployment rook-ceph-operator. Storage goes on meanwhile.'
+  means: the operator needs more memory than its limit allows, usually at startup, when it handles all objects at once
+  cure: Raise resources.limits.memory in the values of the chart rook-ceph, to 512Mi at least, and to 1Gi with many pools, buckets and nodes; without Helm in the Deployment rook-ceph-operator. Storage keeps working meanwhile.
   look: ['Deployment/{operator_ns}/rook-ceph-operator spec.template.spec.containers.*.resources.limits.memory']
   run:
   - {disrupts: 'kubectl -n {operator_ns} set resources deployment rook-ceph-operator -c rook-ceph-operator --limits=memory=1Gi', if: 'if its limit is lower'}
@@ -540,15 +540,15 @@ messages:
   says: 'rook operator namespace is not provided. expose it via downward API'
   lasts: true
   means: 'the Deployment of the operator lacks the variable POD_NAMESPACE, as it was written by hand or shortened'
-  cure: 'Take the Deployment from operator.yaml of your release, or install the chart rook-ceph; both set POD_NAMESPACE and POD_NAME from the pod itself.'
+  cure: Use the Deployment from operator.yaml of your version, or install the chart rook-ceph; both set POD_NAMESPACE and POD_NAME from the pod itself.
   seen: 'rookcmd: rook operator namespace is not provided. expose it via downward API in the rook operator manifest file using environment variable "POD_NAMESPACE"'
   source: https://github.com/rook/rook/blob/v1.20.6/cmd/rook/ceph/operator.go
 - id: rook-panic-runtime-error
   says: 'Panic: runtime error'
   in: [rook-ceph-operator]
   weak: true
-  means: a fault in the program of the Rook operator, mostly met with an odd or half-empty field of an object
-  cure: Upgrade Rook to the newest patch release of its line. Until then undo the last change of the object whose controller stands in the lines before.
+  means: a bug in the Rook operator, usually triggered by an odd or half-empty field of an object
+  cure: Upgrade Rook to the newest patch release of its line. Until then undo the last change of the object whose controller appears in the preceding lines.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:<release>', if: 'with the newest patch release of {rook}, after its crds.yaml and common.yaml'}
   seen: 'E | ceph-spec: Panic: runtime error: invalid memory address or nil pointer dereference'
@@ -556,7 +556,7 @@ messages:
 - id: rook-path-type-unsupported-value-prefix
   says: 'path.type: Unsupported value: "Prefix"'
   releases: 'rook >=1.18.0, rook <1.18.8'
-  means: 'the chart rook-ceph-cluster of this release writes the path type Prefix, which only an Ingress has and an HTTPRoute has not'
+  means: the chart rook-ceph-cluster of this version writes the path type Prefix, which an Ingress supports but an HTTPRoute does not
   cure: 'Set host.pathType of the route in the values of the chart to PathPrefix, or use the chart 1.18.8 or later.'
   seen: 'HTTPRoute.gateway.networking.k8s.io "rook-ceph-dashboard" is invalid: spec.rules[0].matches[0].path.type: Unsupported value: "Prefix": supported values: "Exact", "PathPrefix", "RegularExpression"'
   source: https://github.com/rook/rook/commit/adad69fb2
@@ -564,8 +564,8 @@ messages:
   says: 'probe failed: {...}exception getting command descriptions: [Errno 2] No such file or directory'
   in: [rook-ceph]
   weak: true
-  means: 'the daemon has not opened its socket when the probe asks: it still starts, or it has ended'
-  cure: Ignore it if it comes once after a start. If it goes on, mend the fault in the log of the daemon or of its last run; after OOMKilled raise its memory limit. If it only starts slowly, give a probe of your own in spec.healthCheck of the CephCluster more initialDelaySeconds and failureThreshold.
+  means: 'the daemon has not opened its socket when the probe runs: it is still starting, or it has exited'
+  cure: Ignore it if it appears once after a start. If it persists, fix the fault in the log of the daemon or of its last run; after OOMKilled raise its memory limit. If it only starts slowly, give a custom probe in spec.healthCheck of the CephCluster more initialDelaySeconds and failureThreshold.
   look: ['CephCluster spec.healthCheck.livenessProbe']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if a probe of your own leaves too little time'}
@@ -574,8 +574,8 @@ messages:
 - id: rook-progress-deadline-exceeded-deployment
   says: 'progress deadline exceeded on deployment "{deployment}"'
   weak: true
-  means: Kubernetes gave up the update of {deployment}, because its new pod did not become ready
-  cure: 'Get the pod of {deployment} ready. If it is Pending, make room on its node or lower its requests; if OOMKilled, raise its memory limit; if its image is not pulled, correct that. Change these in the Rook resource, not the Deployment. After a crash mend the fault in its log. The reconcile goes on once it is ready.'
+  means: Kubernetes gave up on the update of {deployment}, because its new pod did not become ready
+  cure: Get the pod of {deployment} ready. If it is Pending, make room on its node or lower its requests; if OOMKilled, raise its memory limit; if its image is not pulled, correct that. Change these in the Rook resource, not the Deployment. After a crash fix the fault in its log. The reconcile continues once it is ready.
   look: ['Pods {ns} rook_cluster={ns}']
   seen: 'failed to update OSD deployment "rook-ceph-osd-3": progress deadline exceeded on deployment "rook-ceph-osd-3"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/k8sutil/deployment.go
@@ -583,8 +583,8 @@ messages:
   says: 'rbd: map failed: (108) Cannot send after transport endpoint shutdown'
   releases: 'rook >=1.12, rook <1.15.4'
   lasts: true
-  means: 'Ceph has blocked the address of this node; after a taint out-of-service this release of Rook sometimes fences the wrong node'
-  cure: 'See whether a NetworkFence names this node although it is not the one that failed. Restart the node, so that nothing old writes any more, then set spec.fenceState: Unfenced there. Upgrade to Rook 1.15.4 or 1.14.12, which fence no more, or set ROOK_WATCH_FOR_NODE_FAILURE to "false".'
+  means: Ceph has blocked the address of this node; after an out-of-service taint this Rook version sometimes fences the wrong node
+  cure: 'Check whether a NetworkFence names this node although it is not the one that failed. Restart the node, so that nothing old writes any more, then set spec.fenceState: Unfenced there. Upgrade to Rook 1.15.4 or 1.14.12, which no longer fence, or set ROOK_WATCH_FOR_NODE_FAILURE to "false".'
   run:
   - {changes: 'kubectl patch networkfences.csiaddons.openshift.io <fence> --type merge -p ''{"spec":{"fenceState":"Unfenced"}}''', if: 'only after the node was restarted'}
   - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_WATCH_FOR_NODE_FAILURE":"false"}}''', if: 'until the upgrade, to fence no more'}
@@ -603,7 +603,7 @@ messages:
 - id: rook-save-command-output-configmap-i-o-timeout
   says: 'failed to save command output to ConfigMap{...}i/o timeout'
   means: 'the pod of this job gets no answer from the Kubernetes API, so its result is lost: a NetworkPolicy, or the network of its node, is in the way'
-  cure: 'Allow egress to the Kubernetes API (and DNS) in the NetworkPolicy that selects the pods of this namespace, or delete the policy. If no policy is there, repair kube-proxy or the network plugin of the node. The job tries again by itself.'
+  cure: Allow egress to the Kubernetes API (and DNS) in the NetworkPolicy that selects the pods of this namespace, or delete the policy. If no policy is there, fix kube-proxy or the network plugin of the node. The job retries automatically.
   run:
   - {changes: 'kubectl -n {ns} edit networkpolicy <policy>', if: 'if a NetworkPolicy selects these pods'}
   seen: 'rookcmd: failed to save command output to ConfigMap. failed to determine if ConfigMap rook-ceph-detect-version is preexisting. Get "https://10.96.0.1:443/api/v1/namespaces/rook-ceph/configmaps/rook-ceph-detect-version": dial tcp 10.96.0.1:443: i/o timeout'
@@ -612,8 +612,8 @@ messages:
   says: ': signal: interrupt'
   in: ['rook-ceph-operator', 'ceph']
   if: ['ConfigMap/rook-ceph-operator-config data.ROOK_CEPH_COMMANDS_TIMEOUT_SECONDS < 15', 'Ceph no health.checks.PG_AVAILABILITY']
-  means: 'ROOK_CEPH_COMMANDS_TIMEOUT_SECONDS is {value}, so the operator gives up its Ceph commands sooner than after the usual 15 seconds'
-  cure: 'Set ROOK_CEPH_COMMANDS_TIMEOUT_SECONDS in the ConfigMap rook-ceph-operator-config to "15". The operator then tries again by itself.'
+  means: ROOK_CEPH_COMMANDS_TIMEOUT_SECONDS is {value}, so the operator gives up on its Ceph commands sooner than after the usual 15 seconds
+  cure: Set ROOK_CEPH_COMMANDS_TIMEOUT_SECONDS in the ConfigMap rook-ceph-operator-config to "15". The operator then retries automatically.
   run:
   - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CEPH_COMMANDS_TIMEOUT_SECONDS":"15"}}'''}
   fix: ['ConfigMap/rook-ceph-operator-config data.ROOK_CEPH_COMMANDS_TIMEOUT_SECONDS = 15']
@@ -622,7 +622,7 @@ messages:
 - id: rook-spec-storage-ratio-body-should-less
   says: 'spec.storage.{ratio}Ratio in body should be less than or equal to 1'
   lasts: true
-  means: 'the ratio of used space is given in percent, and Ceph counts it from 0 to 1'
+  means: the ratio of used space is given in percent, and Ceph expects it from 0 to 1
   cure: 'Write spec.storage.{ratio}Ratio as a fraction: 0.85 for 85 percent. Keep nearFullRatio below backfillFullRatio, and that below fullRatio.'
   seen: 'The CephCluster "rook-ceph" is invalid: spec.storage.nearFullRatio: Invalid value: 85: spec.storage.nearFullRatio in body should be less than or equal to 1'
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Cluster/ceph-cluster-crd.md
@@ -630,8 +630,8 @@ messages:
   says: 'spec.storage.storageClassDeviceSets[{index}].name: Too long'
   releases: 'rook >=1.14.3, rook <1.14.7'
   lasts: true
-  means: 'the CRDs of these Rook releases allow only 40 characters for the name of a device set, also for sets that exist with a longer one'
-  cure: 'Upgrade Rook with its CRDs to 1.14.7 or later, which took that limit back. Rename no device set that has OSDs: for another name Rook makes new PVCs.'
+  means: the CRDs of these Rook versions allow only 40 characters for the name of a device set, also for sets that exist with a longer one
+  cure: 'Upgrade Rook with its CRDs to 1.14.7 or later, which reverted that limit. Do not rename a device set that has OSDs: for another name Rook creates new PVCs.'
   seen: 'CephCluster.ceph.rook.io "rook-ceph" is invalid: spec.storage.storageClassDeviceSets[0].name: Too long: may not be longer than 40'
   source: https://github.com/rook/rook/commit/e8aeb0d26
 - id: rook-starting-rook-arguments
@@ -640,24 +640,24 @@ messages:
   if: ['Deployment/rook-ceph-operator spec.template.spec.containers.*.image has rook/ceph:master']
   weak: true
   lasts: true
-  means: 'the operator is a build of the image master, which is under development and does not fit the roles and CRDs of a release; the chart rook-ceph 1.17.0 asks for it by mistake'
-  cure: 'Upgrade the chart rook-ceph to 1.17.1 or later, which asks for a release again, or set image.tag in its values to the release of the chart.'
+  means: the operator is a build of the image master, which is under development and does not match the roles and CRDs of a version; the chart rook-ceph 1.17.0 specifies it by mistake
+  cure: Upgrade the chart rook-ceph to 1.17.1 or later, which specifies a released version again, or set image.tag in its values to the chart version.
   run:
-  - {disrupts: 'helm upgrade rook-ceph rook-release/rook-ceph -n {operator_ns} --version <release> --reuse-values --set image.tag=<release>', if: 'with the release of the chart, if that is 1.17.0 take v1.17.1'}
+  - {disrupts: 'helm upgrade rook-ceph rook-release/rook-ceph -n {operator_ns} --version <release> --reuse-values --set image.tag=<release>', if: 'with the chart version; if that is 1.17.0, use v1.17.1'}
   seen: 'I | rookcmd: starting Rook v1.17.0-alpha.0.312.g8c6c1c1a2 with arguments ''/usr/local/bin/rook ceph operator'''
   source: https://github.com/rook/rook/commit/90d5d297e
 - id: rook-timed-out-waiting-deployment
   says: 'timed out waiting on deployment "{deployment}"'
   weak: true
   means: the new pod of {deployment} did not become ready in time after an update
-  cure: 'Get the pod of {deployment} ready. If it is Pending, make room on its node or lower its requests; if OOMKilled, raise its memory limit; if its image is not pulled, correct that. Change these in the Rook resource, not the Deployment. After a crash mend the fault in its log. The reconcile goes on once it is ready.'
+  cure: Get the pod of {deployment} ready. If it is Pending, make room on its node or lower its requests; if OOMKilled, raise its memory limit; if its image is not pulled, correct that. Change these in the Rook resource, not the Deployment. After a crash fix the fault in its log. The reconcile continues once it is ready.
   look: ['Pods {ns} rook_cluster={ns}']
   seen: 'failed to update OSD deployment "rook-ceph-osd-3": timed out waiting on deployment "rook-ceph-osd-3"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/k8sutil/deployment.go
 - id: rook-unable-create-log-open-permission-denied
   says: 'unable to create log: open {path}: permission denied'
   lasts: true
-  means: 'the node does not let this container write its log {path}, mostly because SELinux is on and the container is not privileged'
+  means: the node does not let this container write its log {path}, usually because SELinux is on and the container is not privileged
   cure: 'Set ROOK_HOSTPATH_REQUIRES_PRIVILEGED to "true" in the Deployment of the Rook operator (hostpathRequiresPrivileged in the chart rook-ceph); operator-openshift.yaml has it. Or switch spec.logCollector of the CephCluster off.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} set env deployment/rook-ceph-operator ROOK_HOSTPATH_REQUIRES_PRIVILEGED=true', if: 'without Helm'}
@@ -669,7 +669,7 @@ messages:
   if: ['ConfigMap/rook-config-override data.config has public']
   lasts: true
   means: 'the ConfigMap rook-config-override sets the public network to {range}, where this pod has no address'
-  cure: 'Take public_network and cluster_network out of rook-config-override, and restart the operator. If Ceph shall really use a network of its own, set spec.network.provider to host or multus and spec.network.addressRanges of the CephCluster instead.'
+  cure: Remove public_network and cluster_network from rook-config-override, and restart the operator. If Ceph should really use a network of its own, set spec.network.provider to host or multus and spec.network.addressRanges of the CephCluster instead.
   run:
   - {changes: 'kubectl -n {ns} edit configmap rook-config-override'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'}
@@ -690,23 +690,23 @@ messages:
 - id: rook-unknown-field-x-kubernetes-validations
   says: 'unknown field "x-kubernetes-validations"'
   lasts: true
-  means: 'this Kubernetes release is too old for the CRDs of this Rook release, which hold rules that Kubernetes knows since 1.25'
-  cure: 'Upgrade Kubernetes first, one minor release at a time, or take the last Rook release that supports it: the prerequisites in its documentation name the least Kubernetes release. Do not force the CRDs in with --validate=false.'
+  means: this Kubernetes version is too old for the CRDs of this Rook version, which contain rules that Kubernetes has supported since 1.25
+  cure: 'Upgrade Kubernetes first, one minor version at a time, or use the last Rook version that supports it: the prerequisites in its documentation name the minimum Kubernetes version. Do not force the CRDs in with --validate=false.'
   seen: 'error validating "crds.yaml": ValidationError(CustomResourceDefinition.spec.versions[0].schema): unknown field "x-kubernetes-validations" in io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaProps'
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/crds.yaml
 - id: rook-unsupported-ceph-version-need-least
   says: 'unsupported ceph version {version} {name}, need at least {least}'
   lasts: true
-  means: 'Ceph {version} ({name}) is too old for this release of Rook, which needs {least} or later'
-  cure: 'Upgrade Ceph to {least} or a later release first: of an external cluster on the side of the provider, else by spec.cephVersion.image. Or go back to a release of Rook that still supports {name}. Delete nothing, whatever the message says.'
+  means: Ceph {version} ({name}) is too old for this Rook version, which needs {least} or later
+  cure: 'Upgrade Ceph to {least} or a later version first: on the provider side for an external cluster, otherwise through spec.cephVersion.image. Or go back to a version of Rook that still supports {name}. Do not delete anything, whatever the message says.'
   look: ['CephCluster spec.cephVersion.image']
   seen: 'failed to validate ceph version between external and local: unsupported ceph version 17.2.7-0 quincy, need at least reef, delete your cluster CR and create a new one with a correct ceph version'
   source: https://github.com/rook/rook/blob/v1.18.11/pkg/operator/ceph/cluster/version.go
 - id: rook-wait-ceph-cluster-controller-caches-sync-kind
   says: 'failed to wait for ceph-cluster-controller caches to sync kind source: *v1.Node'
   releases: 'rook >=1.19.2, rook <1.20.2'
-  means: on clusters with hundreds of nodes the operator of these releases handles every node at its start and runs out of time
-  cure: Upgrade Rook to 1.19.8 or 1.20.2 or later. Until then go back to the last 1.18 release, if Ceph and Kubernetes allow it.
+  means: on clusters with hundreds of nodes the operator of these versions handles every node at startup and runs out of time
+  cure: Upgrade Rook to 1.19.8 or 1.20.2 or later. Until then go back to the last 1.18 version, if Ceph and Kubernetes allow it.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.19.8', if: 'on Rook 1.19 before 1.19.8, without Helm'}
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.20.2', if: 'on Rook 1.20, without Helm'}
@@ -717,7 +717,7 @@ messages:
   if: ['Ceph health.checks.PG_AVAILABILITY']
   lasts: true
   means: 'some placement groups are not active, so the command rbd hangs at the first object in them'
-  cure: 'Bring the missing OSDs back, until ceph status shows no inactive PGs. The operator then goes on by itself.'
+  cure: Bring the missing OSDs back, until ceph status shows no inactive PGs. The operator then continues automatically.
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: 'exec timeout waiting for process rbd to return. Sending interrupt signal to the process'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/util/exec/exec.go

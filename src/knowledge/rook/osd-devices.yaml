@@ -3,7 +3,7 @@ messages:
   says: Device {device} has partitions.
   lasts: true
   means: '{device} is to become an OSD as a whole, but has partitions'
-  cure: Look with lsblk -f on the node what these partitions hold. If they are needed, name a free partition or another disk in spec.storage of the CephCluster. Remove them only when nobody needs them.
+  cure: Check with lsblk -f on the node what these partitions hold. If they are needed, name a free partition or another disk in spec.storage of the CephCluster. Remove them only when nobody needs them.
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to name a free partition or another disk'}
   - {reads: 'lsblk -f', on: '{node}'}
@@ -14,7 +14,7 @@ messages:
   if: ['Ceph health.checks.PG_RECOVERY_FULL']
   lasts: true
   means: 'Ceph cannot finish a recovery, as the OSDs that it needs are full, so Rook creates and changes nothing meanwhile'
-  cure: 'Make room first: add OSDs, or delete volumes, snapshots or buckets that nobody needs. Take out no OSD meanwhile.'
+  cure: 'Make room first: add OSDs, or delete volumes, snapshots or buckets that nobody needs. Do not take any OSD out meanwhile.'
   seen: 'CephCluster "rook-ceph" found but skipping reconcile since ceph health is &{"HEALTH_ERR" map["PG_RECOVERY_FULL":{"ERROR" "Full OSDs blocking recovery: 3 pgs recovery_toofull"}]}'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/controller_utils.go
 - id: rook-found-but-skipping-reconcile-ceph-disk-below-data
@@ -22,7 +22,7 @@ messages:
   if: ['Ceph health.checks.MON_DISK_CRIT']
   lasts: true
   means: 'the disk below the data of a monitor is almost full, so Rook creates and changes nothing meanwhile'
-  cure: 'Make room on the node of that monitor below dataDirHostPath (/var/lib/rook): old logs, crash reports and container images. Never delete files in the folder store.db. If store.db itself has grown to many GB, bring the PGs to active+clean first; it shrinks afterwards.'
+  cure: 'Free up space on the node of that monitor below dataDirHostPath (/var/lib/rook): old logs, crash reports and container images. Never delete files in the store.db directory. If store.db itself has grown to many GB, bring the PGs to active+clean first; it shrinks afterwards.'
   seen: 'CephCluster "rook-ceph" found but skipping reconcile since ceph health is &{"HEALTH_ERR" map["MON_DISK_CRIT":{"ERROR" "mons a are very low on available space"}]}'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/controller_utils.go
 - id: rook-found-but-skipping-reconcile-ceph-limits-nearfull-backfillfull
@@ -30,7 +30,7 @@ messages:
   if: ['Ceph health.checks.OSD_OUT_OF_ORDER_FULL']
   lasts: true
   means: 'the limits nearfull, backfillfull and full are not in ascending order, so Rook creates and changes nothing meanwhile'
-  cure: 'Set spec.storage.nearFullRatio, backfillFullRatio and fullRatio of the CephCluster to rising values, for example 0.85, 0.90 and 0.95, and set the same with ceph osd set-nearfull-ratio, set-backfillfull-ratio and set-full-ratio.'
+  cure: Set spec.storage.nearFullRatio, backfillFullRatio and fullRatio of the CephCluster to ascending values, for example 0.85, 0.90 and 0.95, and set the same with ceph osd set-nearfull-ratio, set-backfillfull-ratio and set-full-ratio.
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"storage":{"nearFullRatio":0.85,"backfillFullRatio":0.9,"fullRatio":0.95}}}''', if: 'for the usual limits'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd set-full-ratio 0.95', if: 'and'}
@@ -43,7 +43,7 @@ messages:
   if: ['Ceph health.checks.MDS_DAMAGE.summary.message has metadata']
   lasts: true
   means: 'the metadata of a filesystem is damaged at one place, so Rook creates and changes nothing meanwhile'
-  cure: 'See which directories are named, and copy their files elsewhere as far as they can be read. Then let Ceph repair them with a scrub. Do not reset the journal before there is a backup of it.'
+  cure: Check which directories are named, and copy their files elsewhere as far as they can be read. Then let Ceph repair them with a scrub. Do not reset the journal before there is a backup of it.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph tell mds.{filesystem}:0 scrub start <path> recursive,repair', if: 'when the files that can be read are copied, for each damaged directory'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph tell mds.{filesystem}:0 damage ls'}
@@ -53,8 +53,8 @@ messages:
   says: 'found but skipping reconcile since ceph health is'
   if: ['Ceph health.checks.OSD_FULL']
   lasts: true
-  means: 'an OSD is full, so Ceph takes no more data, and Rook creates and changes nothing meanwhile'
-  cure: 'Add OSDs, or delete volumes, snapshots or buckets that nobody needs. To be able to delete at all, raise the limit a little for the time being with ceph osd set-full-ratio 0.96, and take that back afterwards.'
+  means: an OSD is full, so Ceph accepts no more data, and Rook creates and changes nothing meanwhile
+  cure: Add OSDs, or delete volumes, snapshots or buckets that nobody needs. To be able to delete at all, raise the limit a little for the time being with ceph osd set-full-ratio 0.96, and revert that afterwards.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd set-full-ratio 0.96', if: 'only to be able to delete'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd set-full-ratio 0.95', if: 'when there is room again'}
@@ -65,7 +65,7 @@ messages:
   if: ['Ceph health.checks.MDS_DAMAGE.summary.message has daemon']
   lasts: true
   means: 'a rank of a filesystem is marked damaged and out of service, so Rook creates and changes nothing meanwhile'
-  cure: 'See the log of the last MDS that held the rank for the reason. Make a backup of the journal with cephfs-journal-tool journal export before anything is repaired, and follow the recovery guide of CephFS for that reason.'
+  cure: Check the log of the last MDS that held the rank for the reason. Back up the journal with cephfs-journal-tool journal export before anything is repaired, and follow the CephFS recovery guide for that reason.
   look: ['Pods {ns} app=rook-ceph-mds']
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- cephfs-journal-tool --rank={filesystem}:<rank> journal export /tmp/journal.bin', if: 'before any repair, with the damaged rank, and then copy the file out of the toolbox'}
@@ -75,11 +75,11 @@ messages:
   says: 'found but skipping reconcile since ceph health is'
   if: ['Ceph health.checks.PG_DAMAGED.summary.message has inconsistent']
   lasts: true
-  means: 'scrubbing found copies of objects that differ, and Rook creates and changes nothing while Ceph reports an error'
-  cure: 'Before any repair, check the disk with the bad copy, and replace it if it is failing. See with ceph health detail which PGs are inconsistent, and let Ceph repair them one by one: ceph pg repair ID. If errors come back on the same OSD, its disk is failing and should be replaced. Rook then goes on by itself.'
+  means: scrubbing found replicas of objects that differ, and Rook creates and changes nothing while Ceph reports an error
+  cure: 'Before any repair, check the disk with the bad replica, and replace it if it is failing. Check with ceph health detail which PGs are inconsistent, and let Ceph repair them one by one: ceph pg repair ID. If errors come back on the same OSD, its disk is failing and should be replaced. Rook then continues automatically.'
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>', if: 'for each inconsistent PG, once no failing disk holds it'}
-  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rados list-inconsistent-obj <pg> --format=json-pretty', if: 'to see which copy is wrong'}
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rados list-inconsistent-obj <pg> --format=json-pretty', if: 'to see which replica is wrong'}
   seen: 'CephCluster "rook-ceph" found but skipping reconcile since ceph health is &{"HEALTH_ERR" map["PG_DAMAGED":{"ERROR" "Possible data damage: 1 pg inconsistent"}]}'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/controller_utils.go
 - id: rook-invalid-partition-data
@@ -87,7 +87,7 @@ messages:
   in: [rook-ceph-osd-prepare, rook-discover]
   lasts: true
   means: 'a disk of this node has the remains of a partition table: its beginning was overwritten, but the copy at its end is still there'
-  cure: 'Find the disk with "sgdisk --print" on the node. If it shall become an OSD and is proved to hold nothing of value, run "sgdisk --zap-all" on it, which clears both copies, and restart the operator; "dd" or "wipefs" at the beginning are not enough.'
+  cure: Find the disk with "sgdisk --print" on the node. If it should become an OSD and is confirmed to hold nothing of value, run "sgdisk --zap-all" on it, which clears both copies, and restart the operator; "dd" or "wipefs" at the beginning are not enough.
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the disk is empty'}
   - {reads: 'lsblk -f', on: '{node}'}
@@ -99,8 +99,8 @@ messages:
   in: ['activate']
   releases: 'rook >=1.14.0, rook <1.14.8'
   lasts: true
-  means: 'the disk of this OSD got another name when the node restarted, and this release of Rook gives up when the old name {device} is gone'
-  cure: 'Delete the Deployment of this OSD and restart the operator: it makes the Deployment anew with the present name of the disk. Rook 1.14.8 and later find the disk by its content. The data is whole: purge and wipe nothing.'
+  means: the disk of this OSD got a different name when the node restarted, and this Rook version gives up when the old name {device} is gone
+  cure: 'Delete the Deployment of this OSD and restart the operator: it recreates the Deployment with the current name of the disk. Rook 1.14.8 and later find the disk by its content. The data is intact: do not purge or wipe anything.'
   run:
   - {reads: 'lsblk -f', on: '{node}'}
   - {disrupts: 'kubectl -n {ns} delete deployment rook-ceph-osd-{osd}', if: 'if the disk is there under another name'}
@@ -112,8 +112,8 @@ messages:
   in: [activate]
   releases: 'rook <1.13.10'
   lasts: true
-  means: 'the disk of this OSD got another name when the node restarted, and this release of Rook gives up when the old name {device} is gone'
-  cure: 'Delete the Deployment of this OSD and restart the operator: it makes the Deployment anew with the present name of the disk. Rook 1.13.10 and later find the disk by its content. The data is whole: purge and wipe nothing.'
+  means: the disk of this OSD got a different name when the node restarted, and this Rook version gives up when the old name {device} is gone
+  cure: 'Delete the Deployment of this OSD and restart the operator: it recreates the Deployment with the current name of the disk. Rook 1.13.10 and later find the disk by its content. The data is intact: do not purge or wipe anything.'
   run:
   - {reads: 'lsblk -f', on: '{node}'}
   - {disrupts: 'kubectl -n {ns} delete deployment rook-ceph-osd-{osd}', if: 'if the disk is there under another name'}
@@ -124,8 +124,8 @@ messages:
   says: 'no devices matched the storage settings for this'
   if: ['CephCluster spec.storage.deviceFilter', 'CephCluster no spec.storage.nodes']
   lasts: true
-  means: 'no empty disk of this node has a name that fits deviceFilter "{value}"'
-  cure: 'Compare the names that "lsblk" shows on the node with spec.storage.deviceFilter; it is a regular expression for short names such as sdb. Use devicePathFilter for paths below /dev/disk. The lines "skipping device" above tell why a fitting disk was left out.'
+  means: no empty disk of this node has a name that matches deviceFilter "{value}"
+  cure: Compare the names that "lsblk" shows on the node with spec.storage.deviceFilter; it is a regular expression for short names such as sdb. Use devicePathFilter for paths below /dev/disk. The lines "skipping device" above show why a matching disk was skipped.
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"storage":{"deviceFilter":"<expression>"}}}''', if: 'if the filter misses the disk'}
   - {reads: 'lsblk -f', on: '{node}'}
@@ -134,8 +134,8 @@ messages:
 - id: rook-no-devices-matched-storage-settings-every-disk-node
   says: 'as no devices matched the storage settings'
   if: ['CephCluster spec.storage.useAllDevices = true', 'CephCluster no spec.storage.deviceFilter', 'CephCluster no spec.storage.nodes']
-  means: 'every disk of this node has partitions, a filesystem or an OSD already, and Rook takes only empty ones'
-  cure: 'Nothing to do if all OSDs of the node run. For a new disk see the lines "skipping device" above, which name what is on it. Clear a disk only after you proved that it holds nothing of value.'
+  means: every disk of this node has partitions, a filesystem or an OSD already, and Rook accepts only empty ones
+  cure: Nothing to do if all OSDs of the node run. For a new disk see the lines "skipping device" above, which name what is on it. Wipe a disk only after you have confirmed that it holds nothing of value.
   run:
   - {reads: 'lsblk -f', on: '{node}'}
   seen: 'W | cephosd: skipping OSD configuration as no devices matched the storage settings for this node "worker-1"'
@@ -144,8 +144,8 @@ messages:
   says: no disk found with OSD ID
   in: [rook-ceph-osd]
   releases: ceph >=20.2.0, rook <1.20.4
-  means: 'the disk is gone from this node, or no longer has the device name that Rook noted; then the search of Ceph 20.2 (ceph-volume raw list) finds none beside a disk with a tiny partition'
-  cure: Upgrade Rook to v1.20.4 or later, which searches each device by itself; the disks are whole. If "lsblk" on the node does not show the disk, check cable, controller or the attached volume instead.
+  means: the disk is gone from this node, or no longer has the device name that Rook recorded; then the scan in Ceph 20.2 (ceph-volume raw list) finds none next to a disk with a tiny partition
+  cure: Upgrade Rook to v1.20.4 or later, which scans each device separately; the disks are intact. If "lsblk" on the node does not show the disk, check cable, controller or the attached volume instead.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.20.4', if: 'on Rook 1.20, without Helm'}
   - {reads: 'lsblk -f', on: '{node}'}
@@ -158,8 +158,8 @@ messages:
   if: ['Object spec.initContainers.*.name = activate']
   releases: 'rook <1.14.12'
   lasts: true
-  means: 'this Ceph release asks udev of the node about its disks, and this release of Rook does not let the pod of the OSD reach it'
-  cure: 'Upgrade Rook to 1.14.12, 1.15.5 or later; the OSD then starts. Its data is whole: neither purge the OSD nor wipe the disk.'
+  means: this Ceph version queries udev of the node about its disks, and this Rook version does not let the pod of the OSD reach it
+  cure: 'Upgrade Rook to 1.14.12, 1.15.5 or later; the OSD then starts. Its data is intact: do not purge the OSD or wipe the disk.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.14.12', if: 'on Rook 1.14, without Helm'}
   seen: 'RuntimeError: No udev data could be retrieved for /sys/block/sdb'
@@ -171,8 +171,8 @@ messages:
   if: ['Object spec.initContainers.*.name = activate']
   releases: 'rook >=1.15.0, rook <1.15.5'
   lasts: true
-  means: 'this Ceph release asks udev of the node about its disks, and this release of Rook does not let the pod of the OSD reach it'
-  cure: 'Upgrade Rook to 1.14.12, 1.15.5 or later; the OSD then starts. Its data is whole: neither purge the OSD nor wipe the disk.'
+  means: this Ceph version queries udev of the node about its disks, and this Rook version does not let the pod of the OSD reach it
+  cure: 'Upgrade Rook to 1.14.12, 1.15.5 or later; the OSD then starts. Its data is intact: do not purge the OSD or wipe the disk.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.15.5', if: 'on Rook 1.15, without Helm'}
   seen: 'RuntimeError: No udev data could be retrieved for /sys/block/sdb'
@@ -180,25 +180,25 @@ messages:
 - id: rook-partition-ceph-version-too-old-you-need
   says: 'partition and ceph version is too old, you need at least ceph "{release}'
   lasts: true
-  means: 'Rook makes OSDs on partitions only with Ceph {release} or later, and the image of this cluster is older'
-  cure: 'Set spec.cephVersion.image of the CephCluster to a release of Ceph from {release} on: the operator updates all daemons and then uses the partitions. Or give it whole disks.'
+  means: Rook creates OSDs on partitions only with Ceph {release} or later, and the image of this cluster is older
+  cure: 'Set spec.cephVersion.image of the CephCluster to Ceph {release} or later: the operator updates all daemons and then uses the partitions. Or give it whole disks.'
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:<release>"}}}''', if: 'with a release that this Rook supports'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:<release>"}}}''', if: 'with a version that this Rook supports'}
   seen: 'skipping device "nvme0n1p3" because it is a partition and ceph version is too old, you need at least ceph "14.2.8-0 nautilus"'
   source: https://github.com/rook/rook/issues/4963
 - id: rook-running-osds-directory-not-supported-anymore-use
   says: 'running osds on directory is not supported anymore, use devices instead'
   lasts: true
-  means: 'spec.storage.directories of the CephCluster is set, and Rook makes OSDs only on disks, partitions or volumes now'
-  cure: 'Take directories out of spec.storage and name empty disks there. OSDs in directories must be emptied and removed before that, one after the other.'
+  means: spec.storage.directories of the CephCluster is set, and Rook creates OSDs only on disks, partitions or volumes now
+  cure: Remove directories from spec.storage and name empty disks there. OSDs in directories must be emptied and removed before that, one at a time.
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'when no OSD lies in a directory any more'}
   seen: 'E | ceph-cluster-controller: running osds on directory is not supported anymore, use devices instead.'
   source: https://github.com/rook/rook/blob/v1.5.12/pkg/operator/ceph/cluster/cluster.go
 - id: rook-skipping-creation-osds-nodes-node-unschedulable
   says: 'skipping creation of OSDs on nodes [{...}]: node is unschedulable'
-  means: the nodes are cordoned, and Rook makes no OSDs on cordoned nodes
-  cure: Uncordon the nodes once the maintenance is over; the operator goes on by itself. Set spec.storage.scheduleAlways to true only if OSDs must come up on cordoned nodes as well.
+  means: the nodes are cordoned, and Rook creates no OSDs on cordoned nodes
+  cure: Uncordon the nodes once the maintenance is over; the operator continues automatically. Set spec.storage.scheduleAlways to true only if OSDs must come up on cordoned nodes as well.
   run:
   - {changes: 'kubectl uncordon <node>', if: 'when the maintenance is over'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"storage":{"scheduleAlways":true}}}''', if: 'only if OSDs must come up on cordoned nodes'}
@@ -207,8 +207,8 @@ messages:
 - id: rook-skipping-creation-osds-nodes-placement-settings-do
   says: 'skipping creation of OSDs on nodes [{...}]: placement settings do not match'
   lasts: true
-  means: 'these nodes have a taint that spec.placement of the CephCluster does not tolerate, or lack a label it asks for, so Rook neither makes nor updates OSDs there'
-  cure: 'Compare the taints and labels of the nodes with spec.placement.all and spec.placement.osd. Tolerate the taint there, or remove it: tools that upgrade the nodes set one and wait for HEALTH_OK to take it away. OSDs that run go on.'
+  means: these nodes have a taint that spec.placement of the CephCluster does not tolerate, or lack a label it requires, so Rook neither creates nor updates OSDs there
+  cure: 'Compare the taints and labels of the nodes with spec.placement.all and spec.placement.osd. Tolerate the taint there, or remove it: tools that upgrade the nodes set one and wait for HEALTH_OK to remove it. Running OSDs keep running.'
   look: ['CephCluster spec.placement.osd', 'CephCluster spec.placement.all']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to tolerate the taint in spec.placement'}
@@ -218,8 +218,8 @@ messages:
 - id: rook-skipping-device-because-contains-filesystem
   says: 'skipping device "{device}" because it contains a filesystem "{fs}"'
   in: [rook-ceph-osd-prepare]
-  means: the disk {device} has a {fs} filesystem, and Rook takes only empty disks
-  cure: If the disk is the one you meant for Ceph and its content is proved worthless, remove its signatures on the node, then restart the operator. Otherwise give the node another, empty disk. For a disk of the system this line is normal.
+  means: the disk {device} has a {fs} filesystem, and Rook accepts only empty disks
+  cure: If the disk is the one you meant for Ceph and its content is confirmed worthless, remove its signatures on the node, then restart the operator. Otherwise give the node another, empty disk. For a system disk this line is normal.
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the node has an empty disk'}
   - {reads: 'lsblk -f /dev/{device}', on: '{node}'}
@@ -229,7 +229,7 @@ messages:
   says: 'skipping device "{device}" because it contains a filesystem "ceph_bluestore"'
   in: [rook-ceph-osd-prepare]
   means: the disk {device} already holds an OSD, of this cluster or of a former one
-  cure: 'Nothing to do if that OSD runs. If not, compare the fsid of the disk (ceph-volume raw list) with the one of this cluster: the same fsid means that Rook brings the OSD back once its keys are there; another fsid means a former cluster, whose disk you may clear only if nobody needs its data.'
+  cure: 'Nothing to do if that OSD runs. If not, compare the fsid of the disk (ceph-volume raw list) with the one of this cluster: the same fsid means that Rook brings the OSD back once its keys are there; another fsid means a former cluster, whose disk you may wipe only if nobody needs its data.'
   run:
   - {reads: 'ceph-volume raw list /dev/{device}', on: 'the node of the disk', if: 'if its OSD does not run, to read the fsid on the disk, in a container of Ceph that sees the disks'}
   seen: 'I | cephosd: skipping device "sdc" because it contains a filesystem "ceph_bluestore"'
@@ -237,8 +237,8 @@ messages:
 - id: rook-skipping-device-because-contains-filesystem-mpath
   says: 'skipping device "{device}" because it contains a filesystem "mpath_member"'
   in: [rook-ceph-osd-prepare]
-  means: multipath on the node has taken the disk {device} as one of its paths, although the disk itself may be empty
-  cure: 'For a local disk add it to the blacklist in /etc/multipath.conf of the node, run "multipath -f" for its map, and restart the operator. For a real multipath disk name /dev/mapper/... in spec.storage, or use it by a PVC.'
+  means: multipath on the node has claimed the disk {device} as one of its paths, although the disk itself may be empty
+  cure: For a local disk add it to the blacklist in /etc/multipath.conf of the node, run "multipath -f" for its map, and restart the operator. For a real multipath disk name /dev/mapper/... in spec.storage, or use it through a PVC.
   run:
   - {disrupts: 'multipath -f <map>', on: '{node}', if: 'for a local disk, once it is in the blacklist of /etc/multipath.conf'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'afterwards'}
@@ -250,7 +250,7 @@ messages:
   says: 'skipping device "{device}": ["Has BlueStore device label"'
   in: [rook-ceph-osd-prepare]
   means: the disk {device} still has the label of a former OSD at its beginning
-  cure: 'Read the label with "ceph-bluestore-tool show-label": with the fsid of this cluster the OSD is to be brought back, not cleared. With another fsid, prove that the former cluster is given up, clear the disk as the teardown guide of Rook says, then restart the operator.'
+  cure: 'Read the label with "ceph-bluestore-tool show-label": with the fsid of this cluster the OSD is to be brought back, not wiped. With another fsid, confirm that the former cluster is abandoned, wipe the disk as Rook''s teardown guide says, then restart the operator.'
   run:
   - {reads: 'ceph-bluestore-tool show-label --dev /dev/{device}', on: 'the node of the disk', if: 'to read the fsid on the disk, in a container of Ceph that sees the disks'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the disk is free'}
@@ -260,10 +260,10 @@ messages:
   says: 'skipping device "{device}": failed to detect if there is already an osd'
   in: [rook-ceph-osd-prepare]
   lasts: true
-  means: 'ceph-volume could not read the disk {device}, so Rook does not dare to make an OSD on it'
-  cure: 'Read the lines of ceph-volume above it, then test the disk on the node with "dd if=/dev/{device} of=/dev/null bs=1M count=100" and "dmesg". Replace a disk that gives errors; for any other reason restart the operator once it is mended.'
+  means: ceph-volume could not read the disk {device}, so Rook will not risk creating an OSD on it
+  cure: Read the lines of ceph-volume above it, then test the disk on the node with "dd if=/dev/{device} of=/dev/null bs=1M count=100" and "dmesg". Replace a disk that gives errors; for any other reason restart the operator once it is fixed.
   run:
-  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the disk is mended or replaced'}
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the disk is fixed or replaced'}
   - {reads: 'dd if=/dev/{device} of=/dev/null bs=1M count=100', on: '{node}'}
   - {reads: 'dmesg | grep {device}', on: '{node}'}
   seen: 'I | cephosd: skipping device "sdb": failed to detect if there is already an osd. failed to retrieve ceph-volume raw list results: failed ceph-volume call: exit status 1.'
@@ -272,7 +272,7 @@ messages:
   says: 'skipping device "{device}" that does not match the device filter'
   in: ['rook-ceph-osd-prepare']
   if: ['CephCluster spec.storage.deviceFilter', 'CephCluster no spec.storage.nodes']
-  means: 'the disk {device} is free, but deviceFilter "{value}" does not fit its name'
+  means: the disk {device} is free, but deviceFilter "{value}" does not match its name
   cure: 'To use it, widen spec.storage.deviceFilter of the CephCluster; it is a regular expression for short names such as sdb. Use devicePathFilter for paths below /dev/disk, which stay the same after a restart of the node.'
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"storage":{"deviceFilter":"<expression>"}}}''', if: 'if the disk is meant for Ceph'}
@@ -282,7 +282,7 @@ messages:
   says: 'skipping device "{device}" that does not match the device filter/list'
   in: [rook-ceph-osd-prepare]
   means: the disk {device} is free, but neither the devices nor the filters in spec.storage name it
-  cure: 'To use it, add its name to spec.storage.nodes[].devices or widen deviceFilter. deviceFilter sees only the short name (sdb), devicePathFilter the paths below /dev; prefer /dev/disk/by-id, since short names change at a restart of the node.'
+  cure: To use it, add its name to spec.storage.nodes[].devices or widen deviceFilter. deviceFilter sees only the short name (sdb), devicePathFilter the paths below /dev; prefer /dev/disk/by-id, since short names change when the node restarts.
   look: ['CephCluster spec.storage.deviceFilter', 'CephCluster spec.storage.nodes.*.devices.*.name']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if the disk is meant for Ceph'}
@@ -292,8 +292,8 @@ messages:
   says: 'skipping device "{device}": [{...}"Has GPT headers"'
   in: [rook-ceph-osd-prepare]
   lasts: true
-  means: the disk {device} still has a partition table, so no OSD is made on it
-  cure: 'Make sure first that nobody needs what is on the disk: `lsblk -f` and `wipefs -n` on the node show it. Only if it is empty or given up, remove the table with sgdisk --zap-all, then restart the operator.'
+  means: the disk {device} still has a partition table, so no OSD is created on it
+  cure: 'Make sure first that nobody needs what is on the disk: `lsblk -f` and `wipefs -n` on the node show it. Only if it is empty or abandoned, remove the table with sgdisk --zap-all, then restart the operator.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the disk is empty'}
   - {reads: 'lsblk -f /dev/{device}', on: '{node}'}
@@ -303,7 +303,7 @@ messages:
 - id: rook-skipping-device-insufficient-space-5gb
   says: 'skipping device "{device}": ["Insufficient space (<5GB)'
   in: [rook-ceph-osd-prepare]
-  means: the disk {device} is smaller than 5 GB, the least that an OSD takes
+  means: the disk {device} is smaller than 5 GB, the minimum for an OSD
   cure: Give the node a larger disk; or, for a small disk that is not meant for Ceph, ignore the line.
   seen: 'I | cephosd: skipping device "sdd": ["Insufficient space (<5GB)"].'
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Troubleshooting/ceph-common-issues.md
@@ -311,7 +311,7 @@ messages:
   says: 'skipping device "{device}" with mountpoint'
   in: [rook-ceph-osd-prepare]
   means: the disk {device} is mounted on the node, so it is in use
-  cure: Nothing to do for a disk of the system. If the disk is meant for Ceph, remove its mount from the node (also in /etc/fstab), prove that its content is worthless, clear it, then restart the operator.
+  cure: Nothing to do for a system disk. If the disk is meant for Ceph, remove its mount from the node (also in /etc/fstab), confirm that its content is worthless, wipe it, then restart the operator.
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the disk is unmounted and empty'}
   - {reads: 'lsblk -f /dev/{device}', on: '{node}'}
@@ -330,7 +330,7 @@ messages:
 - id: rook-skipping-device-used-ceph-disk
   says: 'skipping device "{device}": ["Used by ceph-disk"'
   in: [rook-ceph-osd-prepare]
-  means: the partition {device} has the word ceph in its label, which ceph-volume takes for an old OSD
+  means: the partition {device} has the word ceph in its label, which ceph-volume mistakes for an old OSD
   cure: Give the partition another label on the node (PARTLABEL without ceph), and correct its path in spec.storage where that names the label. Then restart the operator.
   run:
   - {changes: 'sgdisk --change-name=<number>:<label> /dev/<disk>', on: '{node}', if: 'with its disk and number, and a label without ceph'}
@@ -349,7 +349,7 @@ messages:
 - id: rook-skipping-mon-reconcile-mons-labeled
   says: 'skipping mon reconcile since mons are labeled with'
   lasts: true
-  means: 'a mon Deployment has the label ceph.rook.io/do-not-reconcile, and in this release of Rook one such label keeps all monitors from being updated'
+  means: a mon Deployment has the label ceph.rook.io/do-not-reconcile, and in this Rook version one such label keeps all monitors from being updated
   cure: 'Remove the label from the mon Deployments once the maintenance is over.'
   run:
   - {changes: 'kubectl -n {ns} label deployment -l app=rook-ceph-mon ceph.rook.io/do-not-reconcile-', if: 'when the maintenance is over'}
@@ -358,7 +358,7 @@ messages:
 - id: rook-skipping-osd-configuration-no-devices-matched
   says: 'skipping OSD configuration as no devices matched the storage settings for this node'
   means: the prepare job found no device on this node that spec.storage selects and that is empty
-  cure: Correct devices, deviceFilter or useAllDevices in spec.storage of the CephCluster, or give the node an empty disk, then restart the operator. The lines "skipping device" above name the reason for each disk. Clear a disk only after you proved that it holds nothing of value.
+  cure: Correct devices, deviceFilter or useAllDevices in spec.storage of the CephCluster, or give the node an empty disk, then restart the operator. The lines "skipping device" above name the reason for each disk. Wipe a disk only after you have confirmed that it holds nothing of value.
   look: ['CephCluster spec.storage.deviceFilter', 'CephCluster spec.storage.useAllDevices']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if spec.storage does not select the disk'}
@@ -377,7 +377,7 @@ messages:
 - id: rook-skipping-reconcile-ceph-health-failed-get-status
   says: 'skipping reconcile since ceph health is {...}failed to get status'
   means: 'the operator gets no answer from the monitors, and creates and changes nothing without it'
-  cure: 'Bring more than half of the monitors back: see which of their pods do not run, and why. If all run, repair the way from the operator to their ports 3300 and 6789. The operator then goes on by itself.'
+  cure: 'Bring more than half of the monitors back: check which of their pods do not run, and why. If all run, fix the path from the operator to their ports 3300 and 6789. The operator then continues automatically.'
   look: ['Pods {ns} app=rook-ceph-mon']
   seen: 'CephCluster "rook-ceph" found but skipping reconcile since ceph health is &{Health:HEALTH_ERR Details:map[error:{Severity:Urgent Message:failed to get status. . timed out: exit status 1}]}'
   source: https://github.com/rook/rook/issues/13843
@@ -392,8 +392,8 @@ messages:
 - id: rook-skipping-starting-deployment-mon-marked-skip
   says: 'skipping starting deployment for mon "{mon}" since marked to skip reconcile'
   lasts: true
-  means: 'somebody put the label ceph.rook.io/do-not-reconcile on the Deployment of monitor {mon}, so the operator leaves it as it is'
-  cure: 'Take the label away when the repair by hand is over; the operator then updates the Deployment.'
+  means: someone put the label ceph.rook.io/do-not-reconcile on the Deployment of monitor {mon}, so the operator leaves it as it is
+  cure: Remove the label when the manual repair is over; the operator then updates the Deployment.
   run:
   - {changes: 'kubectl -n {ns} label deployment rook-ceph-mon-{mon} ceph.rook.io/do-not-reconcile-', if: 'when the repair by hand is over'}
   seen: 'I | op-mon: skipping starting deployment for mon "a" since marked to skip reconcile'
@@ -409,8 +409,8 @@ messages:
 - id: rook-topology-conflict-detected-but-skipping-failure-osds
   says: 'Topology conflict detected, but skipping failure since OSDs already exist'
   lasts: true
-  means: 'two places of the topology have the same name, and CRUSH cannot tell them apart, so copies may share one rack or zone'
-  cure: 'Give each rack, row or zone a name of its own in the topology labels of the nodes, for example rack1-zone-a. Moving OSDs to another place moves data, so change one node after the other and wait for active+clean each time.'
+  means: two locations in the topology have the same name, and CRUSH cannot tell them apart, so replicas may share one rack or zone
+  cure: Give each rack, row or zone a name of its own in the topology labels of the nodes, for example rack1-zone-a. Moving OSDs to another location moves data, so change one node at a time and wait for active+clean each time.
   run:
   - {changes: 'kubectl label node <node> <topology label>=<value> --overwrite', if: 'for one node after the other, each time at active+clean'}
   seen: 'Topology conflict detected, but skipping failure since OSDs already exist. invalid topology: "topology.rook.io/rack" value "r1" appears under both "zone-a" and "zone-b"'

@@ -3,7 +3,7 @@ messages:
   says: 'crypto-close job for osd.{id} previously failed; recreating it on node "{name}"'
   lasts: true
   means: 'the encrypted device of osd.{id} cannot be closed on {name}, as something still uses it, and its disk is not replaced before that'
-  cure: 'See in the log of the Job which mapping is busy, and end what holds it on the node. Do not pull the disk before the Deployment has the annotation that it is ready for the swap.'
+  cure: Check in the log of the Job which mapping is busy, and stop what holds it on the node. Do not pull the disk before the Deployment has the annotation that it is ready for the swap.
   look: ['Pods {ns} job-name=rook-ceph-osd-crypt-close-{id}']
   run:
   - {reads: 'dmsetup info -c', on: 'the node {name}', if: 'to see which mapping is open'}
@@ -14,7 +14,7 @@ messages:
   in: [rook-ceph-osd]
   lasts: true
   means: 'the encrypted disk of this OSD was opened before and not closed: {device} is still there on the node, so it cannot be opened again'
-  cure: 'Close the old mapping {device} on {node}, then delete the failed job and restart the operator. Rebooting the node closes it, too, and Rook 1.10.7 and later do it themselves. The data is whole: purge and wipe nothing.'
+  cure: 'Close the old mapping {device} on {node}, then delete the failed job and restart the operator. Rebooting the node closes it, too, and Rook 1.10.7 and later do it themselves. The data is intact: do not purge or wipe anything.'
   run:
   - {disrupts: 'dmsetup remove {device}', on: '{node}', if: 'if dmsetup info shows that nobody has it open'}
   - {changes: 'kubectl -n {ns} delete job <failed job>', if: 'afterwards, if a prepare job has failed'}
@@ -25,8 +25,8 @@ messages:
   says: 'due to change in encryption settings from true to false in storageClassDeviceSet ""'
   releases: 'rook >=1.16.0'
   lasts: true
-  means: 'the operator takes encrypted OSDs on disks of hosts for ones that must lose their encryption, so it wipes and makes them anew one after the other without end'
-  cure: 'Take spec.storage.migration.confirmation and spec.storage.store.updateStore out of the CephCluster at once, and wait until all placement groups are active+clean. No release up to 1.20.6 mends it.'
+  means: the operator mistakes encrypted OSDs on host disks for ones that must lose their encryption, so it endlessly wipes and recreates them one after another
+  cure: Remove spec.storage.migration.confirmation and spec.storage.store.updateStore from the CephCluster at once, and wait until all placement groups are active+clean. No version up to 1.20.6 fixes it.
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"storage":{"migration":{"confirmation":null},"store":{"updateStore":null}}}}'''}
   seen: 'I | op-osd: migration is required for OSD.3 due to change in encryption settings from true to false in storageClassDeviceSet ""'
@@ -35,8 +35,8 @@ messages:
   says: 'the encrypted disk is not from a ceph cluster'
   in: [rook-ceph-osd-prepare]
   weak: true
-  means: 'an encrypted disk of this node was not made by Ceph on a PVC, so Rook leaves it alone'
-  cure: 'Nothing to do for an encrypted disk of the system. If the disk shall become an OSD, prove that its content is worthless, remove its LUKS header on the node, then restart the operator.'
+  means: an encrypted disk of this node was not created by Ceph on a PVC, so Rook leaves it alone
+  cure: Nothing to do for an encrypted system disk. If the disk should become an OSD, confirm that its content is worthless, remove its LUKS header on the node, then restart the operator.
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if the disk shall become an OSD, when it is empty'}
   - {reads: 'lsblk -f', on: '{node}'}
@@ -46,12 +46,12 @@ messages:
   says: 'encrypted disk "{disk}" is part of a different ceph cluster "{fsid}"'
   lasts: true
   means: 'the disk {disk} holds an encrypted OSD of another Ceph cluster, with the fsid {fsid}'
-  cure: 'Compare {fsid} with the fsid of this cluster. If the Secret rook-ceph-mon was lost and made anew, restore the former one and the OSD comes back. If that cluster is given up for good, clear the disk as the teardown guide says, then restart the operator.'
+  cure: Compare {fsid} with the fsid of this cluster. If the Secret rook-ceph-mon was lost and recreated, restore the former one and the OSD comes back. If that cluster is abandoned for good, wipe the disk as the teardown guide says, then restart the operator.
   seen: 'E | cephosd: encrypted disk "/dev/sdb" is part of a different ceph cluster "1c0de000-0000-4000-8000-000000000001"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/encryption.go
 - id: rook-encryption-not-supported-partitions-metadatadevice
   says: 'since encryption is not supported on partitions with a `metadataDevice` or `osdsPerDevice > 1`'
-  means: encryptedDevice is on and the disk is a partition, which does not go together with metadataDevice or osdsPerDevice
+  means: encryptedDevice is on and the disk is a partition, which cannot be combined with metadataDevice or osdsPerDevice
   cure: Use a whole disk, or leave out encryption for this disk in spec.storage.
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if this OSD need not be encrypted'}
@@ -62,7 +62,7 @@ messages:
   in: [rook-ceph-osd-prepare]
   lasts: true
   means: 'the prepare job got no key for the encrypted disk of an OSD, so it cannot open it'
-  cure: 'See that the Secret rook-ceph-osd-encryption-key-* of its claim exists, or that the key store answers. Restore the key from a backup if it is gone; the data cannot be read without it.'
+  cure: Make sure that the Secret rook-ceph-osd-encryption-key-* of its PVC exists, or that the key store answers. Restore the key from a backup if it is gone; the data cannot be read without it.
   seen: 'encryption passphrase is empty in env var "CEPH_VOLUME_DMCRYPT_SECRET"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/volume.go
 - id: rook-failed-find-encrypted-block-device-not-opened
@@ -70,8 +70,8 @@ messages:
   in: [rook-ceph-osd-prepare]
   releases: 'rook >=1.8.2, rook <1.10.7'
   lasts: true
-  means: 'the encrypted disk of an OSD without Deployment is closed, and the prepare job of this Rook release does not open it to read what it is'
-  cure: 'Upgrade Rook to 1.10.8 or later: its prepare job opens the disk with the stored key and brings the OSD back. The data is whole: wipe nothing, and keep the Secrets rook-ceph-osd-encryption-key-*.'
+  means: the encrypted disk of an OSD without Deployment is closed, and the prepare job of this Rook version does not open it to read what it is
+  cure: 'Upgrade Rook to 1.10.8 or later: its prepare job opens the disk with the stored key and brings the OSD back. The data is intact: do not wipe anything, and keep the Secrets rook-ceph-osd-encryption-key-*.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.10.8', if: 'on Rook 1.10, without Helm'}
   seen: 'failed to find the encrypted block device for "/mnt/set1-data-0abc", not opened?'
@@ -87,7 +87,7 @@ messages:
   says: 'failed to open encrypted device "{device}": exit status 5'
   lasts: true
   means: 'the disk of this encrypted OSD is still open on the node from an earlier start'
-  cure: 'Make sure that no other pod of this OSD runs, then close the mapping on the node with "cryptsetup luksClose", or reboot the node. The data is whole.'
+  cure: Make sure that no other pod of this OSD runs, then close the mapping on the node with "cryptsetup luksClose", or reboot the node. The data is intact.
   run:
   - {disrupts: 'cryptsetup luksClose <mapping>', on: '{node}', if: 'if no other pod of this OSD runs'}
   - {reads: 'dmsetup ls', on: '{node}'}
@@ -99,15 +99,15 @@ messages:
   releases: 'rook <1.14'
   lasts: true
   means: 'Rook before 1.14 removes the key file after it opened the encrypted data volume, so the volume with the database of this OSD cannot be opened'
-  cure: 'Upgrade Rook to 1.14 or later, which keeps the file. The data is whole: do not purge the OSD.'
+  cure: 'Upgrade Rook to 1.14 or later, which keeps the file. The data is intact: do not purge the OSD.'
   seen: 'Failed to open key file.'
   source: https://github.com/rook/rook/pull/13830
 - id: rook-failed-remove-key-slot-encrypted-device
   says: 'failed to remove key slot "{slot}" of encrypted device "{device}"'
   releases: 'rook >=1.12.0, rook <1.14.8'
   lasts: true
-  means: 'an earlier change of the encryption key was broken off, and this release of Rook wants to tidy up after it with a key that the disk does not know'
-  cure: 'Upgrade Rook to 1.14.8 or later, which takes the right key. The OSD goes on with its present key: leave the disk and the Secret of its key as they are.'
+  means: an earlier change of the encryption key was interrupted, and this Rook version wants to clean up after it with a key that the disk does not accept
+  cure: 'Upgrade Rook to 1.14.8 or later, which uses the right key. The OSD keeps running with its current key: leave the disk and the Secret of its key as they are.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.14.8', if: 'on Rook 1.14, without Helm'}
   seen: 'failed to remove key slot "1" of encrypted device "/dev/sdb": exit status 2'
@@ -126,7 +126,7 @@ messages:
 - id: rook-failed-start-migration-due-unhealthy-pgs
   says: 'failed to start migration due to unhealthy PGs'
   means: a change of store type or encryption replaces OSDs one by one, and that starts only while all placement groups are clean
-  cure: Repair the placement groups first; the migration then starts by itself. Remove spec.storage.migration.confirmation to call it off.
+  cure: Fix the placement groups first; the migration then starts automatically. Remove spec.storage.migration.confirmation to cancel it.
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"storage":{"migration":{"confirmation":null}}}}''', if: 'to call the migration off'}
   seen: 'failed to start OSD migration: failed to start migration due to unhealthy PGs'
@@ -135,7 +135,7 @@ messages:
   says: 'IndexError: list index out of range'
   in: [rook-ceph-osd-prepare]
   weak: true
-  means: 'ceph-volume crashes on a logical volume where it expects a whole disk, mostly one that is a metadataDevice or is to be encrypted'
+  means: ceph-volume crashes on a logical volume where it expects a whole disk, usually one that is a metadataDevice or is to be encrypted
   cure: 'Use a whole disk or a partition as metadataDevice, and leave out encryptedDevice for OSDs on logical volumes, in spec.storage. Then restart the operator.'
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
@@ -146,7 +146,7 @@ messages:
   says: 'invalid update: StorageClassDeviceSet "{set}" encryption change from'
   releases: 'rook <1.13'
   means: 'the OSDs of the device set {set} exist, and an OSD cannot be encrypted or decrypted afterwards'
-  cure: 'Set encrypted of {set} back. To change over, add a second device set with the other value, let Ceph fill it, and then remove the OSDs of {set} one after the other, each when all PGs are active+clean.'
+  cure: Set encrypted of {set} back. To change over, add a second device set with the other value, let Ceph fill it, and then remove the OSDs of {set} one at a time, each when all PGs are active+clean.
   seen: 'invalid update: StorageClassDeviceSet "set1" encryption change from false to true is not allowed'
   source: https://github.com/rook/rook/blob/v1.12.11/pkg/apis/ceph.rook.io/v1/cluster.go
 - id: rook-key-encryption-empty
@@ -154,7 +154,7 @@ messages:
   in: [rook-ceph-osd]
   lasts: true
   means: 'the key store answers, but has no key for the volume of this OSD'
-  cure: 'See in the key store whether the entry with the name of the PVC is there, and whether the path in spec.security.kms.connectionDetails is the one from when the OSD was made. Restore the entry from a backup of the key store: without the key the data of this OSD cannot be read. Do not delete the PVC.'
+  cure: 'Check in the key store whether the entry with the name of the PVC is there, and whether the path in spec.security.kms.connectionDetails is the one from when the OSD was created. Restore the entry from a backup of the key store: without the key the data of this OSD cannot be read. Do not delete the PVC.'
   look: ['CephCluster spec.security.kms.connectionDetails.VAULT_BACKEND_PATH']
   seen: 'rookcmd: key encryption key is empty'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/encryption.go
@@ -163,14 +163,14 @@ messages:
   releases: 'rook <1.17.2'
   lasts: true
   means: 'the CephFS volume is encrypted, and the driver may not set the lock that it needs for that in the metadata pool'
-  cure: 'Upgrade Rook to 1.17.2 or later, which gives the user of the driver that right. Until then give it by hand; the operator may take it back when it restarts. Volumes without encryption are not concerned.'
+  cure: Upgrade Rook to 1.17.2 or later, which gives the user of the driver that cap. Until then grant it by hand; the operator may revert it when it restarts. Volumes without encryption are not affected.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps client.csi-cephfs-node mon ''allow r'' mgr ''allow rw'' osd ''allow rwx tag cephfs metadata=*, allow rw tag cephfs data=*'' mds ''allow rw'''}
   seen: 'MountVolume.MountDevice failed for volume "pvc-4642810a": rpc error: code = Internal desc = Failed to lock volume ID 0001-0009-rook-ceph-0000000000000001-d71d2949: rados: ret=-1, Operation not permitted'
   source: https://github.com/rook/rook/issues/15283
 - id: rook-not-picked-because-encrypted-osd-lv
   says: 'is not picked because encrypted OSD on LV is not allowed'
-  means: encryptedDevice is on, and Rook makes no encrypted OSD on a logical volume
+  means: encryptedDevice is on, and Rook creates no encrypted OSD on a logical volume
   cure: Give the node a whole disk for Ceph, or set encryptedDevice to "false" for it in spec.storage.
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if this OSD need not be encrypted'}
@@ -189,8 +189,8 @@ messages:
   says: 'is not a valid LUKS device'
   in: [rook-ceph-osd]
   lasts: true
-  means: 'the disk that this encrypted OSD opens has no encryption header: it is another disk than before, or somebody cleared it'
-  cure: 'Do not purge the OSD yet. See on the node with "lsblk -f" which disk is crypto_LUKS, and that the PersistentVolume of the OSD points to it, best by /dev/disk/by-id. Only if the disk was really cleared, replace the OSD by the documented steps.'
+  means: 'the disk that this encrypted OSD opens has no encryption header: it is a different disk than before, or someone wiped it'
+  cure: Do not purge the OSD yet. Check on the node with "lsblk -f" which disk is crypto_LUKS, and that the PersistentVolume of the OSD points to it, ideally through /dev/disk/by-id. Only if the disk was really wiped, replace the OSD by the documented steps.
   run:
   - {reads: 'lsblk -f', on: '{node}'}
   seen: 'Device /var/lib/ceph/osd/ceph-1/block-tmp is not a valid LUKS device.'
@@ -199,8 +199,8 @@ messages:
   says: 'skipping device "{device}" because it contains a filesystem "crypto_LUKS"'
   if: ['CephCluster spec.cleanupPolicy.wipeDevicesFromOtherClusters = true']
   releases: 'rook >=1.18.0, rook <1.18.3'
-  means: 'wipeDevicesFromOtherClusters is on, but this release of Rook does not recognize encrypted OSDs of a former cluster, such as that on {device}'
-  cure: 'See in the header of the disk (below, on the node) which cluster it belongs to. If that cluster is gone for good, upgrade Rook to 1.18.3 or later, which then wipes the disk by itself.'
+  means: wipeDevicesFromOtherClusters is on, but this Rook version does not recognize encrypted OSDs of a former cluster, such as that on {device}
+  cure: Check in the header of the disk (below, on the node) which cluster it belongs to. If that cluster is gone for good, upgrade Rook to 1.18.3 or later, which then wipes the disk automatically.
   run:
   - {reads: 'cryptsetup luksDump /dev/{device} | grep ceph_fsid', on: '{node}'}
   seen: 'skipping device "sdb" because it contains a filesystem "crypto_LUKS"'
@@ -209,8 +209,8 @@ messages:
   says: 'skipping device "{device}": ["Device type is not acceptable'
   in: [rook-ceph-osd-prepare]
   lasts: true
-  means: '{device} is no plain disk or partition but a mapped one, such as an opened LUKS volume, and ceph-volume takes no such device'
-  cure: Name the disk below it in spec.storage of the CephCluster. For encryption set encryptedDevice to "true" in its config instead of making the LUKS volume yourself; Rook then makes it, which erases the disk.
+  means: '{device} is not a plain disk or partition but a mapped one, such as an opened LUKS volume, and ceph-volume does not accept such devices'
+  cure: Name the underlying disk in spec.storage of the CephCluster. For encryption set encryptedDevice to "true" in its config instead of creating the LUKS volume yourself; Rook then creates it, which erases the disk.
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to name the disk below it in spec.storage'}
   - {reads: 'lsblk', on: '{node}'}
@@ -228,7 +228,7 @@ messages:
 - id: rook-starting-mon-host-networking-non-default-port
   says: 'Starting mon {mon} with host networking on a non-default port {port}.'
   lasts: true
-  means: 'monitor {mon} still has port {port} from an old release of Rook, and encryption and msgr2 need the usual ports'
+  means: monitor {mon} still has port {port} from an old version of Rook, and encryption and msgr2 need the usual ports
   cure: 'Before you set requireMsgr2 or encryption in spec.network.connections, replace this monitor: have one more node free for it and all monitors in quorum, scale the Deployment rook-ceph-mon-{mon} to 0, and wait until Rook has started a new one.'
   run:
   - {disrupts: 'kubectl -n {ns} scale deployment rook-ceph-mon-{mon} --replicas=0', if: 'with one more node free and all monitors in quorum'}
@@ -237,9 +237,9 @@ messages:
 - id: rook-your-distro-built-luks1-default
   says: 'is your distro built with LUKS1 as a default?'
   means: the disk was encrypted in the old format LUKS1, which cannot hold the label that Rook needs
-  cure: Set spec.cephVersion.image to an official Ceph image, whose cryptsetup makes LUKS2 by default. The Ceph release must not be older than the one that runs.
+  cure: Set spec.cephVersion.image to an official Ceph image, whose cryptsetup creates LUKS2 by default. The Ceph version must not be older than the running one.
   look: ['CephCluster spec.cephVersion.image']
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:<release>"}}}''', if: 'with a release that is not older than the one that runs'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:<release>"}}}''', if: 'with a version that is not older than the running one'}
   seen: 'failed to set subsystem "ceph_fsid=abc" and label "pvc_name=set1" to encrypted device "/dev/xvdb". is your distro built with LUKS1 as a default?.'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/encryption.go

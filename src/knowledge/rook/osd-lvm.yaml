@@ -2,13 +2,13 @@ messages:
 - id: rook-belonging-different-ceph-cluster-not-desired-device
   says: 'belonging to a different ceph cluster "{fsid}" since not a desired device'
   means: 'the disk has an OSD of another cluster ({fsid}), and spec.storage does not name it, or, before Rook 1.19.3, names it as a logical volume by another path'
-  cure: 'If cluster {fsid} is gone for good and this one shall have the disk, name it in spec.storage of the CephCluster as this line does, or upgrade Rook to 1.19.3 or later. Otherwise leave it: the data on it may be needed.'
+  cure: 'If cluster {fsid} is gone for good and this one should have the disk, name it in spec.storage of the CephCluster as this line does, or upgrade Rook to 1.19.3 or later. Otherwise leave it: the data on it may be needed.'
   seen: 'skip wiping OSD 3 device "/dev/rhel/ceph-data" belonging to a different ceph cluster "1a2b3c4d-0000-4000-8000-1a2b3c4d5e6f" since not a desired device'
   source: https://github.com/rook/rook/commit/475fc7c7a
 - id: rook-binary-lvm-does-not-exist-host-make
   says: 'binary "lvm" does not exist on the host, make sure lvm2 package is installed'
   means: the package lvm2 is missing on the node, and this kind of OSD needs it
-  cure: Install lvm2 on the node, or avoid LVM by leaving out metadataDevice, osdsPerDevice above 1 and encryptedDevice. The prepare job is then started again by a restart of the operator.
+  cure: Install lvm2 on the node, or avoid LVM by leaving out metadataDevice, osdsPerDevice above 1 and encryptedDevice. Restarting the operator then reruns the prepare job.
   run:
   - {changes: 'apt-get install -y lvm2', on: '{node}', if: 'on Debian or Ubuntu'}
   - {changes: 'dnf install -y lvm2', on: '{node}', if: 'on RHEL and its relatives'}
@@ -17,8 +17,8 @@ messages:
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/volume.go
 - id: rook-can-not-specified-metadatadevice-global-osd
   says: 'can not be specified as metadataDevice in the global OSD configuration'
-  means: metadataDevice is a partition, and Rook takes partitions for that only per device
-  cure: 'Name a whole disk as metadataDevice, or move the setting to spec.storage.nodes[].devices[].config of the one device that shall use the partition.'
+  means: metadataDevice is a partition, and Rook accepts partitions for that only per device
+  cure: Name a whole disk as metadataDevice, or move the setting to spec.storage.nodes[].devices[].config of the one device that should use the partition.
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   seen: 'Partition device /dev/nvme0n1p3 can not be specified as metadataDevice in the global OSD configuration or in the node level OSD configuration'
@@ -26,7 +26,7 @@ messages:
 - id: rook-ceph-volume-osd-prepare-does-not-support
   says: '`ceph-volume osd prepare` doesn''t support multiple OSDs per device'
   weak: true
-  means: 'the metadataDevice is a partition, and with one Rook makes a single OSD per disk, whatever osdsPerDevice says'
+  means: the metadataDevice is a partition, and with one Rook creates a single OSD per disk, whatever osdsPerDevice says
   cure: 'Remove osdsPerDevice for this node in spec.storage of the CephCluster. If you need several OSDs per disk, name a whole disk as metadataDevice.'
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
@@ -47,8 +47,8 @@ messages:
 - id: rook-failed-activate-volume-group-lv
   says: 'failed to activate volume group for lv "{lv}"'
   lasts: true
-  means: 'the volume group under this OSD cannot be switched on: its disk is missing on the node, or a part of it is'
-  cure: 'See with "pvs" and "vgs" on the node whether the disk is there and whole, and bring it back. Never make the volume group anew: that would lose the OSD. Delete the pod of the OSD afterwards, so that it starts again.'
+  means: 'the volume group under this OSD cannot be activated: its disk is missing on the node, or a part of it is'
+  cure: 'Check with "pvs" and "vgs" on the node whether the disk is there and intact, and bring it back. Never recreate the volume group: that would lose the OSD. Delete the pod of the OSD afterwards, so that it starts again.'
   run:
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'when the disk is back'}
   - {reads: 'pvs; vgs; lvs', on: '{node}'}
@@ -58,8 +58,8 @@ messages:
   says: 'failed to create enough required devices, required: []'
   if: ['CephCluster spec.storage.config.metadataDevice']
   lasts: true
-  means: 'no device was fit for an OSD with the metadata device {value}: ceph-volume makes such OSDs on whole disks only, not on logical volumes or partitions'
-  cure: 'Name whole empty disks in spec.storage of the CephCluster, or take metadataDevice out of its config. Then delete the prepare jobs and restart the operator.'
+  means: 'no device was suitable for an OSD with the metadata device {value}: ceph-volume creates such OSDs on whole disks only, not on logical volumes or partitions'
+  cure: Name whole empty disks in spec.storage of the CephCluster, or remove metadataDevice from its config. Then delete the prepare jobs and restart the operator.
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   - {changes: 'kubectl -n {ns} delete jobs -l app=rook-ceph-osd-prepare', if: 'then, when no prepare job of another node still runs'}
@@ -71,7 +71,7 @@ messages:
   if: ['CephCluster spec.storage.config.osdsPerDevice > 1', 'CephCluster spec.storage.config.metadataDevice']
   releases: 'rook <1.13.4'
   lasts: true
-  means: 'osdsPerDevice is {value} together with a metadataDevice, and this release of Rook then counts the OSDs wrongly and gives up'
+  means: osdsPerDevice is {value} together with a metadataDevice, and this Rook version then counts the OSDs wrongly and gives up
   cure: 'Upgrade Rook to 1.13.4 or later. Nothing is wrong with the disks, and they need not be wiped.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.13.4', if: 'on Rook 1.13, without Helm'}
@@ -82,7 +82,7 @@ messages:
   if: ['CephCluster spec.storage.nodes.*.config.osdsPerDevice > 1', 'CephCluster spec.storage.nodes.*.config.metadataDevice']
   releases: 'rook <1.13.4'
   lasts: true
-  means: 'osdsPerDevice is {value} together with a metadataDevice, and this release of Rook then counts the OSDs wrongly and gives up'
+  means: osdsPerDevice is {value} together with a metadataDevice, and this Rook version then counts the OSDs wrongly and gives up
   cure: 'Upgrade Rook to 1.13.4 or later. Nothing is wrong with the disks, and they need not be wiped.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.13.4', if: 'on Rook 1.13, without Helm'}
@@ -91,7 +91,7 @@ messages:
 - id: rook-fast-devices-passed-but-none-available
   says: fast devices were passed, but none are available
   lasts: true
-  means: the metadataDevice of this node has no room for another OSD, or holds something that ceph-volume did not make
+  means: the metadataDevice of this node has no room for another OSD, or holds something that ceph-volume did not create
   cure: Look at the free space of its volume group with `vgs` on the node. Name another metadataDevice for the new disk, or leave it out, in spec.storage of the CephCluster. Do not clear the device while other OSDs keep their database on it.
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to name another metadataDevice, or none'}
@@ -102,7 +102,7 @@ messages:
   says: 'has insufficient free space ({have} extents): {need} required'
   lasts: true
   means: the volume group has {have} extents left, and the new OSD needs {need}
-  cure: 'If the two numbers are almost equal, it is a rounding fault of older Ceph releases: use a newer image. Otherwise lower databaseSizeMB, or give the new disk another metadataDevice. Delete no logical volume that an OSD uses.'
+  cure: 'If the two numbers are almost equal, it is a rounding bug in older Ceph versions: use a newer image. Otherwise lower databaseSizeMB, or give the new disk another metadataDevice. Do not delete any logical volume that an OSD uses.'
   look: ['CephCluster spec.storage.config.databaseSizeMB']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if the two numbers differ much'}
@@ -111,7 +111,7 @@ messages:
   source: https://github.com/rook/rook/issues/6881
 - id: rook-logical-volume-not-picked
   says: 'logical volume "{device}" is not picked by'
-  means: Rook takes logical volumes only by name, never by useAllDevices or a filter
+  means: Rook accepts logical volumes only by name, never by useAllDevices or a filter
   cure: Add the logical volume as /dev/vg/lv to spec.storage.nodes[].devices of the CephCluster.
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if the logical volume is meant for Ceph'}
@@ -130,7 +130,7 @@ messages:
 - id: rook-metadata-device-not-found-metadatadevice-written-without
   says: 'metadata device {vg}/{lv} is not found'
   unless: 'metadata device /'
-  means: the metadataDevice {vg}/{lv} is written without /dev/, and Rook finds a logical volume only by its whole path
+  means: the metadataDevice {vg}/{lv} is written without /dev/, and Rook finds a logical volume only by its full path
   cure: Write metadataDevice as /dev/{vg}/{lv} in spec.storage of the CephCluster. The operator then runs the prepare jobs again; where it does not, restart it.
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
@@ -140,11 +140,11 @@ messages:
 - id: rook-metadatadevice-device-dev-dm
   says: 'as metadataDevice for device /dev/dm-'
   releases: 'rook <1.19.2'
-  means: 'the new OSD shall lie on a multipath disk and have a metadata device, and this release of Rook hands ceph-volume a name of the disk that it does not know'
-  cure: 'Upgrade Rook to 1.19.2 or later. Until then leave out metadataDevice for this disk in spec.storage of the CephCluster; without it the OSD is made.'
+  means: the new OSD is to be on a multipath disk and have a metadata device, and this Rook version hands ceph-volume a name of the disk that it does not know
+  cure: Upgrade Rook to 1.19.2 or later. Until then leave out metadataDevice for this disk in spec.storage of the CephCluster; without it the OSD is created.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.19.2', if: 'on Rook 1.19, without Helm'}
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'instead, to make this OSD without metadataDevice'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'instead, to create this OSD without metadataDevice'}
   seen: 'using /dev/nvme0n1 as metadataDevice for device /dev/dm-0 and let ceph-volume lvm batch decide how to create volumes'
   source: https://github.com/rook/rook/issues/17057
 - id: rook-more-than-1-databasesizemb-value-set
@@ -167,7 +167,7 @@ messages:
 - id: rook-not-picked-because-osdsperdevice-1-lv
   says: 'is not picked because osdsPerDevice > 1 on LV is not supported'
   means: osdsPerDevice is more than 1, which works on whole disks only, not on a logical volume
-  cure: Remove osdsPerDevice for that device in spec.storage, or make one logical volume per OSD and name each.
+  cure: Remove osdsPerDevice for that device in spec.storage, or create one logical volume per OSD and name each.
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   seen: 'I | cephosd: logical volume "/dev/vg0/ceph" is not picked because osdsPerDevice > 1 on LV is not supported'
@@ -175,8 +175,8 @@ messages:
 - id: rook-partition-metadatadevice-can-only-used-one-data
   says: 'partition metadataDevice {device} can only be used by one data device'
   lasts: true
-  means: 'several disks of this node shall keep their database on the one partition {device}'
-  cure: 'Give each disk a partition of its own: set metadataDevice in spec.storage.nodes[].devices[].config per disk. Or name the whole device, which ceph-volume then divides. OSDs that exist keep theirs.'
+  means: several disks of this node are set to keep their database on the one partition {device}
+  cure: 'Give each disk a partition of its own: set metadataDevice in spec.storage.nodes[].devices[].config per disk. Or name the whole device, which ceph-volume then divides. Existing OSDs keep theirs.'
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   seen: 'W | cephosd: partition metadataDevice /dev/nvme0n1p3 can only be used by one data device'
@@ -185,7 +185,7 @@ messages:
   says: '{device} is a partition, please pass LVs or raw block devices'
   lasts: true
   means: '{device} is a partition, which cannot be combined with a metadataDevice or with several OSDs on one device'
-  cure: Take metadataDevice and osdsPerDevice out of the config of this partition in spec.storage of the CephCluster, or give the OSD a whole disk. Then restart the operator.
+  cure: Remove metadataDevice and osdsPerDevice from the config of this partition in spec.storage of the CephCluster, or give the OSD a whole disk. Then restart the operator.
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'}
@@ -196,8 +196,8 @@ messages:
   - 'failed to read label for /dev/ceph-{vg}/{lv}: (2) No such file or directory'
   - /dev/ceph-{vg}/osd-block-{...}does not exist
   lasts: true
-  means: the logical volume of this OSD is not active on the node, mostly because LVM did not start it after a reboot
-  cure: 'Run vgchange -ay on the node, then delete the pod of the OSD. To make it last, install the package lvm2 on the host, and see that neither a filter nor a devices file in /etc/lvm hides the disk. The data is whole: purge nothing.'
+  means: the logical volume of this OSD is not active on the node, usually because LVM did not start it after a reboot
+  cure: 'Run vgchange -ay on the node, then delete the pod of the OSD. To make it persistent, install the package lvm2 on the host, and make sure that neither a filter nor a devices file in /etc/lvm hides the disk. The data is intact: do not purge anything.'
   run:
   - {changes: 'vgchange -ay ceph-{vg}', on: '{node}'}
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'afterwards'}
@@ -209,7 +209,7 @@ messages:
   says: was requested for block_db_size, but only
   lasts: true
   means: databaseSizeMB is larger than the share of the metadataDevice that each OSD can get
-  cure: Lower databaseSizeMB in spec.storage of the CephCluster to the size that the message offers, or leave it out; then restart the operator. OSDs that exist keep theirs.
+  cure: Lower databaseSizeMB in spec.storage of the CephCluster to the size that the message offers, or leave it out; then restart the operator. Existing OSDs keep theirs.
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'}
@@ -218,8 +218,8 @@ messages:
 - id: rook-skipping-device-because-contains-filesystem-lvm2
   says: 'skipping device "{device}" because it contains a filesystem "LVM2_member"'
   in: [rook-ceph-osd-prepare]
-  means: the disk {device} is a physical volume of LVM, perhaps of an OSD made by an old release
-  cure: 'See with "lvs" on the node who uses its volume group. To use a logical volume for an OSD, name it in spec.storage.nodes[].devices as /dev/vg/lv. Free the disk only if the volume group is empty.'
+  means: the disk {device} is an LVM physical volume, perhaps of an OSD created by an old version
+  cure: Check with "lvs" on the node what uses its volume group. To use a logical volume for an OSD, name it in spec.storage.nodes[].devices as /dev/vg/lv. Free the disk only if the volume group is empty.
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to name a logical volume in spec.storage.nodes'}
   - {reads: 'lvs -o vg_name,lv_name,lv_size,devices,lv_tags', on: '{node}'}
@@ -228,8 +228,8 @@ messages:
 - id: rook-skipping-device-locked
   says: 'skipping device "{device}": ["locked"'
   in: [rook-ceph-osd-prepare]
-  means: another program on the node holds the disk {device} open, mostly LVM, multipath or leftover mappings of a former OSD
-  cure: 'See with "lsblk" and "dmsetup ls" on the node who holds it. Take local disks out of multipath; remove mappings only if they belong to a cluster that is given up, or restart the node, which frees them too. Then restart the operator.'
+  means: another program on the node holds the disk {device} open, usually LVM, multipath or leftover mappings of a former OSD
+  cure: Check with "lsblk" and "dmsetup ls" on the node what holds it. Remove local disks from multipath; remove mappings only if they belong to a cluster that is abandoned, or restart the node, which frees them too. Then restart the operator.
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the disk is free'}
   - {reads: 'lsblk /dev/{device}', on: '{node}'}
@@ -239,8 +239,8 @@ messages:
 - id: rook-skipping-device-lvm-detected
   says: 'skipping device "{device}": ["LVM detected"'
   in: [rook-ceph-osd-prepare]
-  means: the disk {device} belongs to a volume group of LVM
-  cure: 'See with "lvs" on the node who uses it. A group named ceph-* is an OSD, perhaps of a former cluster: compare its fsid before anything else. To put an OSD on a logical volume, name /dev/vg/lv in spec.storage.nodes[].devices.'
+  means: the disk {device} belongs to an LVM volume group
+  cure: 'Check with "lvs" on the node what uses it. A group named ceph-* is an OSD, perhaps of a former cluster: compare its fsid before anything else. To put an OSD on a logical volume, name /dev/vg/lv in spec.storage.nodes[].devices.'
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to name a logical volume in spec.storage.nodes'}
   - {reads: 'lvs -o vg_name,lv_name,lv_size,devices,lv_tags', on: '{node}'}
@@ -250,7 +250,7 @@ messages:
   says: 'Unable to proceed with non-existing device: {device}'
   lasts: true
   means: '{device} does not exist on the node: the disk is gone, has another name since a reboot, or its logical volume is not active'
-  cure: 'See with lsblk on the node what the disk is called now. Name disks by /dev/disk/by-id in spec.storage of the CephCluster, as these names stay. For a logical volume run vgchange -ay. The data is whole: wipe nothing.'
+  cure: 'Check with lsblk on the node what the disk is called now. Name disks by /dev/disk/by-id in spec.storage of the CephCluster, as these names are stable. For a logical volume run vgchange -ay. The data is intact: do not wipe anything.'
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if the disk has another name now'}
   - {changes: 'vgchange -ay', on: '{node}', if: 'for a logical volume'}
@@ -260,8 +260,8 @@ messages:
 - id: rook-wrong-db-device-required-actual
   says: 'wrong db device for {data}, required: {want}, actual:'
   lasts: true
-  means: ceph-volume does not take the metadataDevice {want} for the disk {data}, as it knows it by another name
-  cure: Name the metadataDevice as the message shows it after "actual", for multipath as /dev/mapper/..., in spec.storage of the CephCluster. Rook 1.19.2 and later handle multipath disks by themselves.
+  means: ceph-volume does not accept the metadataDevice {want} for the disk {data}, as it knows it by another name
+  cure: Name the metadataDevice as the message shows it after "actual", for multipath as /dev/mapper/..., in spec.storage of the CephCluster. Rook 1.19.2 and later handle multipath disks automatically.
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   seen: 'wrong db device for /dev/sda, required: /dev/dm-3, actual: /dev/mapper/mpatha'

@@ -1,8 +1,8 @@
 messages:
 - id: rook-aborting-osd-provisioning-after-waiting-more
   says: 'aborting OSD provisioning after waiting more than'
-  means: for 20 minutes no prepare job ended and no OSD could be updated, so the operator starts over
-  cure: Bring OSDs that are down back and let the placement groups recover; the update then goes on. If a prepare pod is Pending or hangs, repair that one.
+  means: for 20 minutes no prepare job finished and no OSD could be updated, so the operator starts over
+  cure: Bring OSDs that are down back and let the placement groups recover; the update then continues. If a prepare pod is Pending or hangs, fix that one.
   look: ['Pods {ns} app=rook-ceph-osd-prepare', 'Pods {ns} app=rook-ceph-osd']
   seen: 'aborting OSD provisioning after waiting more than 20 minutes for OSDs to finish processing'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/status.go
@@ -10,8 +10,8 @@ messages:
   says: '+ ceph-volume raw list'
   in: [hangs]
   lasts: true
-  means: 'ceph-volume waits for a block device that gives no answer, mostly a mapped RBD volume of a pod on this node, which waits for the very OSDs that are down'
-  cure: 'Restart the nodes of these OSDs one after the other: that frees them of mapped volumes, and the OSDs then start with their data. Upgrade Rook to 1.16.4 or later, where ceph-volume passes over such devices.'
+  means: ceph-volume waits for a block device that does not respond, usually a mapped RBD volume of a pod on this node, which waits for the very OSDs that are down
+  cure: 'Restart the nodes of these OSDs one at a time: that frees them of mapped volumes, and the OSDs then start with their data. Upgrade Rook to 1.16.4 or later, where ceph-volume skips such devices.'
   run:
   - {disrupts: 'systemctl reboot', on: '{node}', if: 'one node at a time'}
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.16.4', if: 'on Rook 1.16 before 1.16.4, without Helm'}
@@ -21,7 +21,7 @@ messages:
   says: Device {device} has bluestore signature
   lasts: true
   means: '{device} holds an OSD already, of this cluster or of a former one'
-  cure: 'Find out whose it is: `ceph-volume raw list` in the prepare pod shows the fsid of its cluster. If it is this one, keep the disk and restart the operator, which starts the OSD again. Clear it only if that cluster is given up for good.'
+  cure: 'Find out whose it is: `ceph-volume raw list` in the prepare pod shows the fsid of its cluster. If it is this one, keep the disk and restart the operator, which starts the OSD again. Wipe it only if that cluster is abandoned for good.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if the disk belongs to this cluster'}
   - {reads: 'ceph-volume raw list {device}', on: 'the node of the disk', if: 'to read the fsid on the disk, in a container of Ceph that sees the disks'}
@@ -30,8 +30,8 @@ messages:
 - id: rook-failed-create-enough-required-devices
   says: 'failed to create enough required devices, required:'
   weak: true
-  means: ceph-volume would make fewer OSDs than spec.storage asks for on this node; its lines above say why
-  cure: 'Correct spec.storage of the CephCluster: if the metadataDevice is full, name a larger one or fewer disks for it; if a disk is too small for osdsPerDevice, lower that. Then restart the operator. Any other reason stands in the lines above that start with -->.'
+  means: ceph-volume would create fewer OSDs than spec.storage specifies on this node; its lines above say why
+  cure: 'Correct spec.storage of the CephCluster: if the metadataDevice is full, name a larger one or fewer disks for it; if a disk is too small for osdsPerDevice, lower that. Then restart the operator. Any other reason is in the lines above that start with -->.'
   look: ['Pods {ns} app=rook-ceph-osd-prepare']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
@@ -43,8 +43,8 @@ messages:
   in: [rook-ceph-osd-prepare]
   releases: 'rook >=1.12.4, rook <1.13.2'
   lasts: true
-  means: 'osd.{id} is to be made anew with another store, and the prepare job of this Rook release asks Ceph before it has written the settings to reach it'
-  cure: 'Upgrade Rook to 1.13.2 or later: the job then goes on by itself. Nothing on the disk of osd.{id} was changed so far; do not wipe it by hand. Start no further OSD replacement before.'
+  means: osd.{id} is to be recreated with another store, and the prepare job of this Rook version queries Ceph before it has written the settings to reach it
+  cure: 'Upgrade Rook to 1.13.2 or later: the job then continues automatically. Nothing on the disk of osd.{id} was changed so far; do not wipe it by hand. Do not start another OSD replacement before that.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.13.2', if: 'on Rook 1.13, without Helm'}
   seen: 'failed to destroy OSD 3.: failed to destroy osd.3.: exit status 1'
@@ -52,8 +52,8 @@ messages:
 - id: rook-failed-provision-osd
   says: 'failed to provision OSD(s) on {kind} {name}.'
   weak: true
-  means: the prepare job for {name} failed; the text after it is what ceph-volume said
-  cure: 'Mend the disk that the prepare job for {name} names: free it if LVM, multipath or a mount holds it; replace it or take it out of spec.storage after I/O errors; clear old data only once it is proved worthless. Then restart the operator, which starts the job again.'
+  means: the prepare job for {name} failed; the text after it is what ceph-volume reported
+  cure: 'Fix the disk that the prepare job for {name} names: free it if LVM, multipath or a mount holds it; replace it or remove it from spec.storage after I/O errors; wipe old data only once it is confirmed worthless. Then restart the operator, which starts the job again.'
   look: ['Pods {ns} app=rook-ceph-osd-prepare']
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after the repair'}
@@ -62,7 +62,7 @@ messages:
 - id: rook-failed-read-signature-input-output-error
   says: 'failed to read signature from "{device}"{...}input/output error'
   lasts: true
-  means: 'the disk {device} cannot be read, not even its first sector, so Rook makes no OSD on it'
+  means: the disk {device} cannot be read, not even its first sector, so Rook creates no OSD on it
   cure: 'Look for errors of {device} in the kernel log of the node, check its cable and controller, and replace the disk. If it holds an OSD of this cluster, remove that one first, when all PGs are active+clean without it.'
   run:
   - {reads: 'dmesg -T | grep {device}', on: '{node}'}
@@ -73,16 +73,16 @@ messages:
   says: 'failed to wipefs on "{device}"'
   if: ['CephCluster spec.cleanupPolicy.wipeDevicesFromOtherClusters']
   lasts: true
-  means: '{device} carries an OSD of another Ceph cluster and shall be wiped, but something on the node still holds it'
-  cure: 'Be sure first that nobody needs the data of that other cluster. Then see on the node with lsblk what lies on {device}, and unmount it, deactivate its volume group, or close its encryption. The next Job rook-ceph-osd-prepare goes on by itself.'
+  means: '{device} carries an OSD of another Ceph cluster and is to be wiped, but something on the node still holds it'
+  cure: Make sure first that nobody needs the data of that other cluster. Then check on the node with lsblk what is on {device}, and unmount it, deactivate its volume group, or close its encryption. The next Job rook-ceph-osd-prepare continues automatically.
   run:
   - {reads: 'lsblk -o NAME,TYPE,FSTYPE,MOUNTPOINT', on: '{node}'}
   seen: 'failed to wipe devices from other clusters: failed to wipefs on "/dev/sdb": wipefs: error: /dev/sdb: probing initialization failed: Device or resource busy'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/volume.go
 - id: rook-get-create-auth-key-client-bootstrap-osd
   says: 'failed to get or create auth key for client.bootstrap-osd'
-  means: 'the prepare job got no key from the mons: it does not reach them from this node, or they have no quorum'
-  cure: 'Bring the mons back to quorum if they have none. If they have, open ports 3300 and 6789 from this node to them: repair the interface that the CNI chose, the firewall or the MTU. Then restart the operator.'
+  means: 'the prepare job got no key from the mons: it cannot reach them from this node, or they have no quorum'
+  cure: 'Bring the mons back to quorum if they have none. If they have quorum, open ports 3300 and 6789 from this node to them: fix the interface that the CNI chose, the firewall or the MTU. Then restart the operator.'
   look: ['Pods {ns} app=rook-ceph-mon']
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the node reaches the mons'}
@@ -94,8 +94,8 @@ messages:
   if: ['Ceph health.checks.PG_AVAILABILITY']
   releases: 'rook >=1.7.5, rook <1.10.5'
   lasts: true
-  means: 'placement groups are not active, so the command that prepares the pool {pool} hangs, and Rook before 1.10.5 waits for it without a time limit'
-  cure: 'Get all placement groups active first, by bringing back OSDs that are down, or adding the first ones. The pool is then set up by itself; if it is not within some minutes, restart the operator.'
+  means: placement groups are not active, so the command that prepares the pool {pool} hangs, and Rook before 1.10.5 waits for it without a timeout
+  cure: Get all placement groups active first, by bringing back OSDs that are down, or adding the first ones. The pool is then set up automatically; if it is not within a few minutes, restart the operator.
   look: ['Pods {ns} app=rook-ceph-osd']
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if all placement groups are active and the pool is not set up within minutes'}
@@ -103,7 +103,7 @@ messages:
   source: https://github.com/rook/rook/commit/aa41742c8
 - id: rook-loop-device-not-picked
   says: 'loop device "{device}" is not picked by'
-  means: Rook takes loop devices only by name, never by useAllDevices or a filter
+  means: Rook accepts loop devices only by name, never by useAllDevices or a filter
   cure: Add the device as /dev/loop0 to spec.storage.nodes[].devices, and set ROOK_CEPH_ALLOW_LOOP_DEVICES to "true" in the ConfigMap rook-ceph-operator-config. For tests only.
   run:
   - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CEPH_ALLOW_LOOP_DEVICES":"true"}}''', if: 'only for a test cluster'}
@@ -112,8 +112,8 @@ messages:
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/daemon.go
 - id: rook-no-instance-osd-running-ceph-cluster-incomplete
   says: 'no instance of osd.{id} is running on ceph cluster "{fsid}" (incomplete prepare'
-  means: the disk carries the beginnings of osd.{id}, but its making was broken off, so it has no identity in this cluster
-  cure: Prove with "ceph osd tree" and "ceph osd safe-to-destroy osd.{id}" that nothing lives on it. Only then clear the disk as the teardown guide of Rook says and restart the operator, which recreates the OSD.
+  means: the disk holds a partial osd.{id}, but its creation was interrupted, so it has no identity in this cluster
+  cure: Confirm with "ceph osd tree" and "ceph osd safe-to-destroy osd.{id}" that nothing lives on it. Only then wipe the disk as Rook's teardown guide says and restart the operator, which recreates the OSD.
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the disk is empty'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy osd.{id}'}
@@ -124,7 +124,7 @@ messages:
   in: [rook-ceph-osd-prepare]
   weak: true
   lasts: true
-  means: 'the job that makes OSDs needs more memory than its limit allows; large disks take more'
+  means: the job that creates OSDs needs more memory than its limit allows; large disks need more
   cure: 'Remove the memory limit of prepareosd from spec.resources of the CephCluster, as newer charts do, or raise it to 1Gi or more. Then restart the operator, which starts the job again.'
   look: ['CephCluster spec.resources.prepareosd']
   run:
@@ -137,15 +137,15 @@ messages:
   in: [rook-ceph-operator]
   releases: 'rook <1.13.2'
   weak: true
-  means: 'the API server refused to let it watch the ConfigMaps of the prepare jobs, and this release of Rook panics at that'
-  cure: 'The operator starts again by itself. If it ends at the same place each time, see whether the API server is overloaded and whether the Role of the operator allows "watch" on configmaps. Rook 1.13.2 and later report the error instead.'
+  means: the API server refused to let it watch the ConfigMaps of the prepare jobs, and this Rook version panics on that
+  cure: The operator restarts automatically. If it exits at the same place each time, check whether the API server is overloaded and whether the Role of the operator allows "watch" on configmaps. Rook 1.13.2 and later report the error instead.
   seen: 'github.com/rook/rook/pkg/operator/ceph/cluster/osd.(*Cluster).updateAndCreateOSDsLoop(0xc000a1e000, 0xc0010c3a40)'
   source: https://github.com/rook/rook/commit/4505a4f8e
 - id: rook-osd-prepared-device-but-ceph-volume
   says: 'an OSD was prepared on device "{device}", but ceph-volume does not report it'
   releases: 'rook >=1.20.4'
   means: the new OSD on {device} is written, but ceph-volume cannot list it, so Rook cannot start it yet
-  cure: 'Let the job try again. If it stays so, make sure that udev runs on the node (/run/udev/data is not empty) and set spec.cephVersion.image to Ceph 20.2.2 or later, which lists devices again where udev data are late.'
+  cure: Let the job try again. If it persists, make sure that udev runs on the node (/run/udev/data is not empty) and set spec.cephVersion.image to Ceph 20.2.2 or later, which lists devices again where udev data is late.
   seen: 'failed to configure devices: an OSD was prepared on device "/dev/sdb", but ceph-volume does not report it'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/volume.go
 - id: rook-osd-running-different-ceph-cluster
@@ -153,7 +153,7 @@ messages:
   - 'osd{id}: "{uuid}" running on a different ceph cluster "{fsid}"'
   - 'osd.{id}: "{uuid}" belonging to a different ceph cluster "{fsid}"'
   means: a disk of this node holds an OSD of another Ceph cluster, with the fsid {fsid}
-  cure: Compare {fsid} with the fsid of this cluster. If the Secret rook-ceph-mon was lost and recreated, restore the former one and the OSD comes back. If it is a former cluster that nobody needs, clear the disk as the teardown guide says and restart the operator.
+  cure: Compare {fsid} with the fsid of this cluster. If the Secret rook-ceph-mon was lost and recreated, restore the former one and the OSD comes back. If it is a former cluster that nobody needs, wipe the disk as the teardown guide says and restart the operator.
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the former Secret is restored or the disk is empty'}
   seen:
@@ -164,7 +164,7 @@ messages:
   says: 'regex failed on device "{device}" and filter "{filter}"'
   in: [rook-ceph-osd-prepare]
   lasts: true
-  means: 'the device filter {filter} in spec.storage is no regular expression, so it selects no disk'
+  means: the device filter {filter} in spec.storage is not a regular expression, so it selects no disk
   cure: 'Write it as a regular expression: .* instead of *, ^sd[b-d]$ instead of sd[b-d]*, and test it against the names that "lsblk" shows. The operator then starts the prepare jobs again.'
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
@@ -173,8 +173,8 @@ messages:
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/daemon.go
 - id: rook-task-ceph-volume-blocked-more-than-seconds
   says: 'task ceph-volume:{pid} blocked for more than {seconds} seconds'
-  means: 'ceph-volume reads all disks of the node to find that of its OSD, and hangs at a mapped RBD volume that needs this very OSD'
-  cure: 'Restart the node, and keep pods with RBD volumes off it (cordon it) until its OSDs run. The data is whole. Rook 1.20.2 and later leave RBD volumes out when they search a renamed disk.'
+  means: ceph-volume reads all disks of the node to find its OSD's disk, and hangs on a mapped RBD volume that needs this same OSD
+  cure: Restart the node, and keep pods with RBD volumes off it (cordon it) until its OSDs run. The data is intact. Rook 1.20.2 and later skip RBD volumes when they search for a renamed disk.
   run:
   - {changes: 'kubectl cordon {node}', if: 'before the restart'}
   - {disrupts: 'systemctl reboot', on: '{node}', if: 'then'}
@@ -185,8 +185,8 @@ messages:
   says: 'Unable to find any LV for zapping OSD'
   in: [rook-ceph-osd-prepare]
   weak: true
-  means: 'ceph-volume failed to make an OSD and found nothing to take back; the reason stands above this line'
-  cure: 'Read the first line with "stderr" or "Traceback" above: mostly a program of LVM is missing on the node, the disk is held by somebody, or the metadataDevice is full. The disk was not changed.'
+  means: ceph-volume failed to create an OSD and found nothing to roll back; the reason is above this line
+  cure: 'Read the first line with "stderr" or "Traceback" above: usually an LVM program is missing on the node, the disk is held by another process, or the metadataDevice is full. The disk was not changed.'
   seen: 'RuntimeError: Unable to find any LV for zapping OSD: 0'
   source: https://github.com/rook/rook/issues/14120
 - id: rook-unsupported-disktype-raid
@@ -194,8 +194,8 @@ messages:
   in: ['rook-ceph-osd-prepare']
   if: ['CephCluster spec.storage.devices.*.name has md']
   lasts: true
-  means: 'Rook takes no software RAID (md device) for an OSD or its metadata, and {value} in spec.storage names one'
-  cure: 'Name the single disks instead: Ceph keeps the copies itself. A partition or a logical volume on a single disk can be a metadataDevice. Take an existing array apart only when nothing needs its data.'
+  means: Rook does not accept software RAID (md device) for an OSD or its metadata, and {value} in spec.storage names one
+  cure: 'Name the individual disks instead: Ceph keeps the replicas itself. A partition or a logical volume on a single disk can be a metadataDevice. Dismantle an existing array only when nothing needs its data.'
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   seen: 'W | inventory: skipping device "md0". unsupported diskType raid1'
@@ -205,8 +205,8 @@ messages:
   in: ['rook-ceph-osd-prepare']
   if: ['CephCluster spec.storage.nodes.*.devices.*.name has md']
   lasts: true
-  means: 'Rook takes no software RAID (md device) for an OSD or its metadata, and {value} in spec.storage names one'
-  cure: 'Name the single disks instead: Ceph keeps the copies itself. A partition or a logical volume on a single disk can be a metadataDevice. Take an existing array apart only when nothing needs its data.'
+  means: Rook does not accept software RAID (md device) for an OSD or its metadata, and {value} in spec.storage names one
+  cure: 'Name the individual disks instead: Ceph keeps the replicas itself. A partition or a logical volume on a single disk can be a metadataDevice. Dismantle an existing array only when nothing needs its data.'
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   seen: 'W | inventory: skipping device "md0". unsupported diskType raid1'
@@ -216,8 +216,8 @@ messages:
   in: ['rook-ceph-osd-prepare']
   if: ['CephCluster spec.storage.config.metadataDevice has md']
   lasts: true
-  means: 'Rook takes no software RAID (md device) for an OSD or its metadata, and {value} in spec.storage names one'
-  cure: 'Name the single disks instead: Ceph keeps the copies itself. A partition or a logical volume on a single disk can be a metadataDevice. Take an existing array apart only when nothing needs its data.'
+  means: Rook does not accept software RAID (md device) for an OSD or its metadata, and {value} in spec.storage names one
+  cure: 'Name the individual disks instead: Ceph keeps the replicas itself. A partition or a logical volume on a single disk can be a metadataDevice. Dismantle an existing array only when nothing needs its data.'
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   seen: 'W | inventory: skipping device "md0". unsupported diskType raid1'
@@ -227,8 +227,8 @@ messages:
   in: ['rook-ceph-osd-prepare']
   if: ['CephCluster spec.storage.nodes.*.config.metadataDevice has md']
   lasts: true
-  means: 'Rook takes no software RAID (md device) for an OSD or its metadata, and {value} in spec.storage names one'
-  cure: 'Name the single disks instead: Ceph keeps the copies itself. A partition or a logical volume on a single disk can be a metadataDevice. Take an existing array apart only when nothing needs its data.'
+  means: Rook does not accept software RAID (md device) for an OSD or its metadata, and {value} in spec.storage names one
+  cure: 'Name the individual disks instead: Ceph keeps the replicas itself. A partition or a logical volume on a single disk can be a metadataDevice. Dismantle an existing array only when nothing needs its data.'
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   seen: 'W | inventory: skipping device "md0". unsupported diskType raid1'
@@ -238,8 +238,8 @@ messages:
   in: ['rook-ceph-osd-prepare']
   if: ['CephCluster spec.storage.deviceFilter has md']
   lasts: true
-  means: 'Rook takes no software RAID (md device) for an OSD or its metadata, and {value} in spec.storage names one'
-  cure: 'Name the single disks instead: Ceph keeps the copies itself. A partition or a logical volume on a single disk can be a metadataDevice. Take an existing array apart only when nothing needs its data.'
+  means: Rook does not accept software RAID (md device) for an OSD or its metadata, and {value} in spec.storage names one
+  cure: 'Name the individual disks instead: Ceph keeps the replicas itself. A partition or a logical volume on a single disk can be a metadataDevice. Dismantle an existing array only when nothing needs its data.'
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   seen: 'W | inventory: skipping device "md0". unsupported diskType raid1'

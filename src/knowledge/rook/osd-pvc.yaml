@@ -3,7 +3,7 @@ messages:
   says: 'rook-ceph-osd-prepare-{...}must be no more than 63 {unit}'
   lasts: true
   means: 'the name of a device set, with what Rook adds to it, is longer than the 63 characters that Kubernetes allows'
-  cure: 'Choose a shorter name for the entry of spec.storage.storageClassDeviceSets, at most about 40 characters. Rename only a set that has no OSDs yet: for another name Rook makes new PVCs.'
+  cure: 'Choose a shorter name for the entry of spec.storage.storageClassDeviceSets, at most about 40 characters. Rename only a set that has no OSDs yet: for another name Rook creates new PVCs.'
   look: ['CephCluster spec.storage.storageClassDeviceSets.*.name']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'only if the set has no OSDs yet'}
@@ -13,8 +13,8 @@ messages:
   says: ceph-username is required for osd
   releases: rook <1.13.9
   lasts: true
-  means: this release of Rook starts OSDs of the old LVM kind on PVCs with a wrong command, so that expanding them fails
-  cure: 'Upgrade Rook to 1.13.9, 1.14.3 or later, which leave out that step. The data is whole: do not purge the OSD.'
+  means: this Rook version starts OSDs of the old LVM type on PVCs with a wrong command, so that expanding them fails
+  cure: 'Upgrade Rook to 1.13.9, 1.14.3 or later, which skip that step. The data is intact: do not purge the OSD.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.13.9', if: 'on Rook 1.13 before 1.13.9, without Helm'}
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.14.3', if: 'on Rook 1.14, without Helm'}
@@ -24,8 +24,8 @@ messages:
   says: ceph-username is required for osd
   releases: rook >=1.14.0, rook <1.14.3
   lasts: true
-  means: this release of Rook starts OSDs of the old LVM kind on PVCs with a wrong command, so that expanding them fails
-  cure: 'Upgrade Rook to 1.13.9, 1.14.3 or later, which leave out that step. The data is whole: do not purge the OSD.'
+  means: this Rook version starts OSDs of the old LVM type on PVCs with a wrong command, so that expanding them fails
+  cure: 'Upgrade Rook to 1.13.9, 1.14.3 or later, which skip that step. The data is intact: do not purge the OSD.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.13.9', if: 'on Rook 1.13 before 1.13.9, without Helm'}
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.14.3', if: 'on Rook 1.14, without Helm'}
@@ -45,14 +45,14 @@ messages:
   in: [rook-ceph-osd-prepare, rook-ceph-mon]
   lasts: true
   means: 'the PVC of this mon or OSD finds no local volume: the PersistentVolumes are for other nodes, of another size or mode, or all taken'
-  cure: 'Make a PersistentVolume for each, with the real path and the kubernetes.io/hostname of a node, the storageClassName of the device set, at least its size, and volumeMode Block for OSDs (Filesystem for mons). A volume that is Released needs its disk cleared and its claimRef removed first, if nobody needs the data.'
+  cure: Create a PersistentVolume for each, with the real path and the kubernetes.io/hostname of a node, the storageClassName of the device set, at least its size, and volumeMode Block for OSDs (Filesystem for mons). A volume that is Released needs its disk wiped and its claimRef removed first, if nobody needs the data.
   seen: '0/4 nodes are available: 4 node(s) didn''t find available persistent volumes to bind.'
   source: https://github.com/rook/rook/issues/10947
 - id: rook-failed-find-valid-volumesource-pvc
   says: 'failed to find valid VolumeSource for PVC "{pvc}"'
   lasts: true
-  means: 'an OSD lies on the claim {pvc}, and no entry of spec.storage.storageClassDeviceSets covers that claim any more'
-  cure: 'Put the device set back into the CephCluster under its old name and with its old count; Rook then cares for the OSD again. If the OSD shall go, purge it first, as the guide for OSD management says, and shorten the device sets afterwards.'
+  means: an OSD is on the PVC {pvc}, and no entry of spec.storage.storageClassDeviceSets covers that PVC any more
+  cure: Put the device set back into the CephCluster under its old name and with its old count; Rook then manages the OSD again. If the OSD should go, purge it first, as the guide for OSD management says, and shorten the device sets afterwards.
   look:
   - 'PersistentVolumeClaim/{ns}/{pvc} metadata.labels.ceph\.rook\.io/DeviceSet'
   - 'CephCluster spec.storage.storageClassDeviceSets.*.name'
@@ -63,7 +63,7 @@ messages:
 - id: rook-found-duplicate-volume-claim-template-device-set
   says: 'found duplicate volume claim template "{template}" for device set "{set}"'
   lasts: true
-  means: 'two volumeClaimTemplates of the device set {set} have the name {template}, and Rook makes a volume only for the first'
+  means: two volumeClaimTemplates of the device set {set} have the name {template}, and Rook creates a volume only for the first
   cure: 'Give each template in spec.storage.storageClassDeviceSets a name of its own: data, metadata or wal. A template without a name counts as data.'
   look: ['CephCluster spec.storage.storageClassDeviceSets.*.volumeClaimTemplates.*.metadata.name']
   run:
@@ -73,16 +73,16 @@ messages:
 - id: rook-invalid-pvc-index-found-device-set
   says: 'invalid PVC index "{...}" found for device set "{set}"'
   lasts: true
-  means: 'a volume claim of the device set {set} has lost the number in its label ceph.rook.io/setIndex, so Rook cannot tell which OSD it belongs to'
-  cure: 'Set the label ceph.rook.io/setIndex of that claim to the number that stands in its name before the random letters. Delete no claim: the data of an OSD lie there.'
+  means: a PVC of the device set {set} has lost the number in its label ceph.rook.io/setIndex, so Rook cannot tell which OSD it belongs to
+  cure: 'Set the label ceph.rook.io/setIndex of that PVC to the number in its name before the random letters. Do not delete any PVC: it holds an OSD''s data.'
   run:
-  - {changes: 'kubectl -n {ns} label pvc <pvc> ceph.rook.io/setIndex=<number> --overwrite', if: 'with the claim and the number in its name'}
+  - {changes: 'kubectl -n {ns} label pvc <pvc> ceph.rook.io/setIndex=<number> --overwrite', if: 'with the PVC and the number in its name'}
   seen: 'invalid PVC index "" found for device set "set1"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/deviceSet.go
 - id: rook-node-selector-not-found-deployment-osd-pvc
   says: 'node selector not found on deployment for osd with pvc "{pvc}"'
-  means: 'neither an OSD nor a pod that prepares one runs on the claim {pvc}, so Rook does not know its node'
-  cure: Restart the operator; it runs the Job rook-ceph-osd-prepare for this claim again. If that pod stays Pending, get the claim bound, make room on a node that can reach its volume, or loosen preparePlacement or placement of its device set in the CephCluster.
+  means: neither an OSD nor a pod that prepares one runs on the PVC {pvc}, so Rook does not know its node
+  cure: Restart the operator; it runs the Job rook-ceph-osd-prepare for this PVC again. If that pod stays Pending, get the PVC bound, make room on a node that can reach its volume, or loosen preparePlacement or placement of its device set in the CephCluster.
   look: ['Pods {ns} ceph.rook.io/pvc={pvc}']
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'}
@@ -92,8 +92,8 @@ messages:
   says: 'nodes are available: {count} node(s) didn''t match Pod''s node affinity/selector.'
   in: [rook-ceph-osd-prepare]
   lasts: true
-  means: 'no node fits the placement of this job: Rook joins the placement of the device set with spec.placement.all and osd, and one node must fulfil all of it at once'
-  cure: 'Set onlyApplyOSDPlacement to true in spec.storage of the CephCluster, so that only the placement of the device set counts, or take the conditions that exclude each other out of spec.placement.all, osd and prepareosd. Then restart the operator.'
+  means: 'no node matches the placement of this job: Rook merges the placement of the device set with spec.placement.all and osd, and one node must satisfy all of it at once'
+  cure: Set onlyApplyOSDPlacement to true in spec.storage of the CephCluster, so that only the placement of the device set applies, or remove the conflicting conditions from spec.placement.all, osd and prepareosd. Then restart the operator.
   look: ['Object spec.affinity.nodeAffinity']
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"storage":{"onlyApplyOSDPlacement":true}}}''', if: 'if only the placement of the device set shall count'}
@@ -105,8 +105,8 @@ messages:
   says: 'the OSD PVC name requested is "{pvc}"'
   releases: 'rook >=1.14.3, rook <1.14.7'
   lasts: true
-  means: 'the name {pvc} has more than 62 characters, and these Rook releases then no longer look after OSDs that already run with such a name'
-  cure: 'Upgrade Rook to 1.14.7 or later, which took that limit back. Rename no device set that has OSDs: for another name Rook makes new PVCs. For a new device set choose a shorter name.'
+  means: the name {pvc} has more than 62 characters, and these Rook versions then no longer manage OSDs that already run with such a name
+  cure: 'Upgrade Rook to 1.14.7 or later, which reverted that limit. Do not rename a device set that has OSDs: for another name Rook creates new PVCs. For a new device set choose a shorter name.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.14.7', if: 'on Rook 1.14, without Helm, after its crds.yaml'}
   seen: 'failed to provision PVC for device set "set1" index 0. the OSD PVC name requested is "ocs-deviceset-a-very-long-local-volume-storageclass-0-data-12345" (length 64) is too long and must be less than 63 characters'
@@ -115,8 +115,8 @@ messages:
   says: 'pod has unbound immediate PersistentVolumeClaims'
   in: [rook-ceph-osd-prepare]
   lasts: true
-  means: 'the volume for a new OSD has not been made, because the StorageClass of its device set does not exist, or has no free block volume of that size'
-  cure: 'Correct storageClassName in spec.storage.storageClassDeviceSets; the examples name gp2 or gp3, which only AWS has. For local disks make a PersistentVolume with volumeMode Block for each, at least as large as the claim.'
+  means: the volume for a new OSD has not been created, because the StorageClass of its device set does not exist, or has no free block volume of that size
+  cure: Correct storageClassName in spec.storage.storageClassDeviceSets; the examples name gp2 or gp3, which only AWS has. For local disks create a PersistentVolume with volumeMode Block for each, at least as large as the PVC.
   look: ['CephCluster spec.storage.storageClassDeviceSets.*.volumeClaimTemplates.*.spec.storageClassName']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if storageClassName is wrong'}
@@ -128,8 +128,8 @@ messages:
   if: ['CephCluster spec.storage.storageClassDeviceSets']
   releases: 'rook <1.10.8'
   lasts: true
-  means: 'Rook before 1.10.8 takes no multipath disk for an OSD, not even where a PVC offers it'
-  cure: 'Upgrade Rook to 1.10.8 or later, which takes multipath disks that come by a PVC. Do not wipe the disk: multipath writes nothing on it.'
+  means: Rook before 1.10.8 accepts no multipath disk for an OSD, not even where a PVC offers it
+  cure: 'Upgrade Rook to 1.10.8 or later, which accepts multipath disks that come through a PVC. Do not wipe the disk: multipath writes nothing on it.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.10.8', if: 'on Rook 1.10, without Helm'}
   seen: 'I | cephosd: skipping device "/mnt/set1-data-0abc" because it contains a filesystem "mpath_member"'
@@ -147,7 +147,7 @@ messages:
   says:
   - 'for storageClassDeviceSet "{set}". no volumeClaimTemplate is specified'
   - 'no volumeClaimTemplate specified for device set "{set}"'
-  means: the device set {set} has no volumeClaimTemplates, so Rook cannot ask for its volumes
+  means: the device set {set} has no volumeClaimTemplates, so Rook cannot request its volumes
   cure: Add volumeClaimTemplates with metadata.name data, volumeMode Block, a size and a storageClassName to the device set {set} of the CephCluster.
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
@@ -160,7 +160,7 @@ messages:
 - id: rook-timed-out-waiting-pvc-size-updated
   says: 'timed out waiting for PVC size to be updated'
   means: 'the volume of an OSD did not grow to its new size in time, so the OSD still works with the old one'
-  cure: 'Wait until the PVC shows the new size in status.capacity; its events tell what holds it up. Then delete the pod of its OSD, one at a time while all PGs are active+clean; it grows at its start.'
+  cure: Wait until the PVC shows the new size in status.capacity; its events show what is blocking it. Then delete the pod of its OSD, one at a time while all PGs are active+clean; it grows on startup.
   run:
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph.rook.io/pvc=<pvc>', if: 'when the PVC has its new size and all PGs are active+clean, for one OSD at a time'}
   seen: 'W | op-osd: timed out waiting for PVC size to be updated, osds may need to be restarted manually after resize'
@@ -179,7 +179,7 @@ messages:
   in: [rook-ceph-osd]
   lasts: true
   means: 'the disk of this OSD is bound to a node or a zone where no node is free for it'
-  cure: 'Bring back or uncordon the node of the disk, or add a node in its zone; the OSD then starts with all its data. Keep the claim and the PersistentVolume.'
+  cure: Bring back or uncordon the node of the disk, or add a node in its zone; the OSD then starts with all its data. Keep the PVC and the PersistentVolume.
   look: ['PersistentVolume/{pv} spec.nodeAffinity']
   run:
   - {changes: 'kubectl uncordon <node of the disk>', if: 'if the node of the disk is cordoned and the maintenance is over'}

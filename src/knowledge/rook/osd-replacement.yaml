@@ -2,7 +2,7 @@ messages:
 - id: rook-annotation-value-does-not-match-deployment-osd
   says: 'annotation "{key}" value "{value}" does not match the deployment''s OSD id (expected "{expected}")'
   lasts: true
-  means: 'the annotation {key} names another OSD than the one whose Deployment has it, so Rook replaces none'
+  means: the annotation {key} names a different OSD than the one whose Deployment has it, so Rook replaces none
   cure: 'Make sure which OSD you mean. Then set the annotation on the Deployment of that OSD to the expected value, which ends with its own number.'
   run:
   - {changes: 'kubectl -n {ns} annotate deployment rook-ceph-osd-<id> {key}-', if: 'to take the wrong annotation back'}
@@ -12,8 +12,8 @@ messages:
   says: 'failed to delete ConfigMap osd-replace-config; it does not exist'
   releases: 'rook >=1.15.0, rook <1.15.4'
   lasts: true
-  means: 'spec.storage.store.updateStore is still set after all OSDs were rebuilt, and this release of Rook stops over a note of that work that is gone'
-  cure: 'Remove updateStore from spec.storage.store of the CephCluster; the operator then goes on. Rook 1.15.4 and later do not stop there.'
+  means: spec.storage.store.updateStore is still set after all OSDs were rebuilt, and this Rook version stops on a missing record of that work
+  cure: Remove updateStore from spec.storage.store of the CephCluster; the operator then continues. Rook 1.15.4 and later do not stop there.
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"storage":{"store":{"updateStore":null}}}}'''}
   fix: ['CephCluster no spec.storage.store.updateStore']
@@ -22,8 +22,8 @@ messages:
 - id: rook-deployment-last-migrated-osd-id-not-found
   says: 'deployment for the last migrated OSD with ID - {id} is not found'
   lasts: true
-  means: 'osd.{id} was taken apart for its migration and has not come back, and until then Rook migrates no other OSD'
-  cure: 'Get the prepare job of its node or claim to finish: make room for a Pending pod, free a disk that is busy, or replace one with I/O errors; its log names any other reason. Its data is on the other OSDs meanwhile, so remove none of them. Rook goes on once osd.{id} runs.'
+  means: osd.{id} was torn down for its migration and has not come back, and until then Rook migrates no other OSD
+  cure: 'Get the prepare job of its node or PVC to finish: make room for a Pending pod, free a disk that is busy, or replace one with I/O errors; its log names any other reason. Its data is on the other OSDs meanwhile, so remove none of them. Rook continues once osd.{id} runs.'
   look: ['Pods {ns} app=rook-ceph-osd-prepare']
   seen: 'op-osd: deployment for the last migrated OSD with ID - 3 is not found.'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/migrate.go
@@ -32,8 +32,8 @@ messages:
   in: [rook-ceph-osd-prepare]
   if: ['Object spec.nodeSelector.kubernetes\.io/hostname']
   releases: 'rook <1.19'
-  means: 'the node {value} of this job was removed from the cluster, and this release of Rook leaves the job behind'
-  cure: 'If {value} is gone for good, delete the job; no data belongs to it. If the node is there, give it back its label kubernetes.io/hostname. Rook 1.19 and later delete it by themselves.'
+  means: the node {value} of this job was removed from the cluster, and this Rook version leaves the job behind
+  cure: If {value} is gone for good, delete the job; no data belongs to it. If the node is there, give it back its label kubernetes.io/hostname. Rook 1.19 and later delete it automatically.
   run:
   - {changes: 'kubectl -n {ns} delete job rook-ceph-osd-prepare-{value}', if: 'if the node {value} is gone for good'}
   - {changes: 'kubectl label node <node> kubernetes.io/hostname={value} --overwrite', if: 'if it is there without its label'}
@@ -41,7 +41,7 @@ messages:
   source: https://github.com/rook/rook/commit/82a7edc26
 - id: rook-did-user-modify-deployment-remove-label
   says: 'did a user modify the deployment and remove the label?'
-  means: an OSD Deployment lacks the label ceph-osd-id, by which Rook knows it
+  means: an OSD Deployment lacks the label ceph-osd-id, by which Rook identifies it
   cure: Put the label ceph-osd-id with the number of the OSD back on that Deployment, or delete a Deployment that only copies the label app=rook-ceph-osd.
   run:
   - {changes: 'kubectl -n {ns} label deployment rook-ceph-osd-<id> ceph-osd-id=<id>', if: 'for the Deployment of an OSD that lacks the label'}
@@ -49,8 +49,8 @@ messages:
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/osd.go
 - id: rook-failed-check-if-osd-safe-destroy
   says: 'failed to check if osd {id} is safe to destroy'
-  means: 'Ceph cannot say yet whether the data of osd.{id} stands elsewhere too, and Rook does not remove the OSD before'
-  cure: 'Wait until all PGs are active+clean; the removal then goes on by itself. If recovery does not move, it lacks OSDs or space: add them. Force the removal only when the disk is lost for good and ceph pg dump_stuck shows no PG without a copy.'
+  means: Ceph cannot say yet whether the data of osd.{id} also exists elsewhere, and Rook does not remove the OSD until it can
+  cure: 'Wait until all PGs are active+clean; the removal then continues automatically. If recovery makes no progress, it lacks OSDs or space: add them. Force the removal only when the disk is lost for good and ceph pg dump_stuck shows no PG without a replica.'
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy {id}'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg dump_stuck'}
@@ -59,8 +59,8 @@ messages:
 - id: rook-failed-convert-osd-id-integer
   says: 'failed to convert OSD id "{id}" to integer'
   lasts: true
-  means: 'the ConfigMap osd-migration-config, in which Rook notes the OSD that it moved last, has "{id}" instead of a number'
-  cure: 'Set data.osdID of the ConfigMap osd-migration-config to the number of the OSD that was moved last. Wipe no disk meanwhile.'
+  means: the ConfigMap osd-migration-config, in which Rook records the OSD that it moved last, has "{id}" instead of a number
+  cure: Set data.osdID of the ConfigMap osd-migration-config to the number of the OSD that was moved last. Do not wipe any disk meanwhile.
   run:
   - {changes: 'kubectl -n {ns} patch configmap osd-migration-config --type merge -p ''{"data":{"osdID":"<number>"}}''', if: 'with the number of the OSD that was moved last'}
   seen: 'failed to get last migrated OSD ID: failed to convert OSD id "osd.3" to integer.: strconv.Atoi: parsing "osd.3": invalid syntax'
@@ -69,7 +69,7 @@ messages:
   says: 'failed to get osd status for osd {id}'
   lasts: true
   means: 'Ceph has no osd.{id} any more, so there is nothing left to remove'
-  cure: 'See with ceph osd tree whether the number is right. If osd.{id} is gone there, but its Deployment still stands, delete the Deployment rook-ceph-osd-{id}.'
+  cure: Check with ceph osd tree whether the number is right. If osd.{id} is gone there, but its Deployment still exists, delete the Deployment rook-ceph-osd-{id}.
   run:
   - {disrupts: 'kubectl -n {ns} delete deployment rook-ceph-osd-{id}', if: 'if the number is right and Ceph has no osd.{id}'}
   seen: 'failed to get osd status for osd 7: not found osd.7 in OSDDump'
@@ -77,8 +77,8 @@ messages:
 - id: rook-failed-provision-replacement-destroyed-osd-device
   says: 'failed to provision replacement for destroyed osd.{id} on device "{device}"'
   lasts: true
-  means: 'the new disk {device} could not be set up for osd.{id}, mostly because it is faulty itself'
-  cure: 'Read the error that follows in this line, test the disk, and put in another one if it is faulty. Rook takes the good disk as a new OSD, perhaps with another number, and Ceph moves the data there by itself; nothing is lost.'
+  means: the new disk {device} could not be set up for osd.{id}, usually because it is faulty itself
+  cure: Read the error that follows in this line, test the disk, and put in another one if it is faulty. Rook adds the good disk as a new OSD, perhaps with another number, and Ceph moves the data there automatically; nothing is lost.
   look: ['Pods {ns} app=rook-ceph-osd-prepare']
   seen: 'failed to provision replacement for destroyed osd.3 on device "/dev/sdb", skipping. the destroyed slot may not have survived the failure. exit status 1'
   source: https://github.com/rook/rook/blob/d0c3b9ce6d64ff0c47074437aab7314b7adf7f2c/pkg/daemon/ceph/osd/replace.go
@@ -86,8 +86,8 @@ messages:
   says: 'failed to start migration due to unhealthy PGs'
   if: ['Ceph health.checks.OSD_DOWN']
   lasts: true
-  means: 'an OSD is down, and Rook rebuilds no OSD on new settings while a copy is missing'
-  cure: 'Bring the OSD back that ceph health detail names, or remove it if its disk is dead. The migration starts by itself once all PGs are active+clean.'
+  means: an OSD is down, and Rook rebuilds no OSD on new settings while a replica is missing
+  cure: Bring the OSD back that ceph health detail names, or remove it if its disk is dead. The migration starts automatically once all PGs are active+clean.
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: 'failed to start migration due to unhealthy PGs: "cluster is not fully clean. PGs: [{StateName:active+undersized+degraded Count:12}]"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/migrate.go
@@ -95,8 +95,8 @@ messages:
   says: 'failed to start migration due to unhealthy PGs'
   if: ['Ceph health.checks.PG_BACKFILL_FULL']
   lasts: true
-  means: 'the OSDs are too full to finish the last move of data, and Rook rebuilds no further OSD before'
-  cure: 'Add OSDs in that failure domain, or delete volumes, snapshots or buckets that nobody needs. Ceph then goes on by itself.'
+  means: the OSDs are too full to finish the last data movement, and Rook rebuilds no further OSD until then
+  cure: Add OSDs in that failure domain, or delete volumes, snapshots or buckets that nobody needs. Ceph then continues automatically.
   seen: 'failed to start migration due to unhealthy PGs: "cluster is not fully clean. PGs: [{StateName:active+undersized+degraded Count:12}]"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/migrate.go
 - id: rook-invalid-osd-id
@@ -104,7 +104,7 @@ messages:
   in: [rook-ceph-purge-osd]
   lasts: true
   means: 'the Job that removes OSDs got {id} instead of a number'
-  cure: 'Replace <OSD-IDs> in osd-purge.yaml by the numbers of the OSDs, for example 3 or 3,5 without osd. and without blanks. Delete the old Job before you create it again.'
+  cure: Replace <OSD-IDs> in osd-purge.yaml with the numbers of the OSDs, for example 3 or 3,5 without osd. and without spaces. Delete the old Job before you create it again.
   run:
   - {changes: 'kubectl -n {ns} delete job rook-ceph-purge-osd'}
   seen: 'invalid OSD ID: <OSD-IDs>. strconv.Atoi: parsing "<OSD-IDs>": invalid syntax'
@@ -113,7 +113,7 @@ messages:
   says: 'no blank device available yet, waiting for the disk(s) to be swapped'
   lasts: true
   means: 'an OSD was taken out for its replacement, and Rook finds no empty new disk on this node yet'
-  cure: 'Put the new disk in. If it is there, see whether spec.storage selects it and whether it is really empty: Rook leaves a disk with partitions or an old filesystem alone. Clear it only when nobody needs its content.'
+  cure: 'Put the new disk in. If it is there, check whether spec.storage selects it and whether it is really empty: Rook leaves a disk with partitions or an old filesystem alone. Wipe it only when nobody needs its content.'
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if spec.storage does not select the new disk'}
   - {reads: 'lsblk -f', on: '{node}'}
@@ -122,8 +122,8 @@ messages:
 - id: rook-no-ceph-crash-silence
   says: 'no ceph crash to silence'
   if: ['Ceph health.checks.RECENT_CRASH']
-  means: 'the OSD was removed, but this release of Rook overlooks its crash reports, so the warning about them stays for two weeks'
-  cure: 'See with the first command whether only the removed OSD is named, then archive the reports with the second. Nothing else is wrong.'
+  means: the OSD was removed, but this Rook version overlooks its crash reports, so the warning about them stays for two weeks
+  cure: Check with the first command whether only the removed OSD is named, then archive the reports with the second. Nothing else is wrong.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash ls-new'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash archive-all', if: 'if only the removed OSD is named'}
@@ -132,7 +132,7 @@ messages:
 - id: rook-not-updating-osd-node-no-longer-exists
   says: 'not updating OSD {id} on node "{name}". node no longer exists in the storage spec'
   means: osd.{id} runs on {name}, but spec.storage no longer selects that node, so Rook neither updates nor removes the OSD
-  cure: Put {name} back into spec.storage.nodes, or remove the OSD for good by the documented steps after its data have moved away.
+  cure: Put {name} back into spec.storage.nodes, or remove the OSD for good following the documented steps after its data has moved away.
   look: ['CephCluster spec.storage.nodes.*.name']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if the OSD shall stay'}
@@ -141,8 +141,8 @@ messages:
 - id: rook-osd-does-not-exist-tree
   says: 'OSD {id} does not exist in the osd tree'
   lasts: true
-  means: 'the Deployment of osd.{id} asks for a replacement of its disk, but osd.{id} was removed from Ceph already'
-  cure: 'Remove the annotation osd.rook.io/replace from the Deployment. Rook makes a new OSD on the new disk without it.'
+  means: the Deployment of osd.{id} requests a replacement of its disk, but osd.{id} was removed from Ceph already
+  cure: Remove the annotation osd.rook.io/replace from the Deployment. Rook creates a new OSD on the new disk without it.
   run:
   - {changes: 'kubectl -n {ns} annotate deployment rook-ceph-osd-{id} osd.rook.io/replace-'}
   seen: 'skipping OSD replacement request on deployment "rook-ceph-osd-3": OSD 3 does not exist in the osd tree'
@@ -150,7 +150,7 @@ messages:
 - id: rook-osd-healthy-cannot-removed-unless-down
   says: 'osd.{id} is healthy. It cannot be removed unless it is ''down'''
   means: the job that removes osd.{id} does nothing, because that OSD still runs
-  cure: 'Scale its Deployment to 0 and start the job again. Make sure before that osd.{id} is the one you mean.'
+  cure: Scale its Deployment to 0 and start the job again. Make sure first that osd.{id} is the one you mean.
   run:
   - {disrupts: 'kubectl -n {ns} scale deployment rook-ceph-osd-{id} --replicas=0', if: 'if osd.{id} is the one that shall go'}
   seen: 'I | cephosd: osd.3 is healthy. It cannot be removed unless it is ''down'''
@@ -159,15 +159,15 @@ messages:
   says: 'OSD {id} and OSD {other} on host "{host}" report the same physical device(s) "{device}"'
   lasts: true
   means: 'osd.{id} and osd.{other} share the disk {device}, and Rook replaces only an OSD that has a disk of its own'
-  cure: 'Remove the annotation osd.rook.io/replace. Remove all OSDs of this disk one after the other instead, as the guide for OSD management says, and wait each time until all placement groups are active+clean. Then change the disk.'
+  cure: Remove the annotation osd.rook.io/replace. Remove all OSDs of this disk one at a time instead, as the guide for OSD management says, and wait each time until all placement groups are active+clean. Then swap the disk.
   run:
   - {changes: 'kubectl -n {ns} annotate deployment rook-ceph-osd-{id} osd.rook.io/replace-'}
   seen: 'OSD 3 and OSD 4 on host "node1" report the same physical device(s) "sdb"; replacement requires an OSD that owns its whole data device (osdsPerDevice > 1 is not supported)'
   source: https://github.com/rook/rook/blob/d0c3b9ce6d64ff0c47074437aab7314b7adf7f2c/design/ceph/osd-replacement.md
 - id: rook-osd-not-ok-destroy-retrying
   says: 'osd.{id} is NOT ok to destroy, retrying'
-  means: the job that removes osd.{id} waits, because some of its data have no other full copy yet
-  cure: Wait while the data move away; the job then goes on by itself. If the numbers stand still, too few hosts or too little room are left for the copies; add OSDs. Do not set --force-osd-removal as long as placement groups are not clean.
+  means: the job that removes osd.{id} waits, because some of its data has no other full replica yet
+  cure: Wait while the data moves away; the job then continues automatically. If the numbers stop changing, there are too few hosts or too little space left for the replicas; add OSDs. Do not set --force-osd-removal as long as placement groups are not clean.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy osd.{id}'}
   seen: 'W | cephosd: osd.3 is NOT ok to destroy, retrying in 15s until success'
@@ -176,8 +176,8 @@ messages:
   says: 'osd.{id} is NOT be ok to destroy, retrying'
   releases: 'rook <1.10.4'
   lasts: true
-  means: 'the removal job of this Rook release waits until osd.{id} is empty, but marks it "out" only afterwards, so its data never moves away'
-  cure: 'Mark it by hand: "ceph osd out osd.{id}". The data then moves to the other OSDs, and the job goes on by itself. Do not set --force-osd-removal as long as placement groups are not clean.'
+  means: the removal job of this Rook version waits until osd.{id} is empty, but marks it "out" only afterwards, so its data never moves away
+  cure: 'Mark it by hand: "ceph osd out osd.{id}". The data then moves to the other OSDs, and the job continues automatically. Do not set --force-osd-removal as long as placement groups are not clean.'
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd out osd.{id}'}
   seen: 'W | cephosd: osd.3 is NOT be ok to destroy, retrying in 1m until success'
@@ -187,7 +187,7 @@ messages:
   if: ['Ceph health.checks.PG_BACKFILL_FULL']
   lasts: true
   means: 'the other OSDs are too full to take the data of osd.{id}'
-  cure: 'Add OSDs before this one goes: put in the new disk first. The job goes on by itself once all PGs are active+clean.'
+  cure: 'Add OSDs before this one goes: put in the new disk first. The job continues automatically once all PGs are active+clean.'
   seen: 'W | cephosd: osd.3 is NOT ok to destroy, retrying in 15s until success'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/remove.go
 - id: rook-osd-not-ok-destroy-retrying-someone-set-flag
@@ -195,7 +195,7 @@ messages:
   if: ['Ceph health.checks.OSDMAP_FLAGS.summary.message has norecover']
   lasts: true
   means: 'someone set the flag norecover, so the data of osd.{id} is copied nowhere else'
-  cure: 'When the maintenance that it was set for is over, unset the flag with ceph osd unset norecover. The job goes on by itself once all PGs are active+clean.'
+  cure: When the maintenance that it was set for is over, unset the flag with ceph osd unset norecover. The job continues automatically once all PGs are active+clean.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset norecover', if: 'when the maintenance is over'}
   seen: 'W | cephosd: osd.3 is NOT ok to destroy, retrying in 15s until success'
@@ -205,7 +205,7 @@ messages:
   if: ['Ceph health.checks.OSDMAP_FLAGS.summary.message has nobackfill']
   lasts: true
   means: 'someone set the flag nobackfill, so the data of osd.{id} is copied nowhere else'
-  cure: 'When the maintenance that it was set for is over, unset the flag with ceph osd unset nobackfill. The job goes on by itself once all PGs are active+clean.'
+  cure: When the maintenance that it was set for is over, unset the flag with ceph osd unset nobackfill. The job continues automatically once all PGs are active+clean.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset nobackfill', if: 'when the maintenance is over'}
   seen: 'W | cephosd: osd.3 is NOT ok to destroy, retrying in 15s until success'
@@ -213,8 +213,8 @@ messages:
 - id: rook-osd-pvc-backed-replacement-supports-host-based
   says: 'OSD {id} is PVC-backed{...}replacement supports host-based OSDs only'
   lasts: true
-  means: 'osd.{id} lies on a PersistentVolumeClaim, and the annotation osd.rook.io/replace works only for OSDs on disks of a node'
-  cure: 'Remove the annotation. Remove the OSD as the guide for OSDs on a PVC says; Rook then makes a new claim and a new OSD. Wait until all placement groups are active+clean before you delete the old claim.'
+  means: osd.{id} is on a PersistentVolumeClaim, and the annotation osd.rook.io/replace works only for OSDs on disks of a node
+  cure: Remove the annotation. Remove the OSD as the guide for OSDs on a PVC says; Rook then creates a new PVC and a new OSD. Wait until all placement groups are active+clean before you delete the old PVC.
   run:
   - {changes: 'kubectl -n {ns} annotate deployment rook-ceph-osd-{id} osd.rook.io/replace-'}
   seen: 'OSD 2 is PVC-backed (label "ceph.rook.io/pvc" present); replacement supports host-based OSDs only'
@@ -223,7 +223,7 @@ messages:
   says: 'previously migrated OSD is not recreated yet, deferring migration'
   lasts: true
   means: 'the OSD that was migrated last has not come back, and until then Rook migrates no other one'
-  cure: 'Get the prepare job of its node or claim to finish: make room for a Pending pod, free a disk that is busy, or replace one with I/O errors; its log names any other reason. Its data is on the other OSDs meanwhile, so remove none of them. Rook then goes on by itself.'
+  cure: 'Get the prepare job of its node or PVC to finish: make room for a Pending pod, free a disk that is busy, or replace one with I/O errors; its log names any other reason. Its data is on the other OSDs meanwhile, so remove none of them. Rook then continues automatically.'
   look: ['Pods {ns} app=rook-ceph-osd-prepare']
   seen: 'op-osd: previously migrated OSD is not recreated yet, deferring migration of the next OSD'
   source: https://github.com/rook/rook/blob/d0c3b9ce6d64ff0c47074437aab7314b7adf7f2c/pkg/operator/ceph/cluster/osd/osd.go
@@ -231,7 +231,7 @@ messages:
   says: 'replace osd: changing blank device "{device}" device class "{new}" to destroyed OSD device class "{old}"'
   weak: true
   means: 'the new disk {device} is of the class {new}, but the OSD keeps the class {old} of the disk that it replaces, and so stays in the pools of that class'
-  cure: 'If that is not wanted, set the class of the OSD anew with "ceph osd crush rm-device-class" and "ceph osd crush set-device-class". Its data then moves.'
+  cure: If that is not wanted, set the class of the OSD again with "ceph osd crush rm-device-class" and "ceph osd crush set-device-class". Its data then moves.
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd crush rm-device-class osd.<id>', if: 'if the OSD shall have the class {new}, which moves data'}
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd crush set-device-class {new} osd.<id>', if: 'and'}
@@ -241,29 +241,29 @@ messages:
   says: 'skipping OSD replacement because pgs are not healthy'
   weak: true
   means: 'Rook moves the OSDs to the other store one by one, and starts with the next one only when all placement groups are active+clean'
-  cure: 'Wait for the recovery, or repair what "ceph health detail" names. Remove or wipe no OSD by hand meanwhile.'
+  cure: Wait for the recovery, or fix what "ceph health detail" names. Do not remove or wipe any OSD by hand meanwhile.
   seen: 'W | op-osd: skipping OSD replacement because pgs are not healthy. PG status: "cluster is not fully clean. PGs: [{StateName:active+clean Count:120} {StateName:active+undersized+degraded Count:9}]"'
   source: https://github.com/rook/rook/blob/v1.15.9/pkg/operator/ceph/cluster/osd/replace.go
 - id: rook-skipping-osd-replacement-because-pgs-not-healthy-before-1-16
   says: 'skipping OSD replacement because pgs are not healthy'
   releases: 'rook >=1.12, rook <1.16'
-  means: 'the OSDs are to be made anew one after the other for another store type, and the operator waits until all PGs are active+clean again'
+  means: the OSDs are to be recreated one at a time for another store type, and the operator waits until all PGs are active+clean again
   cure: 'Wait while Ceph recovers. If the number of unclean PGs does not fall, look for OSDs that are down or full. Never delete the next OSD by hand meanwhile.'
   seen: 'skipping OSD replacement because pgs are not healthy. PG status: "cluster is not fully clean. PGs: [{StateName:active+undersized+degraded Count:12}]"'
   source: https://github.com/rook/rook/blob/v1.15.9/pkg/operator/ceph/cluster/osd/replace.go
 - id: rook-spec-storage-migration-confirmation-body-should
   says: 'spec.storage.migration.confirmation in body should match'
   lasts: true
-  means: 'the migration of the OSDs is confirmed with other words than Rook expects'
-  cure: 'Write exactly yes-really-migrate-osds to spec.storage.migration.confirmation. Rook then makes the OSDs anew, one after the other, and each time waits until all PGs are active+clean; so begin only with a healthy cluster that can do without one OSD.'
+  means: the migration of the OSDs is confirmed with a different value than Rook expects
+  cure: Write exactly yes-really-migrate-osds to spec.storage.migration.confirmation. Rook then recreates the OSDs, one at a time, and each time waits until all PGs are active+clean; so begin only with a healthy cluster that can do without one OSD.
   seen: 'The CephCluster "rook-ceph" is invalid: spec.storage.migration.confirmation: Invalid value: "yes": spec.storage.migration.confirmation in body should match ''^$|^yes-really-migrate-osds$'''
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Storage-Configuration/Advanced/ceph-osd-mgmt.md
 - id: rook-update-storetype
   says: 'to update storeType from "{store}" to ""'
   releases: 'rook >=1.16.0, rook <1.16.2'
   lasts: true
-  means: 'a migration of OSDs is allowed in the CephCluster, and this release of Rook takes the empty spec.storage.store.type for another kind of OSD, so it rebuilds one healthy OSD after the other without end'
-  cure: 'Set spec.storage.store.type of the CephCluster to {store} at once; that ends it. Then wait until all placement groups are active+clean. Rook 1.16.2 and later take an empty type for bluestore.'
+  means: a migration of OSDs is allowed in the CephCluster, and this Rook version treats the empty spec.storage.store.type as a different OSD type, so it endlessly rebuilds one healthy OSD after another
+  cure: Set spec.storage.store.type of the CephCluster to {store} at once; that stops it. Then wait until all placement groups are active+clean. Rook 1.16.2 and later treat an empty type as bluestore.
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"storage":{"store":{"type":"{store}"}}}}'''}
   fix: ['CephCluster spec.storage.store.type = {store}']

@@ -2,7 +2,7 @@ messages:
 - id: rook-both-cr-device-class-node-label-set
   says: 'has both CR device class "{class}" and node label "{label}" set'
   means: the device class of this node is set twice, as {class} in spec.storage and as {label} in the node label osd.rook.io/device-class
-  cure: Remove one of the two; the operator then goes on by itself.
+  cure: Remove one of the two; the operator then continues automatically.
   run:
   - {changes: 'kubectl label node <node> osd.rook.io/device-class-', if: 'to keep the class {class}'}
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'instead, to keep {label} and take deviceClass out of spec.storage'}
@@ -13,8 +13,8 @@ messages:
   in: [rook-ceph-osd]
   releases: 'ceph >=19.2.0, ceph <19.2.3'
   lasts: true
-  means: 'the disk of this OSD was enlarged past a place where Ceph keeps a copy of its label, and Ceph before 19.2.3 does not write the new copy'
-  cure: 'Upgrade Ceph to 19.2.3 or later, which writes the copies that are missing. The data is whole: do not wipe the disk.'
+  means: the disk of this OSD was enlarged past an offset where Ceph keeps a copy of its label, and Ceph before 19.2.3 does not write the new copy
+  cure: 'Upgrade Ceph to 19.2.3 or later, which writes the copies that are missing. The data is intact: do not wipe the disk.'
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v19.2.3"}}}''', if: 'to update Ceph'}
   seen: 'bluestore(/var/lib/ceph/osd/ceph-0) _check_main_bdev_label not all labels read properly'
@@ -31,24 +31,24 @@ messages:
 - id: rook-failures-encountered-while-running-osds-nodes
   says: 'failures encountered while running osds on nodes in namespace'
   weak: true
-  means: some OSDs could not be made or updated; the lines after it name each
-  cure: Treat the first error that follows the colon; the operator tries all of them again after a while.
+  means: some OSDs could not be created or updated; the lines after it name each
+  cure: Fix the first error that follows the colon; the operator retries all of them after a while.
   seen: '2 failures encountered while running osds on nodes in namespace "rook-ceph". failed to update OSD 3'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/osd.go
 - id: rook-found-duplicate-location-values-labels
   says: 'Found duplicate location values with labels'
   weak: true
   means: 'a node has the same value in two of its topology labels, and Ceph gets only the narrower of the two'
-  cure: 'If a pool has the missing one as its failureDomain, give the two labels different values, such as region eu and zone eu-1, before OSDs are made.'
+  cure: If a pool has the missing one as its failureDomain, give the two labels different values, such as region eu and zone eu-1, before OSDs are created.
   run:
-  - {changes: 'kubectl label node <node> <topology label>=<value> --overwrite', if: 'before OSDs are made on the node'}
+  - {changes: 'kubectl label node <node> <topology label>=<value> --overwrite', if: 'before OSDs are created on the node'}
   seen: 'W | osd-topology: Found duplicate location values with labels: map[fsn1:[topology.kubernetes.io/zone topology.kubernetes.io/region]]'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/topology/topology.go
 - id: rook-invalid-topology-label-empty-value-node
   says: 'invalid topology: label "{label}" has an empty value on node "{name}"'
   lasts: true
-  means: 'the label {label} of the node {name} is empty, and Rook makes the first OSDs only when the topology labels of all nodes are sound'
-  cure: 'Give the label a value, or remove it from the node. The operator then goes on by itself.'
+  means: the label {label} of the node {name} is empty, and Rook creates the first OSDs only when the topology labels of all nodes are valid
+  cure: Give the label a value, or remove it from the node. The operator then continues automatically.
   run:
   - {changes: 'kubectl label node {name} {label}=<value> --overwrite', if: 'to give the label a value'}
   - {changes: 'kubectl label node {name} {label}-', if: 'instead, to remove it'}
@@ -58,7 +58,7 @@ messages:
   says: 'no devices to scan for OSD'
   in: [rook-ceph-osd]
   means: the node shows no local disk at all to the pod of this OSD
-  cure: Attach the disk of this OSD to the node again, or repair its controller or driver ("lsblk" shows no disk), then delete the pod.
+  cure: Attach the disk of this OSD to the node again, or fix its controller or driver ("lsblk" shows no disk), then delete the pod.
   run:
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'when the node shows the disk again'}
   - {reads: 'lsblk', on: '{node}'}
@@ -69,8 +69,8 @@ messages:
   in: [rook-ceph-osd]
   weak: true
   overrides: [ceph-no-disk-found-osd-id]
-  means: the disk of this OSD is not under the name that Rook noted, or is gone from this node
-  cure: 'If the pod starts afterwards, all is well: it found the disk under another name. If not, see with "lsblk" on the node whether the disk is there. Missing: check cable, controller or the attached volume. Present, with Ceph 20.2 and Rook before 1.20.4: upgrade Rook, whose search fails there beside disks with an old partition table.'
+  means: the disk of this OSD is not under the name that Rook recorded, or is gone from this node
+  cure: 'If the pod starts afterwards, everything is fine: it found the disk under another name. If not, check with "lsblk" on the node whether the disk is there. Missing: check cable, controller or the attached volume. Present, with Ceph 20.2 and Rook before 1.20.4: upgrade Rook, whose search fails there next to disks with an old partition table.'
   run:
   - {reads: 'lsblk -f', on: '{node}'}
   seen: 'no disk found with OSD ID 3'
@@ -79,7 +79,7 @@ messages:
   says: 'no valid nodes available to run osds on nodes in namespace'
   if: ['CephCluster spec.placement.all.nodeAffinity', 'CephCluster no spec.placement.osd', 'CephCluster spec.storage.useAllNodes = true']
   lasts: true
-  means: 'no node that is ready fulfils the nodeAffinity in spec.placement.all'
+  means: no node that is Ready matches the nodeAffinity in spec.placement.all
   cure: 'Compare its labels with those of the nodes, and give the storage nodes the label that is missing. If they have taints, spec.placement.all needs tolerations as well. Then restart the operator.'
   look: ['CephCluster spec.placement.all']
   run:
@@ -101,7 +101,7 @@ messages:
   says: 'no valid nodes available to run osds on nodes in namespace'
   if: ['CephCluster spec.placement.osd.nodeAffinity', 'CephCluster spec.storage.useAllNodes = true']
   lasts: true
-  means: 'no node that is ready fulfils the nodeAffinity in spec.placement.osd'
+  means: no node that is Ready matches the nodeAffinity in spec.placement.osd
   cure: 'Compare its labels with those of the nodes, and give the storage nodes the label that is missing. If they have taints, spec.placement.osd needs tolerations as well. Then restart the operator.'
   look: ['CephCluster spec.placement.osd']
   run:
@@ -123,7 +123,7 @@ messages:
 - id: rook-node-name-not-found-osd-pod
   says: 'node name not found on the osd pod "{pod}"'
   means: 'the pod {pod} of this OSD has no node yet, so Rook does not know to which host the OSD belongs'
-  cure: 'Give the pod a node: make room on one or lower the requests of the OSD, add a toleration for the taint to its placement in the CephCluster, or get its claim bound. Rook goes on when it runs.'
+  cure: 'Give the pod a node: make room on one or lower the requests of the OSD, add a toleration for the taint to its placement in the CephCluster, or get its PVC bound. Rook continues when it runs.'
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: 'failed to get crushHostname of non-portable PVC "set1-data-0abcde": node name not found on the osd pod "rook-ceph-osd-prepare-set1-data-0abcde-x7k2p"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/osd.go
@@ -132,7 +132,7 @@ messages:
   in: [rook-ceph-osd-0, rook-ceph-osd-1, rook-ceph-osd-2, rook-ceph-osd-3, rook-ceph-osd-4, rook-ceph-osd-5, rook-ceph-osd-6, rook-ceph-osd-7, rook-ceph-osd-8, rook-ceph-osd-9]
   lasts: true
   means: 'this OSD belongs to the disk of one node and is bound to its host name, and no node has that name any more, or spec.placement.osd no longer allows it'
-  cure: 'Bring the node back under its old label kubernetes.io/hostname; its disks hold the OSD. If the disks moved to a node with a new name, restart the operator with the new node in spec.storage: the prepare job finds the OSD there and binds it anew. If the disks are lost, remove the OSD by the documented steps.'
+  cure: 'Bring the node back under its old label kubernetes.io/hostname; its disks hold the OSD. If the disks moved to a node with a new name, restart the operator with the new node in spec.storage: the prepare job finds the OSD there and rebinds it. If the disks are lost, remove the OSD following the documented steps.'
   look: ['Object spec.nodeSelector']
   run:
   - {changes: 'kubectl label node <node> kubernetes.io/hostname=<old name> --overwrite', if: 'if the node is back with another label'}
@@ -154,7 +154,7 @@ messages:
   says: 'not updating OSD {id} on node "{name}". node no longer exists in the storage spec'
   if: ['Node/{name} spec.taints']
   lasts: true
-  means: '{name} carries a taint, and Rook takes a node with any taint that the OSDs do not tolerate, even PreferNoSchedule, for unfit: osd.{id} is not updated'
+  means: '{name} carries a taint, and Rook treats a node with any taint that the OSDs do not tolerate, even PreferNoSchedule, as ineligible: osd.{id} is not updated'
   cure: 'Remove the taint from {name}, once what set it is finished; the operator then updates osd.{id}. If the taint is there for good, add a toleration for it to spec.placement.osd or spec.placement.all of the CephCluster.'
   look: ['Node/{name} spec.taints']
   run:
@@ -175,29 +175,29 @@ messages:
   says: 'osd.{id}: "{uuid}" belonging to a different ceph cluster "{fsid}"'
   if: ['CephCluster spec.cleanupPolicy.wipeDevicesFromOtherClusters = true']
   releases: 'rook >=1.18.0, rook <1.18.11'
-  means: 'wipeDevicesFromOtherClusters is on, but OSDs of newer Ceph releases keep their label at several places of the disk, and this release of Rook clears only the first'
-  cure: 'Make sure that the cluster {fsid} is gone for good. Then upgrade Rook to 1.18.11, 1.19.4 or later, which clears all of them and makes the OSD anew.'
+  means: wipeDevicesFromOtherClusters is on, but OSDs of newer Ceph versions keep their label in several places on the disk, and this Rook version clears only the first
+  cure: Make sure that the cluster {fsid} is gone for good. Then upgrade Rook to 1.18.11, 1.19.4 or later, which clears all of them and recreates the OSD.
   seen: 'skipping osd.3: "f4a0ae55-0b96-4304-a4cc-2f2f3d13a341" belonging to a different ceph cluster "1c0de000-0000-4000-8000-000000000001"'
   source: https://github.com/rook/rook/pull/17225
 - id: rook-osd-belonging-different-ceph-cluster-wipedevicesfromotherclusters-but-osds
   says: 'osd.{id}: "{uuid}" belonging to a different ceph cluster "{fsid}"'
   if: ['CephCluster spec.cleanupPolicy.wipeDevicesFromOtherClusters = true']
   releases: 'rook >=1.19.0, rook <1.19.4'
-  means: 'wipeDevicesFromOtherClusters is on, but OSDs of newer Ceph releases keep their label at several places of the disk, and this release of Rook clears only the first'
-  cure: 'Make sure that the cluster {fsid} is gone for good. Then upgrade Rook to 1.18.11, 1.19.4 or later, which clears all of them and makes the OSD anew.'
+  means: wipeDevicesFromOtherClusters is on, but OSDs of newer Ceph versions keep their label in several places on the disk, and this Rook version clears only the first
+  cure: Make sure that the cluster {fsid} is gone for good. Then upgrade Rook to 1.18.11, 1.19.4 or later, which clears all of them and recreates the OSD.
   seen: 'skipping osd.3: "f4a0ae55-0b96-4304-a4cc-2f2f3d13a341" belonging to a different ceph cluster "1c0de000-0000-4000-8000-000000000001"'
   source: https://github.com/rook/rook/pull/17225
 - id: rook-osd-not-assigned-node-cannot-detect-topology
   says: 'osd {id} is not assigned to a node, cannot detect topology affinity'
-  means: 'the pod of osd.{id} waits for a node, so Rook cannot see in which zone it belongs'
-  cure: 'Give the pod a node: bring one back or add one in the zone that can reach its volume, or free memory there. Rook fills the zone in at its next turn.'
+  means: the pod of osd.{id} is waiting for a node, so Rook cannot see in which zone it belongs
+  cure: 'Give the pod a node: bring one back or add one in the zone that can reach its volume, or free memory there. Rook fills the zone in on its next reconcile.'
   look: ['Pods {ns} ceph-osd-id={id}']
   seen: 'failed to get topology affinity for osd 3. osd 3 is not assigned to a node, cannot detect topology affinity'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/osd.go
 - id: rook-pgs-not-healthy-update-osds-will-try
   says: 'PGs are not healthy to update OSDs, will try updating it again later'
   means: spec.upgradeOSDRequiresHealthyPGs is true, and some placement groups are not clean yet
-  cure: Wait for the recovery, or repair what holds it up; the update goes on by itself. Set spec.upgradeOSDRequiresHealthyPGs to false to let the usual ok-to-stop test decide.
+  cure: Wait for the recovery, or fix what is blocking it; the update continues automatically. Set spec.upgradeOSDRequiresHealthyPGs to false to let the usual ok-to-stop test decide.
   look: ['Pods {ns} app=rook-ceph-osd']
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"upgradeOSDRequiresHealthyPGs":false}}''', if: 'to let the usual ok-to-stop test decide'}
@@ -218,7 +218,7 @@ messages:
   - 'try increasing /proc/sys/fs/aio-max-nr'
   - 'io_setup(2) failed with EAGAIN'
   means: the kernel setting fs.aio-max-nr of the node is too small for its number of OSDs
-  cure: 'Set fs.aio-max-nr to 1048576 on each node, for good in /etc/sysctl.d. The OSD or its prepare job then starts at the next try.'
+  cure: Set fs.aio-max-nr to 1048576 on each node, persistently in /etc/sysctl.d. The OSD or its prepare job then starts on the next attempt.
   run:
   - {changes: 'echo ''fs.aio-max-nr = 1048576'' > /etc/sysctl.d/90-ceph-aio.conf && sysctl -p /etc/sysctl.d/90-ceph-aio.conf', on: '{node}'}
   seen:
@@ -230,8 +230,8 @@ messages:
 - id: rook-user-specified-valid-nodes-storage
   says: 'user has specified valid nodes for storage, but dataDirHostPath is empty'
   means: spec.dataDirHostPath of the CephCluster is empty, and OSDs on disks of nodes need it
-  cure: Set spec.dataDirHostPath of the CephCluster to /var/lib/rook. The mons need a restart afterwards, one after the other, so that they too keep their data there.
+  cure: Set spec.dataDirHostPath of the CephCluster to /var/lib/rook. The mons need a restart afterwards, one at a time, so that they too keep their data there.
   run:
-  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"dataDirHostPath":"/var/lib/rook"}}''', if: 'for a new cluster, or with three monitors or more in quorum (they restart with an empty folder, and the path can never change)'}
+  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"dataDirHostPath":"/var/lib/rook"}}''', if: 'for a new cluster, or with three monitors or more in quorum (they restart with an empty directory, and the path can never change)'}
   seen: 'failed to provision OSDs on nodes. user has specified valid nodes for storage, but dataDirHostPath is empty. user must set CephCluster dataDirHostPath'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/create.go

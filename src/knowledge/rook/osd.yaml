@@ -2,7 +2,7 @@ messages:
 - id: rook-command-exit-11-usr-bin-ceph-osd
   says: 'Command failed with exit code -11: /usr/bin/ceph-osd'
   means: the program ceph-osd itself crashes while it writes the new OSD; known for Ceph 18.2.4 on ARM processors
-  cure: 'On ARM nodes set spec.cephVersion.image to another release than v18.2.4, for instance v18.2.2 or Ceph 19, if no daemon runs a newer one. On other processors test the memory of the node and give the prepare job more with spec.resources.prepareosd.'
+  cure: On ARM nodes set spec.cephVersion.image to a version other than v18.2.4, for instance v18.2.2 or Ceph 19, if no daemon runs a newer one. On other processors test the memory of the node and give the prepare job more with spec.resources.prepareosd.
   look: ['Node status.nodeInfo.architecture', 'CephCluster spec.cephVersion.image']
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v18.2.7"}}}''', if: 'on ARM with Ceph 18.2.4'}
@@ -11,8 +11,8 @@ messages:
 - id: rook-command-exit-250-usr-bin-ceph-osd
   says: 'Command failed with exit code 250: /usr/bin/ceph-osd'
   weak: true
-  means: ceph-osd could not write the new OSD to the disk, mostly because the disk is not empty or held by another program
-  cure: 'Read the lines just above: "Device or resource busy" means that LVM, multipath or a mount holds the disk; old labels mean a former cluster. Free the disk or, once its content is proved worthless, clear it; then restart the operator.'
+  means: ceph-osd could not write the new OSD to the disk, usually because the disk is not empty or held by another program
+  cure: 'Read the lines just above: "Device or resource busy" means that LVM, multipath or a mount holds the disk; old labels mean a former cluster. Free the disk or, once its content is confirmed worthless, wipe it; then restart the operator.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the disk is free'}
   - {reads: 'lsblk -f', on: '{node}'}
@@ -22,8 +22,8 @@ messages:
   says: 'cp: cannot create special file ''{path}'': Operation not permitted'
   in: [rook-ceph-osd]
   lasts: true
-  means: 'this container may not make device files, as the container runtime does not grant MKNOD by itself (CRI-O, OpenShift)'
-  cure: 'Upgrade Rook to 1.7.8 or later, which asks for that right. If it stays, set ROOK_HOSTPATH_REQUIRES_PRIVILEGED to "true" for the operator (chart rook-ceph: hostpathRequiresPrivileged).'
+  means: this container may not create device files, as the container runtime does not grant MKNOD by default (CRI-O, OpenShift)
+  cure: 'Upgrade Rook to 1.7.8 or later, which requests that permission. If it persists, set ROOK_HOSTPATH_REQUIRES_PRIVILEGED to "true" for the operator (chart rook-ceph: hostpathRequiresPrivileged).'
   run:
   - {disrupts: 'kubectl -n {operator_ns} set env deployment/rook-ceph-operator ROOK_HOSTPATH_REQUIRES_PRIVILEGED=true', if: 'if it stays with Rook 1.7.8 or later, without Helm'}
   seen: 'cp: cannot create special file ''/mnt/set1-data-0f6v8j'': Operation not permitted'
@@ -32,8 +32,8 @@ messages:
   says: 'error occurred waiting for deployments to be updated{...}context canceled'
   releases: 'rook <1.18.10'
   restart_cures: true
-  means: 'the CephCluster was changed while OSDs were updated, and this release of Rook goes on waiting for up to 20 minutes before it takes up the change'
-  cure: 'Wait, or restart the operator, which begins anew at once. The OSDs are not touched by that. Rook 1.18.10 and 1.19.1 stop waiting by themselves.'
+  means: the CephCluster was changed while OSDs were being updated, and this Rook version keeps waiting for up to 20 minutes before it picks up the change
+  cure: Wait, or restart the operator, which starts over at once. The OSDs are not affected by that. Rook 1.18.10 and 1.19.1 stop waiting automatically.
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deploy/rook-ceph-operator'}
   seen: 'error occurred waiting for deployments to be updated. retrying after 2s. failed to list deployments: context canceled'
@@ -42,8 +42,8 @@ messages:
   says: 'error occurred waiting for deployments to be updated{...}context canceled'
   releases: 'rook >=1.19.0, rook <1.19.1'
   restart_cures: true
-  means: 'the CephCluster was changed while OSDs were updated, and this release of Rook goes on waiting for up to 20 minutes before it takes up the change'
-  cure: 'Wait, or restart the operator, which begins anew at once. The OSDs are not touched by that. Rook 1.18.10 and 1.19.1 stop waiting by themselves.'
+  means: the CephCluster was changed while OSDs were being updated, and this Rook version keeps waiting for up to 20 minutes before it picks up the change
+  cure: Wait, or restart the operator, which starts over at once. The OSDs are not affected by that. Rook 1.18.10 and 1.19.1 stop waiting automatically.
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deploy/rook-ceph-operator'}
   seen: 'error occurred waiting for deployments to be updated. retrying after 2s. failed to list deployments: context canceled'
@@ -53,8 +53,8 @@ messages:
   if: ['PodDisruptionBudget/rook-ceph-osd no status.disruptionsAllowed', 'Ceph no health.checks.PG_DEGRADED', 'Ceph no health.checks.PG_AVAILABILITY']
   releases: 'rook <1.16.7'
   lasts: true
-  means: 'an OSD is down for good, and this release of Rook counts it as the one that may be away, although its data was long restored elsewhere'
-  cure: 'Bring that OSD back, or remove it from the cluster if its disk is dead and ceph osd safe-to-destroy agrees; the drain then goes on. Rook 1.16.7 and later allow the drain in this case.'
+  means: an OSD is down for good, and this Rook version counts it as the one that may be unavailable, although its data has long been restored elsewhere
+  cure: Bring that OSD back, or remove it from the cluster if its disk is dead and ceph osd safe-to-destroy agrees; the drain then continues. Rook 1.16.7 and later allow the drain in this case.
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: 'error when evicting pods/"rook-ceph-osd-3-5d8f7c6b9-x2x7k" -n "rook-ceph" (will retry after 5s): Cannot evict pod as it would violate the pod''s disruption budget.'
   source: https://github.com/rook/rook/issues/15341
@@ -63,7 +63,7 @@ messages:
   if: ['Node status.nodeInfo.architecture = arm64']
   releases: 'ceph =18.2.4'
   means: 'ceph-osd of Ceph 18.2.4 crashes on ARM processors while it writes a new OSD'
-  cure: 'Set spec.cephVersion.image of the CephCluster to v18.2.7 or newer, then restart the operator. The disk is well.'
+  cure: Set spec.cephVersion.image of the CephCluster to v18.2.7 or newer, then restart the operator. The disk is healthy.
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v18.2.7"}}}''', if: 'to update Ceph'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'afterwards'}
@@ -73,7 +73,7 @@ messages:
   says: 'failed to get required osdInfo'
   releases: 'rook <1.18.10'
   lasts: true
-  means: 'another container stands before the container osd in the pods of the OSDs, as a webhook adds it, and this release of Rook reads the wrong one'
+  means: another container comes before the container osd in the pods of the OSDs, as a webhook adds it, and this Rook version reads the wrong one
   cure: 'Update Rook to 1.18.10, or 1.19.1, or newer, which looks the container up by its name. Until then keep that webhook out of the namespace, for example with the label istio-injection=disabled, and let it add no more containers.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.18.10', if: 'on Rook 1.18, without Helm'}
@@ -82,15 +82,15 @@ messages:
   source: https://github.com/rook/rook/issues/15291
 - id: rook-mkfs-failed-error-17-file-exists
   says: 'mkfs failed with error (17) File exists'
-  means: the folder of this OSD below dataDirHostPath still holds the data of a former cluster
-  cure: 'Make sure that the former cluster is given up, then move the old content of dataDirHostPath away on this node; the next try of the pod succeeds. Leave the folders of mons that run now alone.'
+  means: the directory of this OSD below dataDirHostPath still holds the data of a former cluster
+  cure: Make sure that the former cluster is abandoned, then move the old content of dataDirHostPath aside on this node; the next start of the pod succeeds. Leave the directories of mons that run now alone.
   look: ['CephCluster spec.dataDirHostPath']
   seen: '-1 OSD::mkfs: ObjectStore::mkfs failed with error (17) File exists'
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Troubleshooting/ceph-common-issues.md
 - id: rook-module-secret-failed-get-not-found
   says: 'in module "{module}" from secret "{secret}": failed to get secret{...}not found'
   lasts: true
-  means: 'spec.cephConfigFromSecret of the CephCluster names the Secret {secret}, which does not exist, and Rook does no work on the OSDs before it does'
+  means: spec.cephConfigFromSecret of the CephCluster names the Secret {secret}, which does not exist, and Rook does no work on the OSDs until it does
   cure: 'Create the Secret {secret} in the namespace of the CephCluster, or correct its name in spec.cephConfigFromSecret.'
   run:
   - {changes: 'kubectl -n {ns} create secret generic {secret} --from-file=<key>=<file>', if: 'with the value in a file'}
@@ -101,7 +101,7 @@ messages:
   says: 'no osds available for the device class "{class}"'
   if: ['CephCluster spec.storage.allowDeviceClassUpdate = true']
   releases: 'rook <1.19.6'
-  means: 'allowDeviceClassUpdate is on, and this release of Rook then puts OSDs back into the class of their disk if their own class stands at a single device in spec.storage'
+  means: allowDeviceClassUpdate is on, and this Rook version then puts OSDs back into the class of their disk if their own class is set on an individual device in spec.storage
   cure: 'Upgrade Rook to 1.19.6 or later. Or set allowDeviceClassUpdate to false, then give each OSD its class back with "ceph osd crush rm-device-class" and "ceph osd crush set-device-class {class}". Data moves then.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.19.6', if: 'on Rook 1.19, without Helm'}
@@ -112,15 +112,15 @@ messages:
   source: https://github.com/rook/rook/issues/16834
 - id: rook-osd-container-not-found-deployment
   says: 'OSD container not found in deployment'
-  means: 'someone or a webhook renamed or took away the container osd of an OSD Deployment, so Rook does not recognize the OSD'
-  cure: 'Give the container in the named Deployment the name osd again. Keep webhooks that rewrite pods out of the namespace of the cluster. The data is whole: do not purge the OSD.'
+  means: someone or a webhook renamed or removed the container osd of an OSD Deployment, so Rook does not recognize the OSD
+  cure: 'Give the container in the named Deployment the name osd again. Keep webhooks that rewrite pods out of the namespace of the cluster. The data is intact: do not purge the OSD.'
   run:
   - {disrupts: 'kubectl -n {ns} edit deployment rook-ceph-osd-<id>', if: 'with the Deployment that the message names'}
   seen: 'failed to find OSD container in deployment "rook-ceph-osd-3": OSD container not found in deployment'
   source: https://github.com/rook/rook/commit/1ff6f7031
 - id: rook-osd-daemon-exited-0-possibly-due-flapping
   says: 'OSD daemon exited with code 0, possibly due to OSD flapping'
-  means: the other OSDs reported this one as down again and again, so it stopped itself and its pod now sleeps for hours
+  means: the other OSDs reported this one as down repeatedly, so it stopped itself and its pod now sleeps for hours
   cure: 'Repair the network of this node first: packet loss, MTU or a blocked cluster network. Then delete the pod of the OSD; it does not start again before the sleep is over. spec.storage.flappingRestartIntervalHours sets the length.'
   look: ['CephCluster spec.storage.flappingRestartIntervalHours']
   run:
@@ -130,8 +130,8 @@ messages:
 - id: rook-osds-per-device-should-greater-than-0
   says: 'osds per device should be greater than 0'
   lasts: true
-  means: 'osdsPerDevice is 0 or negative in spec.storage, so no OSD can be made on that disk'
-  cure: 'Set osdsPerDevice to "1", or take it out, in spec.storage of the CephCluster.'
+  means: osdsPerDevice is 0 or negative in spec.storage, so no OSD can be created on that disk
+  cure: Set osdsPerDevice to "1", or remove it, in spec.storage of the CephCluster.
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   seen: 'failed to parse device list: osds per device should be greater than 0 (0)'
@@ -140,25 +140,25 @@ messages:
   says: 'PGs are not healthy to update OSDs'
   if: ['Ceph health.checks.PG_DAMAGED.summary.message has inconsistent']
   lasts: true
-  means: 'scrubbing found copies that differ, and spec.upgradeOSDRequiresHealthyPGs lets no OSD be updated before all PGs are clean'
-  cure: 'Before any repair, check the disk with the bad copy, and replace it if it is failing. Let Ceph repair the inconsistent PGs that ceph health detail names: ceph pg repair ID. The update then goes on by itself. If errors come back on one OSD, replace its disk.'
+  means: scrubbing found replicas that differ, and spec.upgradeOSDRequiresHealthyPGs lets no OSD be updated until all PGs are clean
+  cure: 'Before any repair, check the disk with the bad replica, and replace it if it is failing. Let Ceph repair the inconsistent PGs that ceph health detail names: ceph pg repair ID. The update then continues automatically. If errors come back on one OSD, replace its disk.'
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>', if: 'for each inconsistent PG, once no failing disk holds it'}
-  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rados list-inconsistent-obj <pg> --format=json-pretty', if: 'to see which copy is wrong'}
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rados list-inconsistent-obj <pg> --format=json-pretty', if: 'to see which replica is wrong'}
   seen: 'PGs are not healthy to update OSDs, will try updating it again later. PGs status: "cluster is not fully clean"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/update.go
 - id: rook-pgs-not-healthy-update-osds-ceph-cannot-place
   says: 'PGs are not healthy to update OSDs'
   if: ['Ceph health.checks.PG_BACKFILL_FULL']
   lasts: true
-  means: 'Ceph cannot place the missing copies, as the OSDs meant for them are too full, and no OSD is updated before all PGs are clean'
-  cure: 'Add OSDs in that failure domain, or delete volumes, snapshots or buckets that nobody needs. Ceph then goes on by itself.'
+  means: Ceph cannot place the missing replicas, as the OSDs meant for them are too full, and no OSD is updated until all PGs are clean
+  cure: Add OSDs in that failure domain, or delete volumes, snapshots or buckets that nobody needs. Ceph then continues automatically.
   seen: 'PGs are not healthy to update OSDs, will try updating it again later. PGs status: "cluster is not fully clean. PGs: [{StateName:active+undersized+degraded Count:12}]"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/update.go
 - id: rook-pgs-not-healthy-update-osds-osd-down-lack
   says: 'PGs are not healthy to update OSDs'
   if: ['Ceph health.checks.OSD_DOWN']
-  means: 'an OSD is down, so its PGs lack a copy, and spec.upgradeOSDRequiresHealthyPGs lets no OSD be updated before'
+  means: an OSD is down, so its PGs lack a replica, and spec.upgradeOSDRequiresHealthyPGs lets no OSD be updated until that is fixed
   cure: 'Bring the OSD that is down back: start or uncordon its node; after OOMKilled raise the memory limit in spec.resources.osd of the CephCluster; attach a missing disk again. If its disk is broken, let Ceph copy the data, and remove the OSD once all PGs are active+clean without it.'
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: 'PGs are not healthy to update OSDs, will try updating it again later. PGs status: "cluster is not fully clean. PGs: [{StateName:active+undersized+degraded Count:12}]"'
@@ -167,7 +167,7 @@ messages:
   says: 'PGs are not healthy to update OSDs'
   if: ['Ceph health.checks.OSDMAP_FLAGS.summary.message has norecover']
   lasts: true
-  means: 'someone set the flag norecover, so the PGs never become clean, and no OSD is updated before they are'
+  means: someone set the flag norecover, so the PGs never become clean, and no OSD is updated until they are
   cure: 'When the maintenance that it was set for is over, unset the flag with ceph osd unset norecover, and wait until all PGs are active+clean.'
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset norecover', if: 'when the maintenance is over'}
@@ -177,7 +177,7 @@ messages:
   says: 'PGs are not healthy to update OSDs'
   if: ['Ceph health.checks.OSDMAP_FLAGS.summary.message has nobackfill']
   lasts: true
-  means: 'someone set the flag nobackfill, so the PGs never become clean, and no OSD is updated before they are'
+  means: someone set the flag nobackfill, so the PGs never become clean, and no OSD is updated until they are
   cure: 'When the maintenance that it was set for is over, unset the flag with ceph osd unset nobackfill, and wait until all PGs are active+clean.'
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset nobackfill', if: 'when the maintenance is over'}
@@ -187,7 +187,7 @@ messages:
   says: 'PGs are not healthy to update OSDs'
   if: ['Ceph health.checks.OSDMAP_FLAGS.summary.message has norebalance']
   lasts: true
-  means: 'someone set the flag norebalance, so the PGs never become clean, and no OSD is updated before they are'
+  means: someone set the flag norebalance, so the PGs never become clean, and no OSD is updated until they are
   cure: 'When the maintenance that it was set for is over, unset the flag with ceph osd unset norebalance, and wait until all PGs are active+clean.'
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset norebalance', if: 'when the maintenance is over'}
@@ -196,8 +196,8 @@ messages:
 - id: rook-pgs-not-healthy-update-osds-statename-active
   says: 'PGs are not healthy to update OSDs{...}StateName:active+clean+snaptrim'
   releases: 'rook <1.18.8'
-  means: 'Ceph is only tidying up after deleted snapshots, which this release of Rook takes for damage, so it updates no OSD meanwhile'
-  cure: 'The data is complete. Upgrade Rook to 1.18.8 or later, or set spec.disruptionManagement.pgHealthyRegex of the CephCluster as below; the update then goes on.'
+  means: Ceph is only trimming deleted snapshots, which this Rook version mistakes for damage, so it updates no OSD meanwhile
+  cure: The data is complete. Upgrade Rook to 1.18.8 or later, or set spec.disruptionManagement.pgHealthyRegex of the CephCluster as below; the update then continues.
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"disruptionManagement":{"pgHealthyRegex":"^active([+](clean|deep|scrubbing|snaptrim|snaptrim_wait))+$"}}}'''}
   seen: 'PGs are not healthy to update OSDs, will try updating it again later. PGs status: "cluster is not fully clean. PGs: [{StateName:active+clean Count:120} {StateName:active+clean+snaptrim Count:9}]"'
@@ -205,15 +205,15 @@ messages:
 - id: rook-spec-storage-store-type-unsupported-value
   says: 'spec.storage.store.type: Unsupported value'
   lasts: true
-  means: 'the CephCluster asks for a kind of OSD store that Rook does not know, as filestore was'
-  cure: 'Set spec.storage.store.type to bluestore, or remove it: bluestore is what Rook takes by itself.'
+  means: the CephCluster requests an OSD store type that Rook does not support, such as the former filestore
+  cure: 'Set spec.storage.store.type to bluestore, or remove it: bluestore is Rook''s default.'
   seen: 'The CephCluster "rook-ceph" is invalid: spec.storage.store.type: Unsupported value: "filestore": supported values: "bluestore", "bluestore-rdr", ""'
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Cluster/ceph-cluster-crd.md
 - id: rook-unknown-field-spec-storage-directories
   says: 'unknown field "spec.storage.directories"'
   lasts: true
-  means: 'the CephCluster asks for OSDs in folders, which Rook no longer makes since 1.3'
-  cure: 'Remove directories from spec.storage and give the nodes empty disks or partitions instead, or volumes by a storageClassDeviceSet. OSDs that still lie in folders must be replaced one after the other with an older Rook release first.'
+  means: the CephCluster requests OSDs in directories, which Rook has not created since 1.3
+  cure: Remove directories from spec.storage and give the nodes empty disks or partitions instead, or volumes through a storageClassDeviceSet. OSDs that still are in directories must be replaced one at a time with an older Rook version first.
   seen: 'strict decoding error: unknown field "spec.storage.directories"'
   source: https://github.com/rook/rook/commit/227d2d527
 - id: rook-waiting-process-rbd-return-no-osd-up
@@ -221,7 +221,7 @@ messages:
   if: ['Ceph no osdmap.num_up_osds']
   lasts: true
   means: 'no OSD is up, so the command rbd hangs'
-  cure: If no OSD was made yet, select empty disks in spec.storage of the CephCluster and restart the operator; the prepare jobs log why they skip a disk. If OSDs are down, bring back their nodes or disks, or raise spec.resources.osd after OOMKilled. The operator then goes on by itself.
+  cure: If no OSD was created yet, select empty disks in spec.storage of the CephCluster and restart the operator; the prepare jobs log why they skip a disk. If OSDs are down, bring back their nodes or disks, or raise spec.resources.osd after OOMKilled. The operator then continues automatically.
   look: ['Pods {ns} app=rook-ceph-osd', 'Pods {ns} app=rook-ceph-osd-prepare']
   seen: 'exec timeout waiting for process rbd to return. Sending interrupt signal to the process'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/util/exec/exec.go

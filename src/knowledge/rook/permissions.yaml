@@ -2,8 +2,8 @@ messages:
 - id: rook-endpoint-address-not-allowed
   says: 'endpoint address {ip} is not allowed'
   lasts: true
-  means: 'OpenShift lets only accounts with a special right write addresses of pods into a Service by hand, and the operator lacks it'
-  cure: 'Apply common.yaml of the Rook release that runs (or upgrade its chart), which gives the operator endpointslices/restricted. Then restart the operator.'
+  means: OpenShift lets only accounts with a special permission write addresses of pods into a Service by hand, and the operator lacks it
+  cure: Apply common.yaml of the running Rook version (or upgrade its chart), which gives the operator endpointslices/restricted. Then restart the operator.
   run:
   - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'afterwards'}
@@ -13,7 +13,7 @@ messages:
   says: 'failed to save command output to ConfigMap{...}is forbidden'
   overrides: [rook-user-system-serviceaccount-rook-ceph]
   means: the ServiceAccount rook-ceph-cmd-reporter may not write ConfigMaps here, so the result of the job is lost
-  cure: 'Apply common.yaml of the release of Rook that runs, with the namespace of this CephCluster in it, or upgrade the chart rook-ceph-cluster: it makes Role and RoleBinding rook-ceph-cmd-reporter.'
+  cure: 'Apply common.yaml of the running Rook version, with the namespace of this CephCluster in it, or upgrade the chart rook-ceph-cluster: it creates Role and RoleBinding rook-ceph-cmd-reporter.'
   run:
   - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator'}
   seen: 'failed to save command output to ConfigMap. failed to determine if ConfigMap rook-ceph-detect-version is preexisting. configmaps "rook-ceph-detect-version" is forbidden: User "system:serviceaccount:storage:rook-ceph-cmd-reporter" cannot get resource "configmaps" in API group "" in the namespace "storage"'
@@ -21,8 +21,8 @@ messages:
 - id: rook-invalid-parameters-forbidden-updates
   says: '"{class}" is invalid: parameters: Forbidden: updates to parameters are forbidden'
   lasts: true
-  means: 'the chart gives the StorageClass {class} other parameters than it has, as Rook 1.18 added some, and Kubernetes never changes them'
-  cure: 'Delete the StorageClass {class} and run the upgrade again, which makes it anew. Volumes that exist are not touched; only new claims wait meanwhile. Or take the new parameters (controller-publish-secret-name and -namespace) out of the chart values.'
+  means: the chart gives the StorageClass {class} different parameters than it has, as Rook 1.18 added some, and Kubernetes never changes them
+  cure: Delete the StorageClass {class} and run the upgrade again, which recreates it. Existing volumes are not affected; only new PVCs wait meanwhile. Or remove the new parameters (controller-publish-secret-name and -namespace) from the chart values.
   run:
   - {reads: 'kubectl get storageclass {class} -o yaml > {class}.yaml'}
   - {changes: 'kubectl delete storageclass {class}', if: 'just before the upgrade is run again'}
@@ -31,8 +31,8 @@ messages:
 - id: rook-looking-up-service-account-rook-ceph-serviceaccount
   says: 'error looking up service account {where}/rook-ceph-{account}: serviceaccount'
   lasts: true
-  means: 'the CephCluster lies in the namespace {where}, and nobody made the ServiceAccounts of Rook there'
-  cure: 'Make the accounts and roles in {where}: with common-second-cluster.yaml of the Rook release that runs, after you put in the namespaces of cluster and operator, or by installing the chart rook-ceph-cluster there. The jobs and pods then start by themselves.'
+  means: the CephCluster is in the namespace {where}, and nobody created the ServiceAccounts of Rook there
+  cure: 'Create the accounts and roles in {where}: with common-second-cluster.yaml of the running Rook version, after you fill in the namespaces of cluster and operator, or by installing the chart rook-ceph-cluster there. The jobs and pods then start automatically.'
   run:
   - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common-second-cluster.yaml | sed -e ''s/[a-z-]* # namespace:operator/{operator_ns}/'' -e ''s/[a-z-]* # namespace:cluster/{where}/'' | kubectl apply -f -', if: 'without Helm, for a second cluster'}
   seen: 'Error creating: pods "rook-ceph-detect-version-" is forbidden: error looking up service account rook-ceph-mirror/rook-ceph-cmd-reporter: serviceaccount "rook-ceph-cmd-reporter" not found'
@@ -52,8 +52,8 @@ messages:
   says: 'updates to {field} are forbidden'
   unless: 'parameters: Forbidden'
   lasts: true
-  means: 'the field {field} of an object was changed that Kubernetes fixes when the object is made'
-  cure: 'For a StorageClass: save it, delete it and make it again with the new value; volumes that exist are not touched. To change reclaimPolicy of volumes that exist, patch persistentVolumeReclaimPolicy of each PersistentVolume.'
+  means: the field {field} of an object was changed that is immutable once the object is created
+  cure: 'For a StorageClass: save it, delete it and recreate it with the new value; existing volumes are not affected. To change reclaimPolicy of existing volumes, patch persistentVolumeReclaimPolicy of each PersistentVolume.'
   run:
   - {changes: 'kubectl replace --force -f <file>', if: 'with the new manifest of a StorageClass'}
   seen: 'The StorageClass "rook-cephfs" is invalid: reclaimPolicy: Forbidden: updates to reclaimPolicy are forbidden.'

@@ -3,8 +3,8 @@ messages:
   says: 'failed to add pool "{pool}" to file system "{fs}". (exit status 22)'
   releases: 'rook <1.12.2, ceph >=18.0.0'
   lasts: true
-  means: 'Ceph since Reef refuses to add a data pool that the filesystem already has, and Rook before 1.12.2 takes that for an error'
-  cure: 'Upgrade Rook to 1.12.2 or later. The filesystem itself works meanwhile, only changes to the CephFilesystem are not carried out.'
+  means: Ceph since Reef refuses to add a data pool that the filesystem already has, and Rook before 1.12.2 treats that as an error
+  cure: Upgrade Rook to 1.12.2 or later. The filesystem itself works meanwhile, only changes to the CephFilesystem are not applied.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.12.2', if: 'on Rook 1.12, without Helm'}
   seen: 'failed to add pool "myfs-replicated" to file system "myfs". (exit status 22): exit status 22'
@@ -12,7 +12,7 @@ messages:
 - id: rook-both-erasurecoded-replicated-fields-cannot-set-same
   says: 'both erasurecoded and replicated fields cannot be set at the same time'
   means: the pool has replicated.size and erasureCoded settings at once
-  cure: Remove one of the two. A pool that exists cannot change from one kind to the other; make a new pool for that.
+  cure: Remove one of the two. An existing pool cannot change from one kind to the other; create a new pool for that.
   run:
   - {changes: 'kubectl -n {ns} edit cephblockpool {pool}', if: 'for a CephBlockPool'}
   - {changes: 'kubectl -n {ns} edit <kind> <name>', if: 'for a pool of a CephFilesystem or CephObjectStore'}
@@ -21,7 +21,7 @@ messages:
 - id: rook-both-replication-erasure-code-settings-cannot-specified
   says: 'both replication and erasure code settings cannot be specified'
   means: the pool has replicated and erasureCoded settings at once
-  cure: Remove one of the two. A pool that exists cannot change from one kind to the other; make a new pool for that.
+  cure: Remove one of the two. An existing pool cannot change from one kind to the other; create a new pool for that.
   run:
   - {changes: 'kubectl -n {ns} edit cephblockpool {pool}', if: 'for a CephBlockPool'}
   - {changes: 'kubectl -n {ns} edit <kind> <name>', if: 'for a pool of a CephFilesystem or CephObjectStore'}
@@ -31,7 +31,7 @@ messages:
   says: 'cannot unmarshal number {number} into Go struct field stepSpec.rules.steps.num of type uint'
   releases: 'rook <1.15.2'
   lasts: true
-  means: 'somebody made a CRUSH rule with a negative number in a step, which is allowed, but these Rook releases cannot read it, so no pool is handled'
+  means: someone created a CRUSH rule with a negative number in a step, which is allowed, but these Rook versions cannot read it, so no pool is handled
   cure: 'Upgrade Rook to 1.15.2 or later. The rule may stay as it is.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.15.2', if: 'on Rook 1.15, without Helm'}
@@ -41,14 +41,14 @@ messages:
   says: 'for changed deviceClass ("{root}~{class}"'
   releases: 'rook <1.14.6'
   weak: true
-  means: 'this release of Rook reads the root of the CRUSH map as part of the device class, takes the class for changed, and moves the pool to a second rule'
-  cure: 'Wait until all placement groups are active+clean again, if some move. The second rule places the data as the first one did, unless that was made by hand. Rook 1.14.6 and later no longer do this.'
+  means: this Rook version reads the root of the CRUSH map as part of the device class, treats the class as changed, and moves the pool to a second rule
+  cure: Wait until all placement groups are active+clean again, if some move. The second rule places the data as the first one did, unless that was created by hand. Rook 1.14.6 and later no longer do this.
   seen: 'I | cephclient: creating a new crush rule for changed deviceClass ("default~hdd"-->"hdd") on crush rule "replicapool"'
   source: https://github.com/rook/rook/commit/41116be91
 - id: rook-contains-images-snapshots-cannot-deleted
   says: 'contains images or snapshots and cannot be deleted'
-  means: the pool or rados namespace is being deleted, but volumes or snapshots still lie in it
-  cure: 'Delete the PVCs, snapshots and PersistentVolumes that use it; the deletion then ends by itself. To keep the data, leave them: nothing is removed as long as they exist.'
+  means: the pool or rados namespace is being deleted, but volumes or snapshots still are in it
+  cure: 'Delete the PVCs, snapshots and PersistentVolumes that use it; the deletion then completes automatically. To keep the data, leave them: nothing is removed as long as they exist.'
   seen: 'pool "replicapool" contains images or snapshots and cannot be deleted'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/pool.go
 - id: rook-create-erasure-profile-pool-exit-status-22
@@ -56,7 +56,7 @@ messages:
   if: ['Object spec.erasureCoded.algorithm != jerasure', 'Object spec.erasureCoded.algorithm != isa']
   releases: 'rook >=1.18'
   lasts: true
-  means: 'Ceph wants more settings for the algorithm {value} than Rook can give'
+  means: Ceph wants more settings for the algorithm {value} than Rook can provide
   cure: 'Set spec.erasureCoded.algorithm of the pool to isa or jerasure, or leave it out. No data is in the pool yet.'
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"erasureCoded":{"algorithm":null}}}''', if: 'for a CephBlockPool'}
@@ -74,7 +74,7 @@ messages:
   says: 'failed to delete snapshot "{snapshot}" of image "{image}" in cephblockpool "{pool}": exit status 16'
   lasts: true
   means: 'the forced clean-up of the pool {pool} cannot delete the snapshot {snapshot} of the image {image}: it is protected, because other images were cloned from it'
-  cure: 'See with "rbd children" which images hang on it. When nobody needs these any more, delete them and take the protection away with "rbd snap unprotect"; then delete the failed clean-up job, and the operator starts it again.'
+  cure: Check with "rbd children" which images depend on it. When nobody needs these any more, delete them and remove the protection with "rbd snap unprotect"; then delete the failed clean-up job, and the operator starts it again.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd children {pool}/{image}@{snapshot}'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd snap ls {pool}/{image}'}
@@ -84,7 +84,7 @@ messages:
   says: 'for ROOK_DELETE_UNUSED_CRUSH_RULES, defaulting to true'
   weak: true
   means: 'ROOK_DELETE_UNUSED_CRUSH_RULES in the settings of the operator is neither true nor false, so Rook deletes the CRUSH rules that no pool uses'
-  cure: 'Write "true" or "false" for ROOK_DELETE_UNUSED_CRUSH_RULES in the ConfigMap rook-ceph-operator-config. Make rules of your own that are gone once more.'
+  cure: Write "true" or "false" for ROOK_DELETE_UNUSED_CRUSH_RULES in the ConfigMap rook-ceph-operator-config. Recreate any custom rules that were deleted.
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_DELETE_UNUSED_CRUSH_RULES']
   run:
   - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_DELETE_UNUSED_CRUSH_RULES":"false"}}''', if: 'to keep unused rules'}
@@ -95,8 +95,8 @@ messages:
   says: 'does not parse, keeping original crush_location'
   in: [rook-ceph-osd]
   lasts: true
-  means: 'a topology label of the node is empty, so the OSD cannot read its place and stands under a wrong host in the CRUSH map'
-  cure: 'Give the empty label of the node a value, or remove it, then restart the operator. Rook 1.17.7 and later leave out empty labels. Data may move when the OSD gets its right place.'
+  means: a topology label of the node is empty, so the OSD cannot read its location and is under a wrong host in the CRUSH map
+  cure: Give the empty label of the node a value, or remove it, then restart the operator. Rook 1.17.7 and later leave out empty labels. Data may move when the OSD gets its correct location.
   run:
   - {changes: 'kubectl label node {node} <label>=<value> --overwrite', if: 'to give the empty label a value'}
   - {changes: 'kubectl label node {node} <label>-', if: 'instead, to remove it'}
@@ -125,8 +125,8 @@ messages:
 - id: rook-error-pool-size-replicasperfailuredomain
   says: error pool size is {size} and replicasPerFailureDomain is {per}, size must be greater
   lasts: true
-  means: all {size} copies of the pool would lie in one failure domain
-  cure: Set replicated.size of the pool to a multiple of replicasPerFailureDomain, for instance 4 with 2 in each domain, or take replicasPerFailureDomain out.
+  means: all {size} replicas of the pool would be in one failure domain
+  cure: Set replicated.size of the pool to a multiple of replicasPerFailureDomain, for instance 4 with 2 in each domain, or remove replicasPerFailureDomain.
   look: ['CephBlockPool/{pool} spec.replicated']
   run:
   - {changes: 'kubectl -n {ns} edit cephblockpool {pool}', if: 'for a CephBlockPool'}
@@ -135,7 +135,7 @@ messages:
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/pool/validate.go
 - id: rook-error-pool-size-requiresafereplicasize-true
   says: 'error pool size is {size} and requireSafeReplicaSize is true, must be false'
-  means: 'the pool shall keep {size} copy, and requireSafeReplicaSize forbids that'
+  means: the pool is set to keep {size} replica, and requireSafeReplicaSize forbids that
   cure: 'Set replicated.size of the pool to 3. Only for a test cluster whose data may be lost set replicated.requireSafeReplicaSize to false instead.'
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"replicated":{"size":3}}}''', if: 'for a CephBlockPool'}
@@ -147,15 +147,15 @@ messages:
   says: 'failed to create crush rule {rule}: exit status 22'
   if: ['Ceph no osdmap.num_osds']
   releases: 'rook >=1.9.0'
-  means: 'the cluster has no OSD yet, so Ceph does not know the place or the device class that the pool asks for'
-  cure: Give the nodes empty disks, select them in spec.storage of the CephCluster, then restart the operator. Clear a used disk only once its content is proved worthless. The logs of the pods rook-ceph-osd-prepare name the reason for each skipped disk. The pool follows by itself.
+  means: the cluster has no OSD yet, so Ceph does not know the location or the device class that the pool requires
+  cure: Give the nodes empty disks, select them in spec.storage of the CephCluster, then restart the operator. Wipe a used disk only once its content is confirmed worthless. The logs of the pods rook-ceph-osd-prepare name the reason for each skipped disk. The pool follows automatically.
   look: ['Pods {ns} app=rook-ceph-osd-prepare']
   seen: 'failed to create object pools: failed to create metadata pools: failed to create pool "my-store.rgw.control": failed to create replicated crush rule "my-store.rgw.control": failed to create crush rule my-store.rgw.control: exit status 22'
   source: https://github.com/rook/rook/issues/11333
 - id: rook-failed-create-crush-rule-exit-status-2
   says: 'failed to create crush rule {rule}: exit status 2'
-  means: Ceph refuses the CRUSH rule {rule}, because the crushRoot of the pool does not exist
-  cure: Correct crushRoot in the spec of the pool to a root that "ceph osd tree" shows, mostly default, or remove it. Rook then creates the pool by itself.
+  means: Ceph rejects the CRUSH rule {rule}, because the crushRoot of the pool does not exist
+  cure: Correct crushRoot in the spec of the pool to a root that "ceph osd tree" shows, usually default, or remove it. Rook then creates the pool automatically.
   look: ['CephBlockPool/{pool} spec.crushRoot']
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"crushRoot":null}}''', if: 'for a CephBlockPool that shall use the root default'}
@@ -164,8 +164,8 @@ messages:
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/crush/CrushWrapper.cc
 - id: rook-failed-create-crush-rule-exit-status-22
   says: 'failed to create crush rule {rule}: exit status 22'
-  means: 'Ceph refuses the CRUSH rule {rule}: no OSD has the deviceClass of the pool, or the cluster does not know its failureDomain'
-  cure: Correct deviceClass (hdd, ssd, nvme) in the spec of the pool to a class that "ceph osd crush class ls" shows, and failureDomain to one that "ceph osd tree" has, such as host. Rook then creates the pool by itself.
+  means: 'Ceph rejects the CRUSH rule {rule}: no OSD has the deviceClass of the pool, or the cluster does not know its failureDomain'
+  cure: Correct deviceClass (hdd, ssd, nvme) in the spec of the pool to a class that "ceph osd crush class ls" shows, and failureDomain to one that "ceph osd tree" has, such as host. Rook then creates the pool automatically.
   look: ['CephBlockPool/{pool} spec.deviceClass']
   run:
   - {changes: 'kubectl -n {ns} edit cephblockpool {pool}', if: 'for a CephBlockPool'}
@@ -179,7 +179,7 @@ messages:
   if: ['Ceph osdmap.num_in_osds < 3']
   lasts: true
   means: 'only {value} OSDs are in the cluster, and with the pool {pool} each would hold more placement groups than mon_max_pg_per_osd allows'
-  cure: 'Bring the missing OSDs up and in first: see which OSD pods do not run, or why the prepare jobs made no more OSDs. The operator then makes the pool by itself.'
+  cure: 'Bring the missing OSDs up and in first: check which OSD pods do not run, or why the prepare jobs created no more OSDs. The operator then creates the pool automatically.'
   look: ['Pods {ns} app=rook-ceph-osd', 'Pods {ns} app=rook-ceph-osd-prepare']
   seen: 'failed to create pool "store.rgw.log": failed to create replicated pool store.rgw.log. : exit status 34'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/pool.go
@@ -191,7 +191,7 @@ messages:
   unless: 'must be greater than 0'
   lasts: true
   means: 'with the pool {pool} each OSD would hold more placement groups than mon_max_pg_per_osd allows'
-  cure: 'Delete pools that nobody needs, or add OSDs. If the OSDs have memory to spare, raise mon_max_pg_per_osd in spec.cephConfig.global of the CephCluster, for example to "500". The operator then makes the pool by itself.'
+  cure: Delete pools that nobody needs, or add OSDs. If the OSDs have memory to spare, raise mon_max_pg_per_osd in spec.cephConfig.global of the CephCluster, for example to "500". The operator then creates the pool automatically.
   look: ['Setting mon_max_pg_per_osd']
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephConfig":{"global":{"mon_max_pg_per_osd":"500"}}}}''', if: 'if the OSDs have memory to spare'}
@@ -207,13 +207,13 @@ messages:
   says: 'failed to delete pool "{pool}"{...}exit status 16'
   lasts: true
   means: 'a filesystem or a cache tier still uses the pool {pool}'
-  cure: 'See which filesystem names {pool}. Keep the pool while that filesystem has files in it. Once they were moved, take the pool out with ceph fs rm_data_pool; the deletion then goes on by itself.'
+  cure: Check which filesystem names {pool}. Keep the pool while that filesystem has files in it. Once they were moved, remove the pool with ceph fs rm_data_pool; the deletion then continues automatically.
   seen: 'failed to delete pool "myfs-data1". : exit status 16'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/pool.go
 - id: rook-failed-enabling-ceph-fs-first-data-pool
   says: 'failed enabling ceph fs "{fs}"'
   if: ['Object spec.dataPools.0.erasureCoded.dataChunks']
-  means: 'the first data pool of {fs} is erasure coded, and Ceph takes only a replicated one as the default pool of a filesystem'
+  means: the first data pool of {fs} is erasure coded, and Ceph accepts only a replicated one as the default pool of a filesystem
   cure: 'Put a replicated pool first in spec.dataPools, and keep the erasure coded one second. Name that one as pool in the StorageClass; without a name of its own it is then called {fs}-data1.'
   run:
   - {changes: 'kubectl -n {ns} patch cephfilesystem {fs} --type json -p ''[{"op":"add","path":"/spec/dataPools/0","value":{"name":"default","replicated":{"size":3}}}]''', if: 'with OSDs on three hosts or more'}
@@ -224,7 +224,7 @@ messages:
   if: ['Ceph health.checks.OSD_FULL']
   lasts: true
   means: 'an OSD is full, so the first entries of the new pool {pool} cannot be written'
-  cure: 'Make room first: add OSDs, or delete volumes, snapshots or buckets that nobody needs. The operator then goes on by itself.'
+  cure: 'Make room first: add OSDs, or delete volumes, snapshots or buckets that nobody needs. The operator then continues automatically.'
   seen: 'failed to configure pool "replicapool": failed to initialize pool "replicapool" for RBD use. : signal: interrupt'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/pool/controller.go
 - id: rook-failed-initialize-pool-rbd-use-no-osd-up
@@ -232,7 +232,7 @@ messages:
   if: ['Ceph no osdmap.num_up_osds']
   lasts: true
   means: 'no OSD is up, so the new pool {pool} cannot hold anything yet'
-  cure: If no OSD was made yet, select empty disks in spec.storage of the CephCluster and restart the operator; the prepare jobs log why they skip a disk. If OSDs are down, bring back their nodes or disks, or raise spec.resources.osd after OOMKilled. The operator then goes on by itself.
+  cure: If no OSD was created yet, select empty disks in spec.storage of the CephCluster and restart the operator; the prepare jobs log why they skip a disk. If OSDs are down, bring back their nodes or disks, or raise spec.resources.osd after OOMKilled. The operator then continues automatically.
   look: ['Pods {ns} app=rook-ceph-osd', 'Pods {ns} app=rook-ceph-osd-prepare']
   seen: 'failed to configure pool "replicapool": failed to initialize pool "replicapool" for RBD use. : signal: interrupt'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/pool/controller.go
@@ -240,8 +240,8 @@ messages:
   says: 'failed to initialize pool "{pool}" for RBD use'
   if: ['Ceph health.checks.PG_AVAILABILITY']
   lasts: true
-  means: 'placement groups of the new pool {pool} are not active: too few OSDs are up to hold its copies'
-  cure: 'The pool needs as many hosts with OSDs as replicated.size says, or another failureDomain. Bring missing OSDs back, or lower failureDomain to osd on a test cluster. The operator then goes on by itself.'
+  means: 'placement groups of the new pool {pool} are not active: too few OSDs are up to hold its replicas'
+  cure: The pool needs as many hosts with OSDs as replicated.size says, or another failureDomain. Bring missing OSDs back, or lower failureDomain to osd on a test cluster. The operator then continues automatically.
   look: ['Pods {ns} app=rook-ceph-osd', 'CephBlockPool/{pool} spec.failureDomain']
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"failureDomain":"osd","enableCrushUpdates":true}}''', if: 'only on a test cluster'}
@@ -251,8 +251,8 @@ messages:
   says: 'failed to move image "{image}" to trash in cephblockpool'
   releases: 'rook >=1.14.1, rook <1.17.5'
   weak: true
-  means: 'a pod or a node still has the image {image} open, and this release of Rook does not cut it off, although the deletion was forced'
-  cure: 'See with rbd status who has {image} open, and stop that pod or unmap the volume on its node; the job then goes on. Rook 1.17.5 and later cut such clients off.'
+  means: a pod or a node still has the image {image} open, and this Rook version does not disconnect it, although the deletion was forced
+  cure: Check with rbd status what has {image} open, and stop that pod or unmap the volume on its node; the job then continues. Rook 1.17.5 and later disconnect such clients.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd status {pool}/{image}'}
   seen: 'E | cleanup: failed to move image "csi-vol-0d8a" to trash in cephblockpool "replicapool" in rados namespace "tenant-a": exit status 16'
@@ -261,8 +261,8 @@ messages:
   says: 'failed to set pool "{pool}" status to "Ready"'
   releases: 'rook <1.16.7'
   lasts: true
-  means: 'the API server did not take the status at that moment, and this release of Rook does not write it again, so the pool {pool} never counts as ready'
-  cure: 'Restart the operator, which then writes the status anew. The pool itself is made and works. Rook 1.16.7 and later try again by themselves.'
+  means: the API server did not accept the status at that moment, and this Rook version does not write it again, so the pool {pool} never counts as ready
+  cure: Restart the operator, which then rewrites the status. The pool itself is created and works. Rook 1.16.7 and later retry automatically.
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deploy/rook-ceph-operator'}
   seen: 'W | ceph-block-pool-controller: failed to set pool "replicapool" status to "Ready". failed to update object "rook-ceph/replicapool" status: context deadline exceeded'
@@ -270,8 +270,8 @@ messages:
 - id: rook-failed-set-property-pool
   says: 'failed to set property "{property}" to pool "{pool}" to "{value}"'
   lasts: true
-  means: 'spec.parameters of the pool sets {property} to {value}, and Ceph does not take that'
-  cure: 'Correct spec.parameters of the pool. It takes the names that ceph osd pool set knows, such as pg_num, compression_mode or target_size_ratio, each with its value in quotes.'
+  means: spec.parameters of the pool sets {property} to {value}, and Ceph does not accept that
+  cure: Correct spec.parameters of the pool. It accepts the names that ceph osd pool set knows, such as pg_num, compression_mode or target_size_ratio, each with its value in quotes.
   look: ['CephBlockPool/{pool} spec.parameters']
   run:
   - {changes: 'kubectl -n {ns} edit cephblockpool {pool}', if: 'for a CephBlockPool'}
@@ -281,7 +281,7 @@ messages:
 - id: rook-failed-validate-pool-spec-unknown-compression-mode
   says: 'failed to validate pool spec unknown compression mode "{mode}"'
   lasts: true
-  means: 'compression_mode of the pool is {mode}, which Ceph does not know'
+  means: compression_mode of the pool is {mode}, which Ceph does not support
   cure: 'Set compression_mode in parameters of the pool to none, passive, aggressive or force.'
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"parameters":{"compression_mode":"<mode>"}}}''', if: 'for a CephBlockPool, with none, passive, aggressive or force'}
@@ -301,7 +301,7 @@ messages:
 - id: rook-fetch-ceph-blockpool-cannot-create-rados-namespace
   says: 'failed to fetch ceph blockpool "{pool}", cannot create rados namespace'
   means: the CephBlockPool {pool} that the CephBlockPoolRadosNamespace names does not exist or is not ready
-  cure: Make the CephBlockPool {pool}, or recreate the rados namespace with the right spec.blockPoolName, which cannot be changed later.
+  cure: Create the CephBlockPool {pool}, or recreate the rados namespace with the right spec.blockPoolName, which cannot be changed later.
   seen: 'failed to fetch ceph blockpool "replicapool", cannot create rados namespace "ns-a"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/pool/radosnamespace/controller.go
 - id: rook-invalid-start-time
@@ -319,7 +319,7 @@ messages:
   says: 'invalid topology: value "{value}" appears under both'
   releases: 'rook >=1.18'
   means: two different topology labels of the nodes have the same value {value}, and names in the CRUSH map must be unique
-  cure: 'Change one of the two labels on the nodes, for example the zone to {value}-zone. Keep labels that running OSDs already use. The operator then goes on.'
+  cure: Change one of the two labels on the nodes, for example the zone to {value}-zone. Keep labels that running OSDs already use. The operator then continues.
   run:
   - {changes: 'kubectl label nodes -l <label>={value} <label>=<new value> --overwrite', if: 'for the label that no running OSD uses'}
   seen: 'topology conflict detected in new cluster: invalid topology: value "dc1" appears under both "topology.kubernetes.io/zone" and "topology.rook.io/datacenter"'
@@ -328,14 +328,14 @@ messages:
   says: 'invalid update: blockpool name cannot be changed'
   releases: 'rook <1.13'
   means: 'spec.blockPoolName of an existing CephBlockPoolRadosNamespace was changed, and its images cannot follow into another pool'
-  cure: 'Set it back. Make a second CephBlockPoolRadosNamespace for the other pool.'
+  cure: Set it back. Create a second CephBlockPoolRadosNamespace for the other pool.
   seen: 'invalid update: blockpool name cannot be changed'
   source: https://github.com/rook/rook/blob/v1.12.11/pkg/apis/ceph.rook.io/v1/radosnamespace.go
 - id: rook-invalid-update-pool-name-cannot-changed
   says: 'invalid update: pool name cannot be changed'
   releases: 'rook <1.13'
-  means: 'spec.name of an existing CephBlockPool was changed, and Rook renames no pool'
-  cure: 'Set spec.name back. For another name make a new CephBlockPool and move the volumes.'
+  means: spec.name of an existing CephBlockPool was changed, and Rook does not rename pools
+  cure: Set spec.name back. For another name create a new CephBlockPool and move the volumes.
   seen: 'admission webhook denied the request: invalid update: pool name cannot be changed'
   source: https://github.com/rook/rook/blob/v1.12.11/pkg/apis/ceph.rook.io/v1/pool.go
 - id: rook-invalid-update-replicated-field-set-already
@@ -344,7 +344,7 @@ messages:
   - 'invalid update: erasurecoded field is set already'
   releases: 'rook <1.13'
   means: 'a pool cannot change between replication and erasure coding once it exists'
-  cure: 'Set the CephBlockPool back to what it was. Make a new pool of the other kind with a StorageClass of its own, and copy the volumes there.'
+  cure: Set the CephBlockPool back to what it was. Create a new pool of the other kind with a StorageClass of its own, and copy the volumes there.
   seen:
   - 'invalid update: replicated field is set already in previous object. cannot be changed to use erasurecoded'
   - 'invalid update: erasurecoded field is set already in previous object. cannot be changed to use replicated'
@@ -352,8 +352,8 @@ messages:
 - id: rook-list-images-snapshots-pool-get-stats-exit
   says: 'failed to list images/snapshots in pool {pool}: failed to get pool stats: exit status 2'
   releases: 'rook <1.17.8'
-  means: 'the pool {pool} is already gone from Ceph, and this release of Rook still looks into it before it lets its CephBlockPool go'
-  cure: 'See with "ceph osd pool ls" that the pool is really gone. Then upgrade Rook to 1.17.8 or later, which lets the CephBlockPool go by itself.'
+  means: the pool {pool} is already gone from Ceph, and this Rook version still inspects it before it allows its CephBlockPool to be deleted
+  cure: Confirm with "ceph osd pool ls" that the pool is really gone. Then upgrade Rook to 1.17.8 or later, which completes the CephBlockPool deletion automatically.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.17.8', if: 'on Rook 1.17, without Helm'}
   seen: 'failed to reconcile CephBlockPool "rook-ceph/builtin-rgw-root". failed to list images/snapshots in pool .rgw.root: failed to get pool stats: exit status 2'
@@ -361,7 +361,7 @@ messages:
 - id: rook-maxsize-quota-incorrectly-formatted-pool
   says: 'maxSize quota incorrectly formatted for pool "{pool}"'
   lasts: true
-  means: 'quotas.maxSize of the pool {pool} is no size that Rook can read'
+  means: quotas.maxSize of the pool {pool} is not a size that Rook can read
   cure: 'Write it as a number with a unit, for instance 10Gi or 500G, in quotas.maxSize of the pool.'
   look: ['CephBlockPool/{pool} spec.quotas.maxSize']
   run:
@@ -381,7 +381,7 @@ messages:
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/pool/validate.go
 - id: rook-no-osds-available-device-class
   says: 'no osds available for the device class "{class}"'
-  means: the pool asks for OSDs of the device class {class}, and there are none
+  means: the pool requires OSDs of the device class {class}, and there are none
   cure: Correct deviceClass of the pool to one that "ceph osd crush class ls" shows, or set deviceClass {class} for some disks in spec.storage of the CephCluster.
   look: ['CephBlockPool/{pool} spec.deviceClass']
   run:
@@ -394,18 +394,18 @@ messages:
   says: 'osd.{id} is NOT ok to destroy, retrying'
   if: ['Ceph health.checks.POOL_NO_REDUNDANCY']
   lasts: true
-  means: 'a pool keeps only one copy of its data, and part of it lies on osd.{id} alone, which is down'
-  cure: 'Start osd.{id} again, if its disk still works: scale its Deployment to 1. Then set replicated.size of the pools to 3, wait for active+clean, and start the removal anew. If the disk is dead, this data is lost; only a backup brings it back.'
+  means: a pool keeps only one replica of its data, and part of it is on osd.{id} alone, which is down
+  cure: 'Start osd.{id} again, if its disk still works: scale its Deployment to 1. Then set replicated.size of the pools to 3, wait for active+clean, and restart the removal. If the disk is dead, this data is lost; only a backup brings it back.'
   run:
   - {changes: 'kubectl -n {ns} scale deployment rook-ceph-osd-{id} --replicas=1', if: 'if its disk still works'}
-  - {changes: 'kubectl -n {ns} patch cephblockpool <pool> --type merge -p ''{"spec":{"replicated":{"size":3}}}''', if: 'then, for each CephBlockPool with a single copy'}
+  - {changes: 'kubectl -n {ns} patch cephblockpool <pool> --type merge -p ''{"spec":{"replicated":{"size":3}}}''', if: 'then, for each CephBlockPool with a single replica'}
   seen: 'W | cephosd: osd.3 is NOT ok to destroy, retrying in 15s until success'
   source: https://github.com/rook/rook/issues/12122
 - id: rook-pgp-num-must-greater-than-0-lower
   says: '''pgp_num'' must be greater than 0 and lower or equal than ''pg_num'''
   lasts: true
-  means: 'the pool would be made with more pgp_num than pg_num, as osd_pool_default_pgp_num is set and osd_pool_default_pg_num is not'
-  cure: 'Set osd_pool_default_pg_num and osd_pool_default_pgp_num to the same number, or remove both ("ceph config rm global osd_pool_default_pgp_num", and from ConfigMap rook-config-override). The operator then makes the pool by itself.'
+  means: the pool would be created with a higher pgp_num than pg_num, as osd_pool_default_pgp_num is set and osd_pool_default_pg_num is not
+  cure: Set osd_pool_default_pg_num and osd_pool_default_pgp_num to the same number, or remove both ("ceph config rm global osd_pool_default_pgp_num", and from ConfigMap rook-config-override). The operator then creates the pool automatically.
   look: ['Setting osd_pool_default_pgp_num', 'Setting osd_pool_default_pg_num']
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config rm global osd_pool_default_pgp_num'}
@@ -414,8 +414,8 @@ messages:
   source: https://github.com/rook/rook/issues/11956
 - id: rook-pool-contains-images-snapshots
   says: pool "{pool}" contains images/snapshots
-  means: the pool {pool} is being deleted, but RBD images or snapshots still lie in it, so Rook keeps it
-  cure: 'Delete what still uses the pool {pool}: VolumeSnapshots, PVCs and released PersistentVolumes, then images that are left ("rbd rm", "rbd trash purge"). Rook then deletes the pool by itself. To keep the data, leave it as it is: nothing is removed.'
+  means: the pool {pool} is being deleted, but RBD images or snapshots still are in it, so Rook keeps it
+  cure: 'Delete what still uses the pool {pool}: VolumeSnapshots, PVCs and released PersistentVolumes, then images that are left ("rbd rm", "rbd trash purge"). Rook then deletes the pool automatically. To keep the data, leave it as it is: nothing is removed.'
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd ls -l {pool}'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd trash ls {pool}'}
@@ -424,8 +424,8 @@ messages:
 - id: rook-pool-contains-images-snapshots-rados-namespace-shall
   says: 'pool {pool}/{namespace} contains {images} images and {snapshots} snapshots'
   lasts: true
-  means: 'the rados namespace {namespace} shall be deleted, and it still holds {images} images and {snapshots} snapshots'
-  cure: 'Delete the volumes and snapshots in Kubernetes that use it, if nobody needs them; the namespace then goes by itself. "rbd ls" shows what is left.'
+  means: the rados namespace {namespace} is to be deleted, and it still holds {images} images and {snapshots} snapshots
+  cure: Delete the volumes and snapshots in Kubernetes that use it, if nobody needs them; the namespace is then deleted automatically. "rbd ls" shows what is left.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd ls {pool}/{namespace}'}
   seen: 'pool replicapool/tenant-a contains 4 images and 1 snapshots'
@@ -433,10 +433,10 @@ messages:
 - id: rook-pool-type-not-defined-replicated-erasure-coded
   says: pool "{pool}" type is not defined as replicated or erasure coded
   lasts: true
-  means: the pool {pool} is neither replicated nor erasure coded in the resource that makes it
+  means: the pool {pool} is neither replicated nor erasure coded in the resource that creates it
   cure: Set replicated.size, or erasureCoded, in its spec. For a CephObjectStore fill in both metadataPool and dataPool, or use sharedPools; Rook before 1.15.3 needs them even if the pools exist.
   run:
-  - {changes: 'kubectl -n {ns} edit <kind> <name>', if: 'to set replicated.size or erasureCoded in the resource that makes the pool'}
+  - {changes: 'kubectl -n {ns} edit <kind> <name>', if: 'to set replicated.size or erasureCoded in the resource that creates the pool'}
   seen: 'failed to create metadata pools: failed to create pool "test1.rgw.control": pool "test1.rgw.control" type is not defined as replicated or erasure coded'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/pool.go
 - id: rook-provided-pool-does-not-exist-before-1-16-3
@@ -445,8 +445,8 @@ messages:
   - 'Either ''--upgrade'' or ''--rbd-data-pool-name <pool_name>'' should be specified'
   releases: 'rook <1.16.3'
   lasts: true
-  means: 'the script of this Rook release wants an RBD pool even if only CephFS or object storage is to be used'
-  cure: 'Take create-external-cluster-resources.py of Rook 1.16.3 or later, which does without, or give it any RBD pool with --rbd-data-pool-name.'
+  means: the script of this Rook version requires an RBD pool even if only CephFS or object storage is to be used
+  cure: Use create-external-cluster-resources.py of Rook 1.16.3 or later, which does not need one, or give it any RBD pool with --rbd-data-pool-name.
   seen:
   - 'Execution Failed: The provided pool, '''', does not exist'
   - 'Execution Failed: Either ''--upgrade'' or ''--rbd-data-pool-name <pool_name>'' should be specified'
@@ -458,7 +458,7 @@ messages:
   if: ['StorageClass/{class} parameters.clusterID != rook-ceph', 'StorageClass/{class} parameters.dataPool']
   lasts: true
   means: 'the chart rook-ceph-cluster before 1.15.9 and 1.16.4 writes the namespace rook-ceph into the StorageClass {class} of an erasure coded pool, and this cluster is in {value}'
-  cure: 'Delete the StorageClass {class}, as its parameters cannot change, and upgrade the chart to 1.15.9, 1.16.4 or later, which makes it anew. No volume is lost by that; waiting PVCs then go on.'
+  cure: Delete the StorageClass {class}, as its parameters cannot change, and upgrade the chart to 1.15.9, 1.16.4 or later, which recreates it. No volume is lost this way; pending PVCs then continue.
   run:
   - {reads: 'kubectl get storageclass {class} -o yaml > {class}.yaml'}
   - {changes: 'kubectl delete storageclass {class}', if: 'just before the chart is upgraded'}
@@ -468,8 +468,8 @@ messages:
   says: 'failed to provision volume with StorageClass "{class}"{...}ret=-95, Operation not supported'
   if: ['StorageClass/{class} parameters.dataPool has -metadata']
   lasts: true
-  means: 'the chart rook-ceph-cluster 1.14.0 and 1.14.1 confuses the two pools in the StorageClass {class}: the erasure coded one stands where the replicated one belongs'
-  cure: 'Delete the StorageClass {class}, then upgrade the chart to 1.14.2 or later, which makes it anew with the right pools. Deleting a StorageClass touches no volume.'
+  means: 'the chart rook-ceph-cluster 1.14.0 and 1.14.1 confuses the two pools in the StorageClass {class}: the erasure coded one is where the replicated one belongs'
+  cure: Delete the StorageClass {class}, then upgrade the chart to 1.14.2 or later, which recreates it with the right pools. Deleting a StorageClass affects no volume.
   run:
   - {reads: 'kubectl get storageclass {class} -o yaml > {class}.yaml'}
   - {changes: 'kubectl delete storageclass {class}', if: 'just before the chart is upgraded'}
@@ -478,23 +478,23 @@ messages:
 - id: rook-quotas-maxsize-body-should-match
   says: 'quotas.maxSize in body should match'
   lasts: true
-  means: 'quotas.maxSize of the pool is no size that Rook can read'
+  means: quotas.maxSize of the pool is not a size that Rook can read
   cure: 'Write it as a number with a unit of one or two letters, like 10Gi or 500G, without B and without a space.'
   seen: 'CephBlockPool.ceph.rook.io "replicapool" is invalid: spec.quotas.maxSize: Invalid value: "10GB": spec.quotas.maxSize in body should match ''^[0-9]+[\.]?[0-9]*([KMGTPE]i|[kMGTPE])?$'''
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/types.go
 - id: rook-radosnamespace-reconcile-ceph-block-pool-rados
   says: 'radosnamespace.(*ReconcileCephBlockPoolRadosNamespace)'
   releases: 'rook >=1.17.0, rook <1.18.7'
-  means: 'this release of Rook crashes over a rados namespace whose pool was only just made, and then does not try again'
-  cure: 'Restart the operator: the pool has its status by now, so the rados namespace is made. Rook 1.17.9 and 1.18.7 no longer have this fault.'
+  means: this Rook version crashes on a rados namespace whose pool was only just created, and then does not try again
+  cure: 'Restart the operator: the pool has its status by now, so the rados namespace is created. Rook 1.17.9 and 1.18.7 no longer have this bug.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'}
   seen: 'github.com/rook/rook/pkg/operator/ceph/pool/radosnamespace.(*ReconcileCephBlockPoolRadosNamespace).reconcile(0xc000a1e280)'
   source: https://github.com/rook/rook/commit/ec242d5ee
 - id: rook-set-pg-num-min-pool-specified
   says: 'failed to set pg_num_min on pool "{pool}" to {...}specified pg_num_min {least} > pg_num {now}'
-  means: 'pool {pool} has {now} placement groups (pg_num), and Rook asks for at least {least}'
-  cure: 'Run "ceph osd pool set {pool} pg_num {least}"; the operator then goes on by itself. Splitting the PGs moves data.'
+  means: pool {pool} has {now} placement groups (pg_num), and Rook requests at least {least}
+  cure: Run "ceph osd pool set {pool} pg_num {least}"; the operator then continues automatically. Splitting the PGs moves data.
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool set {pool} pg_num {least}', if: 'when data may move'}
   seen: 'failed to create metadata pools: failed to set pg_num_min on pool ".rgw.root" to "8": failed to set pool property "pg_num_min" on pool ".rgw.root". . Error EINVAL: specified pg_num_min 8 > pg_num 1: exit status 22'
@@ -503,8 +503,8 @@ messages:
   says: 'specified rule {rule} doesn''t exist'
   releases: 'rook <1.20'
   lasts: true
-  means: 'the pool shall use the CRUSH rule {rule}, which Ceph does not have: it was deleted, or never made as no OSD fits it'
-  cure: 'See "ceph osd crush rule ls". If no OSD exists yet, wait for the first; else correct deviceClass, failureDomain and crushRoot of the pool, from which Rook makes the rule, and restart the operator.'
+  means: 'the pool is set to use the CRUSH rule {rule}, which Ceph does not have: it was deleted, or never created as no OSD matches it'
+  cure: Check "ceph osd crush rule ls". If no OSD exists yet, wait for the first; otherwise correct deviceClass, failureDomain and crushRoot of the pool, from which Rook creates the rule, and restart the operator.
   run:
   - {changes: 'kubectl -n {ns} edit cephblockpool {pool}', if: 'for a CephBlockPool'}
   - {changes: 'kubectl -n {ns} edit <kind> <name>', if: 'for a pool of a CephFilesystem or CephObjectStore'}
@@ -515,8 +515,8 @@ messages:
   says: 'specified rule {rule} doesn''t exist'
   releases: 'rook >=1.20'
   lasts: true
-  means: 'the CRUSH rule {rule} does not exist; since 1.20 Rook deletes rules that no pool uses when it starts, also those that you made yourself'
-  cure: 'Make the rule {rule} again and give it to the pool at once. To keep rules that wait for a pool, set ROOK_DELETE_UNUSED_CRUSH_RULES: "false" in the ConfigMap rook-ceph-operator-config first.'
+  means: the CRUSH rule {rule} does not exist; since 1.20 Rook deletes rules that no pool uses when it starts, including those that you created yourself
+  cure: 'Recreate the rule {rule} and assign it to the pool at once. To keep rules that wait for a pool, set ROOK_DELETE_UNUSED_CRUSH_RULES: "false" in the ConfigMap rook-ceph-operator-config first.'
   run:
   - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_DELETE_UNUSED_CRUSH_RULES":"false"}}''', if: 'first, to keep rules that wait for a pool'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd crush rule create-replicated {rule} <root> <failure domain>', if: 'for a plain replicated rule'}
@@ -525,7 +525,7 @@ messages:
 - id: rook-stripeunit-cannot-represented-byte-stripe
   says: 'stripeUnit "{unit}" cannot be represented as a byte stripe'
   lasts: true
-  means: 'erasureCoded.stripeUnit of the pool is "{unit}", which is no whole number of bytes'
+  means: erasureCoded.stripeUnit of the pool is "{unit}", which is not a whole number of bytes
   cure: 'Give erasureCoded.stripeUnit as a whole number of bytes, for example 4Ki or 16Ki.'
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"erasureCoded":{"stripeUnit":"<size>"}}}''', if: 'for a CephBlockPool, with a size such as 4Ki or 16Ki'}
@@ -535,8 +535,8 @@ messages:
 - id: rook-successfully-blocklisted-client-ip-pool
   says: 'successfully blocklisted client IP "{ip}" in pool "{pool}"'
   releases: 'rook >=1.17.5, rook <1.18.3'
-  means: 'the job that empties {pool} shut out the whole address {ip} instead of a single client, so other volumes of that node lose the cluster for 20 minutes, and so does the job if it runs there'
-  cure: 'Wait 20 minutes, or take the entries of {ip} out with ceph osd blocklist rm. Then restart the pods whose volumes still give errors. Rook 1.17.9, 1.18.3 and later shut out only the client in question.'
+  means: the job that empties {pool} blocklisted the whole address {ip} instead of a single client, so other volumes of that node lose access to the cluster for 20 minutes, and so does the job if it runs there
+  cure: Wait 20 minutes, or remove the entries of {ip} with ceph osd blocklist rm. Then restart the pods whose volumes still give errors. Rook 1.17.9, 1.18.3 and later blocklist only the client in question.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist rm {ip}:0/0', if: 'for the entry of the whole address, unless you wait 20 minutes'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist ls'}
@@ -546,7 +546,7 @@ messages:
   says: 'topology conflict detected in new cluster: invalid topology: "{label}" value "{value}" appears under both'
   releases: 'rook >=1.18'
   means: the node label {label} has the value {value} in two different parent zones, which would give a wrong CRUSH map
-  cure: 'Give each rack, row or zone its own value on the nodes, for example zone-a-rack1 instead of rack1 in each zone. The operator then goes on. ROOK_SKIP_OSD_TOPOLOGY_CHECK=true in the operator''s environment skips the test.'
+  cure: Give each rack, row or zone its own value on the nodes, for example zone-a-rack1 instead of rack1 in each zone. The operator then continues. ROOK_SKIP_OSD_TOPOLOGY_CHECK=true in the operator's environment skips the test.
   run:
   - {changes: 'kubectl label node <node> {label}=<zone>-{value} --overwrite', if: 'for each node without OSDs that shares the value'}
   seen: 'skipping osd reconcile until topology node labels are corrected: topology conflict detected in new cluster: invalid topology: "topology.rook.io/rack" value "rack1" appears under both "zone-a" and "zone-b"'
@@ -555,8 +555,8 @@ messages:
   says: 'unable to update_crush_location: (22) Invalid argument'
   in: [rook-ceph-osd]
   lasts: true
-  means: 'two places of this OSD have one name in the CRUSH map: two topology labels of its node have the same value, as rack and room, or a zone or region is called default, like the root'
-  cure: 'Change the topology labels of the nodes so that each value stands for one place only, and none is default. If the labels cannot change and the cluster has no data yet, set crushRoot in spec.storage.config of the CephCluster to another name, such as ceph-root. Then restart the operator.'
+  means: 'two locations of this OSD have the same name in the CRUSH map: two topology labels of its node have the same value, as rack and room, or a zone or region is called default, like the root'
+  cure: Change the topology labels of the nodes so that each value stands for one location only, and none is default. If the labels cannot change and the cluster has no data yet, set crushRoot in spec.storage.config of the CephCluster to another name, such as ceph-root. Then restart the operator.
   look: ['Node metadata.labels.topology\.kubernetes\.io/zone', 'Node metadata.labels.topology\.kubernetes\.io/region']
   run:
   - {changes: 'kubectl label node {node} <label>=<new value> --overwrite', if: 'for the label whose value is used twice or is default'}
@@ -568,7 +568,7 @@ messages:
   says: 'failed to unmarshal osd dump response: invalid character ''i'''
   lasts: true
   means: 'Ceph writes the word inf where a number belongs (read_balance of a pool), so the operator cannot read the list of OSDs'
-  cure: 'Find the pool with inf in "ceph osd dump --format json". Mostly none of its placement groups is served: bring its OSDs up, and set a primary affinity of 0 back to 1. The operator then goes on by itself; the data are not touched.'
+  cure: 'Find the pool with inf in "ceph osd dump --format json". Usually none of its placement groups is served: bring its OSDs up, and set a primary affinity of 0 back to 1. The operator then continues automatically; the data is not affected.'
   look: ['Pods {ns} app=rook-ceph-osd']
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd primary-affinity osd.<id> 1', if: 'for each OSD with a primary affinity of 0'}
@@ -577,7 +577,7 @@ messages:
 - id: rook-unrecognized-crush-root
   says: 'unrecognized crush root {root}'
   means: crushRoot of the pool is {root}, and the CRUSH map has no such root
-  cure: 'Correct crushRoot, or leave it out to use the root default. "ceph osd crush tree" lists the roots; a root of your own must be made with Ceph commands in the toolbox first.'
+  cure: Correct crushRoot, or leave it out to use the root default. "ceph osd crush tree" lists the roots; a root of your own must be created with Ceph commands in the toolbox first.
   look: ['CephBlockPool/{pool} spec.crushRoot']
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"crushRoot":null}}''', if: 'for a CephBlockPool that shall use the root default'}
@@ -587,8 +587,8 @@ messages:
 - id: rook-unrecognized-crush-sub-domain
   says: 'unrecognized crush sub domain {name}'
   lasts: true
-  means: 'replicated.subFailureDomain of the pool is {name}, a kind of place that the CRUSH map does not know'
-  cure: 'Set subFailureDomain to host, rack or another kind that "ceph osd crush dump" lists under types, below the failureDomain of the pool.'
+  means: replicated.subFailureDomain of the pool is {name}, a bucket type that the CRUSH map does not know
+  cure: Set subFailureDomain to host, rack or another type that "ceph osd crush dump" lists under types, below the failureDomain of the pool.
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"replicated":{"subFailureDomain":"<kind>"}}}''', if: 'for a CephBlockPool, with host, rack or another kind'}
   - {changes: 'kubectl -n {ns} edit <kind> <name>', if: 'for a pool of a CephFilesystem or CephObjectStore'}
@@ -596,8 +596,8 @@ messages:
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/pool/validate.go
 - id: rook-unrecognized-failure-domain
   says: 'unrecognized failure domain'
-  means: failureDomain of the pool is a word that the CRUSH map does not know as a kind of place
-  cure: Set failureDomain to osd, host, rack, zone or another kind that "ceph osd crush dump" lists under types.
+  means: failureDomain of the pool is a value that the CRUSH map does not know as a bucket type
+  cure: Set failureDomain to osd, host, rack, zone or another type that "ceph osd crush dump" lists under types.
   look: ['CephBlockPool/{pool} spec.failureDomain']
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"failureDomain":"<kind>"}}''', if: 'for a CephBlockPool, with host, rack, zone or another kind'}
@@ -610,7 +610,7 @@ messages:
   if: ['Node metadata.labels.topology\.kubernetes\.io/zone = default']
   lasts: true
   means: '{node} has the zone "default", and the root of the CRUSH map has that name already'
-  cure: 'Give the zone of the nodes another name (label topology.kubernetes.io/zone), if nothing else depends on it. Or set crushRoot under spec.storage.config of a new cluster to another name than "default". Then restart the operator.'
+  cure: Give the zone of the nodes another name (label topology.kubernetes.io/zone), if nothing else depends on it. Or set crushRoot under spec.storage.config of a new cluster to a name other than "default". Then restart the operator.
   run:
   - {changes: 'kubectl label nodes -l topology.kubernetes.io/zone=default topology.kubernetes.io/zone=<zone> --overwrite', if: 'if nothing else depends on the zone'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"storage":{"config":{"crushRoot":"ceph-root"}}}}''', if: 'instead, only for a new cluster'}
@@ -623,7 +623,7 @@ messages:
   if: ['Node metadata.labels.topology\.kubernetes\.io/region = default']
   lasts: true
   means: '{node} has the region "default", and the root of the CRUSH map has that name already'
-  cure: 'Give the region of the nodes another name (label topology.kubernetes.io/region), if nothing else depends on it. Or set crushRoot under spec.storage.config of a new cluster to another name than "default". Then restart the operator.'
+  cure: Give the region of the nodes another name (label topology.kubernetes.io/region), if nothing else depends on it. Or set crushRoot under spec.storage.config of a new cluster to a name other than "default". Then restart the operator.
   run:
   - {changes: 'kubectl label nodes -l topology.kubernetes.io/region=default topology.kubernetes.io/region=<region> --overwrite', if: 'if nothing else depends on the region'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"storage":{"config":{"crushRoot":"ceph-root"}}}}''', if: 'instead, only for a new cluster'}
@@ -634,8 +634,8 @@ messages:
   says: 'waiting for process rbd to return'
   if: ['Ceph health.checks.OSD_FULL']
   lasts: true
-  means: 'an OSD is full, so the pool takes no writes, and the command rbd hangs'
-  cure: 'Make room first: add OSDs, or delete volumes, snapshots or buckets that nobody needs. The operator then goes on by itself.'
+  means: an OSD is full, so the pool accepts no writes, and the command rbd hangs
+  cure: 'Make room first: add OSDs, or delete volumes, snapshots or buckets that nobody needs. The operator then continues automatically.'
   seen: 'exec timeout waiting for process rbd to return. Sending interrupt signal to the process'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/util/exec/exec.go
 - id: rook-watching-current-namespace-ceph-crs
@@ -643,7 +643,7 @@ messages:
   in: [rook-ceph-operator]
   weak: true
   means: 'the operator serves only its own namespace {watched}, so it leaves a CephCluster and its pools in any other namespace alone'
-  cure: 'Set ROOK_CURRENT_NAMESPACE_ONLY to "false" in the ConfigMap rook-ceph-operator-config (chart rook-ceph: currentNamespaceOnly), and restart the operator. Or make the CephCluster in the namespace {watched}.'
+  cure: 'Set ROOK_CURRENT_NAMESPACE_ONLY to "false" in the ConfigMap rook-ceph-operator-config (chart rook-ceph: currentNamespaceOnly), and restart the operator. Or create the CephCluster in the namespace {watched}.'
   run:
   - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CURRENT_NAMESPACE_ONLY":"false"}}''', if: 'if no other Rook operator serves the other namespaces'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'then'}
@@ -652,8 +652,8 @@ messages:
 - id: rook-will-not-override-erasure-code-profile
   says: 'will not override erasure code profile {profile}'
   lasts: true
-  means: 'an erasure code profile {profile} with other settings exists already, of this pool or of a former one, and Ceph does not write over it'
-  cure: 'If no pool uses the profile ("ceph osd pool ls detail"), remove it with "ceph osd erasure-code-profile rm {profile}"; the operator then goes on. If a pool has it, put the former erasureCoded settings back, as they are fixed for its life. Rook 1.19.3 and later remove the profile with its pool.'
+  means: an erasure code profile {profile} with other settings exists already, of this pool or of a former one, and Ceph does not overwrite it
+  cure: If no pool uses the profile ("ceph osd pool ls detail"), remove it with "ceph osd erasure-code-profile rm {profile}"; the operator then continues. If a pool has it, put the former erasureCoded settings back, as they are immutable. Rook 1.19.3 and later remove the profile with its pool.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd erasure-code-profile rm {profile}', if: 'if no pool uses the profile'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd erasure-code-profile get {profile}'}

@@ -200,14 +200,14 @@ settings:
 - id: rook-setting-deployment-rook-ceph-hostnetwork
   setting: hostNetwork
   of: 'Deployment rook-ceph-*'
-  value: 'spec.network.provider host of the CephCluster, or ROOK_ENFORCE_HOST_NETWORK in the ConfigMap rook-ceph-operator-config for all pods of Rook'
+  value: spec.network.provider host of the CephCluster, or ROOK_ENFORCE_HOST_NETWORK in the ConfigMap rook-ceph-operator-config for all Rook pods
   run:
   - {reads: 'kubectl -n {ns} get cephcluster {cluster} -o jsonpath=''{.spec.network}'''}
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Cluster/network-providers.md
 - id: rook-setting-deployment-rook-ceph-mon-hostpath
   setting: hostPath
   of: 'Deployment rook-ceph-mon-*'
-  value: 'spec.dataDirHostPath of the CephCluster, fixed once the cluster exists'
+  value: spec.dataDirHostPath of the CephCluster, immutable once the cluster exists
   run:
   - {reads: 'kubectl -n {ns} get cephcluster {cluster} -o jsonpath=''{.spec.dataDirHostPath}'''}
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/types.go
@@ -246,7 +246,7 @@ settings:
 - id: rook-setting-deployment-rook-ceph-mds-replicas
   setting: replicas
   of: 'Deployment rook-ceph-mds-*'
-  value: 'spec.metadataServer.activeCount of the CephFilesystem; one standby each comes on top'
+  value: spec.metadataServer.activeCount of the CephFilesystem; plus one standby each
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Shared-Filesystem/ceph-filesystem-crd.md
 - id: rook-setting-deployment-rook-ceph-rgw-tolerations
   setting: tolerations
@@ -291,7 +291,7 @@ settings:
 - id: rook-setting-deployment-rook-ceph-nfs-image
   setting: image
   of: 'Deployment rook-ceph-nfs-*'
-  value: 'spec.server.image of the CephNFS, else spec.cephVersion.image of the CephCluster'
+  value: spec.server.image of the CephNFS, otherwise spec.cephVersion.image of the CephCluster
   releases: 'rook >=1.19.1'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/types.go
 - id: rook-setting-deployment-rook-ceph-rbd-mirror-tolerations
@@ -319,7 +319,7 @@ settings:
 - id: rook-setting-deployment-rook-ceph-operator-env
   setting: env
   of: Deployment rook-ceph-operator
-  value: 'keys of the ConfigMap rook-ceph-operator-config, which win over variables of the same name in the Deployment'
+  value: keys of the ConfigMap rook-ceph-operator-config, which override variables of the same name in the Deployment
   run:
   - {reads: 'kubectl -n {operator_ns} get configmap rook-ceph-operator-config -o yaml'}
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/operator.yaml
@@ -390,7 +390,7 @@ settings:
 - id: rook-setting-daemonset-nodeplugin-hostpath
   setting: hostPath
   of: 'DaemonSet *-nodeplugin'
-  value: 'key ROOK_CSI_KUBELET_DIR_PATH of the ConfigMap rook-ceph-operator-config, for a kubelet with another folder than /var/lib/kubelet'
+  value: key ROOK_CSI_KUBELET_DIR_PATH of the ConfigMap rook-ceph-operator-config, for a kubelet with a directory other than /var/lib/kubelet
   releases: 'rook <1.20'
   source: https://github.com/rook/rook/blob/v1.19.10/deploy/examples/operator.yaml
 - id: rook-setting-daemonset-nodeplugin-image
@@ -540,7 +540,7 @@ settings:
 - id: rook-setting-daemonset-nodeplugin-image-since-1-20
   setting: image
   of: 'DaemonSet *-nodeplugin'
-  value: 'the ConfigMap rook-csi-operator-image-set-configmap; with Helm csi.cephcsi and its neighbours in the values of the chart rook-ceph'
+  value: the ConfigMap rook-csi-operator-image-set-configmap; with Helm csi.cephcsi and related settings in the values of the chart rook-ceph
   run:
   - {reads: 'kubectl -n {operator_ns} get drivers.csi.ceph.io,operatorconfigs.csi.ceph.io'}
   releases: 'rook >=1.20'
@@ -548,7 +548,7 @@ settings:
 - id: rook-setting-deployment-ctrlplugin-image
   setting: image
   of: 'Deployment *-ctrlplugin'
-  value: 'the ConfigMap rook-csi-operator-image-set-configmap; with Helm csi.cephcsi and its neighbours in the values of the chart rook-ceph'
+  value: the ConfigMap rook-csi-operator-image-set-configmap; with Helm csi.cephcsi and related settings in the values of the chart rook-ceph
   run:
   - {reads: 'kubectl -n {operator_ns} get drivers.csi.ceph.io,operatorconfigs.csi.ceph.io'}
   releases: 'rook >=1.20'

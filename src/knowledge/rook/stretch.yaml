@@ -11,8 +11,8 @@ messages:
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/mon.go
 - id: rook-cannot-configure-stretch-cluster-more-than-2
   says: 'cannot configure stretch cluster with more than 2 failure domains'
-  means: OSDs were found in more than two zones, so a node with disks stands in the arbiter zone or has a wrong zone label
-  cure: Take the nodes of the arbiter zone out of spec.storage, or correct their label topology.kubernetes.io/zone, before OSDs are made there.
+  means: OSDs were found in more than two zones, so a node with disks is in the arbiter zone or has a wrong zone label
+  cure: Remove the nodes of the arbiter zone from spec.storage, or correct their label topology.kubernetes.io/zone, before OSDs are created there.
   look: ['CephCluster spec.mon.stretchCluster.zones']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to take the nodes of the arbiter zone out of spec.storage'}
@@ -24,7 +24,7 @@ messages:
   if: ['CephCluster spec.mon.stretchCluster']
   releases: 'rook <1.14.9'
   lasts: true
-  means: 'this release of Rook gives a pool of the stretch cluster a CRUSH rule of its own, although all pools there must have the same'
+  means: this Rook version gives a pool of the stretch cluster a CRUSH rule of its own, although all pools there must have the same
   cure: 'Compare crush_rule of the pools in ceph osd pool ls detail. Set a pool that differs back with ceph osd pool set POOL crush_rule RULE before a zone fails. Rook 1.14.9 and later leave these rules alone.'
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool set <pool> crush_rule <rule>', if: 'for each pool whose rule differs from that of the stretch cluster'}
@@ -33,7 +33,7 @@ messages:
 - id: rook-enable-stretch-cluster-election-strategy-exit-status
   says: 'failed to enable stretch cluster election strategy: exit status 22'
   lasts: true
-  means: since Squid, Ceph refuses to set the election strategy of a cluster that is in stretch mode already, and this release of Rook sets it in every reconcile
+  means: since Squid, Ceph refuses to set the election strategy of a cluster that is in stretch mode already, and this Rook version sets it in every reconcile
   cure: Upgrade Rook to 1.20.7 or later, which leaves that step out. Until then Ceph serves as before, but no change of the CephCluster takes effect; do not switch stretch mode off for it.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:<release>', if: 'with 1.20.7 or later, after its crds.yaml and common.yaml'}
@@ -41,10 +41,10 @@ messages:
   source: https://github.com/rook/rook/issues/18287
 - id: rook-erasure-coded-pools-not-supported-stretch-clusters
   says: 'erasure coded pools are not supported in stretch clusters'
-  means: the pool has erasureCoded settings in a stretch cluster, which knows replicated pools only
+  means: the pool has erasureCoded settings in a stretch cluster, which supports replicated pools only
   cure: Use replicated with size 4 instead of erasureCoded.
   run:
-  - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"erasureCoded":null,"replicated":{"size":4}}}''', if: 'for a CephBlockPool that was never made'}
+  - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"erasureCoded":null,"replicated":{"size":4}}}''', if: 'for a CephBlockPool that was never created'}
   - {changes: 'kubectl -n {ns} edit <kind> <name>', if: 'for a pool of a CephFilesystem or CephObjectStore'}
   seen: 'invalid pool CR "ecpool" spec: erasure coded pools are not supported in stretch clusters'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/pool/validate.go
@@ -70,7 +70,7 @@ messages:
   says: 'failed to find two failure domains "{domain}" in the CRUSH map'
   lasts: true
   means: 'a stretch cluster needs OSDs in both data zones, and at least one of them has none'
-  cure: 'Make OSDs in both zones that are not the arbiter: see the prepare pods of their nodes, and give these nodes the label that spec.mon.stretchCluster.failureDomainLabel names. The operator then goes on by itself.'
+  cure: 'Create OSDs in both zones that are not the arbiter: check the prepare pods of their nodes, and give these nodes the label that spec.mon.stretchCluster.failureDomainLabel names. The operator then continues automatically.'
   look: ['CephCluster spec.mon.stretchCluster.failureDomainLabel', 'Pods {ns} app=rook-ceph-osd-prepare']
   run:
   - {changes: 'kubectl label node <node> <failure domain label>=<zone>', if: 'for each node of a data zone that lacks the label'}
@@ -92,7 +92,7 @@ messages:
   says: 'found failure domains that have different weights'
   lasts: true
   means: 'the two data zones of the stretch cluster have different amounts of disk space, and stretch mode starts only when they are equal'
-  cure: 'Compare the weights of the zones with "ceph osd tree", and bring back missing OSDs or add disks to the smaller zone. With Rook 1.20 and Ceph 20.2.2 or later a difference of up to 10 percent is accepted. The operator then turns on stretch mode by itself.'
+  cure: Compare the weights of the zones with "ceph osd tree", and bring back missing OSDs or add disks to the smaller zone. With Rook 1.20 and Ceph 20.2.2 or later a difference of up to 10 percent is accepted. The operator then turns on stretch mode automatically.
   seen: 'op-mon: found failure domains that have different weights (4096 vs 2048)'
   source: https://github.com/rook/rook/issues/17206
 - id: rook-invalid-number-mons-stretch-cluster
@@ -118,8 +118,8 @@ messages:
   says: 'Module ''devicehealth'' has failed'
   if: ['CephCluster spec.mon.stretchCluster']
   releases: 'rook <1.16.5, ceph >=19.0.0'
-  means: 'in a new stretch cluster this release of Rook turns on the stretch mode before the pool .mgr exists, and the module fails over that'
-  cure: 'Let another mgr take over, since a failed module does not start again by itself; the operator goes on once the error is gone. Rook 1.16.5 and later wait for the pool first.'
+  means: in a new stretch cluster this Rook version turns on the stretch mode before the pool .mgr exists, and the module fails as a result
+  cure: Let another mgr take over, since a failed module does not restart on its own; the operator continues once the error is gone. Rook 1.16.5 and later wait for the pool first.
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mgr fail'}
   seen: '[ERR] MGR_MODULE_ERROR: Module ''devicehealth'' has failed: disk I/O error'
@@ -128,8 +128,8 @@ messages:
   says: 'mon.GetFailureDomainLabel('
   releases: 'rook >=1.13.0, rook <1.14.11'
   lasts: true
-  means: 'spec.mon of the CephCluster has zones and a failureDomainLabel, and this release of Rook looks for that label in stretchCluster, which does not exist here'
-  cure: 'Remove failureDomainLabel from spec.mon, if the nodes have the label topology.kubernetes.io/zone, which Rook takes by itself. For another label upgrade Rook to 1.14.11, 1.15.1 or later.'
+  means: spec.mon of the CephCluster has zones and a failureDomainLabel, and this Rook version looks for that label in stretchCluster, which does not exist here
+  cure: Remove failureDomainLabel from spec.mon, if the nodes have the label topology.kubernetes.io/zone, which Rook uses by default. For another label upgrade Rook to 1.14.11, 1.15.1 or later.
   look: ['CephCluster spec.mon.failureDomainLabel']
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"mon":{"failureDomainLabel":null}}}''', if: 'if the label is topology.kubernetes.io/zone'}
@@ -140,8 +140,8 @@ messages:
   says: 'mon.GetFailureDomainLabel('
   releases: 'rook =1.15.0'
   lasts: true
-  means: 'spec.mon of the CephCluster has zones and a failureDomainLabel, and this release of Rook looks for that label in stretchCluster, which does not exist here'
-  cure: 'Remove failureDomainLabel from spec.mon, if the nodes have the label topology.kubernetes.io/zone, which Rook takes by itself. For another label upgrade Rook to 1.14.11, 1.15.1 or later.'
+  means: spec.mon of the CephCluster has zones and a failureDomainLabel, and this Rook version looks for that label in stretchCluster, which does not exist here
+  cure: Remove failureDomainLabel from spec.mon, if the nodes have the label topology.kubernetes.io/zone, which Rook uses by default. For another label upgrade Rook to 1.14.11, 1.15.1 or later.
   look: ['CephCluster spec.mon.failureDomainLabel']
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"mon":{"failureDomainLabel":null}}}''', if: 'if the label is topology.kubernetes.io/zone'}
@@ -150,7 +150,7 @@ messages:
   source: https://github.com/rook/rook/commit/1c45677f5
 - id: rook-pools-stretch-cluster-must-replication-size-4
   says: 'pools in a stretch cluster must have replication size 4'
-  means: a pool of a stretch cluster has another replicated.size than 4, two copies per zone
+  means: a pool of a stretch cluster has a replicated.size other than 4, two replicas per zone
   cure: Set replicated.size of the pool to 4.
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"replicated":{"size":4}}}''', if: 'for a CephBlockPool'}
@@ -161,7 +161,7 @@ messages:
   says: 'refusing to failover arbiter mon "{mon}" on a stretched cluster'
   releases: 'rook <1.15.6'
   lasts: true
-  means: 'this release of Rook does not replace the arbiter monitor {mon} of a stretch cluster when its node is lost'
+  means: this Rook version does not replace the arbiter monitor {mon} of a stretch cluster when its node is lost
   cure: 'Bring the node of mon {mon} back, or upgrade Rook to 1.15.6 or later, which replaces it in the same zone. Until then no other monitor may fail.'
   look: ['Pods {ns} app=rook-ceph-mon']
   run:
@@ -171,8 +171,8 @@ messages:
 - id: rook-set-new-mon-tiebreaker-exit-status-22
   says: 'failed to set new mon tiebreaker "{mon}": exit status 22'
   lasts: true
-  means: 'Ceph refuses the monitor {mon} as arbiter, because it has no location or lies in the same zone as a data monitor'
-  cure: 'See with "ceph mon dump" where {mon} lies. Correct the zones in spec.mon.stretchCluster of the CephCluster and the topology label of its node: the arbiter needs a third zone of its own. Let the operator place that monitor anew.'
+  means: Ceph rejects the monitor {mon} as arbiter, because it has no location or is in the same zone as a data monitor
+  cure: 'Check with "ceph mon dump" where {mon} is. Correct the zones in spec.mon.stretchCluster of the CephCluster and the topology label of its node: the arbiter needs a third zone of its own. Let the operator place that monitor again.'
   look: ['CephCluster spec.mon.stretchCluster.zones']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if the zones are wrong there'}
@@ -183,17 +183,17 @@ messages:
   says: 'stretch clusters minimum ceph version is "{least} {name}"'
   lasts: true
   means: 'spec.mon.stretchCluster needs at least Ceph {least}, and spec.cephVersion.image is older'
-  cure: 'Set spec.cephVersion.image of the CephCluster to a newer release that this Rook release supports.'
+  cure: Set spec.cephVersion.image of the CephCluster to a newer version that this Rook version supports.
   look: ['CephCluster spec.cephVersion.image']
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:<release>"}}}''', if: 'with {least} or a later release that this Rook supports'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:<release>"}}}''', if: 'with {least} or a later version that this Rook supports'}
   seen: 'stretch clusters minimum ceph version is "16.2.0-5 pacific", but is running 15.2.17-0 octopus'
   source: https://github.com/rook/rook/blob/v1.12.11/pkg/operator/ceph/cluster/cluster.go
 - id: rook-stretch-mode-failed-enabled-exit-status-22
   says: 'stretch mode failed to be enabled{...}exit status 22'
   lasts: true
-  means: 'Ceph does not accept the places of mons and OSDs for a stretch cluster: it wants OSDs in exactly two zones, and a zone for each mon'
-  cure: 'Compare the OSD tree with spec.mon.stretchCluster.zones of the CephCluster: both data zones must be there with about the same weight, and no third one may hold OSDs. Correct the labels of the nodes, and restart the OSD pods that stand in a wrong place.'
+  means: 'Ceph does not accept the locations of mons and OSDs for a stretch cluster: it wants OSDs in exactly two zones, and a zone for each mon'
+  cure: 'Compare the OSD tree with spec.mon.stretchCluster.zones of the CephCluster: both data zones must be there with about the same weight, and no third one may hold OSDs. Correct the labels of the nodes, and restart the OSD pods that are in the wrong location.'
   look: ['CephCluster spec.mon.stretchCluster.zones']
   run:
   - {changes: 'kubectl label node <node> <failure domain label>=<zone> --overwrite', if: 'for each node in a wrong zone'}
@@ -204,14 +204,14 @@ messages:
   says: 'stretchCluster zones must be equal to 3'
   lasts: true
   means: 'spec.mon.stretchCluster.zones does not have three entries: two for data and one for the arbiter'
-  cure: 'List exactly three zones there and mark one of them with arbiter: true. A cluster with three full zones is no stretch cluster: use spec.mon.zones for it.'
+  cure: 'List exactly three zones there and mark one of them with arbiter: true. A cluster with three full zones is not a stretch cluster: use spec.mon.zones for it.'
   seen: 'CephCluster.ceph.rook.io "rook-ceph" is invalid: spec.mon: Invalid value: "object": stretchCluster zones must be equal to 3'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/types.go
 - id: rook-wait-mgr-pool-created-before-setting-stretch
   says: 'failed to wait for .mgr pool to be created before setting the stretch tiebreaker'
   lasts: true
-  means: 'a stretch cluster starts only after the mgr has made its pool .mgr, and the mgr cannot make it yet'
-  cure: 'See that a mgr is active and that both data zones have OSDs that are up, with at least two in each, since the pool keeps two copies per zone. The operator then goes on by itself.'
+  means: a stretch cluster starts only after the mgr has created its pool .mgr, and the mgr cannot create it yet
+  cure: Make sure that a mgr is active and that both data zones have OSDs that are up, with at least two in each, since the pool keeps two replicas per zone. The operator then continues automatically.
   look: ['Pods {ns} app=rook-ceph-mgr', 'Pods {ns} app=rook-ceph-osd']
   seen: 'failed to configure stretch arbiter: failed to wait for .mgr pool to be created before setting the stretch tiebreaker: context deadline exceeded'
   source: https://github.com/rook/rook/issues/12356
@@ -219,7 +219,7 @@ messages:
   says: 'waiting for all OSD pods to be in running state'
   weak: true
   means: 'stretch mode is switched on only when the pods of all OSDs run, and one does not'
-  cure: 'See which OSD pod does not run, and repair it, or remove that OSD for good. Rook then goes on by itself.'
+  cure: Check which OSD pod does not run, and fix it, or remove that OSD for good. Rook then continues automatically.
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: 'I | op-mon: waiting for all OSD pods to be in running state'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/mon.go
@@ -236,7 +236,7 @@ messages:
   says: 'zone not found on mon "{mon}"'
   lasts: true
   means: 'spec.mon.zones or spec.mon.stretchCluster was added to a cluster that already had mons, and Rook gives a zone only to new mons'
-  cure: 'Take spec.mon.zones or spec.mon.stretchCluster out of the CephCluster again, and set mon.count back to what it was. The operator then goes on. Rook cannot turn an existing cluster into a stretch cluster; make a new one for that.'
+  cure: Remove spec.mon.zones or spec.mon.stretchCluster from the CephCluster again, and set mon.count back to what it was. The operator then continues. Rook cannot turn an existing cluster into a stretch cluster; create a new one for that.
   look: ['CephCluster spec.mon.count']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to take zones or stretchCluster out of spec.mon and set count back'}

@@ -1,11 +1,11 @@
 messages:
 - id: rook-allowunsupported-must-set-true-run-version
   says: 'allowUnsupported must be set to true to run with this version "{version} {name}"'
-  means: the Ceph image is of a major release that this Rook release does not support yet
-  cure: 'Upgrade the Rook operator first: Ceph 19 needs Rook 1.15 or later, Ceph 20 needs Rook 1.18.8 or later. Or set spec.cephVersion.image back to a supported release, if no daemon runs the new one yet. Use allowUnsupported only on test clusters.'
+  means: the Ceph image is from a major version that this Rook version does not support yet
+  cure: 'Upgrade the Rook operator first: Ceph 19 needs Rook 1.15 or later, Ceph 20 needs Rook 1.18.8 or later. Or set spec.cephVersion.image back to a supported version, if no daemon runs the new one yet. Use allowUnsupported only on test clusters.'
   look: ['CephCluster spec.cephVersion.image']
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:<release>"}}}''', if: 'if no daemon runs the new release yet'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:<release>"}}}''', if: 'if no daemon runs the new version yet'}
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"allowUnsupported":true}}}''', if: 'only on a test cluster'}
   seen: 'failed the ceph version check: allowUnsupported must be set to true to run with this version "19.2.1-0 squid"'
   source: https://github.com/rook/rook/issues/15630
@@ -13,8 +13,8 @@ messages:
   says: 'caches to sync: timed out waiting for cache to be synced'
   in: [rook-ceph-operator]
   weak: true
-  means: the operator cannot list a kind of object, because its CRD is missing, its rights do not cover it, or the API server is too slow
-  cure: Apply crds.yaml and common.yaml of the Rook release that runs, then restart the operator.
+  means: the operator cannot list a kind of object, because its CRD is missing, its permissions do not cover it, or the API server is too slow
+  cure: Apply crds.yaml and common.yaml of the running Rook version, then restart the operator.
   run:
   - {changes: 'kubectl apply --server-side -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/crds.yaml', if: 'unless Helm manages the CRDs'}
   - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator'}
@@ -25,25 +25,25 @@ messages:
   says: 'ceph is not healthy but SkipUpgradeChecks is set, forcing upgrade'
   weak: true
   means: 'Ceph is upgraded although it reports errors, because spec.skipUpgradeChecks of the CephCluster is true'
-  cure: 'Repair what "ceph health detail" names. Then set spec.skipUpgradeChecks back to false, so that the next upgrade waits for a healthy cluster.'
+  cure: Fix what "ceph health detail" names. Then set spec.skipUpgradeChecks back to false, so that the next upgrade waits for a healthy cluster.
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"skipUpgradeChecks":false}}''', if: 'when the errors are repaired'}
   seen: 'W | ceph-cluster-controller: ceph is not healthy but SkipUpgradeChecks is set, forcing upgrade.'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/version.go
 - id: rook-ceph-version-job-returned-failure-retcode
   says: 'ceph version job returned failure with retcode'
-  means: the image in spec.cephVersion.image started, but "ceph --version" fails in it, so it is no Ceph image or one for another processor type
-  cure: Set spec.cephVersion.image of the CephCluster to an official quay.io/ceph/ceph image that exists for the processor type of the nodes.
+  means: the image in spec.cephVersion.image started, but "ceph --version" fails in it, so it is not a Ceph image or is built for another CPU architecture
+  cure: Set spec.cephVersion.image of the CephCluster to an official quay.io/ceph/ceph image that exists for the nodes' CPU architecture.
   look: ['CephCluster spec.cephVersion.image']
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:<release>"}}}''', if: 'with a release that is not older than the one that runs'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:<release>"}}}''', if: 'with a version that is not older than the running one'}
   seen: 'failed the ceph version check: ceph version job returned failure with retcode 127. stdout: . stderr: ceph: command not found'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/version.go
 - id: rook-failed-complete-ceph-version-job
   says: 'failed to complete ceph version job'
   weak: true
-  means: the Job rook-ceph-detect-version, which asks the Ceph image for its release, did not finish
-  cure: If the image is not pulled, correct spec.cephVersion.image of the CephCluster. If the pod is Pending, correct spec.placement.mon, which this Job uses too. If it is stuck in ContainerCreating, repair the pod network of its node. The operator then starts the Job again by itself.
+  means: the Job rook-ceph-detect-version, which queries the Ceph image for its version, did not finish
+  cure: If the image is not pulled, correct spec.cephVersion.image of the CephCluster. If the pod is Pending, correct spec.placement.mon, which this Job uses too. If it is stuck in ContainerCreating, fix the pod network of its node. The operator then reruns the Job automatically.
   look: ['Pods {ns} app=rook-ceph-detect-version', 'CephCluster spec.cephVersion.image']
   seen: 'failed to reconcile CephCluster "rook-ceph/rook-ceph". failed the ceph version check: failed to complete ceph version job: context canceled'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/version.go
@@ -51,8 +51,8 @@ messages:
   says: 'failed to disallow pre-{release} osds and enable all new'
   if: ['Ceph health.checks.OSD_UPGRADE_FINISHED']
   lasts: true
-  means: 'Ceph refuses to lift the OSDs to the features of {release}: a monitor that was down during the upgrade, or an OSD that is up, still counts as the old release'
-  cure: 'Bring all monitors into quorum, and remove those from the monmap that are gone for good; Ceph notes the new release only with all of them. The operator then tries again by itself. Do not go back to an older Ceph meanwhile.'
+  means: 'Ceph refuses to raise the OSDs to the features of {release}: a monitor that was down during the upgrade, or an OSD that is up, still counts as the old version'
+  cure: Bring all monitors into quorum, and remove those from the monmap that are gone for good; Ceph records the new version only with all of them. The operator then retries automatically. Do not go back to an older Ceph meanwhile.
   look: ['Pods {ns} app=rook-ceph-mon']
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mon remove <monitor>', if: 'only for a monitor that is gone for good'}
@@ -62,34 +62,34 @@ messages:
   says: 'failed to extract ceph version'
   weak: true
   lasts: true
-  means: 'the image in spec.cephVersion.image does not answer ceph --version as Ceph does, so it is no Ceph image or a private build'
+  means: the image in spec.cephVersion.image does not answer ceph --version as Ceph does, so it is not a Ceph image or is a private build
   cure: 'Set spec.cephVersion.image of the CephCluster to a release image, for example quay.io/ceph/ceph:v19.2.3, and not to the image of Rook, of the CSI driver or of the toolbox.'
   look: ['CephCluster spec.cephVersion.image']
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:<release>"}}}''', if: 'with a release that is not older than the one that runs'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:<release>"}}}''', if: 'with a version that is not older than the running one'}
   seen: 'failed the ceph version check: failed to detect ceph image version: failed to extract ceph version: failed to parse version from: ""'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/version.go
 - id: rook-lower-than-running-cluster-version-downgrading-not-supported
   says: 'is lower than the running cluster version {running} {name}, downgrading is not supported'
-  means: spec.cephVersion.image names an older Ceph release than the one that runs, and Ceph cannot go back to an older major release
-  cure: Set spec.cephVersion.image of the CephCluster back to the release that runs at once, since Rook only warns and goes on to start the old one. Look for a chart, GitOps or image-update tool that wrote the old tag.
+  means: spec.cephVersion.image names an older Ceph version than the running one, and Ceph cannot go back to an older major version
+  cure: Set spec.cephVersion.image of the CephCluster back to the running version immediately, since Rook only warns and goes on to start the old one. Look for a chart, GitOps or image-update tool that wrote the old tag.
   look: ['CephCluster spec.cephVersion.image']
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:<release>"}}}''', if: 'at once, with the release that runs, which is {running}'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:<release>"}}}''', if: 'at once, with the running version, which is {running}'}
   seen: 'image spec version 18.2.4-0 reef is lower than the running cluster version 19.2.1-0 squid, downgrading is not supported'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/version.go
 - id: rook-mapping-key-cephversion-already-defined
   says: 'mapping key "cephVersion" already defined'
   lasts: true
   means: 'the Ceph image is set twice: since Rook 1.19 the chart rook-ceph-cluster writes cephVersion from its value cephImage, and the values also have it below cephClusterSpec'
-  cure: 'Move the image to cephImage.repository and cephImage.tag in the chart values, and remove cephVersion from cephClusterSpec. Set the tag to the release that runs: the default of the chart can be a newer major release, and Ceph cannot go back.'
+  cure: 'Move the image to cephImage.repository and cephImage.tag in the chart values, and remove cephVersion from cephClusterSpec. Set the tag to the running version: the default of the chart can be a newer major version, and Ceph cannot go back.'
   look: ['CephCluster spec.cephVersion.image']
   seen: 'error while running post render on files: yaml: unmarshal errors: line 24: mapping key "cephVersion" already defined at line 14'
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/charts/rook-ceph-cluster/templates/cephcluster.yaml
 - id: rook-no-matches-kind-version-ceph-rook
   says: 'no matches for kind "{kind}" in version "ceph.rook.io/v1"'
   means: the CRD of {kind} is missing or older than the operator
-  cure: Apply crds.yaml of the Rook release that runs. With Helm, set crds.enabled to true in the chart rook-ceph or apply the file by hand. Then restart the operator.
+  cure: Apply crds.yaml of the running Rook version. With Helm, set crds.enabled to true in the chart rook-ceph or apply the file by hand. Then restart the operator.
   run:
   - {changes: 'kubectl apply --server-side -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/crds.yaml'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deploy/rook-ceph-operator'}
@@ -98,7 +98,7 @@ messages:
 - id: rook-not-healthy-refusing-upgrade-either-fix-health
   says: 'is not healthy, refusing to upgrade. Either fix the health issue or force an update by setting skipUpgradeChecks'
   means: Ceph reports HEALTH_ERR or does not answer, and Rook starts no upgrade of Ceph in that state
-  cure: Repair what "ceph health detail" names; HEALTH_WARN is good enough. Then the upgrade starts by itself. Set spec.skipUpgradeChecks to true only if the error has nothing to do with mons, OSDs or placement groups, and set it back afterwards.
+  cure: Fix what "ceph health detail" names; HEALTH_WARN is good enough. Then the upgrade starts automatically. Set spec.skipUpgradeChecks to true only if the error has nothing to do with mons, OSDs or placement groups, and set it back afterwards.
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"skipUpgradeChecks":true}}''', if: 'only if the error has nothing to do with mons, OSDs or placement groups'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"skipUpgradeChecks":false}}''', if: 'after the upgrade'}
@@ -108,8 +108,8 @@ messages:
   says: 'is not ok-to-stop. will try updating it again later'
   if: ['Ceph health.checks.OSDMAP_FLAGS.summary.message has norecover']
   lasts: true
-  means: 'someone set the flag norecover, so Ceph does not make the missing copies anew, and no OSD may stop before'
-  cure: 'When the maintenance that it was set for is over, unset the flag with ceph osd unset norecover. Once the PGs are active+clean, the OSDs are updated by themselves.'
+  means: someone set the flag norecover, so Ceph does not recreate the missing replicas, and no OSD may stop until then
+  cure: When the maintenance that it was set for is over, unset the flag with ceph osd unset norecover. Once the PGs are active+clean, the OSDs are updated automatically.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset norecover', if: 'when the maintenance is over'}
   seen: 'OSD 3 is not ok-to-stop. will try updating it again later'
@@ -119,8 +119,8 @@ messages:
   if: ['CephCluster spec.storage.nodes.0.name', 'CephCluster no spec.storage.nodes.1.name', 'CephCluster no spec.storage.useAllNodes', 'CephCluster no spec.storage.storageClassDeviceSets']
   releases: 'rook >=1.16.4'
   lasts: true
-  means: 'all OSDs are on the node {value}, so some data is always away while one of them restarts, and since Rook 1.16.4 the update waits there, too'
-  cure: 'Set spec.skipUpgradeChecks of the CephCluster to true until the update is through. The volumes stand still for a moment while each OSD restarts.'
+  means: all OSDs are on the node {value}, so some data is always unavailable while one of them restarts, and since Rook 1.16.4 the update waits there, too
+  cure: Set spec.skipUpgradeChecks of the CephCluster to true until the update is finished. The volumes stall for a moment while each OSD restarts.
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"skipUpgradeChecks":true}}''', if: 'if the volumes may stand still for a moment'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"skipUpgradeChecks":false}}''', if: 'after the update'}
@@ -130,15 +130,15 @@ messages:
   says: 'is not ok-to-stop. will try updating it again later'
   if: ['Ceph health.checks.PG_BACKFILL_FULL']
   lasts: true
-  means: 'Ceph cannot place missing copies, as the OSDs meant for them are too full, and the copies that are left may not stop'
-  cure: 'Add OSDs in that failure domain, or delete volumes, snapshots or buckets that nobody needs. Ceph then goes on by itself.'
+  means: Ceph cannot place missing replicas, as the OSDs meant for them are too full, and the replicas that are left may not stop
+  cure: Add OSDs in that failure domain, or delete volumes, snapshots or buckets that nobody needs. Ceph then continues automatically.
   seen: 'OSD 3 is not ok-to-stop. will try updating it again later'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/update.go
 - id: rook-not-ok-stop-will-try-osd-down-already
   says: 'is not ok-to-stop. will try updating it again'
   if: ['Ceph health.checks.OSD_DOWN', 'Ceph no health.checks.POOL_NO_REDUNDANCY']
-  means: 'an OSD is down already, and if another one stopped now, some data would have too few copies'
-  cure: 'Bring the OSD that is down back first, or let Ceph restore its copies elsewhere. The update goes on by itself when all placement groups are active+clean.'
+  means: an OSD is down already, and if another one stopped now, some data would have too few replicas
+  cure: Bring the OSD that is down back first, or let Ceph restore its replicas elsewhere. The update continues automatically when all placement groups are active+clean.
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: 'I | op-osd: OSD 3 is not ok-to-stop. will try updating it again later'
   source: 'https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/update.go'
@@ -146,8 +146,8 @@ messages:
   says: 'is not ok-to-stop. will try updating it again later'
   if: ['Ceph health.checks.OSDMAP_FLAGS.summary.message has nobackfill']
   lasts: true
-  means: 'someone set the flag nobackfill, so Ceph does not fill OSDs with the missing copies, and no OSD may stop before'
-  cure: 'When the maintenance that it was set for is over, unset the flag with ceph osd unset nobackfill. Once the PGs are active+clean, the OSDs are updated by themselves.'
+  means: someone set the flag nobackfill, so Ceph does not fill OSDs with the missing replicas, and no OSD may stop until then
+  cure: When the maintenance that it was set for is over, unset the flag with ceph osd unset nobackfill. Once the PGs are active+clean, the OSDs are updated automatically.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset nobackfill', if: 'when the maintenance is over'}
   seen: 'OSD 3 is not ok-to-stop. will try updating it again later'
@@ -156,10 +156,10 @@ messages:
   says: 'is not ok-to-stop. will try updating it again later'
   if: ['Ceph health.checks.POOL_NO_REDUNDANCY']
   lasts: true
-  means: 'a pool keeps a single copy of its data, so no OSD can be stopped without making some of it unavailable'
-  cure: 'Set replicated.size of that pool to 3 (2 at least) and wait until all placement groups are active+clean; the update then goes on. If the data may be away for a moment, set spec.skipUpgradeChecks to true until the update is done.'
+  means: a pool keeps a single replica of its data, so no OSD can be stopped without making some of it unavailable
+  cure: Set replicated.size of that pool to 3 (2 at least) and wait until all placement groups are active+clean; the update then continues. If the data may be unavailable for a moment, set spec.skipUpgradeChecks to true until the update is done.
   run:
-  - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"replicated":{"size":3}}}''', if: 'for a CephBlockPool with a single copy'}
+  - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"replicated":{"size":3}}}''', if: 'for a CephBlockPool with a single replica'}
   - {changes: 'kubectl -n {ns} edit <kind> <name>', if: 'for a pool of a CephFilesystem or CephObjectStore'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"skipUpgradeChecks":true}}''', if: 'instead, if the data may be away for a moment'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"skipUpgradeChecks":false}}''', if: 'after the update'}
@@ -168,15 +168,15 @@ messages:
 - id: rook-osd-not-ok-stop-will-try-updating
   says: 'OSD {id} is not ok-to-stop. will try updating it again later'
   means: stopping osd.{id} now would make data unavailable, so its update waits
-  cure: 'Bring OSDs that are down back and wait until the placement groups are active+clean; then it goes on by itself. If a pool has size 1 or min_size equal to its size, no OSD is ever ok to stop: correct the pool.'
+  cure: 'Bring OSDs that are down back and wait until the placement groups are active+clean; then it continues automatically. If a pool has size 1 or min_size equal to its size, no OSD is ever ok to stop: correct the pool.'
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: 'I | op-osd: OSD 3 is not ok-to-stop. will try updating it again later'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/update.go
 - id: rook-rbac-clusterrole-authorization-not-found
   says: 'RBAC: clusterrole.rbac.authorization.k8s.io "{role}" not found'
   lasts: true
-  means: 'a binding gives out the ClusterRole {role}, which does not exist: an upgrade removed it, or only a part of the manifests was applied'
-  cure: 'Apply common.yaml of the Rook release that runs, or upgrade the Helm release of Rook again, so that roles and bindings fit together. A binding that only old releases needed (psp in its name) may be deleted.'
+  means: 'a binding grants the ClusterRole {role}, which does not exist: an upgrade removed it, or only a part of the manifests was applied'
+  cure: Apply common.yaml of the running Rook version, or upgrade the Helm release of Rook again, so that roles and bindings match. A binding that only old versions needed (psp in its name) may be deleted.
   run:
   - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator'}
   seen: 'servicemonitors.monitoring.coreos.com "rook-ceph-mgr" is forbidden: User "system:serviceaccount:rook-ceph:rook-ceph-system" cannot get it: RBAC: clusterrole.rbac.authorization.k8s.io "rook-ceph-system-psp-user" not found'
@@ -185,8 +185,8 @@ messages:
   says: 'refusing to upgrade. Either fix'
   if: ['Ceph health.checks.OBJECT_UNFOUND']
   lasts: true
-  means: 'Ceph misses the newest copy of some objects (OBJECT_UNFOUND), mostly because an OSD that has it is down, and Rook starts no upgrade in that state'
-  cure: 'Bring back every OSD that was up lately, one of them has the copies. Give no object up as lost, and remove no OSD, before all disks were tried.'
+  means: Ceph is missing the newest replica of some objects (OBJECT_UNFOUND), usually because an OSD that has it is down, and Rook starts no upgrade in that state
+  cure: Bring back every OSD that was up recently; one of them has the replicas. Do not mark any object as lost or remove any OSD until all disks have been tried.
   look: ['Pods {ns} app=rook-ceph-osd']
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg <pg> query', if: 'to see which OSDs might have the objects'}
@@ -196,11 +196,11 @@ messages:
   says: 'refusing to upgrade. Either fix the health'
   if: ['Ceph health.checks.PG_DAMAGED']
   lasts: true
-  means: 'copies of some objects differ from each other (PG_DAMAGED), and Rook starts no upgrade in that state'
-  cure: 'See with "ceph health detail" which placement groups are inconsistent, and in the log of their OSDs whether a disk fails. Replace a failing disk first, then repair each group with "ceph pg repair". The upgrade starts when they are clean.'
+  means: replicas of some objects differ from each other (PG_DAMAGED), and Rook starts no upgrade in that state
+  cure: Check with "ceph health detail" which placement groups are inconsistent, and in the log of their OSDs whether a disk is failing. Replace a failing disk first, then repair each group with "ceph pg repair". The upgrade starts when they are clean.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>', if: 'for each inconsistent PG, once no failing disk holds it'}
-  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rados list-inconsistent-obj <pg> --format=json-pretty', if: 'to see which copy is wrong'}
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rados list-inconsistent-obj <pg> --format=json-pretty', if: 'to see which replica is wrong'}
   seen: 'ceph status in namespace rook-ceph is not healthy, refusing to upgrade. Either fix the health issue or force an update by setting skipUpgradeChecks to true in the cluster CR'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: rook-refusing-upgrade-either-fix-health-ceph-cannot-finish
@@ -208,18 +208,18 @@ messages:
   if: ['Ceph health.checks.PG_RECOVERY_FULL']
   lasts: true
   means: 'Ceph cannot finish a recovery, as the OSDs that it needs are full, and Rook starts no upgrade in that state'
-  cure: 'Make room first: add OSDs, or delete volumes, snapshots or buckets that nobody needs. Take out no OSD meanwhile.'
+  cure: 'Make room first: add OSDs, or delete volumes, snapshots or buckets that nobody needs. Do not take any OSD out meanwhile.'
   seen: 'ceph status in namespace rook-ceph is not healthy, refusing to upgrade. Either fix the health issue or force an update by setting skipUpgradeChecks to true in the cluster CR'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/version.go
 - id: rook-refusing-upgrade-either-fix-health-daemons-more
   says: 'refusing to upgrade. Either fix the health issue'
   if: ['Ceph health.checks.DAEMON_OLD_VERSION.severity = HEALTH_ERR']
   lasts: true
-  means: 'daemons of more than two Ceph releases run side by side since an earlier upgrade, and Rook starts no upgrade in that state'
-  cure: 'Let the upgrade that began earlier come to its end: see which daemons still run an old release, and repair or restart their pods. Set spec.skipUpgradeChecks to true until all are alike if nothing else is wrong, and take that back afterwards.'
+  means: daemons of more than two Ceph versions run side by side since an earlier upgrade, and Rook starts no upgrade in that state
+  cure: 'Let the upgrade that began earlier finish: check which daemons still run an old version, and fix or restart their pods. Set spec.skipUpgradeChecks to true until all match if nothing else is wrong, and revert that afterwards.'
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"skipUpgradeChecks":true}}''', if: 'only if nothing else is wrong'}
-  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"skipUpgradeChecks":false}}''', if: 'when all daemons run one release'}
+  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"skipUpgradeChecks":false}}''', if: 'when all daemons run one version'}
   seen: 'ceph status in namespace rook-ceph is not healthy, refusing to upgrade. Either fix the health issue or force an update by setting skipUpgradeChecks to true in the cluster CR'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/version.go
 - id: rook-refusing-upgrade-either-fix-health-disk-below-data
@@ -227,7 +227,7 @@ messages:
   if: ['Ceph health.checks.MON_DISK_CRIT']
   lasts: true
   means: 'the disk below the data of a monitor is almost full, and Rook starts no upgrade in that state'
-  cure: 'Make room on the node of that monitor below dataDirHostPath (/var/lib/rook): old logs, crash reports and container images. Never delete files in the folder store.db. If store.db itself has grown to many GB, bring the PGs to active+clean first; it shrinks afterwards.'
+  cure: 'Free up space on the node of that monitor below dataDirHostPath (/var/lib/rook): old logs, crash reports and container images. Never delete files in the store.db directory. If store.db itself has grown to many GB, bring the PGs to active+clean first; it shrinks afterwards.'
   seen: 'ceph status in namespace rook-ceph is not healthy, refusing to upgrade. Either fix the health issue or force an update by setting skipUpgradeChecks to true in the cluster CR'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/version.go
 - id: rook-refusing-upgrade-either-fix-health-issue
@@ -235,7 +235,7 @@ messages:
   if: ['Ceph health.checks.OSD_FULL']
   lasts: true
   means: 'an OSD is full, so Ceph accepts no more writes, and Rook starts no upgrade in that state'
-  cure: 'Make room first, by more OSDs or by deleting data that nobody needs; the upgrade starts afterwards. Do not force it now.'
+  cure: Make room first, by adding OSDs or by deleting data that nobody needs; the upgrade starts afterwards. Do not force it now.
   seen: 'ceph status in namespace rook-ceph is not healthy, refusing to upgrade. Either fix the health issue or force an update by setting skipUpgradeChecks to true in the cluster CR'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: rook-refusing-upgrade-either-fix-health-limits-nearfull-backfillfull
@@ -243,7 +243,7 @@ messages:
   if: ['Ceph health.checks.OSD_OUT_OF_ORDER_FULL']
   lasts: true
   means: 'the limits nearfull, backfillfull and full are not in ascending order, and Rook starts no upgrade in that state'
-  cure: 'Set spec.storage.nearFullRatio, backfillFullRatio and fullRatio of the CephCluster to rising values, for example 0.85, 0.90 and 0.95, and set the same with ceph osd set-nearfull-ratio, set-backfillfull-ratio and set-full-ratio.'
+  cure: Set spec.storage.nearFullRatio, backfillFullRatio and fullRatio of the CephCluster to ascending values, for example 0.85, 0.90 and 0.95, and set the same with ceph osd set-nearfull-ratio, set-backfillfull-ratio and set-full-ratio.
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"storage":{"nearFullRatio":0.85,"backfillFullRatio":0.9,"fullRatio":0.95}}}''', if: 'for the usual limits'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd set-full-ratio 0.95', if: 'and'}
@@ -256,7 +256,7 @@ messages:
   if: ['Ceph health.checks.MDS_DAMAGE.summary.message has metadata']
   lasts: true
   means: 'the metadata of a filesystem is damaged at one place, and Rook starts no upgrade in that state'
-  cure: 'See which directories are named, and copy their files elsewhere as far as they can be read. Then let Ceph repair them with a scrub. Do not reset the journal before there is a backup of it.'
+  cure: Check which directories are named, and copy their files elsewhere as far as they can be read. Then let Ceph repair them with a scrub. Do not reset the journal before there is a backup of it.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph tell mds.{filesystem}:0 scrub start <path> recursive,repair', if: 'when the files that can be read are copied, for each damaged directory'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph tell mds.{filesystem}:0 damage ls'}
@@ -266,12 +266,12 @@ messages:
   says: 'refusing to upgrade. Either fix the health issue'
   if: ['Ceph health.checks.AUTH_INSECURE_SERVICE_KEY_TYPE']
   lasts: true
-  means: 'the monitors run the new Ceph release already, which calls the old keys of the daemons an error, and so Rook does not upgrade the rest'
-  cure: 'If ceph health detail names no other error, set spec.skipUpgradeChecks of the CephCluster to true until ceph versions shows a single release, and then back to false. Only then renew the keys: set spec.security.cephx.daemon.keyRotationPolicy to KeyGeneration and keyGeneration to 2. Leave keyType aes for csi as long as a node has a kernel older than 7.0.'
+  means: the monitors run the new Ceph version already, which reports the old daemon keys as an error, and so Rook does not upgrade the rest
+  cure: 'If ceph health detail names no other error, set spec.skipUpgradeChecks of the CephCluster to true until ceph versions shows a single version, and then back to false. Only then renew the keys: set spec.security.cephx.daemon.keyRotationPolicy to KeyGeneration and keyGeneration to 2. Leave keyType aes for csi as long as a node has a kernel older than 7.0.'
   look: ['CephCluster spec.security.cephx.daemon']
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"skipUpgradeChecks":true}}''', if: 'only if Ceph reports no other error'}
-  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"skipUpgradeChecks":false}}''', if: 'when all daemons run one release'}
+  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"skipUpgradeChecks":false}}''', if: 'when all daemons run one version'}
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"cephx":{"daemon":{"keyRotationPolicy":"KeyGeneration","keyGeneration":2}}}}}''', if: 'only then'}
   seen: 'ceph status in namespace rook-ceph is not healthy, refusing to upgrade. Either fix the health issue or force an update by setting skipUpgradeChecks to true in the cluster CR'
   source: https://github.com/Tanguille/cluster/pull/4614
@@ -280,7 +280,7 @@ messages:
   if: ['Ceph health.checks.MDS_DAMAGE.summary.message has daemon']
   lasts: true
   means: 'a rank of a filesystem is marked damaged and out of service, and Rook starts no upgrade in that state'
-  cure: 'See the log of the last MDS that held the rank for the reason. Make a backup of the journal with cephfs-journal-tool journal export before anything is repaired, and follow the recovery guide of CephFS for that reason.'
+  cure: Check the log of the last MDS that held the rank for the reason. Back up the journal with cephfs-journal-tool journal export before anything is repaired, and follow the CephFS recovery guide for that reason.
   look: ['Pods {ns} app=rook-ceph-mds']
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- cephfs-journal-tool --rank={filesystem}:<rank> journal export /tmp/journal.bin', if: 'before any repair, with the damaged rank, and then copy the file out of the toolbox'}
@@ -289,8 +289,8 @@ messages:
 - id: rook-results-configmap-rook-ceph-detect-version-timed
   says: 'results ConfigMap rook-ceph-detect-version. timed out waiting for results ConfigMap'
   weak: true
-  means: the pod of the Job rook-ceph-detect-version never ran to its end within 15 minutes, so Rook does not know the Ceph release of the image
-  cure: If the image is not pulled, correct spec.cephVersion.image of the CephCluster. If the pod is Pending, correct spec.placement.mon, which this Job uses too. If it is stuck in ContainerCreating, repair the pod network of its node. The operator then starts the Job again by itself.
+  means: the pod of the Job rook-ceph-detect-version did not complete within 15 minutes, so Rook does not know the Ceph version of the image
+  cure: If the image is not pulled, correct spec.cephVersion.image of the CephCluster. If the pod is Pending, correct spec.placement.mon, which this Job uses too. If it is stuck in ContainerCreating, fix the pod network of its node. The operator then reruns the Job automatically.
   look: ['Pods {ns} app=rook-ceph-detect-version', 'CephCluster spec.cephVersion.image']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if the image or spec.placement.mon is wrong'}
@@ -309,7 +309,7 @@ messages:
 - id: rook-spec-cephversion-imagepullpolicy-body-must-type
   says: 'spec.cephVersion.imagePullPolicy in body must be of type string'
   releases: 'rook >=1.19, rook <1.19.1'
-  means: the chart rook-ceph-cluster 1.19.0 writes an empty imagePullPolicy, which server-side apply refuses
+  means: the chart rook-ceph-cluster 1.19.0 writes an empty imagePullPolicy, which server-side apply rejects
   cure: Use the chart 1.19.1 or later, or set cephImage.imagePullPolicy in its values to IfNotPresent.
   seen: 'CephCluster.ceph.rook.io "rook-ceph" is invalid: spec.cephVersion.imagePullPolicy: Invalid value: "null": spec.cephVersion.imagePullPolicy in body must be of type string: "null"'
   source: https://github.com/rook/rook/issues/16947
@@ -328,16 +328,16 @@ messages:
 - id: rook-unsupported-ceph-version-detected-pursuing
   says: 'unsupported ceph version detected: "{version} {name}", pursuing'
   weak: true
-  means: 'spec.cephVersion.allowUnsupported is true, and this release of Rook was never tested with Ceph {version}'
-  cure: 'Upgrade the Rook operator to a release that supports Ceph {version}, then set spec.cephVersion.allowUnsupported back to false.'
+  means: spec.cephVersion.allowUnsupported is true, and this Rook version was never tested with Ceph {version}
+  cure: Upgrade the Rook operator to a version that supports Ceph {version}, then set spec.cephVersion.allowUnsupported back to false.
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"allowUnsupported":false}}}''', if: 'when Rook is upgraded to a release that supports this Ceph'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"allowUnsupported":false}}}''', if: 'when Rook is upgraded to a version that supports this Ceph'}
   seen: 'W | ceph-cluster-controller: unsupported ceph version detected: "21.0.0-0 umbrella", pursuing'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/version.go
 - id: rook-upgrade-orchestration-completed-but-somehow-we-still
   says: 'upgrade orchestration completed but somehow we still have more than one Ceph version running'
-  means: the upgrade ended, but some daemons still run the former Ceph release
-  cure: Remove the label ceph.rook.io/do-not-reconcile from the deployments that still have the old image, or repair their pods, then restart the operator.
+  means: the upgrade finished, but some daemons still run the former Ceph version
+  cure: Remove the label ceph.rook.io/do-not-reconcile from the deployments that still have the old image, or fix their pods, then restart the operator.
   run:
   - {changes: 'kubectl -n {ns} label deployment -l ceph.rook.io/do-not-reconcile ceph.rook.io/do-not-reconcile-', if: 'when no repair by hand goes on'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'afterwards'}
@@ -345,8 +345,8 @@ messages:
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/version.go
 - id: rook-user-system-serviceaccount-rook-ceph
   says: 'User "system:serviceaccount:{namespace}:rook-ceph-{account}" cannot'
-  means: the rights of rook-ceph-{account} are older than the operator, or name another namespace
-  cure: Apply common.yaml of the Rook release that runs, with the namespaces of this cluster put in; with Helm upgrade the charts rook-ceph and rook-ceph-cluster. Then restart the operator.
+  means: the permissions of rook-ceph-{account} are older than the operator, or name another namespace
+  cure: Apply common.yaml of the running Rook version, with the namespaces of this cluster filled in; with Helm upgrade the charts rook-ceph and rook-ceph-cluster. Then restart the operator.
   run:
   - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'afterwards'}
@@ -354,19 +354,19 @@ messages:
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Upgrade/rook-upgrade.md
 - id: rook-version-does-not-meet-minimum
   says: 'the version does not meet the minimum version "{min} {name}"'
-  means: the Ceph image of the CephCluster is older than this release of Rook accepts
-  cure: 'Set spec.cephVersion.image to a Ceph release of at least {min}. If the running daemons are older, first go back to the former Rook release, upgrade Ceph there, then upgrade Rook. Rook 1.13 to 1.15 needs Ceph 17.2, 1.16 to 1.18 needs 18.2, 1.19 and later needs 19.2.'
+  means: the Ceph image of the CephCluster is older than this Rook version accepts
+  cure: Set spec.cephVersion.image to a Ceph version of at least {min}. If the running daemons are older, first go back to the former Rook version, upgrade Ceph there, then upgrade Rook. Rook 1.13 to 1.15 needs Ceph 17.2, 1.16 to 1.18 needs 18.2, 1.19 and later needs 19.2.
   look: ['CephCluster spec.cephVersion.image']
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:<release>"}}}''', if: 'if no daemon runs a release before {min}, with {min} or later'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:<release>"}}}''', if: 'if no daemon runs a version before {min}, with {min} or later'}
   seen: 'failed the ceph version check: the version does not meet the minimum version "19.2.0-0 squid"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/version.go
 - id: rook-waiting-ceph-monitors-upgrade-finish
   says: 'waiting for ceph monitors upgrade to finish.'
   if: ['Ceph health.checks.MON_DOWN']
   refuted_by: ['Pods {ns} app=rook-ceph-mon ready']
-  means: 'a monitor is down, so the operator does not go on with the upgrade of the others'
-  cure: 'Bring the missing monitor back first: start its node, or uncordon it once the maintenance is over; free space if the disk there is full; correct spec.cephVersion.image of the CephCluster if the image is not pulled. The upgrade then goes on by itself.'
+  means: a monitor is down, so the operator does not continue with the upgrade of the others
+  cure: 'Bring the missing monitor back first: start its node, or uncordon it once the maintenance is over; free space if the disk there is full; correct spec.cephVersion.image of the CephCluster if the image is not pulled. The upgrade then continues automatically.'
   look: ['Pods {ns} app=rook-ceph-mon']
   run:
   - {changes: 'kubectl uncordon <node of the mon>', if: 'if its node is cordoned and the maintenance is over'}

@@ -81,7 +81,7 @@ fn row(part: &Part<'_>, area: Area, check: &Check) -> Markup {
                 @if let Some(reason) = &check.reason { (reason) }
                 @if check.status == CheckStatus::Found { (found(part, check)) }
                 @if check.status != CheckStatus::Unknown && !check.blind.is_empty() {
-                    p.note { (say!("It could not see: {}", check.blind.join(", "))) }
+                    p.note { (say!("Could not read: {}", check.blind.join(", "))) }
                 }
             }
         }

@@ -63,12 +63,12 @@ fn title(finding: &Finding) -> Markup {
 fn body(part: &Part<'_>, at: usize) -> Markup {
     let finding = &part.report.findings[at];
     html! {
-        @if let Some(since) = finding.since { p.note { (if finding.since_is_lower_bound { say!("at least since") } else { say!("since") }) " " (words::time(since, part.report)) } }
+        @if let Some(since) = finding.since { p.note { (if finding.since_is_lower_bound { say!("since at least") } else { say!("since") }) " " (words::time(since, part.report)) } }
         @if let Some(suppression) = &finding.suppressed { p.note { (say!("suppressed: {}", suppression.told())) } }
         @if let Some(note) = finding.expired_note() { p.note { (note) } }
         @for line in finding.explanation() { p.note { (line) } }
         @if finding.unexplained {
-            p.note { (say!("A symptom without a cause: none of the checks found what leads to it.")) }
+            p.note { (say!("A symptom with no known cause: none of the checks found what causes it.")) }
         }
         @if let Some(open) = finding.open_checks() { p.note { (open) } }
         (part.heading(2, None, &html! { (say!("What to do")) }))
@@ -79,7 +79,7 @@ fn body(part: &Part<'_>, at: usize) -> Markup {
         }
         (relations(part, at))
         p.more {
-            (say!("The page of this check:")) " " code { "kubectl rookdoctor explain " (finding.code) }
+            (say!("Documentation for this check:")) " " code { "kubectl rookdoctor explain " (finding.code) }
             @if let Some(page) = pages::address(&finding.code) { " " a href=(page) rel="noreferrer" { (page) } }
         }
     }

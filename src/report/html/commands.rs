@@ -13,7 +13,7 @@ pub(super) fn remedy(finding: &Finding) -> Markup {
         p { (finding.remedy.summary) }
         @if auto {
             (command(&format!("kubectl rookdoctor fix {}", finding.code)))
-            @if !finding.remedy.commands.is_empty() { p.note { (say!("or by hand")) } }
+            @if !finding.remedy.commands.is_empty() { p.note { (say!("or manually")) } }
         }
         @for text in &finding.remedy.commands { (command(text)) }
     }

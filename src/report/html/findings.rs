@@ -43,5 +43,5 @@ fn folded(
 
 /// What stands where the filters leave nothing.
 fn nothing() -> Markup {
-    html! { p.nothing hidden { (say!("Nothing here matches the filters.")) } }
+    html! { p.nothing hidden { (say!("Nothing matches the filters.")) } }
 }

@@ -43,11 +43,11 @@ pub(super) fn section(part: &Part<'_>) -> Option<Section> {
     }
     let graph = graph(part);
     let together: usize = graph.nodes.iter().map(|node| node.findings.len()).filter(|&count| count > 1).sum();
-    let title = say!("What follows from what");
+    let title = say!("Causes and consequences");
     let body = html! {
         (tables::sideways(&title, picture::draw(part, &graph)))
-        @if together > 0 { p.note { (say!("Boxes with a number stand for {} findings together; the list has each.", together)) } }
-        @if graph.left_out > 0 { p.note { (say!("{} findings are not in the picture; the list shows them.", graph.left_out)) } }
+        @if together > 0 { p.note { (say!("Numbered boxes represent {} findings in total; the list shows each one.", together)) } }
+        @if graph.left_out > 0 { p.note { (say!("{} findings are not in the diagram; the list shows them.", graph.left_out)) } }
         details.rest.list { summary { (say!("As a list")) } (outline::outline(part)) }
     };
     Some(Section { name: "graph", title, count: None, body })

@@ -35,7 +35,7 @@ impl Shown {
         if entries.len() > ENTRIES {
             let rest = entries.split_off(ENTRIES - 1);
             let from = rest.iter().flat_map(|(_, from)| from.iter().copied()).collect();
-            entries.push((words::told(&say!("{} more places", rest.len())), from));
+            entries.push((words::told(&say!("{} more locations", rest.len())), from));
         }
         if entries.is_empty() {
             entries.push((words::told(&say!("root cause")), Vec::new()));
@@ -57,7 +57,7 @@ pub(super) fn draw(part: &Part<'_>, graph: &Graph) -> Markup {
     html! {
         svg class=(class) role="img" aria-labelledby={ (title) " " (about) } width=(width) height=(height)
             viewBox={ (-EDGE) " " (-EDGE) " " (width) " " (height) } {
-            title id=(title) { (say!("What follows from what")) }
+            title id=(title) { (say!("Causes and consequences")) }
             desc id=(about) { (about_it(graph)) }
             g { (lines(&laid.lines)) }
             g { @for (at, node) in graph.nodes.iter().enumerate() { (boxed(part, node, &shown[at], laid.corners[at])) } }
@@ -68,7 +68,7 @@ pub(super) fn draw(part: &Part<'_>, graph: &Graph) -> Markup {
 fn about_it(graph: &Graph) -> Text {
     let layers = graph.nodes.iter().map(|node| node.layer + 1).max().unwrap_or_default();
     say!(
-        "{} boxes in {} columns, from root causes on the left to their consequences on the right. The list below says the same.",
+        "{} boxes in {} columns, from root causes on the left to their consequences on the right. The list below has the same information.",
         graph.nodes.len(),
         layers
     )

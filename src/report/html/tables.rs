@@ -17,9 +17,9 @@ pub(super) fn sections(part: &Part<'_>) -> Vec<Section> {
 
 fn section(overview: &Overview) -> Section {
     let (name, title) = match overview.name.as_str() {
-        "inventory" => ("inventory", say!("Inventory: what Rook should have made")),
+        "inventory" => ("inventory", say!("Inventory: what Rook should have created")),
         "devices" => ("devices", say!("Devices")),
-        "ports" => ("ports", say!("Ports of the nodes")),
+        "ports" => ("ports", say!("Ports on the nodes")),
         _ => ("table", say!("{}", overview.title)),
     };
     let table = html! { @if !overview.rows.is_empty() { (sideways(&title, table(overview, &title))) } };

@@ -49,7 +49,7 @@ fn row(report: &Report, line: &Line<'_>) -> Markup {
             td {
                 @if mark.first_bad { span.badge.critical { (say!("first bad")) } " " }
                 @else if mark.bad { span.sign.warning { span aria-hidden="true" { "▲" } span.unseen { (say!("bad")) } } " " }
-                @if *more > 0 { (say!("{} (and {} alike, until {})", mark.what, more, last.strftime("%F %TZ"))) }
+                @if *more > 0 { (say!("{} (and {} similar, until {})", mark.what, more, last.strftime("%F %TZ"))) }
                 @else { (mark.what) }
                 div.source { (say!("from {}", mark.from)) }
             }
@@ -61,7 +61,7 @@ fn row(report: &Report, line: &Line<'_>) -> Markup {
 fn missing(timeline: &Timeline) -> Markup {
     html! {
         @if timeline.left_out > 0 {
-            p.note { (say!("entries left out, or without a time: {}", timeline.left_out)) }
+            p.note { (say!("entries omitted, or without a timestamp: {}", timeline.left_out)) }
         }
         @for blind in &timeline.blind { p.note { (say!("not seen: {}", blind)) } }
     }

@@ -85,7 +85,7 @@ pub(super) fn remedy(page: &mut Page, report: &Report, finding: &Finding) {
     page.hang(&[(Ink::Plain, "    ")], Ink::Plain, &finding.remedy.summary);
     if finding.remedy.fix == FixKind::Auto {
         page.line("      ", Ink::Command, &headline::fix_command_here(report, finding));
-        page.line("    ", Ink::Dim, &say!("or by hand").told(report.lang));
+        page.line("    ", Ink::Dim, &say!("or manually").told(report.lang));
     }
     finding.remedy.commands.iter().for_each(|command| page.line("      ", Ink::Command, command));
 }

@@ -26,7 +26,7 @@ pub(super) fn draw<'r>(page: &mut Page, report: &'r Report, shown: &mut BTreeSet
         page.hang(&first, Ink::Plain, &format!("{}: {told}", finding.object()));
         shown.insert(finding.id.as_str());
         if finding.causes.is_empty() && tree::below(report, finding).iter().any(|id| counts(report, id, shown)) {
-            let left = say!("what follows from it is not suppressed, and counts");
+            let left = say!("its consequences are not suppressed, and still count");
             page.hang(&[(Ink::Plain, "  ")], Ink::Warning, &left.told(report.lang));
             tree::draw(page, report, finding, shown, look);
         }
@@ -36,7 +36,7 @@ pub(super) fn draw<'r>(page: &mut Page, report: &'r Report, shown: &mut BTreeSet
         page.hang(&[(Ink::Dim, "- ")], Ink::Dim, &told.told(report.lang));
     }
     for Unread { from, message, .. } in unread {
-        let told = say!("not read, so nothing is suppressed by it: {}: {}", from, message);
+        let told = say!("not read, so it suppresses nothing: {}: {}", from, message);
         page.hang(&[(Ink::Unknown, "? ")], Ink::Plain, &told.told(report.lang));
     }
     true

@@ -30,16 +30,16 @@ pub(super) fn draw(page: &mut Page, report: &Report, look: Look) {
     }
     let dim = |page: &mut Page, text: String| page.hang(&[(Ink::Plain, "  ")], Ink::Dim, &text);
     if timeline.entries.is_empty() && timeline.blind.is_empty() {
-        dim(page, say!("nothing with a time was seen").told(report.lang));
+        dim(page, say!("nothing with a timestamp was seen").told(report.lang));
     }
     if !report.root_causes.is_empty() && !timeline.entries.iter().any(|mark| mark.first_bad) {
-        dim(page, say!("where the trouble began was not seen").told(report.lang));
+        dim(page, say!("the start of the problem was not seen").told(report.lang));
     }
     if shown.len() < lines.len() {
         dim(page, say!("lines not shown: {} (-v shows all)", lines.len() - shown.len()).told(report.lang));
     }
     if timeline.left_out > 0 {
-        dim(page, say!("entries left out, or without a time: {}", timeline.left_out).told(report.lang));
+        dim(page, say!("entries omitted, or without a timestamp: {}", timeline.left_out).told(report.lang));
     }
     for blind in &timeline.blind {
         page.hang(&[(Ink::Unknown, "? ")], Ink::Plain, blind);
@@ -86,7 +86,7 @@ fn draw_line(page: &mut Page, report: &Report, line: &Line<'_>, look: Look) {
     let what = brief(mark, look);
     let mut what = if mark.first_bad { say!("FIRST BAD: {}", what).told(report.lang) } else { what };
     if *more > 0 {
-        what = say!("{} (and {} alike, until {})", what, more, last.strftime("%TZ")).told(report.lang);
+        what = say!("{} (and {} similar, until {})", what, more, last.strftime("%TZ")).told(report.lang);
     }
     let text_ink = if mark.first_bad { Ink::Bold } else { Ink::Plain };
     page.hang(&[(Ink::Dim, &time), (ink, sign), (Ink::Dim, &kind)], text_ink, &what);

@@ -229,7 +229,7 @@ fn the_list_tells_what_is_at_hand() {
     let needs = item["needs"].to_string();
     assert!(needs.contains("delete pods in kube-system") && needs.contains("get pods/exec in rook-ceph"), "{needs}");
     let shown = bed.run("fix");
-    assert!(shown.says("The tool can do") && shown.says("kubectl rookdoctor fix OVN007"), "{shown:?}");
+    assert!(shown.says("The tool can fix") && shown.says("kubectl rookdoctor fix OVN007"), "{shown:?}");
 }
 
 #[test]
@@ -238,7 +238,7 @@ fn a_recorded_cluster_has_plans_and_no_changes() {
     let ran = bed.run(&format!("fix OVN007 --example {STALE} --yes"));
     // Connecting and recording contradict each other only by flags; the kubeconfig of the environment is not used.
     assert_eq!(ran.code, Some(5), "{ran:?}");
-    assert!(ran.says("this is a recorded cluster"), "{ran:?}");
+    assert!(ran.says("this is a bundle, not a live cluster"), "{ran:?}");
     assert_eq!(bed.double.requests(), [] as [&str; 0]);
 }
 
@@ -274,7 +274,7 @@ fn a_verification_that_was_left_is_made_up_for() {
     std::thread::sleep(std::time::Duration::from_millis(1500));
     bed.interrupt(&child);
     let left = Ran::new(&child.wait_with_output().unwrap());
-    assert!(left.code == Some(130) && left.says("all steps are taken, and not yet verified"), "{left:?}");
+    assert!(left.code == Some(130) && left.says("all steps are done, but not yet verified"), "{left:?}");
     bed.double.change(|cluster| heal::node(cluster, "ash-w2"));
     let id = bed.run("fix history -o json").json()["items"][0]["id"].as_str().unwrap().to_owned();
     let verified = bed.run(&format!("fix finish {id} --yes"));
@@ -319,7 +319,7 @@ fn answers_without_substance_hold_nothing() {
         english(&runtime.block_on(refusals(&support::bundle(tree), &cluster, &[&condition])))
     };
     let pgs = judge("status", |status| status["pgmap"] = json!({}), Condition::PgsClean);
-    assert!(pgs.contains("Ceph reports no PG"), "{pgs}");
+    assert!(pgs.contains("Ceph reports no PGs"), "{pgs}");
     let without = Condition::Quorum { without: vec!["a".to_owned()] };
     let mons = judge(
         "quorum_status",

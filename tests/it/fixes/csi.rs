@@ -292,7 +292,7 @@ fn the_ports_are_a_persons_matter_where_rook_has_no_setting() {
     for (on, code, says) in [
         ("story2-csiaddons-9070-pending", "CSI004", "v1.16.3 does not know the keys"),
         ("CSI004-rook-too-old", "CSI004", "v1.15.9 does not know the keys"),
-        ("CSI004-layout-given-up", "CSI004", "Rook 1.20 does not manage this layout any more"),
+        ("CSI004-layout-given-up", "CSI004", "Rook 1.20 no longer manages this layout"),
         ("CSI004-foreign-daemonset", "CSI004", "the ceph-csi-operator fixes the ports of CSI-Addons"),
         ("story2c-csi-operator-port", "CSI005", "upgrade Rook to v1.18.3 or later"),
     ] {

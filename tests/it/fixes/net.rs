@@ -357,7 +357,7 @@ fn a_gateway_out_of_its_subnet_is_its_owner_s_to_mend() {
     let tree = with("NET008-bridge-default-gateway", NETWORKS, "public-net", |nad| {
         config(nad, r#"{"type": "whereabouts", "range": "192.168.140.0/24"}"#);
     });
-    refuses(tree, "NET008", "the network's owner must say which gateway is right");
+    refuses(tree, "NET008", "the network's owner must confirm which gateway is correct");
 }
 
 /// What the restarts of a whole cluster wait for, told from what is not so.
@@ -518,7 +518,7 @@ fn scripts_fail_closed() {
         assert!(!ran.status.success() && said.contains(&format!("stopped: not so: {why}")), "{said}");
         assert!(bed.double.writes().is_empty());
     };
-    let nothing = "no OSD, pool or volume of the cluster exists";
+    let nothing = "the cluster has no OSDs, pools or volumes";
     stops(super::tree(NEW), "NET007", Some("persistentvolumes"), nothing);
     stops(super::tree(NEW), "NET007", Some("cephblockpools"), nothing);
     let cordoned = cordoned(super::tree("NET016-started-without-multus"), "elm-02");

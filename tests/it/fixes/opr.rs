@@ -131,7 +131,7 @@ fn guided(tree: Tree, fix: &str, says: &str) {
     let bed = Bed::serve(tree);
     let ran = bed.run(&format!("fix {fix} --yes"));
     assert_eq!(ran.code, Some(5), "{fix}: {ran:?}");
-    assert!(ran.says("Why the tool does not do it"), "{fix}: {ran:?}");
+    assert!(ran.says("Why this is not automated"), "{fix}: {ran:?}");
     assert!(ran.says(says), "{fix}: {says:?} is not in {ran:?}");
     assert!(bed.double.writes().is_empty(), "{fix}: {:?}", bed.double.writes());
 }
@@ -258,8 +258,8 @@ fn every_guard_stops_its_fix() {
 
 #[test]
 fn a_pool_is_left_to_a_person_unless_its_use_proves_what_it_is_for() {
-    guided(tree("CEPH002-nobody-uses-it"), "CEPH002", "which application uses the pool is not clear");
-    guided(tree("CEPH002-ceph-names-no-pool"), "CEPH002", "Ceph does not name the pool");
+    guided(tree("CEPH002-nobody-uses-it"), "CEPH002", "it is unclear which application uses the pool");
+    guided(tree("CEPH002-ceph-names-no-pool"), "CEPH002", "Ceph does not identify the pool");
     let unseen = Bed::of("story4-clock-and-pool-app");
     unseen.double.deny("list", "cephfilesystems");
     let ran = unseen.run("fix CEPH002 --yes");
@@ -269,7 +269,7 @@ fn a_pool_is_left_to_a_person_unless_its_use_proves_what_it_is_for() {
         "spec": {"dataPools": [{"name": "kube"}], "preservePoolNames": true, "metadataServer": {"activeCount": 1}}});
     let mut two = tree("story4-clock-and-pool-app");
     two.write(&format!("namespaces/{NS}/ceph.rook.io/cephfilesystems/other.yaml"), pool.to_string().into_bytes());
-    guided(two, "CEPH002", "which application uses the pool is not clear");
+    guided(two, "CEPH002", "it is unclear which application uses the pool");
 }
 
 #[test]

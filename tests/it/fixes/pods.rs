@@ -84,7 +84,7 @@ const GUARDED: &[Guarded] = &[
         on: "NET003-thin",
         fix: "NET003",
         meanwhile: |cluster| heal::pods(cluster, is_of("kube-multus-ds")),
-        says: "it has become Ready by itself",
+        says: "it has become Ready on its own",
     },
     Guarded {
         on: "NET003-socket-gone",
@@ -120,7 +120,7 @@ const GUARDED: &[Guarded] = &[
         on: "OVN002-crash-loop",
         fix: "OVN002",
         meanwhile: |cluster| heal::pods(cluster, is_of("ovs-ovn")),
-        says: "it has become Ready by itself",
+        says: "it has become Ready on its own",
     },
     Guarded {
         on: "OVN002-crash-loop",
@@ -156,7 +156,7 @@ const GUARDED: &[Guarded] = &[
         on: "OVN003-crash-loop",
         fix: "OVN003",
         meanwhile: |cluster| heal::pods(cluster, is_of("kube-ovn-cni")),
-        says: "it has become Ready by itself",
+        says: "it has become Ready on its own",
     },
     Guarded {
         on: "OVN004-replica-down",
@@ -168,7 +168,7 @@ const GUARDED: &[Guarded] = &[
         on: "OVN004-replica-down",
         fix: "OVN004",
         meanwhile: |cluster| heal::pods(cluster, |pod| pod["metadata"]["labels"]["app"] == "kube-ovn-controller"),
-        says: "it has become Ready by itself",
+        says: "it has become Ready on its own",
     },
     Guarded {
         on: "OVN004-replica-down",
