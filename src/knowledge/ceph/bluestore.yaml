@@ -229,7 +229,7 @@ messages:
   releases: 'ceph >=18.0.0'
   lasts: true
   means: 'this OSD is a Filestore OSD, or osd_objectstore is set to filestore, and Ceph 18 can only run BlueStore'
-  cure: Remove osd_objectstore from spec.cephConfig and the ConfigMap rook-config-override, if it is set there. If the OSD itself is Filestore, set spec.cephVersion.image back to Ceph 17, replace all Filestore OSDs one at a time, and then upgrade.
+  cure: 'Roll the image back only if no mon has run the newer version; Ceph cannot be downgraded. Remove osd_objectstore from spec.cephConfig and the ConfigMap rook-config-override, if it is set there. If the OSD itself is Filestore, set spec.cephVersion.image back to Ceph 17, replace all Filestore OSDs one at a time, and then upgrade.'
   look: ['Setting osd_objectstore']
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephConfig":{"global":{"osd_objectstore":null},"osd":{"osd_objectstore":null}}}}''', if: 'if spec.cephConfig has it'}

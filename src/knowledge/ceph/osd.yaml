@@ -273,7 +273,7 @@ messages:
   releases: 'ceph >=18'
   lasts: true
   means: 'this OSD still uses FileStore, which Ceph no longer has since Reef'
-  cure: Set spec.cephVersion.image of the CephCluster back to Quincy, so that the OSD runs again. Replace all FileStore OSDs there with new ones, one at a time, and upgrade only then.
+  cure: 'Roll the image back only if no mon has run the newer version; Ceph cannot be downgraded. Set spec.cephVersion.image of the CephCluster back to Quincy, so that the OSD runs again. Replace all FileStore OSDs there with new ones, one at a time, and upgrade only then.'
   look: ['CephCluster spec.cephVersion.image']
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v17.2.8"}}}''', if: 'only if no mon has run Reef yet'}

@@ -5,7 +5,7 @@ messages:
   releases: 'ceph =20.2.4'
   weak: true
   means: Ceph 20.2.4 refuses requests that one zone forwards to the master zone, such as the creation of a bucket
-  cure: In each multisite object store set rgw_sigv4_insecure to "true" and rgw_s3_client_max_sig_ver to "2" under spec.gateway.rgwConfig, until a release fixes it. Without multisite, look at the policy of the bucket and the keys of the user.
+  cure: 'This workaround weakens the authentication of requests. In each multisite object store set rgw_sigv4_insecure to "true" and rgw_s3_client_max_sig_ver to "2" under spec.gateway.rgwConfig, until a release fixes it. Without multisite, look at the policy of the bucket and the keys of the user.'
   run:
   - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"rgwConfig":{"rgw_sigv4_insecure":"true","rgw_s3_client_max_sig_ver":"2"}}}}''', if: 'for each multisite object store, until a release fixes it'}
   seen: '403 AccessDenied'
@@ -16,7 +16,7 @@ messages:
   releases: 'ceph =19.2.6'
   weak: true
   means: Ceph 19.2.6 refuses requests that one zone forwards to the master zone, such as the creation of a bucket
-  cure: In each multisite object store set rgw_sigv4_insecure to "true" and rgw_s3_client_max_sig_ver to "2" under spec.gateway.rgwConfig, until a release fixes it. Without multisite, look at the policy of the bucket and the keys of the user.
+  cure: 'This workaround weakens the authentication of requests. In each multisite object store set rgw_sigv4_insecure to "true" and rgw_s3_client_max_sig_ver to "2" under spec.gateway.rgwConfig, until a release fixes it. Without multisite, look at the policy of the bucket and the keys of the user.'
   run:
   - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"rgwConfig":{"rgw_sigv4_insecure":"true","rgw_s3_client_max_sig_ver":"2"}}}}''', if: 'for each multisite object store, until a release fixes it'}
   seen: '403 AccessDenied'

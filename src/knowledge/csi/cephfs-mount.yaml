@@ -159,7 +159,7 @@ messages:
   releases: 'ceph-csi <3.10.2'
   lasts: true
   means: this ceph-csi version requires fsName even in a CephFS volume that was created by hand, though the mount does not need it
-  cure: 'Recreate the PersistentVolume with fsName, the name of the filesystem, in spec.csi.volumeAttributes and with persistentVolumeReclaimPolicy: Retain; the directory in Ceph is not touched. Or upgrade ceph-csi to 3.10.2 or later (Rook 1.13.5).'
+  cure: 'Before you delete a PersistentVolume, set its persistentVolumeReclaimPolicy to Retain. Recreate the PersistentVolume with fsName, the name of the filesystem, in spec.csi.volumeAttributes and with persistentVolumeReclaimPolicy: Retain; the directory in Ceph is not touched. Or upgrade ceph-csi to 3.10.2 or later (Rook 1.13.5).'
   run:
   - {changes: 'kubectl patch pv {pv} --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'''}
   - {reads: 'kubectl get pv {pv} -o yaml > {pv}.yaml'}

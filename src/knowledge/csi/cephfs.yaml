@@ -97,7 +97,7 @@ messages:
   says: 'failed to parse preProvisionedVolume: strconv.ParseBool: parsing "{word}"'
   lasts: true
   means: staticVolume of a volume that was created by hand is {word}, and ceph-csi accepts only true and false
-  cure: 'Recreate the PersistentVolume with staticVolume: "true" in spec.csi.volumeAttributes. With reclaim policy Retain nothing in Ceph is affected.'
+  cure: 'Before you delete a PersistentVolume, set its persistentVolumeReclaimPolicy to Retain. Recreate the PersistentVolume with staticVolume: "true" in spec.csi.volumeAttributes. With reclaim policy Retain nothing in Ceph is affected.'
   look: ['PersistentVolume/{pv} spec.persistentVolumeReclaimPolicy']
   run:
   - {changes: 'kubectl patch pv {pv} --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'''}
@@ -133,7 +133,7 @@ messages:
   says: 'missing required field monitors'
   lasts: true
   means: the PersistentVolume was created by hand and does not say that it is, so the CephFS driver treats it as its oldest volume type
-  cure: 'Recreate it with staticVolume: "true", clusterID, fsName and rootPath in spec.csi.volumeAttributes, and a volumeHandle of its own; the directory in Ceph is not touched. To use an existing CSI volume a second time, take clusterID, fsName and its subvolumePath as rootPath from there.'
+  cure: 'Before you delete a PersistentVolume, set its persistentVolumeReclaimPolicy to Retain. Recreate it with staticVolume: "true", clusterID, fsName and rootPath in spec.csi.volumeAttributes, and a volumeHandle of its own; the directory in Ceph is not touched. To use an existing CSI volume a second time, take clusterID, fsName and its subvolumePath as rootPath from there.'
   look:
   - 'PersistentVolume/{pv} spec.csi.volumeAttributes.staticVolume'
   - 'PersistentVolume/{pv} spec.persistentVolumeReclaimPolicy'
@@ -194,7 +194,7 @@ messages:
   says: 'parameter ''{field}'' cannot be empty'
   lasts: true
   means: parameter {field} is in the StorageClass, or in the volume if it was created by hand, but is empty
-  cure: Recreate the StorageClass with a value for {field}, or without the line. In a PersistentVolume that was created by hand, it is in spec.csi.volumeAttributes, and the volume must be recreated with reclaim policy Retain.
+  cure: 'Before you delete a PersistentVolume, set its persistentVolumeReclaimPolicy to Retain. Recreate the StorageClass with a value for {field}, or without the line. In a PersistentVolume that was created by hand, it is in spec.csi.volumeAttributes, and the volume must be recreated with reclaim policy Retain.'
   run:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'unless the volume was created by hand, with a value for {field} or without it'}

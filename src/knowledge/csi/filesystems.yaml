@@ -48,7 +48,7 @@ messages:
   says: 'Get a newer version of e2fsck'
   lasts: true
   means: the file system of this volume was created by a newer mkfs.ext4 than the CSI plugin of this node has, so it cannot be checked or grown here
-  cure: Upgrade the CSI plugins of all nodes to the newest version that wrote volumes here; do not go back to an older one. The data is intact. To stay with the older plugin, remove the feature that the line above names with tune2fs of the newer version while the volume is not mounted.
+  cure: 'Take a snapshot of the volume first. Upgrade the CSI plugins of all nodes to the newest version that wrote volumes here; do not go back to an older one. The data is intact. To stay with the older plugin, remove the feature that the line above names with tune2fs of the newer version while the volume is not mounted.'
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_CEPH_IMAGE']
   seen: '/dev/rbd0 has unsupported feature(s): FEATURE_C12  e2fsck: Get a newer version of e2fsck!'
   source: http://e2fsprogs.sourceforge.net
@@ -121,7 +121,7 @@ messages:
   says: "xfs_repair' found errors on device {device} but could not correct them"
   lasts: true
   means: the XFS of the volume still has writes in its log, as after a power loss, and xfs_repair refuses such a log; only a mount replays it
-  cure: 'Map the image on a node where nothing uses it, mount it once by hand, and unmount and unmap it again: the mount replays the log, and the pod then starts. Never use xfs_repair -L before that, which discards the last writes. Ceph-CSI 2.0.1 and later mount first automatically: update if an older one runs.'
+  cure: 'Take a snapshot of the volume first. Map the image on a node where nothing uses it, mount it once by hand, and unmount and unmap it again: the mount replays the log, and the pod then starts. Never use xfs_repair -L before that, which discards the last writes. Ceph-CSI 2.0.1 and later mount first automatically: update if an older one runs.'
   look: ['PersistentVolume/{pv} spec.csi.volumeAttributes.imageName']
   run:
   - {disrupts: 'mount <device> <empty folder> && umount <empty folder>', on: 'the node that maps it', if: 'with the image mapped where nobody uses it'}

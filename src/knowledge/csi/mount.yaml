@@ -537,7 +537,7 @@ messages:
   says: 'volume is still in use by node, according to Node status'
   weak: true
   means: 'the node that had the volume last still lists it as in use: its pod has not terminated there, or the unmount fails'
-  cure: A short delay is normal. If it persists, delete the pods of that node that are stuck in Terminating, and get its node plugin running.
+  cure: 'Never force-delete a pod whose volume may still be mounted. A short delay is normal. If it persists, delete the pods of that node that are stuck in Terminating, and get its node plugin running.'
   seen: 'DetachVolume failed for volume "pvc-1" (UniqueName: "kubernetes.io/csi/rook-ceph.rbd.csi.ceph.com^0001") on node "node-1" : volume is still in use by node, according to Node status'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/volume/util/operationexecutor/operation_generator.go
 - id: csi-volumemounts-name-not-found

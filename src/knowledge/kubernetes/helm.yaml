@@ -246,7 +246,7 @@ messages:
   says: 'has been uninstalled due to {flag} being set'
   weak: true
   means: 'the installation by Helm was not ready in time or failed, and --{flag} removed it again'
-  cure: 'Install the Rook charts without --{flag} and --wait, since Ceph needs longer than Helm waits. First check whether a CephCluster is left that is being deleted: it must be gone, and /var/lib/rook of the nodes empty, before a new cluster is created.'
+  cure: 'Emptying /var/lib/rook destroys the mon stores of any cluster that used it. Install the Rook charts without --{flag} and --wait, since Ceph needs longer than Helm waits. First check whether a CephCluster is left that is being deleted: it must be gone, and /var/lib/rook of the nodes empty, before a new cluster is created.'
   seen: 'INSTALLATION FAILED: release rook-ceph-cluster failed, and has been uninstalled due to atomic being set: context deadline exceeded'
   source: https://github.com/helm/helm/blob/v3.19.5/pkg/action/install.go
 - id: kubernetes-updates-statefulset-spec-fields-other

@@ -94,7 +94,7 @@ messages:
   says: 'EXT4-fs error (device {device})'
   lasts: true
   means: the ext4 file system on {device} of the node is damaged, usually by a failing disk or a lost connection to it
-  cure: If {device} is an rbd device, fix Ceph first, then stop the pods that use the volume and run fsck on it. If it is a disk of the node, drain the node, boot it from another medium and run fsck; check the health of the disk before you use it again.
+  cure: 'Take a snapshot before you run fsck on a volume. If {device} is an rbd device, fix Ceph first, then stop the pods that use the volume and run fsck on it. If it is a disk of the node, drain the node, boot it from another medium and run fsck; check the health of the disk before you use it again.'
   run:
   - {disrupts: 'kubectl drain {node} --ignore-daemonsets --delete-emptydir-data', if: 'for a disk of the node, before fsck, while all PGs are active+clean'}
   - {reads: 'dmesg -T | grep -E "EXT4-fs|I/O error"; lsblk', on: '{node}'}

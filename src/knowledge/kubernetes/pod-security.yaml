@@ -98,7 +98,7 @@ messages:
 - id: kubernetes-disk-resource-already-being-used
   says: 'The disk resource ''{disk}'' is already being used by'
   means: 'Google Cloud still has the disk attached to another instance'
-  cure: Check which node it is and whether a pod there still uses the disk. If not, wait a few minutes for the detach. If the node is dead permanently, taint it with node.kubernetes.io/out-of-service=nodeshutdown:NoExecute. Detach by hand only when nothing there uses the disk.
+  cure: 'Treat a node as lost only when it is known to be powered off. Check which node it is and whether a pod there still uses the disk. If not, wait a few minutes for the detach. If the node is dead permanently, taint it with node.kubernetes.io/out-of-service=nodeshutdown:NoExecute. Detach by hand only when nothing there uses the disk.'
   run:
   - {disrupts: 'kubectl taint node <dead node> node.kubernetes.io/out-of-service=nodeshutdown:NoExecute', if: 'only if the other node is dead and powered off'}
   seen: 'AttachVolume.Attach failed for volume "pvc-bef35f1d-f729-11e8-8637-42010a8e0004" : GCE 200 - RESOURCE_IN_USE_BY_ANOTHER_RESOURCE: The disk resource ''projects/openshift-ci-infra/zones/us-east1-c/disks/kubernetes-dynamic-pvc-1'' is already being used by ''projects/openshift-ci-infra/zones/us-east1-c/instances/origin-ci-ig-n-cdgz'''

@@ -461,7 +461,7 @@ messages:
 - id: kubernetes-taint-node-kubernetes-unreachable
   says: 'taint {...}node.kubernetes.io/unreachable'
   means: the nodes that could take this pod do not respond to the control plane
-  cure: Bring the node or its network back. If it is lost permanently, delete the Node; monitors then move automatically, volumes that were attached there need the out-of-service taint first.
+  cure: 'Treat a node as lost only when it is known to be powered off. Bring the node or its network back. If it is lost permanently, delete the Node; monitors then move automatically, volumes that were attached there need the out-of-service taint first.'
   run:
   - {disrupts: 'kubectl taint node <lost node> node.kubernetes.io/out-of-service=nodeshutdown:NoExecute', if: 'if the node is lost for good and powered off, to free its volumes'}
   - {disrupts: 'kubectl delete node <lost node>', if: 'when they have moved'}

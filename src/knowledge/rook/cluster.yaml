@@ -35,7 +35,7 @@ messages:
 - id: rook-found-more-than-one-ceph-cluster-namespace
   says: 'found more than one ceph cluster in namespace "{namespace}"'
   means: the namespace {namespace} holds several CephClusters, and Rook reconciles none of them until one is left
-  cure: Delete the second CephCluster, the one without daemons of its own. Keep the one that the Secret rook-ceph-mon names as its owner. A second cluster needs a namespace of its own.
+  cure: 'Check that cleanupPolicy.confirmation is empty before you delete a CephCluster. Delete the second CephCluster, the one without daemons of its own. Keep the one that the Secret rook-ceph-mon names as its owner. A second cluster needs a namespace of its own.'
   seen: 'found more than one ceph cluster in namespace "rook-ceph". not reconciling. only one ceph cluster per namespace.'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/predicate.go
 - id: rook-fulfil-mount-request-open-run-containerd-log
@@ -60,7 +60,7 @@ messages:
   says: 'more than one CephCluster found in the namespace "{namespace}"'
   lasts: true
   means: the namespace {namespace} holds several CephClusters, and Rook reconciles none of them until one is left
-  cure: 'Delete the second CephCluster, the one without daemons of its own. Keep the one that the Secret rook-ceph-mon names as its owner. A second cluster needs a namespace of its own.'
+  cure: 'Check that cleanupPolicy.confirmation is empty before you delete a CephCluster. Delete the second CephCluster, the one without daemons of its own. Keep the one that the Secret rook-ceph-mon names as its owner. A second cluster needs a namespace of its own.'
   seen: 'E | ceph-nodedaemon-controller: more than one CephCluster found in the namespace "rook-ceph", choosing the first one "rook-ceph"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/nodedaemon/reconcile.go
 - id: rook-must-not-contain-dots
@@ -100,7 +100,7 @@ messages:
 - id: rook-only-one-cluster-cr-per-namespace-supported
   says: 'only one cluster cr per namespace is supported'
   means: the namespace holds two CephClusters, and Rook serves only the first
-  cure: Keep only the CephCluster that owns the running mons; deleting the other one does not touch its daemons. Create a second cluster in a namespace of its own.
+  cure: 'Check that cleanupPolicy.confirmation is empty before you delete a CephCluster. Keep only the CephCluster that owns the running mons; deleting the other one does not touch its daemons. Create a second cluster in a namespace of its own.'
   seen: 'skipping deletion of CephCluster "rook-ceph/test". CephCluster CR "rook-ceph" already exists in this namespace. only one cluster cr per namespace is supported.'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/controller.go
 - id: rook-perform-validation-before-cluster-creation-context

@@ -10,7 +10,7 @@ messages:
 - id: rook-check-mon-quorum-wait-exceeded-max-retry
   says: 'failed to check mon quorum {mon}: failed to wait for mon quorum: exceeded max retry count waiting for monitors to reach quorum'
   means: 'mon {mon} alone forms no quorum within five minutes: in a new cluster it has usually found the data of a former one below dataDirHostPath, otherwise the operator cannot reach it'
-  cure: Remove the old mon directories from dataDirHostPath (/var/lib/rook) on every node by moving them aside, if this cluster never worked, the former one is abandoned, and the log of init-mon-fs says "already exists"; then delete the mon pod. Otherwise open ports 3300 and 6789 from the operator to the mon.
+  cure: 'Never touch the mon directories of a cluster that holds data. Remove the old mon directories from dataDirHostPath (/var/lib/rook) on every node by moving them aside, if this cluster never worked, the former one is abandoned, and the log of init-mon-fs says "already exists"; then delete the mon pod. Otherwise open ports 3300 and 6789 from the operator to the mon.'
   run:
   - {destroys: 'mv -n mon-{mon} mon-{mon}.former', on: 'the node of the mon', if: 'only if this cluster never worked and the former one is given up, on the monitor''s node, below dataDirHostPath'}
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-mon,mon={mon}', if: 'after the directory was moved'}
