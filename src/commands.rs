@@ -74,7 +74,9 @@ pub fn run(cli: &Cli, screen: &Screen) -> Result<Exit, Failed> {
 fn load_site_facts(cli: &Cli) -> Result<(), Failed> {
     let is_completion = matches!(cli.command, Some(Command::Complete { .. } | Command::Completion { .. }));
     let directory = cli.choice.knowledge.as_deref().filter(|path| !is_completion && !path.as_os_str().is_empty());
-    directory.map_or(Ok(()), knowledge::load_directory).map_err(|error| {
+    let Some(directory) = directory else { return Ok(()) };
+    let kinds: Vec<&str> = crate::facts::kinds::ALL.iter().map(|it| it.kind).collect();
+    knowledge::load_directory(directory, &kinds).map_err(|error| {
         Failed::usage(anyhow::anyhow!(
             "{error}. Correct it (docs/knowledge.md has the format), or run without --knowledge and ROOKDOCTOR_KNOWLEDGE"
         ))

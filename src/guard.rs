@@ -87,7 +87,7 @@ pub fn allowed(names: &[String]) -> anyhow::Result<Vec<&'static Check>> {
         }
     }
     if checks.is_empty() {
-        bail!("no check is named whose findings may be mended");
+        bail!("no check is allowed to be fixed");
     }
     Ok(checks)
 }

@@ -74,7 +74,7 @@ pub fn objects(wanted: &Wanted) -> Vec<Manifest> {
     });
     all.push(plain(binding(wanted, &wanted.into, "report")));
     all.push(Manifest {
-        about: vec!["Events at the CephCluster are made in its namespace.".into()],
+        about: vec!["Events for the CephCluster are created in its namespace.".into()],
         object: role(
             &wanted.places.cluster,
             "events",

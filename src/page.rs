@@ -110,7 +110,7 @@ impl Page {
     /// The name of a part of a finding.
     pub fn label(&mut self, text: &str) {
         self.blank();
-        self.line("  ", Ink::Dim, text);
+        self.hang(&[(Ink::Plain, "  ")], Ink::Dim, text);
     }
 
     /// A paragraph whose first line begins with these pieces; the others are indented as far.

@@ -105,7 +105,7 @@ pub async fn publish(live: &Live, place: &Place, looks: &[(Diagnosis, Report)]) 
     if let Some(why) = before.flood() {
         let place = format!("ConfigMap {ns}/{}", place.name);
         published.notes.push(format!(
-            "no Event was made for what is new: what was told before is not known ({why}); {place} knows it from now on"
+            "no Event was created for new findings: what was reported before is unknown ({why}); {place} knows it from now on"
         ));
     }
     tell(live, looks, &news, &spot, &mut published).await;
@@ -127,7 +127,7 @@ async fn tell(
             let count = report.root_causes.len();
             if count > 0 {
                 published.notes.push(format!(
-                    "no Event was made for {count} root causes: no CephCluster was seen that it could stand at"
+                    "no Event was created for {count} root causes: there is no CephCluster to attach it to"
                 ));
             }
             continue;
@@ -144,7 +144,7 @@ async fn tell(
             }
         }
         if let Some(why) = failure {
-            published.failures.push(format!("not all Events at {regarding} were made: {why}"));
+            published.failures.push(format!("not all Events for {regarding} were created: {why}"));
         }
         failed.extend(untold);
     }
@@ -156,7 +156,7 @@ async fn tell(
         Ok((content::memory_only(&open)?, ()))
     });
     if let Err(why) = forgotten.await {
-        published.failures.push(format!("what could not be told will not be told again: {why}"));
+        published.failures.push(format!("what could not be reported will not be retried: {why}"));
     }
 }
 

@@ -19,7 +19,7 @@ use crate::facts::manifest::MANIFEST;
 pub enum PackError {
     #[error("{0} exists. Name another place with -f, or replace it with --overwrite")]
     Exists(String),
-    #[error("{0} is no recorded cluster, so it is not replaced. Name another place with -f")]
+    #[error("{0} is not a bundle, so it is not overwritten. Choose another path with -f")]
     NotOurs(String),
     #[error("cannot write {path}: {source}")]
     Write { path: String, source: io::Error },

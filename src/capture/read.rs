@@ -70,7 +70,7 @@ impl Read {
             }
             Self::Fact(fact) => match live.fetch(fact).await?.answer {
                 Answer::Text(text) => Ok(Got::Text(text)),
-                _ => Err(Why::Malformed("the answer is no text".into())),
+                _ => Err(Why::Malformed("the output is not text".into())),
             },
             Self::Ask { ns, command } => {
                 let words = command.words();

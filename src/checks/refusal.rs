@@ -66,7 +66,11 @@ impl<'t> Refusal<'t> {
                 say!("ServiceAccount {} cannot {} in {}: its roles lack that permission", account, self.what(), place)
             }
             None => {
-                say!("ServiceAccount {} cannot {} at the cluster scope: its roles lack that permission", account, self.what())
+                say!(
+                    "ServiceAccount {} cannot {} at the cluster scope: its roles lack that permission",
+                    account,
+                    self.what()
+                )
             }
         }
     }

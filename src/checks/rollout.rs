@@ -62,8 +62,10 @@ pub(crate) fn rollout(
         Evidence::field(&object, "its pods", format!("recreated since {since}, the DaemonSet on {made}"))
             .at(Some(since)),
     ];
-    let change =
-        say!("all were recreated with the image {}, so the image or a change that came with it is at fault (inferred)", listed(images));
+    let change = say!(
+        "all were recreated with the image {}, so the image or a change that came with it is at fault (inferred)",
+        listed(images)
+    );
     Ok(Some(Rollout { change, since: Some(since), evidence, images: Vec::new() }))
 }
 

@@ -345,5 +345,5 @@ fn schedule(text: &str) -> Result<String, String> {
     let fields: Vec<&str> = text.split(' ').collect();
     let is_name = text.strip_prefix('@').is_some_and(|name| name.bytes().all(|byte| byte.is_ascii_lowercase()));
     let is_right = is_name || (fields.len() == 5 && fields.iter().all(|field| !field.is_empty() && is_cron(field)));
-    if is_right { Ok(text.to_owned()) } else { Err("it is no schedule such as \"*/15 * * * *\" or @hourly".into()) }
+    if is_right { Ok(text.to_owned()) } else { Err("it is not a schedule such as \"*/15 * * * *\" or @hourly".into()) }
 }

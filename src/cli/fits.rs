@@ -18,35 +18,35 @@ pub(super) fn contradiction(cli: &Cli, name: Option<&str>) -> Option<String> {
             _ => {}
         }
         if let Some(live) = connection_flag(&source.connection) {
-            return Some(format!("`serve` serves a recorded cluster, {live} connects to a live one"));
+            return Some(format!("`serve` serves a bundle, {live} connects to a live cluster"));
         }
     }
     if source.bundle.is_some() && choice.example.is_some() {
         return Some("--bundle and --example both say what to diagnose: give one of them".into());
     }
     if let (Some(recorded), Some(live)) = (recorded, connection_flag(&source.connection)) {
-        return Some(format!("{recorded} reads a recorded cluster, {live} connects to a live one: give one of them"));
+        return Some(format!("{recorded} reads a bundle, {live} connects to a live cluster: give one of them"));
     }
     if let Some(message) = repeated_or_several(cli, recorded) {
         return Some(message);
     }
     if let (Some(recorded), Some(Command::Capture(_))) = (recorded, &cli.command) {
-        return Some(format!("{recorded} reads a recorded cluster, `capture` records a live one"));
+        return Some(format!("{recorded} reads a bundle, `capture` reads a live cluster"));
     }
     if let (Some(recorded), Some(Command::Manifests(_))) = (recorded, &cli.command) {
-        return Some(format!("{recorded} reads a recorded cluster, `manifests` is about a live one"));
+        return Some(format!("{recorded} reads a bundle, `manifests` is for a live cluster"));
     }
     if let (Some(recorded), Some(Command::Probe(_))) = (recorded, &cli.command) {
-        return Some(format!("{recorded} reads a recorded cluster, `probe` asks from inside the pods of a live one"));
+        return Some(format!("{recorded} reads a bundle, `probe` runs inside the pods of a live cluster"));
     }
     if let (Some(recorded), Some(Command::Publish(_))) = (recorded, &cli.command) {
-        return Some(format!("{recorded} reads a recorded cluster, `publish` writes to a live one"));
+        return Some(format!("{recorded} reads a bundle, `publish` writes to a live cluster"));
     }
     if let (Some(recorded), Some(Command::Guard(_))) = (recorded, &cli.command) {
-        return Some(format!("{recorded} reads a recorded cluster, `guard` mends a live one"));
+        return Some(format!("{recorded} reads a bundle, `guard` fixes a live cluster"));
     }
     if let (Some(recorded), Some(Command::Rbac(_))) = (recorded, &cli.command) {
-        return Some(format!("{recorded} reads a recorded cluster, `rbac` is about a live one"));
+        return Some(format!("{recorded} reads a bundle, `rbac` is for a live cluster"));
     }
     if let Some(Command::Rbac(Rbac { namespace_only: true, .. })) = &cli.command
         && source.all_namespaces
@@ -141,7 +141,7 @@ fn repeated_or_several(cli: &Cli, recorded: Option<&str>) -> Option<String> {
         }
         _ if several && choice.wait => Some("--wait waits for one cluster, --contexts names several".into()),
         (Some(recorded), _) if choice.wait => {
-            Some(format!("{recorded} reads a recorded cluster, which stays as it is: --wait is for a live one"))
+            Some(format!("{recorded} reads a bundle, which never changes: --wait is for a live cluster"))
         }
         _ if choice.wait && choice.fail_on == Some(FailOn::Never) => {
             Some("--fail-on never is content with every state: --wait would not wait".into())

@@ -241,7 +241,7 @@ fn human(summary: &Summary) -> String {
         text += &format!("  the name mapping, to be kept private: {}\n", clean(replaced, LINE));
     }
     if let Some(report) = report {
-        text += &format!("  for the issue: attach the recording, and paste {}\n", clean(report, LINE));
+        text += &format!("  for the issue: attach the bundle, and paste {}\n", clean(report, LINE));
         if *size > issue::AT_MOST {
             text += "  it is larger than the 25 MB that GitHub takes\n";
         }

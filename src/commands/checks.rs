@@ -46,7 +46,11 @@ pub(super) fn of_area(area: Area, format: Format, lang: Lang, screen: &Screen) -
             page.hang(&[(Ink::Plain, "  ")], Ink::Dim, first_sentence(&about.unwrap_or_default()));
         }
         page.blank();
-        page.line("", Ink::Dim, &say!("kubectl rookdoctor explain CODE shows the documentation for a check").told(lang));
+        page.line(
+            "",
+            Ink::Dim,
+            &say!("kubectl rookdoctor explain CODE shows the documentation for a check").told(lang),
+        );
         page.finish()
     })
 }

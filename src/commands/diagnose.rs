@@ -93,9 +93,9 @@ pub(super) fn has_folder(path: &Path) -> anyhow::Result<()> {
     let (file, folder) = (path.display(), folder.display());
     anyhow::ensure!(
         path.parent().is_none_or(|at| at.as_os_str().is_empty() || at.is_dir()),
-        "cannot write {file}: there is no folder {folder}; make it first, or name another"
+        "cannot write {file}: directory {folder} does not exist; create it first, or choose another"
     );
-    anyhow::ensure!(!path.is_dir(), "cannot write {file}: it is a folder; name a file in it");
+    anyhow::ensure!(!path.is_dir(), "cannot write {file}: it is a directory; specify a file in it");
     Ok(())
 }
 

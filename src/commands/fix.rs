@@ -369,7 +369,9 @@ async fn shown(
                     allowed[at] = Some(false);
                     refusals.push(say!("you are not allowed to {}", needed[at]));
                 }
-                Err(why) => refusals.push(say!("could not check whether you are allowed to {}: {}", needed[at], why.text())),
+                Err(why) => {
+                    refusals.push(say!("could not check whether you are allowed to {}: {}", needed[at], why.text()))
+                }
             }
         }
         if flags.dry_run == Some(DryRun::Server) && refusals.is_empty() {

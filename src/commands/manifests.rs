@@ -75,7 +75,7 @@ pub(super) fn run(cli: &Cli, flags: &Manifests, screen: &Screen) -> Result<Exit,
 fn checked(cli: &Cli, flags: &Manifests) -> Result<(), String> {
     let names = [&cli.source.namespace, &cli.source.operator_namespace, &flags.into].into_iter().flatten();
     if let Some(wrong) = names.chain(&flags.also).find(|name| !is_name(name)) {
-        return Err(format!("{wrong:?} is no name of a namespace"));
+        return Err(format!("{wrong:?} is not a valid namespace name"));
     }
     if cli.source.timeout >= NO_LIMIT {
         return Err("a run on a schedule must end: give it a --timeout".into());
@@ -104,7 +104,7 @@ fn wanted(cli: &Cli, flags: &Manifests, places: Places) -> Wanted {
 fn about_guard(wanted: &Wanted, guarded: &Guarded) -> Vec<String> {
     let Wanted { places, into, .. } = wanted;
     let codes: Vec<&str> = guarded.checks.iter().map(|check| check.code).collect();
-    let does = if guarded.dry_run { "tells how it would mend" } else { "mends" };
+    let does = if guarded.dry_run { "reports what it would fix" } else { "mends" };
     let mut about = vec![format!(
         "kubectl-rookdoctor {} as a guard, in {into}, for the CephCluster in {}: it {does} what {} find, and may do what \
          that takes.",
@@ -122,7 +122,7 @@ fn about_guard(wanted: &Wanted, guarded: &Guarded) -> Vec<String> {
         ));
     }
     about.push(format!(
-        "The image is {}: made of .ci/Containerfile; --image names that of your registry.",
+        "The image is {}: built from .ci/Containerfile; use --image for the one in your registry.",
         wanted.image
     ));
     about
@@ -169,7 +169,7 @@ fn about(wanted: &Wanted) -> Vec<String> {
         )
     });
     about.push(format!(
-        "The image is {}: made of .ci/Containerfile; --image names that of your registry.",
+        "The image is {}: built from .ci/Containerfile; use --image for the one in your registry.",
         wanted.image
     ));
     about

@@ -31,7 +31,7 @@ pub(super) fn run(cli: &Cli, flags: &Probe, screen: &Screen) -> Result<Exit, Fai
         let started = Instant::now();
         let opened = open(target, scope.timeout).await?;
         let (cluster, places) = find(&opened, scope.clone()).await?;
-        let live = opened.live().ok_or_else(|| Failed::unseen(anyhow::anyhow!("a recording has no network")))?;
+        let live = opened.live().ok_or_else(|| Failed::unseen(anyhow::anyhow!("a bundle has no network")))?;
         told.say(&format!("asking from {} pods", places.askers.len()));
         let left = scope.timeout.saturating_sub(started.elapsed()).max(Duration::from_secs(1));
         Ok(prove(live, &cluster, &places, left).await)

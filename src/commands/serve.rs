@@ -40,8 +40,7 @@ pub(super) fn run(cli: &Cli, flags: &Serve, screen: &Screen) -> Result<Exit, Fai
 }
 
 async fn serve(recording: Recording, name: String, flags: Serve, screen: Screen) -> Result<Exit, Failed> {
-    let bundle =
-        tokio::task::spawn_blocking(|| recording.one()).await.context("the recording could not be read")??.bundle;
+    let bundle = tokio::task::spawn_blocking(|| recording.one()).await.context("the bundle could not be read")??.bundle;
     // First of all the port, so that no kubeconfig leads to somebody else.
     let listener = TcpListener::bind(("127.0.0.1", flags.port)).await.map_err(|error| {
         let text = format!(
@@ -55,7 +54,7 @@ async fn serve(recording: Recording, name: String, flags: Serve, screen: Screen)
     let namespace = namespace(&bundle).await;
     let config = kubeconfig(&name, &format!("http://{address}/{key}"), &namespace);
     for damage in bundle.tree().damage().iter().map(String::as_str).chain(bundle.tree().cut()) {
-        screen.complain(&format!("warning: not all of the recording could be read: {damage}"));
+        screen.complain(&format!("warning: not all of the bundle could be read: {damage}"));
     }
     let recorded = bundle.now().strftime("%Y-%m-%d %H:%MZ").to_string();
     let server = Arc::new(Server::new(bundle).await);
@@ -73,7 +72,7 @@ async fn serve(recording: Recording, name: String, flags: Serve, screen: Screen)
         }
     };
     screen.complain(&format!(
-        "serving {name} on {address}, as it was at {recorded}; try: {export}; kubectl get pods -A (Ctrl-C ends it)"
+        "serving {name} on {address}, as it was at {recorded}; try: {export}; kubectl get pods -A (press Ctrl-C to stop)"
     ));
     let app = Router::new().fallback(move |request: Request| {
         let (server, key) = (Arc::clone(&server), key.clone());

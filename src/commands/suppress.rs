@@ -50,5 +50,5 @@ pub(super) fn run(flags: &Suppress, format: Format, screen: &Screen) -> Result<(
 fn read_back(document: &Document) -> Result<Entry, Failed> {
     let wrong = |mistakes: Vec<String>| Failed::usage(anyhow::anyhow!("{}", mistakes.join("; ")));
     let mut entries = parse(&json::json(document)?, "").map_err(wrong)?;
-    entries.pop().ok_or_else(|| Failed::usage(anyhow::anyhow!("no entry was made")))
+    entries.pop().ok_or_else(|| Failed::usage(anyhow::anyhow!("no entry was added")))
 }

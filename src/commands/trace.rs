@@ -157,7 +157,7 @@ fn nothing(typed: &str, seen: &[(Report, Trace)]) -> Failed {
             "nothing was seen that is called \"{typed}\", but not everything could be looked at: {}{hint}",
             reason.english()
         ),
-        None => anyhow::anyhow!("no pod, claim, volume, OSD, node or pool is called \"{typed}\"{hint}"),
+        None => anyhow::anyhow!("no pod, PVC, volume, OSD, node or pool is called \"{typed}\"{hint}"),
     })
 }
 

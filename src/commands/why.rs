@@ -117,7 +117,7 @@ pub(super) async fn look(
         };
         let hint = lookup::hint(&near.unwrap_or_default());
         return Err(Failed::unseen(anyhow::anyhow!(
-            "no pod, claim, node or daemon is called \"{typed}\"{place}; write it as web-0, shop/web-0, pvc/shop/data, node/w1 or osd.3{hint}"
+            "no pod, PVC, node or daemon is called \"{typed}\"{place}; write it as web-0, shop/web-0, pvc/shop/data, node/w1 or osd.3{hint}"
         )));
     }
     Ok(looks)

@@ -61,10 +61,10 @@ mod tests {
             .step(Command::reads("kubectl -n csi get pods"))
             .auto();
         let adapted_remedy = adapted(of_rook, &cluster);
-        assert!(adapted_remedy.summary.english().contains("the pods of the driver in csi"));
+        assert!(adapted_remedy.summary.english().contains("the driver's pods in csi"));
         assert_eq!(adapted_remedy.commands, ["ceph auth ls", "kubectl -n csi get pods"]);
         assert_eq!(adapted_remedy.fix, FixKind::Guided);
-        let plain = Remedy::guided(say!("look at the node")).step(Command::reads("kubectl get nodes")).auto();
+        let plain = Remedy::guided(say!("check the node")).step(Command::reads("kubectl get nodes")).auto();
         assert_eq!(adapted(plain.clone(), &cluster), plain);
     }
 }

@@ -119,7 +119,7 @@ fn stayed(page: &mut Page, stayed: &[Stayed], verbose: bool) {
     codes.sort_unstable();
     codes.dedup();
     if !codes.is_empty() {
-        page.hang(&[(Ink::Plain, "  ")], Ink::Dim, &format!("and {} (-v tells)", codes.join(", ")));
+        page.hang(&[(Ink::Plain, "  ")], Ink::Dim, &format!("and {} (see -v)", codes.join(", ")));
     }
 }
 
@@ -173,7 +173,7 @@ fn changes(page: &mut Page, changes: &[Change], verbose: bool) {
             }
         }
         if order.len() > most {
-            page.line("  ", Ink::Dim, &format!("and {} more (-v tells)", order.len() - most));
+            page.line("  ", Ink::Dim, &format!("and {} more (see -v)", order.len() - most));
         }
     }
 }

@@ -47,18 +47,18 @@ const LINK: &str = "a link or a device, not followed";
 /// Why a recording could not be opened.
 #[derive(Debug, thiserror::Error)]
 pub enum BundleError {
-    #[error("cannot read {path}: {source}. Name a folder, an archive, or pasted outputs")]
+    #[error("cannot read {path}: {source}. Specify a directory, an archive, or pasted output")]
     Open { path: String, source: io::Error },
-    #[error("{path} is not a recording: {reason}")]
+    #[error("{path} is not a bundle: {reason}")]
     NotAnArchive { path: String, reason: String },
     #[error(
-        "{path} holds no recorded cluster{within}. Name the folder or archive that one of these wrote: {known}; or what \
+        "{path} contains no cluster data{within}. Specify the directory or archive that one of these wrote: {known}; or what \
          one of these printed: {printed}",
         known = layout::KNOWN,
         printed = pieces::KNOWN
     )]
     NoCluster { path: String, within: String },
-    #[error("{path} holds no recorded cluster as far as it can be read: {reason}")]
+    #[error("{path} contains no cluster data as far as it can be read: {reason}")]
     CutOff { path: String, reason: String },
     #[error(
         "{path} holds several clusters: {names}. A diagnosis takes them all; for anything else name the folder or \
@@ -208,7 +208,7 @@ impl Opener {
                 Start::Other(what) => return Err(what.into()),
             };
         }
-        Err("it is packed more than three times over: unpack it and name the folder".into())
+        Err("it is packed more than three times over: unpack it and specify the directory".into())
     }
 
     /// A file of an archive that no layout has a place for: it may be an archive itself, or a text, which counts where

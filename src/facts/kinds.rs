@@ -93,7 +93,7 @@ pub(super) fn check_names(kind: Kind, object: &Value) -> Result<(), String> {
     let bad =
         ["/metadata/name", "/metadata/namespace", "/spec/nodeName"].into_iter().find(|field| !is_name(text(field)));
     bad.map_or(Ok(()), |field| {
-        Err(format!("{} {:.40?}: {field} is no name that an API server takes", kind.kind, text("/metadata/name")))
+        Err(format!("{} {:.40?}: {field} is not a name that the API server accepts", kind.kind, text("/metadata/name")))
     })
 }
 

@@ -74,7 +74,7 @@ enum Place {
 const BESIDE: [&str; 3] = ["timestamp", "gather.log", "aggregated-discovery-apis.yaml"];
 const DAMAGED: &str = "damaged or cut off gzip, not read";
 const TOO_LARGE: &str = "unpacks to more than 1 GiB, not read";
-const NO_ROOM: &str = "the recording holds more than 1 GiB, not read";
+const NO_ROOM: &str = "the bundle contains more than 1 GiB, not read";
 
 /// Whether any format has a place for this path, below whatever folders it lies.
 pub(super) fn is_wanted(path: &str) -> bool {

@@ -43,7 +43,7 @@ impl Format {
                  nothing is known"
             }
             Self::Dump => {
-                "it has no custom resources, so not even the CephCluster, no answers of Ceph, no claims, ConfigMaps or \
+                "it has no custom resources, so not even the CephCluster, no Ceph output, no PVCs, ConfigMaps or \
                  Leases, and no logs of earlier containers"
             }
             Self::SupportBundle => {
@@ -52,8 +52,8 @@ impl Format {
             }
             Self::Insights => "it has no more than the nodes and the status of the CephCluster",
             Self::Sos => "it has only answers of Ceph, and nothing of Kubernetes",
-            Self::Gather => "it has no answers of Ceph that a program can read, and of a kind without objects no trace",
-            Self::Pieces => "what nobody pasted is unknown, neither well nor broken",
+            Self::Gather => "it has no Ceph output that a program can read, and of a kind without objects no trace",
+            Self::Pieces => "what was not pasted is unknown, neither healthy nor broken",
         }
     }
 }

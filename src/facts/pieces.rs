@@ -102,7 +102,7 @@ fn what(piece: &Piece) -> String {
         }
         Found::Table(table) => match table.kind().or_else(asked) {
             Some(kind) => format!("table of {}", kind.plural),
-            None => "a table that no check reads; its -o yaml tells more".to_owned(),
+            None => "a table that no check reads; its -o yaml shows more".to_owned(),
         },
         Found::Nothing => format!("no {}", asked().map_or("objects", |kind| kind.plural)),
         Found::Answer(answer) => format!("ceph {}", answer.command),

@@ -36,13 +36,11 @@ impl Recorded {
     pub fn notes(&self) -> Vec<Text> {
         let cut = self.bundle.tree().cut().map(|why| say!("Part of the bundle was not read: {}", why));
         let others = (!self.others.is_empty()).then(|| {
-            say!(
-                "Other bundles from this cluster, older or less complete, were not read: {}",
-                self.others.join(", ")
-            )
+            say!("Other bundles from this cluster, older or less complete, were not read: {}", self.others.join(", "))
         });
-        let elsewhere = (self.bundle.format() == Some(Format::Dump) && !has_rook(self.bundle.tree()))
-            .then(|| say!("This dump contains no Rook namespace: capture it again with `kubectl cluster-info dump -A`"));
+        let elsewhere = (self.bundle.format() == Some(Format::Dump) && !has_rook(self.bundle.tree())).then(|| {
+            say!("This dump contains no Rook namespace: capture it again with `kubectl cluster-info dump -A`")
+        });
         cut.into_iter().chain(others).chain(elsewhere).collect()
     }
 }

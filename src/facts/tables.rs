@@ -80,6 +80,11 @@ pub struct PodRow {
 }
 
 impl PodRow {
+    /// Whether a container restarted within about the last three hours, which the printer gives in minutes.
+    pub(crate) fn has_just_restarted(&self) -> bool {
+        !self.restarted.is_empty() && !self.restarted.contains(['h', 'd', 'y'])
+    }
+
     /// The rows whose names begin so. Tables of pods are sorted by name.
     pub fn named<'r>(rows: &'r [Self], prefix: &str) -> &'r [Self] {
         let from = rows.partition_point(|row| row.name.as_str() < prefix);

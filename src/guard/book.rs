@@ -56,7 +56,7 @@ async fn read(source: &dyn Source, ns: &str) -> Result<Option<Value>, Why> {
     let fact = Fact::Whole { kind: kinds::CONFIG_MAP, ns: ns.to_owned(), name: NAME.to_owned() };
     match source.fetch(&fact).await?.answer {
         Answer::Objects(objects) => Ok(objects.into_iter().next()),
-        _ => Err(Why::Malformed("it is no object".into())),
+        _ => Err(Why::Malformed("it is not an object".into())),
     }
 }
 

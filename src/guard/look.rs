@@ -66,7 +66,10 @@ impl Asked<'_> {
             };
         };
         if let Some(run) = failed(self.history, self.of).into_iter().rfind(|run| run.begun.finding == self.finding) {
-            return Answer::Left(format!("fix {} was made for the same at {}, and did not help", run.id, run.at));
+            return Answer::Left(format!(
+                "fix {} was applied for the same fault at {}, and did not help",
+                run.id, run.at
+            ));
         }
         if let Some(why) = against(diagnosis, placed, &fresh) {
             return why;
@@ -82,7 +85,10 @@ impl Asked<'_> {
         };
         let failed = failed(self.history, self.of);
         let run = failed.iter().find(|run| stands(&run.begun.finding))?;
-        let why = format!("fix {} of {} did not help: no other is made until that is over", run.id, run.begun.finding);
+        let why = format!(
+            "fix {} of {} did not help: no other fix is applied until that fault is resolved",
+            run.id, run.begun.finding
+        );
         Some(why)
     }
 
@@ -117,7 +123,7 @@ impl Asked<'_> {
         let asked = futures::future::join_all(needed.iter().map(|permission| self.live.may(permission))).await;
         let refused = needed.iter().zip(asked).filter_map(|(permission, may)| match may {
             Ok(Ok(())) => None,
-            Ok(Err(_)) => Some(format!("it may not {permission}")),
+            Ok(Err(_)) => Some(format!("it is not allowed to {permission}")),
             Err(why) => Some(format!("whether it may {permission} could not be asked: {why}")),
         });
         refused.collect()

@@ -20,7 +20,7 @@ pub fn metrics(standing: &Standing, now: Timestamp, dry_run: bool) -> anyhow::Re
     };
     for (what, help, value) in [
         ("observed_timestamp_seconds", "When the guard last looked, as Unix time.", now.as_second() as f64),
-        ("dry_run", "1 while the guard only tells what it would do.", f64::from(dry_run)),
+        ("dry_run", "1 while the guard only reports what it would do.", f64::from(dry_run)),
         ("stopped", "1 while a fix did not help and its fault is still there.", f64::from(standing.stopped)),
         ("blind", "What the guard cannot see of what it guards.", standing.blind.len() as f64),
     ] {

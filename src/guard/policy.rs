@@ -55,7 +55,7 @@ impl FromStr for Hours {
             (hour < 24 && minute < 60).then_some(hour * 60 + minute)
         };
         let hours = text.split_once('-').and_then(|(from, to)| Some(Self { from: minutes(from)?, to: minutes(to)? }));
-        hours.ok_or_else(|| format!("{text:?} is no part of a day such as 22:00-06:00"))
+        hours.ok_or_else(|| format!("{text:?} is not a time window such as 22:00-06:00"))
     }
 }
 
@@ -71,12 +71,12 @@ impl Policy {
     pub fn forbids(&self, begun: &[Timestamp], now: Timestamp) -> Option<String> {
         const A_DAY: SignedDuration = SignedDuration::from_hours(24);
         if !self.hours.cover(now) {
-            return Some(format!("fixes are made from {} UTC only", self.hours));
+            return Some(format!("fixes are applied from {} UTC only", self.hours));
         }
         let ago = |at: &Timestamp| now.duration_since(*at);
         let today = begun.iter().filter(|at| ago(at) < A_DAY).count();
         if today >= self.per_day {
-            return Some(format!("{today} fixes were made within 24 hours, and that is the limit"));
+            return Some(format!("{today} fixes were applied within 24 hours, and that is the limit"));
         }
         let every = SignedDuration::try_from(self.every).unwrap_or(SignedDuration::MAX);
         let last = begun.iter().max().filter(|at| ago(at) < every)?;
@@ -123,7 +123,7 @@ mod tests {
         assert_eq!(forbids(&[], "12:00"), "");
         assert_eq!(forbids(&["12:00"], "12:15"), "");
         assert_eq!(forbids(&["12:00"], "12:14"), "the last fix began at 12:00:00Z, and from one to the next it is 15m");
-        assert!(forbids(&["01:00", "02:00", "03:00"], "12:00").contains("3 fixes were made within 24 hours"));
+        assert!(forbids(&["01:00", "02:00", "03:00"], "12:00").contains("3 fixes were applied within 24 hours"));
         assert!(forbids(&[], "20:00").contains("from 00:00-20:00 UTC only"));
         let yesterday = "2026-01-01T11:59:00Z".parse().unwrap();
         assert_eq!(policy.forbids(&[yesterday, yesterday, yesterday], at("12:00")), None);

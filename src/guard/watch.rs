@@ -98,7 +98,7 @@ impl Guard<'_> {
     pub async fn run(&self) -> Result<(), String> {
         let mut memory = Memory { user: self.live.user().await.unwrap_or_else(|| "guard".into()), ..Memory::default() };
         let codes: Vec<&str> = self.allowed.iter().map(|check| check.code).collect();
-        let mode = if self.dry_run { "it only tells what it would do" } else { "it mends what it may" };
+        let mode = if self.dry_run { "it only reports what it would do" } else { "it applies the allowed fixes" };
         self.tell(None, (Word::Watching, format!("{}; {mode}", codes.join(", "))));
         while !self.is_stopped() {
             let followed = Followed::new(self.live.reopened());

@@ -217,7 +217,7 @@ impl FromStr for Condition {
             }
         };
         let parts: Vec<&str> = rest.splitn(3, ' ').collect();
-        let number = |text: &str| text.parse::<f64>().map_err(|_| format!("{text:?} in {words:?} is no number"));
+        let number = |text: &str| text.parse::<f64>().map_err(|_| format!("{text:?} in {words:?} is not a number"));
         let (path, test) = match parts.as_slice() {
             [path] => (path, Test::There),
             ["no", path] => (path, Test::Absent),

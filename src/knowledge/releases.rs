@@ -191,7 +191,7 @@ fn short(version: Version) -> String {
 }
 
 fn condition(text: &str) -> Result<(Product, Relation, Version), String> {
-    let wrong = || format!("{text:?} is no condition such as \"rook >=1.18\"");
+    let wrong = || format!("{text:?} is not a condition such as \"rook >=1.18\"");
     let (name, rest) = text.split_at(text.find(['<', '>', '=']).ok_or_else(wrong)?);
     let signs = rest.find(|c: char| c.is_ascii_digit() || c == 'v').ok_or_else(wrong)?;
     let relation = match rest[..signs].trim() {
@@ -206,7 +206,7 @@ fn condition(text: &str) -> Result<(Product, Relation, Version), String> {
     if rest[signs..].contains(['<', '>', '=']) {
         return Err(wrong());
     }
-    let product = Product::named(name.trim()).ok_or_else(|| format!("{name:?} is no product"))?;
+    let product = Product::named(name.trim()).ok_or_else(|| format!("{name:?} is not a known product"))?;
     Ok((product, relation, version(&rest[signs..]).ok_or_else(wrong)?))
 }
 

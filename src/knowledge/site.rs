@@ -11,7 +11,8 @@ use super::validate::validate;
 static SITE: OnceLock<Vec<Record>> = OnceLock::new();
 
 /// Adds the facts in a directory to the built-in ones. Call it once, before anything calls [`super::all`].
-pub fn load_directory(directory: &Path) -> Result<(), FileError> {
+/// A condition may only name one of `kinds`.
+pub fn load_directory(directory: &Path, kinds: &[&str]) -> Result<(), FileError> {
     let entries = files::read(directory)?;
     if entries.is_empty() {
         return Err(Location::of_file(directory).error("no .yaml file in this directory has a fact"));
@@ -22,7 +23,7 @@ pub fn load_directory(directory: &Path) -> Result<(), FileError> {
     }
     for entry in &entries {
         let name = if entry.id.is_empty() { entry.list } else { &entry.id };
-        validate(entry, &ids).map_err(|reason| entry.location.error(format!("{name}: {reason}")))?;
+        validate(entry, &ids, kinds).map_err(|reason| entry.location.error(format!("{name}: {reason}")))?;
     }
     let is_first = SITE.set(entries.iter().map(record).collect()).is_ok();
     is_first.then_some(()).ok_or_else(|| Location::of_file(directory).error("the facts are already in use"))

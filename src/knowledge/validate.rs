@@ -6,18 +6,17 @@ use serde::de::DeserializeOwned;
 
 use super::files::Entry;
 use super::{Choice, Condition, Failure, Fault, Look, Message, Origin, Pattern, Refutation, Setting, Subject, Words};
-use crate::facts::kinds;
 
 /// Placeholders that are filled from the objects around a finding, not from the message.
 const CONTEXT: &str = "ns operator_ns cluster rook node mon osd object object_ns object_kind workload pod claim \
     claim_ns pv storageclass pool filesystem store nad nad_ns subnet";
 
-/// Returns the first problem of a fact. `ids` are the ids of all facts.
-pub(super) fn validate(entry: &Entry, ids: &BTreeSet<&str>) -> Result<(), String> {
+/// Returns the first problem of a fact. `ids` are the ids of all facts, `kinds` the kinds of objects that are read.
+pub(super) fn validate(entry: &Entry, ids: &BTreeSet<&str>, kinds: &[&str]) -> Result<(), String> {
     match entry.list {
-        "messages" => message(&parse(entry)?, ids),
+        "messages" => message(&parse(entry)?, ids, kinds),
         "failures" => failure(&parse(entry)?),
-        "faults" => parse::<Fault>(entry)?.conditions.iter().try_for_each(kind),
+        "faults" => parse::<Fault>(entry)?.conditions.iter().try_for_each(|it| kind(it, kinds)),
         "objects" => parse::<Origin>(entry).map(drop),
         "settings" => parse::<Setting>(entry).map(drop),
         "options" => parse::<Choice>(entry)?.validate(),
@@ -33,7 +32,7 @@ fn pattern(pattern: &Pattern) -> Result<(), String> {
     if pattern.anchor().is_empty() { Err("a pattern needs at least one fixed word".to_owned()) } else { Ok(()) }
 }
 
-fn message(message: &Message, ids: &BTreeSet<&str>) -> Result<(), String> {
+fn message(message: &Message, ids: &BTreeSet<&str>, kinds: &[&str]) -> Result<(), String> {
     pattern(&message.says)?;
     if message.says.find(&message.seen.replace("\\\"", "\"")).is_none() {
         return Err("`says` does not match `seen`".to_owned());
@@ -47,7 +46,7 @@ fn message(message: &Message, ids: &BTreeSet<&str>) -> Result<(), String> {
     let fields = message.look.iter().filter_map(|look| if let Look::Field(field) = look { Some(field) } else { None });
     let refuting =
         message.refuted_by.iter().filter_map(|it| if let Refutation::Field(it) = it { Some(it) } else { None });
-    message.conditions.iter().chain(&message.fix).chain(fields).chain(refuting).try_for_each(kind)?;
+    message.conditions.iter().chain(&message.fix).chain(fields).chain(refuting).try_for_each(|it| kind(it, kinds))?;
     placeholders(message)
 }
 
@@ -71,9 +70,9 @@ fn can_be_applied(fix: &Condition) -> bool {
     can_be_patched && fix.change(&Words::new()).is_some()
 }
 
-fn kind(condition: &Condition) -> Result<(), String> {
+fn kind(condition: &Condition, kinds: &[&str]) -> Result<(), String> {
     match &condition.subject {
-        Subject::Named { kind, .. } if kinds::ALL.iter().all(|known| known.kind != kind.as_str()) => {
+        Subject::Named { kind, .. } if !kinds.contains(&kind.as_str()) => {
             Err(format!("the program does not read objects of kind {kind}"))
         }
         _ => Ok(()),

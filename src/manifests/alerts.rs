@@ -40,7 +40,7 @@ pub fn rules(schedule: &str) -> Value {
             pages::address("OSD011")),
         alert("RookdoctorGuardStopped", "rookdoctor_guard_stopped == 1", "1m", "warning",
             &format!("A fix of the guard did not help{WHERE}"),
-            "It makes no other fix while that fault is there. `kubectl rookdoctor fix history` tells what it did.",
+            "It applies no other fix while that fault lasts. `kubectl rookdoctor fix history` shows what it did.",
             pages::guide("guard")),
         alert("RookdoctorGone",
             &format!("time() - rookdoctor_observed_timestamp_seconds > {too_old} \

@@ -11,7 +11,7 @@ pub fn write(folder: &Path, files: &[(String, String)]) -> anyhow::Result<()> {
     let told = || format!("cannot write to {}", folder.display());
     fs::create_dir_all(folder).with_context(told)?;
     let is_empty = fs::read_dir(folder).with_context(told)?.next().is_none();
-    anyhow::ensure!(is_empty, "{} is not empty: name a new folder", folder.display());
+    anyhow::ensure!(is_empty, "{} is not empty: specify a new directory", folder.display());
     for (name, text) in files {
         fs::write(folder.join(name), text).with_context(told)?;
     }

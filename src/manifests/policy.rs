@@ -20,7 +20,7 @@ pub(super) fn policy(wanted: &Wanted, metadata: &Value) -> Manifest {
         "Nothing may connect to the pod. It may connect to DNS, to the API server and, if there is one, to the \
          Pushgateway, as far as a NetworkPolicy can say that everywhere:"
             .into(),
-        "The API server is no pod and its addresses differ from cluster to cluster, so only its ports are named: that \
+        "The API server is not a pod and its addresses differ from cluster to cluster, so only its ports are named: that \
          of the Service (443), and that of the server itself (6443, or --api-port), because most networks judge after \
          the Service's address was replaced. Whoever knows the addresses adds them as `to: - ipBlock`."
             .into(),

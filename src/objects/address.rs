@@ -22,7 +22,7 @@ pub fn is_masked_name(name: &str) -> bool {
 }
 
 /// What is said of what has such a name.
-pub const NAMELESS: &str = "its name was taken out of the recording";
+pub const NAMELESS: &str = "its name was redacted from the bundle";
 
 #[cfg(test)]
 mod tests {

@@ -49,7 +49,7 @@ pub struct Setting {
 
 impl Settings {
     pub fn parse(dump: &Value) -> Result<Self, String> {
-        let entries = dump.as_array().ok_or("the answer is no list")?;
+        let entries = dump.as_array().ok_or("the output is not a list")?;
         let mut by_name = serde_json::Map::new();
         for entry in entries {
             if let (Some(name), Some(value)) = (entry["name"].as_str(), entry.get("value")) {

@@ -22,7 +22,7 @@ pub static OVERVIEW: Overview = Overview {
     name: "devices",
     title: "DEVICES",
     beside: &device_skipped::CHECK,
-    columns: &["node", "device", "verdict", "as told by"],
+    columns: &["node", "device", "verdict", "reported by"],
     needs: &[Row::CephClusters, Row::PreparePods, Row::OsdPods, Row::OsdMetadata],
     run,
 };

@@ -23,7 +23,7 @@ impl FromStr for To {
                 Ok(Self::Rook(format!("v{}", version.trim_start_matches('v'))))
             }
             Some(("ceph", image)) if tag(image).and_then(release).is_some() => Ok(Self::Ceph(image.to_owned())),
-            _ => Err("it is neither rook=v1.20.6 nor ceph=quay.io/ceph/ceph:v19.2.3, with a full release".into()),
+            _ => Err("it is neither rook=v1.20.6 nor ceph=quay.io/ceph/ceph:v19.2.3, with a full version".into()),
         }
     }
 }

@@ -131,7 +131,7 @@ fn within(path: &Path) -> anyhow::Result<Vec<PathBuf>> {
     if !path.is_dir() {
         return Ok(vec![path.to_owned()]);
     }
-    let unreadable = |error: io::Error| anyhow::anyhow!("cannot read the folder {}: {error}", path.display());
+    let unreadable = |error: io::Error| anyhow::anyhow!("cannot read the directory {}: {error}", path.display());
     let entries = path.read_dir().map_err(unreadable)?;
     let mut files: Vec<PathBuf> =
         entries.map(|entry| entry.map(|entry| entry.path())).collect::<Result<_, _>>().map_err(unreadable)?;
@@ -140,7 +140,7 @@ fn within(path: &Path) -> anyhow::Result<Vec<PathBuf>> {
         file.is_file() && ["yaml", "yml", "json"].contains(&extension)
     });
     files.sort();
-    anyhow::ensure!(!files.is_empty(), "the folder {} has no .yaml, .yml or .json file", path.display());
+    anyhow::ensure!(!files.is_empty(), "the directory {} has no .yaml, .yml or .json file", path.display());
     Ok(files)
 }
 
@@ -162,7 +162,7 @@ impl Files {
             serde_saphyr::from_multiple_with_options(text, yaml::limits()).map_err(|error| {
                 let is_template = text.contains("{{");
                 let hint = if is_template { "; if it is a template, render it first (helm template)" } else { "" };
-                anyhow::anyhow!("{file} is no YAML: {error}{hint}")
+                anyhow::anyhow!("{file} is not valid YAML: {error}{hint}")
             })?;
         let text: Arc<str> = text.into();
         for document in documents {
@@ -198,7 +198,8 @@ impl Files {
             return;
         }
         if manifest.kind().is_empty() || manifest.text_at("/apiVersion").is_empty() || manifest.name().is_empty() {
-            self.left.push(say!("{} is not a Kubernetes object: it has no apiVersion, kind or name", manifest.spot("")));
+            self.left
+                .push(say!("{} is not a Kubernetes object: it has no apiVersion, kind or name", manifest.spot("")));
             return;
         }
         let is_namespaced = manifest.known().is_some_and(|kind| kind.namespaced);
@@ -329,7 +330,7 @@ mod tests {
     #[test]
     fn what_cannot_be_read_says_where() {
         let error = |text: &str| Files::default().add("x.yaml", text, "").unwrap_err().to_string();
-        assert!(error("a: [1\nb: }").contains("x.yaml is no YAML"));
+        assert!(error("a: [1\nb: }").contains("x.yaml is not valid YAML"));
         assert!(error("a: {{ .Values.x }}\nb: }").contains("helm template"));
     }
 }

@@ -156,8 +156,9 @@ pub(super) fn unjudged<'c>(
         let runs = cluster.status.version.image == *image && !cluster.status.version.version.is_empty();
         let is_judged = tells || runs || image.is_empty() || is_open(image);
         let spot = manifest.spot("/spec/cephVersion/image");
-        (!is_judged)
-            .then(|| say!("{}: the image {} does not show its Ceph version, so the version was not checked", spot, image))
+        (!is_judged).then(|| {
+            say!("{}: the image {} does not show its Ceph version, so the version was not checked", spot, image)
+        })
     });
     open.into_iter().chain(nameless).collect()
 }

@@ -203,5 +203,8 @@ fn on_hosts() -> Step {
         Command::reads("ls -A /var/lib/rook 2>/dev/null").note("anything in dataDirHostPath is of an earlier cluster"),
         Command::reads(LSBLK).note("a disk for an OSD has no FSTYPE and no partitions"),
     ];
-    Step::new(say!("check what is only visible on the hosts, as root on each of them"), commands.map(|it| it.on("each host")))
+    Step::new(
+        say!("check what is only visible on the hosts, as root on each of them"),
+        commands.map(|it| it.on("each host")),
+    )
 }

@@ -158,7 +158,11 @@ impl Installation<'_> {
         Some(match manager(&toolbox.metadata) {
             Manager::GitOps(tool) => in_git(what, &tool),
             Manager::Helm { release, .. } => Step::new(
-                say!("{}, with toolbox.image in the Helm release {}, unless the chart has already done so", what, release),
+                say!(
+                    "{}, with toolbox.image in the Helm release {}, unless the chart has already done so",
+                    what,
+                    release
+                ),
                 [],
             ),
             Manager::Nobody => {

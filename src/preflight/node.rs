@@ -106,7 +106,11 @@ fn lost(cluster: &Cluster, loss: &Loss, answer: &mut Answer) {
         let shown = listed(stops.iter().take(4));
         let summary = match (loss.is_certain, stops.len()) {
             (true, count @ ..=4) => {
-                say!("{} would be unavailable for reads and writes: {}", plural!(count, "1 volume", "{} volumes"), shown)
+                say!(
+                    "{} would be unavailable for reads and writes: {}",
+                    plural!(count, "1 volume", "{} volumes"),
+                    shown
+                )
             }
             (true, count) => say!("{} volumes would be unavailable for reads and writes, including {}", count, shown),
             (false, count) => {
@@ -228,12 +232,14 @@ impl There {
             answer.reasons.push(Reason::of(&pgs_unavailable::CHECK, Some(&object), summary));
         }
         for budget in &self.budgets {
-            let summary = say!("a drain would block: the PodDisruptionBudget {} currently allows no disruptions", budget.name);
+            let summary =
+                say!("a drain would block: the PodDisruptionBudget {} currently allows no disruptions", budget.name);
             let reason = Reason::of(&drain_blocked::CHECK, Some(budget), summary);
             answer.reasons.push(Reason { severity: Severity::Warning, ..reason });
         }
         for (check, name) in self.alone {
-            let summary = say!("all running daemons of {} are on this node: it will be down until they run elsewhere", name);
+            let summary =
+                say!("all running daemons of {} are on this node: it will be down until they run elsewhere", name);
             answer.reasons.push(Reason { severity: Severity::Info, ..Reason::of(check, Some(&here), summary) });
         }
         if let Some((left, all)) = self.ovn.filter(|(left, all)| left * 2 <= *all) {

@@ -54,9 +54,7 @@ pub(super) async fn spelling(files: &Files, cluster: Option<&dyn Source>, rook: 
         }
     }
     if !later.is_empty() {
-        answer
-            .notes
-            .push(say!("the Rook version is unknown, and not every version supports these: {}", listed(later)));
+        answer.notes.push(say!("the Rook version is unknown, and not every version supports these: {}", listed(later)));
     }
     if !unchecked.is_empty() {
         answer.notes.push(say!(

@@ -252,7 +252,10 @@ impl Way<'_> {
             let text = match *stage {
                 Stage::Rook(version) => {
                     rook = format!("v{}.<patch>", dotted(version));
-                    say!("upgrade Rook to the latest version of {}, and wait until everything is healthy", dotted(version))
+                    say!(
+                        "upgrade Rook to the latest version of {}, and wait until everything is healthy",
+                        dotted(version)
+                    )
                 }
                 Stage::Kubernetes(version) => say!("upgrade Kubernetes to {}", dotted(version)),
                 Stage::Ceph(version) => {
@@ -269,7 +272,8 @@ impl Way<'_> {
                 }
                 Stage::CephTarget => {
                     let Some((image, to)) = aim.ceph.as_deref().zip(aim.ceph_release()) else { continue };
-                    let what = say!("upgrade Ceph to {}, once everything is healthy", format!("{}.{}.{}", to.0, to.1, to.2));
+                    let what =
+                        say!("upgrade Ceph to {}, once everything is healthy", format!("{}.{}.{}", to.0, to.1, to.2));
                     steps.extend(self.installed.upgrade_ceph(what, image, &rook));
                     ceph = Some(image);
                     continue;
@@ -326,11 +330,17 @@ impl Way<'_> {
         let rook = aim.rook.as_deref().or(self.installed.operator.image_tag()).and_then(release);
         match (first_to_run(target.0), rook) {
             (Some(first), Some(rook)) if rook < first => {
-                let summary =
-                    say!("Ceph {} needs Rook {} or later, and {} would be running", target.0, written(first), written(rook));
+                let summary = say!(
+                    "Ceph {} needs Rook {} or later, and {} would be running",
+                    target.0,
+                    written(first),
+                    written(rook)
+                );
                 answer.reasons.push(self.reason(&version_unsupported::CHECK, summary));
             }
-            (None, _) => answer.blind.push(say!("Ceph {} is unknown to this tool: check which Rook version supports it", target.0)),
+            (None, _) => answer
+                .blind
+                .push(say!("Ceph {} is unknown to this tool: check which Rook version supports it", target.0)),
             _ => {}
         }
         answer

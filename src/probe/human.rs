@@ -25,7 +25,7 @@ pub fn page(answer: &Answer, lang: Lang, look: Look) -> String {
     let counted = [
         say!("{}", answer.cluster),
         plural!(nodes.len(), "1 node", "{} nodes"),
-        plural!(answer.links.len(), "1 way", "{} ways"),
+        plural!(answer.links.len(), "1 path", "{} paths"),
     ];
     page.line("  ", Ink::Dim, &counted.iter().map(told).collect::<Vec<_>>().join(" · "));
     for network in [Network::Public, Network::Cluster, Network::Pod] {

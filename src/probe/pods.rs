@@ -63,7 +63,7 @@ pub async fn make(live: &Live, wanted: &Wanted) -> Result<(), (Exit, String)> {
             );
             (Exit::FixNotApplied, why)
         }
-        why => (Exit::Unknown, format!("the pods could not be made: {why}")),
+        why => (Exit::Unknown, format!("the pods could not be created: {why}")),
     })?;
     let owner = json!([{"apiVersion": "v1", "kind": "ConfigMap", "name": OWNER, "uid": owner["metadata"]["uid"]}]);
     let owned = wanted.pods.iter().cloned().map(|mut pod| {
@@ -75,7 +75,7 @@ pub async fn make(live: &Live, wanted: &Wanted) -> Result<(), (Exit, String)> {
 
 async fn make_pod(live: &Live, ns: &str, pod: Value) -> Result<Value, (Exit, String)> {
     let made = live.write(&create(kinds::POD, ns, &pod), false).await;
-    made.map_err(|why| (Exit::Unknown, format!("the pods could not be made: {why}")))
+    made.map_err(|why| (Exit::Unknown, format!("the pods could not be created: {why}")))
 }
 
 /// The pods as they are when all are Ready, or when the time is over.
@@ -130,7 +130,7 @@ pub async fn clean(live: &Live, ns: &str, mark: Option<&str>) -> Result<(), Stri
         let is_final = matches!(&refused, Some(Written::Refused(Why::Forbidden(_)) | Written::Denied(_)));
         if is_final || Instant::now() >= end {
             let why = refused.map(|why| format!(": {why}")).unwrap_or_default();
-            return Err(format!("not all is gone that the probe made in {ns}{why}"));
+            return Err(format!("could not delete everything that the probe created in {ns}{why}"));
         }
         sleep(if refused.is_none() { POLL / 4 } else { POLL }).await;
     }

@@ -79,7 +79,7 @@ pub fn wanted(facts: &Facts<'_>, mark: &str) -> Result<Wanted, Gap> {
         nodes: names,
         owner: json!({"apiVersion": "v1", "kind": "ConfigMap",
             "metadata": {"name": OWNER, "namespace": ns, "labels": {LABEL: mark}},
-            "data": {"about": "made by `kubectl rookdoctor probe --create`; delete it, and its pods go, too"}}),
+            "data": {"about": "created by `kubectl rookdoctor probe --create`; deleting it also deletes its pods"}}),
         pods: Vec::new(),
     };
     for (at, node) in wanted.nodes.iter().enumerate() {

@@ -27,7 +27,7 @@ impl FromStr for Gateway {
     type Err = String;
 
     fn from_str(text: &str) -> Result<Self, String> {
-        let uri: Uri = text.parse().map_err(|error| format!("{text:?} is no address: {error}"))?;
+        let uri: Uri = text.parse().map_err(|error| format!("{text:?} is not a valid URL: {error}"))?;
         let scheme = uri.scheme_str().unwrap_or_default();
         if !["http", "https"].contains(&scheme) || uri.host().is_none_or(str::is_empty) {
             return Err(format!("{text:?} is not http://HOST[:PORT] or https://HOST[:PORT]"));

@@ -97,7 +97,8 @@ fn needs_probe(finding: &Finding) -> bool {
     let is_probe = |command: &String| command.starts_with("kubectl rookdoctor") && command.ends_with(" probe");
     let is_of_network = |check: &&Check| matches!(check.state, Heartbeats | MonHeard | OperatorReachesMons | Requests);
     finding.remedy.commands.iter().any(is_probe)
-        || (finding.confidence == Confidence::Low && ALL.iter().any(|check| check.code == finding.code && is_of_network(check)))
+        || (finding.confidence == Confidence::Low
+            && ALL.iter().any(|check| check.code == finding.code && is_of_network(check)))
 }
 
 /// The command that shows what to do, and asks before it changes anything.

@@ -209,11 +209,7 @@ fn suppressed(text: &mut String, report: &Report) {
         line!(text, "- {}", say!("matches nothing: {} {}: {}", code, plain(object), told).told(lang));
     }
     for Unread { from, message, .. } in unread {
-        line!(
-            text,
-            "- {}",
-            say!("not read, so it suppresses nothing: {}: {}", plain(from), plain(message)).told(lang)
-        );
+        line!(text, "- {}", say!("not read, so it suppresses nothing: {}: {}", plain(from), plain(message)).told(lang));
     }
 }
 

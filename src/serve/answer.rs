@@ -100,7 +100,7 @@ impl Answer {
         let within = target.ns.as_ref().map_or(String::new(), |ns| format!(" in the namespace {ns:?}"));
         let message = match resource.as_str() {
             "secrets" => "Secrets are never recorded".to_owned(),
-            _ => format!("this is a recorded cluster, and {resource}{within} were not recorded"),
+            _ => format!("this is a bundle, not a live cluster, and {resource}{within} were not recorded"),
         };
         // Of these kubectl asks in passing, and does without where a server has none.
         let spare = ["limitranges", "resourcequotas"].contains(&resource.as_str())

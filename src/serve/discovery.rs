@@ -81,8 +81,7 @@ impl Server {
             ["healthz" | "livez" | "readyz", ..] => Answer::text(200, "ok"),
             ["openapi", ..] => {
                 // Of a failure in any other form kubectl would not show the text.
-                let message =
-                    "this is a recorded cluster: the schemas that explain and validation need are not recorded";
+                let message = "this is a bundle, not a live cluster: the schemas that explain and validation need are not recorded";
                 Answer::text(501, message)
             }
             ["api"] | ["apis"] if aggregated.is_some() => {

@@ -212,7 +212,7 @@ impl Server {
         let known = known.iter().take(SHOWN).map(String::as_str).collect::<Vec<_>>().join(", ");
         let hint = if known.is_empty() { String::new() } else { format!("; recorded were: {known}{more}") };
         let line: String = command.words.join(" ").chars().take(200).collect();
-        format!("this is a recorded cluster, and `{line}` was not recorded{hint}")
+        format!("this is a bundle, not a live cluster, and `{line}` was not recorded{hint}")
     }
 
     /// A command whose output and exit status lie in files of their own.

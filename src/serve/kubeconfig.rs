@@ -10,8 +10,8 @@ const MARK: &str = "# Written by `kubectl rookdoctor serve`";
 /// A kubeconfig whose only context leads to this address.
 pub fn kubeconfig(context: &str, url: &str, namespace: &str) -> String {
     format!(
-        "{MARK}: a recorded cluster, for reading only, as long as that command runs.\n\
-         # Whoever knows the address can read the recording.\n\
+        "{MARK}: a read-only bundle, served as long as that command runs.\n\
+         # Anyone who knows the address can read the bundle.\n\
          apiVersion: v1\n\
          kind: Config\n\
          current-context: {context}\n\

@@ -37,7 +37,7 @@ impl Server {
                 }
                 let previous = if previous { "previous " } else { "" };
                 let message = format!(
-                    "this is a recorded cluster, and the {previous}log of container {container} in pod {} was not recorded",
+                    "this is a bundle, not a live cluster, and the {previous}log of container {container} in pod {} was not recorded",
                     target.name
                 );
                 Answer::failure(501, NOT_CAPTURED, &message, details(target))

@@ -7,7 +7,7 @@ use super::resources::Target;
 use super::{Asked, protobuf};
 
 /// Why everything else is refused.
-pub const READ_ONLY: &str = "this is a recorded cluster: nothing can be changed in it";
+pub const READ_ONLY: &str = "this is a bundle, not a live cluster: nothing can be changed in it";
 
 /// Answers who the user is and what is allowed.
 pub fn review(target: &Target<'_>, asked: &Asked) -> Answer {

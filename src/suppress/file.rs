@@ -140,7 +140,7 @@ fn entry(item: Item, from: &str) -> Result<Entry, String> {
     let object = given(item.object).ok_or(
         "object is missing: write what the finding's id says after its code, such as Node/w1, or \"**\" for any",
     )?;
-    let pattern = pattern(&object).map_err(|error| format!("object {object:?} is no pattern: {error}"))?;
+    let pattern = pattern(&object).map_err(|error| format!("object {object:?} is not a valid pattern: {error}"))?;
     let reason = given(item.reason).ok_or("reason is missing: say why this may be")?;
     let expires = given(item.expires).ok_or("expires is missing: write a date, such as 2026-01-31, or never")?;
     let Until(expires) = until(&expires)?;
@@ -167,7 +167,7 @@ pub fn until(text: &str) -> Result<Until, String> {
     let date: Option<Date> = (text.len() == "2026-01-31".len()).then(|| text.parse().ok()).flatten();
     let last = date.and_then(end);
     let wrong =
-        || format!("{text:.40?} is no date such as 2026-01-31, no time such as 2026-01-31T18:00:00Z, and not never");
+        || format!("{text:.40?} is not a date such as 2026-01-31, a time such as 2026-01-31T18:00:00Z, or never");
     Ok(Until(Some(last.ok_or_else(wrong)?)))
 }
 

@@ -204,7 +204,8 @@ mod tests {
         .unwrap();
         let told = of_container(&ObjectRef::node("x"), &status);
         let told: Vec<_> = told.iter().map(|it| (it.what.english(), it.bad, it.at.to_string())).collect();
-        let (end, back) = ("container osd ended: OOMKilled, exit status 137", "container osd runs again, restart 3");
+        let (end, back) =
+            ("container osd ended: OOMKilled, exit status 137", "container osd is running again, restart 3");
         assert_eq!(
             told,
             [

@@ -240,7 +240,9 @@ fn attachment(sight: &Sight<'_>, known: &Parts<'_>, pod: &Pod) -> Option<Link> {
     let broken = if pod.status.phase == "Running" { WEAK } else { BROKEN };
     match (here, elsewhere) {
         (Some(here), _) if here.attached => Some(link(State::Well, say!("to {}", node))),
-        (Some(_), Some(other)) => Some(link(broken, say!("not attached to {} yet, but attached to {}", node, other.node))),
+        (Some(_), Some(other)) => {
+            Some(link(broken, say!("not attached to {} yet, but attached to {}", node, other.node)))
+        }
         (Some(_), None) => Some(link(broken, say!("not attached to {} yet", node))),
         (None, _) if !is_needed => None,
         (None, Some(other)) => Some(link(broken, say!("none for {}, but attached to {}", node, other.node))),

@@ -157,12 +157,10 @@ fn monitors(facts: &Facts<'_>, object: &CephCluster) -> Result<Option<Stage>, Ga
             Stage::counted(&MONITORS, (quorum, wanted), say!("{} of {} in quorum", quorum, wanted))
         }
         // The operator makes the first mgr when there is a quorum.
-        None if !mgrs.is_empty() => Stage::counted(&MONITORS, (running, wanted), say!("{} of {} running", running, wanted)),
-        None => Stage::new(
-            &MONITORS,
-            State::Going,
-            say!("{} of {} running; quorum status unknown", running, wanted),
-        ),
+        None if !mgrs.is_empty() => {
+            Stage::counted(&MONITORS, (running, wanted), say!("{} of {} running", running, wanted))
+        }
+        None => Stage::new(&MONITORS, State::Going, say!("{} of {} running; quorum status unknown", running, wanted)),
     };
     Ok(Some(stage.for_pods(facts, missing)))
 }

@@ -73,8 +73,10 @@ pub fn picture(course: &Course, frame: &Frame<'_>) -> String {
     let head: Vec<String> = std::iter::once(frame.name.to_owned()).chain(title).chain(time).collect();
     page.line("", Ink::Bold, &brief(&head.join(" · "), frame.width));
     if let Some(since) = frame.lost {
-        let lost =
-            say!("the API server has been unreachable for {}: showing the last known state", duration(since, frame.now));
+        let lost = say!(
+            "the API server has been unreachable for {}: showing the last known state",
+            duration(since, frame.now)
+        );
         page.hang_unwrapped(&[(Ink::Unknown, "? ")], Ink::Plain, &brief(&frame.told(&lost), frame.width - 2));
     }
     let stuck = course.stuck(frame.now).or(course.unfinished().next()).filter(|_| frame.cause.is_some());

@@ -196,7 +196,7 @@ fn an_invalid_pg_count_is_not_taken_for_the_limit_per_osd() {
         let pgp_num = "Error ERANGE: 'pgp_num' must be greater than 0 and lower or equal than 'pg_num'";
         let pg_num = "Error ERANGE: 'pg_num' must be greater than 0 and less than or equal to 65536 (you may adjust)";
         assert!(advice(pgp_num).contains("osd_pool_default_pgp_num"), "{failed}");
-        assert!(advice(pg_num).contains("Take pg_num out"), "{failed}");
+        assert!(advice(pg_num).contains("Remove pg_num from"), "{failed}");
         assert!(advice("").contains("mon_max_pg_per_osd"), "{failed}");
     }
 }

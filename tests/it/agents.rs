@@ -144,10 +144,10 @@ fn what_goes_wrong_is_told_and_the_next_call_is_answered() {
     for (tool, arguments, part) in [
         ("diagnose", json!({"bundle": "/does/not/exist"}), "cannot read /does/not/exist"),
         ("diagnose", json!({"bundle": "-"}), "cannot read -"),
-        ("diagnose", json!({"bundle": "/dev/stdin"}), "neither a file nor a folder"),
+        ("diagnose", json!({"bundle": "/dev/stdin"}), "neither a file nor a directory"),
         ("diagnose", json!({"bundle": "a", "context": "b"}), "give one of them"),
         ("diagnose", json!({"server": "a"}), "takes no \"server\""),
-        ("why", json!({"object": "nobody-0"}), "no pod, claim, node or daemon is called"),
+        ("why", json!({"object": "nobody-0"}), "no pod, PVC, node or daemon is called"),
         ("explain", json!({"code": "OVN0007"}), "do you mean OVN007"),
         ("plan_fix", json!({}), "needs \"finding\""),
     ] {
@@ -355,7 +355,7 @@ fn an_answer_does_not_pretend() {
     let mut agent = Agent::start(&["--kubeconfig", config.to_str().unwrap()]);
     let plan = agent.data("plan_fix", json!({"finding": "OVN007"}));
     let refusals = plan["plans"][0]["refusals"].to_string();
-    assert!(refusals.contains("you may not delete pods"), "{plan}");
+    assert!(refusals.contains("you are not allowed to delete pods"), "{plan}");
     let folder = tempfile::tempdir().unwrap();
     let cut = folder.path().join("cut.tar.gz");
     fs::write(&cut, &examples::find("healthy-classic-podnet").unwrap().archive[..2000]).unwrap();

@@ -382,7 +382,7 @@ fn a_public_issue_gets_a_recording_and_its_report() {
     assert!(report.contains("NODE011") && !report.contains("agate") && !report.contains("double"), "{report}");
     assert_eq!(names(folder.path()), ["case.md", "case.replaced.tsv", "case.tgz"]);
     let again = run(&double, folder.path(), "capture --for-issue -f other.tgz");
-    assert!(said(&again).contains("attach the recording, and paste other.md"), "{}", said(&again));
+    assert!(said(&again).contains("attach the bundle, and paste other.md"), "{}", said(&again));
     for (args, why) in [("-f -", "two files"), ("-f case.tgz", "--overwrite")] {
         let refused = run(&double, folder.path(), &format!("capture --for-issue {args}"));
         assert!(refused.status.code() == Some(64) && said(&refused).contains(why), "{args}: {}", said(&refused));

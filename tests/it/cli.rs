@@ -155,7 +155,7 @@ fn after_a_reboot() -> Diagnosis {
     let stale = Finding::critical(
         ovs.clone(),
         say!("{} rebooted, and its ovs-ovn pod still serves what was true before: nothing on the node gets a pod network", "ash-w2"),
-        Remedy::guided(say!("delete the ovs-ovn pod of {} and wait: kube-ovn-cni, Multus, CoreDNS, the gateway, the monitor and the OSDs there come back by themselves", "ash-w2"))
+        Remedy::guided(say!("delete the ovs-ovn pod on {} and wait: kube-ovn-cni, Multus, CoreDNS, the gateway, the monitor and the OSDs there come back by themselves", "ash-w2"))
             .step(shell::Command::disrupts("kubectl -n kube-system delete pod ovs-ovn-kc2tb"))
             .step(shell::Command::reads("kubectl -n kube-system get pods -o wide --field-selector spec.nodeName=ash-w2 --watch-only=false")),
     )
@@ -318,7 +318,7 @@ fn an_object_is_told_its_root_cause() {
     let claim = stdout(&why("apps/data-postgres-0", "story4c-quorum-lost"));
     assert!(claim.contains("marl-1 is not Ready"), "{claim}");
     let well = why("osd.0", "healthy-classic-podnet");
-    assert_eq!((well.status.code(), stdout(&well).starts_with("✔ nothing is known")), (Some(0), true));
+    assert_eq!((well.status.code(), stdout(&well).starts_with("✔ no known problems")), (Some(0), true));
     // Ceph does not answer there: not all checks could look.
     let unsure = why("node/quarz-cp1", "story1-nad-default-route");
     assert_eq!((unsure.status.code(), stdout(&unsure).starts_with("? nothing was found")), (Some(3), true));
@@ -483,7 +483,7 @@ fn wrong_usage_is_64_and_says_what_is_wrong() {
         (&["--only", "EXT", "--skip", "EXT"], "no check is left"),
         (&["--example", "story5"], "do you mean story5-kubeovn-after-reboot"),
         (&["--example", "zzz"], "see `kubectl rookdoctor examples`"),
-        (&["--bundle", "b", "diagnose", "--context", "c"], "--context connects to a live one"),
+        (&["--bundle", "b", "diagnose", "--context", "c"], "--context connects to a live cluster"),
         (&["--timeout", "soon"], "not a time"),
     ] {
         let output = run(args);
@@ -655,7 +655,8 @@ fn the_catalogue_and_each_page_can_be_read() {
     assert!(stdout(&run(&["explain", "NET"])).contains("NET007 nad-default-route"));
     let health_code = stdout(&run(&["explain", "pool_app_not_enabled"]));
     assert!(health_code.contains("CEPH002 pool-application-missing"), "{health_code}");
-    for part in ["What it looks at", "Confirm by hand", "Reads\n", "It may explain\n", "MON003 mons-start-slowly, at "]
+    for part in
+        ["What it looks at", "Confirm by hand", "Reads\n", "Possible consequences\n", "MON003 mons-start-slowly, at "]
     {
         assert!(page.contains(part), "{part} in {page}");
     }

@@ -112,7 +112,7 @@ fn what_is_no_look_says_so() {
         (r#"{"apiVersion": "rookdoctor.dev/v1", "kind": "Diagnosis", "find"#, "is not a report: EOF"),
         (r#"{"apiVersion": "rookdoctor.dev/v9", "kind": "Diagnosis"}"#, "its apiVersion is rookdoctor.dev/v9"),
         (r#"{"apiVersion": "rookdoctor.dev/v1", "kind": "FixList"}"#, "it is a FixList"),
-        ("some words", "holds no recorded cluster, and no output that is known"),
+        ("some words", "contains no cluster data, and no output that is known"),
     ] {
         fs::write(&bad, content).unwrap();
         let output = run(&["diff", bad.to_str().unwrap(), bad.to_str().unwrap()]);

@@ -269,7 +269,7 @@ fn a_dry_run_writes_nothing() {
         let without = bed.run(&format!("fix {}", case.fix));
         assert_eq!(without.code, Some(5), "{}: {without:?}", case.name);
         assert!(bed.double.writes().is_empty(), "{}: {:?}", case.name, bed.double.writes());
-        assert!(bed.run("fix history").says("no fix was applied"));
+        assert!(bed.run("fix history").says("no fix has been applied"));
         bed.keeps_to_the_roles(case);
     });
 }
@@ -330,7 +330,7 @@ fn what_is_taken_back_is_as_it_was() {
         assert_eq!(undone.code, Some(0), "{}: {undone:?}", case.name);
         assert_eq!(bed.objects_of(case), before, "{}", case.name);
         let twice = bed.run(&format!("fix undo {id} --yes"));
-        let nothing = twice.says("was already undone by") || twice.says("changed nothing that could be undone");
+        let nothing = twice.says("was already undone by") || twice.says("changed nothing that can be undone");
         assert!(nothing, "{}: {twice:?}", case.name);
         bed.keeps_to_the_roles(case);
     });

@@ -243,7 +243,7 @@ fn a_folder_that_only_looks_like_a_recording_is_none() {
     ] {
         let files = Files::from([(path.to_owned(), content.into())]);
         let error = open(&files).unwrap_err();
-        assert!(error.contains("holds no recorded cluster") && error.contains("cluster-info dump"), "{path}: {error}");
+        assert!(error.contains("contains no cluster data") && error.contains("cluster-info dump"), "{path}: {error}");
         let folder = tempfile::tempdir().unwrap();
         let at = folder.path().join(path);
         std::fs::create_dir_all(at.parent().unwrap()).unwrap();
@@ -252,7 +252,7 @@ fn a_folder_that_only_looks_like_a_recording_is_none() {
     }
     let other = br#"{"kind": "PodList", "items": []}"#;
     let error = Bundle::from_archive("pods.json", other).err().unwrap().to_string();
-    assert!(error.contains("pods.json holds no recorded cluster"), "{error}");
+    assert!(error.contains("pods.json contains no cluster data"), "{error}");
 }
 
 fn pod(name: &str, node: &str) -> String {
@@ -441,7 +441,7 @@ fn the_report_says_which_format_was_read() {
     };
     let report: serde_json::Value = serde_json::from_str(&diagnose(&["-o", "json"])).unwrap();
     assert_eq!(report["recording"]["format"], "kubectl cluster-info dump");
-    assert!(report["recording"]["lacks"].as_str().unwrap().contains("no answers of Ceph"));
+    assert!(report["recording"]["lacks"].as_str().unwrap().contains("no Ceph output"));
     assert_eq!((&report["cluster"]["name"], &report["cluster"]["source"]), (&"rook-ceph".into(), &"bundle".into()));
     let human = diagnose(&[]);
     assert!(human.contains("read as kubectl cluster-info dump: it has no custom resources"), "{human}");

@@ -100,7 +100,7 @@ fn a_dry_run_only_tells() {
     let mut watcher = Watcher::start(&bed, "--allow OVN007 --dry-run");
     assert_eq!(watcher.until("found")["finding"], "OVN007/Pod/kube-system/ovs-ovn@ash-w2");
     let would = watcher.until("would");
-    assert!(would["text"].as_str().unwrap().starts_with("it would recreate the ovs-ovn pod of ash-w2"), "{would}");
+    assert!(would["text"].as_str().unwrap().starts_with("it would recreate the ovs-ovn pod on ash-w2"), "{would}");
     bed.until(|| !bed.double.writes().is_empty());
     assert_eq!(bed.double.writes(), ["POST /api/v1/namespaces/rook-ceph/events"], "one Event, and nothing else");
     fits_its_roles(&bed, "OVN007 --dry-run");
@@ -122,7 +122,7 @@ fn a_fault_is_mended_when_nobody_is_there() {
     let item = &history["items"][0];
     assert_eq!((&item["state"], &item["finding"]), (&json!("verified"), &fixed["finding"]), "{history}");
     let id = item["id"].as_str().unwrap();
-    assert!(bed.run(&format!("fix undo {id} --yes")).says("changed nothing that could be undone"));
+    assert!(bed.run(&format!("fix undo {id} --yes")).says("changed nothing that can be undone"));
     assert!(bed.run(&format!("fix finish {id} --yes")).says("was begun by a guard"));
     // It is watched, not asked for again and again.
     let watched = bed.double.requests().iter().filter(|request| request.contains("watch=true")).count();
@@ -253,7 +253,7 @@ fn a_fix_that_does_not_help_is_taken_back_and_the_last() {
     assert!(events.iter().any(|event| event["reason"] == "RookdoctorGuardStopped"), "{events:?}");
     // The next guard knows it, too.
     let told = guard_until(&bed, "CEPH002", Word::Stopped);
-    assert!(told.last().unwrap().text.contains("no other is made until that is over"), "{told:?}");
+    assert!(told.last().unwrap().text.contains("no other fix is applied until that fault is resolved"), "{told:?}");
     assert_eq!(changes(&bed).len(), 2);
 }
 
@@ -287,9 +287,9 @@ fn what_needs_a_person_is_refused_with_the_reason() {
         ("manifests --guard CEPH013", "the fix of CEPH013 needs a person who watches: an archived report"),
         ("manifests --guard OVN007,MON001", "MON001 has no fix that a program could make"),
         ("guard --allow NET007", "the fix of NET007 needs a person who watches"),
-        ("guard --allow OVN007 --example healthy-multus-kubeovn", "`guard` mends a live one"),
+        ("guard --allow OVN007 --example healthy-multus-kubeovn", "`guard` fixes a live cluster"),
         ("guard", "--allow"),
-        ("guard --allow OVN007 --hours 22", "is no part of a day"),
+        ("guard --allow OVN007 --hours 22", "is not a time window"),
         ("manifests --per-day 1", "--guard"),
     ] {
         let output = cli::run(&arguments.split(' ').collect::<Vec<_>>());

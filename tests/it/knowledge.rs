@@ -126,7 +126,7 @@ fn version_ranges_are_described() {
         ("ceph >=20", "Ceph 20 or later"),
         ("ceph >=20.2.2, ceph <20.2.5", "Ceph 20.2.2 to 20.2.4"),
         ("ceph =19.2.1", "Ceph 19.2.1"),
-        ("kube-ovn >=1.10, kube-ovn <1.16", "Kube-OVN from 1.10 to before 1.16"),
+        ("kube-ovn >=1.10, kube-ovn <1.16", "Kube-OVN 1.10 or later, before 1.16"),
         ("ceph >=20.2.0, rook <1.20.4", "Rook before 1.20.4 and Ceph 20.2 or later"),
         ("", "any version"),
     ] {
@@ -184,7 +184,7 @@ fn explain_lists_every_match_and_why_it_loses() {
     let screen = stdout(&explain(&site, line, "human"));
     for part in [
         "Best match: inner. It ranks above outer: it matches later",
-        "Only if this holds in the cluster: CephCluster spec.mon.count > 3",
+        "Only if this is true in the cluster: CephCluster spec.mon.count > 3",
         "Only in Rook before 1.15.",
         "Only if the message comes from: rook-ceph-mgr",
     ] {

@@ -40,7 +40,7 @@ fn every_device_has_a_verdict() {
             "flint-1 | sdb | used as osd.0 | prepare job",
             "flint-1 | sdc | skipped: ext4 filesystem | prepare job",
             "flint-2 | sdd | skipped: mounted at /var/lib/scratch | prepare job",
-            "flint-3 | sde | not asked for by the CephCluster | prepare job",
+            "flint-3 | sde | not requested by the CephCluster | prepare job",
         ],
     );
 }

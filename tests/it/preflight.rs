@@ -132,7 +132,7 @@ fn misspelt_fields_are_found_by_the_schema() {
     let typo = good_cluster().replace("count:", "coutn:");
     let answer = ask(&[CRD, &good_nad(), &typo], None);
     assert_eq!(against(&answer), ["field@11"]);
-    assert!(answer.reasons[0].summary.english().ends_with("do you mean count?"));
+    assert!(answer.reasons[0].summary.english().ends_with("did you mean count?"));
     assert_eq!(against(&ask(&[CRD, &good_nad(), &good_cluster()], None)), Vec::<String>::new());
 }
 
@@ -149,19 +149,15 @@ fn misspelt_fields_are_found_without_a_crd() {
     let ask = |text: &str| ask(&[&good_nad(), text], None);
     assert_eq!(of_fields(&ask(&good_cluster())), Vec::<String>::new());
     for (from, to, expected) in [
-        ("count:", "coutn:", "11 CephCluster has no field coutn: do you mean count?"),
-        (
-            "count: 3",
-            "count: '3'",
-            "11 count of CephCluster must be a whole number without quotes, and is a text in quotes",
-        ),
-        ("useAllNodes: true", "nodes: w1", "21 nodes of CephCluster must be a list, and is a text in quotes"),
+        ("count:", "coutn:", "11 CephCluster has no field coutn: did you mean count?"),
+        ("count: 3", "count: '3'", "11 count of CephCluster must be an unquoted integer, but is a quoted string"),
+        ("useAllNodes: true", "nodes: w1", "21 nodes of CephCluster must be a list, but is a quoted string"),
         (
             "dataDirHostPath",
             "cephConfig: {global: {osd_max_backfills: 1}}\n  dataDirHostPath",
-            "9 osd_max_backfills of CephCluster must be a text in quotes, and is a number without quotes",
+            "9 osd_max_backfills of CephCluster must be a quoted string, but is an unquoted number",
         ),
-        ("kind: CephCluster", "kind: CephClustre", "2 ceph.rook.io has no kind CephClustre: do you mean CephCluster?"),
+        ("kind: CephCluster", "kind: CephClustre", "2 ceph.rook.io has no kind CephClustre: did you mean CephCluster?"),
         // Free content, and what the administrator names himself.
         ("dataDirHostPath", "annotations: {all: {any: x}}\n  labels: {mine: {a: b}}\n  dataDirHostPath", ""),
     ] {
@@ -195,7 +191,7 @@ fn a_field_of_another_release_is_told() {
         )
     };
     let with = |release: &str| of_fields(&ask(&[&good_nad(), &good_cluster(), NFS, &operator(release)], None));
-    assert_eq!(with("v1.20.2"), ["7 CephNFS spec.server.port came with Rook 1.20.3, and v1.20.2 runs"]);
+    assert_eq!(with("v1.20.2"), ["7 CephNFS spec.server.port was added in Rook 1.20.3, but v1.20.2 is running"]);
     assert_eq!(with("v1.20.3"), Vec::<String>::new());
     // The schema at hand counts; why it lacks the field is known all the same.
     let crd = CRD
@@ -205,7 +201,7 @@ fn a_field_of_another_release_is_told() {
     let crd = crd.replace("mon: {properties: {count: {}}}", "server: {properties: {active: {}}}");
     assert_eq!(
         of_fields(&ask(&[NFS, &crd], None)),
-        ["7 CephNFS spec.server.port came with Rook 1.20.3, and the CRD is older"]
+        ["7 CephNFS spec.server.port was added in Rook 1.20.3, but the CRD is older"]
     );
 }
 
@@ -232,8 +228,8 @@ fn what_is_not_filled_in_is_unknown() {
         (cluster("rook-ceph/ceph-public", "${NS}/ceph-public"), "1.yaml:15 public"),
         (cluster("useAllDevices: true", "deviceFilter: ${DISKS}"), "1.yaml:22 deviceFilter"),
         (cluster("useAllNodes: true", "useAllNodes: ${ALL}"), "1.yaml:21 useAllNodes"),
-        (cluster("ceph:v19.2.3", "ceph@sha256:0123"), "does not tell its release"),
-        (cluster("ceph:v19.2.3", "ceph:latest"), "does not tell its release"),
+        (cluster("ceph:v19.2.3", "ceph@sha256:0123"), "does not show its Ceph version"),
+        (cluster("ceph:v19.2.3", "ceph:latest"), "does not show its Ceph version"),
     ] {
         for base in [None, Some(support::base("healthy-multus-kubeovn"))] {
             let answer = ask(&[&nad, &cluster], base);
@@ -392,13 +388,16 @@ fn an_upgrade_goes_step_by_step() {
     assert_eq!((answer.may(), codes(&answer)), (May::Yes, vec![]), "{answer:?}");
     assert_eq!(
         steps(&answer),
-        ["upgrade Rook to the newest release of 1.18, and wait until all is well", "upgrade Rook to v1.19.10"]
+        [
+            "upgrade Rook to the latest version of 1.18, and wait until everything is healthy",
+            "upgrade Rook to v1.19.10"
+        ]
     );
     assert!(answer.notes.iter().any(|note| note.english().contains("csi-operator.yaml")));
     assert!(!answer.notes.iter().any(|note| note.english().contains("ceph-csi-drivers")));
     // 1.20 wants the newest 1.19 before it.
     let answer = upgrade(support::base("healthy-csi-operator"), &["rook=v1.20.6"]);
-    assert_eq!(steps(&answer)[0], "upgrade Rook to the newest release of 1.19, and wait until all is well");
+    assert_eq!(steps(&answer)[0], "upgrade Rook to the latest version of 1.19, and wait until everything is healthy");
     assert!(answer.notes.iter().any(|note| note.english().contains("ceph-csi-drivers")));
 }
 
@@ -489,18 +488,18 @@ fn rook_and_ceph_are_upgraded_in_one_order() {
     let page = stdout(&run(&["preflight", "--to", "rook=v1.19.10", "--example", "healthy-classic-podnet"]));
     let order = [
         "Kubernetes to 1.29",
-        "Rook to the newest release of 1.18",
+        "Rook to the latest version of 1.18",
         "Kubernetes to 1.30",
-        "Ceph to the newest release of 19.2",
+        "Ceph to the latest version of 19.2",
         "Rook to v1.19.10",
     ];
     let places = order.map(|step| page.find(&format!(". upgrade {step}")).unwrap_or_else(|| panic!("{step}: {page}")));
     assert!(places.is_sorted() && !page.contains("curl"), "{page}");
 
     let both = upgrade(support::base("healthy-classic-podnet"), &["rook=v1.19.10", "ceph=quay.io/ceph/ceph:v19.2.4"]);
-    assert!(!both.reasons.iter().any(|reason| reason.summary.english().contains("refuses Ceph")), "{both:?}");
+    assert!(!both.reasons.iter().any(|reason| reason.summary.english().contains("rejects Ceph")), "{both:?}");
     let place = |text: &str| steps(&both).iter().position(|step| step.contains(text)).unwrap();
-    assert!(["release of 1.18", "Ceph to 19.2.4", "Rook to v1.19.10"].map(place).is_sorted(), "{both:?}");
+    assert!(["version of 1.18", "Ceph to 19.2.4", "Rook to v1.19.10"].map(place).is_sorted(), "{both:?}");
     for breaking in ["undeclared S3 keys", "StorageClasses, which are immutable", "standby MDS", "cephImage.tag"] {
         assert!(both.notes.iter().any(|note| note.english().contains(breaking)), "{breaking}");
     }
@@ -544,7 +543,7 @@ fn a_cluster_without_rook_is_ready_or_says_why_not() {
     assert_eq!(codes(&install(scenario(&few))), ["MON006"]);
     // What is left of a cluster is told, and does not stop a new one.
     let left = install(support::base("healthy-classic-podnet"));
-    assert!(left.notes.iter().any(|note| note.english().contains("there is a CephCluster already")), "{left:?}");
+    assert!(left.notes.iter().any(|note| note.english().contains("a CephCluster already exists")), "{left:?}");
 }
 
 const DISKS: &str = r#"
@@ -586,9 +585,9 @@ fn blank_disks_are_listed_where_the_cluster_shows_them() {
     assert!(dark.contains("nothing in the cluster shows which disks are blank: run lsblk"), "{dark}");
     let seen = notes(scenario(&format!("{BARE}{DISKS}expect: {{}}\n")));
     for told in [
-        "blank disks of birch-w1: sdb (1000 GiB); not blank: sda1 (ext4)",
-        "blank disks of birch-w2: sdc (1000 GiB); not blank: sdd (ceph_bluestore)",
-        "nothing shows the disks of ",
+        "blank disks on birch-w1: sdb (1000 GiB); not blank: sda1 (ext4)",
+        "blank disks on birch-w2: sdc (1000 GiB); not blank: sdd (ceph_bluestore)",
+        "no information about the disks on ",
     ] {
         assert!(seen.contains(told), "{told}: {seen}");
     }

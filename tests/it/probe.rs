@@ -97,7 +97,7 @@ fn a_network_that_is_well_is_proved_from_every_node() {
     assert!(ways.iter().all(|way| way["state"] == "well"), "{ways:?}");
     assert_eq!(bed.double.writes(), Vec::<String>::new(), "it only looks");
     let page = bed.run("probe");
-    assert!(page.says("✔ the storage network is well") && page.says("elm-01 (host)"), "{page:?}");
+    assert!(page.says("✔ the storage network is healthy") && page.says("elm-01 (host)"), "{page:?}");
 }
 
 #[test]
@@ -111,7 +111,7 @@ fn each_fault_has_its_code_its_node_and_its_direction() {
             |_, answer| {
                 ways(answer, OF_ELM_01, json!({"error": "timeout"}));
             },
-            "nothing answers on the public network, from elm-02 net1",
+            "no response on the public network, from elm-02 net1",
         ),
         (
             "OSD017",
@@ -121,7 +121,7 @@ fn each_fault_has_its_code_its_node_and_its_direction() {
                     ways(answer, "192.168.140.15 6801", json!({"error": "timeout"}));
                 }
             },
-            "port 6801 does not answer on the public network while others do",
+            "port 6801 does not respond on the public network while others do",
         ),
         (
             "OSD009",
@@ -131,7 +131,7 @@ fn each_fault_has_its_code_its_node_and_its_direction() {
                     ways(answer, OF_ELM_01, json!({"sent": 400, "lost": 12}));
                 }
             },
-            "3.0 % of the packets are lost",
+            "3.0% packet loss",
         ),
         (
             "OSD009",
@@ -141,7 +141,7 @@ fn each_fault_has_its_code_its_node_and_its_direction() {
                     ways(answer, OF_ELM_01, json!({"ms": 7.25}));
                 }
             },
-            "a round trip takes 7.2 ms",
+            "round-trip time is 7.2 ms",
         ),
         (
             "NET021",
@@ -151,7 +151,7 @@ fn each_fault_has_its_code_its_node_and_its_direction() {
                     ways(answer, "192.168.140.15 6800", json!({"whole": false, "fits": 1400}));
                 }
             },
-            "packets of 1500 bytes are lost on the public network and those of 1400 arrive",
+            "1500-byte packets are dropped on the public network while 1400 arrive",
         ),
         (
             "NET018",
@@ -180,7 +180,7 @@ fn each_fault_has_its_code_its_node_and_its_direction() {
             |_, answer| {
                 answer["interfaces"][0]["addresses"] = json!(["192.168.140.15"]);
             },
-            "the address 192.168.140.15 was given to elm-01, elm-02 and elm-03",
+            "the address 192.168.140.15 was assigned to elm-01, elm-02 and elm-03",
         ),
         (
             "NODE006",
@@ -196,7 +196,7 @@ fn each_fault_has_its_code_its_node_and_its_direction() {
             |_, answer| {
                 answer["api"]["error"] = "timeout".into();
             },
-            "the API server does not answer",
+            "the API server is not responding",
         ),
         (
             "NET007",
@@ -208,7 +208,7 @@ fn each_fault_has_its_code_its_node_and_its_direction() {
                     answer["interfaces"][0]["is_asked"] = false.into();
                 }
             },
-            "pods leave the cluster by their storage interface net1",
+            "pod traffic leaves the cluster through the storage interface net1",
         ),
     ];
     for (code, id, change, says) in cases {
@@ -256,7 +256,7 @@ fn a_silent_ceph_is_no_obstacle() {
     network(&bed, |_, _| {});
     let ended = bed.run("probe -o json");
     let answer = ended.json();
-    assert!(answer["notes"][0].as_str().unwrap().contains("Ceph did not give its addresses"), "{answer:#}");
+    assert!(answer["notes"][0].as_str().unwrap().contains("Ceph did not report its addresses"), "{answer:#}");
     let ways = answer["ways"].as_array().unwrap();
     assert!(ways.len() > 2 && ways.iter().all(|way| way["state"] == "well"), "{ways:#?}");
 }
@@ -336,7 +336,7 @@ fn in_a_large_cluster_each_place_asks_some_and_together_they_ask_all() {
 fn a_recording_has_no_network_to_ask() {
     let output = run(&["probe", "--example", MULTUS]);
     assert_eq!(output.status.code(), Some(64));
-    assert!(stderr(&output).contains("`probe` asks from inside the pods of a live one"), "{output:?}");
+    assert!(stderr(&output).contains("`probe` runs inside the pods of a live cluster"), "{output:?}");
 }
 
 #[test]

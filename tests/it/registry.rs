@@ -131,7 +131,7 @@ fn every_check_fires_and_has_a_near_miss() {
 }
 
 /// A summary may begin with the name of a product or of a kind.
-const NAMES: &[&str] = &["Rook", "Ceph", "Multus", "Service", "StorageClass"];
+const NAMES: &[&str] = &["Rook", "Ceph", "Multus", "Service", "StorageClass", "ConfigMap", "NetworkPolicy"];
 
 #[test]
 fn messages_are_fragments() {
@@ -216,12 +216,12 @@ fn only_apply_and_publish_write() {
 #[rustfmt::skip]
 const TROUBLESHOOTING: &[(&str, &str, &[&str], &str)] = &[
     ("1", "monitors lose their data with no dataDirHostPath", &["ACC005"], "dataDirHostPath"),
-    ("2", "only monitors run", &["MON003", "OSD001"], ""),
-    ("3", "the operator does not reach the monitors", &["OPR003"], ""),
+    ("2", "only monitors are running", &["MON003", "OSD001"], ""),
+    ("3", "the operator cannot reach the monitors", &["OPR003"], ""),
     ("4", "a firewall between nodes", &["NET020", "OPR003"], "firewall"),
     ("5", "MTU", &["NET021"], ""),
     ("6", "keyring of an earlier installation", &["MON005"], ""),
-    ("7", "monitors of an earlier cluster", &["MON005"], ""),
+    ("7", "monitors from an earlier cluster", &["MON005"], ""),
     ("8", "monitors run without a quorum", &["MON001", "MON002", "MON007"], ""),
     ("9", "failover of a monitor", &["MON002", "MON013"], ""),
     ("10", "a monitor has no node", &["MON006"], ""),

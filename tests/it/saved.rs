@@ -145,7 +145,7 @@ fn archives_in_archives_end_somewhere() {
         bytes = zip(&one("again.zip", bytes));
     }
     let error = Tree::from_archive("x", &bytes).unwrap_err().to_string();
-    assert!(error.contains("holds no recorded cluster"), "{error}");
+    assert!(error.contains("contains no cluster data"), "{error}");
 }
 
 #[test]

@@ -279,7 +279,7 @@ fn nothing_can_be_changed() {
         assert!(fits, "kubectl {arguments}: {said}{}", text(&ran.stdout));
     }
     let can = served.kubectl("auth can-i delete pods");
-    assert!(text(&can.stdout).starts_with("no - this is a recorded cluster"), "{}", text(&can.stdout));
+    assert!(text(&can.stdout).starts_with("no - this is a bundle, not a live cluster"), "{}", text(&can.stdout));
     for (method, path) in [
         ("POST", format!("/api/v1/namespaces/rook-ceph/pods/{operator}/eviction")),
         ("POST", "/apis/apps/v1/namespaces/rook-ceph/deployments".to_owned()),

@@ -90,7 +90,7 @@ fn every_format_tells_what_is_suppressed() {
         text(&output)
     };
     for id in [CAUSE, CONSEQUENCES[0], CONSEQUENCES[1]] {
-        let told = format!("{}: the *rack* moves (ann), for ever", id.replacen('/', " ", 1));
+        let told = format!("{}: the *rack* moves (ann), indefinitely", id.replacen('/', " ", 1));
         let human = said("human").split_whitespace().collect::<Vec<_>>().join(" ");
         assert!(human.contains(&told) && human.contains("SUPPRESSED (3)"), "{human}");
         let told = told.replace('*', "\\*");
@@ -245,7 +245,7 @@ fn decisions_that_are_not_known_hide_nothing_and_it_is_said() {
     assert_eq!((output.status.code(), &report["rootCauses"]), (Some(1), &json!([CAUSE])));
     assert_eq!(report["suppressions"]["unread"][0]["from"], IN_CLUSTER);
     assert_eq!(report["suppressions"]["unread"][0]["why"], "forbidden");
-    assert!(text(&of_double(&double, &[])).contains("not read, so nothing is suppressed by it"));
+    assert!(text(&of_double(&double, &[])).contains("not read, so it suppresses nothing"));
     for (data, part) in [
         (
             json!({"suppressions.yaml": document("- {code: NODE011, object: \"**\", expires: never}\n")}),

@@ -97,7 +97,7 @@ fn a_claim_that_waits_is_explained_by_its_provisioner() {
     let (report, volumes) = chain(support::base("story2-csiaddons-9070-pending"), "apps/data-ledger-0");
     assert_eq!(unwell(&volumes[0]), ["pod!", "claim!", "provisioner!", "volume!"]);
     let page = page(&report, &volumes);
-    assert!(page.starts_with("✖ apps/data-ledger-0: port 9070") && page.contains("fix CSI004"), "{page}");
+    assert!(page.starts_with("✖ apps/data-ledger-0: host port 9070") && page.contains("fix CSI004"), "{page}");
 }
 
 const WITHOUT_PLUGIN: &str = r#"
@@ -156,7 +156,7 @@ fn a_silent_ceph_is_unknown_and_the_rest_is_told() {
     let expected = ["pod", "node!", "node-plugin?", "pool?", "placement-groups?", "osds", "osd-nodes"];
     assert_eq!(unwell(&volumes[0]), expected);
     let page = page(&report, &volumes);
-    assert!(page.contains("pool         replicapool · Ceph does not answer") && page.contains("NODE001"), "{page}");
+    assert!(page.contains("pool         replicapool · Ceph is not responding") && page.contains("NODE001"), "{page}");
 }
 
 #[test]
@@ -173,7 +173,7 @@ expect: {}
     let (report, volumes) = chain(scenario(text), "postgres-0");
     let names: Vec<&str> = volumes.iter().map(|volume| volume.name.as_str()).collect();
     assert_eq!(names, ["apps/gone", "apps/data-postgres-0"]);
-    assert!(page(&report, &volumes).contains("✔ apps/data-postgres-0 is well from the pod to the disks"));
+    assert!(page(&report, &volumes).contains("✔ apps/data-postgres-0 is healthy from the pod to the disks"));
 }
 
 #[test]

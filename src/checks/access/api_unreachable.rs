@@ -86,10 +86,9 @@ fn stage(text: &str) -> (Text, Text) {
         Some(("credentials plugin", _)) => {
             (say!("the credentials plugin fails"), say!("log in again with the plugin's own tool"))
         }
-        Some(("API", _)) => (
-            say!("the endpoint is not a Kubernetes API server"),
-            say!("fix the server address in the kubeconfig"),
-        ),
+        Some(("API", _)) => {
+            (say!("the endpoint is not a Kubernetes API server"), say!("fix the server address in the kubeconfig"))
+        }
         Some(("authentication", _)) => by_words("401"),
         Some(("TLS", _)) => by_words("tls"),
         Some(("connection", told)) => {
@@ -119,7 +118,10 @@ fn by_words(text: &str) -> (Text, Text) {
     } else if any(&["certificate", "x509", "tls", "handshake"]) {
         (say!("TLS fails"), say!("check the certificate authority in the kubeconfig and the clocks"))
     } else if any(&["refused", "no route", "network is unreachable", "reset"]) {
-        (say!("the connection to it fails"), say!("check that the API server is running, and check VPN, firewall and proxy"))
+        (
+            say!("the connection to it fails"),
+            say!("check that the API server is running, and check VPN, firewall and proxy"),
+        )
     } else {
         (
             say!("no response in time"),
@@ -158,10 +160,7 @@ mod tests {
                 "unreachable: connection: no connection to https://certificates.example:4010/: Connection refused; check VPN",
                 "the connection to it fails",
             ),
-            (
-                "unreachable: connection: no connection to https://a/: 503: not ready; check VPN",
-                "it returns an error",
-            ),
+            ("unreachable: connection: no connection to https://a/: 503: not ready; check VPN", "it returns an error"),
         ] {
             assert_eq!(stage(text).0.english(), expected, "{text}");
         }

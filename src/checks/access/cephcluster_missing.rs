@@ -51,7 +51,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     // In one namespace is not in all: only the whole list tells, and it may be refused.
     let everywhere = facts.list::<CephCluster>(None, Select::all())?;
     let summary = match everywhere.first() {
-        Some(other) => say!("there is no CephCluster in this namespace, but there is one in {}", other.metadata.namespace),
+        Some(other) => {
+            say!("there is no CephCluster in this namespace, but there is one in {}", other.metadata.namespace)
+        }
         None => say!("there is no CephCluster in any namespace; the operator runs in {}", ns),
     };
     let remedy = Remedy::advice(say!("create a CephCluster, or choose the namespace or context that has one"));

@@ -174,7 +174,8 @@ fn finding(why: &Text, remedy: Remedy, group: &[Waiting<'_>]) -> Option<Finding>
     let objects: Vec<ObjectRef> = group.iter().map(|it| ObjectRef::of::<BucketClaim>(&it.claim.metadata)).collect();
     let ((first, rest), Waiting { claim, class, .. }) = objects.split_first().zip(group.first())?;
     let summary = say!("{} gets no bucket: {}", name_some(&objects, 0), cause(&why));
-    let phase = if claim.status.phase.is_empty() { "none: nobody works on it" } else { &claim.status.phase };
+    let phase =
+        if claim.status.phase.is_empty() { "none: no controller has picked it up" } else { &claim.status.phase };
     let said = group.iter().find_map(|it| it.said);
     let store = group.iter().find_map(|it| Some(ObjectRef::of::<ObjectStore>(&it.store?.metadata)));
     let asks =

@@ -87,7 +87,7 @@ fn finding(
         .and_then(|it| it["reclaimPolicy"].as_str());
     let delete = format!("kubectl -n {ns} delete obc {name}");
     let remedy = if policy == Some("Retain") {
-        remedy.step(Command::destroys(delete).when("if nobody needs it"))
+        remedy.step(Command::destroys(delete).when("if it is not needed"))
     } else {
         remedy
     };

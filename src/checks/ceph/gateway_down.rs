@@ -83,7 +83,9 @@ fn down(object: ObjectRef, service: &Serving<'_>) -> Option<Finding> {
     let who = if object.kind == "CephNFS" { say!("NFS server {}", name) } else { say!("NVMe-oF gateway {}", name) };
     let (severity, summary) = match service.well {
         0 => (Severity::Critical, say!("{} is not serving: {}", who, service.how())),
-        well => (Severity::Warning, say!("{} is serving with {} of {} pods: {}", who, well, service.pods, service.how())),
+        well => {
+            (Severity::Warning, say!("{} is serving with {} of {} pods: {}", who, well, service.pods, service.how()))
+        }
     };
     service.finding(severity, Some(object), summary)
 }

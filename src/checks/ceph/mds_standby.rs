@@ -32,8 +32,11 @@ pub(super) fn refused(
     }
     let names = listed(standbys.iter().map(|mds| format!("mds.{}", mds.name)));
     let (why, remedy) = reason(cluster, entry, standbys, object);
-    let summary =
-        say!("{}; {}", finding.summary, say!("{} are on standby, but Ceph promotes none of them to active: {}", names, why));
+    let summary = say!(
+        "{}; {}",
+        finding.summary,
+        say!("{} are on standby, but Ceph promotes none of them to active: {}", names, why)
+    );
     let told = standbys.iter().map(|mds| format!("{} {}", mds.name, mds.state)).collect::<Vec<_>>().join(", ");
     Finding { summary, remedy, ..finding }.evidence([Evidence::ceph("fs dump", format!("standbys: {told}"))])
 }

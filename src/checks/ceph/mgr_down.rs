@@ -62,6 +62,8 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         .also(lost.iter().map(|row| ObjectRef::new(kinds::POD, &cluster.ns, &row.name)))
         .at(lost.iter().filter_map(|row| Some(Place::daemon("mgr", row.daemon_id("rook-ceph-mgr-")?))))
         .at(lost.iter().map(|row| Place::node(&row.node)))
+        // Rook's first mgr is always `a`.
+        .at((!cluster.external && rows.is_empty()).then(|| Place::daemon("mgr", "a")))
         .evidence(lines)
         .evidence((!cluster.external && rows.is_empty()).then_some(count))
         .evidence(lost.iter().map(|row| Evidence::pod_row(row, &cluster.ns)));
@@ -74,7 +76,7 @@ fn summary(status: Option<&Status>, rows: &[PodRow], none_well: bool) -> Text {
             say!("no mgr pod is Ready, though Ceph still reports an active mgr")
         }
         Some(_) if none_well && !rows.is_empty() => say!("no mgr is active: none of its {} pods is Ready", rows.len()),
-        _ if none_well && rows.is_empty() => say!("no mgr was deployed: there is no mgr pod"),
+        _ if none_well && rows.is_empty() => say!("there is no mgr pod"),
         Some(_) => say!("no mgr is active, though a mgr pod is Ready"),
         None => say!("none of the {} mgr pods is Ready", rows.len()),
     }

@@ -89,7 +89,7 @@ fn finding(cluster: &Cluster, code: &str, check: &HealthCheck, has_standby: bool
     let optional = modules.iter().filter(|name| !ALWAYS_ON.contains(name)).take(3);
     let disables = optional.map(|name| ceph_command(cluster, &format!("mgr module disable {}", quoted(name))));
     let remedy =
-        disables.fold(remedy, |remedy, disable| remedy.step(Command::changes(disable).when("if nobody needs it")));
+        disables.fold(remedy, |remedy, disable| remedy.step(Command::changes(disable).when("if it is not needed")));
     of_codes(cluster, Severity::Warning, &[(code, check)], summary, remedy).detail(code)
 }
 

@@ -54,7 +54,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         say!("data in {} has fewer replicas than desired: {}", which, code.summary.message)
     };
     let remedy = if recovers {
-        Remedy::advice(say!("wait for recovery, and do not take down any more OSDs until the placement groups are clean"))
+        Remedy::advice(say!(
+            "wait for recovery, and do not take down any more OSDs until the placement groups are clean"
+        ))
     } else if status.osdmap.num_up_osds == status.osdmap.num_osds {
         let affected: Vec<&Pool> = all.iter().filter(|pool| pools.contains_key(pool.pool_name.as_str())).collect();
         let (short, remedy) = at_rest(facts, code, &affected)?;
@@ -106,7 +108,8 @@ fn at_rest<'p>(
     let is_roomy = short.is_none() && !pools.is_empty() && pools.iter().all(|pool| copies(pool).is_some());
     // `backfill_toofull` and `recovery_unfound` have health codes of their own.
     let mut idle = code.details().filter(|detail| !detail.contains("toofull") && !detail.contains("unfound"));
-    let advice = |way: Text| Remedy::advice(say!("{}. Do not take down any OSD until the placement groups are clean", way));
+    let advice =
+        |way: Text| Remedy::advice(say!("{}. Do not take down any OSD until the placement groups are clean", way));
     if let Some(pg) = idle.find_map(pg_of).filter(|_| is_roomy) {
         let way = say!(
             "all OSDs are up, and the rules can place every replica: unset any flag that blocks recovery, or re-peer the PGs"
@@ -115,8 +118,7 @@ fn at_rest<'p>(
         return Ok((None, advice(way).step(repeer.when("if no flag holds recovery"))));
     }
     if !out.is_empty() && !is_roomy {
-        let way =
-            say!("all OSDs are up, but some are out ({}): mark the healthy ones in", names(out.iter().copied()));
+        let way = say!("all OSDs are up, but some are out ({}): mark the healthy ones in", names(out.iter().copied()));
         let commands = out.iter().map(|osd| ceph_command(cluster, &format!("osd in {osd}")));
         return Ok((
             None,
@@ -125,7 +127,12 @@ fn at_rest<'p>(
     }
     let remedy = advice(match short {
         Some((pool, copies)) => {
-            say!("add OSDs: the rule of pool {} can place only {} of its {} replicas", pool.pool_name, copies, pool.size)
+            say!(
+                "add OSDs: the rule of pool {} can place only {} of its {} replicas",
+                pool.pool_name,
+                copies,
+                pool.size
+            )
         }
         None => say!("all OSDs are up: free up space on the full ones, and add OSDs where a replica cannot be placed"),
     });

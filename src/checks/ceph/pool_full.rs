@@ -71,12 +71,15 @@ fn pools<'h>(told: &[Told<'h>]) -> BTreeSet<&'h str> {
 fn by_quota(cluster: &Cluster, told: &[Told<'_>]) -> Option<Finding> {
     told.first()?;
     let names = pools(told);
-    let summary =
-        say!("pool {} is at or near its quota", names.iter().copied().collect::<Vec<_>>().join(", "));
+    let summary = say!("pool {} is at or near its quota", names.iter().copied().collect::<Vec<_>>().join(", "));
     let remedy = Remedy::proved(say!("delete data or raise the quota: in the CephBlockPool or CephFilesystem if it is set there, otherwise with ceph osd pool set-quota"))
         .step(Command::reads(ceph_command(cluster, "df detail")));
     let remedy = names.iter().take(3).fold(remedy, |remedy, name| {
-        remedy.step(Command::reads(ceph_command(cluster, &format!("osd pool get-quota {}", quoted(name)))))
+        let raise =
+            ceph_command(cluster, &format!("osd pool set-quota {} <max_bytes-or-max_objects> <limit>", quoted(name)));
+        remedy
+            .step(Command::reads(ceph_command(cluster, &format!("osd pool get-quota {}", quoted(name)))))
+            .step(Command::changes(raise).when("if the quota is not set in the pool's resource"))
     });
     Some(finding(cluster, "quota", summary, remedy, told).lacks(Some(&[])))
 }
@@ -89,7 +92,8 @@ fn no_space(cluster: &Cluster, health: &Health, told: &[Told<'_>]) -> Option<Fin
         0..=4 => say!("pools are running out of space on their OSDs: {}", shown),
         all => say!("pools are running out of space on their OSDs: {} and {} more", shown, all - 4),
     };
-    let remedy = Remedy::proved(say!("free up space on the OSDs: delete data, add OSDs, or let the balancer spread the data"));
+    let remedy =
+        Remedy::proved(say!("free up space on the OSDs: delete data, add OSDs, or let the balancer spread the data"));
     // The OSDs that are full are where the space is lacking.
     let osds = raised(health, osd_capacity::CODES).into_iter().flat_map(|(_, check)| osds_of(check));
     Some(finding(cluster, "space", summary, remedy, told).at(osds.map(|osd| Place::daemon("osd", osd))))

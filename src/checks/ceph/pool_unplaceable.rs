@@ -55,8 +55,12 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         return Ok(Answered::passed().blind(blind));
     }
     if !cluster.external && is_being_made(facts)? {
-        let few =
-            too_few(cluster, health, &say!("the OSDs are still being created"), say!("wait until all hosts have theirs"));
+        let few = too_few(
+            cluster,
+            health,
+            &say!("the OSDs are still being created"),
+            say!("wait until all hosts have theirs"),
+        );
         return Ok(Answered::judged(few.into_iter().collect()));
     }
     let ceph = both(facts.pools(), both(facts.crush_rules(), facts.osd_tree()));
@@ -311,7 +315,8 @@ fn with_fewer_copies(facts: &Facts<'_>, pool: &Pool, copies: usize, finding: Fin
         // An owner that was not seen would write its own size back.
         None => return Ok(finding),
     };
-    let remedy = finding.remedy.clone().step(Command::disrupts(command).when(format!("if {copies} replicas are enough")));
+    let remedy =
+        finding.remedy.clone().step(Command::disrupts(command).when(format!("if {copies} replicas are enough")));
     Ok(Finding { remedy, ..finding })
 }
 

@@ -74,9 +74,10 @@ fn down(facts: &Facts<'_>, store: &ObjectStore, gateways: &Serving<'_>) -> Resul
     let (name, how) = (&store.metadata.name, gateways.how());
     let (severity, summary) = match gateways.well {
         0 => (Severity::Critical, say!("object store {} is not serving: {}", name, how)),
-        well => {
-            (Severity::Warning, say!("{} of {} gateways of object store {} are serving: {}", well, gateways.pods, name, how))
-        }
+        well => (
+            Severity::Warning,
+            say!("{} of {} gateways of object store {} are serving: {}", well, gateways.pods, name, how),
+        ),
     };
     let finding = gateways.finding(severity, Some(ObjectRef::of::<ObjectStore>(&store.metadata)), summary);
     finding
@@ -102,11 +103,10 @@ fn absent(facts: &Facts<'_>, store: &ObjectStore) -> Result<Finding, Gap> {
         let summary =
             say!("object store {} has no gateway: its zone {} does not exist as a CephObjectZone", name, zone);
         let other = r#"--type merge -p '{"spec":{"zone":{"name":"<zone>"}}}'"#;
-        let remedy = Remedy::guided(say!("create CephObjectZone {}, or set the correct one in spec.zone", zone))
-            .step(
-                Command::disrupts(format!("kubectl -n {ns} patch cephobjectstore {name} {other}"))
-                    .when("if the name is wrong"),
-            );
+        let remedy = Remedy::guided(say!("create CephObjectZone {}, or set the correct one in spec.zone", zone)).step(
+            Command::disrupts(format!("kubectl -n {ns} patch cephobjectstore {name} {other}"))
+                .when("if the name is wrong"),
+        );
         Finding::critical(object.clone(), summary, remedy)
     } else {
         let (remedy, replicas) = without_pod(facts, ns, &deployment)?;

@@ -64,7 +64,7 @@ fn finding(class: &str, claims: &[&Claim], count: usize, ceph: &[&str]) -> Optio
     // Without its annotations, one of which may make it the default.
     let copy = serde_json::json!({"metadata": {"name": class, "annotations": null, "labels": null}});
     let remedy = ceph.iter().take(2).fold(remedy, |remedy, other| {
-        let when = format!("to serve the claims as they are, by a copy of {other}");
+        let when = format!("to serve the existing PVCs, with a copy of {other}");
         remedy.step(Command::changes(format!("{} | kubectl create -f -", class_with(other, &copy))).when(&when))
     });
     let finding = about(Severity::Warning, &objects, summary, remedy)?

@@ -172,7 +172,7 @@ fn finding(facts: &Facts<'_>, group: &[Client<'_>]) -> Result<Option<Finding>, G
                 "if the quoted line says Permission denied, give the program the key that Ceph has for its user; if Operation not permitted, give that user the missing caps; if it times out, give the program the current monitor addresses"
             ))
             .step(Command::reads(ceph(format!("auth get {user}"))).when("for its key and caps"))
-            .step(Command::changes(ceph(format!("auth caps {user} mon '<rights>' osd '<rights>'"))).when("with all the caps that it has and needs, as these replace the existing ones"));
+            .step(Command::changes(ceph(format!("auth caps {user} mon '<caps>' osd '<caps>'"))).when("with all the caps that it has and needs, as these replace the existing ones"));
             let endpoints = optional(facts.object::<ConfigMap>(ns, ENDPOINTS))?.flatten();
             monitors = endpoints.and_then(|map| {
                 Some(Evidence::field(&ObjectRef::of::<ConfigMap>(&map.metadata), "data.data", map.data.get("data")?))

@@ -2,8 +2,10 @@ use super::{PATIENCE, is_young};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::net::status_evidence;
+use crate::checks::opr::older;
+use crate::checks::refusal::newest;
 use crate::facts::tables::PodRow;
-use crate::facts::{Facts, Gap, Select, both, kinds};
+use crate::facts::{Facts, Gap, Select, both, kinds, optional};
 use crate::objects::ceph_csi::ClientProfile;
 use crate::objects::kube::{Deployment, Pod, condition};
 use crate::products::ceph_csi::MANAGER;
@@ -14,7 +16,7 @@ check! {
     /// # What it looks at
     /// The ceph-csi-operator's Deployment `ceph-csi-controller-manager` in the operator's namespace: scaled to 0, or
     /// without a Ready pod for more than two minutes, with its container's last termination; and ClientProfiles with
-    /// `status.phase` Failed.
+    /// `status.phase` Failed. If it is Ready but there are no CSI pods, its log is read for RBAC errors.
     ///
     /// # Why it matters
     /// Running drivers keep working. But no change to a Driver, CephConnection or ClientProfile takes effect: monitor
@@ -32,7 +34,7 @@ check! {
     /// # References
     /// ceph-csi-operator: deploy/all-in-one/install.yaml (limits), api/v1 ClientProfile status.
     "CSI019" "csi-operator-down" Csi,
-    needs: [Discovery, Operators, CsiDeployments, CsiPods, Objects],
+    needs: [Discovery, Operators, CsiDeployments, CsiPods, Objects, Logs],
     breaks: CsiOperator,
 }
 
@@ -44,7 +46,10 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         return Ok(Answered::NotApplicable("the ceph-csi-operator is not deployed"));
     };
     let of_it: Vec<&PodRow> = pods.iter().filter(|row| row.is_of_deployment(MANAGER)).collect();
-    let down = down(facts, manager, &of_it)?;
+    let down = match down(facts, manager, &of_it)? {
+        None if !pods.iter().any(is_of_driver) => forbidden(facts, manager, &of_it)?,
+        down => down,
+    };
     let profiles = if facts.installed(kinds::CLIENT_PROFILE)? {
         facts.list::<ClientProfile>(Some(&manager.metadata.namespace), Select::all())?
     } else {
@@ -97,11 +102,25 @@ fn down(facts: &Facts<'_>, manager: &Deployment, rows: &[&PodRow]) -> Result<Opt
     Ok(Some(finding))
 }
 
+fn is_of_driver(row: &PodRow) -> bool {
+    ["-nodeplugin", "-ctrlplugin"].iter().any(|part| row.name.contains(part))
+}
+
+/// Its readiness probe passes while the API server denies it its Lease or the objects that it watches.
+fn forbidden(facts: &Facts<'_>, manager: &Deployment, rows: &[&PodRow]) -> Result<Option<Finding>, Gap> {
+    let Some(row) = rows.iter().find(|row| row.is_well()) else { return Ok(None) };
+    let ns = &manager.metadata.namespace;
+    let denied = optional(facts.log(ns, &row.name, "manager"))?.and_then(newest);
+    let Some((line, refusal)) = denied.filter(|(line, _)| !older(facts, line.at, PATIENCE)) else { return Ok(None) };
+    let summary = say!("the ceph-csi-operator is Ready but creates no CSI pods: {}", refusal.words());
+    let finding = Finding::warning(ObjectRef::of::<Deployment>(&manager.metadata), summary, refusal.remedy(facts)?);
+    Ok(Some(finding.evidence([Evidence::log(ns, &row.name, "manager", line)])))
+}
+
 fn failed(profile: &ClientProfile) -> Finding {
     let object = ObjectRef::of::<ClientProfile>(&profile.metadata);
     let name = &object.name;
-    let summary =
-        say!("ClientProfile {} failed: its volumes keep their previous configuration, or have none", name);
+    let summary = say!("ClientProfile {} failed: its volumes keep their previous configuration, or have none", name);
     let remedy = Remedy::open(say!("fix what its status message reports; the ceph-csi-operator then retries"));
     let evidence = Evidence::field(&object, "status.message", &profile.status.message);
     Finding::warning(object, summary, remedy).evidence([evidence])

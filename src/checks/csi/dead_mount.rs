@@ -115,11 +115,7 @@ fn ended(facts: &Facts<'_>, said: &str, at: &Use<'_>) -> Result<Option<Reason>, 
         let place = where_set(facts, "resources", server.pod)?;
         let place = place.unwrap_or_else(|| say!("the resources of its workload"));
         (
-            say!(
-                "its mount was served by {} in CSI plugin pod {}, which was OOMKilled",
-                program,
-                name
-            ),
+            say!("its mount was served by {} in CSI plugin pod {}, which was OOMKilled", program, name),
             say!(
                 "Delete the pods that use the volume: new ones remount it. Raise the plugin's memory limit, as every mount uses memory there: {}. Better still, use kernel mounts, with new volumes from a StorageClass without mounter",
                 place

@@ -118,7 +118,7 @@ fn absent(
             "reapply this version's csi-operator.yaml and operator.yaml, or the ceph-csi-drivers Helm chart: as of Rook 1.20, the administrator creates the Driver resources"
         ))
         .step(Command::disrupts(install_drivers(ns, &format!("v{major}.{minor}.{patch}"))).when("with Helm, if that chart is not installed, and with driver names that begin with the operator's namespace"))
-        .step(Command::disrupts("kubectl apply -f csi-operator.yaml -f operator.yaml").when("without Helm, with your own copies")),
+        .step(Command::disrupts("kubectl apply -f csi-operator.yaml -f operator.yaml").when("without Helm, with your own manifests")),
         (None, None) => maker(facts)?,
     };
     let complaint = owner(facts)?.map_or(Ok(None), |owner| owner.complaint(facts, driver))?;

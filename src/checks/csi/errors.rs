@@ -63,8 +63,7 @@ impl Cause {
     /// The cure, for a fault on a node or else in the controller. The words only tell the kind of the fault, so every command
     /// is a remark, and what is read elsewhere may know better.
     pub fn remedy(self, cluster: &Cluster, driver: &str, node: Option<&str>) -> Remedy {
-        let remedy =
-            Remedy::guided(self.failure().map_or_else(|| say!("fix the quoted error"), Failure::cure));
+        let remedy = Remedy::guided(self.failure().map_or_else(|| say!("fix the quoted error"), Failure::cure));
         let operator = restart(&cluster.operator_ns);
         let plugin = |node| restart_plugin(cluster, driver, node);
         let later = |when: &str, command: Option<Command>| remedy.clone().steps(command.map(|it| it.when(when)));

@@ -49,7 +49,8 @@ fn too_large(facts: &Facts<'_>, said: &str, at: &Use<'_>) -> Result<Reason, Gap>
     };
     let (fs, limit) = (&map.fs_name, map.max_file_size);
     let wanted = enough(limit, said);
-    let why = say!("CephFS does not allow files larger than {} in filesystem {} (max_file_size)", in_tebibytes(limit), fs);
+    let why =
+        say!("CephFS does not allow files larger than {} in filesystem {} (max_file_size)", in_tebibytes(limit), fs);
     let remedy = Remedy::proved(say!(
         "Raise the filesystem's max_file_size, for example to {}: no data is changed, and existing files stay as they are. Or use a block volume (RBD) for files this large",
         in_tebibytes(wanted)
@@ -117,8 +118,7 @@ fn no_entry_left(facts: &Facts<'_>, deletes: bool) -> Result<Option<Reason>, Gap
 }
 
 fn snapshots(cluster: &Cluster) -> Reason {
-    let why =
-        say!("the directory has reached the CephFS snapshot limit (mds_max_snaps_per_dir, 100 by default)");
+    let why = say!("the directory has reached the CephFS snapshot limit (mds_max_snaps_per_dir, 100 by default)");
     let remedy = Remedy::proved(say!(
         "Delete unneeded snapshots (rmdir in the .snap directory), and keep fewer. If you need more, raise mds_max_snaps_per_dir in small steps"
     ))

@@ -87,7 +87,7 @@ fn remedy(ns: &str, clash: &Clash<'_>, found: &Clashes<'_>, version: Option<Vers
         return remedy.step(
             Command::disrupts("systemctl disable --now <unit>")
                 .on(first_node(clash))
-                .when("if it is a service of the host that nobody needs"),
+                .when("if it is a host service that is not needed"),
         );
     }
     if clash.is_of_csi_operator() {

@@ -55,7 +55,7 @@ pub(super) fn reason(facts: &Facts<'_>, plugin: &Plugin<'_>, node: &Node) -> Res
             Some(Reason {
                 words: say!("{} does not tolerate the taint {}", plugin.object(), listed(&written)),
                 remedy: untaint.fold(remedy, |remedy, untaint| {
-                    remedy.step(Command::changes(untaint).when("or, if nobody needs the taint"))
+                    remedy.step(Command::changes(untaint).when("or, if the taint is not needed"))
                 }),
                 evidence: vec![
                     Evidence::field(&object, "spec.taints", written.join(", ")),

@@ -103,8 +103,7 @@ fn finding(facts: &Facts<'_>, claim: &Claim, volume: &VolumeRow, keepers: &Keepe
     let is_in_use = !running.is_empty() && (!waiting.is_empty() || older(facts, meta.deletion_timestamp, IN_USE));
     let (summary, remedy) = if is_kept_by(BY_PODS) && running.is_empty() && !ended.is_empty() {
         let names: Vec<&str> = ended.iter().map(|pod| pod.metadata.name.as_str()).collect();
-        let summary =
-            say!("{} is stuck in Terminating: finished pods still reference it ({})", object, named(ended));
+        let summary = say!("{} is stuck in Terminating: finished pods still reference it ({})", object, named(ended));
         let remedy = Remedy::proved(say!(
             "Delete these pods, or the jobs that created them: the PVC is then removed, along with its data. If anyone still needs the data, first set the reclaim policy of its volume to Retain (the first command). With ttlSecondsAfterFinished in their spec, jobs clean up their pods automatically"
         ))
@@ -112,8 +111,11 @@ fn finding(facts: &Facts<'_>, claim: &Claim, volume: &VolumeRow, keepers: &Keepe
         .step(Command::disrupts(format!("kubectl -n {ns} delete pod {}", names.join(" "))));
         (summary, remedy)
     } else if is_kept_by(BY_PODS) && is_in_use {
-        let summary =
-            say!("{} was deleted while in use by pods ({}): its data is deleted when they exit", object, named(running));
+        let summary = say!(
+            "{} was deleted while in use by pods ({}): its data is deleted when they exit",
+            object,
+            named(running)
+        );
         let remedy = Remedy::proved(say!(
             "Set the reclaim policy of its volume to Retain now: the data then outlives the PVC. A deletion cannot be undone, so stop these pods when convenient, remove claimRef from the volume, and recreate the PVC with volumeName set to it"
         ))

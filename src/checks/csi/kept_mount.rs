@@ -61,7 +61,10 @@ pub(super) fn explain(
         }
         None => remedy,
     };
-    let told =
-        Evidence::field(&object, format!("volumeMounts of {container}"), "a folder of the host, no mountPropagation");
+    let told = Evidence::field(
+        &object,
+        format!("volumeMounts of {container}"),
+        "a hostPath directory without mountPropagation",
+    );
     Ok(Finding { summary, remedy, ..finding }.inferred().also([object]).at([Place::node(node)]).evidence([told]))
 }

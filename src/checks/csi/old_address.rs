@@ -98,12 +98,8 @@ pub(super) fn explain(facts: &Facts<'_>, rows: &[&VolumeRow], finding: Finding) 
         let Some(server) = server else { return Ok(finding) };
         let ns = &facts.cluster()?.ns;
         let server = ObjectRef::new(kinds::NFS, ns, server);
-        let summary = say!(
-            "volume {} ({}) cannot be mounted: {}, which serves it, no longer exists",
-            name,
-            row.claim,
-            server
-        );
+        let summary =
+            say!("volume {} ({}) cannot be mounted: {}, which serves it, no longer exists", name, row.claim, server);
         let remedy = Remedy::proved(say!(
             "Recreate {} with the same name: clients then find it as before. The data is stored in Ceph, not in it",
             server

@@ -150,10 +150,18 @@ fn finding(
         stable: None,
     };
     let summary = match flaw {
-        Flaw::Absent => say!("{} references {}, which does not exist ({} objects waiting)", first, object, claims.len()),
+        Flaw::Absent => {
+            say!("{} references {}, which does not exist ({} objects waiting)", first, object, claims.len())
+        }
         Flaw::Keys => {
             let [id, key] = wanted(group);
-            say!("{} is missing the keys {} and {} that CSI requires ({} objects waiting)", object, id, key, claims.len())
+            say!(
+                "{} is missing the keys {} and {} that CSI requires ({} objects waiting)",
+                object,
+                id,
+                key,
+                claims.len()
+            )
         }
     };
     let is_rooks = name.starts_with("rook-csi-");

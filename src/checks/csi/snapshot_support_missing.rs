@@ -145,7 +145,8 @@ fn not_looked_at(facts: &Facts<'_>, event: &Event, remedy: &Remedy) -> Result<Op
     let untouched = named.iter().find(|it| is_untouched(it) && !is_young(facts, it.metadata.creation_timestamp));
     Ok(untouched.map(|snapshot| {
         let object = ObjectRef::of::<VolumeSnapshot>(&snapshot.metadata);
-        let summary = say!("no snapshot controller has picked up VolumeSnapshot {}: none is running in this cluster", name);
+        let summary =
+            say!("no snapshot controller has picked up VolumeSnapshot {}: none is running in this cluster", name);
         Finding::warning(object.clone(), summary, remedy.clone())
             .at([claim(event)])
             .since(snapshot.metadata.creation_timestamp)
@@ -161,7 +162,10 @@ fn nobody_looks(facts: &Facts<'_>, remedy: Remedy) -> Result<Option<Finding>, Ga
     let left = || all.iter().filter(|it| is_untouched(it) && older(facts, made(it), UNSEEN) && made(it) > last_served);
     let mut objects: Vec<ObjectRef> = left().map(|it| ObjectRef::of::<VolumeSnapshot>(&it.metadata)).collect();
     let names = name_some(&objects, 0);
-    let summary = say!("no snapshot controller is running in this cluster: {} are waiting, and nothing has picked them up", names);
+    let summary = say!(
+        "no snapshot controller is running in this cluster: {} are waiting, and nothing has picked them up",
+        names
+    );
     objects.truncate(OPEN_AT_MOST + 1);
     let status = objects.iter().take(3).map(|object| Evidence::field(object, "status", "none"));
     let finding = about(Severity::Warning, &objects, summary, remedy);

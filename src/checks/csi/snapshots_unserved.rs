@@ -52,11 +52,8 @@ fn finding(controller: &Plugin<'_>, waiting: &[&VolumeSnapshot]) -> Option<Findi
     } else {
         let key = if controller.is_of_family("cephfs") { "CEPHFS" } else { "RBD" };
         let key = format!("CSI_ENABLE_{key}_SNAPSHOTTER");
-        Remedy::proved(say!(
-            "set {} to true in the rook-ceph-operator-config ConfigMap (or in the chart values)",
-            key
-        ))
-        .step(configure(ns, &format!(r#""{key}":"true""#)))
+        Remedy::proved(say!("set {} to true in the rook-ceph-operator-config ConfigMap (or in the chart values)", key))
+            .step(configure(ns, &format!(r#""{key}":"true""#)))
     };
     let containers: Vec<&str> = controller.template.spec.containers.iter().map(|it| it.name.as_str()).collect();
     let object = controller.object();

@@ -78,9 +78,8 @@ fn renew(remedy: Remedy, ns: &str, secret: &str, field: &str) -> Remedy {
 
 fn operator_refused(cluster: &CephCluster, error: &str, refusal: Evidence) -> Finding {
     let object = ObjectRef::of::<CephCluster>(&cluster.metadata);
-    let summary = say!(
-        "the provider's Ceph rejects the operator's user (client.healthchecker): its key, name or fsid is wrong"
-    );
+    let summary =
+        say!("the provider's Ceph rejects the operator's user (client.healthchecker): its key, name or fsid is wrong");
     let remedy = Remedy::proved(say!(
         "on the provider, rerun create-external-cluster-resources.py from the installed Rook version with the same flags plus --upgrade, which adds caps. If the key has changed, write it to Secret {}/rook-ceph-mon, which an import leaves unchanged, and restart the operator",
         cluster.metadata.namespace

@@ -88,10 +88,8 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             r#""healthCheck":{"daemonHealth":{"mon":{"disabled":false}}}"#,
         )))
     } else {
-        Remedy::guided(say!(
-            "restart the operator if, within minutes, it does not drop the monitors that left quorum"
-        ))
-        .step(restart(operator_ns))
+        Remedy::guided(say!("restart the operator if, within minutes, it does not drop the monitors that left quorum"))
+            .step(restart(operator_ns))
     };
     let known: Vec<&str> = monmap.into_iter().collect();
     let health = "spec.healthCheck.daemonHealth.mon.disabled";

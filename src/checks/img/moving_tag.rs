@@ -103,7 +103,10 @@ fn finding(cluster: &CephCluster, severity: Severity, builds: &BTreeMap<&str, Ve
     let runs = list(running(cluster).into_iter().map(dotted));
     let summary = match (builds.len(), severity) {
         (0 | 1, _) => {
-            say!("image {} is a floating tag that moves with each release: the next restart on a new node may upgrade Ceph", image)
+            say!(
+                "image {} is a floating tag that moves with each release: the next restart on a new node may upgrade Ceph",
+                image
+            )
         }
         (count, Severity::Info) => {
             say!("{} resolves to {} builds, all of {} (or the nodes have different architectures)", image, count, runs)

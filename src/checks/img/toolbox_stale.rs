@@ -86,9 +86,8 @@ fn finding(cluster: &CephCluster, toolbox: &Deployment, used: &str, is_old: bool
     } else {
         say!("the toolbox runs {} and the cluster runs {}", used, wanted)
     };
-    let remedy = Remedy::advice(say!(
-        "set the toolbox to the cluster's image, in the manifest or chart values it comes from"
-    ));
+    let remedy =
+        Remedy::advice(say!("set the toolbox to the cluster's image, in the manifest or chart values it comes from"));
     let (ns, name) = (&object.namespace, &object.name);
     let remedy = if wanted.is_empty() {
         remedy

@@ -198,7 +198,7 @@ mod tests {
         assert!(
             case("fd07:aaaa:bbbb:cccc::12", "IPv6", false, mangled).unwrap().english().contains("without brackets")
         );
-        assert!(case("10.0.0.1", "IPv6", false, brackets).unwrap().english().contains("brackets of IPv6"));
+        assert!(case("10.0.0.1", "IPv6", false, brackets).unwrap().english().contains("IPv6 brackets"));
         assert!(case("10.0.0.1", "IPv6", false, bare).unwrap().english().contains("set to IPv6"));
         assert!(case("fd00::1", "", false, bare).unwrap().english().contains("set to IPv4"));
     }

@@ -98,8 +98,7 @@ fn missing(cluster: &Cluster, nodes: &[NodeRow], has: usize, wanted: usize, seve
 
 fn together(cluster: &Cluster, allow: bool, node: &str, ids: &[&str], total: usize, severity: Severity) -> Finding {
     let names = list(ids.iter().copied());
-    let summary =
-        say!("{} of {} monitors ({}) are on node {}: losing it breaks quorum", ids.len(), total, names, node);
+    let summary = say!("{} of {} monitors ({}) are on node {}: losing it breaks quorum", ids.len(), total, names, node);
     let forbid = allow.then(|| patch_cluster(cluster, r#""mon":{"allowMultiplePerNode":false}"#));
     let remedy = spread(severity, forbid.map(Command::changes).into_iter().chain([opr::restart(&cluster.operator_ns)]));
     finding(cluster, node, summary, severity, remedy, ("spec.mon.allowMultiplePerNode", allow))

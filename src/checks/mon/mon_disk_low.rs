@@ -77,8 +77,13 @@ fn reported(cluster: &Cluster, mons: &[Mon<'_>], code: &str, severity: Severity,
         let quoted = Evidence::ceph("health detail", format!("{code}: {detail}"));
         if code == BIG {
             let summary = say!("a monitor's store is large: {}", detail);
-            let remedy = Remedy::proved(say!("get the placement groups clean (until then every map is kept), then compact the stores one at a time"))
-                .step(Command::changes(ceph_command(cluster, &format!("tell mon.{id} compact"))).when("when all placement groups are clean"));
+            let remedy = Remedy::proved(say!(
+                "get the placement groups clean (until then every map is kept), then compact the stores one at a time"
+            ))
+            .step(
+                Command::changes(ceph_command(cluster, &format!("tell mon.{id} compact")))
+                    .when("when all placement groups are clean"),
+            );
             let finding = Finding::new(severity, deployment(&cluster.ns, id), summary, remedy);
             return finding.detail(code).at(places(id, mon.and_then(|mon| mon.node))).evidence([quoted]);
         }

@@ -34,7 +34,7 @@ check! {
     /// # References
     /// Rook: Troubleshooting/ceph-common-issues; Ceph: rados/troubleshooting/troubleshooting-mon.
     "MON004" "mon-not-running" Mon,
-    needs: [Operators, OperatorPods, MonPods, MonDeployments, ClusterEvents, Objects, Logs],
+    needs: [Discovery, CephClusters, OperatorPods, MonPods, MonDeployments, ClusterEvents, Objects, Logs],
     breaks: MonRuns,
 }
 

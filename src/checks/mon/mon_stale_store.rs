@@ -114,7 +114,7 @@ fn finding(cluster: &CephCluster, mon: &Mon<'_>, pod: &Pod, evidence: Evidence) 
         let aside =
             Command::destroys(format!("mv -T {} {}", quoted(path), quoted(&format!("{path}.old")))).on(&mon.pod.node);
         remedy
-            .step(aside.when("only if nobody needs the earlier cluster"))
+            .step(aside.when("only if the earlier cluster is not needed"))
             .step(Command::disrupts(format!("kubectl -n {ns} delete pod {}", mon.pod.name)).when("when it is moved"))
     });
 

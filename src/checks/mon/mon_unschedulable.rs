@@ -162,7 +162,7 @@ fn remedy(words: &str, blocked: &[&NodeRow]) -> Remedy {
         ));
     }
     let cure = Step::MonPlacement.failure(words).map(Failure::cure);
-    Remedy::advice(
-        cure.unwrap_or_else(|| say!("provide a suitable node, based on the scheduler's message; do not delete any monitor")),
-    )
+    Remedy::advice(cure.unwrap_or_else(|| {
+        say!("provide a suitable node, based on the scheduler's message; do not delete any monitor")
+    }))
 }

@@ -66,7 +66,8 @@ fn none_made(facts: &Facts<'_>, cluster: &CephCluster, wanted: usize) -> Finding
     let since = cluster.metadata.creation_timestamp;
     let object = ObjectRef::of::<CephCluster>(&cluster.metadata);
     let age = since.map(|since| ago(facts, since)).unwrap_or_default();
-    let summary = say!("the operator has created none of the {} monitors after {}, and nothing that follows them", wanted, age);
+    let summary =
+        say!("the operator has created none of the {} monitors after {}, and nothing that follows them", wanted, age);
     let remedy = Remedy::advice(say!("fix what the operator is stuck on; it then continues automatically"));
     let evidence = Evidence::field(&object, "Deployments app=rook-ceph-mon", "none");
     Finding::warning(object, summary, remedy).since(since).evidence([evidence])
@@ -88,8 +89,12 @@ fn finding(
         let newest = mons.last().map(|(at, _)| ago(facts, *at));
         say!("none for {}", newest.unwrap_or_default())
     };
-    let summary =
-        say!("{} of {} monitors of a new cluster came up ({}), and nothing that follows them", mons.len(), wanted, apart);
+    let summary = say!(
+        "{} of {} monitors of a new cluster came up ({}), and nothing that follows them",
+        mons.len(),
+        wanted,
+        apart
+    );
     let remedy = Remedy::advice(say!(
         "check the network between the operator and the monitors (routes and gateway of the storage network's NAD, pod network, NetworkPolicies): the operator gets no response from any monitor; waiting longer does not help"
     ));

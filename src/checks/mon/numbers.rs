@@ -30,7 +30,12 @@ pub(super) fn too_low(
             next
         ),
         None => {
-            say!("maxMonId is {}, but mon.{} is number {}: the next failover picks a name already in use", max, id, highest)
+            say!(
+                "maxMonId is {}, but mon.{} is number {}: the next failover picks a name already in use",
+                max,
+                id,
+                highest
+            )
         }
     };
     let remedy = Remedy::proved(say!(

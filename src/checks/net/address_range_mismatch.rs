@@ -131,7 +131,13 @@ fn not_taken(cluster: &CephCluster, role: &str, ranges: &[IpNet], outside: &[(&O
     let summary = match outside.len() {
         1 => say!("1 OSD is running with an address outside addressRanges.{} ({}): {}", role, list(ranges), named),
         count => {
-            say!("{} OSDs are running with an address outside addressRanges.{} ({}): {}", count, role, list(ranges), named)
+            say!(
+                "{} OSDs are running with an address outside addressRanges.{} ({}): {}",
+                count,
+                role,
+                list(ranges),
+                named
+            )
         }
     };
     let cure = say!(

@@ -101,8 +101,11 @@ fn finding(cluster: &Cluster, pod: &Pod, lacking: &[Selection], shared: &[Select
         None => delete(pod),
     };
     let remedy = if may_double {
-        Remedy::proved(say!("fix NET012 first, as the new pod may get an address that is already in use; then {}", cure))
-            .step(restart.when("when NET012 is fixed"))
+        Remedy::proved(say!(
+            "fix NET012 first, as the new pod may get an address that is already in use; then {}",
+            cure
+        ))
+        .step(restart.when("when NET012 is fixed"))
     } else {
         Remedy::proved(cure).step(restart).auto()
     };

@@ -100,7 +100,11 @@ fn waits(pods: &[&PodRow], node: &str, evidence: Vec<Evidence>) -> Finding {
         ),
         None => (
             Severity::Critical,
-            say!("no pod on {} can start: Multus there is waiting for the default network, and {} is missing", node, path),
+            say!(
+                "no pod on {} can start: Multus there is waiting for the default network, and {} is missing",
+                node,
+                path
+            ),
             say!(
                 "fix the default CNI on {}; if its pods are healthy there, it writes a different file: compare the Multus readiness indicator with what the CNI creates on the node",
                 node

@@ -16,10 +16,8 @@ pub(super) fn explain(facts: &Facts<'_>, finding: Finding) -> Result<Finding, Ga
     if config.data.get(EXCLUSIVE).is_none_or(|value| value != "true") {
         return Ok(finding);
     }
-    let summary = say!(
-        "{}: Cilium renames the Multus CNI configuration, as its cni-exclusive setting is true",
-        finding.summary
-    );
+    let summary =
+        say!("{}: Cilium renames the Multus CNI configuration, as its cni-exclusive setting is true", finding.summary);
     let Remedy { summary: way, steps, .. } = finding.remedy.clone();
     let remedy = Remedy::proved(say!(
         "set cni.exclusive: false in Cilium's Helm values, restart its agents and then Multus, which rewrites its configuration. After that, {}",

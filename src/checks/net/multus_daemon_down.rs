@@ -95,6 +95,9 @@ fn is_thin(pod: &Pod) -> bool {
 fn not_reached(Failure { node, error, .. }: &Failure<'_>) -> (Text, Text) {
     (
         say!("pods on {} cannot reach the Multus daemon: {}", node, error),
-        say!("delete the Multus pod on {}; if the socket is still missing, compare the shim's socketDir with the daemon's", node),
+        say!(
+            "delete the Multus pod on {}; if the socket is still missing, compare the shim's socketDir with the daemon's",
+            node
+        ),
     )
 }

@@ -102,11 +102,8 @@ fn uncovered(node: &str, daemons: &[&PodRow], set: &DaemonSet) -> Finding {
         node
     ))
     .step(Command::disrupts(format!("kubectl -n {} edit daemonset {}", daemon_set.namespace, daemon_set.name)).when("to add a toleration or widen its selector"));
-    let summary = say!(
-        "node {} runs Ceph daemons ({}) but has no Multus pod",
-        node,
-        list(daemons.iter().map(|row| &row.name))
-    );
+    let summary =
+        say!("node {} runs Ceph daemons ({}) but has no Multus pod", node, list(daemons.iter().map(|row| &row.name)));
     Finding::new(severity, daemon_set.clone(), summary, remedy)
         .detail(node)
         .at([Place::node(node)])

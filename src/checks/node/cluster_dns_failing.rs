@@ -92,12 +92,11 @@ fn all_down(down: &[&PodRow], label: &str) -> Finding {
     let first = objects.next().unwrap_or_else(|| ObjectRef::new(kinds::SERVICE, "kube-system", "kube-dns"));
     let ns = down.first().map_or("kube-system", |row| row.ns.as_str());
     let summary = say!("no DNS pod is Ready: names do not resolve in the cluster");
-    let remedy =
-        Remedy::open(say!("fix what keeps the DNS pods from running; most often it is their nodes' network"))
-            .step(
-                Command::disrupts(format!("kubectl -n {ns} delete pods -l '{label}'"))
-                    .when("when the network of their nodes is repaired, or these are cordoned"),
-            );
+    let remedy = Remedy::open(say!("fix what keeps the DNS pods from running; most often it is their nodes' network"))
+        .step(
+            Command::disrupts(format!("kubectl -n {ns} delete pods -l '{label}'"))
+                .when("when the network of their nodes is repaired, or these are cordoned"),
+        );
     let remedy = match down.iter().any(|row| row.name.starts_with("coredns-") && row.status == "CrashLoopBackOff") {
         true => remedy.step(
             Command::changes(format!("kubectl -n {ns} edit configmap coredns"))

@@ -123,8 +123,7 @@ fn finding(group: &[Waiting<'_>], class: Option<&StorageClass>) -> Option<Findin
     let claims: Vec<ObjectRef> = group.iter().map(|it| ObjectRef::of::<Claim>(&it.claim.metadata)).collect();
     let names = listed(group.iter().take(4).map(|it| it.row.name.as_str()));
     let name = &first.claim.spec.storage_class_name;
-    let summary =
-        say!("volumes of StorageClass {} cannot be used by {}: {}", name, names, cause(&why(first.event)));
+    let summary = say!("volumes of StorageClass {} cannot be used by {}: {}", name, names, cause(&why(first.event)));
     // Volumes that somebody made by hand may name a class that does not exist.
     let provider = class.map_or_else(|| format!("StorageClass {name}"), |class| class.provisioner.clone());
     let remedy = if first.event.reason == "FailedMapVolume" {

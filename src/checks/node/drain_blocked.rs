@@ -248,8 +248,9 @@ fn cordoned(
         let summary = say!("{}; its drain is waiting on PodDisruptionBudget {}", summary, budget.metadata.name);
         return Finding::warning(object, summary, by_hand(row, budget, left)).at(at).since(since).evidence(said);
     }
-    let remedy = Remedy::proved(say!("ask whoever cordoned {}; if no maintenance is in progress, uncordon it", row.name))
-        .step(Command::changes(format!("kubectl uncordon {}", row.name)));
+    let remedy =
+        Remedy::proved(say!("ask whoever cordoned {}; if no maintenance is in progress, uncordon it", row.name))
+            .step(Command::changes(format!("kubectl uncordon {}", row.name)));
     Finding::warning(object, summary, remedy).at(at).since(since).evidence(said)
 }
 

@@ -362,11 +362,8 @@ fn small_default(set: &DaemonSet) -> Option<Finding> {
     }
     let object = ObjectRef::of::<DaemonSet>(&set.metadata);
     let (ns, name) = (&set.metadata.namespace, &set.metadata.name);
-    let summary = say!(
-        "memory limit of DaemonSet {} is the Multus default of {}, which a burst of pods after a boot can exceed",
-        name,
-        limit
-    );
+    let summary =
+        say!("memory limit of DaemonSet {} is only {}, which a burst of pods after a boot can exceed", name, limit);
     let remedy = Remedy::advice(say!("raise it proactively: 256Mi or more"))
         .step(Command::disrupts(format!("kubectl -n {ns} edit daemonset {name}")));
     let evidence = Evidence::field(&object, "spec.template.spec.containers[].resources.limits.memory", &limit);

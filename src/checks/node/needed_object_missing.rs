@@ -134,7 +134,7 @@ fn made_again(object: &ObjectRef) -> Remedy {
         _ => return remedy,
     };
     remedy.step(
-        Command::changes(format!("kubectl -n {ns} create {kind} {name} --from-file=<folder>"))
+        Command::changes(format!("kubectl -n {ns} create {kind} {name} --from-file=<directory>"))
             .when("or from the files that it held"),
     )
 }

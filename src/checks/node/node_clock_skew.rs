@@ -24,8 +24,9 @@ check! {
     /// monitors that cannot keep a quorum block the operator: no mgr or OSD is created.
     ///
     /// # Confirm by hand
-    /// `ceph time-sync-status`, `kubectl -n kube-node-lease get leases -o custom-columns=NODE:.metadata.name,
-    /// RENEWED:.spec.renewTime`, and `chronyc tracking` on the node.
+    /// `ceph time-sync-status`,
+    /// `kubectl -n kube-node-lease get leases -o custom-columns=NODE:.metadata.name,RENEWED:.spec.renewTime`,
+    /// and `chronyc tracking` on the node.
     ///
     /// # Fix
     /// Fix the time source on that node and step its clock. The warning clears within 30 s; a new one takes up to five

@@ -44,7 +44,9 @@ pub(super) fn held(facts: &Facts<'_>, row: &PodRow, pod: &Pod, words: &str) -> R
     let is_csi = name.ends_with("provisioner") || name.ends_with("ctrlplugin");
     let meanwhile = match (opened.seen.len(), is_csi) {
         (1, true) => {
-            say!("until it is Ready, volumes cannot be created, deleted, resized or attached; mounted volumes keep working")
+            say!(
+                "until it is Ready, volumes cannot be created, deleted, resized or attached; mounted volumes keep working"
+            )
         }
         (1, false) => say!("until it is Ready, no pod is doing its work"),
         _ => say!("the other pods handle the work in the meantime"),

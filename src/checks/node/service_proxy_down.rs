@@ -71,9 +71,8 @@ fn finding(row: &PodRow, pod: &Pod, served: usize) -> Finding {
         row.node,
         served
     );
-    let remedy =
-        Remedy::open(say!("fix what keeps it from becoming Ready, then delete the pod so that it restarts"))
-            .step(Command::disrupts(format!("kubectl -n {} delete pod {}", row.ns, row.name)));
+    let remedy = Remedy::open(say!("fix what keeps it from becoming Ready, then delete the pod so that it restarts"))
+        .step(Command::disrupts(format!("kubectl -n {} delete pod {}", row.ns, row.name)));
     Finding::warning(object, summary, remedy)
         .at([Place::node(&row.node)])
         .since(pod.unready_since())

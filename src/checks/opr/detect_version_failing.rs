@@ -106,7 +106,10 @@ fn finding(facts: &Facts<'_>, job: &str, pod: &Pod) -> Finding {
 fn reason(pod: &Pod) -> (Text, Evidence) {
     let object = ObjectRef::pod(pod);
     if let Some(words) = unschedulable(pod) {
-        return (say!("it cannot be scheduled"), Evidence::field(&object, "status.conditions[PodScheduled]", &words.message));
+        return (
+            say!("it cannot be scheduled"),
+            Evidence::field(&object, "status.conditions[PodScheduled]", &words.message),
+        );
     }
     for status in pod.statuses() {
         let waiting = status.state.waiting.as_ref();
@@ -124,7 +127,10 @@ fn reason(pod: &Pod) -> (Text, Evidence) {
         let excerpt = format!("{}, with its sandbox up", pod.status.phase);
         return (say!("it is running but returns no result"), Evidence::field(&object, "status.phase", excerpt));
     }
-    (say!("it has no sandbox: a network problem on its node"), Evidence::field(&object, "status.phase", &pod.status.phase))
+    (
+        say!("it has no sandbox: a network problem on its node"),
+        Evidence::field(&object, "status.phase", &pod.status.phase),
+    )
 }
 
 /// The operator deletes the answer of the time before and waits until it is gone.

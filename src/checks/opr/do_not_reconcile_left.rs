@@ -139,7 +139,9 @@ pub(crate) fn waits(cluster: &CephCluster) -> Option<Text> {
             wanted,
             observed
         )),
-        None => Some(say!("the CephCluster generation that the operator last observed is unknown: changes may be pending")),
+        None => {
+            Some(say!("the CephCluster generation that the operator last observed is unknown: changes may be pending"))
+        }
     }
 }
 
@@ -153,10 +155,9 @@ fn on_cluster(facts: &Facts<'_>, cluster: &CephCluster) -> Option<Finding> {
         DO_NOT_RECONCILE,
         set_by(facts, meta)
     );
-    let remedy = Remedy::proved(say!("find out why it was set, then remove the label")).step(Command::changes(format!(
-        "kubectl -n {} label cephcluster {} {DO_NOT_RECONCILE}-",
-        meta.namespace, meta.name
-    )));
+    let remedy = Remedy::proved(say!("find out why it was set, then remove the label")).step(Command::changes(
+        format!("kubectl -n {} label cephcluster {} {DO_NOT_RECONCILE}-", meta.namespace, meta.name),
+    ));
     let remedy = if waits(cluster).is_none() { remedy.auto() } else { remedy };
     let since = writer(meta).and_then(|writer| writer.time);
     Some(

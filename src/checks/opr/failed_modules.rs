@@ -30,11 +30,8 @@ pub(super) fn findings(facts: &Facts<'_>, pod: &PodRow, log: &Log) -> Result<Vec
     let ns = &pod.ns;
     let finding = |(module, line): (&str, &LogLine)| {
         let why = innermost(&line.text);
-        let summary = say!(
-            "the operator could not set up mgr module {}, and does not retry on its own: {}",
-            module,
-            cause(&why)
-        );
+        let summary =
+            say!("the operator could not set up mgr module {}, and does not retry on its own: {}", module, cause(&why));
         let remedy = Remedy::guided(say!(
             "fix the reported error. If it only timed out, restart the operator: it then sets up module {} again",
             module

@@ -69,8 +69,7 @@ fn misplaced(map: &ConfigMap, home: &str) -> Finding {
 
 fn absent(home: &str) -> Finding {
     let object = ObjectRef::new(kinds::CONFIG_MAP, home, OPERATOR_CONFIG);
-    let summary =
-        say!("ConfigMap {} is missing: only the operator's environment and defaults apply", OPERATOR_CONFIG);
+    let summary = say!("ConfigMap {} is missing: only the operator's environment and defaults apply", OPERATOR_CONFIG);
     let remedy = Remedy::advice(say!("create it, even if empty, so that there is a place for settings"))
         .step(Command::changes(format!("kubectl -n {home} create cm {OPERATOR_CONFIG}")));
     let evidence = Evidence::field(&object, "metadata", "no such ConfigMap");
@@ -113,8 +112,9 @@ fn retired(map: &ConfigMap, operator: &Deployment) -> Option<Finding> {
     let first = keys.first()?;
     let object = ObjectRef::of::<ConfigMap>(&map.metadata);
     let summary = say!("{} leftover CSI settings have had no effect since Rook 1.20: {} and others", keys.len(), first);
-    let remedy =
-        Remedy::advice(say!("check that the csi.ceph.io OperatorConfig and Drivers have the same settings, then delete these keys"));
+    let remedy = Remedy::advice(say!(
+        "check that the csi.ceph.io OperatorConfig and Drivers have the same settings, then delete these keys"
+    ));
     let listed = keys.iter().take(12).copied().collect::<Vec<_>>().join(", ");
     let evidence = Evidence::field(&object, "data", listed);
     Some(Finding::info(object, summary, remedy).detail("retired").evidence([evidence]))

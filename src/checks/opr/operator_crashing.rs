@@ -104,7 +104,8 @@ fn finding(
     } else if let Some(failure) = words.and_then(|line| Step::OperatorStart.failure(&line.text)) {
         (failure.why(), cure_of(failure, &named_by(facts, &object)), failure.lacks.as_deref())
     } else {
-        let why = words.map_or_else(|| say!("its last log lines are unavailable"), |line| say!("{}", innermost(&line.text)));
+        let why =
+            words.map_or_else(|| say!("its last log lines are unavailable"), |line| say!("{}", innermost(&line.text)));
         (why, Remedy::guided(say!("fix what its last log lines report")), None)
     };
     let summary = say!("the operator is crashing ({} restarts): {}", status.restart_count, cause(&why));

@@ -85,8 +85,7 @@ fn crowded(facts: &Facts<'_>, cluster: &CephCluster, object: &ObjectRef) -> Resu
         return Ok(None);
     }
     let names = listed(here.iter().map(|it| &it.metadata.name));
-    let summary =
-        say!("namespace {} has {} CephClusters ({}), so Rook reconciles none of them", ns, here.len(), names);
+    let summary = say!("namespace {} has {} CephClusters ({}), so Rook reconciles none of them", ns, here.len(), names);
     let remedy = Remedy::proved(say!(
         "delete the extra CephCluster, the one with no daemons of its own: the rook-ceph-mon Secret lists the other as its owner. A second cluster needs its own namespace"
     ))
@@ -194,10 +193,8 @@ fn unseen(facts: &Facts<'_>, cluster: &CephCluster, object: &ObjectRef) -> Resul
     if timer.disabled || !older(facts, Some(checked), allowed) {
         return Ok(None);
     }
-    let summary = say!(
-        "the operator last checked Ceph {} ago: the status of its resources is out of date",
-        ago(facts, checked)
-    );
+    let summary =
+        say!("the operator last checked Ceph {} ago: the status of its resources is out of date", ago(facts, checked));
     let evidence = Evidence::field(object, "status.ceph.lastChecked", text).at(Some(checked));
     Ok(Some(finding(facts, object, summary)?.since(Some(checked)).evidence([evidence]).evidence(last_line(facts)?)))
 }

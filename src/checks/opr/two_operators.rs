@@ -58,7 +58,12 @@ fn finding(watching: &[&Deployment], ns: &str, copies: i64) -> Option<Finding> {
     let mut objects = watching.iter().map(|operator| ObjectRef::of::<Deployment>(&operator.metadata));
     let first = objects.next()?;
     let homes: Vec<&str> = watching.iter().map(|operator| operator.metadata.namespace.as_str()).collect();
-    let summary = say!("{} operators are managing the CephCluster in {} at the same time (from {})", copies, ns, homes.join(", "));
+    let summary = say!(
+        "{} operators are managing the CephCluster in {} at the same time (from {})",
+        copies,
+        ns,
+        homes.join(", ")
+    );
     let mut remedy = Remedy::proved(say!(
         "decide which one to keep, check that it has the cluster's Rook version, and stop the others or limit them to their own namespace"
     ));

@@ -44,7 +44,7 @@ check! {
     /// Rook: "OSD pods are not created on my devices", `pkg/daemon/ceph/osd/daemon.go` (wording of v1.17); Ceph:
     /// rejected reasons of `ceph-volume inventory`.
     "OSD003" "device-skipped" Osd,
-    needs: [Discovery, CephClusters, PreparePods, OsdPods, Logs, Objects, StorageClasses, CephStatus],
+    needs: [Discovery, CephClusters, PreparePods, OsdPods, Logs, Objects, StorageClasses, CephStatus, OsdDump],
     breaks: Selection,
 }
 
@@ -73,8 +73,15 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let misjudged = own_fsid::found(facts, &mut read, &present)?;
     old_numbers::mark(facts, &mut read, &present)?;
     let neighbours = neighbours(facts)?;
-    for (_, log) in &mut read {
-        log.devices.retain(|device| !belongs_to(&device.verdict, &neighbours));
+    let is_unknown_osd = |device: &Device<'_>| matches!(device.verdict, Verdict::SomeOsd { .. });
+    let half_made = if read.iter().any(|(_, log)| log.devices.iter().any(is_unknown_osd)) {
+        super::half_made::places(facts, prepare, &present.keys().copied().collect())?
+    } else {
+        BTreeSet::new()
+    };
+    for (pod, log) in &mut read {
+        let is_half_made = |device: &Device<'_>| is_unknown_osd(device) && half_made.contains(&Place::node(&pod.node));
+        log.devices.retain(|device| !belongs_to(&device.verdict, &neighbours) && !is_half_made(device));
     }
     let (short, others) = read.split_at(short_of);
     let is_missed = |pod: &PodRow, log: &PrepareLog<'_>| {
@@ -170,6 +177,8 @@ fn finding(cluster: &Cluster, pod: &PodRow, log: &PrepareLog<'_>, severity: Seve
     let summary = say!("devices on {} are not used: {}", pod.node, reasons);
     let lines = asked.iter().flat_map(|device| [Some(device.line), device.proof]).flatten();
     let finding = Finding::new(severity, ObjectRef::node(&pod.node), summary, remedy).at([Place::node(&pod.node)]);
+    let is_unexplained = asked.iter().all(|device| matches!(device.verdict, Verdict::SomeOsd { .. }));
+    let finding = if is_unexplained { finding.symptom() } else { finding };
     Some(finding.evidence(lines.map(|line| prepare_log::quote(pod, line))).evidence(context))
 }
 

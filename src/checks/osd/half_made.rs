@@ -35,10 +35,12 @@ pub(super) fn half_made(facts: &Facts<'_>, pods: &[PodRow], osds: &BTreeSet<i64>
     for (row, (pod, (before, now))) in &looked.seen {
         let Some(mut begun) = before.and_then(begun) else { continue };
         if begun.osd.is_none() {
-            if !now.is_some_and(|log| holds_something(log, begun.disk)) {
+            let Some(verdict) = now.and_then(|log| left_on(log, begun.disk)) else { continue };
+            begun.osd = never_started(facts, osds)?;
+            // An OSD's label may belong to one that was completed and runs.
+            if begun.osd.is_none() && matches!(verdict, Verdict::SomeOsd { .. }) {
                 continue;
             }
-            begun.osd = never_started(facts, osds)?;
         }
         let status = pod.statuses().find(|status| status.name == CONTAINER);
         let end = status.and_then(|status| status.last_state.terminated.as_ref()).filter(|end| end.exit_code != 0);
@@ -53,29 +55,31 @@ pub(super) fn half_made(facts: &Facts<'_>, pods: &[PodRow], osds: &BTreeSet<i64>
     Ok(findings)
 }
 
+/// The nodes and OSDs that [`half_made`] reports, so that other checks leave them alone.
+pub(super) fn places(facts: &Facts<'_>, pods: &[PodRow], osds: &BTreeSet<i64>) -> Result<BTreeSet<Place>, Gap> {
+    Ok(half_made(facts, pods, osds)?.into_iter().flat_map(|finding| finding.at).collect())
+}
+
 /// Where the pods that were killed are gone, a small limit is all that tells of it.
 pub(super) fn by_limit(cluster: &Cluster, object: &CephCluster, finding: Finding) -> Finding {
     /// What Rook's charts name as the least for a job that prepares a large disk.
     const ENOUGH: f64 = 1200.0 * MIB;
     let limit = object.spec.resources.get("prepareosd").and_then(|it| it.pointer("/limits/memory")).map(text);
     let Some(limit) = limit.filter(|limit| bytes(limit).is_some_and(|limit| limit < ENOUGH)) else { return finding };
-    let summary =
-        say!("{}; inferred from its limit of {}: the prepare job was OOMKilled", finding.summary, limit);
+    let summary = say!("{}; inferred from its limit of {}: the prepare job was OOMKilled", finding.summary, limit);
     let mut remedy = finding.remedy.clone();
-    remedy.summary = say!(
-        "remove the job's memory limit (spec.resources.prepareosd in the CephCluster). Then {}",
-        remedy.summary
-    );
+    remedy.summary =
+        say!("remove the job's memory limit (spec.resources.prepareosd in the CephCluster). Then {}", remedy.summary);
     remedy.edit_steps(|steps| steps.insert(0, Command::changes(patch_cluster(cluster, NO_LIMIT))));
     let set = Evidence::field(&ObjectRef::cluster(cluster), "spec.resources.prepareosd.limits.memory", limit);
     Finding { summary, remedy, ..finding }.inferred().evidence([set])
 }
 
-/// Whether the next run found the disk used, by something that is no OSD.
-fn holds_something(log: &Log, disk: &str) -> bool {
+/// What the next run found on the disk, if that made it skip the disk.
+fn left_on(log: &Log, disk: &str) -> Option<Verdict> {
     let name = disk.trim_start_matches("/dev/");
-    let is_left = |verdict: &Verdict| matches!(verdict, Verdict::Rejected(_) | Verdict::Leftover { .. });
-    parse(log).devices.iter().any(|device| device.name == name && is_left(&device.verdict))
+    let mut verdicts = parse(log).devices.into_iter().filter(|device| device.name == name).map(|device| device.verdict);
+    verdicts.find(|it| matches!(it, Verdict::Rejected(_) | Verdict::Leftover { .. } | Verdict::SomeOsd { .. }))
 }
 
 /// The one OSD that has a number and never ran.

@@ -65,8 +65,9 @@ pub(super) fn remedy(cluster: &Cluster, osds: &[&Lost<'_>]) -> Remedy {
         return Remedy::guided(say!("fix what keeps the OSD's Deployment from creating its pod"));
     }
     if first.is_unheard() {
-        let remedy =
-            say!("check the storage network: the OSD is running, but its peers get no response from it. Then restart the OSD");
+        let remedy = say!(
+            "check the storage network: the OSD is running, but its peers get no response from it. Then restart the OSD"
+        );
         return Remedy::guided(remedy).step(restart_osds(cluster, [first.id]));
     }
     let remedy = Remedy::guided(say!("fix what keeps the pod from running; the OSD then rejoins automatically"));

@@ -2,7 +2,7 @@ use std::collections::BTreeMap;
 
 use super::prepare_jobs::short;
 use super::prepare_log::{Verdict, parse};
-use super::{OsdPods, by_osd, deployed, names, of_osds};
+use super::{OsdPods, by_osd, deployed, half_made, names, of_osds};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::ceph::{ceph_command, is_new};
@@ -39,7 +39,7 @@ check! {
     /// # References
     /// Rook: CRDs/Cluster, "Storage Selection Settings"; "Ceph OSD Management".
     "OSD005" "osd-missing" Osd,
-    needs: [Discovery, CephClusters, OsdPods, PrepareJobs, PreparePods, Logs, DaemonDeployments, OsdTree],
+    needs: [Discovery, CephClusters, OsdPods, PrepareJobs, PreparePods, Logs, DaemonDeployments, OsdTree, OsdDump, Objects],
     breaks: OsdThere,
 }
 
@@ -68,7 +68,11 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     // A destroyed one waits for its new disk, which OSD013 tells. One that never started has no place in the CRUSH map.
     let all = tree.iter().flat_map(|tree| tree.osds().chain(&tree.stray));
     let gone = all.filter(|osd| osd.reweight > 0.0 && osd.status != "destroyed" && !deployed.contains(&osd.id));
-    let gone: Vec<&TreeNode> = gone.collect();
+    let mut gone: Vec<&TreeNode> = gone.collect();
+    if !gone.is_empty() {
+        let half_made = half_made::places(facts, prepare, &osds.keys().copied().collect())?;
+        gone.retain(|osd| !half_made.contains(&Place::daemon("osd", osd.id)));
+    }
     let unlisted = if gone.is_empty() { Vec::new() } else { unlisted(facts, &object.spec.storage, prepare, &osds)? };
     Ok(Answered::judged(few.into_iter().chain(without_deployment(cluster, &gone, unlisted)).collect())
         .blind(tree.err()))

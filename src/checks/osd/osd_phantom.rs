@@ -1,6 +1,6 @@
 use std::collections::BTreeSet;
 
-use super::half_made::{self, half_made};
+use super::half_made;
 use super::{by_osd, deployed, deployment, names, of_osds, own_fsid};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Place, Remedy, Severity, Text};
@@ -122,7 +122,7 @@ fn unexplained<'t>(
     if left.is_empty() || own_fsid::is_wrong(facts, prepare)? {
         return Ok((Vec::new(), Vec::new()));
     }
-    let told: BTreeSet<Place> = half_made(facts, prepare, pods)?.into_iter().flat_map(|finding| finding.at).collect();
+    let told = half_made::places(facts, prepare, pods)?;
     left.retain(|osd| !told.contains(&Place::daemon("osd", osd.id)));
     let dump = if left.is_empty() { None } else { facts.osd_dump().settled()?.ok() };
     let is_new = |osd: &&TreeNode| dump.is_some_and(|dump| dump.osds.iter().any(|it| it.osd == osd.id && it.is_new()));

@@ -185,7 +185,9 @@ fn reason(name: &str, class: Option<&StorageClass>, waiting: &Waiting<'_>) -> (T
         ),
         Some(class) if class.provisioner == NO_PROVISIONER => (
             say!("no available PV of class {} matches, and the class has no provisioner", name),
-            say!("create local volumes of that class: block mode, large enough, on nodes where the prepare pod can run"),
+            say!(
+                "create local volumes of that class: block mode, large enough, on nodes where the prepare pod can run"
+            ),
         ),
         Some(class) if waiting.warning.is_some() => (
             say!("{} cannot provision them", class.provisioner),

@@ -124,7 +124,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         Some(check) => fallen(check, known(facts.mon_pods().settled()?, &mut blind).unwrap_or_default()),
         None => Vec::new(),
     };
-    let finding = if fallen.is_empty() { finding } else { finding.denies(State::MonStore).at(fallen) };
+    let finding = if fallen.is_empty() { finding } else { finding.denies(State::MonStore).at(fallen).symptom() };
     let many = if suspect == Suspect::Many { networks(facts, &["public", "cluster"])? } else { vec![] };
     Ok(Answered::judged(vec![finding.at(many)]).blind(blind))
 }
@@ -143,7 +143,9 @@ fn tellable(suspect: &Suspect<'_>, waiting: &BTreeSet<i64>, finding: &Finding) -
 /// The monitors that run and are out of the quorum: `mon.c (rank 2) addr … is down (out of quorum)`.
 fn fallen(check: &HealthCheck, pods: &[PodRow]) -> Vec<Place> {
     let names = check.details().filter_map(|detail| detail.split(' ').next()?.strip_prefix("mon."));
-    let runs = |id: &&str| pods.iter().any(|row| row.is_well() && row.daemon_id("rook-ceph-mon-") == Some(id));
+    // One that has just restarted has a fault of its own, and the others may be waiting for it.
+    let steady = || pods.iter().filter(|row| row.is_well() && !row.has_just_restarted());
+    let runs = |id: &&str| steady().any(|row| row.daemon_id("rook-ceph-mon-") == Some(id));
     names.filter(runs).map(|id| Place::daemon("mon", id)).collect()
 }
 
@@ -175,8 +177,11 @@ fn is_hidden(health: &Health) -> bool {
 
 /// The same finding where a request waits longer than any disk takes: it is not slow, but lost.
 fn hung(cluster: &Cluster, finding: Finding, oldest: SignedDuration, osd: i64) -> Finding {
-    let summary =
-        say!("{}; the oldest has been stuck for {} minutes, so it will not complete on its own", finding.summary, oldest.as_mins());
+    let summary = say!(
+        "{}; the oldest has been stuck for {} minutes, so it will not complete on its own",
+        finding.summary,
+        oldest.as_mins()
+    );
     let remedy = Remedy::proved(say!(
         "Mark these OSDs down one at a time, each time with all PGs clean: each comes back up in seconds and restarts its requests, while the other replicas serve I/O. If requests hang again: {}",
         finding.remedy.summary
@@ -291,10 +296,8 @@ fn in_osds(cluster: &Cluster, suspect: &Suspect<'_>, waiting: &BTreeSet<i64>, no
         ),
         _ if nodown => (
             say!("requests are blocked on {}, and the nodown flag is hiding an unresponsive OSD", osds),
-            Remedy::proved(say!(
-                "unset the nodown flag (ceph osd unset nodown); the hung OSD then shows as down"
-            ))
-            .step(Command::changes(ceph_command(cluster, "osd unset nodown")).when("when the maintenance is over")),
+            Remedy::proved(say!("unset the nodown flag (ceph osd unset nodown); the hung OSD then shows as down"))
+                .step(Command::changes(ceph_command(cluster, "osd unset nodown")).when("when the maintenance is over")),
         ),
         _ => (
             say!("requests are blocked on {}, which points to the network or to one hung OSD", osds),
@@ -306,8 +309,7 @@ fn in_osds(cluster: &Cluster, suspect: &Suspect<'_>, waiting: &BTreeSet<i64>, no
 }
 
 fn in_monitors(cluster: &Cluster, mons: &BTreeSet<&str>) -> (Text, Remedy) {
-    let remedy =
-        Remedy::proved(say!("check the monitor's disk and node; restarting its pod drops stuck requests"));
+    let remedy = Remedy::proved(say!("check the monitor's disk and node; restarting its pod drops stuck requests"));
     let remedy = mons.iter().filter(|_| !cluster.external).fold(remedy, |remedy, mon| {
         let restart = format!("kubectl -n {} rollout restart deployment rook-ceph-mon-{mon}", cluster.ns);
         remedy.step(Command::disrupts(restart).when("if the requests stay, and only while all monitors are in quorum"))

@@ -101,7 +101,7 @@ fn without_weight(cluster: &Cluster, osds: &[&OsdUsage]) -> Option<Finding> {
         "ask whether someone is draining it on purpose. If not, set its weight to its size in TiB; Ceph then moves data to it automatically"
     ));
     let weights = osds.iter().map(|osd| wrong_weight::reweight(cluster, osd));
-    let remedy = remedy.steps(weights.map(|reweight| reweight.when("if nobody is emptying it")));
+    let remedy = remedy.steps(weights.map(|reweight| reweight.when("if it is not being drained")));
     Some(finding(cluster, osds, summary, remedy))
 }
 

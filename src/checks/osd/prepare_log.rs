@@ -366,7 +366,7 @@ fn verdict<'t>(text: &'t str, whose: &BTreeMap<String, Verdict>) -> Option<(&'t 
         Verdict::Rejected(vec![format!("it is a partition and {reason}")])
     } else if why.starts_with(" because 'lsblk' failed. exit status 2") {
         // Rook reads the partition table before: lsblk knows no such status, sgdisk does.
-        Verdict::Rejected(vec!["the GPT partition table is damaged (sgdisk ends with status 2)".to_owned()])
+        Verdict::Rejected(vec!["the GPT partition table is damaged (sgdisk exits with status 2)".to_owned()])
     } else {
         return None;
     };

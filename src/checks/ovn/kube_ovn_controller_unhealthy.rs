@@ -82,7 +82,7 @@ fn absent(facts: &Facts<'_>, ns: &str) -> Result<Answered, Gap> {
     let replicas = deployment.spec.replicas.unwrap_or(1);
     let remedy = match replicas {
         0 => Remedy::proved(say!("find out who scaled it down, and scale it back up"))
-            .step(scale_up(ns, CONTROLLER).when("unless somebody works on the databases of OVN")),
+            .step(scale_up(ns, CONTROLLER).when("unless someone is working on the OVN databases")),
         _ => Remedy::advice(say!("fix what prevents its Deployment from creating pods: it is not scaled down")),
     };
     let evidence = Evidence::field(&object, "spec.replicas", format!("{replicas}, and no pod with app={CONTROLLER}"));
@@ -133,7 +133,7 @@ fn leaderless(facts: &Facts<'_>, ns: &str, rows: &[PodRow]) -> Result<Option<Fin
     let remedy = match holder {
         Some(row) => remedy
             .step(Command::disrupts(format!("kubectl -n {ns} delete pod {}", row.name)))
-            .step(Command::disrupts(restart).when("if nobody leads then"))
+            .step(Command::disrupts(restart).when("if there is still no leader"))
             .auto(),
         None => remedy.step(Command::disrupts(restart)),
     };

@@ -64,7 +64,9 @@ pub(super) fn declared(text: &mut String, check: &Check, link: fn(&str) -> Strin
         line(text, format_args!("\n**Explained by.** {}.", causes.join(", ")));
     }
     let note = match check {
-        Check { is_symptom: true, .. } => "A symptom: without one of these causes, its finding is shown as unexplained.",
+        Check { is_symptom: true, .. } => {
+            "A symptom: without one of these causes, its finding is shown as unexplained."
+        }
         Check { about_sight: true, .. } => {
             "Reports what could not be read: its findings make the verdict unknown, not bad."
         }

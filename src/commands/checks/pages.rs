@@ -22,7 +22,7 @@ pub fn pages() -> Vec<(String, String)> {
 
 /// Writes them into a folder. Files of other names in it stay as they are.
 pub(super) fn write(folder: &Path) -> anyhow::Result<usize> {
-    fs::create_dir_all(folder).with_context(|| format!("cannot make the folder {}", folder.display()))?;
+    fs::create_dir_all(folder).with_context(|| format!("cannot create the directory {}", folder.display()))?;
     let pages = pages();
     for (name, text) in &pages {
         replace(&folder.join(name), text)?;

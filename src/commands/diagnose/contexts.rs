@@ -56,7 +56,7 @@ pub(super) async fn ask(
     let asked: Vec<_> = stream::iter(names).map(one).buffered(AT_ONCE).collect().await;
     let mut reports = Vec::new();
     for one in asked {
-        reports.extend(one.context("the look at a context ended early")??);
+        reports.extend(one.context("the diagnosis of a context stopped unexpectedly")??);
     }
     Ok(Document::of_contexts(reports))
 }

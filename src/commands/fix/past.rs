@@ -244,8 +244,7 @@ pub(super) async fn finish(cli: &Cli, screen: &Screen, id: &str, yes: bool) -> R
         session.say(&say!("{} is {}: no steps remain", run.id, run.state()))?;
         return Ok(Exit::Healthy);
     }
-    if !said_yes(&session, yes, &say!("Continue this fix? [y]es / [n]o: "), &run.begun.plan.steps[run.next()..])
-        .await?
+    if !said_yes(&session, yes, &say!("Continue this fix? [y]es / [n]o: "), &run.begun.plan.steps[run.next()..]).await?
     {
         return Ok(Exit::FixNotApplied);
     }
@@ -279,7 +278,7 @@ fn theirs<'d>(session: &'d Session<'_>, run: &Run) -> Result<&'d Diagnosis, Fail
     session.diagnoses.iter().find(is_it).ok_or_else(|| {
         let cluster = &run.begun.cluster;
         Failed::usage(anyhow::anyhow!(
-            "{} was made in {}/{} of context {:?}, and that is not the cluster at hand: name it with --context",
+            "{} was made in {}/{} of context {:?}, which is not the current cluster: select it with --context",
             run.id,
             cluster.namespace,
             cluster.name,
@@ -305,14 +304,14 @@ async fn said_yes(session: &Session<'_>, yes: bool, question: &Text, steps: &[St
 
 async fn resume(session: &Session<'_>, diagnosis: &Diagnosis, run: &Run) -> Result<Exit, Failed> {
     let (Some(live), Some(cluster)) = (session.opened.live(), &diagnosis.cluster) else {
-        return Err(Failed::usage(anyhow::anyhow!("a recorded cluster cannot be changed")));
+        return Err(Failed::usage(anyhow::anyhow!("a bundle cannot be changed")));
     };
     apply(session, live, cluster, Going { begun: &run.begun, id: Some(&run.id), from: run.next() }).await
 }
 
 async fn take_back(session: &Session<'_>, diagnosis: &Diagnosis, run: &Run) -> Result<Exit, Failed> {
     let (Some(live), Some(cluster)) = (session.opened.live(), &diagnosis.cluster) else {
-        return Err(Failed::usage(anyhow::anyhow!("a recorded cluster cannot be changed")));
+        return Err(Failed::usage(anyhow::anyhow!("a bundle cannot be changed")));
     };
     let user = live.user().await.unwrap_or_else(|| run.begun.user.clone());
     let begun = Begun {

@@ -98,7 +98,7 @@ pub(super) async fn apply(
 async fn listen(stop: Arc<AtomicBool>, screen: Screen) {
     while tokio::signal::ctrl_c().await.is_ok() {
         if stop.swap(true, Ordering::Relaxed) {
-            screen.complain("interrupted: the journal tells what was done; see `kubectl rookdoctor fix history`");
+            screen.complain("interrupted: the journal shows what was done; see `kubectl rookdoctor fix history`");
             std::process::exit(Exit::Interrupted.code().into());
         }
         screen.complain("stopping after this step; interrupt again to leave at once");

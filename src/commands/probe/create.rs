@@ -39,7 +39,7 @@ pub(super) fn run(cli: &Cli, flags: &Probe, screen: &Screen) -> Result<Exit, Fai
         if let Some(why) = opened.unconnected() {
             return Err(Failed::unseen(anyhow::anyhow!("{why}")));
         }
-        let live = opened.live().ok_or_else(|| Failed::unseen(anyhow::anyhow!("a recording has no network")))?;
+        let live = opened.live().ok_or_else(|| Failed::unseen(anyhow::anyhow!("a bundle has no network")))?;
         let session = Session { cli, flags, screen, live, lang: cli.output.language(screen) };
         let found = or_interrupt(session.find(&opened, &files)).await;
         if flags.clean {
@@ -155,8 +155,9 @@ impl Session<'_> {
             self.screen.show(&(say!("no probe left anything behind in {}", ns).told(self.lang) + "\n"))?;
             return Ok(Exit::Healthy);
         }
-        self.screen
-            .show(&(clean(&say!("left behind by a probe in {}: {}", ns, listed(left)).told(self.lang), SENTENCE) + "\n"))?;
+        self.screen.show(
+            &(clean(&say!("left behind by a probe in {}: {}", ns, listed(left)).told(self.lang), SENTENCE) + "\n"),
+        )?;
         if !self.confirmed().await? {
             return self.refused(&say!("add --yes, or confirm in a terminal"));
         }

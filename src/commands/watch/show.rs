@@ -131,8 +131,8 @@ impl Show {
         if changed && self.bar.is_none() && !self.quiet {
             let time = now.strftime("%H:%M:%SZ");
             self.screen.complain(&match lost {
-                Some(_) => format!("{time} the API server does not tell what changes: trying again"),
-                None => format!("{time} the API server tells what changes again"),
+                Some(_) => format!("{time} lost the watch on the API server: retrying"),
+                None => format!("{time} the watch on the API server is back"),
             });
         }
         Ok(())

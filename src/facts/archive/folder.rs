@@ -72,7 +72,7 @@ impl Tree {
             Ok(entries) if depth < FOLDER_DEPTH && self.count() + entries.len() < ENTRIES => entries,
             // What no layout wants may be as it likes.
             _ if !layout::is_folder_of_one(&below) => return,
-            Ok(_) => return self.cut_off(format!("{below}: more folders or files than are read")),
+            Ok(_) => return self.cut_off(format!("{below}: too many directories or files to read")),
             Err(error) => return self.cut_off(format!("{below}: {error}")),
         };
         for entry in entries {

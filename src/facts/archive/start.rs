@@ -15,7 +15,8 @@ use crate::facts::{layout, pieces};
 /// As many bytes tell all kinds: a tar has its mark at 257.
 pub(super) const BYTES: usize = 512;
 
-pub(super) const NO_ARCHIVE: &str = "it is neither an archive nor text. Name a folder, an archive, or pasted outputs";
+pub(super) const NO_ARCHIVE: &str =
+    "it is neither an archive nor text. Specify a directory, an archive, or pasted output";
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Start {
@@ -49,8 +50,8 @@ impl Start {
             [0x28, 0xb5, 0x2f, 0xfd, ..] => Self::Packed(Packing::Zstd),
             [b'B', b'Z', b'h', b'1'..=b'9', ..] => Self::Packed(Packing::Bzip2),
             [b'P', b'K', 3 | 5, 4 | 6, ..] => Self::Zip,
-            [b'7', b'z', 0xbc, 0xaf, ..] => Self::Other("a 7z archive: unpack it and name the folder"),
-            [b'R', b'a', b'r', b'!', ..] => Self::Other("a RAR archive: unpack it and name the folder"),
+            [b'7', b'z', 0xbc, 0xaf, ..] => Self::Other("a 7z archive: unpack it and specify the directory"),
+            [b'R', b'a', b'r', b'!', ..] => Self::Other("a RAR archive: unpack it and specify the directory"),
             _ if is_tar(start) => Self::Tar,
             // A dump begins with its nodes; other JSON is what somebody asked for.
             _ if layout::is_stream(text.as_bytes()) && text.contains("\"NodeList\"") => Self::Stream,

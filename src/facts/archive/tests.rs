@@ -127,14 +127,14 @@ fn what_is_no_bundle_says_what_to_do() {
     let open = |bytes: &[u8]| Tree::from_archive("notes.txt", bytes).unwrap_err().to_string();
     for (content, expected) in [
         ("hello".repeat(300).as_bytes(), "no output that is known: notes.txt begins with \"hello"),
-        (&[1; 2000], "notes.txt is not a recording: it is neither an archive nor text"),
+        (&[1; 2000], "notes.txt is not a bundle: it is neither an archive nor text"),
         (b"", "it is empty: fetch it again"),
         (b"\xef\xbb\xbf<!DOCTYPE html><title>Sign in</title>", "it is a web page"),
-        (b"7z\xbc\xaf\x27\x1c", "unpack it and name the folder"),
+        (b"7z\xbc\xaf\x27\x1c", "unpack it and specify the directory"),
     ] {
         assert!(open(content).contains(expected), "{expected}: {}", open(content));
     }
-    assert!(open(&archive(&[("readme", b"x")])).contains("Name the folder or archive"));
+    assert!(open(&archive(&[("readme", b"x")])).contains("Specify the directory or archive"));
     let absent = Tree::open(Path::new("/does/not/exist")).unwrap_err();
     assert!(absent.to_string().starts_with("cannot read /does/not/exist"));
 }

@@ -10,7 +10,7 @@ const TEXTS: usize = 200;
 /// Of all texts together.
 const BYTES: usize = 128 << 20;
 
-const TOO_MANY: &str = "more than 200 texts, or 128 MiB of them, are not read: name a folder with fewer";
+const TOO_MANY: &str = "more than 200 texts, or 128 MiB of them, are not read: specify a directory with fewer";
 
 impl Opener {
     /// Whether texts may be all that there is, beside the files of this tree.

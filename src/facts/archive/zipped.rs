@@ -15,8 +15,8 @@ use crate::facts::layout;
 use crate::facts::tree::Tree;
 
 const CUT: &str = "it is a zip archive that has lost its end: fetch it again";
-const ENCRYPTED: &str = "needs a password, not read; unpack the archive and name the folder";
-const PACKED: &str = "packed in a way that is not known here, not read; unpack the archive and name the folder";
+const ENCRYPTED: &str = "needs a password, not read; unpack the archive and specify the directory";
+const PACKED: &str = "unsupported compression, not read; unpack the archive and specify the directory";
 const DAMAGED: &str = "damaged in the archive, not read";
 
 impl Opener {

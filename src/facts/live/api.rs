@@ -140,10 +140,10 @@ pub(super) fn login_failure(error: &(dyn Error + 'static)) -> Option<String> {
     let login = sources(error).find_map(|error| error.downcast_ref::<AuthError>())?;
     Some(match login {
         AuthError::AuthExecRun { out, .. } if out.stderr.is_empty() => {
-            format!("it ended with {}; what it said is shown above", out.status)
+            format!("it exited with {}; its output is shown above", out.status)
         }
         AuthError::AuthExecRun { out, .. } => {
-            format!("it ended with {}: {}", out.status, one_line(&String::from_utf8_lossy(&out.stderr)))
+            format!("it exited with {}: {}", out.status, one_line(&String::from_utf8_lossy(&out.stderr)))
         }
         error => one_line(&error.to_string()),
     })

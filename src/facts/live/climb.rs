@@ -260,6 +260,6 @@ mod tests {
         climb.note(Rung::Operator, "op-1", Why::Timeout);
         climb.note(Rung::Mon, "", Why::Forbidden("no".into()));
         assert_eq!(climb.why(), Why::Timeout);
-        assert_eq!(climb.attempts().nth(1), Some(("operator", "op-1: no answer in time")));
+        assert_eq!(climb.attempts().nth(1), Some(("operator", "op-1: no response in time")));
     }
 }

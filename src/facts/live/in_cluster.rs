@@ -17,7 +17,7 @@ pub(super) const CONTEXT: &str = "in-cluster";
 pub(super) fn kubeconfig(folder: &Path, variable: impl Fn(&str) -> Option<String>) -> Result<Kubeconfig, String> {
     let of_pod = |name: &str| {
         let value = variable(name).filter(|value| !value.is_empty());
-        value.ok_or_else(|| format!("and this is no pod: {name} is not set"))
+        value.ok_or_else(|| format!("and this is not a pod: {name} is not set"))
     };
     let (host, port) = (of_pod("KUBERNETES_SERVICE_HOST")?, of_pod("KUBERNETES_SERVICE_PORT")?);
     let file = |name: &str| {

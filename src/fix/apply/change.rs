@@ -91,7 +91,7 @@ async fn patch(live: &Live, object: &Object, before: &Value, after: &Value, dry_
             return Ok(Change::Already);
         }
         if !holds(&current, &operations, before) {
-            return Err(format!("{object} was changed by somebody else since it was read: nothing was changed"));
+            return Err(format!("{object} was changed by someone else since it was read: nothing was changed"));
         }
         let mut guarded = vec![
             json!({"op": "test", "path": "/metadata/uid", "value": object.uid}),

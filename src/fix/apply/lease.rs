@@ -81,7 +81,7 @@ impl Lease {
                 Ok(())
             }
             Err(Written::Gone) => Err("the Lease was taken by another fix".into()),
-            Err(Written::Conflict(_)) => Err("the Lease was changed by somebody else".into()),
+            Err(Written::Conflict(_)) => Err("the Lease was changed by someone else".into()),
             // The server may be out of reach for a moment.
             Err(_) if is_safe_without_renewal(self.renewed.elapsed()) => Ok(()),
             Err(why) => Err(format!("the Lease could not be renewed: {why}")),

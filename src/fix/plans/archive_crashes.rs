@@ -15,12 +15,14 @@ use crate::say;
 /// More reports are a fault that a person should look into.
 const MANY: usize = 32;
 
-pub const REACH: Reach = Reach::Attended("an archived report cannot be made new again");
+pub const REACH: Reach = Reach::Attended("an archived report cannot be unarchived");
 
 pub fn plan(case: &Case<'_>) -> Result<Proposal, Gap> {
     let (facts, cluster) = (case.facts, case.facts.cluster()?);
     if cluster.external {
-        return Ok(Proposal::Guided(say!("this Ceph cluster is managed externally, and the user here is not allowed to query its mgr")));
+        return Ok(Proposal::Guided(say!(
+            "this Ceph cluster is managed externally, and the user here is not allowed to query its mgr"
+        )));
     }
     let Some((code, daemon)) = case.finding.detail.as_deref().and_then(|detail| detail.split_once(' ')) else {
         return Ok(Proposal::Guided(say!("Ceph does not show which daemon these reports are from")));

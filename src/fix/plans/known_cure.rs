@@ -73,9 +73,8 @@ fn setting(facts: &Facts<'_>, change: &Change) -> Result<Result<Step, Text>, Gap
             Ok(Ok(Step::ceph(say!("set the Ceph option {} to {}", name, value), &words, Some(&remove))))
         }
         ([], None) => Ok(Err(say!("{} is not set: diagnose again", name))),
-        _ => Ok(Err(say!(
-            "{} already has a value: compare the sections of ceph config dump before changing one",
-            name
-        ))),
+        _ => {
+            Ok(Err(say!("{} already has a value: compare the sections of ceph config dump before changing one", name)))
+        }
     }
 }

@@ -59,9 +59,8 @@ pub fn plan(case: &Case<'_>) -> Result<Proposal, Gap> {
         Plan::new(say!("remove the default route from {}; no pod has it yet", full), Risk::Safe)
     } else {
         let does = say!("remove the default route from {}, and recreate the {} pods that have it", full, pods.len());
-        Plan::new(does, Risk::Disruptive).interrupts(say!(
-            "each of these pods while it restarts, one at a time; the cluster holds no data yet"
-        ))
+        Plan::new(does, Risk::Disruptive)
+            .interrupts(say!("each of these pods while it restarts, one at a time; the cluster holds no data yet"))
     };
     plan = plan.guard(not_shared(&network.object()));
     plan.guards.extend(multus.seen.into_iter().filter_map(|(_, multus)| multus));

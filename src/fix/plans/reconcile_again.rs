@@ -18,7 +18,9 @@ use crate::say;
 pub const REACH: Reach = Reach::Attended("the operator may restart any daemon");
 
 pub fn plan(case: &Case<'_>) -> Result<Proposal, Gap> {
-    let Some(object) = case.finding.objects.first() else { return Ok(Proposal::Guided(say!("no object is specified"))) };
+    let Some(object) = case.finding.objects.first() else {
+        return Ok(Proposal::Guided(say!("no object is specified")));
+    };
     if object.kind == kinds::CEPH_CLUSTER.kind {
         of_the_cluster(case.facts)
     } else {

@@ -25,11 +25,7 @@ pub fn plan(case: &Case<'_>) -> Result<Proposal, Gap> {
     let node = &object.name;
     let (pod, known) = both(node_plugin(case.facts, node, driver), known_elsewhere(case.facts, node, driver))?;
     let Some(pod) = pod else {
-        return Ok(Proposal::Guided(say!(
-            "the node plugin of {} has no pod on {} to register it",
-            driver,
-            node
-        )));
+        return Ok(Proposal::Guided(say!("the node plugin of {} has no pod on {} to register it", driver, node)));
     };
     if !known {
         return Ok(Proposal::Guided(say!(
@@ -42,7 +38,11 @@ pub fn plan(case: &Case<'_>) -> Result<Proposal, Gap> {
         Condition::MountsOutlive { ns: ns.clone(), pod: name.clone(), node: node.clone(), driver: driver.to_owned() };
     let (held, steps) = both(outlive.judge(case.facts), of_daemon_set(case.facts, pod))?;
     if let Held::No(seen) = held {
-        return Ok(Proposal::Guided(say!("mounts on {} may break when the pod exits: {}. Drain the node first", node, seen)));
+        return Ok(Proposal::Guided(say!(
+            "mounts on {} may break when the pod exits: {}. Drain the node first",
+            node,
+            seen
+        )));
     }
     if case.finding.remedy.fix != FixKind::Auto {
         return Ok(Proposal::Guided(say!("a StorageClass mounts with ceph-fuse or rbd-nbd: drain {} first", node)));

@@ -138,18 +138,28 @@ fn warnings(case: &Case<'_>, node: &str) -> Result<Vec<Text>, Gap> {
     }
     match machines {
         Ok([]) => {}
-        Ok([_]) => warnings.push(say!("a virtual machine is running on {}: it loses its network during this time", node)),
-        Ok(pods) => {
-            warnings.push(say!("{} virtual machines are running on {}: they lose their network during this time", pods.len(), node))
+        Ok([_]) => {
+            warnings.push(say!("a virtual machine is running on {}: it loses its network during this time", node))
         }
-        Err(unknown) => {
-            warnings.push(say!("could not check whether virtual machines are running on {}: {}", node, unknown.why.text()))
-        }
+        Ok(pods) => warnings.push(say!(
+            "{} virtual machines are running on {}: they lose their network during this time",
+            pods.len(),
+            node
+        )),
+        Err(unknown) => warnings.push(say!(
+            "could not check whether virtual machines are running on {}: {}",
+            node,
+            unknown.why.text()
+        )),
     }
     match gateways {
         Ok(0) => {}
         Ok(1) => warnings.push(say!("a VPC gateway is running on {}: it loses its network during this time", node)),
-        Ok(count) => warnings.push(say!("{} VPC gateways are running on {}: they lose their network during this time", count, node)),
+        Ok(count) => warnings.push(say!(
+            "{} VPC gateways are running on {}: they lose their network during this time",
+            count,
+            node
+        )),
         Err(unknown) => {
             warnings.push(say!("could not check whether VPC gateways are running on {}: {}", node, unknown.why.text()))
         }
@@ -171,7 +181,9 @@ fn failover(case: &Case<'_>, node: &str) -> Result<Option<Text>, Gap> {
     let timeout = &cluster.spec.health_check.daemon_health.mon.timeout;
     let timeout = if timeout.is_empty() { "10m" } else { timeout };
     Ok(Some(match (left, since) {
-        (Some(left), _) => say!("{}; according to the operator log, Rook will replace it in {} s", summary, left.as_secs().max(0)),
+        (Some(left), _) => {
+            say!("{}; according to the operator log, Rook will replace it in {} s", summary, left.as_secs().max(0))
+        }
         (None, Some(since)) => say!(
             "{}; Rook replaces a monitor that has been down for {}, and {} min have passed",
             summary,

@@ -115,9 +115,7 @@ impl Writing {
             object: object.map(str::to_owned),
         };
         let interrupts = if self.writer == CLASSIC.writer {
-            say!(
-                "nothing is reconciled or failed over until the operator is Ready again; mounted volumes keep working"
-            )
+            say!("nothing is reconciled or failed over until the operator is Ready again; mounted volumes keep working")
         } else {
             say!("no CSI driver is managed until {} is Ready again; mounted volumes keep working", self.writer)
         };

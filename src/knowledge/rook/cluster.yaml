@@ -94,7 +94,7 @@ messages:
   means: the operator runs the image master, which is under development and newer than the installed CRDs; the chart rook-ceph 1.17.0 specifies it by mistake
   cure: Upgrade the chart rook-ceph to 1.17.1 or later, which specifies a released version again, or set image.tag in its values to the chart version.
   run:
-  - {disrupts: 'helm upgrade rook-ceph rook-release/rook-ceph -n {operator_ns} --version <release> --reuse-values --set image.tag=<release>', if: 'with the chart version; if that is 1.17.0, use v1.17.1'}
+  - {disrupts: 'helm upgrade rook-ceph rook-release/rook-ceph -n {operator_ns} --version <release> --reuse-values --set image.tag=<release>', if: 'with the chart version, or v1.17.1 if that is 1.17.0'}
   seen: 'no matches for kind "CephNVMeOFGateway" in version "ceph.rook.io/v1"'
   source: https://github.com/rook/rook/commit/90d5d297e
 - id: rook-only-one-cluster-cr-per-namespace-supported

@@ -171,7 +171,7 @@ messages:
   cure: 'External cluster: run create-external-cluster-resources.py of the running Rook version with --upgrade and the former --run-as-user, which gives the users their new caps. For a user of your own set the caps with "ceph auth caps".'
   run:
   - {changes: 'python3 create-external-cluster-resources.py --upgrade --run-as-user <former user>', on: 'external-ceph', if: 'for an external cluster'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps <user> mon ''<rights>'' osd ''<rights>''', if: 'for a user of your own, with all caps that it should have'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps <user> mon ''<caps>'' osd ''<caps>''', if: 'for a user of your own, with all caps that it should have'}
   seen: 'Error EINVAL: key for client.csi-rbd-node exists but cap osd does not match'
   source: https://github.com/rook/rook/issues/9589
 - id: rook-failed-add-blocklist-range-0-32
@@ -643,7 +643,7 @@ messages:
   means: the operator is a build of the image master, which is under development and does not match the roles and CRDs of a version; the chart rook-ceph 1.17.0 specifies it by mistake
   cure: Upgrade the chart rook-ceph to 1.17.1 or later, which specifies a released version again, or set image.tag in its values to the chart version.
   run:
-  - {disrupts: 'helm upgrade rook-ceph rook-release/rook-ceph -n {operator_ns} --version <release> --reuse-values --set image.tag=<release>', if: 'with the chart version; if that is 1.17.0, use v1.17.1'}
+  - {disrupts: 'helm upgrade rook-ceph rook-release/rook-ceph -n {operator_ns} --version <release> --reuse-values --set image.tag=<release>', if: 'with the chart version, or v1.17.1 if that is 1.17.0'}
   seen: 'I | rookcmd: starting Rook v1.17.0-alpha.0.312.g8c6c1c1a2 with arguments ''/usr/local/bin/rook ceph operator'''
   source: https://github.com/rook/rook/commit/90d5d297e
 - id: rook-timed-out-waiting-deployment

@@ -96,7 +96,7 @@ fn without_a_lease_nothing_is_changed() {
     bed.double.deny("create", "leases");
     let ran = bed.run("fix OVN007 --yes");
     assert_eq!(ran.code, Some(5), "{ran:?}");
-    assert!(ran.says("you may not create leases.coordination.k8s.io in rook-ceph"), "{ran:?}");
+    assert!(ran.says("you are not allowed to create leases.coordination.k8s.io in rook-ceph"), "{ran:?}");
     assert_eq!(bed.double.writes(), [] as [&str; 0]);
 }
 
@@ -141,7 +141,7 @@ fn a_fix_is_taken_back_where_it_was_made() {
     let ran = other.command(&format!("fix undo {id} --yes")).env("XDG_STATE_HOME", bed.state()).output().unwrap();
     let ran = Ran::new(&ran);
     assert_eq!(ran.code, Some(64), "{ran:?}");
-    assert!(ran.says("that is not the cluster at hand"), "{ran:?}");
+    assert!(ran.says("which is not the current cluster"), "{ran:?}");
 }
 
 #[test]
@@ -191,7 +191,7 @@ fn on_a_terminal_what_was_broken_off_is_offered() {
     assert!(bed.killed_after(3, "fix OVN007 --yes"), "{:?}", bed.double.writes());
     // Taken away while its OSDs are down, the flag would let them be marked out.
     let undone = on_terminal(&bed, "fix OVN007", "undo\n");
-    assert!(undone.says("an earlier fix is not finished") && undone.says("osd.1, osd.4 is not up"), "{undone:?}");
+    assert!(undone.says("an earlier fix is unfinished") && undone.says("osd.1, osd.4 is not up"), "{undone:?}");
     let finished = on_terminal(&bed, "fix OVN007", "finish\n");
     assert!(finished.says("fixed and verified"), "{finished:?}");
     assert_eq!(bed.unfinished(), None);
@@ -202,8 +202,8 @@ fn what_is_asked_for_wrongly_is_said() {
     let bed = bed();
     for (arguments, code, said) in [
         ("fix NOPE001", 64, "no check or area is called"),
-        ("fix NET007", 0, "NET007 finds nothing: there is nothing to fix"),
-        ("fix OVN007 --object Pod/other", 64, "OVN007 finds nothing about Pod/other; there is OVN007/Pod"),
+        ("fix NET007", 0, "NET007 found nothing: there is nothing to fix"),
+        ("fix OVN007 --object Pod/other", 64, "OVN007 finds nothing for Pod/other; there is OVN007/Pod"),
         ("fix --object Pod/x", 64, "required"),
         ("fix OVN007 --cluster-name other", 3, "no CephCluster is named \"other\"; there is rook-ceph/rook-ceph"),
         ("fix OVN007 -n elsewhere", 3, "OVN007 was not asked: there is no CephCluster"),
@@ -279,7 +279,7 @@ fn a_verification_that_was_left_is_made_up_for() {
     let id = bed.run("fix history -o json").json()["items"][0]["id"].as_str().unwrap().to_owned();
     let verified = bed.run(&format!("fix finish {id} --yes"));
     assert!(verified.code == Some(0) && verified.says("fixed and verified"), "{verified:?}");
-    assert!(bed.run(&format!("fix finish {id} --yes")).says("is verified: no step is left to take"));
+    assert!(bed.run(&format!("fix finish {id} --yes")).says("is verified: no steps remain"));
 }
 
 /// A check that has nothing to ask any more has not passed: something else went with the fault.
@@ -329,5 +329,5 @@ fn answers_without_substance_hold_nothing() {
         },
         without,
     );
-    assert!(mons.contains("only b of 2 would be in quorum, and 2 are needed"), "{mons}");
+    assert!(mons.contains("only b of 2 monitors would be in quorum, and 2 are needed"), "{mons}");
 }

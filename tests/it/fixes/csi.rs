@@ -217,7 +217,7 @@ fn the_ports_are_not_moved_to_where_others_are() {
                 "containers": [{"name": "late", "image": "x:1", "ports": [{"containerPort": 9072}]}]}}}});
         cluster.write("namespaces/late/apps/daemonsets.yaml", set.to_string());
     });
-    stopped(&bed, "CSI004", "DaemonSet late/late wants it (containerPort 9072)");
+    stopped(&bed, "CSI004", "DaemonSet late/late requests it (containerPort 9072)");
 }
 
 #[test]
@@ -245,7 +245,7 @@ fn the_ports_are_moved_only_where_the_operator_sees_it() {
                 .edit("rook-ceph", "pods", &name, |pod| pod["status"]["containerStatuses"][0]["ready"] = false.into());
         }
     });
-    stopped(&bed, "CSI004", "Rook's operator runs: no");
+    stopped(&bed, "CSI004", "the Rook operator is running: no");
 }
 
 #[test]
@@ -290,10 +290,10 @@ fn a_port_of_the_environment_is_changed_there() {
 #[test]
 fn the_ports_are_a_persons_matter_where_rook_has_no_setting() {
     for (on, code, says) in [
-        ("story2-csiaddons-9070-pending", "CSI004", "v1.16.3 does not know the keys"),
-        ("CSI004-rook-too-old", "CSI004", "v1.15.9 does not know the keys"),
+        ("story2-csiaddons-9070-pending", "CSI004", "v1.16.3 does not support the keys"),
+        ("CSI004-rook-too-old", "CSI004", "v1.15.9 does not support the keys"),
         ("CSI004-layout-given-up", "CSI004", "Rook 1.20 no longer manages this layout"),
-        ("CSI004-foreign-daemonset", "CSI004", "the ceph-csi-operator fixes the ports of CSI-Addons"),
+        ("CSI004-foreign-daemonset", "CSI004", "the ceph-csi-operator hardcodes the CSI-Addons"),
         ("story2c-csi-operator-port", "CSI005", "upgrade Rook to v1.18.3 or later"),
     ] {
         let bed = Bed::of(on);
@@ -315,7 +315,7 @@ fn a_limit_is_raised_only_where_every_host_has_room() {
     let fault = Fault::at("/api/v1/pods", Act::Refuse(403)).query("spec.nodeName");
     let double = Double::serve(tree("NODE009-mgr-killed"), Faults::some([fault]));
     let bed = Bed { double, home: tempfile::tempdir().unwrap() };
-    refused(&bed, "NODE009", "of memory that no other pod asked for: not known, pods (spec.nodeName=");
+    refused(&bed, "NODE009", "of memory not requested by other pods: unknown, pods (spec.nodeName=");
 }
 
 #[test]
@@ -324,7 +324,7 @@ fn a_limit_is_raised_only_where_the_operator_sees_it() {
     let pods = "namespaces/rook-ceph/core/pods.yaml";
     let name = first_named(&down, pods, "rook-ceph-operator-");
     edit(&mut down, pods, &name, |pod| pod["status"]["containerStatuses"][0]["ready"] = false.into());
-    refused(&Bed::serve(down), "NODE009", "Rook's operator runs: no");
+    refused(&Bed::serve(down), "NODE009", "the Rook operator is running: no");
 
     let bed = Bed::of("NODE009-mgr-killed");
     bed.double.on("POST /apis/coordination.k8s.io/v1/namespaces/rook-ceph/leases", lose_quorum);
@@ -336,7 +336,7 @@ fn a_limit_is_raised_only_where_the_operator_sees_it() {
 #[test]
 fn a_limit_that_comes_from_elsewhere_or_waits_is_a_persons_matter() {
     for (limits, says) in [
-        (json!({}), "raise the limit where it comes from, such as a LimitRange"),
+        (json!({}), "raise the limit at its source, such as a LimitRange"),
         (json!({"memory": "2Gi"}), "the operator has not applied spec.resources.mgr.limits.memory yet"),
     ] {
         let mut tree = tree("NODE009-mgr-killed");
@@ -344,7 +344,7 @@ fn a_limit_that_comes_from_elsewhere_or_waits_is_a_persons_matter() {
         refused(&Bed::serve(tree), "NODE009", says);
     }
     refused(&Bed::of("NODE009-osd-killed"), "NODE009", "a new spec.resources.osd.limits.memory restarts all daemons");
-    refused(&Bed::of("NODE009-limit-below-minimum"), "NODE009", "no container was OOM-killed yet");
+    refused(&Bed::of("NODE009-limit-below-minimum"), "NODE009", "no container has been OOM-killed yet");
 }
 
 /// The first object of a file whose name begins so.
@@ -474,7 +474,7 @@ fn fewer_pods_are_offered_only_where_there_are_nodes_for_them() {
         });
         tree
     };
-    let says = "4 pods want port 9080, 3 nodes can take them, and no node can take two";
+    let says = "4 pods need port 9080, 3 nodes can run them, and no node can run two";
     refused(&Bed::serve(two_of_one_port()), "CSI004", says);
 
     let mut small = two_of_one_port();
@@ -482,5 +482,5 @@ fn fewer_pods_are_offered_only_where_there_are_nodes_for_them() {
         let path = format!("cluster-scoped-resources/core/nodes/{node}.yaml");
         edit(&mut small, &path, node, |node| node["spec"]["unschedulable"] = true.into());
     }
-    refused(&Bed::serve(small), "CSI004", "the ceph-csi-operator fixes the ports of CSI-Addons");
+    refused(&Bed::serve(small), "CSI004", "the ceph-csi-operator hardcodes the CSI-Addons");
 }

@@ -294,7 +294,7 @@ fn a_default_route_stays_while_it_is_not_known_whether_data_is() {
     bed.double.deny("list", "persistentvolumes");
     let ran = bed.run("fix NET007 --yes");
     assert_eq!(ran.code, Some(5), "{ran:?}");
-    assert!(ran.says("it cannot be seen whether this is safe"), "{ran:?}");
+    assert!(ran.says("whether this is safe cannot be determined"), "{ran:?}");
     assert!(bed.double.writes().is_empty());
 }
 
@@ -397,14 +397,14 @@ fn what_restarts_wait_for_is_seen() {
     });
     for (condition, seen) in [
         (Condition::MgrActive, "no mgr is active"),
-        (Condition::HoldsNothing, "Deployments of OSDs exist, rook-ceph-osd-0 among them"),
+        (Condition::HoldsNothing, "OSD Deployments exist, including rook-ceph-osd-0"),
         (serves("files"), "0 of 1 ranks are active"),
-        (serves("other"), "Ceph knows no filesystem other"),
+        (serves("other"), "Ceph has no filesystem other"),
         (back("a"), "the quorum is older than its container"),
-        (back("x"), "in quorum are a, b, c"),
+        (back("x"), "the quorum consists of a, b, c"),
         (node("elm-99"), "there is no such node"),
-        (pods_well(4, &[]), "3 of 4 are well"),
-        (pods_well(3, &[old]), "is still there (Running)"),
+        (pods_well(4, &[]), "3 of 4 are healthy"),
+        (pods_well(3, &[old]), "still exists (Running)"),
     ] {
         assert!(judge(&tree, &condition).contains(seen), "{condition}: {}", judge(&tree, &condition));
     }
@@ -522,7 +522,7 @@ fn scripts_fail_closed() {
     stops(super::tree(NEW), "NET007", Some("persistentvolumes"), nothing);
     stops(super::tree(NEW), "NET007", Some("cephblockpools"), nothing);
     let cordoned = cordoned(super::tree("NET016-started-without-multus"), "elm-02");
-    stops(cordoned, "NET016", None, "elm-02 is ready and takes pods");
+    stops(cordoned, "NET016", None, "elm-02 is ready and schedulable");
 }
 
 const LEAK: &str = "NET015-one-left-behind";

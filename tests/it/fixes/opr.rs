@@ -230,7 +230,12 @@ fn every_guard_stops_its_fix() {
     stops("CEPH010-module-ended", "CEPH010", no_mgr_stands_by, "there is no standby mgr");
     stops("CEPH010-module-ended", "CEPH010", the_mgr_is_gone, "no mgr is active");
     stops("CEPH013-old-crash", "CEPH013", the_mgr_is_gone, "no mgr is active");
-    stops("OPR005-reconcile-stalled", "OPR005", quorum_is_lost, "only a of 3 would be in quorum, and 2 are needed");
+    stops(
+        "OPR005-reconcile-stalled",
+        "OPR005",
+        quorum_is_lost,
+        "only a of 3 monitors would be in quorum, and 2 are needed",
+    );
     stops("OPR005-reconcile-stalled", "OPR005", somebody_works_on_an_osd, "scaled Deployment rook-ceph-osd-1 to 0");
     stops("OPR006-osd-forgotten", "OPR006", a_pg_is_degraded, "3 active+undersized+degraded");
     stops("OPR006-osd-forgotten", "OPR006", the_osd_may_not_stop, "1 PGs would become inactive (2.1f");
@@ -238,7 +243,7 @@ fn every_guard_stops_its_fix() {
         "OPR006-osd-forgotten",
         "OPR006",
         rook_replaces_an_osd,
-        "Rook replaces the OSD of Deployment rook-ceph-osd-1",
+        "Rook is replacing the OSD of Deployment rook-ceph-osd-1",
     );
     stops("OPR006-cluster-forgotten", "OPR006", quorum_is_lost, "only a of 3 would be in quorum");
     stops(
@@ -263,7 +268,7 @@ fn a_pool_is_left_to_a_person_unless_its_use_proves_what_it_is_for() {
     let unseen = Bed::of("story4-clock-and-pool-app");
     unseen.double.deny("list", "cephfilesystems");
     let ran = unseen.run("fix CEPH002 --yes");
-    assert!(ran.code == Some(5) && ran.says("what might use the pool could not be read"), "{ran:?}");
+    assert!(ran.code == Some(5) && ran.says("could not read what might be using the pool"), "{ran:?}");
     let pool = json!({"apiVersion": "ceph.rook.io/v1", "kind": "CephFilesystem",
         "metadata": {"name": "other", "namespace": NS, "uid": "00000000-0000-4000-8000-00000000ce02"},
         "spec": {"dataPools": [{"name": "kube"}], "preservePoolNames": true, "metadataServer": {"activeCount": 1}}});
@@ -288,7 +293,7 @@ fn a_crash_of_the_last_hour_is_read_before_it_is_archived() {
     let ran = bed.run("fix CEPH013 --yes");
     assert!(ran.code == Some(5) && ran.says("osd.4 is not up"), "{ran:?}");
     let archived = with_ceph(tree("CEPH013-old-crash"), "crash ls", |crashes| *crashes = json!([]));
-    guided(archived, "CEPH013", "all crash reports of osd.4 are archived");
+    guided(archived, "CEPH013", "all crash reports for osd.4 are archived");
 }
 
 #[test]
@@ -306,7 +311,7 @@ fn a_mgr_fails_over_only_where_that_can_help() {
 fn a_label_that_was_set_for_a_reason_stays() {
     let osd = |change: Value| with_deployment(tree("OPR006-osd-forgotten"), "rook-ceph-osd-4", &change);
     let image = json!({"spec": {"template": {"spec": {"containers": [{"name": "osd", "image": "quay.io/ceph/ceph:v18.2.4"}]}}}});
-    guided(osd(image), "OPR006", "it runs quay.io/ceph/ceph:v18.2.4, and the operator would put");
+    guided(osd(image), "OPR006", "it runs quay.io/ceph/ceph:v18.2.4, and the operator would replace");
     guided(osd(json!({"metadata": {"labels": {"ceph-version": "19.2.0-0"}}})), "OPR006", "operator would downgrade it");
     let cluster = |change: Value| with_cluster(tree("OPR006-cluster-forgotten"), &change);
     guided(
@@ -315,9 +320,9 @@ fn a_label_that_was_set_for_a_reason_stays() {
         "all changes in between will take effect at once",
     );
     let image = json!({"spec": {"cephVersion": {"image": "quay.io/ceph/ceph:v18.2.4"}}});
-    guided(cluster(image), "OPR006", "will go on to change the version");
+    guided(cluster(image), "OPR006", "will proceed with the version change");
     let bed = Bed::serve(osd(json!({"metadata": {"labels": {"rook-version": "v1.12.1"}}})));
-    assert!(bed.run("fix OPR006").says("Rook v1.12.1 made the daemon, and the operator is v1.13.9"));
+    assert!(bed.run("fix OPR006").says("Rook v1.12.1 created the daemon, and the operator is v1.13.9"));
 }
 
 #[test]
@@ -332,7 +337,7 @@ fn a_webhook_stays_while_its_backend_may_come_back() {
         let other = json!({"name": "b", "clientConfig": {"service": {"name": "b", "namespace": "kube-system"}}});
         object["webhooks"].as_array_mut().unwrap().push(other);
     });
-    guided(shared, "ACC006", "also calls webhooks from elsewhere");
+    guided(shared, "ACC006", "also calls webhooks hosted elsewhere");
     let unseen = Bed::serve(dead());
     unseen.double.deny("get", "namespaces");
     let ran = unseen.run("fix ACC006 --yes");
@@ -368,7 +373,7 @@ fn journal(bed: &Bed, words: &[&str]) {
 
 #[test]
 fn only_flags_that_this_tool_set_are_taken_away() {
-    guided(tree("OSD011-noout-left"), "OSD011", "does not say that it set them all");
+    guided(tree("OSD011-noout-left"), "OSD011", "does not show that it set them all");
     let ours = || {
         let bed = Bed::of("OSD011-noout-left");
         journal(&bed, &["osd", "set", "noout"]);
@@ -389,7 +394,7 @@ fn only_flags_that_this_tool_set_are_taken_away() {
     assert!(ran.code == Some(5) && ran.says("osd.4 is not up") && bed.changes_made().is_empty(), "{ran:?}");
     let bed = Bed::of("OSD011-noout-left");
     journal(&bed, &["osd", "set-group", "noout", "osd.4"]);
-    assert!(bed.run("fix OSD011 --yes").says("does not say that it set them all"));
+    assert!(bed.run("fix OSD011 --yes").says("does not show that it set them all"));
 }
 
 #[test]

@@ -51,7 +51,7 @@ fn nothing_is_done_while_somebody_works_on_a_daemon() {
     let ran = refusal(|cluster| {
         cluster.edit("rook-ceph", "deployments", "rook-ceph-osd-0", |osd| osd["spec"]["replicas"] = 0.into());
     });
-    assert!(ran.says("somebody scaled Deployment rook-ceph-osd-0 to 0"), "{ran:?}");
+    assert!(ran.says("someone deliberately scaled Deployment rook-ceph-osd-0 to 0"), "{ran:?}");
     let ran = refusal(|cluster| {
         cluster.edit("rook-ceph", "cephclusters", "rook-ceph", |object| {
             object["metadata"]["deletionTimestamp"] = "2025-06-30T10:40:00Z".into();
@@ -87,7 +87,7 @@ fn a_pod_that_would_come_back_changed_is_left() {
             });
         }
     });
-    assert!(ran.says("the pod has an old revision of DaemonSet ovs-ovn"), "{ran:?}");
+    assert!(ran.says("the pod is on an old revision of DaemonSet ovs-ovn"), "{ran:?}");
 }
 
 /// kube-ovn-cni ends itself some seconds after a new ovs-ovn has taken ovn0 down; until then it is Ready.
@@ -122,7 +122,7 @@ fn the_quorum_is_kept() {
     let ran = refusal(|cluster| {
         cluster.edit_ceph("rook-ceph", "quorum_status", |quorum| quorum["quorum_names"] = json!(["a", "b"]));
     });
-    assert!(ran.says("only a of 3 would be in quorum, and 2 are needed"), "{ran:?}");
+    assert!(ran.says("only a of 3 monitors would be in quorum, and 2 are needed"), "{ran:?}");
 }
 
 #[test]
@@ -131,7 +131,7 @@ fn what_the_user_may_not_do_is_told_before() {
     bed.double.deny("delete", "pods");
     let ran = bed.run("fix OVN007 --yes");
     assert_eq!(ran.code, Some(5), "{ran:?}");
-    assert!(ran.says("you may not delete pods in kube-system"), "{ran:?}");
+    assert!(ran.says("you are not allowed to delete pods in kube-system"), "{ran:?}");
     assert_eq!(bed.double.writes(), [] as [&str; 0]);
 }
 
@@ -152,5 +152,5 @@ fn what_does_not_help_is_not_called_well() {
     let id = bed.unfinished().unwrap();
     let next = bed.run("fix OVN007 --yes");
     assert_eq!(next.code, Some(5), "{next:?}");
-    assert!(next.says("an earlier fix is not finished") && next.says(&format!("fix undo {id}")), "{next:?}");
+    assert!(next.says("an earlier fix is unfinished") && next.says(&format!("fix undo {id}")), "{next:?}");
 }

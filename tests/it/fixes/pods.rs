@@ -72,7 +72,7 @@ const GUARDED: &[Guarded] = &[
         on: "NET003-thin",
         fix: "NET003",
         meanwhile: somebody_scales_an_osd_down,
-        says: "somebody scaled Deployment rook-ceph-osd-0 to 0, and has a reason",
+        says: "someone deliberately scaled Deployment rook-ceph-osd-0 to 0",
     },
     Guarded {
         on: "NET003-thin",
@@ -96,7 +96,7 @@ const GUARDED: &[Guarded] = &[
         on: "NET004-multus-unauthorized",
         fix: "NET004",
         meanwhile: |cluster| is_of_an_older_revision(cluster, "kube-multus-ds-x2mrj"),
-        says: "the pod has an old revision of DaemonSet kube-multus-ds",
+        says: "the pod is on an old revision of DaemonSet kube-multus-ds",
     },
     Guarded {
         on: "OVN002-crash-loop",
@@ -132,7 +132,7 @@ const GUARDED: &[Guarded] = &[
         on: "OVN002-crash-loop",
         fix: "OVN002",
         meanwhile: |cluster| boots(cluster, "2026-02-17T13:04:00Z"),
-        says: "OVN007: since the boot of elm-02 its OVS has no path to the gateway",
+        says: "OVN007: since elm-02 booted, its OVS has had no path to the gateway",
     },
     Guarded {
         on: "OVN003-crash-loop",
@@ -199,7 +199,7 @@ const GUARDED: &[Guarded] = &[
         on: "CSI006-forgotten-driver",
         fix: "CSI006",
         meanwhile: |cluster| cluster.remove("", "persistentvolumes", RBD_VOLUME),
-        says: "is attached there and cannot be found",
+        says: "is attached there but cannot be found",
     },
     Guarded {
         on: "CSI006-forgotten-driver",
@@ -216,7 +216,7 @@ const GUARDED: &[Guarded] = &[
         meanwhile: |cluster| {
             cluster.edit("rook-ceph", "pods", "csi-rbdplugin-rjmsv", |pod| pod["spec"]["hostNetwork"] = false.into());
         },
-        says: "when it ends, kernel mounts lose their network",
+        says: "when it exits, kernel mounts lose their network",
     },
     Guarded {
         on: "CSI006-forgotten-driver",
@@ -315,23 +315,23 @@ const BY_HAND: &[(&str, &str, &str)] = &[
     (
         "NET003-out-of-memory",
         "NET003",
-        "NODE009/Pod/kube-system/kube-multus-ds@elm-02#kube-multus causes this: fix that first, and this ends by itself",
+        "NODE009/Pod/kube-system/kube-multus-ds@elm-02#kube-multus causes this: fix that first, and this clears on its own",
     ),
-    ("NET003-out-of-memory", "NODE009", "Kubernetes stops where a new pod is not Ready"),
+    ("NET003-out-of-memory", "NODE009", "Kubernetes stops wherever a new pod is not Ready"),
     ("NET003-out-of-memory", "NET003", r#""rollingUpdate":{"maxSurge":0,"maxUnavailable":1}"#),
-    ("NET003-out-of-memory", "NET003", "Kubernetes stops where a new pod is not Ready"),
-    ("story5b-multus-text-file-busy", "NET002", "the cause is not in the pod, or not known"),
+    ("NET003-out-of-memory", "NET003", "Kubernetes stops wherever a new pod is not Ready"),
+    ("story5b-multus-text-file-busy", "NET002", "the cause is outside the pod, or unknown"),
     ("story5b-multus-text-file-busy", "NET002", "-- rm /host/opt/cni/bin/multus-shim"),
-    ("CSI006-nowhere-to-mount", "CSI006 --object CSINode/birch-cp1", "has no pod on birch-cp1 that could register it"),
+    ("CSI006-nowhere-to-mount", "CSI006 --object CSINode/birch-cp1", "has no pod on birch-cp1 to register it"),
     ("CSI006-nowhere-to-mount", "CSI006 --object CSINode/birch-w2", "drain birch-w2 first"),
-    ("CSI006-mounts-in-the-pod", "CSI006", "may end with the pod: PersistentVolume"),
+    ("CSI006-mounts-in-the-pod", "CSI006", "may break when the pod exits: PersistentVolume"),
     ("CSI006-mounts-in-the-pod", "CSI006", "exec csi-rbdplugin-rjmsv -c csi-rbdplugin -- sh -c"),
-    ("CSI006-nobody-knows-it", "CSI006", "no node knows rook-ceph.rbd.csi.ceph.com"),
-    ("OVN003-waits-for-ovs", "OVN003", "this pod's log names OVS or the gateway"),
+    ("CSI006-nobody-knows-it", "CSI006", "rook-ceph.rbd.csi.ceph.com is not registered on any node"),
+    ("OVN003-waits-for-ovs", "OVN003", "this pod's log mentions OVS or the gateway"),
     (
         "story5-kubeovn-after-reboot",
         "OVN003",
-        "OVN007/Pod/kube-system/ovs-ovn@ash-w2 causes this: fix that first, and this ends by itself",
+        "OVN007/Pod/kube-system/ovs-ovn@ash-w2 causes this: fix that first, and this clears on its own",
     ),
     ("OVN002-out-of-memory", "OVN002", r#"-p '{"spec":{"updateStrategy":{"type":"OnDelete","rollingUpdate":null}}}'"#),
     ("OVN002-out-of-memory", "OVN002", "stop at the first node that is not Ready"),

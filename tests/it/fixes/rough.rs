@@ -62,13 +62,13 @@ fn what_was_broken_off_comes_first() {
     let id = bed.unfinished().unwrap();
     for (arguments, code) in [("fix", 0), ("fix OVN007", 5), ("fix NET007", 5), ("fix OVN007 --dry-run", 0)] {
         let ran = bed.run(arguments);
-        let told = ran.says("an earlier fix is not finished") && ran.says(&format!("fix finish {id}"));
+        let told = ran.says("an earlier fix is unfinished") && ran.says(&format!("fix finish {id}"));
         assert!(ran.code == Some(code) && told, "{arguments}: {ran:?}");
     }
     assert_eq!(bed.run("fix -o json").json()["unfinished"], serde_json::json!([id]));
     let finished = bed.run(&format!("fix finish {id} --yes"));
     assert_eq!(finished.code, Some(0), "{finished:?}");
-    assert!(bed.run("fix OVN007").says("OVN007 finds nothing: there is nothing to fix"));
+    assert!(bed.run("fix OVN007").says("OVN007 found nothing: there is nothing to fix"));
 }
 
 /// The process that applies a fix is the only one that does.
@@ -85,7 +85,7 @@ fn a_fix_that_runs_is_not_finished_by_another() {
     first.kill().unwrap();
     first.wait().unwrap();
     assert!(second.says(&format!("another process applies {id} now")), "{second:?}");
-    assert!(other.code == Some(5) && other.says("another process applies a fix now"), "{other:?}");
+    assert!(other.code == Some(5) && other.says("another process is currently applying a fix"), "{other:?}");
 }
 
 /// A script has no journal: what it set for its own time it takes back however it ends.

@@ -95,7 +95,7 @@ fn a_pod_without_its_address_is_found() {
     network(&bed, |_, _| {});
     let ended = bed.run("probe --create --yes");
     assert_eq!(ended.code, Some(2), "{ended:?}");
-    assert!(ended.says("NET016") && ended.says("a pod on elm-02 got no address in the public network"), "{ended:?}");
+    assert!(ended.says("NET016") && ended.says("a pod on elm-02 got no address on the public network"), "{ended:?}");
 }
 
 #[test]
@@ -126,7 +126,10 @@ fn nothing_is_made_before_somebody_says_yes() {
     bed.double.deny("create", "pods");
     let refused = bed.run("probe --create --yes");
     assert_eq!(refused.code, Some(5), "{refused:?}");
-    assert!(refused.says("you may not create pods in rook-ceph") && bed.double.writes().is_empty(), "{refused:?}");
+    assert!(
+        refused.says("you are not allowed to create pods in rook-ceph") && bed.double.writes().is_empty(),
+        "{refused:?}"
+    );
 }
 
 #[test]

@@ -197,7 +197,7 @@ fn a_server_that_restarts_is_waited_for() {
     assert_eq!(status, 0, "{out}{said}");
     let lines: Vec<&str> = said.lines().collect();
     assert!(
-        lines.len() == 2 && lines[0].contains("does not tell") && lines[1].contains("tells what changes again"),
+        lines.len() == 2 && lines[0].contains("lost the watch") && lines[1].contains("on the API server is back"),
         "{said}"
     );
 }
@@ -229,7 +229,7 @@ fn what_may_not_be_read_is_unknown_and_the_rest_goes_on() {
     become_(&double, &deployment(5));
     let (out, _, status) = watcher.end();
     assert!(out.contains("OSDs: 6 of 6 up"), "{out}");
-    assert_eq!(status, 3, "not everything could be seen: {out}");
+    assert_eq!(status, 3, "not everything could be checked: {out}");
     // Who may not watch lists now and then, and does not try all the time.
     let jobs = double.requests().iter().filter(|request| request.contains("/jobs?")).count();
     assert!(jobs < 8, "{jobs}");

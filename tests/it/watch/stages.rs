@@ -93,14 +93,17 @@ fn an_upgrade_goes_daemon_by_daemon() {
     let (_, news) = see(&[(0, half.clone()), (60, later.clone()), (120, World::healthy())]);
     assert_eq!(
         news[0].iter().find(|line| line.contains(" osd")).unwrap(),
-        "Going osd: 3 of 6 on v18.2.2; waits for osd.3, osd.4 and osd.5"
+        "Going osd: 3 of 6 on v18.2.2; waiting for osd.3, osd.4 and osd.5"
     );
     assert_eq!(news[1], ["Going osd: 5 of 6 on v18.2.2; waits for osd.5"]);
     assert_eq!(news[2], ["Done osd: 6 of 6 on v18.2.2"]);
     // Between two OSDs it waits for the data.
     half.misplaced(500);
     let (_, news) = see(&[(0, half)]);
-    assert!(news[0].iter().any(|line| line.contains("the next waits for 3 placement groups to be clean")), "{news:?}");
+    assert!(
+        news[0].iter().any(|line| line.contains("the next is waiting for 3 placement groups to be clean")),
+        "{news:?}"
+    );
     // An image of its own that no CephCluster asks for, of a daemon that is not Ceph's, is no upgrade.
     let mut other = World::healthy();
     other.old_image(|name| name == "rook-ceph-tools" || name.contains("csi"));
@@ -117,7 +120,9 @@ fn a_node_goes_and_comes_back() {
     assert!(news[0].contains(&"Going node birch-w2: not Ready".to_owned()), "{news:#?}");
     assert!(news[1].contains(&"Done node birch-w2: Ready again".to_owned()), "{news:#?}");
     assert!(
-        news[1].iter().any(|line| line.ends_with("waits for osd.2 (PodInitializing)") || line.contains("osd.2 (Init")),
+        news[1]
+            .iter()
+            .any(|line| line.ends_with("waiting for osd.2 (PodInitializing)") || line.contains("osd.2 (Init")),
         "{news:#?}"
     );
     assert!(news[2][0].starts_with("Done daemons: "), "{news:#?}");
@@ -150,12 +155,12 @@ fn data_recovers_with_an_honest_time() {
     };
     let steady: Vec<(i64, World)> = (0..8).map(|at| (at * 20, world(5000 - at as u64 * 100))).collect();
     let (course, news) = see(&steady);
-    assert_eq!(news[0], ["Going data: 50.0% misplaced; remaining time not known"]);
+    assert_eq!(news[0], ["Going data: 50.0% misplaced; time remaining unknown"]);
     assert!(news.concat().len() <= 4, "it is news once a minute: {news:#?}");
     assert_eq!(course.legs[0].words().english(), "43.0% misplaced; about 15 min left");
     let still: Vec<(i64, World)> = (0..8).map(|at| (at * 60, world(5000))).collect();
     let (course, _) = see(&still);
-    assert_eq!(course.legs[0].words().english(), "50.0% misplaced; remaining time not known");
+    assert_eq!(course.legs[0].words().english(), "50.0% misplaced; time remaining unknown");
     let now = still[0].1.now + SignedDuration::from_mins(8);
     assert!(course.stuck(now).is_some() && !course.stands_still(now));
     assert!(course.stands_still(now + SignedDuration::from_hours(1)));
@@ -169,7 +174,7 @@ fn ceph_that_falls_silent_does_not_end_a_recovery() {
     let folder = "ceph/namespaces/rook-ceph";
     silent.tree = silent.tree.overlay(&rookdoctor::facts::archive::Tree::default(), &[folder.to_owned()]).unwrap();
     let (course, news) = see(&[(0, recovering), (60, silent.clone())]);
-    assert!(news[1][0].starts_with("Unknown data: not known"), "{news:#?}");
+    assert!(news[1][0].starts_with("Unknown data: unknown"), "{news:#?}");
     assert!(!course.is_over(silent.now + SignedDuration::from_mins(10)));
     // What never was seen is nothing to wait for; the diagnosis tells what is missing.
     let (course, _) = see(&[(0, silent.clone())]);

@@ -12,5 +12,5 @@ write:
     coverage:
       cephclusters.ceph.rook.io: timeout
 expect:
-  finds: [{code: ACC001, id: ACC001/APIServer/kubernetes, severity: critical, says: [no answer in time, kubectl cluster-info]}]
+  finds: [{code: ACC001, id: ACC001/APIServer/kubernetes, severity: critical, says: [no response in time, kubectl cluster-info]}]
   unknown: [ACC003, ACC004]

@@ -12,5 +12,5 @@ add:
       - {apiVersion: v1, kind: Event, metadata: {name: wh.1, namespace: rook-ceph}, type: Warning, reason: ReconciliationFailed, count: 7, firstTimestamp: "2024-07-09T07:01:00Z", lastTimestamp: "2024-07-09T07:50:00Z", involvedObject: {apiVersion: helm.toolkit.fluxcd.io/v2, kind: HelmRelease, namespace: rook-ceph, name: cluster}, message: 'failed calling webhook "cephcluster-wh.rook.io": failed to call webhook: Post "https://rook-ceph-admission-controller.rook-ceph.svc:443/validate?timeout=5s": tls: failed to verify certificate: x509: certificate has expired or is not yet valid: current time 2024-07-09T07:50:00Z is after 2024-07-07T05:42:31Z'}
 expect:
   finds:
-    - {code: ACC006, id: ACC006/Webhook/cephcluster-wh.rook.io, severity: critical, says: ["has expired", "restart the pod rook-ceph-operator", "kubectl -n rook-ceph delete pod rook-ceph-operator"]}
+    - {code: ACC006, id: ACC006/Webhook/cephcluster-wh.rook.io, severity: critical, says: ["has expired", "restart pod rook-ceph-operator", "kubectl -n rook-ceph delete pod rook-ceph-operator"]}
   roots: [ACC006]

@@ -14,5 +14,5 @@ add:
     objects:
       - {apiVersion: v1, kind: Event, metadata: {name: rf.1, namespace: rook-ceph}, type: Warning, reason: ReconcileFailed, count: 7, firstTimestamp: "2024-07-09T07:01:00Z", lastTimestamp: "2024-07-09T07:50:00Z", involvedObject: {apiVersion: ceph.rook.io/v1, kind: CephBlockPool, namespace: rook-ceph, name: fast}, message: 'failed to reconcile CephBlockPool "rook-ceph/fast". failed to update status: Internal error occurred: failed calling webhook "validate.kyverno.svc-fail": failed to call webhook: Post "https://kyverno-svc.kyverno.svc:443/validate/fail?timeout=10s": no endpoints available for service "kyverno-svc"'}
 expect:
-  finds: [{code: ACC006, severity: critical, says: ['# if it is gone for good: kubectl delete validatingwebhookconfiguration kyverno-resource', "no pod of its Service kyverno/kyverno-svc is Ready", "kyverno-resource -o yaml > "]}]
+  finds: [{code: ACC006, severity: critical, says: ['# if it is gone for good: kubectl delete validatingwebhookconfiguration kyverno-resource', "its Service kyverno/kyverno-svc has no Ready pod", "kyverno-resource -o yaml > "]}]
   below: {OPR004: ACC006}

@@ -19,6 +19,6 @@ add:
       - {apiVersion: v1, kind: Event, metadata: {name: fc.1, namespace: rook-ceph}, type: Warning, reason: FailedCreate, count: 7, firstTimestamp: "2024-07-09T07:01:00Z", lastTimestamp: "2024-07-09T07:44:00Z", involvedObject: {apiVersion: apps/v1, kind: ReplicaSet, namespace: rook-ceph, name: rook-ceph-osd-3-gl4446jg5h}, message: 'Error creating: Internal error occurred: failed calling webhook "validate.kyverno.svc-fail": failed to call webhook: Post "https://kyverno-svc.kyverno.svc:443/validate/fail?timeout=10s": service "kyverno-svc" not found'}
 expect:
   finds:
-    - {code: ACC006, id: ACC006/Webhook/validate.kyverno.svc-fail, severity: critical, says: ["its Service kyverno/kyverno-svc does not exist, nor does the namespace kyverno", "kubectl delete validatingwebhookconfiguration kyverno-resource-validating-webhook-cfg", "save the webhook's configuration"]}
-    - {code: NODE013, severity: critical, says: ["an admission webhook does not answer"]}
+    - {code: ACC006, id: ACC006/Webhook/validate.kyverno.svc-fail, severity: critical, says: ["its Service kyverno/kyverno-svc does not exist, nor does the namespace kyverno", "kubectl delete validatingwebhookconfiguration kyverno-resource-validating-webhook-cfg", "back up the webhook configuration"]}
+    - {code: NODE013, severity: critical, says: ["an admission webhook does not respond"]}
   below: {NODE013: ACC006}

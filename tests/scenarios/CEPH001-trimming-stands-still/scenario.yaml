@@ -3,5 +3,5 @@ base: healthy-classic-podnet
 happens:
 - health: {warn: {PG_SLOW_SNAP_TRIMMING: ["snap trim queue for 19 pg(s) >= 32768 (mon_osd_snap_trim_queue_warn_on)", "longest queue on pg 2.c at 41216"]}}
 expect:
-  finds: [{code: CEPH001, severity: warning, says: [trimming stands still, pg repeer 2.c]}]
+  finds: [{code: CEPH001, severity: warning, says: [trimming has stalled, pg repeer 2.c]}]
   roots: [CEPH001]

@@ -6,5 +6,5 @@ expect:
   finds:
   - code: CEPH002
     severity: warning
-    says: [Ceph does not name them, application enable <pool>]
+    says: [Ceph does not list them, application enable <pool>]
   silent: [CEPH001]

@@ -18,4 +18,4 @@ expect:
     says: [uses it as mgr, osd pool application enable .mgr mgr]
   - code: CEPH002
     id: CEPH002/CephCluster/rook-ceph/rook-ceph#kube
-    says: [nothing here says what it is for]
+    says: [nothing here shows what it is for]

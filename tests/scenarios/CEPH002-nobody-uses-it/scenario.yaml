@@ -10,4 +10,4 @@ expect:
   - code: CEPH002
     id: CEPH002/CephCluster/rook-ceph/rook-ceph#kube
     says:
-    - nothing here says what it is for
+    - nothing here shows what it is for

@@ -24,6 +24,6 @@ expect:
     severity: warning
     says:
     - host birch-w3
-    - although the pod runs
+    - although the pod is running
   below:
     CEPH004: OSD007

@@ -9,4 +9,4 @@ happens:
       - "pg 2.9 is stuck peering for 54m, current state peering, last acting [4,5,3]"
 expect:
   finds:
-  - {code: CEPH003, says: [All of these wait for osd.4, restart osd.4]}
+  - {code: CEPH003, says: [All of these are waiting for osd.4, restart osd.4]}

@@ -9,4 +9,4 @@ write:
     2024-07-09T02:35:40.100Z debug 2024-07-09T02:35:40.100+0000 7fa4d1bd3640 -1 log_channel(cluster) log [ERR] : 2.1a deep-scrub 0 missing, 1 inconsistent objects
 expect:
   finds:
-    - {code: CEPH005, severity: critical, says: ["find the OSD with the bad copy: the"]}
+    - {code: CEPH005, severity: critical, says: ["find the OSD with the bad replica: the"]}

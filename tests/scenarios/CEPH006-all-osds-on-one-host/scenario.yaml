@@ -11,4 +11,4 @@ write:
     {"nodes": [{"id": -1, "name": "default", "type": "root", "children": [-5]}, {"id": -5, "name": "birch-w2", "type": "host", "children": [0, 1, 2, 3, 4, 5]}, {"id": 0, "device_class": "ssd", "name": "osd.0", "type": "osd", "exists": 1, "status": "up", "reweight": 1}, {"id": 1, "device_class": "ssd", "name": "osd.1", "type": "osd", "exists": 1, "status": "up", "reweight": 1}, {"id": 2, "device_class": "ssd", "name": "osd.2", "type": "osd", "exists": 1, "status": "up", "reweight": 1}, {"id": 3, "device_class": "ssd", "name": "osd.3", "type": "osd", "exists": 1, "status": "up", "reweight": 1}, {"id": 4, "device_class": "ssd", "name": "osd.4", "type": "osd", "exists": 1, "status": "up", "reweight": 1}, {"id": 5, "device_class": "ssd", "name": "osd.5", "type": "osd", "exists": 1, "status": "up", "reweight": 1}], "stray": []}
 expect:
   finds:
-    - {code: CEPH006, severity: critical, says: ["all 6 OSDs for it are on host birch-w2", "device set set1", "podAntiAffinity"]}
+    - {code: CEPH006, severity: critical, says: ["all 6 of its OSDs are on host birch-w2", "device set set1", "podAntiAffinity"]}

@@ -24,4 +24,4 @@ write:
     {"nodes": [{"id": -1, "name": "default", "type": "root", "type_id": 11, "children": [-3]}, {"id": -3, "name": "birch-w1", "type": "host", "type_id": 1, "pool_weights": {}, "children": [3, 0]}, {"id": 0, "device_class": "ssd", "name": "osd.0", "type": "osd", "type_id": 0, "crush_weight": 0.9313225746, "depth": 2, "pool_weights": {}, "exists": 1, "status": "up", "reweight": 1, "primary_affinity": 1}, {"id": 3, "device_class": "ssd", "name": "osd.3", "type": "osd", "type_id": 0, "crush_weight": 0.9313225746, "depth": 2, "pool_weights": {}, "exists": 1, "status": "up", "reweight": 1, "primary_affinity": 1}], "stray": []}
 expect:
   finds:
-    - {code: CEPH006, id: CEPH006/CephCluster/rook-ceph/rook-ceph#TOO_FEW_OSDS, severity: info, says: ["still being made: OSD count 2"]}
+    - {code: CEPH006, id: CEPH006/CephCluster/rook-ceph/rook-ceph#TOO_FEW_OSDS, severity: info, says: ["still being created: OSD count 2"]}

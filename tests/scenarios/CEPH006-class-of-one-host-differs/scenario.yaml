@@ -8,4 +8,4 @@ happens:
 - answer: {to: osd crush rule dump, set: {/1/steps/0/item_name: "default~nvme"}}
 expect:
   finds:
-    - {code: CEPH006, says: ["takes only OSDs of device class nvme, but birch-w2 has none, only osd.1 (ssd) and osd.4 (ssd)", "# only if the disk of osd.4 is nvme"]}
+    - {code: CEPH006, says: ["uses only OSDs of device class nvme, but birch-w2 has none, only osd.1 (ssd) and osd.4 (ssd)", "# only if the disk of osd.4 is nvme"]}

@@ -12,6 +12,6 @@ happens:
 expect:
   finds:
     - {code: CEPH006, says: ['"path":"/spec/replicated/size","value":3']}
-    - {code: CEPH006, id: CEPH006/CephCluster/rook-ceph/rook-ceph#replicapool, severity: warning, says: ["needs 4 copies", "room for 3", "kind host"]}
+    - {code: CEPH006, id: CEPH006/CephCluster/rook-ceph/rook-ceph#replicapool, severity: warning, says: ["needs 4 replicas", "place only 3", "kind host"]}
   roots: [CEPH006]
   below: {CEPH004: CEPH006}

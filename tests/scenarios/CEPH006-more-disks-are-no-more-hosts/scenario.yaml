@@ -11,6 +11,6 @@ happens:
 - answer: {to: osd pool ls detail, set: {/1/size: 4}}
 expect:
   finds:
-    - {code: CEPH006, id: CEPH006/CephCluster/rook-ceph/rook-ceph#replicapool, severity: warning, says: ["needs 4 copies", "room for 3", "kind host"]}
+    - {code: CEPH006, id: CEPH006/CephCluster/rook-ceph/rook-ceph#replicapool, severity: warning, says: ["needs 4 replicas", "place only 3", "kind host"]}
   roots: [OSD003, OSD003, OSD003, CEPH006]
   below: {CEPH004: CEPH006}

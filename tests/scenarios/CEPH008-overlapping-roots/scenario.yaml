@@ -8,4 +8,4 @@ expect:
     - code: CEPH008
       id: CEPH008/CephCluster/rook-ceph/rook-ceph#overlapping-roots
       severity: warning
-      says: ["OSDs are 19 to 58 % full", "other pools, such as shared-replicated, only those of the device class ssd", "osd pool set .mgr crush_rule replicapool"]
+      says: ["OSDs are 19 to 58 % full", "other pools, such as shared-replicated, only those of device class ssd", "osd pool set .mgr crush_rule replicapool"]

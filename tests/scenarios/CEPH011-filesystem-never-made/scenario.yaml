@@ -16,6 +16,6 @@ add:
         status: {phase: Failure}
 expect:
   finds:
-    - {code: CEPH011, id: CEPH011/CephFilesystem/rook-ceph/projects, severity: critical, says: ["filesystem projects was never made: it has no MDS pod"]}
+    - {code: CEPH011, id: CEPH011/CephFilesystem/rook-ceph/projects, severity: critical, says: ["filesystem projects was never created: it has no MDS pod"]}
   below: {CEPH011: OPR004}
   roots: [OPR004]

@@ -18,4 +18,4 @@ expect:
   - {code: CEPH011, says: ['{"image":"quay.io/ceph/ceph:v16.2.6-20210918"}']}
   - code: CEPH011
     severity: critical
-    says: ["it; mds.shared-a and mds.shared-b are standby", "Ceph 16.2.6 finds every MDS incompatible", "v16.2.6-20210918"]
+    says: ["it; mds.shared-a and mds.shared-b are on standby", "Ceph 16.2.6 treats every MDS as incompatible", "v16.2.6-20210918"]

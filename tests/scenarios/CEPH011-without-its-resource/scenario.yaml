@@ -11,5 +11,5 @@ delete:
   - {path: namespaces/rook-ceph/apps/deployments.yaml, name: "rook-ceph-mds-shared-*"}
 expect:
   finds:
-    - {code: CEPH011, id: CEPH011/CephFilesystem/rook-ceph/shared, severity: critical, says: ["its CephFilesystem does not exist any more", "shared-metadata", '"dataPools":[]', "fs set shared joinable true"]}
+    - {code: CEPH011, id: CEPH011/CephFilesystem/rook-ceph/shared, severity: critical, says: ["its CephFilesystem no longer exists", "shared-metadata", '"dataPools":[]', "fs set shared joinable true"]}
   roots: [CEPH011]

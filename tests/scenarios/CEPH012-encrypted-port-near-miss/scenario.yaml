@@ -13,4 +13,4 @@ patch:
       /status/containerStatuses/0/started: false
 expect:
   finds:
-    - {code: CEPH012, severity: critical, says: ["repair what keeps the pods from being Ready"]}
+    - {code: CEPH012, severity: critical, says: ["fix what keeps the pods from becoming Ready"]}

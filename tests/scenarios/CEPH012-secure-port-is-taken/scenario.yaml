@@ -14,4 +14,4 @@ patch:
   set:
     /spec/containers/0/ports: [{containerPort: 443, hostPort: 443}]
 expect:
-  finds: [{code: CEPH012, says: [already has port 443, '{"spec":{"gateway":{"securePort":8443}}}']}]
+  finds: [{code: CEPH012, says: [already uses port 443, '{"spec":{"gateway":{"securePort":8443}}}']}]

@@ -16,5 +16,5 @@ expect:
     id: CEPH014/CephCluster/rook-ceph/rook-ceph#aes
     severity: warning
     says:
-    - without any outage
+    - with no outage
     - "HEALTH_ERR blocks the Ceph upgrade"

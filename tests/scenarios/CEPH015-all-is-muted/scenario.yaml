@@ -21,4 +21,4 @@ write:
     {"status": "HEALTH_OK", "checks": {"OSDMAP_FLAGS": {"severity": "HEALTH_WARN", "summary": {"message": "noout flag(s) set", "count": 5}, "detail": [], "muted": true}, "OSD_DOWN": {"severity": "HEALTH_WARN", "summary": {"message": "1 osds down", "count": 1}, "detail": [{"message": "osd.5 (root=default,host=birch-w3) is down"}], "muted": true}}, "mutes": [{"code": "OSDMAP_FLAGS", "ttl": "2026-11-21T23:37:18.176471+0000", "sticky": false, "summary": "noout flag(s) set", "count": 5}, {"code": "OSD_DOWN", "sticky": true, "summary": "", "count": 0}]}
 expect:
   finds:
-    - {code: CEPH015, severity: info, says: ["OSD_DOWN (without end, sticky, raised now as HEALTH_WARN: 1 osds down)", "health unmute OSDMAP_FLAGS"]}
+    - {code: CEPH015, severity: info, says: ["OSD_DOWN (no expiry, sticky, currently raised as HEALTH_WARN: 1 osds down)", "health unmute OSDMAP_FLAGS"]}

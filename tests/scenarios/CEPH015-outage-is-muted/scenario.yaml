@@ -5,4 +5,4 @@ write:
     {"status": "HEALTH_OK", "checks": {"PG_AVAILABILITY": {"severity": "HEALTH_WARN", "summary": {"message": "Reduced data availability: 8 pgs inactive", "count": 8}, "detail": [{"message": "pg 2.0 is stuck inactive for 10m, current state undersized+degraded+peered, last acting [1]"}], "muted": true}}, "mutes": [{"code": "PG_AVAILABILITY", "sticky": true, "summary": "", "count": 0}]}
 expect:
   finds:
-    - {code: CEPH015, severity: info, says: ["hide what is broken now", "health unmute PG_AVAILABILITY"]}
+    - {code: CEPH015, severity: info, says: ["are hiding current problems", "health unmute PG_AVAILABILITY"]}

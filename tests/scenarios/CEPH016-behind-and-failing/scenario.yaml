@@ -26,8 +26,8 @@ expect:
     - code: CEPH016
       id: CEPH016/CephBlockPool/rook-ceph/replicapool
       severity: warning
-      says: ["images of pool replicapool are not mirrored: 1 error, 4 replaying", "health ERROR, daemon_health OK"]
+      says: ["images in pool replicapool are not mirrored: 1 error, 4 replaying", "health ERROR, daemon_health OK"]
     - code: CEPH016
       id: CEPH016/CephFilesystem/rook-ceph/shared
       severity: warning
-      says: ["2 directories of filesystem shared are not copied to site-b/shared", "5 failed, 3 recovered"]
+      says: ["2 directories of filesystem shared are not synced to site-b/shared", "5 failed, 3 recovered"]

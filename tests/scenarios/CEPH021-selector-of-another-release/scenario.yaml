@@ -9,5 +9,5 @@ add:
         spec: {type: NodePort, selector: {app: rook-ceph-mgr, ceph_daemon_id: active}, ports: [{port: 8443}]}
 expect:
   finds:
-    - {code: CEPH021, severity: warning, says: ["Service dashboard-outside reaches no pod", "ceph_daemon_id=active", '"mgr_role":"active"']}
+    - {code: CEPH021, severity: warning, says: ["Service dashboard-outside matches no pod", "ceph_daemon_id=active", '"mgr_role":"active"']}
   roots: [CEPH021]

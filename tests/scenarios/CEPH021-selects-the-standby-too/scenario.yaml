@@ -9,5 +9,5 @@ add:
         spec: {type: NodePort, selector: {app: rook-ceph-mgr}, ports: [{port: 8443}]}
 expect:
   finds:
-    - {code: CEPH021, severity: warning, says: ["only now and then", "the standby"]}
+    - {code: CEPH021, severity: warning, says: ["only intermittently", "the standby"]}
   roots: [CEPH021]

@@ -9,7 +9,7 @@ expect:
     - code: CSI001
       id: "CSI001/CSIDriver/rook-system.cephfs.csi.ceph.com"
       severity: critical
-      says: ["neither a controller nor a node plugin", "from Rook 1.20 on the administrator makes the Driver resources", "install ceph-csi-drivers"]
+      says: ["neither a controller nor a node plugin", "as of Rook 1.20, the administrator creates the Driver resources", "install ceph-csi-drivers"]
     - code: CSI001
       id: "CSI001/CSIDriver/rook-system.rbd.csi.ceph.com"
       severity: warning

@@ -12,4 +12,4 @@ expect:
     - code: CSI001
       id: "CSI001/CSIDriver/rook-ceph.rbd.csi.ceph.com"
       severity: critical
-      says: ["a CSIDriver of that name exists and does not belong to this operator", "kubectl delete csidriver rook-ceph.rbd.csi.ceph.com", "Desired name already in use"]
+      says: ["a CSIDriver with that name exists and is not owned by this operator", "kubectl delete csidriver rook-ceph.rbd.csi.ceph.com", "Desired name already in use"]

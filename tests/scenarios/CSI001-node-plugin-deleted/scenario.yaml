@@ -11,5 +11,5 @@ expect:
     - code: CSI001
       id: "CSI001/CSIDriver/rook-ceph.rbd.csi.ceph.com"
       severity: critical
-      says: ["there is no node plugin of rook-ceph.rbd.csi.ceph.com", "ROOK_CSI_ENABLE_RBD from false", '"ROOK_CSI_ENABLE_RBD":"true"']
+      says: ["there is no node plugin for rook-ceph.rbd.csi.ceph.com", "ROOK_CSI_ENABLE_RBD from false", '"ROOK_CSI_ENABLE_RBD":"true"']
   silent: [CSI007]

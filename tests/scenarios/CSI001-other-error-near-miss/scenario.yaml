@@ -13,4 +13,4 @@ write:
     2026-06-02T16:01:00Z 2026-06-02T16:01:00Z	ERROR	Reconciler error	{"controller": "driver", "Driver": {"name":"rook-ceph.rbd.csi.ceph.com","namespace":"rook-ceph"}, "error": "ConfigMap \"image-set\" not found"}
 expect:
   finds:
-    - {code: CSI001, id: "CSI001/CSIDriver/rook-ceph.rbd.csi.ceph.com", says: ["the ceph-csi-operator says: ConfigMap \"image-set\" not found"]}
+    - {code: CSI001, id: "CSI001/CSIDriver/rook-ceph.rbd.csi.ceph.com", says: ["the ceph-csi-operator reports: ConfigMap \"image-set\" not found"]}

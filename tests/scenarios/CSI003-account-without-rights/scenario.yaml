@@ -11,5 +11,5 @@ expect:
     - code: CSI003
       id: "CSI003/DaemonSet/rook-ceph/rook-ceph.rbd.csi.ceph.com-nodeplugin-csi-addons#rights"
       severity: warning
-      says: ["ServiceAccount rook-ceph/ceph-csi-rbd-nodeplugin-sa may not get pods in rook-ceph", "2 pods", "volumes still work", "csi-operator.yaml", "create rolebinding"]
+      says: ["ServiceAccount rook-ceph/ceph-csi-rbd-nodeplugin-sa cannot get pods in rook-ceph", "2 pods", "volumes still work", "csi-operator.yaml", "create rolebinding"]
   roots: [CSI003]

@@ -10,5 +10,5 @@ expect:
   - code: CSI004
     says:
     - upgrade Rook to v1.16.5
-    - v1.15.9 does not know
+    - v1.15.9 does not support
     - '"CSI_ENABLE_CSIADDONS":"false"'

@@ -12,6 +12,6 @@ expect:
     - code: CSI005
       id: "CSI005/Deployment/rook-ceph/rook-ceph.cephfs.csi.ceph.com-ctrlplugin#9081"
       severity: warning
-      says: ["something that no DaemonSet and no CSI Deployment shows", "bind: address already in use"]
+      says: ["something not visible in any DaemonSet or CSI Deployment", "bind: address already in use"]
   silent: [CSI004]
   below: {CSI002: CSI005}

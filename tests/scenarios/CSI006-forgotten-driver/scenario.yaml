@@ -23,6 +23,6 @@ expect:
     - code: CSI006
       id: "CSI006/CSINode/birch-w1#rook-ceph.rbd.csi.ceph.com"
       severity: critical
-      says: ["birch-w1 does not know rook-ceph.rbd.csi.ceph.com", "Lost connection", "# if that prints nothing: kubectl -n rook-ceph delete pod csi-rbdplugin-rjmsv", "/var/lib/kubelet/plugins/"]
+      says: ["birch-w1 has not registered rook-ceph.rbd.csi.ceph.com", "Lost connection", "# if that prints nothing: kubectl -n rook-ceph delete pod csi-rbdplugin-rjmsv", "/var/lib/kubelet/plugins/"]
   roots: [CSI006]
   below: {CSI011: CSI006}

@@ -16,4 +16,4 @@ write:
     2024-07-09T07:10:01Z I0709 07:10:01.2 1 main.go:99] Received GetInfo call: &InfoRequest{}
 expect:
   finds:
-    - {code: CSI006, id: "CSI006/CSINode/birch-w1#rook-ceph.rbd.csi.ceph.com", says: ["Then restart the pod, which registers again"]}
+    - {code: CSI006, id: "CSI006/CSINode/birch-w1#rook-ceph.rbd.csi.ceph.com", says: ["Then restart the pod, which re-registers"]}

@@ -19,4 +19,4 @@ expect:
     - code: CSI006
       id: "CSI006/DaemonSet/rook-ceph/csi-rbdplugin#kubelet-directory"
       severity: critical
-      says: ["the kubelet's directory is /var/lib/k0s/kubelet", "registers the driver in /var/lib/kubelet", "ROOK_CSI_KUBELET_DIR_PATH"]
+      says: ["the kubelet directory is /var/lib/k0s/kubelet", "registers the driver in /var/lib/kubelet", "ROOK_CSI_KUBELET_DIR_PATH"]

@@ -26,4 +26,4 @@ expect:
     - code: CSI006
       id: "CSI006/CSINode/birch-w1#rook-ceph.rbd.csi.ceph.com"
       severity: critical
-      says: ["see whether ceph-fuse or rbd-nbd runs in the node plugin"]
+      says: ["check whether ceph-fuse or rbd-nbd is running in the"]

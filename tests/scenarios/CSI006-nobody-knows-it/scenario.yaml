@@ -29,4 +29,4 @@ expect:
     - code: CSI006
       id: "CSI006/CSINode/birch-w1#rook-ceph.rbd.csi.ceph.com"
       severity: critical
-      says: ["does not know rook-ceph.rbd.csi.ceph.com"]
+      says: ["has not registered rook-ceph.rbd.csi.ceph.com"]

@@ -21,7 +21,7 @@ expect:
     - code: CSI007
       id: "CSI007/CSIDriver/storage.rbd.csi.ceph.com"
       severity: warning
-      says: ["kubectl replace --force -f -", "StorageClass block-copied names the driver storage.rbd.csi.ceph.com, which nobody serves", "rook-system.cephfs.csi.ceph.com and rook-system.rbd.csi.ceph.com"]
+      says: ["kubectl replace --force -f -", "StorageClass block-copied references driver storage.rbd.csi.ceph.com, which nothing serves", "rook-system.cephfs.csi.ceph.com and rook-system.rbd.csi.ceph.com"]
   roots: [CSI007]
   below: {CSI010: CSI007}
   silent: [CSI001]

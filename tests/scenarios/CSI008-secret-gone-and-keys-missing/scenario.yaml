@@ -31,5 +31,5 @@ add:
 expect:
   finds:
     - {code: CSI008, id: "CSI008/Secret/rook-ceph/rook-csi-rbd-node", severity: critical, says: ["rollout restart deployment rook-ceph-operator", "which does not exist", "it then recreates rook-csi-rbd-node"]}
-    - {code: CSI008, id: "CSI008/Secret/rook-ceph/my-ceph-user", severity: warning, says: ["lacks the keys userID and userKey"]}
+    - {code: CSI008, id: "CSI008/Secret/rook-ceph/my-ceph-user", severity: warning, says: ["is missing the keys userID and userKey"]}
   below: {CSI011: CSI008}

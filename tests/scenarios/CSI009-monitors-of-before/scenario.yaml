@@ -9,5 +9,5 @@ expect:
     - code: CSI009
       id: "CSI009/ConfigMap/rook-ceph/ceph-csi-config#rook-ceph"
       severity: critical
-      says: ["CSI knows no monitor of rook-ceph that exists", "10.96.9.1:6789", "10.96.20.132", "rollout restart deployment ceph-csi-controller-manager", "do not edit or delete"]
+      says: ["CSI knows no existing monitor of rook-ceph", "10.96.9.1:6789", "10.96.20.132", "rollout restart deployment ceph-csi-controller-manager", "do not edit or delete"]
   roots: [CSI009]

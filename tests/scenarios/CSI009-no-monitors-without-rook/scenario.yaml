@@ -35,5 +35,5 @@ add:
   objects:
   - {"apiVersion": "storage.k8s.io/v1", "kind": "StorageClass", "metadata": {"name": "cephfs", "creationTimestamp": "2024-07-09T06:12:31Z"}, "provisioner": "cephfs.csi.ceph.com", "parameters": {"clusterID": "b9127830-b0cc-4e34-aa47-9d1a2e9949a8", "fsName": "cephfs"}}
 expect:
-  finds: [{code: CSI009, severity: warning, says: ["names no monitor", "csiConfig in the values"]}]
+  finds: [{code: CSI009, severity: warning, says: ["lists no monitor", "csiConfig in the chart values"]}]
   roots: [CSI009]

@@ -20,4 +20,4 @@ add:
         status: {phase: Pending}
 expect:
   finds:
-    - {code: CSI010, says: ["runs in the pod network", "hostNetwork: true in spec.controllerPlugin"]}
+    - {code: CSI010, says: ["runs on the pod network", "hostNetwork: true in spec.controllerPlugin"]}

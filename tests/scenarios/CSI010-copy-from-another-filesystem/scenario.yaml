@@ -29,5 +29,5 @@ expect:
     - code: CSI010
       id: CSI010/PersistentVolumeClaim/apps/media-test
       severity: warning
-      says: ["cannot be made as a copy of media-files: that one lies on the filesystem shared", "makes volumes on another one, fast", "the StorageClass of its source, rook-cephfs"]
+      says: ["cannot be cloned from media-files: the source is on filesystem shared", "creates volumes on a different one, fast", "the StorageClass of its source, rook-cephfs"]
   roots: [CSI010]

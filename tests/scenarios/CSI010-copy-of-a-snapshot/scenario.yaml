@@ -28,4 +28,4 @@ add:
         status: {phase: Pending}
 expect:
   finds:
-    - {code: CSI010, severity: warning, says: ["cannot be made as a copy of media-files: that one lies on the filesystem shared"]}
+    - {code: CSI010, severity: warning, says: ["cannot be cloned from media-files: the source is on filesystem shared"]}

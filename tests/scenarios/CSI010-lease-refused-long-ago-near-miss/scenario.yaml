@@ -18,5 +18,5 @@ add:
         status: {phase: Pending}
 expect:
   finds:
-    - {code: CSI010, severity: warning, says: [nobody provisions]}
+    - {code: CSI010, severity: warning, says: [nothing is provisioning]}
   roots: [CSI010]

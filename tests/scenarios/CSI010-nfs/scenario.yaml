@@ -37,7 +37,7 @@ expect:
   - code: CSI010
     id: CSI010/PersistentVolumeClaim/apps/share
     says:
-    - Ceph refuses the key
+    - Ceph rejects the key
     - rollout restart deployment rook-ceph-operator
   roots:
   - CSI010

@@ -8,4 +8,4 @@ add:
     objects:
       - {apiVersion: v1, kind: Event, metadata: {name: c.1, namespace: apps}, type: Warning, reason: ProvisioningFailed, count: 30, firstTimestamp: "2024-07-09T06:00:10Z", lastTimestamp: "2024-07-09T07:51:00Z", involvedObject: {apiVersion: v1, kind: PersistentVolumeClaim, namespace: apps, name: ci-cache}, message: "failed to provision volume with StorageClass \"rook-cephfs\": rpc error: code = Internal desc = rados: ret=-1, Operation not permitted"}
 expect:
-  finds: [{code: CSI010, severity: warning, says: ["Ceph refuses new volumes of CephFS shared", osd pool application set shared-metadata cephfs metadata shared]}]
+  finds: [{code: CSI010, severity: warning, says: ["Ceph rejects new volumes on CephFS shared", osd pool application set shared-metadata cephfs metadata shared]}]

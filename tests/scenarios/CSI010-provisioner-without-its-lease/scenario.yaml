@@ -29,8 +29,8 @@ expect:
     - code: CSI010
       severity: critical
       says:
-      - ServiceAccount rook-ceph/rook-csi-rbd-provisioner-sa may not get leases.coordination.k8s.io in rook-ceph
-      - add this right to Role rbd-external-provisioner-cfg
+      - ServiceAccount rook-ceph/rook-csi-rbd-provisioner-sa cannot get leases.coordination.k8s.io in rook-ceph
+      - add this permission to Role rbd-external-provisioner-cfg
       - common.yaml
-    - {code: OPR012, says: [may not list poddisruptionbudgets.policy]}
+    - {code: OPR012, says: [cannot list poddisruptionbudgets.policy]}
   roots: [CSI010, OPR012]

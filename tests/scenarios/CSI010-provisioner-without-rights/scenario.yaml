@@ -16,5 +16,5 @@ expect:
     - code: CSI010
       id: "CSI010/PersistentVolumeClaim/apps/ledger"
       severity: warning
-      says: ["ServiceAccount rook-ceph/rook-csi-rbd-provisioner-sa may not get nodes in the cluster", "common.yaml", "add this right to ClusterRole rbd-external-provisioner-runner", "kubectl patch clusterrole rbd-external-provisioner-runner"]
+      says: ["ServiceAccount rook-ceph/rook-csi-rbd-provisioner-sa cannot get nodes at the cluster", "common.yaml", "add this permission to ClusterRole rbd-external-provisioner-runner", "kubectl patch clusterrole rbd-external-provisioner-runner"]
   roots: [CSI010]

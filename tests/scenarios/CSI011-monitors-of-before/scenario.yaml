@@ -8,5 +8,5 @@ patch:
   - {path: cluster-scoped-resources/core/persistentvolumes/pvc-09336ca9-1a51-4ff1-ac3c-055839ccecc0.yaml, name: pvc-09336ca9-1a51-4ff1-ac3c-055839ccecc0, merge: {spec: {csi: {volumeAttributes: {monitors: "10.96.7.7:6789,10.96.7.8:6789"}}}}}
 expect:
   finds:
-    - {code: CSI011, severity: critical, says: ["it names 10.96.7.7 and 10.96.7.8, an old address of the monitors, now at", "clusterID in place of monitors"]}
+    - {code: CSI011, severity: critical, says: ["it points to 10.96.7.7 and 10.96.7.8, an old address of the monitors, now at", "clusterID instead of monitors"]}
   roots: [CSI011]

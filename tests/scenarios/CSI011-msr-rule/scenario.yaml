@@ -7,5 +7,5 @@ happens:
 - answer: {to: osd crush rule dump, set: {/1/type: 4}}
 expect:
   finds:
-    - {code: CSI011, severity: critical, says: ["pool replicapool has the CRUSH rule replicapool of the kind MSR", "crush-osds-per-failure-domain"]}
+    - {code: CSI011, severity: critical, says: ["pool replicapool uses CRUSH rule replicapool of type MSR", "crush-osds-per-failure-domain"]}
   roots: [CSI011]

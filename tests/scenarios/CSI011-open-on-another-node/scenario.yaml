@@ -14,5 +14,5 @@ add:
         status: {phase: Pending, containerStatuses: [{name: backend, ready: false, restartCount: 0, state: {waiting: {reason: ContainerCreating}}}]}
 expect:
   finds:
-    - {code: CSI011, severity: critical, says: ["used on birch-w1 by pod postgres-0", "StatefulSet postgres and the waiting"]}
+    - {code: CSI011, severity: critical, says: ["in use on birch-w1 by pod postgres-0", "StatefulSet postgres and the waiting"]}
   roots: [CSI011]

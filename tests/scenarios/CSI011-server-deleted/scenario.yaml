@@ -8,5 +8,5 @@ patch:
   - {path: cluster-scoped-resources/core/persistentvolumes/pvc-09336ca9-1a51-4ff1-ac3c-055839ccecc0.yaml, name: pvc-09336ca9-1a51-4ff1-ac3c-055839ccecc0, merge: {spec: {csi: {volumeAttributes: {server: rook-ceph-nfs-files-a}}}}}
 expect:
   finds:
-    - {code: CSI011, severity: critical, says: ["CephNFS rook-ceph/files, which serves it, does not exist any more"]}
+    - {code: CSI011, severity: critical, says: ["CephNFS rook-ceph/files, which serves it, no longer exists"]}
   roots: [CSI011]

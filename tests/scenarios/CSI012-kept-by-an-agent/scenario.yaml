@@ -18,5 +18,5 @@ add:
         status: {phase: Running, podIP: 10.244.1.200, conditions: [{type: Ready, status: "True"}], containerStatuses: [{name: agent, ready: true, restartCount: 0, image: "example.org/agent:1", imageID: "", state: {running: {startedAt: "2024-07-08T07:00:10Z"}}}]}
 expect:
   finds:
-    - {code: CSI012, severity: warning, says: ["which stays attached to birch-w1, though no pod there uses it", "most likely Pod kube-system/disk-metrics-k2v7x holds it", "HostToContainer"]}
+    - {code: CSI012, severity: warning, says: ["which is still attached to birch-w1, though no pod there uses it", "most likely it is held by Pod kube-system/disk-metrics-k2v7x", "HostToContainer"]}
   roots: [CSI012]

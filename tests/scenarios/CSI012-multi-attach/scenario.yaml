@@ -16,5 +16,5 @@ expect:
     - code: CSI012
       id: "CSI012/PersistentVolumeClaim/apps/data-postgres-0"
       severity: warning
-      says: ["reader-6d9f-x2lkp waits for apps/data-postgres-0", "podAffinity"]
+      says: ["reader-6d9f-x2lkp is waiting for apps/data-postgres-0", "podAffinity"]
   roots: [CSI012]

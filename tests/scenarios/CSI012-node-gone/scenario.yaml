@@ -8,5 +8,5 @@ expect:
     id: CSI012/Node/birch-w1
     severity: warning
     says:
-    - node object of birch-w1 is gone
+    - Node object for birch-w1 is gone
     - kubectl delete volumeattachment csi-2348bcd2

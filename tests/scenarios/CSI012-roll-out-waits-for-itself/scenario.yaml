@@ -17,6 +17,6 @@ add:
         status: {phase: Pending, containerStatuses: [{name: chat, ready: false, restartCount: 0, state: {waiting: {reason: ContainerCreating}}}]}
 expect:
   finds:
-    - {code: CSI012, severity: warning, says: ["used on birch-w1 by pod postgres-0", "Give the Deployment chat the strategy Recreate", "patch deployment chat"]}
+    - {code: CSI012, severity: warning, says: ["in use on birch-w1 by pod postgres-0", "Set the strategy of Deployment chat to Recreate", "patch deployment chat"]}
   roots: [CSI012]
   silent: [CSI011]

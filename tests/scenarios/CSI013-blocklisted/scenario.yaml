@@ -20,5 +20,5 @@ expect:
     - code: CSI013
       id: "CSI013/Node/birch-w1"
       severity: critical
-      says: ["Ceph refuses birch-w1 as blocklisted", "blocklist: 10.64.12.12:0/0", "# when the node has rebooted: kubectl", "ceph osd blocklist rm 10.64.12.12:0/0"]
+      says: ["Ceph rejects birch-w1 as blocklisted", "blocklist: 10.64.12.12:0/0", "# when the node has rebooted: kubectl", "ceph osd blocklist rm 10.64.12.12:0/0"]
   below: {CSI011: CSI013}

@@ -13,5 +13,5 @@ expect:
     - code: CSI013
       id: "CSI013/NetworkFence/node-1-rbd-rook-ceph"
       severity: critical
-      says: ["node-1 is Ready but still fenced", "10.31.0.12/32", '"fenceState":"Unfenced"', "rebooted after the fence", "# when the node has rebooted: kubectl patch"]
+      says: ["node-1 is Ready but still fenced", "10.31.0.12/32", '"fenceState":"Unfenced"', "rebooted after it", "# when the node has rebooted: kubectl patch"]
   roots: [CSI013]

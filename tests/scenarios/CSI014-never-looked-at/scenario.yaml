@@ -7,4 +7,4 @@ patch:
 expect:
   verdict: healthy
   finds:
-    - {code: CSI014, severity: info, says: [no controller of CSI-Addons looked at 7 sidecars]}
+    - {code: CSI014, severity: info, says: [no CSI-Addons controller has picked up 7 sidecars]}

@@ -22,6 +22,6 @@ expect:
     - code: CSI015
       id: CSI015/Deployment/rook-ceph/csi-rbdplugin-provisioner#csi-snapshotter
       severity: critical
-      says: [does not know its argument --retry-limit, "flag provided but not defined: -retry-limit", '"ROOK_CSI_SNAPSHOTTER_IMAGE":null']
+      says: [does not recognize its argument --retry-limit, "flag provided but not defined: -retry-limit", '"ROOK_CSI_SNAPSHOTTER_IMAGE":null']
   roots: [CSI015]
   below: {CSI002: CSI015}

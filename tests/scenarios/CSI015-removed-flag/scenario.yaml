@@ -19,6 +19,6 @@ expect:
     - code: CSI015
       id: CSI015/Deployment/rook-ceph/csi-rbdplugin-provisioner#csi-snapshotter
       severity: critical
-      says: [does not know its argument --enable-volume-group-snapshots, "flag provided but not defined: -enable-volume-group-snapshots", rook-ceph-operator-config]
+      says: [does not recognize its argument --enable-volume-group-snapshots, "flag provided but not defined: -enable-volume-group-snapshots", rook-ceph-operator-config]
   roots: [CSI015]
   below: {CSI002: CSI015}

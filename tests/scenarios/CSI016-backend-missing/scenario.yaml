@@ -40,6 +40,6 @@ add:
         status: {phase: Failure}
 expect:
   finds:
-    - {code: CSI016, id: "CSI016/StorageClass/block-misspelt#replicpool", severity: warning, says: ["to use replicapool: kubectl patch storageclass block-misspelt", "names the pool replicpool, which does not exist in Ceph", "replicapool"]}
-    - {code: CSI016, id: "CSI016/StorageClass/files-soon#soon", severity: warning, says: ["what CephFilesystem rook-ceph/soon asks for", "Failure"]}
+    - {code: CSI016, id: "CSI016/StorageClass/block-misspelt#replicpool", severity: warning, says: ["to use replicapool: kubectl patch storageclass block-misspelt", "references pool replicpool, which does not exist in Ceph", "replicapool"]}
+    - {code: CSI016, id: "CSI016/StorageClass/files-soon#soon", severity: warning, says: ["what CephFilesystem rook-ceph/soon specifies", "Failure"]}
   below: {CSI010: CSI016}

@@ -18,4 +18,4 @@ add:
         status: {phase: Pending}
 expect:
   finds:
-    - {code: CSI016, severity: warning, says: ["a data pool of the filesystem shared (shared-replicated)", "kubectl replace --force -f -"]}
+    - {code: CSI016, severity: warning, says: ["a data pool of filesystem shared (shared-replicated)", "kubectl replace --force -f -"]}

@@ -24,6 +24,6 @@ expect:
     - code: CSI016
       id: "CSI016/StorageClass/csi-rbd#rbd"
       severity: warning
-      says: ["names the pool rbd, which does not exist in Ceph", "as a CephBlockPool of this name", "one that exists (replicapool)"]
+      says: ["references pool rbd, which does not exist in Ceph", "as a CephBlockPool with that name", "one that exists (replicapool)"]
   below: {CSI010: CSI016}
   roots: [CSI016]

@@ -16,5 +16,5 @@ write:
       status: {boundVolumeSnapshotContentName: snapcontent-1, readyToUse: false}
 expect:
   finds:
-    - {code: CSI017, severity: warning, says: [runs without csi-snapshotter, before-upgrade, '"snapshotPolicy":"volumeSnapshot"']}
+    - {code: CSI017, severity: warning, says: [controller is running without csi-snapshotter, before-upgrade, '"snapshotPolicy":"volumeSnapshot"']}
   roots: [CSI017]

@@ -26,6 +26,6 @@ write:
       spec: {volumeSnapshotClassName: csi-rbdplugin-snapclass, source: {persistentVolumeClaimName: data-postgres-0}}
 expect:
   finds:
-    - {code: CSI017, id: CSI017/VolumeSnapshot/apps/before-upgrade, severity: warning, says: [no snapshot controller looked at, is not Ready]}
+    - {code: CSI017, id: CSI017/VolumeSnapshot/apps/before-upgrade, severity: warning, says: [no snapshot controller has picked up, is not Ready]}
   roots: [CSI017]
   below: {CSI010: CSI017}

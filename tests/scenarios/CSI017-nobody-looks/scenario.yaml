@@ -10,5 +10,5 @@ write:
       metadata: {name: nightly-1, namespace: apps, creationTimestamp: "2024-07-09T02:00:00Z"}
       spec: {source: {persistentVolumeClaimName: data-postgres-0}}
 expect:
-  finds: [{code: CSI017, severity: warning, says: ["snapshot-controller?ref=v", no snapshot controller runs, nightly-1, install the CRDs and the snapshot controller]}]
+  finds: [{code: CSI017, severity: warning, says: ["snapshot-controller?ref=v", no snapshot controller is running, nightly-1, install the external-snapshotter CRDs]}]
   roots: [CSI017]

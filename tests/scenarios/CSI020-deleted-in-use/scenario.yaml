@@ -6,5 +6,5 @@ patch:
     merge: {metadata: {deletionTimestamp: "2024-07-07T10:00:00Z", deletionGracePeriodSeconds: 0, finalizers: [kubernetes.io/pvc-protection]}}
 expect:
   finds:
-    - {code: CSI020, severity: warning, says: ["was deleted while pods use it (postgres-0): its data goes when they end", "persistentVolumeReclaimPolicy"]}
+    - {code: CSI020, severity: warning, says: ["was deleted while in use by pods (postgres-0): its data is deleted when they exit", "persistentVolumeReclaimPolicy"]}
   roots: [CSI020]

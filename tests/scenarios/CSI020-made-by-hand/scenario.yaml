@@ -12,4 +12,4 @@ write:
     status: {phase: Released}
 expect:
   finds:
-    - {code: CSI020, id: "CSI020/PersistentVolume/photos#deleted", severity: warning, says: ["kubectl patch pv photos", "made by hand", "finalizer"]}
+    - {code: CSI020, id: "CSI020/PersistentVolume/photos#deleted", severity: warning, says: ["kubectl patch pv photos", "created by hand", "finalizer"]}

@@ -11,5 +11,5 @@ add:
     objects:
       - {apiVersion: v1, kind: Event, metadata: {name: m.1, namespace: apps}, type: Warning, reason: Failed, count: 30, firstTimestamp: "2024-07-09T06:00:00Z", lastTimestamp: "2024-07-09T07:51:00Z", source: {component: kubelet, host: birch-w2}, involvedObject: {apiVersion: v1, kind: Pod, namespace: apps, name: media-5d9f-abcde}, message: "Error: kubelet may be retrying requests that are timing out in CRI-O due to system load. Currently at stage container volume configuration: context deadline exceeded: error reserving ctr name k8s_media for id 75f1: name is reserved"}
 expect:
-  finds: [{code: CSI021, severity: warning, says: [gives every file in its volume an SELinux label, seLinuxMount]}]
+  finds: [{code: CSI021, severity: warning, says: [relabels every file in its volume for SELinux, seLinuxMount]}]
   roots: [CSI021]

@@ -14,6 +14,6 @@ write:
   ceph/namespaces/rook-ceph/must_gather_commands_json_output/ceph_health_detail_--format_json-pretty: |
     {"status": "HEALTH_WARN", "checks": {"MDS_CACHE_OVERSIZED": {"severity": "HEALTH_WARN", "summary": {"message": "1 MDSs report oversized cache", "count": 1}, "detail": [{"message": "mds.shared-a(mds.0): MDS cache is too large (6GB/4GB); 1288410 inodes in use by clients, 0 stray files"}], "muted": false}}, "mutes": []}
 expect:
-  finds: [{code: CSI021, severity: warning, says: [changes the owner of every file, OnRootMismatch, "-n apps patch deployment media"]}]
+  finds: [{code: CSI021, severity: warning, says: [changes ownership of every file, OnRootMismatch, "-n apps patch deployment media"]}]
   roots: [CSI021]
   below: {CEPH001: CSI021}

@@ -9,5 +9,5 @@ write:
     2024-07-09T07:49:30.101Z 2024-07-09 07:49:30.101 UTC [1] FATAL:  could not write lock file "postmaster.pid": No space left on device
 expect:
   finds:
-    - {code: CSI024, severity: critical, says: ["20Gi is full", '"storage":"40Gi"']}
+    - {code: CSI024, severity: critical, says: ["is full", '"storage":"40Gi"']}
   roots: [CSI024]

@@ -15,5 +15,5 @@ expect:
   finds:
     - code: CSI024
       severity: critical
-      says: ["served by ceph-fuse in the pod of the CSI plugin, which was started anew since", "delete pod media-krcksv6s4-q2n8h media-krcksv6s4-xdpw5"]
+      says: ["served by ceph-fuse in the CSI plugin pod, which has since restarted", "delete pod media-krcksv6s4-q2n8h media-krcksv6s4-xdpw5"]
   roots: [CSI024]

@@ -15,5 +15,5 @@ add:
         status: {phase: Failed, containerStatuses: [{name: disk, ready: false, restartCount: 0, state: {terminated: {exitCode: 1, reason: Error, startedAt: "2024-07-09T07:25:10Z", finishedAt: "2024-07-09T07:26:31Z"}}}]}
 expect:
   finds:
-    - {code: CSI024, severity: critical, says: ["no file larger than 1 TiB in filesystem shared", "fs set shared max_file_size 8796093022208"]}
+    - {code: CSI024, severity: critical, says: ["not allow files larger than 1 TiB in filesystem shared", "fs set shared max_file_size 8796093022208"]}
   roots: [CSI024]

@@ -6,5 +6,5 @@ happens:
 - answer: {to: osd dump, set: {/blocklist: {"10.64.12.12:0/1830427766": "2024-07-09T08:18:31.183211+0000"}}}
 expect:
   finds:
-    - {code: CSI024, severity: critical, says: ["Ceph has shut out the client of birch-w1"]}
+    - {code: CSI024, severity: critical, says: ["Ceph has blocklisted the client on birch-w1"]}
   roots: [CSI024]

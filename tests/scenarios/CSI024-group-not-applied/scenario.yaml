@@ -25,5 +25,5 @@ expect:
   finds:
     - code: CSI024
       severity: critical
-      says: ["fsGroup 101 of the pod is not applied", "fsGroupPolicy", "patch drivers.csi.ceph.io rook-system.cephfs.csi.ceph.com", '{"spec":{"fsGroupPolicy":"File"}}', media-tblfltc54-strw4]
+      says: ["fsGroup 101 is not applied", "fsGroupPolicy", "patch drivers.csi.ceph.io rook-system.cephfs.csi.ceph.com", '{"spec":{"fsGroupPolicy":"File"}}', media-tblfltc54-strw4]
   roots: [CSI024]

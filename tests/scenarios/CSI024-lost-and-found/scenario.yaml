@@ -16,5 +16,5 @@ expect:
     - code: CSI024
       id: CSI024/Pod/apps/postgres@birch-w1
       severity: critical
-      says: ["a new ext4 file system has lost+found at its top", "patch statefulset postgres", '"mountPath":"/var/lib/postgresql/data","subPath":"data"']
+      says: ["a new ext4 file system has lost+found at its root", "patch statefulset postgres", '"mountPath":"/var/lib/postgresql/data","subPath":"data"']
   roots: [CSI024]

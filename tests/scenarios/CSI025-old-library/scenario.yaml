@@ -20,5 +20,5 @@ add:
         status: {phase: Failed, containerStatuses: [{name: disk, ready: false, restartCount: 0, state: {terminated: {exitCode: 1, reason: Error, startedAt: "2024-07-09T07:25:10Z", finishedAt: "2024-07-09T07:26:31Z"}}}]}
 expect:
   finds:
-    - {code: CSI025, severity: critical, says: ["the monitors refuse Pod apps/disk-28-a", "reconnects in the insecure way", "ceph/ceph:v15.2.9"]}
+    - {code: CSI025, severity: critical, says: ["the monitors reject Pod apps/disk-28-a", "reconnects insecurely", "ceph/ceph:v15.2.9"]}
   roots: [CSI025]

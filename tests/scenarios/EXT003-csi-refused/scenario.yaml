@@ -20,6 +20,6 @@ expect:
     - code: EXT003
       id: "EXT003/StorageClass/ceph-rbd"
       severity: warning
-      says: ["refuses the CSI user in Secret rook-ceph-external/rook-csi-rbd-provisioner", "upgrade Rook to 1.18.3"]
+      says: ["rejects the CSI user in Secret rook-ceph-external/rook-csi-rbd-provisioner", "upgrade Rook to 1.18.3"]
   roots: [EXT003]
   below: {CSI010: EXT003}

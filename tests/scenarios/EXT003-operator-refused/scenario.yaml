@@ -17,5 +17,5 @@ expect:
     - code: EXT003
       id: "EXT003/CephCluster/rook-ceph-external/rook-ceph-external"
       severity: critical
-      says: ["patch secret rook-ceph-mon", "refuses the user of the operator", "RADOS permission denied", "--upgrade", "external-cluster-user-command"]
+      says: ["patch secret rook-ceph-mon", "rejects the operator", "RADOS permission denied", "--upgrade", "external-cluster-user-command"]
   unknown: [EXT002]

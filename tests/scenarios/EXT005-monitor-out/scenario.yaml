@@ -7,7 +7,7 @@ expect:
     - code: EXT005
       id: "EXT005/CephCluster/rook-ceph-external/rook-ceph-external#quorum"
       severity: warning
-      says: ["systemctl restart ceph-mon@ibex3", "mon.ibex3 of the provider is out of quorum", "2 of 3 monitors are in", "0 more may be lost"]
+      says: ["systemctl restart ceph-mon@ibex3", "mon.ibex3 on the provider is out of quorum", "2 of 3 monitors are in", "0 more can be lost"]
     - code: EXT005
       id: "EXT005/CephCluster/rook-ceph-external/rook-ceph-external#needs"
       severity: info

@@ -12,5 +12,5 @@ patch:
       conditions: [{type: Progressing, status: "True", reason: ClusterProgressing, message: 'Processing OSD 5 on node "birch-w3"', lastTransitionTime: "2024-07-09T06:31:40Z"}]
 expect:
   finds:
-  - {code: IMG004, severity: warning, says: ["Ceph does not let osd.0 stop, because there is only one copy of the data in .mgr", "osd pool set .mgr size 3"]}
+  - {code: IMG004, severity: warning, says: ["Ceph does not let osd.0 stop, because there is only one replica of the data in .mgr", "osd pool set .mgr size 3"]}
   roots: [IMG004]

@@ -99,7 +99,7 @@ expect:
     - code: IMG004
       id: IMG004/Deployment/rook-ceph/rook-ceph-operator#ok-to-stop
       severity: warning
-      says: ["Ceph does not let osd.2, osd.3, osd.4, osd.5 stop", "4 OSDs still have another image", "osd ok-to-stop 2", "for 2 h"]
+      says: ["Ceph does not let osd.2, osd.3, osd.4, osd.5 stop", "4 OSDs still have a different image", "osd ok-to-stop 2", "for 2 h"]
   roots: [IMG004]
   below: {IMG001: IMG004}
   silent: [OPR005]

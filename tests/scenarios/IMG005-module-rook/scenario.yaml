@@ -57,4 +57,4 @@ expect:
     id: IMG005/CephCluster/rook-ceph/rook-ceph#module-rook
     severity: warning
     says:
-    - switch the module rook off
+    - disable the rook module

@@ -9,5 +9,5 @@ expect:
     - code: IMG006
       id: IMG006/Deployment/storage/rook-ceph-tools
       severity: warning
-      says: ["a major release older than the cluster's 20.2.4", "set image deployment/rook-ceph-tools rook-ceph-tools=quay.io/ceph/ceph:v20.2.4"]
+      says: ["a major version older than the cluster's 20.2.4", "set image deployment/rook-ceph-tools rook-ceph-tools=quay.io/ceph/ceph:v20.2.4"]
   roots: [IMG006]

@@ -53,6 +53,6 @@ expect:
     - code: IMG007
       id: IMG007/CephCluster/rook-ceph/rook-ceph
       severity: warning
-      says: ["stands for 2 builds: daemons run 18.2.2, 18.2.4 under one image", "v18.2.4 or later", "sha256:ac06cdca", birch-w3]
+      says: ["resolves to 2 builds: daemons run 18.2.2, 18.2.4 under one image", "v18.2.4 or later", "sha256:ac06cdca", birch-w3]
   roots: [IMG007]
   below: {IMG001: IMG007}

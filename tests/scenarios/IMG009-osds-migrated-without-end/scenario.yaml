@@ -9,5 +9,5 @@ happens:
       PG_DEGRADED: ["Degraded data redundancy: 45457/284109 objects degraded (16.000%), 41 pgs degraded, 41 pgs undersized", "pg 2.0 is stuck undersized for 25m, current state active+undersized+degraded+remapped+backfill_wait, last acting [2,0]"]
 expect:
   finds:
-  - {code: IMG009, severity: warning, says: ["one OSD after the other without end", "not set", bluestore]}
+  - {code: IMG009, severity: warning, says: ["one OSD after another", "not set", bluestore]}
   below: {CEPH004: IMG009}

@@ -5,7 +5,7 @@ happens:
 - crash: {pod: rook-ceph-mon-b-*, since: 35m, message: "rocksdb: Corruption: block checksum mismatch"}
 expect:
   finds:
-    - {code: MON001, severity: critical, says: ["1 of 3 monitors answer (mon.c probing)", "do not restore the quorum by hand"]}
+    - {code: MON001, severity: critical, says: ["1 of 3 monitors respond (mon.c probing)", "do not restore quorum manually"]}
     - {code: MON004, id: MON004/Deployment/rook-ceph/rook-ceph-mon-a, says: ["the store of this mon is damaged", "Without a quorum restore it"]}
     - {code: MON004, id: MON004/Deployment/rook-ceph/rook-ceph-mon-b}
   silent: [MON002, MON012]

@@ -8,4 +8,4 @@ happens:
 - event: {about: Pod/rook-ceph/rook-ceph-mon-c-jxwfw4xbq2-f79nl, reason: BackOff, since: 9m, last: 3m, count: 12,
     message: Back-off restarting failed container mon}
 expect:
-  finds: [{code: MON004, severity: warning, says: [its pod was crashing before, "# only if the cause of its crashes is fixed"]}]
+  finds: [{code: MON004, severity: warning, says: [its pod was crashing earlier, "# only if the cause of its crashes is fixed"]}]

@@ -10,4 +10,4 @@ write:
     2024-07-09T07:51:22.000Z debug 2024-07-09T07:51:22.000+0000 7fa4c4371700  0 cephx server client.admin:  unexpected key: req.key=8c1f0b7e55d2a94 expected_key=3b90e7c2d418f6a
 expect:
   finds:
-    - {code: MON005, id: MON005/Deployment/rook-ceph/rook-ceph-mon-a, says: ["data of another cluster in", "find out which cluster is needed"]}
+    - {code: MON005, id: MON005/Deployment/rook-ceph/rook-ceph-mon-a, says: ["another cluster's data in", "find out which cluster you need"]}

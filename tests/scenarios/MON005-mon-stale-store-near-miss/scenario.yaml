@@ -13,7 +13,7 @@ write:
     0
 expect:
   finds:
-    - {"code": "MON014", "severity": "warning", "says": ["mon.c runs and does not reach the quorum (probing)"]}
+    - {"code": "MON014", "severity": "warning", "says": ["mon.c is running but cannot reach the quorum (probing)"]}
   below: {"MON002": "MON014"}
   silent: ["MON005", "MON004"]
   roots: ["MON014"]

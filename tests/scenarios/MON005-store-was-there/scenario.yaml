@@ -15,4 +15,4 @@ write:
     2024-07-09T07:30:02.000Z debug 2024-07-09T07:30:02.000+0000 7f6f5b3a5700 -1 '/var/lib/ceph/mon/ceph-a' already exists and is not empty: monitor may already exist
 expect:
   finds:
-  - {code: MON005, id: MON005/Deployment/rook-ceph/rook-ceph-mon-a, says: ["data of another cluster in", already exists and is not empty, "find out which cluster is needed"]}
+  - {code: MON005, id: MON005/Deployment/rook-ceph/rook-ceph-mon-a, says: ["another cluster's data in", already exists and is not empty, "find out which cluster you need"]}

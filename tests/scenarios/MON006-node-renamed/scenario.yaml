@@ -6,4 +6,4 @@ patch:
   merge: {spec: {nodeSelector: {kubernetes.io/hostname: agate-9}}}
 expect:
   finds:
-  - {code: MON006, severity: warning, says: ["its node agate-9 no longer exists in Kubernetes", "the node of mon.c in mapping"]}
+  - {code: MON006, severity: warning, says: ["its node agate-9 no longer exists in Kubernetes", "the mon.c entry under mapping"]}

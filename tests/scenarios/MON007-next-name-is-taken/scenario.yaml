@@ -19,5 +19,5 @@ expect:
     - code: MON007
       id: "MON007/ConfigMap/rook-ceph/rook-ceph-mon-endpoints#maxMonId"
       severity: warning
-      says: ["maxMonId is 1, but mon.c is number 2: Rook calls the next monitor mon.c, which exists already", "set maxMonId from 1 to 2", '"maxMonId":"2"', "rook-ceph-mon-c-canary"]
+      says: ["maxMonId is 1, but mon.c is number 2: Rook names the next monitor mon.c, which already exists", "change maxMonId from 1 to 2", '"maxMonId":"2"', "rook-ceph-mon-c-canary"]
   silent: [MON006]

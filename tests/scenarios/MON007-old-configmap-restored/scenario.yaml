@@ -7,6 +7,6 @@ patch:
 expect:
   finds:
     - {code: MON007, says: ['patch configmap rook-ceph-mon-endpoints']}
-    - {"code": "MON007", "id": "MON007/ConfigMap/rook-ceph/rook-ceph-mon-endpoints#monmap", "severity": "warning", "says": ["mon.d is not in the monmap", "mon.c is only in the monmap", "with a quorum the monmap is right"]}
+    - {"code": "MON007", "id": "MON007/ConfigMap/rook-ceph/rook-ceph-mon-endpoints#monmap", "severity": "warning", "says": ["mon.d is not in the monmap", "mon.c is only in the monmap", "with quorum, the monmap is authoritative"]}
     - {"code": "MON007", "id": "MON007/ConfigMap/rook-ceph/rook-ceph-mon-endpoints#maxMonId", "says": ["maxMonId is 2, but mon.d is number 3"]}
     - {"code": "MON007", "id": "MON007/ConfigMap/rook-ceph/rook-ceph-mon-endpoints#address", "says": ["mon.b, mon.d are listed with the same address"]}

@@ -6,4 +6,4 @@ write:
   ceph/namespaces/rook-ceph/must_gather_commands_json_output/ceph_config_dump_--format_json-pretty: |
     [{"section": "mon", "name": "mon_data_avail_warn", "value": "80", "mask": ""}]
 expect:
-  finds: [{code: MON009, says: [runs full]}]
+  finds: [{code: MON009, says: [store is filling up]}]

@@ -7,5 +7,5 @@ patch:
 expect:
   finds:
     - {code: MON010, says: ['scale deployment rook-ceph-mon-a --replicas=0']}
-    - {"code": "MON010", "id": "MON010/CephCluster/rook-ceph/rook-ceph", "severity": "warning", "says": ["wants the host network, and mon.a, mon.b, mon.c are still on the pod network", "provider \"host\""]}
+    - {"code": "MON010", "id": "MON010/CephCluster/rook-ceph/rook-ceph", "severity": "warning", "says": ["specifies the host network, but mon.a, mon.b, mon.c are still on the pod network", "provider \"host\""]}
   silent: ["MON007"]

@@ -15,6 +15,6 @@ write:
 expect:
   finds:
     - {code: MON010, says: ['ip address add 192.168.60.13/']}
-    - {"code": "MON010", "id": "MON010/Deployment/storage/rook-ceph-mon-b", "severity": "warning", "says": ["address of mon.b (192.168.60.13) is no address of node larch2 any more", "Cannot assign requested address"]}
+    - {"code": "MON010", "id": "MON010/Deployment/storage/rook-ceph-mon-b", "severity": "warning", "says": ["address of mon.b (192.168.60.13) is no longer an address of node larch2", "Cannot assign requested address"]}
   below: {"MON004": "MON010", "MON011": "MON010", "MON002": "MON010"}
   silent: ["MON007", "MON005"]

@@ -8,6 +8,6 @@ happens:
 expect:
   finds:
     - code: MON011
-      says: ["mon.a, mon.b, mon.c cannot be reached: port 6789 is open there, but all others use port 6790", "--public-bind-addr", "Delete no monitor"]
+      says: ["mon.a, mon.b, mon.c cannot be reached: port 6789 is open there, but all others use port 6790", "--public-bind-addr", "Do not delete any monitor"]
   below: {MON001: MON011}
   roots: [MON011]

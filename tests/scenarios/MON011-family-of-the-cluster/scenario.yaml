@@ -14,5 +14,5 @@ patch:
 expect:
   finds:
     - {code: MON011, says: ['{"ipFamily":"IPv4"}']}
-    - {"code": "MON011", "id": "MON011/Deployment/rook-ceph/rook-ceph-mon-b", "severity": "warning", "says": ["mon.b cannot bind: the CephCluster is set to IPv6 and the first address of the pods is IPv4", "podIP 10.244.2.79"]}
+    - {"code": "MON011", "id": "MON011/Deployment/rook-ceph/rook-ceph-mon-b", "severity": "warning", "says": ["mon.b cannot bind: the CephCluster is set to IPv6 but the pods' first address is IPv4", "podIP 10.244.2.79"]}
   below: {"MON004": "MON011", "MON002": "MON011"}

@@ -7,4 +7,4 @@ patch:
 expect:
   verdict: healthy
   finds:
-    - {code: MON013, severity: info, says: ["ROOK_MON_OUT_TIMEOUT of the operator is 0", "set env deployment/rook-ceph-operator ROOK_MON_OUT_TIMEOUT-"]}
+    - {code: MON013, severity: info, says: ["the operator's ROOK_MON_OUT_TIMEOUT is 0", "set env deployment/rook-ceph-operator ROOK_MON_OUT_TIMEOUT-"]}

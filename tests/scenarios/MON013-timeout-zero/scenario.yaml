@@ -7,4 +7,4 @@ patch:
 expect:
   verdict: "healthy"
   finds:
-    - {"code": "MON013", "severity": "info", "says": ["Rook replaces no lost monitor: the timeout of the monitors is 0"]}
+    - {"code": "MON013", "severity": "info", "says": ["Rook does not replace lost monitors: the monitor timeout is 0"]}

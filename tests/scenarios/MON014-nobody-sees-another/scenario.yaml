@@ -5,6 +5,6 @@ happens:
 expect:
   verdict: "critical"
   finds:
-    - {"code": "MON014", "severity": "critical", "says": ["3 of 3 monitors run and answer, and none reaches enough others (mon.a probing, mon.b probing, mon.c probing)"]}
+    - {"code": "MON014", "severity": "critical", "says": ["3 of 3 monitors are running and responding, but none can reach enough others (mon.a probing, mon.b probing, mon.c probing)"]}
   below: {"MON001": "MON014"}
   roots: ["MON014"]

@@ -6,4 +6,4 @@ happens:
 expect:
   finds:
     - code: NET002
-      says: ["manifest and image are of different versions", "kubectl -n kube-system edit daemonset kube-multus-ds"]
+      says: ["manifest and image are from different versions", "kubectl -n kube-system edit daemonset kube-multus-ds"]

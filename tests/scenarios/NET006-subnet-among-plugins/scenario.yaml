@@ -13,4 +13,4 @@ expect:
     - code: NET006
       id: "NET006/NetworkAttachmentDefinition/rook-ceph/public-net#subnet"
       severity: critical
-      says: ["Rook v1.11.8 finds no subnet in the public network rook-ceph/public-net", "in its list of `plugins`", "upgrade Rook to v1.12.4", "kubectl -n rook-ceph patch net-attach-def public-net"]
+      says: ["Rook v1.11.8 finds no subnet in the public network rook-ceph/public-net", "in its `plugins`", "upgrade Rook, one minor version at a time, to v1.12.4", "kubectl -n rook-ceph patch net-attach-def public-net"]

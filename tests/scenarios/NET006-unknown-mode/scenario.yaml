@@ -7,4 +7,4 @@ patch:
       /spec/config: '{"cniVersion": "0.3.1", "type": "macvlan", "master": "ens256", "mode": "brigde", "ipam": {"type": "whereabouts", "range": "192.168.141.0/24"}}'
 expect:
   finds:
-    - {code: NET006, id: NET006/NetworkAttachmentDefinition/rook-ceph/cluster-net, severity: critical, says: [brigde, "Write mode bridge into spec.config"]}
+    - {code: NET006, id: NET006/NetworkAttachmentDefinition/rook-ceph/cluster-net, severity: critical, says: [brigde, "Set mode bridge in spec.config"]}

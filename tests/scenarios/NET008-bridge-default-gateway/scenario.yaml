@@ -12,5 +12,5 @@ patch:
 expect:
   finds:
     - {code: NET008, id: NET008/NetworkAttachmentDefinition/rook-ceph/public-net#isDefaultGateway, severity: warning}
-    - {code: NET008, severity: warning, says: [192.168.140.1 out of its subnet 192.168.141.0/24]}
+    - {code: NET008, severity: warning, says: ["192.168.140.1 outside its subnet 192.168.141.0/24"]}
   silent: [NET007]

@@ -11,5 +11,5 @@ expect:
   - code: NET008
     severity: warning
     says:
-    - has given the address of its gateway, 192.168.140.10
+    - "has assigned its gateway address, 192.168.140.10"
     - 192.168.140.10/32

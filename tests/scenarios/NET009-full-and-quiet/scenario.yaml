@@ -7,5 +7,5 @@ patch:
       /spec/config: '{"cniVersion": "0.3.1", "type": "macvlan", "master": "ens224", "mode": "bridge", "ipam": {"type": "whereabouts", "range": "192.168.140.0/24", "range_start": "192.168.140.10", "range_end": "192.168.140.22", "exclude": ["192.168.140.18/31", "192.168.140.20/32"]}}'
 expect:
   finds:
-    - {code: NET009, id: NET009/NetworkAttachmentDefinition/rook-ceph/public-net, severity: warning, says: ["all 10 are given out"]}
+    - {code: NET009, id: NET009/NetworkAttachmentDefinition/rook-ceph/public-net, severity: warning, says: ["all 10 are allocated"]}
   roots: [NET009]

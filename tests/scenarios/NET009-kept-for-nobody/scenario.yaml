@@ -22,4 +22,4 @@ expect:
     - code: NET009
       id: NET009/NetworkAttachmentDefinition/rook-ceph/public-net
       severity: critical
-      says: ["10 addresses) has no free address: whereabouts still keeps 1 for an earlier sandbox of the waiting pod, which", "--type json -p '[{"]
+      says: ["10 addresses) has no free addresses: whereabouts still holds 1 for an earlier sandbox of the waiting pod, which", "--type json -p '[{"]

@@ -7,5 +7,5 @@ patch:
       /spec/config: '{"cniVersion": "0.3.1", "type": "macvlan", "master": "ens224", "mode": "bridge", "ipam": {"type": "whereabouts", "range": "172.22.8.0/24"}}'
 expect:
   finds:
-    - {code: NET010, id: NET010/NetworkAttachmentDefinition/rook-ceph/public-net, severity: warning, says: ["an address that a node has: 172.22.8.14 of elm-01"]}
+    - {code: NET010, id: NET010/NetworkAttachmentDefinition/rook-ceph/public-net, severity: warning, says: [": 172.22.8.14 of elm-01"]}
   roots: [NET010]

@@ -15,5 +15,5 @@ expect:
     - code: NET015
       id: NET015/IPPool/kube-system/192.168.140.0-24
       severity: info
-      says: ["' && kubectl -n kube-system delete overlapping", "the public network rook-ceph/public-net still keeps 1 address", "192.168.140.18 rook-ceph/rook-ceph-osd-1-798wnjcq9l-8xk2v", '{"op":"remove","path":"/spec/allocations/18"}', "kubectl -n kube-system delete overlappingrangeipreservations.whereabouts.cni.cncf.io 192.168.140.18"]
+      says: ["' && kubectl -n kube-system delete overlapping", "the public network rook-ceph/public-net still holds 1 address", "192.168.140.18 rook-ceph/rook-ceph-osd-1-798wnjcq9l-8xk2v", '{"op":"remove","path":"/spec/allocations/18"}', "kubectl -n kube-system delete overlappingrangeipreservations.whereabouts.cni.cncf.io 192.168.140.18"]
   silent: [NET009]

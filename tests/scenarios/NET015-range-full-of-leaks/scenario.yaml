@@ -17,7 +17,7 @@ add:
       - {apiVersion: whereabouts.cni.cncf.io/v1alpha1, kind: OverlappingRangeIPReservation, metadata: {name: 192.168.140.18, namespace: kube-system, creationTimestamp: "2026-02-15T07:00:00Z"}, spec: {containerid: 5be1d1cc7552b6d3ebde87ea055dbbf36faed410e266e1883c0060a3b5c18fa9, ifname: net1, podref: rook-ceph/rook-ceph-osd-1-798wnjcq9l-8xk2v}}
 expect:
   finds:
-    - {code: NET015, severity: warning, says: ["still keeps 3 addresses"]}
-    - {code: NET009, severity: warning, says: ["all 13 are given out"]}
+    - {code: NET015, severity: warning, says: ["still holds 3 addresses"]}
+    - {code: NET009, severity: warning, says: ["all 13 are allocated"]}
   roots: [NET015]
   below: {NET009: NET015}

@@ -9,4 +9,4 @@ add:
   objects: [{apiVersion: v1, kind: ConfigMap, metadata: {name: cilium-config, namespace: kube-system}, data: {cni-exclusive: "true"}}]
 expect:
   finds:
-  - {code: NET016, severity: critical, says: [Cilium renames the CNI configuration of Multus, 'cni.exclusive: false', rollout restart daemonset kube-multus-ds]}
+  - {code: NET016, severity: critical, says: [Cilium renames the Multus CNI configuration, 'cni.exclusive: false', rollout restart daemonset kube-multus-ds]}

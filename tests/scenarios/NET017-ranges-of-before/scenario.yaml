@@ -7,5 +7,5 @@ patch:
       /spec/network/addressRanges: {public: [192.168.145.0/24], cluster: [192.168.141.0/24]}
 expect:
   finds:
-    - {code: NET017, id: "NET017/CephCluster/rook-ceph/rook-ceph#public", severity: warning, says: ["addressRanges.public (192.168.145.0/24)", "rook-ceph/public-net gives (of 192.168.140.0/24)"]}
+    - {code: NET017, id: "NET017/CephCluster/rook-ceph/rook-ceph#public", severity: warning, says: ["addressRanges.public (192.168.145.0/24)", "rook-ceph/public-net assigns (from 192.168.140.0/24)"]}
   roots: [NET017]

@@ -38,6 +38,6 @@ expect:
   - code: NET018
     severity: info
     says:
-    - see whether the host has an address
+    - check whether the host has an address
   roots:
   - CSI011

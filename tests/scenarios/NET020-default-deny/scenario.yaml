@@ -31,7 +31,7 @@ expect:
     id: NET020/NetworkPolicy/rook-ceph/default-deny
     severity: critical
     says:
-    - default-deny keeps the operator from the monitors
+    - default-deny isolates the operator from the monitors
     - selects every pod, the monitors among them; it has no rule
     - kubectl -n rook-ceph edit networkpolicy default-deny
   roots:

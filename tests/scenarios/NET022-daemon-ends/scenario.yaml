@@ -12,7 +12,7 @@ expect:
   - code: NET022
     severity: critical
     says:
-    - /host/run/openvswitch/kube-ovn-daemon.sock is absent
+    - "/host/run/openvswitch/kube-ovn-daemon.sock is missing"
   - code: NET003
   below:
     NET003: NET022

@@ -31,7 +31,7 @@ expect:
     - code: NET023
       severity: critical
       says:
-      - ServiceAccount kube-system/ovn may not list ippools.kubeovn.io in the cluster
-      - add this right to ClusterRole system:ovn-of-the-company
+      - ServiceAccount kube-system/ovn cannot list ippools.kubeovn.io at the cluster
+      - "add this permission to ClusterRole system:ovn-of-the-company"
       - '"apiGroups":["kubeovn.io"],"resources":["ippools"],"verbs":["get","list","watch"]'
   roots: [NET023]

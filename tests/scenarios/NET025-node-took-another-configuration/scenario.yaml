@@ -9,4 +9,4 @@ patch:
 - {path: namespaces/rook-ceph/core/pods.yaml, name: csi-cephfsplugin-provisioner-qvwpfnql4-9vhrw, merge: {status: {podIP: 10.88.0.8, podIPs: [{ip: 10.88.0.8}]}}}
 expect:
   finds:
-  - {code: NET025, severity: critical, says: [elm-03, 10.88.0.3, another CNI configuration was taken there]}
+  - {code: NET025, severity: critical, says: [elm-03, 10.88.0.3, a different CNI configuration was used there]}

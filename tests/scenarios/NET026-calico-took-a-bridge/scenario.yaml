@@ -9,6 +9,6 @@ patch:
 - {path: cluster-scoped-resources/core/nodes/birch-w3.yaml, name: birch-w3, merge: {metadata: {annotations: {projectcalico.org/IPv4Address: 10.153.97.1/24}}}}
 expect:
   finds:
-  - {code: NET026, id: NET026/Node/birch-w3, severity: critical, says: [Calico took 10.153.97.1, which is 10.64.12.14, IP_AUTODETECTION_METHOD]}
+  - {code: NET026, id: NET026/Node/birch-w3, severity: critical, says: [Calico picked 10.153.97.1, but it is 10.64.12.14, IP_AUTODETECTION_METHOD]}
   roots: [NET026]
   below: {OSD007: NET026, MON002: NET026}

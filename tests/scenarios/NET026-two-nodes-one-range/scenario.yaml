@@ -11,5 +11,5 @@ write:
     {apiVersion: cilium.io/v2, kind: CiliumNode, metadata: {name: birch-w3, creationTimestamp: "2024-07-09T06:50:00Z"}, spec: {ipam: {pools: {allocated: [{pool: default, cidrs: [10.0.2.0/24]}]}}}}
 expect:
   finds:
-  - {code: NET026, id: NET026/CiliumNode/birch-w3, severity: critical, says: ["birch-w3 has got the pod range 10.0.2.0/24 from Cilium, which birch-w2 has already", "rollout restart deployment cilium-operator"]}
+  - {code: NET026, id: NET026/CiliumNode/birch-w3, severity: critical, says: ["birch-w3 got pod range 10.0.2.0/24 from Cilium, which birch-w2 already has", "rollout restart deployment cilium-operator"]}
   below: {OSD007: NET026}

@@ -7,4 +7,4 @@ write:
       "b": {"skew": 0.001, "latency": 0.0011, "health": "HEALTH_OK"},
       "c": {"skew": 0.09, "latency": 0.21, "health": "HEALTH_WARN"}}}
 expect:
-  finds: [{code: NODE004, id: "NODE004/Node/birch-w3#mon.c", severity: warning, says: [latency, look at the network]}]
+  finds: [{code: NODE004, id: "NODE004/Node/birch-w3#mon.c", severity: warning, says: [latency, check the network]}]

@@ -7,4 +7,4 @@ write:
       "b": {"skew": -1.503, "latency": 0.0011, "health": "HEALTH_WARN"},
       "c": {"skew": -1.498, "latency": 0.0012, "health": "HEALTH_WARN"}}}
 expect:
-  finds: [{code: NODE004, id: "NODE004/Node/birch-w1#mon.a", severity: warning, says: [1.50 s fast, all other monitors differ from this leader alike]}]
+  finds: [{code: NODE004, id: "NODE004/Node/birch-w1#mon.a", severity: warning, says: [1.50 s fast, all other monitors differ from this leader by the same amount]}]

@@ -12,5 +12,5 @@ patch:
     merge: {status: {nodeInfo: {kernelVersion: 4.18.0-553.el8_10.x86_64}}}
 expect:
   finds:
-    - {code: NODE005, id: NODE005/Node/birch-w1, severity: warning, says: ['kubectl cordon birch-w1', "5.4.0-150-generic of birch-w1", "network.connections.encryption.enabled"]}
+    - {code: NODE005, id: NODE005/Node/birch-w1, severity: warning, says: ['kubectl cordon birch-w1', "5.4.0-150-generic on birch-w1", "network.connections.encryption.enabled"]}
     - {code: NODE005, id: NODE005/Node/birch-w3, severity: info}

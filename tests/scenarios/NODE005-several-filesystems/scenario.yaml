@@ -17,5 +17,5 @@ patch:
     merge: {status: {nodeInfo: {kernelVersion: 3.10.0-1160.el7.x86_64}}}
 expect:
   finds:
-    - {code: NODE005, id: NODE005/Node/birch-w1, severity: warning, says: ["the wrong one of several CephFilesystems"]}
+    - {code: NODE005, id: NODE005/Node/birch-w1, severity: warning, says: ["the wrong CephFilesystem when there are several"]}
     - {code: NODE005, id: NODE005/Node/birch-w3, severity: info}

@@ -12,5 +12,5 @@ patch:
             message: 'container runtime network not ready: NetworkReady=false reason:NetworkPluginNotReady message:Network plugin returns error: cni plugin not initialized'
             lastTransitionTime: '2026-02-17T13:00:00Z'
 expect:
-  finds: [{code: NODE007, says: ["although kube-ovn-cni-", "probably the file 00-multus.conf", "kubectl -n kube-system delete pod kube-multus-ds-"]}]
+  finds: [{code: NODE007, says: ["although kube-ovn-cni-", "the Multus file 00-multus.conf", "kubectl -n kube-system delete pod kube-multus-ds-"]}]
   below: {NODE001: NODE007}

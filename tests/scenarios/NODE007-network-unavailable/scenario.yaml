@@ -12,5 +12,5 @@ patch:
           - {type: NetworkUnavailable, status: 'True', reason: NoRouteCreated, message: RouteController failed to create a route, lastHeartbeatTime: '2024-07-09T07:30:00Z', lastTransitionTime: '2024-07-09T07:30:00Z'}
           - {type: Ready, status: 'True', reason: KubeletReady, message: kubelet is posting ready status, lastTransitionTime: '2024-06-27T07:49:11Z'}
 expect:
-  finds: [{code: NODE007, id: NODE007/Node/birch-w3, severity: critical, says: [it takes no pods, NoRouteCreated]}, {code: NODE008, says: [no network]}]
+  finds: [{code: NODE007, id: NODE007/Node/birch-w3, severity: critical, says: [it accepts no pods, NoRouteCreated]}, {code: NODE008, says: [no network]}]
   below: {NODE008: NODE007}

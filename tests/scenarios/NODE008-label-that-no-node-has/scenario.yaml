@@ -12,4 +12,4 @@ add:
         status: {phase: Pending, conditions: [{type: PodScheduled, status: "False", reason: Unschedulable, lastTransitionTime: "2024-07-09T07:00:00Z", message: "0/4 nodes are available: 4 node(s) didn't match Pod's node affinity/selector."}]}
 expect:
   finds:
-    - {code: NODE008, says: ['kubectl label node <node> role=gateway', "no node has the label that it asks for: role in (gateway)"]}
+    - {code: NODE008, says: ['kubectl label node <node> role=gateway', "no node has the label it requires: role in (gateway)"]}

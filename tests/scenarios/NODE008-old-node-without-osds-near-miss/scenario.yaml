@@ -11,4 +11,4 @@ write:
     metadata: {name: birch-w7, creationTimestamp: '2023-01-09T07:45:00Z', labels: {kubernetes.io/hostname: birch-w7}}
     status: {conditions: [{type: Ready, status: 'True'}]}
 expect:
-  finds: [{code: NODE008, says: ["bring the node birch-w2 back under the same name", "systemctl restart kubelet  # on birch-w2"]}]
+  finds: [{code: NODE008, says: ["bring node birch-w2 back under the same name", "systemctl restart kubelet  # on birch-w2"]}]

@@ -19,4 +19,4 @@ expect:
   finds:
     - code: NODE008
       severity: warning
-      says: ["the old pod csi-rbdplugin-provisioner-ch4gqqtvgl-fnt9x takes its place on birch-w1", "scale replicaset csi-rbdplugin-provisioner-ch4gqqtvgl --replicas=1", "strategy to Recreate", "maxUnavailable 25%"]
+      says: ["the old pod csi-rbdplugin-provisioner-ch4gqqtvgl-fnt9x occupies its slot on birch-w1", "scale replicaset csi-rbdplugin-provisioner-ch4gqqtvgl --replicas=1", "strategy to Recreate", "maxUnavailable 25%"]

@@ -51,4 +51,4 @@ expect:
     id: NODE011/Node/birch-w2
     severity: warning
     says:
-    - waits for the PodDisruptionBudget rook-ceph-osd-all
+    - is waiting on PodDisruptionBudget rook-ceph-osd-all

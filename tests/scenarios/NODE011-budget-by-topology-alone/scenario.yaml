@@ -44,4 +44,4 @@ expect:
     id: NODE011/Node/birch-w2
     severity: warning
     says:
-    - waits for the PodDisruptionBudget rook-ceph-osd-host-birch-w2
+    - is waiting on PodDisruptionBudget rook-ceph-osd-host-birch-w2

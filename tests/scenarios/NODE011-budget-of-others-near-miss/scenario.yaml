@@ -44,4 +44,4 @@ expect:
     id: NODE011/Node/birch-w2
     severity: info
     says:
-    - keeps no Rook pod from running
+    - does not block any Rook pod

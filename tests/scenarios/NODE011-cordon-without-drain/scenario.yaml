@@ -13,5 +13,5 @@ add:
         spec: {maxUnavailable: 0, selector: {matchLabels: {app: rook-ceph-osd, topology-location-host: birch-w2}}}
         status: {disruptionsAllowed: 0, currentHealthy: 2, desiredHealthy: 2, expectedPods: 2}
 expect:
-  finds: [{code: NODE011, id: NODE011/Node/birch-w2, severity: info, says: [keeps no Rook pod from running]}]
+  finds: [{code: NODE011, id: NODE011/Node/birch-w2, severity: info, says: [does not block any Rook pod]}]
   roots: []

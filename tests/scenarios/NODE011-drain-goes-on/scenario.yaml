@@ -18,4 +18,4 @@ delete:
   - {path: namespaces/rook-ceph/core/pods.yaml, name: csi-cephfsplugin-provisioner-c874n677n5-kb665}
   - {path: namespaces/rook-ceph/core/pods.yaml, name: csi-rbdplugin-provisioner-ch4gqqtvgl-kqbbw}
 expect:
-  finds: [{code: MON008, says: ['kubectl uncordon']}, {code: NODE011, id: NODE011/Node/birch-w2, severity: info, says: [waits for the PodDisruptionBudget]}]
+  finds: [{code: MON008, says: ['kubectl uncordon']}, {code: NODE011, id: NODE011/Node/birch-w2, severity: info, says: [is waiting on PodDisruptionBudget]}]

@@ -18,4 +18,4 @@ delete:
   - {path: namespaces/rook-ceph/core/pods.yaml, name: csi-cephfsplugin-provisioner-c874n677n5-kb665}
   - {path: namespaces/rook-ceph/core/pods.yaml, name: csi-rbdplugin-provisioner-ch4gqqtvgl-kqbbw}
 expect:
-  finds: [{code: NODE011, id: NODE011/Node/birch-w2, severity: warning, says: ['kubectl uncordon birch-w2', waits for the PodDisruptionBudget rook-ceph-osd-host-birch-w2, do not force the drain]}]
+  finds: [{code: NODE011, id: NODE011/Node/birch-w2, severity: warning, says: ['kubectl uncordon birch-w2', is waiting on PodDisruptionBudget rook-ceph-osd-host-birch-w2, do not force the drain]}]

@@ -11,5 +11,5 @@ patch:
     /status/containerStatuses/1/restartCount: 11
     /status/containerStatuses/1/lastState: {terminated: {exitCode: 137, reason: Error, startedAt: "2024-07-09T07:05:10Z", finishedAt: "2024-07-09T07:41:00Z"}}
 expect:
-  finds: [{code: NODE016, severity: warning, says: [killed as a whole again and again (11 times, without memory requests go first, spec.resources of the CephCluster]}]
+  finds: [{code: NODE016, severity: warning, says: [entire pods on birch-w2 keep getting killed (11 times, without memory requests go first, spec.resources in the CephCluster]}]
   roots: [NODE016]

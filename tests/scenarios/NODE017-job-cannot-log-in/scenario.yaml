@@ -8,5 +8,5 @@ write:
   namespaces/rook-ceph/pods/rook-ceph-purge-osd-x7k2p/osd-removal/osd-removal/logs/previous.log: |
     2024-07-09T07:49:59.000000000Z 2024-07-09 07:49:59.000000 C | rookcmd: failed to remove osds: the OSD ids are not numbers: "osd.3"
 expect:
-  finds: [{code: NODE017, severity: warning, says: [rook-ceph-purge-osd-x7k2p fails, "the OSD ids are not numbers"]}]
+  finds: [{code: NODE017, severity: warning, says: [rook-ceph-purge-osd-x7k2p is failing, "the OSD ids are not numbers"]}]
   roots: [NODE017]

@@ -15,5 +15,5 @@ expect:
     - code: OPR003
       id: OPR003/Deployment/rook-ceph/rook-ceph-operator
       severity: critical
-      says: ["if allowedCiphers leaves out aes: kubectl", "refuse its key", "RADOS permission denied", "--mon-auth-emergency-allowed-ciphers"]
+      says: ["if allowedCiphers leaves out aes: kubectl", "reject its key", "RADOS permission denied", "--mon-auth-emergency-allowed-ciphers"]
   roots: [OPR003]

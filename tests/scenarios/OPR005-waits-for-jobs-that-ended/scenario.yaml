@@ -114,5 +114,5 @@ expect:
   - code: OPR005
     severity: warning
     says:
-    - prepare jobs that have all ended
+    - prepare jobs that have all finished
     - restart the operator

@@ -6,5 +6,5 @@ patch:
     merge: {metadata: {labels: {ceph.rook.io/do-not-reconcile: "true"}}}
 expect:
   finds:
-    - {code: OPR006, id: OPR006/CephCluster/rook-ceph/rook-ceph, severity: warning, says: ["does not reconcile the CephCluster"]}
+    - {code: OPR006, id: OPR006/CephCluster/rook-ceph/rook-ceph, severity: warning, says: ["is not reconciling CephCluster"]}
   roots: [OPR006]

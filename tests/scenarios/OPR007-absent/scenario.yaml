@@ -3,5 +3,5 @@ base: healthy-classic-podnet
 delete:
   - {path: namespaces/rook-ceph/core/configmaps.yaml, name: rook-ceph-operator-config}
 expect:
-  finds: [{code: OPR007, severity: info, says: [is absent]}]
+  finds: [{code: OPR007, severity: info, says: [is missing]}]
   roots: []

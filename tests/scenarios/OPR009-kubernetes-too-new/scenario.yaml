@@ -6,5 +6,5 @@ patch:
     merge: {status: {nodeInfo: {kubeletVersion: v1.30.2}}}
 expect:
   finds:
-    - {code: OPR009, id: OPR009/CephCluster/rook-ceph/rook-ceph#kubernetes-too-new, severity: info, says: ["supports Kubernetes up to 1.29; v1.30.2 runs here"]}
+    - {code: OPR009, id: OPR009/CephCluster/rook-ceph/rook-ceph#kubernetes-too-new, severity: info, says: ["supports Kubernetes up to 1.29; this cluster runs v1.30.2"]}
   roots: []

@@ -9,6 +9,6 @@ patch:
     merge: {status: {version: {version: 16.2.15-0}}}
 expect:
   finds:
-    - {code: OPR009, id: OPR009/CephCluster/rook-ceph/rook-ceph#kubernetes, severity: info, says: ["supports Kubernetes 1.23 and later; v1.22.17 runs here"]}
-    - {code: OPR009, id: OPR009/CephCluster/rook-ceph/rook-ceph#ceph, severity: info, says: ["supports Ceph 17.2 and later; 16.2.15-0"]}
+    - {code: OPR009, id: OPR009/CephCluster/rook-ceph/rook-ceph#kubernetes, severity: info, says: ["supports Kubernetes 1.23 and later; this cluster runs v1.22.17"]}
+    - {code: OPR009, id: OPR009/CephCluster/rook-ceph/rook-ceph#ceph, severity: info, says: ["supports Ceph 17.2 and later; this cluster runs 16.2.15-0"]}
   roots: []

@@ -8,5 +8,5 @@ write:
     2024-07-09T07:50:13.100Z 2024-07-09 07:50:13.100000 E | operator: no matches for kind "CephCOSIDriver" in version "ceph.rook.io/v1"
 expect:
   finds:
-    - {code: OPR012, id: OPR012/Deployment/rook-ceph/rook-ceph-operator#rights, severity: warning, says: ["may not list endpointslices.discovery.k8s.io at the cluster scope", "rook/v1.13.9/deploy/examples/common.yaml"]}
+    - {code: OPR012, id: OPR012/Deployment/rook-ceph/rook-ceph-operator#rights, severity: warning, says: ["cannot list endpointslices.discovery.k8s.io at the cluster scope", "rook/v1.13.9/deploy/examples/common.yaml"]}
     - {code: OPR012, id: OPR012/Deployment/rook-ceph/rook-ceph-operator#crds, severity: warning, says: ["does not serve CephCOSIDriver", "v1.13.9/deploy/examples/crds.yaml"]}

@@ -7,5 +7,5 @@ write:
     2024-07-09T05:10:11.912Z 2024-07-09 05:10:11.912000 I | op-k8sutil: Reporting Event rook-ceph:rook-ceph Normal:ReconcileSucceeded:successfully configured CephCluster "rook-ceph/rook-ceph"
 expect:
   finds:
-  - {code: OPR014, severity: warning, says: [could not set up the mgr module dashboard, exec timeout, restart]}
+  - {code: OPR014, severity: warning, says: [could not set up mgr module dashboard, exec timeout, restart]}
   roots: [OPR014]

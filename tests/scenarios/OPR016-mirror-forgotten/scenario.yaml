@@ -10,5 +10,5 @@ write:
     - {apiVersion: ceph.rook.io/v1, kind: CephRBDMirror, metadata: {name: to-site-b, namespace: rook-ceph, creationTimestamp: "2024-07-09T07:02:00Z"}, spec: {count: 1}, status: {}}
 expect:
   finds:
-  - {code: OPR016, id: OPR016/CephRBDMirror/rook-ceph/to-site-b, severity: warning, says: [does nothing about CephRBDMirror to-site-b, still starting, rollout restart deployment rook-ceph-operator]}
+  - {code: OPR016, id: OPR016/CephRBDMirror/rook-ceph/to-site-b, severity: warning, says: [is not acting on CephRBDMirror to-site-b, still initializing, rollout restart deployment rook-ceph-operator]}
   roots: [OPR016]

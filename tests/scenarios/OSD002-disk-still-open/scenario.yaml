@@ -24,4 +24,4 @@ expect:
     says:
     - was opened before and not closed
     - dmsetup remove set1-data-2mv4hd-block-dmcrypt
-    - purge and wipe nothing
+    - purge or wipe anything

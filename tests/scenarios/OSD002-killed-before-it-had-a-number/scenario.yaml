@@ -23,6 +23,6 @@ write:
     2024-07-09T07:19:45.882408955Z 2024-07-09 07:19:45.882408 I | cephosd: skipping device "sdd": ["Has BlueStore device label"].
     2024-07-09T07:19:46.882408955Z 2024-07-09 07:19:46.882408 I | cephosd: 2 ceph-volume raw osd devices configured on this node
 expect:
-  finds: [{code: OSD002, severity: warning, says: [killed for memory while it made osd.6 on /dev/sdd, spec.resources.prepareosd]}]
+  finds: [{code: OSD002, severity: warning, says: [OOMKilled while creating osd.6 on /dev/sdd, spec.resources.prepareosd]}]
   silent: [OSD013]
   roots: [OSD002]

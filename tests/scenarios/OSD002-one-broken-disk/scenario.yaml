@@ -24,5 +24,5 @@ expect:
   - code: OSD002
     severity: warning
     says:
-    - "cannot make an OSD of /dev/sde: (5) Input/output error"
-    - leave it out of the devices
+    - "cannot create an OSD on /dev/sde: (5) Input/output error"
+    - remove it from the devices

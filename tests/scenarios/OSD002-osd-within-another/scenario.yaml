@@ -12,4 +12,4 @@ expect:
     - code: OSD002
       id: "OSD002/Node/birch-w1#sdb"
       severity: critical
-      says: ["made on sdb2", "which belongs to osd.0", "ROOK_BLOCK_PATH", "/dev/sdb2"]
+      says: ["created on sdb2", "which belongs to osd.0", "ROOK_BLOCK_PATH", "/dev/sdb2"]

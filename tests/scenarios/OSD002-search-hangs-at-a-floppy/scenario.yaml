@@ -17,5 +17,5 @@ write:
     2024-07-09T06:12:12.084Z 2024-07-09 06:12:12.084000 D | exec: Running command: lsblk /dev/fd0 --bytes --nodeps --pairs --paths --output SIZE,ROTA,RO,TYPE,PKNAME
 expect:
   finds:
-    - {code: OSD002, severity: warning, says: ["/dev/fd0 gives no answer", "lsblk /dev/fd0"]}
+    - {code: OSD002, severity: warning, says: ["/dev/fd0 is not responding", "lsblk /dev/fd0"]}
   roots: [OSD002]

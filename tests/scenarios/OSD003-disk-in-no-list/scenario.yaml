@@ -13,4 +13,4 @@ write:
     2024-07-09 07:50:31.520913 I | cephosd: 2 ceph-volume raw osd devices configured on this node
 expect:
   finds:
-    - {code: OSD003, id: OSD003/Node/birch-w1, severity: warning, says: ["sdd holds system partitions, and sda, which may be free, is in no list"]}
+    - {code: OSD003, id: OSD003/Node/birch-w1, severity: warning, says: ["sdd holds system partitions, and sda, which may be free, is not in any list"]}

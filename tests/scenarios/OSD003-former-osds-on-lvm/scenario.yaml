@@ -9,4 +9,4 @@ write:
     2024-07-09 07:50:32.120913 I | cephosd: skipping osd7: "df8ab964-952b-461b-a2b7-c41faa5797e6" running on a different ceph cluster "9faedd7e-2ab0-4ed9-aa16-e8d12be9fbb8"
     2024-07-09 07:50:32.220913 I | cephosd: 0 ceph-volume lvm osd devices configured on this node
 expect:
-  finds: [{code: OSD003, severity: warning, says: ["sdb (OSDs of another Ceph cluster on LVM, fsid 9faedd7e", vgremove]}]
+  finds: [{code: OSD003, severity: warning, says: ["sdb (OSDs from another Ceph cluster on LVM, fsid 9faedd7e", vgremove]}]

@@ -17,4 +17,4 @@ write:
     2024-07-09 07:50:31.520913 I | cephosd: 0 ceph-volume raw osd devices configured on this node
 expect:
   finds:
-    - {code: OSD003, id: OSD003/Node/birch-w1, severity: warning, says: ["devices of birch-w1 are not used: sdd (ext4 filesystem)"]}
+    - {code: OSD003, id: OSD003/Node/birch-w1, severity: warning, says: ["devices on birch-w1 are not used: sdd (ext4 filesystem)"]}

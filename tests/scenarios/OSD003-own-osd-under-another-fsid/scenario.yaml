@@ -15,6 +15,6 @@ write:
     2024-07-09 07:50:32.220913 I | cephosd: devices = [{{ID:0 Cluster:ceph UUID:efcedd91-5893-44bc-abe7-baa07aa5ab23 DevicePartUUID: BlockPath:/dev/sdb}}]
 expect:
   finds:
-  - {code: OSD003, severity: warning, says: ["takes this cluster's own OSDs for those of another cluster", So osd.6 gets no Deployment, leave the disks as they are, patch secret rook-ceph-mon]}
+  - {code: OSD003, severity: warning, says: ["treats this cluster's own OSDs as another cluster", So osd.6 gets no Deployment, leave the disks as they are, patch secret rook-ceph-mon]}
   silent: [OSD013]
   roots: [OSD003]

@@ -32,7 +32,7 @@ expect:
     id: OSD004/Node/flint-1
     severity: warning
     says:
-    - 'matches a name in spec.storage exactly: sdz'
+    - "matches a name in spec.storage: sdz"
     - 'found: sdc'
   below:
     OSD005: OSD004

@@ -22,4 +22,4 @@ write:
     2024-07-09 07:50:32.320913 W | cephosd: skipping OSD configuration as no devices matched the storage settings for this node "birch-w1"
 expect:
   finds:
-  - {code: OSD004, id: OSD004/Node/birch-w1, severity: critical, says: [name the loop device exactly, /dev/loop0, for tests only]}
+  - {code: OSD004, id: OSD004/Node/birch-w1, severity: critical, says: [list the loop device explicitly, /dev/loop0, for testing only]}

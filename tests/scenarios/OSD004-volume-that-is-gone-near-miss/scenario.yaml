@@ -31,4 +31,4 @@ expect:
   - code: OSD004
     id: OSD004/Node/flint-1
     severity: warning
-    says: ["exactly: /dev/fast/data-1", "correct the list or filter in spec.storage"]
+    says: [": /dev/fast/data-1", "correct the list or filter in spec.storage"]

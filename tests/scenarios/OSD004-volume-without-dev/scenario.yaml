@@ -31,4 +31,4 @@ expect:
   - code: OSD004
     id: OSD004/Node/flint-1
     severity: warning
-    says: ["exactly: fast/data-1", "write the whole path in spec.storage, /dev/fast/data-1"]
+    says: [": fast/data-1", "use the full path in spec.storage, /dev/fast/data-1"]

@@ -10,5 +10,5 @@ expect:
   - code: OSD005
     id: OSD005/Deployment/rook-ceph/rook-ceph-osd-0
     says:
-    - in Ceph's map and has no Deployment
+    - in the OSD map but has no Deployment
     - osd safe-to-destroy 0

@@ -47,7 +47,7 @@ expect:
   finds:
   - code: OSD005
     says:
-    - osd.0, osd.1, osd.2 is in Ceph
+    - "osd.0, osd.1, osd.2 is in the OSD"
   - code: OSD003
     id: OSD003/Node/birch-w1
     says:

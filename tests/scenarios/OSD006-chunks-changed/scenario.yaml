@@ -16,5 +16,5 @@ expect:
   finds:
   - code: OSD006
     says:
-    - pool replicapool was made with 5 chunks
+    - pool replicapool was created with 5 chunks
     - 'patch cephblockpool replicapool --type json -p ''[{"op":"replace","path":"/spec/erasureCoded/dataChunks","value":3}]'

@@ -35,4 +35,4 @@ expect:
   finds:
   - code: OSD006
     id: OSD006/Deployment/rook-ceph/rook-ceph-osd-2
-    says: ["osd.2 was destroyed and not purged", "osd purge 2", "delete deployment rook-ceph-osd-2"]
+    says: ["osd.2 was destroyed but not purged", "osd purge 2", "delete deployment rook-ceph-osd-2"]

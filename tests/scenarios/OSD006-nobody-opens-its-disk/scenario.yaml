@@ -21,5 +21,5 @@ write:
     2024-07-09T07:50:01.015Z failed to read label for /var/lib/ceph/osd/ceph-3/block: (2) No such file or directory
 expect:
   finds:
-  - {code: OSD006, severity: warning, says: [its disk is encrypted, 'device set fast lacks encrypted: true', Never turn encryption off]}
+  - {code: OSD006, severity: warning, says: [its disk is encrypted, "device set fast no longer has encrypted: true", Never disable encryption]}
   roots: [OSD006]

@@ -16,6 +16,6 @@ expect:
   finds:
   - code: OSD013
     severity: info
-    says: ["destroyed and not made again yet: osd.0"]
+    says: ["destroyed and not yet recreated: osd.0"]
   roots: []
   silent: [OSD005, OSD007, CEPH001]

@@ -5,4 +5,4 @@ happens:
 - log: {pod: rook-ceph-osd-0-skqgf5np2h-57k5p, container: osd, ends: "-1 osd.0 812 heartbeat_check: no reply from 10.16.1.4:6802 osd.1 ever on either front or back"}
 expect:
   finds:
-  - {code: OSD007, says: [open the ports 6800 to 7568]}
+  - {code: OSD007, says: [open ports 6800 to 7568]}

@@ -13,6 +13,6 @@ write:
     {"nodes": [{"id": -1, "name": "default", "type": "root", "children": [-7, -5, -3]}, {"id": -3, "name": "birch-w1", "type": "host", "children": [3, 0]}, {"id": 0, "name": "osd.0", "type": "osd", "status": "up", "reweight": 1, "exists": 1, "device_class": "ssd"}, {"id": 3, "name": "osd.3", "type": "osd", "status": "up", "reweight": 1, "exists": 1, "device_class": "ssd"}, {"id": -5, "name": "birch-w2", "type": "host", "children": [4, 1]}, {"id": 1, "name": "osd.1", "type": "osd", "status": "up", "reweight": 1, "exists": 1, "device_class": "ssd"}, {"id": 4, "name": "osd.4", "type": "osd", "status": "up", "reweight": 1, "exists": 1, "device_class": "ssd"}, {"id": -7, "name": "birch-w3", "type": "host", "children": [5, 2]}, {"id": 2, "name": "osd.2", "type": "osd", "status": "up", "reweight": 1, "exists": 1, "device_class": "ssd"}, {"id": 5, "name": "osd.5", "type": "osd", "status": "down", "reweight": 1, "exists": 1, "device_class": "ssd"}], "stray": []}
 expect:
   finds:
-  - {code: OSD007, severity: info, says: [starting on birch-w3, wait some minutes]}
+  - {code: OSD007, severity: info, says: [starting on birch-w3, wait a few minutes]}
   roots: []
   silent: [CEPH001]

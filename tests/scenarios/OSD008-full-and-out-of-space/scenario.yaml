@@ -32,7 +32,7 @@ expect:
     - backfillfull
   - code: OSD006
     says:
-    - full to the last byte
+    - its disk is completely full
     - ENOSPC from bluestore
   below:
     OSD006: OSD008

@@ -16,5 +16,5 @@ expect:
   finds:
     - code: OSD008
       severity: warning
-      says: ["osd.3 (86 %)", "the CRUSH weight of osd.0, osd.1 and osd.2 does not fit their size", "osd crush reweight osd.0 0.93132"]
+      says: ["osd.3 (86 %)", "the CRUSH weight of osd.0, osd.1 and osd.2 does not match their size", "osd crush reweight osd.0 0.93132"]
   roots: [OSD008]

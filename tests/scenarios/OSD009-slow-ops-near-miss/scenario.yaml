@@ -9,4 +9,4 @@ expect:
   - code: OSD010
     severity: warning
     says:
-    - requests wait in osd.3, osd.5
+    - "requests are blocked on osd.3, osd.5"

@@ -11,8 +11,8 @@ expect:
     id: OSD010/CephCluster/rook-ceph/rook-ceph
     severity: warning
     says:
-    - requests wait in osd.3, osd.5
-    - nodown hides
+    - "requests are blocked on osd.3, osd.5"
+    - is hiding
     - ceph osd unset nodown
   silent:
   - OSD009

@@ -8,6 +8,6 @@ expect:
   - code: OSD010
     id: OSD010/CephCluster/rook-ceph/rook-ceph
     severity: warning
-    says: ["mds.shared-a waits for OSDs", "oldest blocked for 63 secs"]
+    says: ["mds.shared-a is waiting for OSDs", "oldest blocked for 63 secs"]
   roots: [OSD010]
   silent: [CEPH001]

@@ -12,5 +12,5 @@ write:
     2024-07-09T07:46:34.860Z {"level":"warn","msg":"leader failed to send out heartbeat on time; took too long, leader is overloaded likely from slow disk","to":"5a1c"}
 expect:
   finds:
-    - {code: OSD010, says: [requests wait in mon.c, "check the monitor's disk and node; a"]}
+    - {code: OSD010, says: [requests are blocked on mon.c, "check the monitor's disk and node; restarting"]}
   roots: [OSD010]

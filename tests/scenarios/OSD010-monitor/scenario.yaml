@@ -7,4 +7,4 @@ expect:
   - {code: OSD010, says: ['rollout restart deployment rook-ceph-mon-']}
   - code: OSD010
     says:
-    - requests wait in mon.a
+    - requests are blocked on mon.a

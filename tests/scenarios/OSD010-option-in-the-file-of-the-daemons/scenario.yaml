@@ -7,4 +7,4 @@ patch:
   name: rook-config-override
   merge: {data: {config: "[osd]\nbluefs buffered io = false\n"}}
 expect:
-  finds: [{code: OSD010, severity: warning, says: [bluefs_buffered_io is false for osd, take bluefs_buffered_io out of the ConfigMap rook-config-override]}]
+  finds: [{code: OSD010, severity: warning, says: [bluefs_buffered_io is false for osd, remove bluefs_buffered_io from ConfigMap rook-config-override]}]

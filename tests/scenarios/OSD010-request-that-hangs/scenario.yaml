@@ -6,5 +6,5 @@ happens:
       SLOW_OPS: ["2 slow ops, oldest one blocked for 11254 sec, osd.2 has slow ops"]
 expect:
   finds:
-    - {code: OSD010, severity: warning, says: ["the oldest has hung 187 minutes", "osd down 2"]}
+    - {code: OSD010, severity: warning, says: ["the oldest has been stuck for 187 minutes", "osd down 2"]}
   roots: [OSD010]

@@ -12,6 +12,6 @@ expect:
     severity: warning
     says:
     - BlueStore complains about osd.4
-    - stays a day
+    - persists for a day
   roots:
   - OSD010

@@ -13,7 +13,7 @@ expect:
   finds:
   - code: OSD011
     id: OSD011/CephCluster/rook-ceph/rook-ceph#birch-w9
-    says: [noout is set on the host birch-w9, which has no OSD, osd unset-group noout birch-w9]
+    says: [noout is set on host birch-w9, which has no OSD, osd unset-group noout birch-w9]
   - code: OSD011
     id: OSD011/CephCluster/rook-ceph/rook-ceph#r1
-    says: [noout is set on the rack r1]
+    says: [noout is set on rack r1]

@@ -9,7 +9,7 @@ expect:
   finds:
   - code: OSD011
     id: OSD011/CephCluster/rook-ceph/rook-ceph#hold
-    says: [noout is set for the whole cluster, osd unset noout]
+    says: [noout is set cluster-wide, osd unset noout]
   - code: OSD011
     id: OSD011/CephCluster/rook-ceph/rook-ceph#other
-    says: [pauserec is set for the whole cluster]
+    says: [pauserec is set cluster-wide]

@@ -13,7 +13,7 @@ expect:
   - code: OSD013
     severity: warning
     says:
-    - osd.7 is in the CRUSH map and does not exist
+    - osd.7 is in the CRUSH map but does not exist
     - ceph osd crush rm osd.7
   silent:
   - OSD007

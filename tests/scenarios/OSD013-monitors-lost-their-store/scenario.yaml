@@ -8,4 +8,4 @@ expect:
   finds:
   - code: OSD013
     severity: critical
-    says: [the monitors have lost their store, leave the disks and the Deployments, df -hT /var/lib/rook]
+    says: [the monitors lost their store, leave the OSD disks and Deployments, df -hT /var/lib/rook]

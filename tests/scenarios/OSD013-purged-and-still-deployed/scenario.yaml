@@ -18,7 +18,7 @@ expect:
     id: OSD013/Deployment/rook-ceph/rook-ceph-osd-4
     severity: warning
     says:
-    - osd.4 has a Deployment and is not in Ceph's map
+    - osd.4 has a Deployment but is not in the OSD map
   below:
     OSD006: OSD013
     OSD007: OSD013

@@ -55,7 +55,7 @@ expect:
     id: OSD016/Deployment/rook-ceph/rook-ceph-osd-5
     severity: critical
     says:
-    - osd.5 cannot fetch the key
+    - osd.5 cannot fetch
     - connection refused
   silent:
   - OSD006

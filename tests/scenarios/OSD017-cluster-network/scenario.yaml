@@ -8,5 +8,5 @@ write:
   ceph/namespaces/rook-ceph/must_gather_commands_json_output/ceph_health_detail_--format_json-pretty: |
     {"status": "HEALTH_WARN", "checks": {"PG_AVAILABILITY": {"severity": "HEALTH_WARN", "summary": {"message": "Reduced data availability: 33 pgs inactive, 19 pgs peering", "count": 1}, "detail": [{"message": "pg 2.0 is stuck peering for 40m, current state peering, last acting [0,1,2]"}, {"message": "pg 2.1 is stuck peering for 40m, current state peering, last acting [0,2,1]"}, {"message": "pg 2.2 is stuck peering for 40m, current state peering, last acting [1,0,2]"}, {"message": "pg 2.3 is stuck peering for 40m, current state peering, last acting [2,0,1]"}, {"message": "pg 2.4 is stuck peering for 40m, current state peering, last acting [0,4,5]"}], "muted": false}}, "mutes": []}
 expect:
-  finds: [{code: OSD017, severity: critical, says: ["osd.0, osd.1 on birch-w1 and birch-w2 (cluster network)", repair the network between, mark none lost]}]
+  finds: [{code: OSD017, severity: critical, says: ["osd.0, osd.1 on birch-w1 and birch-w2 (cluster network)", fix the network between, mark any as lost]}]
   below: {CEPH003: OSD017}

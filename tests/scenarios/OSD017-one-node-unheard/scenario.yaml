@@ -12,6 +12,6 @@ write:
   ceph/namespaces/rook-ceph/must_gather_commands_json_output/ceph_health_detail_--format_json-pretty: |
     {"status": "HEALTH_WARN", "checks": {"PG_AVAILABILITY": {"severity": "HEALTH_WARN", "summary": {"message": "Reduced data availability: 33 pgs inactive, 19 pgs peering", "count": 1}, "detail": [{"message": "pg 2.0 is stuck peering for 40m, current state peering, last acting [0,1,2]"}, {"message": "pg 2.1 is stuck peering for 40m, current state peering, last acting [0,2,1]"}, {"message": "pg 2.2 is stuck peering for 40m, current state peering, last acting [1,0,2]"}, {"message": "pg 2.3 is stuck peering for 40m, current state peering, last acting [2,0,1]"}, {"message": "pg 2.4 is stuck peering for 40m, current state peering, last acting [0,4,5]"}], "muted": false}}, "mutes": []}
 expect:
-  finds: [{code: OSD017, severity: critical, says: [no answer from osd.0 on birch-w1, 6.1.5-200.fc37.x86_64, Boot its previous kernel]}]
+  finds: [{code: OSD017, severity: critical, says: [no response from osd.0 on birch-w1, 6.1.5-200.fc37.x86_64, Boot its previous kernel]}]
   roots: [OSD017]
   below: {CEPH003: OSD017}

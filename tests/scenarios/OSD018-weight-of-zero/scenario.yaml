@@ -6,4 +6,4 @@ happens:
 - answer: {to: osd df, set: {/nodes/1/crush_weight: 0, /nodes/1/pgs: 0, /nodes/1/utilization: 0.1}}
 expect:
   finds:
-  - {code: OSD018, severity: warning, says: [its CRUSH weight is 0, "# if nobody is emptying it: ", osd crush reweight osd.3]}
+  - {code: OSD018, severity: warning, says: [its CRUSH weight is 0, "# if it is not being drained: ", osd crush reweight osd.3]}

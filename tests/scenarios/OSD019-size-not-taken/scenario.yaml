@@ -16,5 +16,5 @@ add:
   - {"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "set1-data-0xk2p0", "namespace": "rook-ceph", "creationTimestamp": "2024-05-29T08:05:00Z", "labels": {"ceph.rook.io/DeviceSet": "set1"}}, "spec": {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "6Ti"}}, "storageClassName": "gp3", "volumeMode": "Block", "volumeName": "pvc-0"}, "status": {"phase": "Bound", "capacity": {"storage": "6Ti"}}}
   - {"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "set1-data-1xk2p1", "namespace": "rook-ceph", "creationTimestamp": "2024-05-29T08:05:00Z", "labels": {"ceph.rook.io/DeviceSet": "set1"}}, "spec": {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "6Ti"}}, "storageClassName": "gp3", "volumeMode": "Block", "volumeName": "pvc-1"}, "status": {"phase": "Bound", "capacity": {"storage": "6Ti"}}}
 expect:
-  finds: [{code: OSD019, severity: warning, says: ["the volumes of osd.0, osd.1 were enlarged to 6Ti, and the OSDs still use the old size (954 GiB)", rollout restart deployment rook-ceph-osd-0]}]
+  finds: [{code: OSD019, severity: warning, says: ["the volumes of osd.0, osd.1 were expanded to 6Ti, but the OSDs still use the old size (954 GiB)", rollout restart deployment rook-ceph-osd-0]}]
   roots: [OSD019]

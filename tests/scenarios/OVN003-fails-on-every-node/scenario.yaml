@@ -12,5 +12,5 @@ expect:
   - code: OVN003
     severity: critical
     says:
-    - alike on every node
+    - the same way on every node
     - rollout undo daemonset kube-ovn-cni

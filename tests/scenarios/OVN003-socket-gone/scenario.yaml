@@ -18,6 +18,6 @@ expect:
     - code: OVN003
       id: OVN003/Pod/kube-system/kube-ovn-cni@elm-02
       severity: critical
-      says: [do not reach kube-ovn-cni, "kubectl -n kube-system delete pod kube-ovn-cni-54s4w"]
+      says: [cannot reach kube-ovn-cni, "kubectl -n kube-system delete pod kube-ovn-cni-54s4w"]
   silent: [NET003, OVN007]
   below: {NET023: OVN003}

@@ -15,5 +15,5 @@ expect:
   - code: OVN004
     id: "OVN004/Pod/kube-system/kube-ovn-controller@elm-m1#database"
     severity: critical
-    says: ["leads and is stuck", "constraint violation", "kubectl -n kube-system delete pod kube-ovn-controller-rgmjx2vhs-m6prt"]
+    says: ["is the leader but is stuck", "constraint violation", "kubectl -n kube-system delete pod kube-ovn-controller-rgmjx2vhs-m6prt"]
   below: {NET023: OVN004}

@@ -14,7 +14,7 @@ expect:
   - code: OVN004
     severity: critical
     says:
-    - "# if nobody leads then"
+    - "# if there is still no leader"
     - nobody leads
     - no address allocated to pod
   roots:

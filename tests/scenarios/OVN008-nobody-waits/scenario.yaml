@@ -14,6 +14,6 @@ add:
         status: {v4availableIPs: 0, v4usingIPs: 5, v6availableIPs: 0, v6usingIPs: 0}
 expect:
   finds:
-    - {code: OVN008, id: OVN008/Subnet/ovn-default, severity: warning, says: ["the next pod gets none"]}
+    - {code: OVN008, id: OVN008/Subnet/ovn-default, severity: warning, says: ["the next pod will not get one"]}
     - {code: OVN008, id: OVN008/Subnet/edge, severity: info}
   roots: [OVN008]

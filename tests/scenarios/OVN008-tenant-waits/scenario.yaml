@@ -16,6 +16,6 @@ add:
         status: {v4availableIPs: 0, v4usingIPs: 5, v6availableIPs: 0, v6usingIPs: 0}
 expect:
   finds:
-    - {code: OVN008, id: OVN008/Subnet/infra, severity: warning, says: ['kubectl delete ips.kubeovn.io', "1 of the pods looked at wait for one (0 of Rook)"]}
+    - {code: OVN008, id: OVN008/Subnet/infra, severity: warning, says: ['kubectl delete ips.kubeovn.io', "1 of the pods checked are waiting for one (0 from Rook)"]}
   roots: [OVN008]
   below: {NET023: OVN008, OVN005: NET023}

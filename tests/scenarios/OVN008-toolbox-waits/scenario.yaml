@@ -14,6 +14,6 @@ expect:
     - code: OVN008
       id: OVN008/Subnet/ovn-default
       severity: critical
-      says: ["1 of the pods looked at wait for one (1 of Rook)", "v4availableIPs 0", "kubectl get ips.kubeovn.io -l ovn.kubernetes.io/subnet=ovn-default"]
+      says: ["1 of the pods checked are waiting for one (1 from Rook)", "v4availableIPs 0", "kubectl get ips.kubeovn.io -l ovn.kubernetes.io/subnet=ovn-default"]
   roots: [OVN008]
   below: {NET023: OVN008}

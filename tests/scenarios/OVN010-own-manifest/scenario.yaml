@@ -14,5 +14,5 @@ expect:
     - code: OVN010
       id: OVN010/DaemonSet/kube-system/ovs-ovn
       severity: info
-      says: ["a readiness probe, a liveness probe, resource requests and time for a clean stop"]
+      says: ["a readiness probe, a liveness probe, resource requests and time for a graceful shutdown"]
   roots: []

@@ -19,5 +19,5 @@ expect:
     - code: OVN011
       id: "OVN011/Deployment/kube-system/ovn-central#database"
       severity: warning
-      says: ["has no space on its disk", "is stuck while it joins the others", "the other members serve", "free space on the file system"]
+      says: ["has no space on its disk", "is stuck while it joins the others", "the other members are serving", "free space on the file system"]
   silent: [OVN001]

@@ -7,5 +7,5 @@ patch:
     set: {/spec/template/spec/containers/0/image: "docker.io/kubeovn/kube-ovn:v1.15.0"}
 expect:
   finds:
-    - {code: OVN014, id: OVN014/DaemonSet/kube-system/ovs-ovn, severity: warning, says: [still runs Kube-OVN v1.14.19, "its DaemonSet asks for v1.15.0", delete pod ovs-ovn-]}
+    - {code: OVN014, id: OVN014/DaemonSet/kube-system/ovs-ovn, severity: warning, says: [still runs Kube-OVN v1.14.19, "its DaemonSet specifies v1.15.0", delete pod ovs-ovn-]}
   roots: [OVN014]

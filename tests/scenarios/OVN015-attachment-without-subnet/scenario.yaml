@@ -19,5 +19,5 @@ expect:
     - code: OVN015
       id: OVN015/NetworkAttachmentDefinition/apps/lab-net
       severity: warning
-      says: ["names the provider lab-net.apps.ovn", "lab says lab.apps.ovn", 'kubectl patch subnets.kubeovn.io lab --type merge -p ''{"spec":{"provider":"lab-net.apps.ovn"}}''']
+      says: ["references the provider lab-net.apps.ovn", "lab specifies lab.apps.ovn", 'kubectl patch subnets.kubeovn.io lab --type merge -p ''{"spec":{"provider":"lab-net.apps.ovn"}}''']
   roots: [OVN015]

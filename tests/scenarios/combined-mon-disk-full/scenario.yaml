@@ -13,7 +13,7 @@ write:
     2024-07-09T07:50:00.101Z you may adjust 'mon data avail crit' to a lower value to make this go away (default: 5%)
 expect:
   finds:
-    - {code: MON009, severity: critical, says: ["mon.b does not run: its disk is full", "concerning levels of available storage space"]}
+    - {code: MON009, severity: critical, says: ["mon.b is not running: its disk is full", "concerning levels of available storage space"]}
     - {code: MON004, severity: warning}
     - {code: MON002, severity: warning}
   roots: [MON009]

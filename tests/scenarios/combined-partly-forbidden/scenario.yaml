@@ -18,7 +18,7 @@ write:
 expect:
   finds:
     - {code: ACC002, says: [nodes, leases]}
-    - {code: MON004, says: ["mon.b does not run on birch-w2"]}
+    - {code: MON004, says: ["mon.b is not running on birch-w2"]}
   roots: [MON004, ACC002]
   silent: [MON001]
   unknown: [MON008, NODE001, NODE004]
