@@ -1,4 +1,4 @@
-//! Names and addresses of a recorded cluster, replaced the same way everywhere, so that its diagnosis stays the same.
+//! Names and addresses of a bundle, replaced the same way everywhere, so that its diagnosis stays the same.
 
 mod addresses;
 mod learn;
@@ -20,7 +20,7 @@ static MAILS: LazyLock<Option<Regex>> =
 /// `user@1000.service` is a unit of systemd.
 const UNITS: [&[u8]; 6] = [b".service", b".socket", b".timer", b".mount", b".slice", b".scope"];
 
-/// A recorded cluster that tells nothing of its owner.
+/// A bundle that tells nothing of its owner.
 pub struct Anonymized {
     pub tree: Tree,
     /// For the owner only: what stands in for what.

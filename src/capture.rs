@@ -1,5 +1,5 @@
-//! Recording a live cluster: reads what a diagnosis can want, asks a diagnosis of the recording what it lacks, reads
-//! that too, until nothing is lacking. So the recording says what the cluster says.
+//! Recording a live cluster: reads what a diagnosis can want, asks a diagnosis of the bundle what it lacks, reads
+//! that too, until nothing is lacking. So the bundle says what the cluster says.
 //!
 //! A namespaced list is always read whole for its namespace, never by label: what is not in the file does not exist.
 //! Whatever fails is entered in the book and stops nothing.
@@ -66,7 +66,7 @@ impl Plan {
     }
 }
 
-/// A recorded cluster.
+/// A bundle.
 pub struct Captured {
     pub tree: Tree,
     pub manifest: Manifest,
@@ -239,7 +239,7 @@ impl Capture<'_> {
         asked.chain(more).chain(sockets).collect()
     }
 
-    /// What a diagnosis of the recording could not know because it was not read.
+    /// What a diagnosis of the bundle could not know because it was not read.
     async fn lacking(&self) -> anyhow::Result<(BTreeSet<Fact>, Vec<Cluster>)> {
         let bundle = self.collected.bundle(&self.manifest())?;
         let asking = Asking { bundle, lacking: Mutex::default(), clusters: Mutex::default() };
@@ -311,7 +311,7 @@ fn second(at: Timestamp) -> Timestamp {
     Timestamp::from_second(at.as_second()).unwrap_or(at)
 }
 
-/// A recording that notes what is asked of it in vain.
+/// A bundle that notes what is asked of it in vain.
 struct Asking {
     bundle: Bundle,
     lacking: Mutex<BTreeSet<Fact>>,

@@ -31,7 +31,7 @@ pub fn link(facts: &Facts<'_>, findings: &mut [Placed], outcomes: &[Outcome]) {
 /// The same, where `cited` has further evidence for each finding: it may name the object that the finding waits for.
 pub(crate) fn link_with(facts: &Facts<'_>, findings: &mut [Placed], outcomes: &[Outcome], cited: &[Vec<Evidence>]) {
     let pods = Pods::at_hand(facts);
-    let found: Vec<Found> = {
+    let found: Vec<Links> = {
         let ground = Ground::new(facts, findings, outcomes, cited);
         (0..findings.len()).map(|effect| search(&ground, &pods, effect)).collect()
     };
@@ -48,17 +48,17 @@ pub(crate) fn link_with(facts: &Facts<'_>, findings: &mut [Placed], outcomes: &[
 
 /// What the way down from a finding led to.
 #[derive(Default)]
-struct Found {
+struct Links {
     /// Findings, and why they explain this one.
     causes: BTreeMap<usize, Text>,
     /// Checks that lacked data on the way.
     blind: Vec<&'static str>,
 }
 
-fn search(ground: &Ground<'_>, pods: &Pods<'_>, effect: usize) -> Found {
+fn search(ground: &Ground<'_>, pods: &Pods<'_>, effect: usize) -> Links {
     let placed = &ground.findings[effect];
     let named = ground.mentioned(effect);
-    let mut found = Found::default();
+    let mut found = Links::default();
     let mut blind = BTreeSet::new();
     for part in pods.parts(&placed.finding) {
         let meeting = ground.meeting(effect, &part.things);
@@ -82,7 +82,7 @@ struct Way<'w, 'g> {
     part: &'w Part,
     meeting: Meeting,
     seen: BTreeSet<(State, Reach)>,
-    found: &'w mut Found,
+    found: &'w mut Links,
 }
 
 impl Way<'_, '_> {
@@ -101,7 +101,7 @@ impl Way<'_, '_> {
         let causes = self.ground.denying(state, self.effect);
         let causes: Vec<(usize, Text)> =
             causes.filter_map(|cause| Some((cause, self.meeting.told(cause, state, reach)?))).collect();
-        // Blame passes only through what is not well.
+        // Blame passes only through what is not healthy.
         let ends = !causes.is_empty() || (reach == Reach::Cluster && self.ground.is_well(state));
         self.found.causes.extend(causes);
         if !ends {

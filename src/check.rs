@@ -201,7 +201,7 @@ pub enum Place {
     /// A NAD, `namespace/name`; or `ovn`, the default network of Kube-OVN.
     Network(String),
     Pool(String),
-    /// A claim, `namespace/name`.
+    /// A PVC, `namespace/name`.
     Volume(String),
 }
 

@@ -1,6 +1,5 @@
 //! One file a command, thin: what each prints, and how it ends.
 
-mod asking;
 mod capture;
 pub mod checks;
 mod diagnose;
@@ -16,6 +15,7 @@ mod preflight;
 mod probe;
 mod progress;
 mod publish;
+mod question;
 mod rbac;
 mod schema;
 mod serve;

@@ -35,7 +35,7 @@ pub(crate) use rank::below;
 pub(crate) use rounds::ahead;
 pub use rounds::{Progress, ask, ask_each};
 
-/// What somebody wants to be read who tells more of a cluster than its findings, by [`Diagnosis::facts`].
+/// What someone wants to be read who tells more of a cluster than its findings, by [`Diagnosis::facts`].
 pub type Also = Arc<dyn Fn(&Facts<'_>) -> BTreeSet<Fact> + Send + Sync>;
 
 /// What to diagnose, and how long it may take.
@@ -96,7 +96,7 @@ pub struct Diagnosis {
     pub basis: Basis,
 }
 
-/// All that was read for a diagnosis, and when; nothing unless somebody wanted to tell more by it ([`Scope::also`]).
+/// All that was read for a diagnosis, and when; nothing unless someone wanted to tell more by it ([`Scope::also`]).
 #[derive(Clone, Default)]
 pub struct Basis {
     store: Arc<Store>,

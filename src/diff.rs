@@ -68,7 +68,7 @@ pub struct Told {
     /// Nothing else explains it.
     pub is_root: bool,
     pub summary: String,
-    /// Somebody decided to live with it: it counts for no exit status.
+    /// Someone decided to live with it: it counts for no exit status.
     pub suppressed: bool,
 }
 

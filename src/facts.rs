@@ -12,13 +12,13 @@ mod items;
 mod json_list;
 pub mod kept;
 pub mod kinds;
-pub(crate) mod laid;
 pub mod layout;
 pub mod live;
 pub mod manifest;
 mod masked;
 mod newest;
 pub mod notes;
+pub(crate) mod overlay;
 pub(crate) mod parallel;
 mod peek;
 pub mod pieces;
@@ -55,7 +55,7 @@ pub use select::Select;
 /// One thing to read. Ordered, so every run asks and reports in the same order. Never carries a time.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Fact {
-    /// Which kinds the API server serves (in a bundle: its CRD folder).
+    /// Which kinds the API server serves (in a bundle: its CRD directory).
     Discovery,
     /// A table as the server prints it, without objects. An empty `ns` means all namespaces.
     Rows { kind: Kind, ns: String, label: String },
@@ -151,7 +151,7 @@ pub const NOT_WHOLE: &str = "299 - \"not all was read: ";
 pub const NO_VERSION: &str = "v0.0.0-not-recorded";
 
 impl Why {
-    /// Why Ceph is not asked where somebody chose so.
+    /// Why Ceph is not asked where someone chose so.
     pub fn no_commands() -> Self {
         Self::NotOffered("no commands are run in pods (--no-exec)".into())
     }
@@ -303,7 +303,7 @@ pub trait Source: Send + Sync {
     fn implied(&self) -> Option<&Cluster> {
         None
     }
-    /// The recording, if it is one: nobody is waited for, so that only the processors count.
+    /// The bundle, if it is one: nobody is waited for, so that only the processors count.
     fn recorded(&self) -> Option<&Bundle> {
         None
     }
@@ -376,7 +376,7 @@ impl Store {
         self.keep(fact, known);
     }
 
-    /// Keeps all that a recording answers, read by all processors at once.
+    /// Keeps all that a bundle answers, read by all processors at once.
     pub fn put_recorded(&mut self, bundle: &Bundle, facts: Vec<Fact>) {
         let known = parallel::each(&facts, |fact| Known::of(fact, bundle.answer(fact)));
         facts.into_iter().zip(known).for_each(|(fact, known)| self.keep(fact, known));
@@ -440,7 +440,7 @@ impl<'s> Facts<'s> {
         self.cluster.is_some()
     }
 
-    /// Whether only the drivers of ceph-csi are diagnosed, which somebody installed without Rook.
+    /// Whether only the drivers of ceph-csi are diagnosed, which someone installed without Rook.
     pub fn is_without_rook(&self) -> bool {
         self.cluster.is_some_and(|cluster| cluster.without_rook)
     }

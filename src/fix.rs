@@ -69,7 +69,7 @@ pub enum Risk {
     Safe,
     /// Something that works is interrupted for a while.
     Disruptive,
-    /// It cannot be taken back. Never covered by `--yes`.
+    /// It cannot be rolled back. Never covered by `--yes`.
     Irreversible,
 }
 
@@ -204,7 +204,7 @@ impl Act {
         !matches!(self, Self::Wait { .. })
     }
 
-    /// What takes it back; none for what cannot be taken back or needs not be, such as a restart.
+    /// What takes it back; none for what cannot be rolled back or needs not be, such as a restart.
     pub fn inverse(&self) -> Option<Self> {
         match self {
             Self::Patch { object, before, after } => {

@@ -1,7 +1,7 @@
 //! Mends what was allowed by name, when nobody is there: with the plans, guards, journal and verification of `fix`.
 //!
 //! [`watch`](mod@watch) follows the cluster and says when a fault has stood long enough. Then a [`look`] at everything
-//! decides whether it is to be mended, [`policy`] whether it may be now, and [`work`] does it, with the Lease that keeps
+//! decides whether it is to be fixed, [`policy`] whether it may be now, and [`work`] does it, with the Lease that keeps
 //! all other fixes away. What was done stands in the [`book`], a journal in the cluster; [`past`] reads what it means
 //! for the next one. [`metrics`] tells how things stand.
 
@@ -44,16 +44,16 @@ pub enum Word {
     Found,
     /// The fault went away by itself.
     Gone,
-    /// It would be mended, if something did not speak against it now.
+    /// It would be fixed, if something did not speak against it now.
     Waits,
     /// It is left to a person.
     Left,
-    /// It would have been mended, were this no dry run.
+    /// It would have been fixed, were this no dry run.
     Would,
-    /// It is being mended.
+    /// It is being fixed.
     Fixing,
     Fixed,
-    /// A fix did not help: no other is made before somebody has looked.
+    /// A fix did not help: no other is made before someone has looked.
     Stopped,
 }
 

@@ -1,4 +1,4 @@
-//! Changes within a JSON text that leave everything else as somebody wrote it: blanks, the order of keys, keys that
+//! Changes within a JSON text that leave everything else as someone wrote it: blanks, the order of keys, keys that
 //! nobody here knows.
 
 use std::ops::Range;

@@ -10,20 +10,23 @@ use rookdoctor::commands;
 use rookdoctor::completion;
 use rookdoctor::exit::Exit;
 use rookdoctor::screen::{Color, Screen};
+use tracing_subscriber::filter::{LevelFilter, Targets};
+use tracing_subscriber::layer::SubscriberExt;
+use tracing_subscriber::util::SubscriberInitExt;
 
-/// A large recording is taken apart by all processors at once, and the allocator of musl serves one at a time.
+/// A large bundle is parsed on all cores, and musl's allocator serves one thread at a time.
 #[global_allocator]
 static ALLOCATOR: MiMalloc = MiMalloc;
 
 fn main() -> ExitCode {
-    panic::set_hook(Box::new(confess));
+    panic::set_hook(Box::new(panic_hook));
     if completion::answered_shell() {
         return ExitCode::SUCCESS;
     }
     let exit = match cli::parse(env::args_os()) {
         Ok(cli) => panic::catch_unwind(|| run(&cli)).unwrap_or(Exit::Internal),
         Err(answer) => {
-            // Help and version are answers; whoever closed the pipe early has read enough.
+            // Help and version arrive as errors. A closed pipe is not a failure.
             let _ = answer.print();
             if answer.use_stderr() { Exit::Usage } else { Exit::Healthy }
         }
@@ -33,17 +36,31 @@ fn main() -> ExitCode {
 
 fn run(cli: &Cli) -> Exit {
     let screen = Screen::new(cli.output.color);
+    if let Err(error) = start_log() {
+        screen.complain(&format!("error: {error}"));
+        return Exit::Usage;
+    }
     commands::run(cli, &screen).unwrap_or_else(|failed| {
         screen.complain(&format!("error: {failed}"));
         failed.exit
     })
 }
 
-/// A panic is a bug of ours: say so in two lines, and how to tell us.
-fn confess(panic: &PanicHookInfo<'_>) {
+/// Starts the debug log on stderr. Dependencies are left out, because they may log headers and response bodies.
+fn start_log() -> Result<(), String> {
+    let Some(level) = env::var_os("ROOKDOCTOR_LOG").filter(|level| !level.is_empty()) else { return Ok(()) };
+    let parsed: Option<LevelFilter> = level.to_str().and_then(|level| level.parse().ok());
+    let level = parsed.ok_or_else(|| format!("ROOKDOCTOR_LOG is {level:?}: set it to debug, or unset it"))?;
+    let log = tracing_subscriber::fmt::layer().with_writer(std::io::stderr).with_target(false);
+    let own = Targets::new().with_target("rookdoctor", level);
+    tracing_subscriber::registry().with(log).with(own).try_init().map_err(|error| error.to_string())
+}
+
+/// Reports a panic as a bug, with what to include in the report.
+fn panic_hook(panic: &PanicHookInfo<'_>) {
     let screen = Screen::new(Color::Auto);
     screen.complain(&format!("internal error: {panic}"));
     screen.complain(
-        "this is a bug of kubectl-rookdoctor: please report it with these lines, the version, and what you typed",
+        "this is a bug in kubectl-rookdoctor: please report it with these lines, the version, and what you typed",
     );
 }

@@ -1,6 +1,6 @@
 //! What a cluster needs to diagnose itself on a schedule: a CronJob that runs `publish`, and the least that it may do.
 //!
-//! [`objects`] makes the objects, [`guard`] those of a guard, [`kustomize`] a folder of them; [`alerts`] and [`dashboard`] show what it measures. Names are fixed and namespaces are written out, so
+//! [`objects`] makes the objects, [`guard`] those of a guard, [`kustomize`] a directory of them; [`alerts`] and [`dashboard`] show what it measures. Names are fixed and namespaces are written out, so
 //! that overlays can name what they patch.
 
 pub mod alerts;
@@ -38,7 +38,7 @@ pub struct Wanted {
     pub api_port: u16,
 }
 
-/// The folder from which a node exporter reads metrics, on the one node that the CronJob then runs on.
+/// The directory from which a node exporter reads metrics, on the one node that the CronJob then runs on.
 #[derive(Clone, Debug)]
 pub struct Textfile {
     pub folder: String,
@@ -111,7 +111,7 @@ fn metadata(ns: &str, name: &str) -> Value {
 
 fn namespace(wanted: &Wanted) -> Value {
     let mut labels = labels();
-    // With a folder of the node, the pod meets no standard but the one that asks for nothing.
+    // With a directory of the node, the pod meets no standard but the one that asks for nothing.
     let level = if wanted.textfile.is_some() { "privileged" } else { "restricted" };
     labels["pod-security.kubernetes.io/enforce"] = level.into();
     json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": wanted.into, "labels": labels}})

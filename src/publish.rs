@@ -20,10 +20,10 @@ use crate::facts::kinds;
 use crate::facts::live::Live;
 use crate::fix::object::Object;
 use crate::report::{Document, Report};
-use event::Told;
+use event::EventCounts;
 use memory::{Before, News};
 
-/// The label by which a ConfigMap is known to hold our report. One without it is somebody else's.
+/// The label by which a ConfigMap is known to hold our report. One without it is someone else's.
 pub const LABEL: &str = "rookdoctor.dev/report";
 /// The name of the ConfigMap unless another is given.
 pub const NAME: &str = "rookdoctor-report";
@@ -135,7 +135,7 @@ async fn tell(
         let meta = &cluster.metadata;
         let regarding = Object::new(kinds::CEPH_CLUSTER, &meta.namespace, &meta.name, &meta.uid);
         let told = event::tell(live, &regarding, report, news, of_this.as_deref()).await;
-        let Told { came, went, untold, failure } = told;
+        let EventCounts { came, went, untold, failure } = told;
         for (count, what) in [(came, "for new root causes"), (went, "for root causes that are gone")] {
             if count > 0 {
                 published

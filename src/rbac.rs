@@ -45,7 +45,7 @@ pub struct Places {
     pub ground: Vec<String>,
 }
 
-/// Where Multus, whereabouts and Kube-OVN are installed unless somebody chose otherwise.
+/// Where Multus, whereabouts and Kube-OVN are installed unless someone chose otherwise.
 const GROUND: &str = "kube-system";
 
 impl Places {

@@ -1,7 +1,7 @@
 //! From the evidence of a finding to its cause.
 //!
 //! ```text
-//! sayings, nearer ──► search ──► candidates ──► candidate::choose ──► explain
+//! observations, nearer ──► search ──► candidates ──► candidate::choose ──► explain
 //! (what was said)     (tests)                   (one ranking)         (summary, remedy, confidence)
 //! ```
 //!
@@ -13,6 +13,7 @@ mod changes;
 mod compat;
 mod deaths;
 mod decided;
+mod egress_policy;
 mod explain;
 mod faults;
 mod host_path;
@@ -21,6 +22,7 @@ mod looks;
 mod mounted;
 mod names;
 mod nearer;
+mod observations;
 mod of_check;
 mod of_message;
 mod of_release;
@@ -28,12 +30,10 @@ mod onset;
 pub mod pasted;
 mod redundant;
 mod related;
-mod sayings;
 mod scheduler;
 mod scope;
 mod search;
 mod silence;
-mod walled;
 
 use std::collections::BTreeSet;
 

@@ -51,12 +51,12 @@ pub fn value(value: Value) -> Value {
     if clean == text { value } else { serde_json::from_slice(&clean).unwrap_or_default() }
 }
 
-fn look(text: &[u8]) -> Found {
+fn look(text: &[u8]) -> Matches {
     look_into(text, 0)
 }
 
-fn look_into(text: &[u8], depth: usize) -> Found {
-    let mut found = Found::default();
+fn look_into(text: &[u8], depth: usize) -> Matches {
+    let mut found = Matches::default();
     forms::find(text, depth, &mut found);
     scan::find(text, &mut found);
     found.tidy();
@@ -65,7 +65,7 @@ fn look_into(text: &[u8], depth: usize) -> Found {
 
 /// What was found in a text.
 #[derive(Debug, Default)]
-struct Found {
+struct Matches {
     secrets: Vec<Range<usize>>,
     /// Certificates and public keys, which chance may have made look like a secret.
     public: Vec<Range<usize>>,
@@ -73,7 +73,7 @@ struct Found {
     needs_objects: bool,
 }
 
-impl Found {
+impl Matches {
     fn has_secrets(&self) -> bool {
         !self.secrets.is_empty()
     }

@@ -123,7 +123,7 @@ pub struct Report {
     pub tool: Tool,
     pub exit_code: u8,
     pub fail_on: FailOn,
-    /// The context of the kubeconfig, whether it was reached or not; null for a recording, unless there are several:
+    /// The context of the kubeconfig, whether it was reached or not; null for a bundle, unless there are several:
     /// then it is the name of this one.
     pub context: Option<String>,
     /// Null if there is no CephCluster; where only the drivers of ceph-csi are, their namespace and the name `ceph-csi`.
@@ -132,7 +132,7 @@ pub struct Report {
     pub vitals: Option<Vitals>,
     /// Null if the cluster is live, or was recorded by `kubectl rookdoctor capture`.
     pub recording: Option<Recording>,
-    /// What is to be known of the recording: that a part of it is missing, that others were not read.
+    /// What is to be known of the bundle: that a part of it is missing, that others were not read.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub notes: Vec<String>,
     pub verdict: Verdict,
@@ -240,20 +240,20 @@ pub enum SourceKind {
     Bundle,
 }
 
-/// A recording that another tool made.
+/// A bundle that another tool made.
 #[derive(Clone, Debug, Default, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct Recording {
     /// `must-gather`, `kubectl cluster-info dump`, `troubleshoot.sh support bundle`, `kubectl gather`, `insights archive`,
     /// `sosreport`, `loose pieces`.
     pub format: String,
-    /// What such a recording cannot hold, in one line.
+    /// What such a bundle cannot hold, in one line.
     pub lacks: String,
     /// Of loose pieces, what was read and where: `ceph status (lines 3-20)`.
     pub pieces: Vec<String>,
     /// Of loose pieces, what was not understood: `lines 12-20`.
     pub not_understood: Vec<String>,
-    /// Of loose pieces, pods that are not well, whatever the reason: `rook-ceph-osd-0-… CrashLoopBackOff 0/2`.
+    /// Of loose pieces, pods that are not healthy, whatever the reason: `rook-ceph-osd-0-… CrashLoopBackOff 0/2`.
     pub not_well: Vec<String>,
     /// Of loose pieces, words in them that are known to mean a fault.
     pub clues: Vec<Clue>,
@@ -317,7 +317,7 @@ pub struct Finding {
     /// Codes of checks that might explain it and lacked data.
     pub not_ruled_out: Vec<String>,
     pub remedy: Remedy,
-    /// Somebody decided to live with it: it is no root cause, and counts for neither verdict nor exit status. What
+    /// Someone decided to live with it: it is no root cause, and counts for neither verdict nor exit status. What
     /// follows from it does.
     pub suppressed: Option<Suppression>,
     /// It was suppressed until then, and counts again.

@@ -1,4 +1,4 @@
-//! A recorded cluster as a read-only Kubernetes API: discovery, lists, tables, watches, logs and recorded commands,
+//! A bundle as a read-only Kubernetes API: discovery, lists, tables, watches, logs and recorded commands,
 //! as a real server answers them.
 //!
 //! What was not recorded is an error that says so, never an empty list. Nothing is ever changed: a [`State`] is
@@ -35,9 +35,9 @@ use self::resources::{Resource, Target};
 use self::state::State;
 use crate::facts::bundle::Bundle;
 
-/// A recorded cluster and what is served of it.
+/// A bundle and what is served of it.
 pub struct Server {
-    /// The cluster after each change; the last is what it is now. A recording has one for ever.
+    /// The cluster after each change; the last is what it is now. A bundle has one forever.
     states: Mutex<Vec<Arc<State>>>,
     /// Tells watches how many states there are.
     changes: Sender<usize>,
@@ -48,7 +48,7 @@ pub struct Server {
     is_writable: bool,
 }
 
-/// The version of the recording as a whole; what was recorded of single objects may be newer.
+/// The version of the bundle as a whole; what was recorded of single objects may be newer.
 const RESOURCE_VERSION: u64 = 672;
 /// The longest body of a request that is read: a review is small, and nothing else is taken.
 const BODY_BYTES: usize = 4 << 20;
@@ -195,7 +195,7 @@ impl Server {
         }
     }
 
-    /// The server's clock stands: clients that compute ages by it see those of the recording.
+    /// The server's clock stands: clients that compute ages by it see those of the bundle.
     pub fn stamp(&self, response: &mut Response) {
         let date = jiff::fmt::rfc2822::DateTimePrinter::new().timestamp_to_rfc9110_string(&self.state().now);
         if let Some(date) = date.ok().and_then(|date| HeaderValue::from_str(&date).ok()) {

@@ -1,4 +1,4 @@
-//! The troubleshooting tree: what holds while all is well, from the ground up, and what each of it rests on.
+//! The troubleshooting tree: what holds while all is healthy, from the ground up, and what each of it rests on.
 //!
 //! It stands here once. A check says which state its findings deny, and [`crate::causes`] finds among the findings what
 //! explains what: a state fails where something fails that it rests on.
@@ -8,7 +8,7 @@
 pub enum Reach {
     /// On the same node.
     Node,
-    /// About the same thing: a daemon, a pod, a pool, a claim, any object but the CephCluster.
+    /// About the same thing: a daemon, a pod, a pool, a PVC, any object but the CephCluster.
     Thing,
     /// On the same node or about the same thing.
     Near,
@@ -35,7 +35,7 @@ macro_rules! states {
         $state:ident: $reach:ident, $words:literal,
         [$($near:ident),* $(,)?] $(, anywhere [$($far:ident),* $(,)?])?;
     )+) => {
-        /// What holds while all is well. A state rests only on earlier ones.
+        /// What holds while all is healthy. A state rests only on earlier ones.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, serde::Deserialize)]
         pub enum State { $($state),+ }
 

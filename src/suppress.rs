@@ -1,4 +1,4 @@
-//! What somebody has decided to live with for a while: which findings are suppressed, why, and until when.
+//! What someone has decided to live with for a while: which findings are suppressed, why, and until when.
 //!
 //! A decision covers exactly what it names. What follows from a suppressed finding is a finding of its own, and counts
 //! as long as no decision names it, too: so silence never hides anything new.
@@ -21,7 +21,7 @@ pub struct Entry {
     pattern: GlobMatcher,
     pub reason: String,
     pub by: Option<String>,
-    /// The last moment; none for ever.
+    /// The last moment; none forever.
     pub expires: Option<Timestamp>,
     /// Who says so: the path of a file, or the ConfigMap.
     pub from: String,

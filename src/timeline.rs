@@ -44,7 +44,7 @@ pub const NEEDS: &[Row] = sources::NEEDS;
 pub enum MarkKind {
     /// A node started.
     Boot,
-    /// Somebody changed an object.
+    /// Someone changed an object.
     Change,
     /// A node, or a condition of it, changed.
     Node,

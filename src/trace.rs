@@ -66,7 +66,7 @@ pub enum Trace {
 /// One volume, from the pod to the disks.
 #[derive(Debug)]
 pub struct Volume {
-    /// `namespace/name` of the claim; of a PersistentVolume without one its name.
+    /// `namespace/name` of the PVC; of a PersistentVolume without one its name.
     pub name: String,
     /// Whether the CephCluster under diagnosis holds it, as far as its class and its PersistentVolume tell.
     pub is_here: bool,
@@ -173,7 +173,7 @@ impl Volume {
         self.links.iter().map(|link| link.state).max().unwrap_or(State::Unknown)
     }
 
-    /// Whether it can be used although not all is well: its pod is, and nothing is unknown.
+    /// Whether it can be used although not all is healthy: its pod is, and nothing is unknown.
     pub fn works(&self) -> bool {
         let is_pod = |link: &Link| link.part == Part::Pod && !self.pods.is_empty();
         let well = |link: &Link| {
@@ -182,7 +182,7 @@ impl Volume {
         self.links.iter().any(is_pod) && self.links.iter().all(well)
     }
 
-    /// The first of the links that are as bad as the worst; none if all are well.
+    /// The first of the links that are as bad as the worst; none if all are healthy.
     pub fn broken(&self) -> Option<&Link> {
         let worst = self.state();
         self.links.iter().find(|link| link.state == worst && worst != State::Well)
@@ -216,7 +216,7 @@ pub fn trace(facts: &Facts<'_>, wanted: &Wanted) -> Result<Trace, Gap> {
             let mut volumes: Vec<Volume> =
                 seeds.iter().map(|seed| chain::volume(facts, &sight, seed, &mut asking)).collect();
             volumes.sort_by_key(|volume| std::cmp::Reverse(volume.state()));
-            // A pod and its claim may have one name.
+            // A pod and its PVC may have one name.
             let mut told = BTreeSet::new();
             volumes.retain(|volume| told.insert(volume.name.clone()));
             Trace::Volumes(volumes)

@@ -26,7 +26,7 @@ pub struct Vitals {
     pub mons: Option<Share>,
     /// OSDs that are up.
     pub osds: Option<Share>,
-    /// Ceph's flag `noout` is set for the whole cluster: somebody works on it.
+    /// Ceph's flag `noout` is set for the whole cluster: someone works on it.
     pub maintenance: Option<bool>,
     /// Of the raw space.
     pub used_percent: Option<u8>,
@@ -68,7 +68,7 @@ fn of_ceph(status: &Status, now: Timestamp) -> Vitals {
     let count = |count: usize| u32::try_from(count).unwrap_or(u32::MAX);
     Vitals {
         from: Some(Witness::Ceph),
-        // A recording that is cut off does not say when it was made.
+        // A bundle that is cut off does not say when it was made.
         at: Some(now).filter(|at| *at != Timestamp::UNIX_EPOCH),
         silent: false,
         health: Some(status.health.status.clone()),

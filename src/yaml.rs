@@ -67,7 +67,7 @@ pub struct Cut<'t> {
 }
 
 impl<'t> Cut<'t> {
-    /// Cuts a list, if it has exactly that shape. Whether the items are well formed each shows when it is parsed:
+    /// Cuts a list, if it has exactly that shape. Whether the items are healthy formed each shows when it is parsed:
     /// what spans several of them is not.
     pub fn of(text: &'t str) -> Option<Self> {
         if ODD.iter().any(|odd| text.contains(odd)) {

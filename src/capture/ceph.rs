@@ -8,7 +8,7 @@
 pub struct Command {
     /// The words after `ceph`.
     pub line: &'static str,
-    /// Whether the active mgr answers it: without one such a command hangs for ever.
+    /// Whether the active mgr answers it: without one such a command hangs forever.
     pub mgr: bool,
     /// As text for people, not as JSON.
     pub plain: bool,

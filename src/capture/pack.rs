@@ -1,4 +1,4 @@
-//! A recorded cluster as a file or a folder: written beside its place, under another name, and moved there when it is
+//! A bundle as a file or a directory: written beside its place, under another name, and moved there when it is
 //! whole. Only its owner can read it.
 
 use std::fs::{self, OpenOptions};
@@ -14,7 +14,7 @@ use tempfile::{NamedTempFile, TempDir};
 use crate::facts::archive::Tree;
 use crate::facts::manifest::MANIFEST;
 
-/// Why a recording could not be written.
+/// Why a bundle could not be written.
 #[derive(Debug, thiserror::Error)]
 pub enum PackError {
     #[error("{0} exists. Name another place with -f, or replace it with --overwrite")]
@@ -27,7 +27,7 @@ pub enum PackError {
     Stopped,
 }
 
-/// Where a recording will lie. What was begun and not finished goes when this is dropped.
+/// Where a bundle will lie. What was begun and not finished goes when this is dropped.
 #[derive(Debug)]
 pub struct Place {
     path: PathBuf,
@@ -61,7 +61,7 @@ impl Place {
             match form(path) {
                 Some(form) => Begun::File(beside.tempfile_in(above).map_err(failed)?, form),
                 None => {
-                    // A recording is for whoever made it.
+                    // A bundle is for whoever made it.
                     #[cfg(unix)]
                     beside.permissions(std::os::unix::fs::PermissionsExt::from_mode(0o700));
                     Begun::Folder(beside.tempdir_in(above).map_err(failed)?)
@@ -84,7 +84,7 @@ impl Place {
         matches!(self.begun, Begun::Stdout)
     }
 
-    /// Where the table of what was replaced lies: beside the recording, never in it.
+    /// Where the table of what was replaced lies: beside the bundle, never in it.
     pub fn table(path: &Path) -> PathBuf {
         path.with_file_name(format!("{}.replaced.tsv", top(path)))
     }
@@ -144,7 +144,7 @@ impl Place {
     }
 }
 
-/// The archive that a name stands for; none for a folder.
+/// The archive that a name stands for; none for a directory.
 fn form(path: &Path) -> Option<Form> {
     let name = path.file_name()?.to_str()?;
     if name.ends_with(".tar.gz") || name.ends_with(".tgz") {
@@ -154,7 +154,7 @@ fn form(path: &Path) -> Option<Form> {
     }
 }
 
-/// The one folder in an archive, named after it.
+/// The one directory in an archive, named after it.
 fn top(path: &Path) -> String {
     let name = path.file_name().map(|name| name.to_string_lossy().into_owned()).unwrap_or_default();
     let ends = [".tar.gz", ".tgz", ".tar"];
@@ -237,7 +237,7 @@ pub fn write_private(path: &Path, content: &[u8]) -> io::Result<()> {
     options.open(path)?.write_all(content)
 }
 
-/// Moves a folder to its place. An older recording there steps aside first, and back if that fails.
+/// Moves a directory to its place. An older recording there steps aside first, and back if that fails.
 fn take_place(folder: TempDir, path: &Path, overwrite: bool) -> io::Result<()> {
     if !overwrite || !path.exists() {
         fs::rename(folder.path(), path)?;

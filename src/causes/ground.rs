@@ -19,7 +19,7 @@ pub(super) struct Ground<'g> {
     outcomes: HashMap<State, Vec<&'g Outcome>>,
     by_state: HashMap<State, Vec<usize>>,
     by_thing: HashMap<Thing, Vec<usize>>,
-    /// The accounts that lack a right, by what each finding quotes.
+    /// The accounts that lack a permission, by what each finding quotes.
     accounts: Vec<BTreeSet<(&'g str, &'g str)>>,
 }
 

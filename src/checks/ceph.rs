@@ -1,8 +1,9 @@
 //! Data and services.
 
-mod bad_copy;
+mod bad_replica;
 pub mod bucket_claim_pending;
 pub mod bucket_claimed_twice;
+pub(crate) mod changed_options;
 mod crowded;
 pub mod dashboard_port;
 mod dashboard_services;
@@ -18,7 +19,7 @@ mod mds_trouble;
 mod mds_unowned;
 pub mod mgr_down;
 pub mod mgr_module_error;
-mod mgr_unheard;
+mod mgr_unreachable;
 mod mirror_status;
 pub mod mirroring_unhealthy;
 mod one_host;
@@ -39,7 +40,6 @@ pub mod rgw_down;
 pub(crate) mod rule_limit;
 mod serving;
 mod trimming;
-pub(crate) mod tuned;
 mod unreported;
 pub mod warning_muted;
 
@@ -93,7 +93,7 @@ fn is_osd_down(code: &str) -> bool {
     kind.is_some_and(|kind| kind.is_empty() || kind.strip_prefix('_').is_some_and(|kind| !kind.contains('_')))
 }
 
-/// A muted code is somebody's decision.
+/// A muted code is someone's decision.
 pub(crate) fn is_muted(health: &Health, code: &str) -> bool {
     health.checks.get(code).is_some_and(|check| check.muted)
 }

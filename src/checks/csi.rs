@@ -24,10 +24,10 @@ mod fault;
 mod file_limits;
 pub mod host_port_conflict;
 mod kept_away;
-mod kept_claim;
 mod kept_mount;
 mod kernel_client;
 mod kubelet_directory;
+mod lingering_pvc;
 pub mod mount_failing;
 mod mount_options;
 pub mod node_plugin_unhealthy;
@@ -173,7 +173,7 @@ pub(crate) fn is_plugin(name: &str) -> bool {
     name.contains(".csi.ceph.com-") || classic.iter().any(|prefix| name.starts_with(prefix))
 }
 
-/// The driver as an object, which is what a broken controller and a claim that waits for it share.
+/// The driver as an object, which is what a broken controller and a PVC that waits for it share.
 pub(crate) fn driver_object(driver: &str) -> ObjectRef {
     ObjectRef::new(kinds::CSI_DRIVER, "", driver)
 }
@@ -189,7 +189,7 @@ pub(crate) fn ceph_classes<'s>(facts: &Facts<'s>) -> Result<BTreeMap<&'s str, &'
     Ok(classes)
 }
 
-/// StorageClasses as objects: what a claim that fails shares with the reason why it does.
+/// StorageClasses as objects: what a PVC that fails shares with the reason why it does.
 pub(crate) fn class_objects<'c>(classes: impl IntoIterator<Item = &'c StorageClass>) -> Vec<ObjectRef> {
     let names: BTreeSet<&str> = classes.into_iter().map(|class| class.metadata.name.as_str()).collect();
     names.into_iter().map(|name| ObjectRef::new(kinds::STORAGE_CLASS, "", name)).collect()
@@ -230,7 +230,7 @@ pub(crate) fn not_ready_since(pod: &Pod) -> Option<Timestamp> {
     since.or(pod.metadata.deletion_timestamp).or(pod.metadata.creation_timestamp)
 }
 
-/// Whether a pod that was not well a moment ago is ready by now, or may well become so by itself.
+/// Whether a pod that was not healthy a moment ago is ready by now, or may well become so by itself.
 pub(crate) fn may_pass(facts: &Facts<'_>, pod: &Pod) -> bool {
     let is_ready = pod.is_ready() && pod.metadata.deletion_timestamp.is_none();
     is_ready || is_young(facts, not_ready_since(pod))

@@ -1,7 +1,7 @@
 //! Monitors.
 
 pub mod all_mons_down;
-mod ends;
+mod exits;
 pub mod mon_bind_address;
 pub mod mon_count_unsafe;
 pub mod mon_disk_low;
@@ -128,7 +128,7 @@ pub(crate) fn is_joining(facts: &Facts<'_>, pod: &Pod) -> bool {
     started.is_some() && !older(facts, started, JOINING)
 }
 
-/// Whether it is expected that this monitor is out: it was started moments ago, or waits for a node that somebody works
+/// Whether it is expected that this monitor is out: it was started moments ago, or waits for a node that someone works
 /// on. Where that cannot be seen it is not.
 pub(crate) fn is_expected(facts: &Facts<'_>, mon: Option<&Mon<'_>>, node: Option<&str>) -> Result<bool, Gap> {
     let planned = in_maintenance(facts)?;

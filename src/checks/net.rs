@@ -86,7 +86,7 @@ impl StorageNetwork<'_> {
         self.attachment.map(NetworkAttachment::ipam).unwrap_or_default()
     }
 
-    /// A blind spot, where a recording has masked its addresses.
+    /// A blind spot, where a bundle has masked its addresses.
     fn masked(&self) -> Option<Unknown> {
         self.ipam().is_masked().then(|| masked(kinds::NETWORK_ATTACHMENT, &self.selection.ns, &self.selection.name))
     }

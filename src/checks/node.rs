@@ -8,6 +8,7 @@ pub mod cni_not_ready;
 pub mod daemon_unschedulable;
 pub mod daemon_volume_failing;
 pub mod drain_blocked;
+mod externally_killed;
 mod gone_host;
 pub mod host_limits;
 pub mod image_pull_failing;
@@ -30,7 +31,6 @@ pub(crate) mod quantity;
 pub mod restarts_repeatedly;
 mod scheduler;
 pub mod service_proxy_down;
-mod shot;
 mod source;
 pub(crate) mod taints;
 
@@ -66,7 +66,7 @@ pub(crate) fn rook_pods<'s>(facts: &Facts<'s>) -> Result<RookPods<'s>, Gap> {
     ];
     let tables = facts.each(tables, |facts, table| table(facts))?;
     let rows = tables.seen.iter().flat_map(|(_, rows)| rows.iter());
-    // Drivers that somebody installed without Rook may share their namespace with those of other storage.
+    // Drivers that someone installed without Rook may share their namespace with those of other storage.
     let plugins = if facts.is_without_rook() { Some(plugins(&facts.fresh())?) } else { None };
     let is_ours = |row: &&PodRow| match &plugins {
         Some(plugins) => plugins.iter().any(|plugin| plugin.owns(row)),

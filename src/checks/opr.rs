@@ -65,7 +65,7 @@ pub(crate) const OPERATOR_CONFIG: &str = "rook-ceph-operator-config";
 pub(crate) const OWN_NAMESPACE_ONLY: &str = "ROOK_CURRENT_NAMESPACE_ONLY";
 
 /// Whether an operator looks after the CephClusters of a namespace; none if its setting comes from a place
-/// that is not read, such as a ConfigMap of somebody else.
+/// that is not read, such as a ConfigMap of someone else.
 pub(crate) fn watches(facts: &Facts<'_>, operator: &Deployment, ns: &str) -> Result<Option<bool>, Gap> {
     let home = &operator.metadata.namespace;
     if home == ns {

@@ -81,7 +81,7 @@ pub(crate) fn central_object(ns: &str, pods: &[Pod]) -> ObjectRef {
     owner.map_or(object.clone(), |owner| ObjectRef { kind: owner.kind.clone(), ..object })
 }
 
-/// The log of the kube-ovn-controller that leads, with its pod's name. None if none leads that is well, which
+/// The log of the kube-ovn-controller that leads, with its pod's name. None if none leads that is healthy, which
 /// OVN004 reports.
 pub(crate) fn leader_log<'s>(facts: &Facts<'s>, ns: &str) -> Result<Option<(&'s str, &'s Log)>, Gap> {
     let lease = facts.object::<Lease>(ns, "kube-ovn-controller");

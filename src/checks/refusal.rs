@@ -1,4 +1,4 @@
-//! What the API server refuses to a service account, and how the account gets the right.
+//! What the API server refuses to a service account, and how the account gets the permission.
 
 pub(crate) mod misbound;
 mod roles;

@@ -7,9 +7,18 @@ use clap::{Arg, Command};
 const OFTEN_USED: &[&str] =
     &["namespace", "bundle", "context", "example", "only", "timeline", "output", "lang", "verbose", "quiet"];
 
+/// The commands by task, as kubectl groups its own.
+const GROUPS: &[(&str, &[&str])] = &[
+    ("Troubleshooting Commands", &["diagnose", "why", "trace", "probe", "explain"]),
+    ("Maintenance Commands", &["fix", "preflight", "watch"]),
+    ("Bundle Commands", &["capture", "diff", "serve", "examples"]),
+    ("Automation Commands", &["guard", "publish", "manifests", "rbac", "suppress", "mcp"]),
+    ("Other Commands", &["checks", "schema", "completion", "version"]),
+];
+
 /// Lines to be typed as they are.
 const EXAMPLES: &[(&str, &[&str])] = &[
-    ("rookdoctor", &["--example story5-kubeovn-after-reboot", "fix OVN007 --dry-run"]),
+    ("rookdoctor", &["--example kubeovn-after-reboot", "fix OVN007 --dry-run"]),
     ("why", &["why osd.3", "why pvc/data"]),
     ("trace", &["trace data-postgres-0 -n shop", "trace osd.7"]),
     ("watch", &["watch", "watch --follow", "watch --timeout 20m -o json"]),
@@ -59,7 +68,26 @@ pub(super) fn shortened(command: Command) -> Command {
     let program = command.get_bin_name().unwrap_or_default().to_owned();
     let after = examples("rookdoctor", &program);
     let after = format!("{after}\n\nAll flags and exit codes: {program} diagnose --help");
-    command.mut_args(rare).after_help(after).mut_subcommands(|sub| with_own_flags(sub, &shared, &program))
+    // clap has one heading for all commands, so they are hidden and listed by the template.
+    let layout = super::LAYOUT.replace("{all-args}", &format!("{}{{all-args}}", groups(&command)));
+    command
+        .mut_args(rare)
+        .override_usage(format!("{program} [OPTIONS] [COMMAND]"))
+        .help_template(layout)
+        .after_help(after)
+        .mut_subcommands(|sub| with_own_flags(sub, &shared, &program).hide(true))
+}
+
+fn groups(command: &Command) -> String {
+    let (header, literal) = (command.get_styles().get_header(), command.get_styles().get_literal());
+    let line = |name: &&str| {
+        let about = command.find_subcommand(name)?.get_about()?;
+        Some(format!("  {literal}{name:10}{literal:#}  {about}\n"))
+    };
+    let group = |(title, names): &(&str, &[&str])| {
+        format!("{header}{title}:{header:#}\n{}\n", names.iter().filter_map(line).collect::<String>())
+    };
+    GROUPS.iter().map(group).collect()
 }
 
 /// What a command does not define itself clap would take over from the whole, shown or not as it is there.
@@ -91,6 +119,17 @@ mod tests {
     use std::ffi::OsString;
 
     use super::*;
+
+    #[test]
+    fn every_command_is_in_one_group() {
+        let command = <crate::cli::Cli as clap::CommandFactory>::command();
+        let visible = command.get_subcommands().filter(|sub| !sub.is_hide_set());
+        let mut visible: Vec<&str> = visible.map(Command::get_name).collect();
+        let mut grouped: Vec<&str> = GROUPS.iter().flat_map(|(_, names)| *names).copied().collect();
+        visible.sort_unstable();
+        grouped.sort_unstable();
+        assert_eq!(grouped, visible);
+    }
 
     #[test]
     fn every_example_is_understood() {

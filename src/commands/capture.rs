@@ -1,4 +1,4 @@
-//! `capture`: records a live cluster in a file or a folder.
+//! `capture`: records a live cluster in a file or a directory.
 
 mod issue;
 
@@ -150,7 +150,7 @@ fn record(cli: &Cli, flags: &Capture, runtime: &Runtime, progress: &Progress) ->
     Ok((summary, exit))
 }
 
-/// What stands for what, beside the recording.
+/// What stands for what, beside the bundle.
 fn keep_names(path: &Path, captured: &Captured, overwrite: bool) -> Result<(), Failed> {
     if overwrite && path.is_file() {
         std::fs::remove_file(path)?;

@@ -13,9 +13,9 @@ use futures::FutureExt;
 use futures::future::BoxFuture;
 
 use self::wait::Waiting;
-use super::asking::Question;
 use super::opening::{Target, interruptible, open_all, target, to_diagnose};
 use super::progress::Progress;
+use super::question::Question;
 use crate::cli::{Cli, Format, Output};
 use crate::exit::{Exit, Failed};
 use crate::overview;
@@ -87,7 +87,7 @@ pub(super) fn human(cli: &Cli, screen: &Screen, document: &Document) -> String {
     pages.join("\n")
 }
 
-/// The folder of a file that is to be written, which this program does not make.
+/// The directory of a file that is to be written, which this program does not make.
 pub(super) fn has_folder(path: &Path) -> anyhow::Result<()> {
     let folder = path.parent().filter(|folder| !folder.as_os_str().is_empty()).unwrap_or(Path::new("."));
     let (file, folder) = (path.display(), folder.display());

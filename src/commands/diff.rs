@@ -8,9 +8,9 @@ use std::time::Instant;
 use futures::future::join_all;
 use serde_json::Value;
 
-use super::asking::{Asked, Question};
 use super::opening::{Target, open, or_interrupt, recording, target};
 use super::progress::Progress;
+use super::question::{Diagnosed, Question};
 use crate::cli::{Cli, Diff};
 use crate::decode::decoded;
 use crate::diagnosis::ask;
@@ -117,7 +117,7 @@ async fn looks(
 ) -> Result<Vec<Look>, Failed> {
     let started = Instant::now();
     let opened = open(target, question.scope.timeout).await?;
-    let Asked { diagnoses, reports } = question.ask(&opened, started, progress).await?;
+    let Diagnosed { diagnoses, reports } = question.ask(&opened, started, progress).await?;
     let from = match path {
         Some(path) => path.display().to_string(),
         None => opened.context.clone().unwrap_or_else(|| "the live cluster".to_owned()),

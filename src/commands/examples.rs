@@ -1,4 +1,4 @@
-//! `examples`: the recorded clusters in this program.
+//! `examples`: the built-in bundles.
 
 use serde::Serialize;
 
@@ -8,22 +8,26 @@ use crate::page::{Ink, Page};
 use crate::screen::Screen;
 
 #[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
 struct Example {
     name: &'static str,
+    short_name: &'static str,
     about: &'static str,
 }
 
 pub(super) fn run(format: Format, screen: &Screen) -> anyhow::Result<()> {
-    let examples: Vec<Example> =
-        ALL.iter().map(|example| Example { name: example.name, about: example.about }).collect();
+    let examples: Vec<Example> = ALL
+        .iter()
+        .map(|example| Example { name: example.name, short_name: example.short_name(), about: example.about })
+        .collect();
     super::print(screen, format, &examples, |examples| human(examples, screen.width))
 }
 
 fn human(examples: &[Example], width: usize) -> String {
-    let longest = examples.iter().map(|example| example.name.len()).max().unwrap_or_default();
+    let longest = examples.iter().map(|example| example.short_name.len()).max().unwrap_or_default();
     let mut page = Page::new(width);
     for example in examples {
-        let name = format!("{:longest$}  ", example.name);
+        let name = format!("{:longest$}  ", example.short_name);
         page.hang(&[(Ink::Command, &name)], Ink::Plain, example.about);
     }
     page.blank();

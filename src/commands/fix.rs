@@ -2,7 +2,7 @@
 
 mod listing;
 mod past;
-mod under_way;
+mod running;
 
 use std::io::{self, IsTerminal};
 use std::sync::{Mutex, PoisonError};
@@ -11,8 +11,8 @@ use futures::future::join_all;
 use serde::Serialize;
 use serde_json::{Value, json};
 
-pub(super) use self::under_way::answer;
-use self::under_way::{Going, apply};
+pub(super) use self::running::answer;
+use self::running::{Going, apply};
 use super::opening::{Opened, Reach, is_there, open, or_interrupt, scope, target};
 use super::progress::Progress;
 use crate::check::Check;
@@ -149,7 +149,7 @@ impl<'s> Session<'s> {
 }
 
 impl Session<'_> {
-    /// Writes down what was seen, for the next time. What a recording shows proves nothing later.
+    /// Writes down what was seen, for the next time. What a bundle shows proves nothing later.
     fn remember(&self, diagnosis: &Diagnosis, seen: Vec<String>) -> Result<(), Failed> {
         let Some(live) = self.opened.live().filter(|_| self.remembers) else { return Ok(()) };
         let sighted = What::Sighted { cluster: ClusterId::of(diagnosis), seen };
@@ -216,7 +216,7 @@ async fn of_check(session: &Session<'_>, flags: &Fix, check: &'static Check) -> 
     each(session, flags, wanted).await
 }
 
-/// One after the other: the second is planned when the first is well. Where a person must act, the others go on.
+/// One after the other: the second is planned when the first is healthy. Where a person must act, the others go on.
 async fn each(session: &Session<'_>, flags: &Fix, wanted: Vec<(&Diagnosis, &Placed)>) -> Result<Exit, Failed> {
     let mut ended = Exit::Healthy;
     for (diagnosis, placed) in wanted {
@@ -402,7 +402,7 @@ async fn shown(
     })
 }
 
-/// Asks on a terminal; a script says so with `--yes`, which does not cover what cannot be taken back.
+/// Asks on a terminal; a script says so with `--yes`, which does not cover what cannot be rolled back.
 async fn confirmed(session: &Session<'_>, yes: bool, risk: Risk, placed: &Placed) -> Result<bool, Failed> {
     let terminal = io::stdin().is_terminal() && session.cli.output.output == Format::Human;
     if yes && risk != Risk::Irreversible {
@@ -419,7 +419,7 @@ async fn confirmed(session: &Session<'_>, yes: bool, risk: Risk, placed: &Placed
             }
             Risk::Safe | Risk::Disruptive => say!("Apply? [y]es / [n]o / [e]xplain: "),
         };
-        let answer = under_way::answer(&question.told(session.lang)).await?;
+        let answer = running::answer(&question.told(session.lang)).await?;
         match (risk, answer.as_str()) {
             (Risk::Irreversible, answer) => return Ok(answer == name),
             (_, "y" | "yes") => return Ok(true),

@@ -1,4 +1,4 @@
-//! `guard`: mends what was allowed by name, until it is stopped.
+//! `guard`: fixes what was allowed by name, until it is stopped.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};

@@ -19,7 +19,7 @@ use crate::rbac::{Places, Reach, Role};
 use crate::report::json;
 use crate::screen::Screen;
 
-/// Where Rook is installed unless somebody chose otherwise.
+/// Where Rook is installed unless someone chose otherwise.
 const ROOK: &str = "rook-ceph";
 
 pub(super) fn run(cli: &Cli, flags: &Manifests, screen: &Screen) -> Result<Exit, Failed> {

@@ -14,9 +14,9 @@ use rmcp::{ErrorData, ServerHandler, serve_server};
 use serde_json::{Value, json};
 use tokio::io::DuplexStream;
 
-use super::asking::Question;
 use super::opening::target;
 use super::progress::Progress;
+use super::question::Question;
 use super::{diagnose, explain, fix, why};
 use crate::clean::{SENTENCE, clean};
 use crate::cli::{Cli, Connection, Format};

@@ -30,7 +30,7 @@ pub(super) enum Target {
     Live(Box<Options>),
 }
 
-/// What may hold recorded clusters, not opened yet.
+/// What may hold bundles, not opened yet.
 pub(super) struct Recording {
     name: String,
     open: Box<dyn FnOnce() -> Result<Vec<Recorded>, Failed> + Send>,
@@ -79,7 +79,7 @@ pub(super) struct Opened {
     pub context: Option<String>,
     /// The namespace of the context.
     pub namespace: Option<String>,
-    /// What is to be said of a recording.
+    /// What is to be said of a bundle.
     pub notes: Vec<Text>,
 }
 
@@ -123,7 +123,7 @@ impl Opened {
         }
     }
 
-    /// Who wrote the recording, if it is one of another tool.
+    /// Who wrote the bundle, if it is one of another tool.
     pub fn format(&self) -> Option<Format> {
         match &self.cluster {
             Reached::Recorded(bundle) => bundle.format(),
@@ -131,14 +131,14 @@ impl Opened {
         }
     }
 
-    /// What was read of it, if somebody pasted it.
+    /// What was read of it, if someone pasted it.
     pub fn pieces(&self) -> Option<&Pieces> {
         let Reached::Recorded(bundle) = &self.cluster else { return None };
         let notes = bundle.tree().notes()?;
         (notes.format == Format::Pieces).then_some(&notes.pieces)
     }
 
-    /// The cluster itself, which can be changed; a recording cannot.
+    /// The cluster itself, which can be changed; a bundle cannot.
     pub fn live(&self) -> Option<&Live> {
         match &self.cluster {
             Reached::Live(live) => Some(live),
@@ -158,7 +158,7 @@ pub(super) fn to_diagnose(cli: &Cli) -> Options {
     Options { no_exec: cli.choice.no_exec, namespace, ..cli.source.options() }
 }
 
-/// The recorded cluster that is meant, if one is.
+/// The bundle that is meant, if one is.
 pub(super) fn recording(bundle: Option<&Path>, example: Option<&str>) -> Result<Option<Recording>, Failed> {
     if let Some(name) = example {
         let example = examples::find(name).ok_or_else(|| Failed::usage(no_example(name)))?;
@@ -171,7 +171,7 @@ pub(super) fn recording(bundle: Option<&Path>, example: Option<&str>) -> Result<
 }
 
 fn no_example(name: &str) -> anyhow::Error {
-    let near = lookup::near(name, examples::ALL.iter().map(|example| example.name));
+    let near = lookup::near(name, examples::ALL.iter().flat_map(|example| [example.short_name(), example.name]));
     anyhow::anyhow!("no example is called \"{name}\"{}; see `kubectl rookdoctor examples`", lookup::hint(&near))
 }
 
@@ -185,14 +185,14 @@ pub(super) fn scope(flags: &SourceFlags) -> Scope {
     }
 }
 
-/// A recorded cluster; where there are several, its name stands for a context.
+/// A bundle; where there are several, its name stands for a context.
 fn recorded(recorded: Recorded, is_one: bool) -> Opened {
     let (context, notes) = ((!is_one).then(|| recorded.name.clone()), recorded.notes());
     let cluster = Reached::Recorded(Box::new(recorded.bundle));
     Opened { cluster, kind: SourceKind::Bundle, context, namespace: None, notes }
 }
 
-/// Every cluster that is meant: a recording may hold several.
+/// Every cluster that is meant: a bundle may hold several.
 pub(super) async fn open_all(target: Target, at_most: Duration) -> Result<Vec<Opened>, Failed> {
     match target {
         Target::Recorded(recording) => {

@@ -2,11 +2,11 @@
 
 use std::time::{Duration, Instant};
 
-use super::asking::Question;
 use super::diagnose::{human, replace};
 use super::opening::{interruptible, open, target};
 use super::print;
 use super::progress::Progress;
+use super::question::Question;
 use crate::cli::{Cli, Publish};
 use crate::exit::{Exit, Failed};
 use crate::publish::push::Gateway;

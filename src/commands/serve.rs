@@ -1,4 +1,4 @@
-//! `serve`: a recorded cluster as a Kubernetes API on the loopback, until it is interrupted.
+//! `serve`: a bundle as a Kubernetes API on the loopback, until it is interrupted.
 
 use std::path::Path;
 use std::sync::Arc;
@@ -16,6 +16,7 @@ use crate::facts::{Answer, Fact, Select, Source, kinds};
 use crate::screen::Screen;
 use crate::serve::Server;
 use crate::serve::kubeconfig::{kubeconfig, write};
+use crate::shell::quoted;
 
 /// Being interrupted is how it ends: the status is 130, as of `kubectl proxy`, and nothing is said of it.
 pub(super) fn run(cli: &Cli, flags: &Serve, screen: &Screen) -> Result<Exit, Failed> {
@@ -41,7 +42,7 @@ pub(super) fn run(cli: &Cli, flags: &Serve, screen: &Screen) -> Result<Exit, Fai
 
 async fn serve(recording: Recording, name: String, flags: Serve, screen: Screen) -> Result<Exit, Failed> {
     let bundle = tokio::task::spawn_blocking(|| recording.one()).await.context("the bundle could not be read")??.bundle;
-    // First of all the port, so that no kubeconfig leads to somebody else.
+    // First of all the port, so that no kubeconfig leads to someone else.
     let listener = TcpListener::bind(("127.0.0.1", flags.port)).await.map_err(|error| {
         let text = format!(
             "cannot listen on 127.0.0.1:{}: {error}. Name another port, or none for any that is free",
@@ -115,16 +116,6 @@ fn context_name(name: &str) -> String {
     let is_plain = |c: char| c.is_ascii_alphanumeric() || "-_.".contains(c);
     let name: String = name.chars().map(|c| if is_plain(c) { c } else { '-' }).take(60).collect();
     format!("recorded-{}", name.trim_matches(['-', '.']))
-}
-
-/// A word for a shell.
-fn quoted(text: &str) -> String {
-    let is_plain = |c: char| c.is_alphanumeric() || "-_./:,+@%".contains(c);
-    if !text.is_empty() && text.chars().all(is_plain) {
-        text.to_owned()
-    } else {
-        format!("'{}'", text.replace('\'', "'\\''"))
-    }
 }
 
 #[cfg(test)]

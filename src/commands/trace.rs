@@ -6,9 +6,9 @@ use std::time::Instant;
 
 use serde::Serialize;
 
-use super::asking::Question;
 use super::opening::{interruptible, open, target};
 use super::progress::Progress;
+use super::question::Question;
 use crate::check::Severity;
 use crate::clean::{SENTENCE, clean};
 use crate::cli::Cli;
@@ -54,7 +54,7 @@ struct Step<'t> {
     part: Part,
     name: &'t str,
     state: &'static str,
-    /// Of one that is not well: critical where the volume cannot be used for it.
+    /// Of one that is not healthy: critical where the volume cannot be used for it.
     severity: Option<Severity>,
     said: String,
 }

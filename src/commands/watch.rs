@@ -9,9 +9,9 @@ use tokio::task::JoinHandle;
 use tokio::time::{Instant, sleep, sleep_until};
 
 use self::show::Show;
-use super::asking::Question;
 use super::opening::{Opened, Target, interruptible, open, target, to_diagnose};
 use super::progress::Progress;
+use super::question::Question;
 use crate::cli::{Cli, Watch};
 use crate::diagnosis::{Scope, ask_each};
 use crate::exit::{Exit, Failed};
@@ -91,14 +91,14 @@ impl Watching {
         };
         self.progress.clear();
         self.show.verdict(&document)?;
-        // Who waited for something that is not there must not be told that all is well.
+        // Who waited for something that is not there must not be told that all is healthy.
         Ok(match (document.exit(), end) {
             (Exit::Healthy, End::Timeout) => Exit::Warning,
             (exit, _) => exit,
         })
     }
 
-    /// A recorded cluster, or none that could be reached: it does not move.
+    /// A bundle, or none that could be reached: it does not move.
     async fn once(&mut self, opened: &Opened) -> Result<Document, Failed> {
         let (cluster, trips) = self.look(opened.source()).await?;
         let now = opened.source().now();
@@ -224,7 +224,7 @@ impl Doctor {
         }));
     }
 
-    /// Waits for the diagnosis that is under way; for ever if there is none.
+    /// Waits for the diagnosis that is under way; forever if there is none.
     async fn answer(&mut self) -> Option<Cause> {
         match &mut self.work {
             Some(work) => {

@@ -4,9 +4,9 @@ use std::time::{Duration, Instant};
 
 use serde::Serialize;
 
-use super::asking::Question;
 use super::opening::{Opened, Target, interruptible, open, target};
 use super::progress::Progress;
+use super::question::Question;
 use crate::check::Severity;
 use crate::cli::Cli;
 use crate::diagnosis::{Diagnosis, ask};
@@ -52,7 +52,7 @@ pub(super) fn run(cli: &Cli, typed: &str, screen: &Screen) -> Result<Exit, Faile
     let mut target = target(cli)?;
     let ns = cli.source.namespace.clone();
     if let Target::Live(options) = &mut target {
-        // Where somebody who may not look into all namespaces looks for the CephCluster.
+        // Where someone who may not look into all namespaces looks for the CephCluster.
         options.namespace.clone_from(&ns);
     }
     let progress = Progress::start(screen);

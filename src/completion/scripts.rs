@@ -14,7 +14,7 @@ const KUBECTL: &str = "\
 exec kubectl-rookdoctor complete -- \"$@\" 2>/dev/null
 ";
 
-/// From a folder of `fpath`, zsh loads the file when completion is asked for the first time, and that is answered too.
+/// From a directory of `fpath`, zsh loads the file when completion is asked for the first time, and that is answered too.
 const AUTOLOADED: &str = "\
 if [[ ${funcstack[1]} == _kubectl-rookdoctor ]]; then _clap_dynamic_completer_kubectl_rookdoctor; fi
 ";

@@ -44,7 +44,7 @@ pub(super) fn added(command: Command, source: Arc<Option<Flags>>, name: Option<S
     let command = add(command, "namespace", live(kinds::NAMESPACE));
     let command = add(command, "operator_namespace", live(kinds::NAMESPACE));
     let command = add(command, "cluster_name", live(kinds::CEPH_CLUSTER));
-    let command = add(command, "example", completer(|_| recorded()));
+    let command = add(command, "example", completer(example_names));
     let command = add(command, "only", completer(checks_and_areas));
     let command = add(command, "skip", completer(checks_and_areas));
     let command = add(command, "output", completer(move |_| formats(name.as_deref())));
@@ -96,7 +96,7 @@ fn checks(typed: &str) -> Names {
     codes.chain(names).map(|(name, about)| (name.to_owned(), about.to_owned())).collect()
 }
 
-/// Those whose findings may be mended while nobody is there.
+/// Those whose findings may be fixed while nobody is there.
 fn guarded(_: &str) -> Names {
     let may = |check: &&&Check| plans::reach(check).is_some_and(|reach| !matches!(reach, Reach::Attended(_)));
     checks::ALL.iter().filter(may).map(|check| (check.code.to_owned(), check.name.to_owned())).collect()
@@ -107,8 +107,10 @@ fn checks_and_areas(typed: &str) -> Names {
     areas.chain(checks(typed)).collect()
 }
 
-fn recorded() -> Names {
-    examples::ALL.iter().map(|example| (example.name.to_owned(), example.about.to_owned())).collect()
+/// The `story…` aliases are offered only once they are being typed.
+fn example_names(typed: &str) -> Names {
+    let name = |it: &examples::Example| if typed.starts_with("st") { it.name } else { it.short_name() };
+    examples::ALL.iter().map(|example| (name(example).to_owned(), example.about.to_owned())).collect()
 }
 
 fn formats(command: Option<&str>) -> Names {

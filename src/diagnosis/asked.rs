@@ -9,7 +9,7 @@ use crate::facts::{Fact, Facts, Gap};
 use crate::reading::{self, Depth};
 
 #[derive(Default)]
-pub(super) struct Asked {
+pub(super) struct Answers {
     /// The findings of each check, with how far each was read on from.
     answers: BTreeMap<usize, Vec<(Finding, Option<Depth>)>>,
 }
@@ -19,7 +19,7 @@ fn id(check: &'static Check) -> usize {
     std::ptr::from_ref(check).addr()
 }
 
-impl Asked {
+impl Answers {
     /// The checks that have not answered yet, each with what stops it.
     pub fn ask(&mut self, checks: &[&'static Check], facts: &Facts<'_>) -> Vec<(&'static Check, BTreeSet<Fact>)> {
         let open: Vec<&'static Check> =

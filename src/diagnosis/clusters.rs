@@ -56,7 +56,7 @@ fn is_wanted(cluster: &Cluster, scope: &Scope) -> bool {
         && scope.cluster_name.as_ref().is_none_or(|name| *name == cluster.name)
 }
 
-/// Where a recording cannot hold CephClusters, those that the Deployments of monitors say they belong to. An
+/// Where a bundle cannot hold CephClusters, those that the Deployments of monitors say they belong to. An
 /// external cluster has no monitors, so these are none.
 async fn of_daemons(reader: &mut Reader<'_>, namespace: Option<&str>, scope: &Scope) -> Vec<Cluster> {
     let select = || Select::label("app=rook-ceph-mon");
@@ -89,7 +89,7 @@ async fn of_daemons(reader: &mut Reader<'_>, namespace: Option<&str>, scope: &Sc
         .collect()
 }
 
-/// Where it is known that there is no CephCluster, the drivers that somebody installed without Rook, those of each namespace
+/// Where it is known that there is no CephCluster, the drivers that someone installed without Rook, those of each namespace
 /// by themselves. Their Ceph runs elsewhere.
 async fn without_rook(reader: &mut Reader<'_>, namespace: Option<&str>, scope: &Scope) -> Vec<Cluster> {
     let wanted = {

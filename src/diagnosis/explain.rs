@@ -30,7 +30,7 @@ pub(super) fn roots(facts: &Facts<'_>, findings: &mut [Placed], analyses: &mut A
             analysis.inherit(&placed.finding, effect);
         }
         let Placed { id, finding, .. } = &mut findings[at];
-        analysis.explain(facts, finding);
+        tracing::debug_span!("root cause", id).in_scope(|| analysis.explain(facts, finding));
         reading::date(facts, finding);
         analyses.insert(id.clone(), analysis);
     }

@@ -12,7 +12,7 @@ use tokio::time::Instant;
 
 use super::Scope;
 use super::answer::applies;
-use super::asked::Asked;
+use super::asked::Answers;
 use super::clusters::discover;
 use crate::check::Check;
 use crate::facts::{Cluster, Fact, Facts, Gap, Reading, Row, Source, Store, Unknown, Why};
@@ -40,7 +40,7 @@ pub(super) async fn read_all(
     checks: &[&'static Check],
     scope: &Scope,
 ) {
-    let mut asked: Vec<Asked> = views.iter().map(|_| Asked::default()).collect();
+    let mut asked: Vec<Answers> = views.iter().map(|_| Answers::default()).collect();
     loop {
         let mut wanted = BTreeSet::new();
         for (cluster, asked) in views.iter().zip(&mut asked) {
@@ -50,7 +50,7 @@ pub(super) async fn read_all(
         }
         wanted.retain(|fact| !reader.under_way.contains(fact));
         let is_last = wanted.is_empty() && reader.under_way.is_empty() && reader.rounds < ROUNDS;
-        if is_last && asked.iter_mut().map(Asked::begin_again).filter(|begins| *begins).count() > 0 {
+        if is_last && asked.iter_mut().map(Answers::begin_again).filter(|begins| *begins).count() > 0 {
             for (cluster, asked) in views.iter().zip(&mut asked) {
                 let facts = Facts::new(&reader.store, *cluster, reader.source.now(), namespace.as_deref());
                 wanted.extend(wants(&facts, checks, scope, asked));
@@ -219,7 +219,7 @@ fn longest_first(wanted: BTreeSet<Fact>) -> impl Iterator<Item = Fact> {
 }
 
 /// Everything that the checks still want: what they declare, and what stopped them.
-fn wants(facts: &Facts<'_>, checks: &[&'static Check], scope: &Scope, asked: &mut Asked) -> BTreeSet<Fact> {
+fn wants(facts: &Facts<'_>, checks: &[&'static Check], scope: &Scope, asked: &mut Answers) -> BTreeSet<Fact> {
     let mut wanted = BTreeSet::new();
     let mut want = |needs: &[Row], more: BTreeSet<Fact>| {
         wanted.extend(ahead(facts, needs).chain(more.into_iter().filter(|fact| !facts.knows(fact))));

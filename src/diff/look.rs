@@ -64,7 +64,7 @@ pub struct SeenFinding {
     pub summary: String,
     #[serde(default)]
     pub at: Vec<String>,
-    /// Somebody decided to live with it. Whatever stands there: null in older reports.
+    /// Someone decided to live with it. Whatever stands there: null in older reports.
     #[serde(default)]
     pub suppressed: Option<serde::de::IgnoredAny>,
 }

@@ -1,4 +1,4 @@
-//! What lies at a path, as trees of files: a folder, an archive, or archives in either; and loose texts, which may be
+//! What lies at a path, as trees of files: a directory, an archive, or archives in either; and loose texts, which may be
 //! pasted outputs. Hostile until proven otherwise.
 //!
 //! Nothing is ever unpacked to disk, no link is followed but the one that the user named, no path leads out of the root,
@@ -29,13 +29,13 @@ pub use super::tree::{File, LOG_BYTES, Tree};
 
 /// How much is read at once.
 const CHUNK: usize = 64 << 10;
-/// Files of all archives and folders together.
+/// Files of all archives and directories together.
 const ENTRIES: usize = 200_000;
 /// Archives in archives: a portal packs what was packed, and people pack that again.
 const DEPTH: usize = 3;
 /// One kind of packing around another.
 const LAYERS: usize = 3;
-/// Of all archives, unpacked; an honest must-gather is well below, a bomb is not.
+/// Of all archives, unpacked; an honest must-gather is healthy below, a bomb is not.
 const UNPACKED_BYTES: u64 = 8 << 30;
 
 const STANDARD_INPUT: &str = "-";
@@ -44,7 +44,7 @@ const TOO_LARGE: &str = "larger than 1 GiB, not read";
 const TOO_MUCH: &str = "the archive holds more than 1 GiB, compressed; not read";
 const LINK: &str = "a link or a device, not followed";
 
-/// Why a recording could not be opened.
+/// Why a bundle could not be opened.
 #[derive(Debug, thiserror::Error)]
 pub enum BundleError {
     #[error("cannot read {path}: {source}. Specify a directory, an archive, or pasted output")]
@@ -69,9 +69,9 @@ pub enum BundleError {
     Newer { found: u64 },
 }
 
-/// A folder or an archive.
+/// A directory or an archive.
 #[derive(Debug)]
-pub(super) struct Found {
+pub(super) struct Located {
     /// Its path within what was opened, which itself has an empty one.
     pub name: String,
     pub tree: Tree,
@@ -80,7 +80,7 @@ pub(super) struct Found {
 /// All that was found, and why archives within were refused.
 #[derive(Debug, Default)]
 pub(super) struct Contents {
-    pub found: Vec<Found>,
+    pub found: Vec<Located>,
     /// Texts that may be pasted outputs, named as trees are.
     pub texts: Vec<(String, Vec<u8>)>,
     pub refused: Vec<String>,
@@ -198,7 +198,7 @@ impl Opener {
                 }
                 Start::Stream => {
                     let tree = layout::stream(in_utf8(whole));
-                    self.contents.found.extend(tree.map(|tree| Found { name: name.to_owned(), tree }));
+                    self.contents.found.extend(tree.map(|tree| Located { name: name.to_owned(), tree }));
                     return Ok(());
                 }
                 Start::Text => {
@@ -214,7 +214,7 @@ impl Opener {
     /// A file of an archive that no layout has a place for: it may be an archive itself, or a text, which counts where
     /// there is no more than texts.
     fn within(&mut self, name: &str, reader: Box<dyn BufRead + '_>, depth: usize, takes_texts: bool) {
-        // What a recording keeps among its own files is part of it.
+        // What a bundle keeps among its own files is part of it.
         let is_part = layout::is_folder_of_one(name);
         if depth > DEPTH || (is_part && !takes_texts) {
             return;
@@ -283,7 +283,7 @@ pub(super) fn joined(name: &str, path: &str) -> String {
     parts.join("/")
 }
 
-/// A link may stand for a folder, and then nothing is known of what would be in it.
+/// A link may stand for a directory, and then nothing is known of what would be in it.
 fn put_link(tree: &mut Tree, path: String) {
     if !names::is_of_a_file(&path) {
         tree.damaged(format!("{}: {LINK}", path.escape_debug()));

@@ -28,7 +28,7 @@ pub(super) enum Body {
     Refused(&'static str),
 }
 
-/// A file of a folder, opened when it is read; or the one archive that all lie in.
+/// A file of a directory, opened when it is read; or the one archive that all lie in.
 #[derive(Debug)]
 pub(super) enum Disk {
     File(PathBuf),

@@ -1,11 +1,11 @@
-//! A recorded cluster as a source of facts: the layout that `oc adm inspect` and must-gather write, and what
+//! A bundle as a source of facts: the layout that `oc adm inspect` and must-gather write, and what
 //! `capture` adds below `rookdoctor/`.
 //!
 //! A file that is absent is unknown, unless the manifest says that its kind was read: then there was nothing. Where
 //! it says so of some namespaces only, the kind is unknown in all others, whatever was read of it there: a list over
 //! all namespaces has that flaw. What it says failed did fail, even where single objects lie in the bundle. What other
 //! tools wrote comes in this layout too, with notes in place of a manifest (see [`super::layout`]).
-//! A broken file is skipped; every answer that it belongs to says so. Of a recording that was cut off, what is there
+//! A broken file is skipped; every answer that it belongs to says so. Of a bundle that was cut off, what is there
 //! counts: only what may be in the lost part is unknown.
 
 mod objects;
@@ -36,7 +36,7 @@ use objects::{Objects, stem};
 const CRDS: &str = "cluster-scoped-resources/apiextensions.k8s.io/customresourcedefinitions";
 const CRD: &str = "customresourcedefinitions.apiextensions.k8s.io";
 
-/// A recorded cluster.
+/// A bundle.
 pub struct Bundle {
     tree: Tree,
     manifest: Manifest,
@@ -127,7 +127,7 @@ impl Bundle {
         Ok(self.reading(Answer::Kinds(served), flaws))
     }
 
-    /// The kinds of the CRD folder. A CRD is named `<plural>.<group>`.
+    /// The kinds of the CRD directory. A CRD is named `<plural>.<group>`.
     fn crds(&self) -> (BTreeSet<String>, Vec<Why>) {
         let (mut served, mut flaws) = (BTreeSet::new(), Vec::new());
         let folder = format!("{CRDS}/");
@@ -234,7 +234,7 @@ impl Bundle {
         Ok(self.reading(Answer::Text(end_of_log(&log).to_vec()), Vec::new()))
     }
 
-    /// As a capture keeps them, or from a log that somebody recorded whole.
+    /// As a capture keeps them, or from a log that someone recorded whole.
     fn file_errors(&self, fact: &Fact, folder: &str, previous: bool) -> Result<Reading, Why> {
         match self.text(&format!("{folder}/{}", file_errors::name(previous)))? {
             Some(lines) => Ok(self.reading(Answer::Text(lines), Vec::new())),

@@ -7,7 +7,7 @@ use std::sync::LazyLock;
 
 use aho_corasick::AhoCorasick;
 
-/// In the words of C libraries, of Go, Java, Python and Node.js, and of databases that look at their folder before they start.
+/// In the words of C libraries, of Go, Java, Python and Node.js, and of databases that look at their directory before they start.
 const WORDS: &[&str] = &[
     "permission denied",
     "operation not permitted",
@@ -68,7 +68,7 @@ pub fn name(previous: bool) -> &'static str {
     if previous { "previous-file-errors.log" } else { "current-file-errors.log" }
 }
 
-/// What MySQL says at each start of a folder that it passes over.
+/// What MySQL says at each start of a directory that it passes over.
 const HARMLESS: &str = "Invalid (old?) table or database name";
 /// Of a run only what it said last tells of its end.
 const LAST: usize = 40;

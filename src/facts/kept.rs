@@ -1,4 +1,4 @@
-//! Objects that stay where they lie in a recording until somebody reads them: as values they take ten times as much.
+//! Objects that stay where they lie in a bundle until someone reads them: as values they take ten times as much.
 
 use std::sync::Arc;
 
@@ -9,13 +9,13 @@ use super::items::Entry;
 use super::select::Selector;
 use super::tree::File;
 
-/// An object of a recording, not parsed.
+/// An object of a bundle, not parsed.
 #[derive(Clone, Debug)]
 pub struct Kept {
     file: Arc<File>,
     /// Its place in the file.
     at: usize,
-    /// What its place in the recording says of it: its namespace, empty if it has none, and of which kind it is.
+    /// What its place in the bundle says of it: its namespace, empty if it has none, and of which kind it is.
     ns: Box<str>,
     kind: Option<Kind>,
 }
@@ -25,7 +25,7 @@ impl Kept {
         Self { file, at, ns: ns.into(), kind }
     }
 
-    /// Every object of a file of any kind that lies in the folder of this namespace, if it is one of a namespace.
+    /// Every object of a file of any kind that lies in the directory of this namespace, if it is one of a namespace.
     pub fn of_file(file: &Arc<File>, ns: Option<&str>) -> Result<Vec<Self>, String> {
         let entries = &file.items()?.entries;
         let ns = |entry: &Entry| entry.ns.as_deref().or(ns).unwrap_or_default().to_owned();

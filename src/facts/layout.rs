@@ -3,7 +3,7 @@
 //! Each format is recognised by its marks and has one pure function that says which place in our layout a file has.
 //! Files are shared, not copied; only where one holds several things is it cut up. What a format cannot hold stays
 //! absent, and absent is unknown: [`Notes`] say of which kinds a format holds everything, and why something is not
-//! there where the recording says so.
+//! there where the bundle says so.
 
 mod clock;
 mod dump;
@@ -31,9 +31,9 @@ pub(super) use root::places;
 use root::{Recording, ancestors, recognise, starts};
 pub(super) use stream::{is_stream, stream};
 
-/// The folders of our own layout.
+/// The directories of our own layout.
 pub(super) const FOLDERS: [&str; 4] = ["namespaces", "cluster-scoped-resources", "ceph", "rookdoctor"];
-/// A must-gather has its root one folder down; copies of copies have it a few more.
+/// A must-gather has its root one directory down; copies of copies have it a few more.
 const ROOT_DEPTH: usize = 4;
 
 /// What can be opened, for messages.
@@ -70,26 +70,26 @@ enum Place {
     Inside,
 }
 
-/// Files beside the recorded cluster that say something of it.
+/// Files beside the bundle that say something of it.
 const BESIDE: [&str; 3] = ["timestamp", "gather.log", "aggregated-discovery-apis.yaml"];
 const DAMAGED: &str = "damaged or cut off gzip, not read";
 const TOO_LARGE: &str = "unpacks to more than 1 GiB, not read";
 const NO_ROOM: &str = "the bundle contains more than 1 GiB, not read";
 
-/// Whether any format has a place for this path, below whatever folders it lies.
+/// Whether any format has a place for this path, below whatever directories it lies.
 pub(super) fn is_wanted(path: &str) -> bool {
     let path = path.strip_suffix(".gz").unwrap_or(path);
     let name = path.rsplit('/').next().unwrap_or(path);
     BESIDE.contains(&name) || starts(path).any(|(_, rest)| ALL.iter().any(|format| (format.place())(rest).is_some()))
 }
 
-/// Whether this folder is of some format, so that not being able to read it is a loss.
+/// Whether this directory is of some format, so that not being able to read it is a loss.
 pub(super) fn is_folder_of_one(path: &str) -> bool {
     let more = ["cluster-resources", "cluster", "addons", "sos_commands"];
     path.split('/').any(|name| FOLDERS.contains(&name) || more.contains(&name))
 }
 
-/// The recordings that this tree holds, each in our layout and with its place in the tree.
+/// The bundles that this tree holds, each in our layout and with its place in the tree.
 pub(super) fn arrange(source: &Tree) -> Vec<(String, Tree)> {
     let title = |recording: &Recording| {
         let names: Vec<&str> = recording.roots.iter().map(|root| root.trim_end_matches('/')).collect();
@@ -129,7 +129,7 @@ fn arrange_one(source: &Tree, found: Recording) -> Tree {
                 put(source, path, to.replacen('*', ns, 1), &mut tree, &mut room);
             }
         });
-        let found = Found { source, root, ceph: ceph.as_deref() };
+        let found = BundleRoot { source, root, ceph: ceph.as_deref() };
         match format {
             Format::MustGather => inspect::look_inside(&found, &mut tree, &mut notes),
             Format::Dump => dump::look_inside(&found, &mut tree, &mut notes),
@@ -145,8 +145,8 @@ fn arrange_one(source: &Tree, found: Recording) -> Tree {
     tree
 }
 
-/// One root of a recording.
-struct Found<'t> {
+/// One root of a bundle.
+struct BundleRoot<'t> {
     source: &'t Tree,
     /// The path of the root, empty or with its final slash.
     root: &'t str,
@@ -154,7 +154,7 @@ struct Found<'t> {
     ceph: Option<&'t str>,
 }
 
-impl<'t> Found<'t> {
+impl<'t> BundleRoot<'t> {
     /// The files below the root, by their path there.
     fn below(&self, prefix: &str) -> impl Iterator<Item = (&'t str, &'t File)> {
         let of_root = self.source.below(self.root).map(|(path, file)| (&path[self.root.len()..], file));

@@ -5,20 +5,20 @@
 
 mod aging;
 mod api;
-mod climb;
+mod ceph_exec;
 mod connect;
 mod copy;
 mod discovery;
 mod exec;
+mod exec_targets;
 mod followed;
 mod in_cluster;
 mod inside;
-mod ladder;
 mod lists;
 mod paths;
 mod proxy;
 mod record;
-mod rungs;
+mod select_target;
 pub mod several;
 mod write;
 
@@ -34,10 +34,10 @@ use serde_json::Value;
 use tokio::sync::OnceCell;
 
 use self::api::Api;
-use self::climb::Climb;
+use self::ceph_exec::CephExec;
 use self::discovery::Discovered;
 use self::exec::Container;
-use self::ladder::Ladder;
+use self::select_target::TargetSelection;
 use super::{Answer, Cluster, Cost, Fact, Reading, Source, Table, Why, file_errors, kinds};
 
 pub(crate) use api::chain;
@@ -62,7 +62,7 @@ pub struct Live {
     nodes: OnceCell<Result<Table, Why>>,
     clusters: RwLock<Vec<Cluster>>,
     /// How Ceph commands are run, by the namespace of the CephCluster.
-    ladders: Mutex<BTreeMap<String, Arc<Ladder>>>,
+    ladders: Mutex<BTreeMap<String, Arc<CephExec>>>,
 }
 
 const LONGEST: Duration = Duration::from_secs(24 * 60 * 60);
@@ -146,7 +146,7 @@ impl Live {
     /// The ways to run Ceph commands that were tried and failed, and why: `("toolbox", "no running pod")`.
     pub fn ladder(&self, ns: &str) -> Vec<(String, String)> {
         let ladder = self.ladder_of(ns);
-        let attempts = ladder.climb.get().into_iter().flat_map(Climb::attempts);
+        let attempts = ladder.climb.get().into_iter().flat_map(TargetSelection::attempts);
         attempts.map(|(rung, why)| (rung.to_owned(), why.to_owned())).collect()
     }
 

@@ -56,7 +56,7 @@ impl Manifest {
         serde_json::from_value(manifest).map_err(|error| error.to_string())
     }
 
-    /// What is known of a recording without one.
+    /// What is known of a bundle without one.
     pub(super) fn of(notes: &Notes) -> Self {
         Self {
             schema_version: SCHEMA,
@@ -118,7 +118,7 @@ pub fn word(why: &Why) -> String {
         Why::Malformed(text) => format!("error: {MALFORMED}{text}"),
         Why::NotOffered(text) => format!("error: {NOT_OFFERED}{text}"),
         Why::OverBudget => format!("error: {OVER_BUDGET}"),
-        // The cluster was itself a recording that is served.
+        // The cluster was itself a bundle that is served.
         Why::NotCaptured => NOT_CAPTURED.to_owned(),
         Why::Part => PART.to_owned(),
         Why::Failed { .. } => format!("error: {why}"),

@@ -1,4 +1,4 @@
-//! What a support tool took out of a recording.
+//! What a support tool took out of a bundle.
 
 use super::{Fact, Kind, Unknown, Why};
 

@@ -1,10 +1,10 @@
-//! When a recording was taken that does not say so.
+//! When a bundle was taken that does not say so.
 
 use jiff::{SignedDuration, Timestamp};
 
 use super::tree::{Tree, is_object_file};
 
-/// Large, and made long before the recording.
+/// Large, and made long before the bundle.
 const CRDS: &str = "cluster-scoped-resources/apiextensions.k8s.io/customresourcedefinitions";
 
 /// The fields that say when something was last seen. Not those that may lie ahead, such as the end of a

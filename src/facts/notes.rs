@@ -1,4 +1,4 @@
-//! Who wrote a recording, and what it says of itself.
+//! Who wrote a bundle, and what it says of itself.
 
 use std::collections::BTreeMap;
 
@@ -6,7 +6,7 @@ use jiff::Timestamp;
 
 use super::Cluster;
 
-/// Who wrote a recording, if not `kubectl rookdoctor capture`.
+/// Who wrote a bundle, if not `kubectl rookdoctor capture`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Format {
     MustGather,
@@ -15,7 +15,7 @@ pub enum Format {
     Gather,
     Insights,
     Sos,
-    /// What somebody pasted.
+    /// What someone pasted.
     Pieces,
 }
 
@@ -58,7 +58,7 @@ impl Format {
     }
 }
 
-/// What the recording says of itself.
+/// What the bundle says of itself.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Notes {
     pub format: Format,
@@ -81,7 +81,7 @@ pub struct Pieces {
     pub read: Vec<String>,
     /// `lines 12-20`, with the reason if one is known.
     pub left: Vec<String>,
-    /// Pods that are not well, as far as they were pasted.
+    /// Pods that are not healthy, as far as they were pasted.
     pub unwell: Vec<String>,
     /// What programs said, for those who know what it means.
     pub said: Vec<Said>,
@@ -103,7 +103,7 @@ impl Notes {
 
 /// Objects of a kind are there, and there may be more of it.
 pub(super) const PARTIAL: &str = "partial";
-/// Somebody chose some objects of a kind, so that nothing follows from one that is not there.
+/// Someone chose some objects of a kind, so that nothing follows from one that is not there.
 pub(super) const PART: &str = "part";
 /// Everything of a kind is there.
 pub(super) const WHOLE: &str = "ok";

@@ -23,7 +23,7 @@ pub use super::notes::{Pieces, Said};
 use super::printed;
 use super::tree::Tree;
 use crate::decode::decoded;
-use cut::{Found, Left, Piece};
+use cut::{Left, Piece, Recognized};
 pub(crate) use events::age;
 pub(super) use printed_rows::{Chosen, chosen};
 
@@ -96,22 +96,22 @@ fn place(file: &str, (first, last): (usize, usize)) -> String {
 fn what(piece: &Piece) -> String {
     let asked = || piece.command.as_ref().and_then(command::Command::kind);
     match &piece.found {
-        Found::Objects(objects) => {
+        Recognized::Objects(objects) => {
             let kinds: BTreeSet<&str> = objects.iter().map(|object| printed::text(object, "/kind")).collect();
             kinds.into_iter().take(5).collect::<Vec<_>>().join(", ")
         }
-        Found::Table(table) => match table.kind().or_else(asked) {
+        Recognized::Table(table) => match table.kind().or_else(asked) {
             Some(kind) => format!("table of {}", kind.plural),
             None => "a table that no check reads; its -o yaml shows more".to_owned(),
         },
-        Found::Nothing => format!("no {}", asked().map_or("objects", |kind| kind.plural)),
-        Found::Answer(answer) => format!("ceph {}", answer.command),
-        Found::MonMap(_) => "ceph mon dump".to_owned(),
-        Found::Failure(_) => "Ceph's error".to_owned(),
-        Found::Described(described) => {
+        Recognized::Nothing => format!("no {}", asked().map_or("objects", |kind| kind.plural)),
+        Recognized::Answer(answer) => format!("ceph {}", answer.command),
+        Recognized::MonMap(_) => "ceph mon dump".to_owned(),
+        Recognized::Failure(_) => "Ceph's error".to_owned(),
+        Recognized::Described(described) => {
             let kind = described.kind.map_or("object", |kind| kind.kind);
             format!("description of {kind} {}", described.name)
         }
-        Found::Log(_) => "log".to_owned(),
+        Recognized::Log(_) => "log".to_owned(),
     }
 }

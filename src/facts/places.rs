@@ -1,11 +1,11 @@
-//! Where the texts of a recording lie, and how much of a log is read.
+//! Where the texts of a bundle lie, and how much of a log is read.
 
 use super::tree::LOG_BYTES;
 
 /// What a diagnosis reads of a log, in lines.
 pub const LOG_LINES: usize = 2000;
 
-/// The folder of the logs of a container.
+/// The directory of the logs of a container.
 pub(crate) fn log_path(ns: &str, pod: &str, container: &str) -> String {
     format!("namespaces/{ns}/pods/{pod}/{container}/{container}/logs")
 }

@@ -95,7 +95,7 @@ mod tests {
         let now = "2026-11-21T20:05:29Z".parse().unwrap();
         for (kind, recorded) in RECORDED {
             let recorded: Value = serde_json::from_str(recorded).unwrap();
-            // As a recording is read for a table, without what none shows.
+            // As a bundle is read for a table, without what none shows.
             let text = json!({"kind": "List", "items": recorded["objects"]}).to_string();
             let body = Body::hold(text.into_bytes());
             let items = Items::find(&body).unwrap();
@@ -110,7 +110,7 @@ mod tests {
         }
     }
 
-    /// What the recording does not hold, after the printers' source.
+    /// What the bundle does not hold, after the printers' source.
     #[test]
     fn volumes_and_cordoned_nodes_are_printed() {
         let now = "2026-01-02T00:00:00Z".parse().unwrap();

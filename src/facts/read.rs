@@ -88,7 +88,7 @@ impl CephCommand {
         (self == Self::PgDumpBrief).then_some("pg dump")
     }
 
-    /// Whether the active mgr answers it: without one such a command hangs for ever.
+    /// Whether the active mgr answers it: without one such a command hangs forever.
     pub fn needs_mgr(self) -> bool {
         match self {
             Self::OsdDf | Self::CrashLs | Self::PgDumpBrief => true,
@@ -395,7 +395,7 @@ impl<'s> Facts<'s> {
         self.get::<ceph::PgDump>(fact).map(|dump| dump.pg_stats.as_slice())
     }
 
-    /// A pod in full. One that went away between the two reads is unknown, not well.
+    /// A pod in full. One that went away between the two reads is unknown, not healthy.
     pub fn pod(&self, ns: &str, name: &str) -> Result<&'s Pod, Gap> {
         let fact = Fact::Object { kind: kinds::POD, ns: ns.to_owned(), name: name.to_owned() };
         let gone = || Gap::Unknown(super::Unknown { fact, why: super::Why::Unreachable("the pod is gone".into()) });

@@ -1,9 +1,9 @@
-//! The recorded clusters at a path: of each cluster the recording that tells most, whatever else lies beside it.
+//! The bundles at a path: of each cluster the bundle that tells most, whatever else lies beside it.
 
 use std::path::Path;
 
 use super::Source;
-use super::archive::{self, BundleError, Contents, Found, joined, title};
+use super::archive::{self, BundleError, Contents, Located, joined, title};
 use super::bundle::Bundle;
 use super::layout::{self, Identity};
 use super::notes::Format;
@@ -15,13 +15,13 @@ use crate::say;
 /// One recording of a cluster, chosen among all that were found.
 pub struct Recorded {
     pub bundle: Bundle,
-    /// Its path in what was opened; empty if that is the recording.
+    /// Its path in what was opened; empty if that is the bundle.
     pub name: String,
     /// Others of the same cluster, which were not read.
     pub others: Vec<String>,
 }
 
-/// Opens what lies at a path: a folder or an archive, of one cluster or of several.
+/// Opens what lies at a path: a directory or an archive, of one cluster or of several.
 pub fn open(path: &Path) -> Result<Vec<Recorded>, BundleError> {
     chosen(arranged(&title(path), archive::read(path)?)?)
 }
@@ -46,7 +46,7 @@ impl Recorded {
 }
 
 impl Bundle {
-    /// Opens the one recorded cluster at a path.
+    /// Opens the one bundle at a path.
     pub fn open(path: &Path) -> Result<Self, BundleError> {
         one(&title(path), open(path)?).map(|recorded| recorded.bundle)
     }
@@ -58,7 +58,7 @@ impl Bundle {
 }
 
 impl Tree {
-    /// The files of the one recorded cluster at a path.
+    /// The files of the one bundle at a path.
     pub fn open(path: &Path) -> Result<Self, BundleError> {
         only(&title(path), archive::read(path)?)
     }
@@ -113,14 +113,14 @@ fn arranged(path: &str, contents: Contents) -> Result<Vec<(String, Tree)>, Bundl
     if all.is_empty() { pasted(path, &found, texts, refused).map(|tree| vec![(String::new(), tree)]) } else { Ok(all) }
 }
 
-/// The cluster that loose texts tell of. Some may have names that a recording has, too.
+/// The cluster that loose texts tell of. Some may have names that a bundle has, too.
 fn pasted(
     path: &str,
-    found: &[Found],
+    found: &[Located],
     mut texts: Vec<(String, Vec<u8>)>,
     mut refused: Vec<String>,
 ) -> Result<Tree, BundleError> {
-    for Found { name, tree } in found {
+    for Located { name, tree } in found {
         for (path, file) in tree.below("") {
             let path = joined(name, path);
             match file.bytes() {
@@ -151,10 +151,10 @@ fn pasted(
     Err(BundleError::NoCluster { path, within: [begins, refused].into_iter().flatten().collect() })
 }
 
-/// A recording with its name.
+/// A bundle with its name.
 type Opened = (String, Bundle);
 
-/// Of each cluster the recording that tells most. Where some have a CephCluster, the others are no storage clusters.
+/// Of each cluster the bundle that tells most. Where some have a CephCluster, the others are no storage clusters.
 fn chosen(all: Vec<(String, Tree)>) -> Result<Vec<Recorded>, BundleError> {
     let is_one = all.len() == 1;
     let mut clusters: Vec<(Vec<Identity>, Vec<Opened>)> = Vec::new();

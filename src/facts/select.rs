@@ -31,7 +31,7 @@ impl Select {
         self.parts().matches(object)
     }
 
-    /// The selector taken apart, to be held against many objects.
+    /// The selector taken apart, to be compared with many objects.
     pub fn parts(&self) -> Selector<'_> {
         let fields = self.field.split(',').filter(|part| !part.is_empty()).map(|part| {
             let (path, wanted, equal) = match part.split_once("!=") {

@@ -298,7 +298,7 @@ impl FromRow for ClaimRow {
 pub struct VolumeRow {
     pub name: String,
     pub status: String,
-    /// `namespace/name` of the claim; empty if it has none.
+    /// `namespace/name` of the PVC; empty if it has none.
     pub claim: String,
     pub storage_class: String,
 }

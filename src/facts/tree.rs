@@ -1,4 +1,4 @@
-//! The files of a recorded cluster, by their path, wherever they lie.
+//! The files of a bundle, by their path, wherever they lie.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -18,14 +18,14 @@ pub(super) const FILE_BYTES: u64 = 1 << 30;
 pub(super) const LOG_KEPT: usize = LOG_BYTES + 1;
 /// What a diagnosis reads of a log, in bytes.
 pub const LOG_BYTES: usize = 512 << 10;
-/// Of a recording, in memory, where what is large is compressed.
+/// Of a bundle, in memory, where what is large is compressed.
 pub(super) const KEPT_BYTES: usize = 1 << 30;
 /// How the names of files end that hold objects.
 pub(super) const EXTENSIONS: [&str; 3] = [".yaml", ".yml", ".json"];
 /// At most this many refusals without a place in the tree are told one by one.
 const DAMAGES: usize = 100;
 
-/// The files of a recorded cluster, by their path below its root. Cheap to clone and to lay over another:
+/// The files of a bundle, by their path below its root. Cheap to clone and to lay over another:
 /// files are shared, and each is parsed at most once.
 #[derive(Clone, Debug, Default)]
 pub struct Tree {
@@ -191,7 +191,7 @@ pub(super) fn is_object_file(name: &str) -> bool {
     EXTENSIONS.iter().any(|extension| name.ends_with(extension))
 }
 
-/// Whether a pattern names this path or a folder above it.
+/// Whether a pattern names this path or a directory above it.
 fn is_below(pattern: &str, path: &str) -> bool {
     let mut names = path.split('/');
     let wanted = pattern.split('/').filter(|name| !name.is_empty());

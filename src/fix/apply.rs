@@ -164,7 +164,7 @@ impl Applying<'_> {
         }
         let ended = match ended {
             Some(how) => how,
-            // What was taken back brings the finding back, too.
+            // What was rolled back brings the finding back, too.
             None if self.begun.undoes.is_some() => Ended::Verified,
             None => self.verify(lease).await,
         };

@@ -36,13 +36,13 @@ pub enum Condition {
     OsdsUp { osds: Vec<i64> },
     /// Every PG is active and clean.
     PgsClean,
-    /// A mgr is active: without one, commands that it answers hang for ever.
+    /// A mgr is active: without one, commands that it answers hang forever.
     MgrActive,
     /// A mgr stands by, to take over.
     StandbyMgr,
     /// The pool has no application but this one.
     PoolApplication { pool: String, only: String },
-    /// A pod of this label (and on this node, if one is named) is well, and none of these old ones is left.
+    /// A pod of this label (and on this node, if one is named) is healthy, and none of these old ones is left.
     #[serde(rename_all = "camelCase")]
     PodWell { ns: String, label: String, node: Option<String>, instead_of: Vec<String> },
     /// A pod that is deleted comes back as it was: its DaemonSet does not wait for that to change it.
@@ -81,7 +81,7 @@ pub enum Condition {
     HoldsNothing,
     /// The node is ready and takes pods: what is taken away there can come back.
     TakesPods { node: String },
-    /// So many pods of this label are well, and none of these old ones is left.
+    /// So many pods of this label are healthy, and none of these old ones is left.
     #[serde(rename_all = "camelCase")]
     PodsWell { ns: String, label: String, at_least: usize, instead_of: Vec<String> },
     /// This monitor is in quorum, by an election that it took part in after it started.

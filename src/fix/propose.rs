@@ -72,7 +72,7 @@ pub fn roots<'d>(diagnosis: &'d Diagnosis, placed: &Placed) -> Vec<&'d str> {
     diagnosis.roots.iter().filter(|at| seen.contains(at)).map(|&at| diagnosis.findings[at].id.as_str()).collect()
 }
 
-/// To mend a symptom alone does not last.
+/// To fix a symptom alone does not last.
 pub fn comes_first(root: &str) -> Text {
     say!("{} causes this: fix that first, and this may go away", root)
 }

@@ -23,9 +23,9 @@ pub enum Where {
 /// What a fix changes at most.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Reach {
-    /// One pod is recreated, in one of these namespaces; whatever else is changed is taken back.
+    /// One pod is recreated, in one of these namespaces; whatever else is changed is rolled back.
     OnePod { at: Where, asks_ceph: bool },
-    /// All can be taken back, and nothing that works is interrupted.
+    /// All can be rolled back, and nothing that works is interrupted.
     Reversible { changes: &'static [Change], asks_ceph: bool },
     /// More than that: why a person must be there.
     Attended(&'static str),

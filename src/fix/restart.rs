@@ -45,7 +45,7 @@ pub fn of_daemon_set(facts: &Facts<'_>, pod: &Pod) -> Result<Option<[Step; 2]>, 
     }))
 }
 
-/// Takes a pod away: by eviction where it is well and a disruption budget covers it, else by deletion. With a
+/// Takes a pod away: by eviction where it is healthy and a disruption budget covers it, else by deletion. With a
 /// monitor out the budget would never let the unhealthy pod go, which is the one that must.
 pub fn take_away(facts: &Facts<'_>, pod: &Pod) -> Result<Step, Gap> {
     let object = Object::new(kinds::POD, &pod.metadata.namespace, &pod.metadata.name, &pod.metadata.uid);
@@ -180,7 +180,7 @@ fn monitors(facts: &Facts<'_>, mut pods: Vec<&Pod>) -> Result<Vec<Step>, Gap> {
     Ok(steps)
 }
 
-/// Standbys first, so that the active one has somebody to hand over to.
+/// Standbys first, so that the active one has someone to hand over to.
 fn mgrs(facts: &Facts<'_>, mut pods: Vec<&Pod>) -> Result<Vec<Step>, Gap> {
     pods.sort_by_key(|pod| (label(pod, "mgr_role") == "active", daemon(pod)));
     let mut steps = Vec::new();

@@ -4,7 +4,7 @@ use super::journal::{Run, Stand};
 use super::{Act, Condition, Plan, Risk, Step};
 use crate::say;
 
-/// What a fix changed, taken back in the opposite order. Without steps if there is nothing to take back.
+/// What a fix changed, rolled back in the opposite order. Without steps if there is nothing to take back.
 pub fn plan(run: &Run) -> Plan {
     let mut plan = Plan::new(say!("undo: {}", run.begun.plan.does), Risk::Disruptive);
     // Whoever works on the cluster now may want it back.

@@ -94,7 +94,7 @@ impl<'l> Book<'l> {
                     *whole = written;
                     return Ok(());
                 }
-                // Somebody changed its labels, or an answer of ours was lost.
+                // Someone changed its labels, or an answer of ours was lost.
                 Err(Written::Conflict(_)) => match read(self.live, ns).await {
                     Ok(Some(there)) if text(&there) == longer => {
                         *whole = there;

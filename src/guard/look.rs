@@ -1,4 +1,4 @@
-//! A second look, with nothing remembered and by all checks: whether a fault is to be mended now, and how.
+//! A second look, with nothing remembered and by all checks: whether a fault is to be fixed now, and how.
 
 use super::past::failed;
 use crate::check::{Confidence, Severity};
@@ -37,7 +37,7 @@ pub(super) enum Answer {
 }
 
 /// Who asks, and what for.
-pub(super) struct Asked<'a> {
+pub(super) struct Context<'a> {
     pub live: &'a Live,
     pub scope: &'a Scope,
     /// In which cluster.
@@ -49,7 +49,7 @@ pub(super) struct Asked<'a> {
     pub dry_run: bool,
 }
 
-impl Asked<'_> {
+impl Context<'_> {
     pub async fn look(&self) -> Answer {
         let fresh = self.live.reopened();
         let diagnoses = diagnose(&fresh, checks::ALL, self.scope, &|_, _| {}).await;

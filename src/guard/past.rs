@@ -55,7 +55,7 @@ pub(super) fn undoing<'h>(history: &'h History, run: &Run) -> Option<&'h Run> {
     history.runs.iter().find(|it| it.begun.undoes.as_ref() == Some(&run.id) && fate(it) == Fate::Verified)
 }
 
-/// The last failed fix of which something still stands that can be taken back. What was tried in vain is for a person.
+/// The last failed fix of which something still stands that can be rolled back. What was tried in vain is for a person.
 pub(super) fn standing<'h>(history: &'h History, cluster: &ClusterId) -> Option<&'h Run> {
     let in_vain =
         |run: &Run| history.runs.iter().any(|it| it.begun.undoes.as_ref() == Some(&run.id) && fate(it) == Fate::Failed);

@@ -10,7 +10,7 @@ use serde_json::Value;
 use tokio::time::{Instant, sleep};
 
 use super::book::{self, Book};
-use super::look::{Answer, Asked};
+use super::look::{Answer, Context};
 use super::past::{begun, failed, open, standing};
 use super::policy::Policy;
 use super::work::{Went, Work, must_stand};
@@ -40,7 +40,7 @@ const RENEWED: Duration = Duration::from_secs(6 * 3600);
 pub struct Guard<'g> {
     pub live: &'g Live,
     pub scope: Scope,
-    /// Whose findings may be mended.
+    /// Whose findings may be fixed.
     pub allowed: Vec<&'static Check>,
     pub policy: Policy,
     pub dry_run: bool,
@@ -118,7 +118,7 @@ impl Guard<'_> {
         self.stop.load(Ordering::Relaxed)
     }
 
-    /// Until something changes, or it is somebody's turn.
+    /// Until something changes, or it is someone's turn.
     async fn wait(&self, followed: &Followed, count: u64, memory: &Memory) {
         let now = self.live.now();
         let left = |fault: &Fault| {
@@ -239,7 +239,7 @@ impl Guard<'_> {
         }
     }
 
-    /// Decides about a fault that has stood long enough, and mends it if nothing speaks against that. None if it is
+    /// Decides about a fault that has stood long enough, and fixes it if nothing speaks against that. None if it is
     /// stopped before that.
     async fn attend(&self, of: &ClusterId, memory: &mut Memory, finding: &str) -> Option<Went> {
         let mut history = match book::history(&self.live.fresh(), &of.namespace).await {
@@ -251,7 +251,7 @@ impl Guard<'_> {
         if let Some(why) = self.policy.forbids(&begun(&history, of), self.live.now()) {
             return Some((Word::Waits, why));
         }
-        let asked = Asked {
+        let asked = Context {
             live: self.live,
             scope: &self.scope,
             of,
@@ -310,7 +310,7 @@ impl Guard<'_> {
         self.with_lease(cluster, memory, mend).await
     }
 
-    /// Goes on with what was broken off, or takes back what could not be taken back before.
+    /// Goes on with what was broken off, or takes back what could not be rolled back before.
     async fn settle(&self, cluster: &Cluster, of: &ClusterId, memory: &Memory) -> Went {
         let history = &memory.standing.history;
         if let (None, Some(run)) = (open(history, of), standing(history, of))

@@ -56,7 +56,7 @@ pub enum Step {
     Sandbox,
     /// The operator upgrades Ceph: its error.
     Upgrade,
-    /// A CSI driver is called for a volume: the events of claims and pods.
+    /// A CSI driver is called for a volume: the events of PVCs and pods.
     VolumeCall,
 }
 

@@ -11,7 +11,7 @@ use super::Condition;
 pub enum Look {
     /// The value of a field.
     Field(Condition),
-    /// Whether the pods with these labels are well, and why not.
+    /// Whether the pods with these labels are healthy, and why not.
     Pods { ns: String, labels: String },
 }
 

@@ -1,4 +1,4 @@
-//! Options of Ceph that explain a complaint where somebody has changed them: the table in `ceph/options.yaml`.
+//! Options of Ceph that explain a complaint where someone has changed them: the table in `ceph/options.yaml`.
 
 use serde::Deserialize;
 use serde_json::json;

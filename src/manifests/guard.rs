@@ -44,7 +44,7 @@ pub fn objects(wanted: &Wanted, guarded: &Guarded) -> Vec<Manifest> {
     all
 }
 
-/// The journal, and the right to write it.
+/// The journal, and the permission to write it.
 fn journal(into: &str, ns: &str) -> [Manifest; 3] {
     let name = format!("{NAME}-journal");
     let rules = json!([{"apiGroups": [""], "resources": ["configmaps"], "resourceNames": [book::NAME],

@@ -1,4 +1,4 @@
-//! A folder for kustomize: a file for each object, and the list of them.
+//! A directory for kustomize: a file for each object, and the list of them.
 
 use std::fs;
 use std::path::Path;
@@ -6,7 +6,7 @@ use std::path::Path;
 use anyhow::Context;
 use serde_json::{Value, json};
 
-/// Writes into a new folder, or an empty one: nothing is overwritten. Returns the names of the files.
+/// Writes into a new directory, or an empty one: nothing is overwritten. Returns the names of the files.
 pub fn write(folder: &Path, files: &[(String, String)]) -> anyhow::Result<()> {
     let told = || format!("cannot write to {}", folder.display());
     fs::create_dir_all(folder).with_context(told)?;

@@ -9,7 +9,7 @@ const USER: u32 = 65532;
 /// For pulling the image, starting, and publishing, beyond the time of the diagnosis.
 const BEYOND: u64 = 180;
 const A_DAY: u32 = 24 * 3600;
-/// Where the node's folder is in the pod.
+/// Where the node's directory is in the pod.
 const METRICS: &str = "/metrics";
 
 pub(super) fn cron_job(wanted: &Wanted) -> Manifest {

@@ -32,7 +32,7 @@ struct Brief<'r> {
     /// `namespace/name`; null if there is no CephCluster.
     cluster: Option<String>,
     context: Option<&'r str>,
-    /// Null where a recording does not say it.
+    /// Null where a bundle does not say it.
     seen_at: Option<Timestamp>,
     verdict: Verdict,
     answer: String,

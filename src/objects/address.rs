@@ -1,4 +1,4 @@
-//! Addresses and names that a support tool took out of a recording: `***HIDDEN***`, `xxx.xxx.xxx.xxx`.
+//! Addresses and names that a support tool took out of a bundle: `***HIDDEN***`, `xxx.xxx.xxx.xxx`.
 
 use std::net::IpAddr;
 

@@ -144,12 +144,12 @@ impl Health {
     }
 }
 
-/// A code that somebody chose not to hear of.
+/// A code that someone chose not to hear of.
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default)]
 pub struct Mute {
     pub code: String,
-    /// Until when; empty for ever.
+    /// Until when; empty forever.
     pub ttl: String,
     /// Stays when the code clears.
     pub sticky: bool,
@@ -440,7 +440,7 @@ pub struct OsdUsage {
     pub kb_used_data: f64,
     pub kb_used_omap: f64,
     pub kb_used_meta: f64,
-    /// Its share of the data: 1 for each TiB, unless somebody has changed it.
+    /// Its share of the data: 1 for each TiB, unless someone has changed it.
     pub crush_weight: f64,
     /// Per cent.
     pub utilization: f64,
@@ -525,7 +525,7 @@ pub struct Crash {
     pub entity_name: String,
     /// Set where a module of the mgr failed and not the mgr.
     pub mgr_module: String,
-    /// When somebody archived it.
+    /// When someone archived it.
     pub archived: String,
 }
 

@@ -11,7 +11,7 @@ use super::rook::Phase;
 pub struct BucketClaim {
     pub metadata: Meta,
     pub spec: BucketClaimSpec,
-    /// `Pending`, `Bound`, `Released` or `Failed`; empty until somebody works on it.
+    /// `Pending`, `Bound`, `Released` or `Failed`; empty until someone works on it.
     pub status: Phase,
 }
 

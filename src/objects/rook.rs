@@ -100,7 +100,7 @@ pub struct MonSpec {
     /// 0 means Rook's default of 3.
     pub count: usize,
     pub allow_multiple_per_node: bool,
-    /// Monitors that somebody else runs and Rook leaves in the monmap.
+    /// Monitors that someone else runs and Rook leaves in the monmap.
     #[serde(rename = "externalMonIDs")]
     pub external_mon_ids: Vec<String>,
     pub floating_mon: FloatingMon,

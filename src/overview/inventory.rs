@@ -308,7 +308,7 @@ mod tests {
     use crate::facts::bundle::Bundle;
     use crate::facts::{Cluster, Fact, Source, Store, kinds};
 
-    /// The inventory of a recorded cluster, each fact read as it is wanted.
+    /// The inventory of a bundle, each fact read as it is wanted.
     fn take(example: &str, (operator_ns, ns, name): (&str, &str, &str), without: &[&str]) -> Vec<Item> {
         let example = examples::ALL.iter().find(|it| it.name == example).unwrap();
         let bundle = Bundle::from_tree(Tree::from_archive(example.name, example.archive).unwrap()).unwrap();

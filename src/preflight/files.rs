@@ -112,7 +112,7 @@ pub struct Files {
     pub left: Vec<Text>,
 }
 
-/// Reads files, the files of folders, and `-` for standard input. Objects without a namespace get this one.
+/// Reads files, the files of directories, and `-` for standard input. Objects without a namespace get this one.
 pub fn read(paths: &[PathBuf], namespace: &str) -> anyhow::Result<Files> {
     let mut files = Files::default();
     for path in paths {
@@ -126,7 +126,7 @@ pub fn read(paths: &[PathBuf], namespace: &str) -> anyhow::Result<Files> {
     Ok(files)
 }
 
-/// The files of a folder that hold objects, as `kubectl apply -f` takes them; else the file itself.
+/// The files of a directory that hold objects, as `kubectl apply -f` takes them; else the file itself.
 fn within(path: &Path) -> anyhow::Result<Vec<PathBuf>> {
     if !path.is_dir() {
         return Ok(vec![path.to_owned()]);

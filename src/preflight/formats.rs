@@ -24,7 +24,7 @@ pub struct Document {
     answer: &'static str,
     summary: String,
     /// What speaks against it, the worst first.
-    reasons: Vec<Told>,
+    reasons: Vec<FindingOutput>,
     unknowns: Vec<String>,
     notes: Vec<String>,
     /// The order of the work, and of that afterwards.
@@ -40,7 +40,7 @@ struct Todo {
 }
 
 #[derive(Serialize)]
-struct Told {
+struct FindingOutput {
     /// Null for what no check looks at.
     code: Option<&'static str>,
     name: Option<&'static str>,
@@ -67,7 +67,7 @@ fn about(answer: &Answer) -> &'static str {
 
 impl Document {
     pub fn new(answer: &Answer, exit: Exit) -> Self {
-        let told = |reason: &Reason| Told {
+        let told = |reason: &Reason| FindingOutput {
             code: reason.check.map(|(code, _)| code),
             name: reason.check.map(|(_, name)| name),
             severity: reason.severity,

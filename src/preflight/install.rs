@@ -12,7 +12,7 @@ use crate::checks::net::{multus_daemon_down, multus_init_crash, multus_unauthori
 use crate::checks::node::{cluster_dns_failing, cni_not_ready, node_not_ready};
 use crate::checks::opr::{deletion_blocked, version_unsupported};
 use crate::diagnosis::{Scope, Status, ask, diagnose};
-use crate::facts::laid::{Kept, Laid};
+use crate::facts::overlay::{Kept, Overlay};
 use crate::facts::{Cluster, Facts, Gap, Select, Source, kinds};
 use crate::lang::listed;
 use crate::objects::kube::{Meta, Namespace, Node, condition};
@@ -43,7 +43,7 @@ pub async fn ask_install(source: &dyn Source, scope: &Scope) -> Answer {
     let name = scope.cluster_name.clone().unwrap_or_else(|| ns.clone());
     let operator_ns = scope.operator_namespace.clone().unwrap_or_else(|| ns.clone());
     let planned = json!({"metadata": {"namespace": ns, "name": name}, "spec": {"mon": {"count": MONS}}});
-    let laid = Laid::new(&kept, [(kinds::CEPH_CLUSTER, &planned)]);
+    let laid = Overlay::new(&kept, [(kinds::CEPH_CLUSTER, &planned)]);
     let scope =
         Scope { namespace: Some(ns.clone()), cluster_name: Some(name.clone()), as_written: true, ..scope.clone() };
     let mut answer = Answer::new(About::Install);

@@ -9,7 +9,7 @@ use super::{About, Answer, Reason, planned};
 use crate::check::{Check, Finding, Severity};
 use crate::checks::{csi, img, mon, net, node, opr, osd};
 use crate::diagnosis::{Diagnosis, Scope, Status, diagnose, id};
-use crate::facts::laid::{Kept, Laid, Nowhere};
+use crate::facts::overlay::{Kept, Nowhere, Overlay};
 use crate::facts::{Source, kinds};
 use crate::lang::listed;
 use crate::say;
@@ -52,13 +52,13 @@ pub async fn ask(files: &Files, source: Option<&dyn Source>, scope: &Scope) -> A
         None => Vec::new(),
     };
     let (objects, holes) = filled(files);
-    let laid = Laid::new(&kept, objects.iter().map(|(kind, object)| (*kind, object)));
+    let laid = Overlay::new(&kept, objects.iter().map(|(kind, object)| (*kind, object)));
     let with = diagnose(&laid, &checks, scope, &|_, _| {}).await;
 
     let mut answer = Answer { notes: files.left.clone(), ..Answer::new(About::Manifests) };
     let known: BTreeMap<String, Severity> = findings(&before).map(|(id, it)| (id, it.1.severity)).collect();
     let (mut old, mut new) = (Vec::new(), BTreeMap::new());
-    let judged = |(_, (_, finding)): &(String, Found<'_>)| !holes.iter().any(|hole| hole.bears(finding));
+    let judged = |(_, (_, finding)): &(String, CheckFinding<'_>)| !holes.iter().any(|hole| hole.bears(finding));
     for (id, (check, finding)) in findings(&with).filter(judged) {
         match known.get(&id) {
             Some(severity) if *severity >= finding.severity => {
@@ -82,9 +82,9 @@ pub async fn ask(files: &Files, source: Option<&dyn Source>, scope: &Scope) -> A
     answer.sorted()
 }
 
-type Found<'d> = (&'static Check, &'d Finding);
+type CheckFinding<'d> = (&'static Check, &'d Finding);
 
-fn findings(diagnoses: &[Diagnosis]) -> impl Iterator<Item = (String, Found<'_>)> {
+fn findings(diagnoses: &[Diagnosis]) -> impl Iterator<Item = (String, CheckFinding<'_>)> {
     let all = diagnoses.iter().flat_map(|diagnosis| &diagnosis.findings);
     all.map(|placed| (id(placed.check, &placed.finding), (placed.check, &placed.finding)))
 }

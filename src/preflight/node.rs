@@ -11,7 +11,7 @@ use crate::checks::node::{budgets, drain_blocked, node_not_ready};
 use crate::checks::osd::{crush_name, osd_down};
 use crate::checks::ovn::{central, namespace, ovn_central_down};
 use crate::diagnosis::{Also, Diagnosis, Scope, Status, ask, diagnose};
-use crate::facts::laid::Kept;
+use crate::facts::overlay::Kept;
 use crate::facts::tables::PodRow;
 use crate::facts::{Cluster, Facts, Gap, Select, Source, Why};
 use crate::lang::listed;
@@ -161,7 +161,7 @@ fn there(facts: &Facts<'_>, node: &str) -> Result<There, Gap> {
     }
     let asked = if running.is_empty() { Ok(None) } else { facts.ok_to_stop(&running).map(Some) };
     let asked = match asked {
-        // A recording cannot hold the answer; the placement groups tell there.
+        // A bundle cannot hold the answer; the placement groups tell there.
         Err(Gap::Unknown(unknown)) if unknown.why == Why::NotCaptured => None,
         asked => asking
             .ask(asked)
@@ -213,7 +213,7 @@ fn there(facts: &Facts<'_>, node: &str) -> Result<There, Gap> {
     Ok(There { osds, refusal, budgets, alone, machines, ovn, blind })
 }
 
-/// `myfs`, where all daemons of it that are well run on this node.
+/// `myfs`, where all daemons of it that are healthy run on this node.
 fn only_here(rows: &[PodRow], prefix: &str, node: &str) -> BTreeSet<String> {
     let well = || rows.iter().filter(|row| row.is_well() && !row.is_done());
     let service = |row: &PodRow| Some(row.daemon_id(prefix)?.rsplit_once('-')?.0.to_owned());

@@ -17,7 +17,7 @@ use crate::checks::opr::version_unsupported::{self, Version, is_older, needs, to
 use crate::checks::opr::{operator, operator_down};
 use crate::checks::osd::osd_down;
 use crate::diagnosis::{Scope, Status, ask, diagnose};
-use crate::facts::laid::{Kept, Laid};
+use crate::facts::overlay::{Kept, Overlay};
 use crate::facts::{Facts, Gap, Select, Source, kinds};
 use crate::lang::listed;
 use crate::objects::ceph_csi::Driver;
@@ -98,7 +98,7 @@ async fn known_bad(
     let (ns, name) = (&cluster.metadata.namespace, &cluster.metadata.name);
     let object =
         json!({"metadata": {"namespace": ns, "name": name}, "status": {"ceph": {"versions": {"overall": versions}}}});
-    let laid = Laid::new(kept, [(kinds::CEPH_CLUSTER, &object)]);
+    let laid = Overlay::new(kept, [(kinds::CEPH_CLUSTER, &object)]);
     let scope = Scope { namespace: Some(ns.clone()), cluster_name: Some(name.clone()), ..scope.clone() };
     let rook = aim.rook.as_deref().or(operator).and_then(release);
     for diagnosis in diagnose(&laid, &[&known_bad_version::CHECK], &scope, &|_, _| {}).await {

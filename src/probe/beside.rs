@@ -9,10 +9,10 @@ use crate::checks::{net, node};
 use crate::say;
 use crate::shell::Command;
 
-type Told<'t> = (&'t Asker, &'t Seen);
+type ProbeResult<'t> = (&'t Asker, &'t Seen);
 
 pub(super) fn beside(places: &Places, seen: &[Option<Seen>]) -> Vec<Found> {
-    let told: Vec<Told<'_>> =
+    let told: Vec<ProbeResult<'_>> =
         places.askers.iter().zip(seen).filter_map(|(asker, seen)| Some((asker, seen.as_ref()?))).collect();
     let mut found = given_twice(&told);
     found.extend(strangers(&told));
@@ -35,7 +35,7 @@ fn another_address() -> Remedy {
 }
 
 /// An address that interfaces of two nodes have.
-fn given_twice(told: &[Told<'_>]) -> Vec<Found> {
+fn given_twice(told: &[ProbeResult<'_>]) -> Vec<Found> {
     let mut owners: BTreeMap<&str, BTreeMap<&str, (&Asker, String)>> = BTreeMap::new();
     for (asker, seen) in told {
         for interface in seen.interfaces.iter().filter(|interface| interface.is_asked) {
@@ -57,14 +57,14 @@ fn given_twice(told: &[Told<'_>]) -> Vec<Found> {
     twice.map(finding).collect()
 }
 
-/// Whether somebody asked for this address, or began with it: then it is one of the storage network.
-fn is_probed(told: &[Told<'_>], address: &str) -> bool {
+/// Whether someone asked for this address, or began with it: then it is one of the storage network.
+fn is_probed(told: &[ProbeResult<'_>], address: &str) -> bool {
     let mut ways = told.iter().flat_map(|(_, seen)| &seen.ways);
     ways.any(|way| way.from == address || way.to.split(' ').next() == Some(address))
 }
 
 /// Another device answers for the address of a pod. A router that answers for everybody does so for several.
-fn strangers(told: &[Told<'_>]) -> Vec<Found> {
+fn strangers(told: &[ProbeResult<'_>]) -> Vec<Found> {
     let mut owners: BTreeMap<&str, (&Asker, BTreeSet<&str>)> = BTreeMap::new();
     for (asker, seen) in told {
         for interface in &seen.interfaces {
@@ -92,7 +92,7 @@ fn strangers(told: &[Told<'_>]) -> Vec<Found> {
 }
 
 /// A pod that leaves the cluster by its storage interface.
-fn ways_out(told: &[Told<'_>], targets: &[Target]) -> Vec<Found> {
+fn ways_out(told: &[ProbeResult<'_>], targets: &[Target]) -> Vec<Found> {
     let storage = |address: &String| targets.iter().any(|target| target.ip.to_string() == *address);
     let mut by: BTreeMap<&str, Vec<&Asker>> = BTreeMap::new();
     for (asker, seen) in told.iter().filter(|(asker, _)| asker.party == Party::Daemon && !asker.is_on_host) {
@@ -116,7 +116,7 @@ fn ways_out(told: &[Told<'_>], targets: &[Target]) -> Vec<Found> {
     by.into_iter().filter_map(finding).collect()
 }
 
-fn nameless(told: &[Told<'_>]) -> Option<Found> {
+fn nameless(told: &[ProbeResult<'_>]) -> Option<Found> {
     let failed: Vec<(&Asker, &str)> = told
         .iter()
         .filter_map(|(asker, seen)| Some((*asker, seen.dns.as_ref()?.error.as_str())))
@@ -132,7 +132,7 @@ fn nameless(told: &[Told<'_>]) -> Option<Found> {
     Some((&node::cluster_dns_failing::CHECK, of(&first.node, Severity::Warning, summary, remedy).evidence(evidence)))
 }
 
-fn without_api(told: &[Told<'_>]) -> Option<Found> {
+fn without_api(told: &[ProbeResult<'_>]) -> Option<Found> {
     let failed: Vec<_> = told
         .iter()
         .filter_map(|(asker, seen)| Some((*asker, seen.api.as_ref()?)))

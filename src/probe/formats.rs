@@ -20,7 +20,7 @@ pub struct Document {
     /// From each place to each node, on each network.
     ways: Vec<Way>,
     /// The worst first.
-    findings: Vec<Told>,
+    findings: Vec<FindingOutput>,
     /// What could not be proved, and why.
     unknowns: Vec<String>,
     notes: Vec<String>,
@@ -45,7 +45,7 @@ struct Way {
 }
 
 #[derive(Serialize)]
-struct Told {
+struct FindingOutput {
     id: String,
     code: &'static str,
     name: &'static str,
@@ -94,10 +94,10 @@ fn way(link: &Link) -> Way {
     }
 }
 
-fn told(check: &'static Check, finding: &Finding) -> Told {
+fn told(check: &'static Check, finding: &Finding) -> FindingOutput {
     let evidence =
         finding.evidence.iter().map(|it| clean(&format!("{} {}: {}", it.from, it.field, it.excerpt), EXCERPT));
-    Told {
+    FindingOutput {
         id: cleaned(&id(check, finding)),
         code: check.code,
         name: check.name,

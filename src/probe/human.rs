@@ -144,7 +144,7 @@ fn padded(text: &str, width: usize, is_right: bool) -> String {
     if is_right { format!("{room}{text}") } else { format!("{text}{room}") }
 }
 
-/// A row in words: what is not well by name, the rest by its number.
+/// A row in words: what is not healthy by name, the rest by its number.
 fn folded(page: &mut Page, from: &str, row: &BTreeMap<String, (Ink, String)>) {
     let is_well = |ink: Ink| matches!(ink, Ink::Plain | Ink::Good);
     let well = row.values().filter(|(ink, _)| is_well(*ink)).count();

@@ -23,7 +23,7 @@ pub(crate) const NEEDS_CGROUP_V2: (u32, u32) = (1, 35);
 pub(crate) const EXEC_VERBS: [&str; 2] = ["create", "get"];
 
 /// What a server asks for. A command goes over a WebSocket, which begins with a GET; from Kubernetes 1.35 that needs
-/// the right to create as well.
+/// the permission to create as well.
 pub(crate) fn exec_verbs(server: Option<&str>) -> &'static [&'static str] {
     let minor = server.and_then(|version| version.trim_start_matches('v').split('.').nth(1)?.parse::<u32>().ok());
     if minor.is_some_and(|minor| minor < 35) { &["get"] } else { &EXEC_VERBS }

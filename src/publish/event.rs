@@ -22,7 +22,7 @@ const PAUSE: Duration = Duration::from_millis(300);
 
 /// How it went.
 #[derive(Debug, Default)]
-pub(super) struct Told {
+pub(super) struct EventCounts {
     pub came: usize,
     pub went: usize,
     /// New root causes that have no Event.
@@ -40,11 +40,11 @@ struct Said {
 }
 
 /// Tells what is new of one cluster, and what is gone.
-pub(super) async fn tell(live: &Live, at: &Object, report: &Report, news: &News, cluster: Option<&str>) -> Told {
+pub(super) async fn tell(live: &Live, at: &Object, report: &Report, news: &News, cluster: Option<&str>) -> EventCounts {
     let of_this = |root: &&Root| Some(root.cluster.as_str()) == cluster;
     let came: Vec<&Root> = news.came.iter().filter(of_this).collect();
     let went: Vec<&Root> = news.went.iter().filter(of_this).collect();
-    let mut told = Told::default();
+    let mut told = EventCounts::default();
     for said in warnings(report, &came) {
         // Where one is refused, the next is.
         if told.failure.is_none() {

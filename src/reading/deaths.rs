@@ -3,7 +3,7 @@
 use serde_json::Value;
 
 use super::candidate::{Candidate, Cause, Proximity};
-use super::sayings::Saying;
+use super::observations::Observation;
 use crate::check::{Confidence, Evidence, Remedy, Source, Text};
 use crate::checks::ceph::patch_cluster;
 use crate::checks::opr::{OPERATOR, upgrade};
@@ -13,8 +13,8 @@ use crate::say;
 use crate::shell::Command;
 
 /// What the stack trace of a program tells.
-pub(super) fn candidate(facts: &Facts<'_>, sayings: &[Saying]) -> Result<Option<Candidate>, Gap> {
-    let Some(Death { evidence, functions }) = first(sayings) else { return Ok(None) };
+pub(super) fn candidate(facts: &Facts<'_>, observations: &[Observation]) -> Result<Option<Candidate>, Gap> {
+    let Some(Death { evidence, functions }) = first(observations) else { return Ok(None) };
     let (Some(function), Source::Log { container, .. }) = (functions.first(), evidence.source()) else {
         return Ok(None);
     };
@@ -67,18 +67,19 @@ struct Death {
 const BEGINS: &[&str] = &["Caught signal (", "FAILED ceph_assert", "panic: ", "Observed a panic"];
 
 /// The first death that is told with the functions of the program.
-fn first(sayings: &[Saying]) -> Option<Death> {
-    let at = sayings.iter().position(|it| it.is_of_log() && BEGINS.iter().any(|begin| said(it).contains(begin)))?;
-    let log = sayings[at].evidence.source();
-    let after = sayings[at..].iter().take_while(|saying| saying.evidence.source() == log);
-    let frames: Vec<(&Saying, String)> = after.filter_map(|it| Some((it, function(said(it))?))).collect();
+fn first(observations: &[Observation]) -> Option<Death> {
+    let at =
+        observations.iter().position(|it| it.is_of_log() && BEGINS.iter().any(|begin| said(it).contains(begin)))?;
+    let log = observations[at].evidence.source();
+    let after = observations[at..].iter().take_while(|observation| observation.evidence.source() == log);
+    let frames: Vec<(&Observation, String)> = after.filter_map(|it| Some((it, function(said(it))?))).collect();
     let (innermost, _) = frames.first()?;
     let evidence = innermost.evidence.clone();
     Some(Death { evidence, functions: frames.into_iter().map(|(_, name)| name).collect() })
 }
 
-fn said(saying: &Saying) -> &str {
-    &saying.evidence.excerpt
+fn said(observation: &Observation) -> &str {
+    &observation.evidence.excerpt
 }
 
 /// The function of the program itself that a line of a trace names: ` 4: (HybridAllocator::_add_to_tree(…)+0x53c) […]` of

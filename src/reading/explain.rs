@@ -3,7 +3,7 @@
 use super::candidate::{Candidate, Cause, Specificity};
 use super::of_message::PERMISSION_DENIED;
 use super::{Analysis, only_looks};
-use crate::check::{Alternative, Confidence, Evidence, Explanation, Finding, Remedy, Severity};
+use crate::check::{Alternative, Confidence, Evidence, Explanation, Finding, Remedy, RuledOut, Severity};
 use crate::checks::ceph::ceph_command;
 use crate::checks::known::{NOT_SET, cure_by};
 use crate::checks::refusal::refusal;
@@ -20,6 +20,13 @@ impl Analysis {
     /// For a root cause.
     pub fn explain(&self, facts: &Facts<'_>, finding: &mut Finding) {
         let best = self.best();
+        for candidate in std::iter::once(&self.own).chain(&self.others) {
+            let chosen = std::ptr::eq(candidate, best);
+            tracing::debug!(reason = candidate.reason().map(|it| it.id), rank = ?candidate.rank, chosen, "candidate");
+        }
+        for RuledOut { cause, because } in &self.ruled_out {
+            tracing::debug!(cause = cause.english(), because = because.english(), "ruled out");
+        }
         finding.explanation = Explanation {
             confidence: best.rank.confidence,
             reason: best.reason().filter(|_| best.rank.confidence > Confidence::Low),

@@ -1,6 +1,6 @@
 //! Which lines of a log are marked as faults, and which as the usual course of things.
 
-use super::sayings::Saying;
+use super::observations::Observation;
 
 /// Whether a line of a log is marked as a fault, in the ways of klog, logrus, zap, Rook, Ceph and of programs that end.
 pub(super) fn is_fault(line: &str) -> bool {
@@ -43,15 +43,15 @@ fn is_klog(line: &str, letters: &[u8]) -> bool {
 }
 
 /// What a program in Python fails at stands behind the trace of its functions: `IndexError: list index out of range`.
-pub(super) fn behind_trace<'s>(sayings: &'s [Saying], fault: &'s Saying) -> &'s Saying {
+pub(super) fn behind_trace<'s>(observations: &'s [Observation], fault: &'s Observation) -> &'s Observation {
     if !fault.evidence.excerpt.starts_with("Traceback (most recent call last)") {
         return fault;
     }
-    let names_error = |saying: &&Saying| {
-        let name = saying.evidence.excerpt.split(':').next().unwrap_or_default();
+    let names_error = |observation: &&Observation| {
+        let name = observation.evidence.excerpt.split(':').next().unwrap_or_default();
         let is_name = name.chars().all(|c| c.is_ascii_alphanumeric() || "._".contains(c));
         is_name && (name.ends_with("Error") || name.ends_with("Exception"))
     };
-    let of_log = sayings.iter().filter(|saying| saying.evidence.source() == fault.evidence.source());
-    of_log.skip_while(|saying| !std::ptr::eq(*saying, fault)).find(names_error).unwrap_or(fault)
+    let of_log = observations.iter().filter(|observation| observation.evidence.source() == fault.evidence.source());
+    of_log.skip_while(|observation| !std::ptr::eq(*observation, fault)).find(names_error).unwrap_or(fault)
 }

@@ -1,14 +1,14 @@
-//! From a file that a program does not find to the folder of the node that it sees at another path.
+//! From a file that a program does not find to the directory of the node that it sees at another path.
 
 use super::mounted::misses_a_file;
-use super::sayings::Saying;
+use super::observations::Observation;
 use crate::check::{ObjectRef, Remedy, Text};
 use crate::facts::Facts;
 use crate::objects::kube::{Container, Pod, VolumeMount, lies_in, paths};
 use crate::say;
 use crate::shell::Command;
 
-/// A folder of the node by the name that it has there, and where the container sees it.
+/// A directory of the node by the name that it has there, and where the container sees it.
 struct Elsewhere<'p> {
     folder: &'p str,
     mount: &'p VolumeMount,
@@ -27,12 +27,12 @@ fn elsewhere<'p>(pod: &'p Pod, container: &'p Container, line: &str) -> Option<E
     named.max_by_key(|it| it.folder.len())
 }
 
-/// That a container takes a path of the node for one of its own, and how it gets the folder there.
-pub(super) fn behind(facts: &Facts<'_>, saying: &Saying) -> Option<(Text, Remedy)> {
-    let line = &saying.evidence.excerpt;
-    let pod = if misses_a_file(line) { saying.pod(facts)? } else { return None };
+/// That a container takes a path of the node for one of its own, and how it gets the directory there.
+pub(super) fn behind(facts: &Facts<'_>, observation: &Observation) -> Option<(Text, Remedy)> {
+    let line = &observation.evidence.excerpt;
+    let pod = if misses_a_file(line) { observation.pod(facts)? } else { return None };
     let containers = || pod.containers().map(|(container, _)| container);
-    let container = containers().find(|it| saying.names().contains(&it.name.as_str()))?;
+    let container = containers().find(|it| observation.names().contains(&it.name.as_str()))?;
     let Elsewhere { folder, mount } = elsewhere(pod, container, line)?;
     let (kind, name) = pod.workload()?;
     let ns = &pod.metadata.namespace;

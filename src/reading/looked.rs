@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use super::sayings::{PODS, of_pod};
+use super::observations::{PODS, of_pod};
 use super::{decided, faults::is_fault};
 use crate::check::{Evidence, Finding};
 use crate::checks::known::{is_name, quoted_field};
@@ -47,7 +47,7 @@ fn of_field(
     Ok(is_told.then(|| quoted_field(from, field, &values)).into_iter().collect())
 }
 
-/// The first pods that are not well, each with the last fault that is said of it.
+/// The first pods that are not healthy, each with the last fault that is said of it.
 fn of_pods(facts: &Facts<'_>, ns: &str, labels: &str) -> Result<Vec<Evidence>, Gap> {
     if !is_name(ns) || !labels.split([',', '=', '/']).all(is_name) {
         return Ok(Vec::new());
@@ -56,7 +56,7 @@ fn of_pods(facts: &Facts<'_>, ns: &str, labels: &str) -> Result<Vec<Evidence>, G
     let ill = rows.iter().filter(|row| !row.is_well() && !row.is_done() && !row.is_replaced()).take(PODS);
     let said = facts.each(ill.clone(), |facts, row| of_pod(facts, ns, &row.name))?;
     let faults = said.seen.into_iter().filter_map(|(_, said)| {
-        said.into_iter().rev().find(|saying| !saying.is_of_log() || is_fault(&saying.evidence.excerpt))
+        said.into_iter().rev().find(|observation| !observation.is_of_log() || is_fault(&observation.evidence.excerpt))
     });
-    Ok(faults.map(|saying| saying.evidence).chain(ill.map(|row| Evidence::pod_row(row, ns))).collect())
+    Ok(faults.map(|observation| observation.evidence).chain(ill.map(|row| Evidence::pod_row(row, ns))).collect())
 }

@@ -4,7 +4,7 @@ use crate::check::ObjectRef;
 use crate::objects::kube::{Pod, Volume};
 
 /// The Secret or ConfigMap that is mounted where a line of a container's log misses a file. One that is optional may be
-/// absent without anybody saying so.
+/// absent without anybody observation so.
 pub fn behind(pod: &Pod, container: &str, line: &str) -> Option<ObjectRef> {
     if !misses_a_file(line) {
         return None;

@@ -1,4 +1,4 @@
-//! What stands nearer to the cause than a finding's own words: in the log that they send to, where somebody else names the
+//! What stands nearer to the cause than a finding's own words: in the log that they send to, where someone else names the
 //! same volume, in the log of a daemon that is slow, and with who keeps space that nobody uses.
 
 use std::collections::BTreeSet;
@@ -7,7 +7,7 @@ use jiff::{SignedDuration, Timestamp};
 
 use super::candidate::Proximity;
 use super::faults::is_fault;
-use super::sayings::{PODS, Saying, gather, labels, lately, of_controller};
+use super::observations::{Observation, PODS, gather, labels, lately, of_controller};
 use crate::check::{Evidence, Finding, Place};
 use crate::checks::opr::{OPERATOR, operator_log};
 use crate::facts::tables::PodRow;
@@ -21,20 +21,25 @@ pub(super) fn is_looked_for(state: State) -> bool {
 }
 
 /// What is said of the volumes that a finding names, of the daemons that are slow, and of space that is not given back.
-pub(super) fn of(facts: &Facts<'_>, state: State, finding: &Finding) -> Result<Vec<Saying>, Gap> {
+pub(super) fn of(facts: &Facts<'_>, state: State, finding: &Finding) -> Result<Vec<Observation>, Gap> {
     let of_state = match state {
         State::Requests | State::MonStore => of_daemons(facts, finding),
         State::Space | State::PoolSpace => of_trash(facts),
         _ => Ok(Vec::new()),
     };
     let said = gather([of_volumes(facts, finding), of_state])?;
-    Ok(said.into_iter().map(|saying| saying.at(Proximity::Backend)).collect())
+    Ok(said.into_iter().map(|observation| observation.at(Proximity::Backend)).collect())
 }
 
 /// Programs write `see kube-ovn-controller logs to find errors`: those that are named so are Deployments or DaemonSets, and
 /// what they said lately is read of their pods; of all of a Deployment, as only one of several leads.
-pub(super) fn of_named_logs(facts: &Facts<'_>, finding: &Finding, sayings: &[Saying]) -> Result<Vec<Saying>, Gap> {
-    let named: BTreeSet<&str> = sayings.iter().filter_map(|saying| named_log(&saying.evidence.excerpt)).collect();
+pub(super) fn of_named_logs(
+    facts: &Facts<'_>,
+    finding: &Finding,
+    observations: &[Observation],
+) -> Result<Vec<Observation>, Gap> {
+    let named: BTreeSet<&str> =
+        observations.iter().filter_map(|observation| named_log(&observation.evidence.excerpt)).collect();
     gather(named.into_iter().take(PODS).map(|name| {
         let deployments: &[Deployment] = facts.list(None, Select::field(format!("metadata.name={name}")))?;
         let (ns, selector, template, node) = match deployments.first() {
@@ -53,13 +58,13 @@ pub(super) fn of_named_logs(facts: &Facts<'_>, finding: &Finding, sayings: &[Say
         gather(near.map(|row| {
             let log = facts.log(ns, &row.name, &container.name)?;
             let said = said(lately(log), ns, &row.name, &container.name);
-            Ok(said.into_iter().map(|saying| saying.at(Proximity::Referenced)).collect())
+            Ok(said.into_iter().map(|observation| observation.at(Proximity::Referenced)).collect())
         }))
     }))
 }
 
-fn said<'l>(lines: impl Iterator<Item = &'l LogLine>, ns: &str, pod: &str, container: &str) -> Vec<Saying> {
-    lines.map(|line| Saying::of(&Evidence::log(ns, pod, container, line))).collect()
+fn said<'l>(lines: impl Iterator<Item = &'l LogLine>, ns: &str, pod: &str, container: &str) -> Vec<Observation> {
+    lines.map(|line| Observation::of(&Evidence::log(ns, pod, container, line))).collect()
 }
 
 /// The program whose log a message sends to: `see x-y logs`, `check the x-y pod log`, `see the logs of x-y`.
@@ -92,7 +97,7 @@ fn is_name(word: &str) -> bool {
 }
 
 /// Faults of the operator and of the driver's controller in which the volume of a finding is named.
-fn of_volumes(facts: &Facts<'_>, finding: &Finding) -> Result<Vec<Saying>, Gap> {
+fn of_volumes(facts: &Facts<'_>, finding: &Finding) -> Result<Vec<Observation>, Gap> {
     let ids: BTreeSet<&str> = finding.evidence.iter().flat_map(|evidence| volumes(&evidence.excerpt)).collect();
     if ids.is_empty() {
         return Ok(Vec::new());
@@ -106,7 +111,7 @@ fn of_volumes(facts: &Facts<'_>, finding: &Finding) -> Result<Vec<Saying>, Gap> 
     let drivers = finding.objects.iter().filter(|object| object.kind == "CSIDriver").take(1);
     let of_drivers = drivers.map(|driver| {
         let mut said = of_controller(facts, &driver.name)?;
-        said.retain(|saying| names_one(&saying.evidence.excerpt));
+        said.retain(|observation| names_one(&observation.evidence.excerpt));
         Ok(said)
     });
     gather([of_operator].into_iter().chain(of_drivers))
@@ -125,7 +130,7 @@ fn volumes(text: &str) -> impl Iterator<Item = &str> {
 }
 
 /// What the daemons said lately in which requests wait; and etcd, where it writes to the same slow disk as monitors.
-fn of_daemons(facts: &Facts<'_>, finding: &Finding) -> Result<Vec<Saying>, Gap> {
+fn of_daemons(facts: &Facts<'_>, finding: &Finding) -> Result<Vec<Observation>, Gap> {
     let daemons = finding.at.iter().filter_map(|place| match place {
         Place::Daemon(name) => name.split_once('.'),
         _ => None,
@@ -140,7 +145,7 @@ fn of_daemons(facts: &Facts<'_>, finding: &Finding) -> Result<Vec<Saying>, Gap> 
     gather(of_osds.chain([of_monitors(facts, &mons)]))
 }
 
-fn of_monitors(facts: &Facts<'_>, mons: &[(&str, &str)]) -> Result<Vec<Saying>, Gap> {
+fn of_monitors(facts: &Facts<'_>, mons: &[(&str, &str)]) -> Result<Vec<Observation>, Gap> {
     if mons.is_empty() {
         return Ok(Vec::new());
     }
@@ -180,7 +185,7 @@ fn go_together(elections: &[Timestamp], slow: &[&LogLine]) -> bool {
 }
 
 /// Why the mgr cannot remove deleted images, which go on to take space.
-fn of_trash(facts: &Facts<'_>) -> Result<Vec<Saying>, Gap> {
+fn of_trash(facts: &Facts<'_>) -> Result<Vec<Observation>, Gap> {
     let rows = facts.mgr_pods()?.iter().filter(|row| !row.is_replaced()).take(PODS);
     gather(rows.map(|row| {
         let is_told = |line: &&LogLine| line.text.contains("[rbd_support ERROR") && line.text.contains("trash");

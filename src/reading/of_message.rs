@@ -2,8 +2,8 @@
 
 use super::candidate::{Candidate, Cause, Rank, Specificity};
 use super::decided::{self, Verdict};
-use super::sayings::Saying;
-use super::{Analysis, host_path, names, redundant, scope, walled};
+use super::observations::Observation;
+use super::{Analysis, egress_policy, host_path, names, redundant, scope};
 use crate::check::{Confidence, Finding, ObjectRef, Remedy, RuledOut, Source, Text, named};
 use crate::checks::refusal::{Refusal, misbound, refusal};
 use crate::facts::{Facts, Gap};
@@ -15,24 +15,28 @@ pub(super) const PERMISSION_DENIED: &str = "permission-denied";
 pub(super) fn add(
     facts: &Facts<'_>,
     finding: &Finding,
-    saying: &Saying,
+    observation: &Observation,
     versions: &Versions,
     analysis: &mut Analysis,
 ) -> Result<(), Gap> {
-    let known = known(facts, finding, saying, versions, analysis)?;
+    let known = known(facts, finding, observation, versions, analysis)?;
     let rule = |id, (cause, remedy): (Text, Remedy)| {
         let cause = Cause::Rule { id, cause, remedy: Box::new(remedy) };
-        Candidate::specific(cause, saying.evidence.clone(), Confidence::High, saying.proximity)
+        Candidate::specific(cause, observation.evidence.clone(), Confidence::High, observation.proximity)
     };
-    let denied = refusal(saying.text()).filter(|_| !knowledge::all().is_normal(saying.text()));
+    let denied = refusal(observation.text()).filter(|_| !knowledge::all().is_normal(observation.text()));
     if let Some(denied) = &denied {
         let found = permission(facts, denied, known.as_ref())?;
         analysis.others.extend(found.map(|(id, cause, remedy)| rule(id, (cause, remedy))));
     }
-    analysis.others.extend(walled::behind(facts, saying)?.map(|found| rule("egress-policy-blocks-api-server", found)));
-    analysis.others.extend(host_path::behind(facts, saying).map(|found| rule("host-path-mounted-elsewhere", found)));
-    analysis.others.extend(known.map(|meaning| of_fact(meaning, saying, versions, denied.is_some())));
-    analysis.others.extend(missing(saying, versions));
+    analysis
+        .others
+        .extend(egress_policy::behind(facts, observation)?.map(|found| rule("egress-policy-blocks-api-server", found)));
+    analysis
+        .others
+        .extend(host_path::behind(facts, observation).map(|found| rule("host-path-mounted-elsewhere", found)));
+    analysis.others.extend(known.map(|meaning| of_fact(meaning, observation, versions, denied.is_some())));
+    analysis.others.extend(missing(observation, versions));
     Ok(())
 }
 
@@ -40,16 +44,16 @@ pub(super) fn add(
 fn known(
     facts: &Facts<'_>,
     finding: &Finding,
-    saying: &Saying,
+    observation: &Observation,
     versions: &Versions,
     analysis: &mut Analysis,
 ) -> Result<Option<Meaning>, Gap> {
-    for mut meaning in knowledge::all().meanings(saying.text(), &saying.names(), versions) {
-        let verdict = decided::test(facts, finding, &saying.evidence, &mut meaning)?;
+    for mut meaning in knowledge::all().meanings(observation.text(), &observation.names(), versions) {
+        let verdict = decided::test(facts, finding, &observation.evidence, &mut meaning)?;
         if matches!(verdict, Verdict::NotApplicable) {
             continue;
         }
-        let mut words = names::meant(facts, finding, &saying.evidence);
+        let mut words = names::meant(facts, finding, &observation.evidence);
         names::overrule(&mut words, &meaning.words);
         let message = meaning.message;
         let because = match verdict {
@@ -65,12 +69,13 @@ fn known(
     Ok(None)
 }
 
-fn of_fact(meaning: Meaning, saying: &Saying, versions: &Versions, is_denied: bool) -> Candidate {
+fn of_fact(meaning: Meaning, observation: &Observation, versions: &Versions, is_denied: bool) -> Candidate {
     let message = meaning.message;
-    let is_generic = message.weak || saying.is_aside;
+    let is_generic = message.weak || observation.is_aside;
     let is_version_unknown = message.releases.hold(versions).is_none();
     // When the API server refuses a request or a pod, its message is the decision itself.
-    let is_decision = is_denied || matches!(saying.evidence.source(), Source::Event { reason: "FailedCreate", .. });
+    let is_decision =
+        is_denied || matches!(observation.evidence.source(), Source::Event { reason: "FailedCreate", .. });
     let confidence = if is_generic {
         Confidence::Low
     } else if !is_version_unknown && (is_decision || is_confirmed(message)) {
@@ -81,11 +86,11 @@ fn of_fact(meaning: Meaning, saying: &Saying, versions: &Versions, is_denied: bo
     let rank = Rank {
         specificity: if is_generic { Specificity::Generic } else { Specificity::Specific },
         confidence,
-        proximity: saying.proximity,
+        proximity: observation.proximity,
         lasts: meaning.weight().1 || is_denied,
     };
     let versions = is_version_unknown.then(|| message.releases.describe());
-    Candidate { cause: Cause::Message { meaning, versions }, evidence: vec![saying.evidence.clone()], rank }
+    Candidate { cause: Cause::Message { meaning, versions }, evidence: vec![observation.evidence.clone()], rank }
 }
 
 /// Whether the conditions of a fact show its cause, and not only that it applies to this kind of cluster.
@@ -98,13 +103,14 @@ fn is_confirmed(message: &Message) -> bool {
 }
 
 /// An object that the message misses, if it is known who creates it.
-fn missing(saying: &Saying, versions: &Versions) -> Option<Candidate> {
+fn missing(observation: &Observation, versions: &Versions) -> Option<Candidate> {
     let origin = |object: ObjectRef| {
         let origin = knowledge::all().origin(&object.kind, &object.name, versions)?;
         Some(Cause::Missing(object, origin))
     };
-    let cause = named::objects(saying.text(), "").into_iter().chain(saying.misses.clone()).find_map(origin)?;
-    Some(Candidate::specific(cause, saying.evidence.clone(), Confidence::Medium, saying.proximity))
+    let cause =
+        named::objects(observation.text(), "").into_iter().chain(observation.misses.clone()).find_map(origin)?;
+    Some(Candidate::specific(cause, observation.evidence.clone(), Confidence::Medium, observation.proximity))
 }
 
 /// Who lacks which permission. None where a fact knows better: one about this very permission knows what it is for, and one

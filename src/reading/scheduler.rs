@@ -1,6 +1,6 @@
 //! The scheduler counts a reason for every node. Only some of them are about a node that the pod was meant for.
 
-use super::sayings::Saying;
+use super::observations::Observation;
 use crate::checks::node::{bound_to, taints};
 use crate::facts::{Facts, Gap, optional};
 
@@ -10,12 +10,14 @@ const OTHER_SELECTOR: &str = "didn't match Pod's node affinity/selector";
 const EXPECTED: &[&str] = &["node-role.kubernetes.io/", "anti-affinity"];
 
 /// Reduces a message of the scheduler to what keeps its pod from a node, and names the taints that it only counts.
-pub(super) fn applied(facts: &Facts<'_>, saying: Saying) -> Result<Saying, Gap> {
-    let Some(pod) = saying.text().contains(BEGINS).then(|| saying.pod(facts)).flatten() else { return Ok(saying) };
-    let Some(nodes) = optional(facts.nodes())? else { return Ok(saying) };
+pub(super) fn applied(facts: &Facts<'_>, observation: Observation) -> Result<Observation, Gap> {
+    let Some(pod) = observation.text().contains(BEGINS).then(|| observation.pod(facts)).flatten() else {
+        return Ok(observation);
+    };
+    let Some(nodes) = optional(facts.nodes())? else { return Ok(observation) };
     let is_bound = bound_to(pod).is_some_and(|host| nodes.iter().any(|node| node.name == host));
-    let applied = taints::named(facts, pod, &decisive(saying.text(), is_bound))?.into_owned();
-    Ok(Saying { applied: Some(applied), ..saying })
+    let applied = taints::named(facts, pod, &decisive(observation.text(), is_bound))?.into_owned();
+    Ok(Observation { applied: Some(applied), ..observation })
 }
 
 /// The message without the reasons that are expected, as long as another one is left.

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::candidate::{Candidate, Cause, Proximity};
 use super::faults::{behind_trace, is_fault};
-use super::sayings::{self, Saying};
+use super::observations::{self, Observation};
 use super::{
     Analysis, Depth, Found, crashes, deaths, nearer, of_message, of_release, only_looks, scheduler, silence, state,
 };
@@ -38,7 +38,7 @@ pub(super) fn search(facts: &Facts<'_>, found: &Found, depth: Depth) -> Result<A
 }
 
 /// The evidence of the check. That other pods wait for one that crashes is a consequence, not a cause.
-fn quoted(facts: &Facts<'_>, finding: &Finding) -> Result<Vec<Saying>, Gap> {
+fn quoted(facts: &Facts<'_>, finding: &Finding) -> Result<Vec<Observation>, Gap> {
     let is_of_another_pod = |evidence: &Evidence| match evidence.source() {
         Source::Event { kind: "Pod", name, .. } => finding.objects.iter().all(|object| object.name != name),
         _ => false,
@@ -46,15 +46,15 @@ fn quoted(facts: &Facts<'_>, finding: &Finding) -> Result<Vec<Saying>, Gap> {
     let own = finding.evidence.iter().filter(|evidence| !crashes(finding) || !is_of_another_pod(evidence));
     own.map(|evidence| {
         let proximity = if evidence.source().is_ceph() { Proximity::Health } else { Proximity::Quoted };
-        scheduler::applied(facts, Saying::of(evidence).at(proximity))
+        scheduler::applied(facts, Observation::of(evidence).at(proximity))
     })
     .collect()
 }
 
 /// What is said at the objects of a finding, and in the logs that any of that refers to.
-fn around(facts: &Facts<'_>, (check, finding): &Found, quoted: &[Saying]) -> Result<Vec<Saying>, Gap> {
+fn around(facts: &Facts<'_>, (check, finding): &Found, quoted: &[Observation]) -> Result<Vec<Observation>, Gap> {
     let (mut said, referenced) =
-        both(sayings::about(facts, check, finding), nearer::of_named_logs(facts, finding, quoted))?;
+        both(observations::about(facts, check, finding), nearer::of_named_logs(facts, finding, quoted))?;
     said.extend(if referenced.is_empty() { nearer::of_named_logs(facts, finding, &said)? } else { referenced });
     Ok(said)
 }
@@ -63,13 +63,13 @@ fn around(facts: &Facts<'_>, (check, finding): &Found, quoted: &[Saying]) -> Res
 fn add<'s>(
     facts: &Facts<'_>,
     finding: &Finding,
-    sayings: impl Iterator<Item = &'s Saying>,
+    observations: impl Iterator<Item = &'s Observation>,
     versions: &Versions,
     analysis: &mut Analysis,
 ) -> Result<(), Gap> {
     let mut wanted = BTreeSet::new();
-    for saying in sayings {
-        match of_message::add(facts, finding, saying, versions, analysis) {
+    for observation in observations {
+        match of_message::add(facts, finding, observation, versions, analysis) {
             Err(Gap::Wanted(more)) => wanted.extend(more),
             added => added?,
         }
@@ -100,15 +100,16 @@ fn only_defines_health_code(candidate: &Candidate) -> bool {
 }
 
 /// The first error of a log: what follows it is mostly its consequence.
-fn first_fault(sayings: &[Saying]) -> Option<Evidence> {
+fn first_fault(observations: &[Observation]) -> Option<Evidence> {
     let is_error = |line: &str| is_fault(line) && !knowledge::all().is_normal(line);
-    let fault = sayings.iter().find(|saying| saying.is_of_log() && is_error(&saying.evidence.excerpt))?;
-    Some(behind_trace(sayings, fault).evidence.clone())
+    let fault =
+        observations.iter().find(|observation| observation.is_of_log() && is_error(&observation.evidence.excerpt))?;
+    Some(behind_trace(observations, fault).evidence.clone())
 }
 
 /// The last line of a program that has exited, where no log is quoted yet: one that is killed logs no error.
-fn last_words(finding: &Finding, sayings: &[Saying]) -> Option<Evidence> {
+fn last_words(finding: &Finding, observations: &[Observation]) -> Option<Evidence> {
     let is_quoted = finding.evidence.iter().any(|evidence| evidence.source().is_log());
-    let last = sayings.iter().find(|saying| saying.is_last && !is_quoted)?;
+    let last = observations.iter().find(|observation| observation.is_last && !is_quoted)?;
     Some(Evidence { field: "last line".to_owned(), ..last.evidence.clone() })
 }

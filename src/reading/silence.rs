@@ -3,7 +3,7 @@
 use jiff::SignedDuration;
 
 use super::candidate::{Candidate, Cause, Proximity};
-use super::sayings::Saying;
+use super::observations::Observation;
 use crate::check::{Confidence, Evidence, Remedy, Source, Text};
 use crate::facts::{Facts, Gap, optional};
 use crate::objects::kube::{ContainerStatus, Pod};
@@ -18,7 +18,7 @@ const NO_ANSWER: SignedDuration = SignedDuration::from_secs(30);
 const CEPH_CALL: &str = "+ ceph ";
 
 /// Its last line, if that is long ago.
-pub(super) fn of(facts: &Facts<'_>, pod: &Pod, status: &ContainerStatus) -> Result<Option<Saying>, Gap> {
+pub(super) fn of(facts: &Facts<'_>, pod: &Pod, status: &ContainerStatus) -> Result<Option<Observation>, Gap> {
     let age = |since| facts.now().duration_since(since);
     let running = status.state.running.as_ref().and_then(|running| running.started_at);
     if status.ready || status.restart_count > 0 || running.is_none_or(|since| age(since) < NO_ANSWER) {
@@ -28,24 +28,26 @@ pub(super) fn of(facts: &Facts<'_>, pod: &Pod, status: &ContainerStatus) -> Resu
     let Some(line) = facts.log(ns, name, &status.name)?.lines.last() else { return Ok(None) };
     let patience = if line.text.starts_with(CEPH_CALL) { NO_ANSWER } else { LONG };
     let silent_for = line.at.map(age).filter(|silent_for| *silent_for >= patience);
-    Ok(silent_for.map(|_| Saying { silent_for, ..Saying::of(&Evidence::log(ns, name, &status.name, line)) }))
+    Ok(silent_for.map(|_| Observation { silent_for, ..Observation::of(&Evidence::log(ns, name, &status.name, line)) }))
 }
 
 /// The first container that hangs.
-pub(super) fn candidate(facts: &Facts<'_>, sayings: &[Saying]) -> Result<Option<Candidate>, Gap> {
-    let Some((saying, silent_for)) = sayings.iter().find_map(|saying| Some((saying, saying.silent_for?))) else {
+pub(super) fn candidate(facts: &Facts<'_>, observations: &[Observation]) -> Result<Option<Candidate>, Gap> {
+    let Some((observation, silent_for)) =
+        observations.iter().find_map(|observation| Some((observation, observation.silent_for?)))
+    else {
         return Ok(None);
     };
-    let Source::Log { ns, pod, container } = saying.evidence.source() else { return Ok(None) };
+    let Source::Log { ns, pod, container } = observation.evidence.source() else { return Ok(None) };
     // Ceph answers only with a quorum.
-    let has_quorum = saying.text().starts_with(CEPH_CALL) && optional(facts.ceph_status())?.is_some();
+    let has_quorum = observation.text().starts_with(CEPH_CALL) && optional(facts.ceph_status())?.is_some();
     let (id, (cause, remedy)) = match has_quorum {
         true => ("init-container-cannot-reach-mons", without_mons(facts, facts.pod(ns, pod)?, container, silent_for)?),
         false if silent_for >= LONG => ("init-container-hangs", hanging(ns, pod, container, silent_for)),
         false => return Ok(None),
     };
     let cause = Cause::Rule { id, cause, remedy: Box::new(remedy) };
-    Ok(Some(Candidate::specific(cause, saying.evidence.clone(), Confidence::Medium, Proximity::Object)))
+    Ok(Some(Candidate::specific(cause, observation.evidence.clone(), Confidence::Medium, Proximity::Object)))
 }
 
 /// The mons answer others, so the fault is on the way from this node.

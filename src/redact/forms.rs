@@ -9,7 +9,7 @@ use base64::alphabet::{STANDARD, URL_SAFE};
 use base64::engine::{DecodePaddingMode, GeneralPurpose, GeneralPurposeConfig};
 use regex::bytes::{Captures, Regex};
 
-use super::Found;
+use super::Matches;
 
 /// How deep base64 within base64 is looked into.
 const DEPTH: usize = 4;
@@ -44,7 +44,7 @@ static PARTS: LazyLock<Option<Regex>> =
 static WRAPPED: LazyLock<Option<Regex>> = LazyLock::new(|| Regex::new(r"(?-u)^(?:\s*[A-Za-z0-9+/]{16,}={0,2})+").ok());
 
 /// Finds every secret that has a form of its own.
-pub fn find(text: &[u8], depth: usize, found: &mut Found) {
+pub fn find(text: &[u8], depth: usize, found: &mut Matches) {
     let Some(forms) = FORMS.as_ref() else { return };
     let mut at = 0;
     while let Some(captures) = forms.captures_at(text, at) {
@@ -114,7 +114,7 @@ fn is_escaped(text: &[u8], at: usize) -> bool {
 }
 
 /// A PEM block: private ones are secrets, the body of others is none. Returns where to go on.
-fn block(text: &[u8], begin: Range<usize>, found: &mut Found) -> usize {
+fn block(text: &[u8], begin: Range<usize>, found: &mut Matches) -> usize {
     let is_private = contains(&text[begin.clone()], b"PRIVATE KEY");
     let near = &text[begin.end..text.len().min(begin.end + LONGEST_KEY)];
     let next = position(near, b"-----BEGIN ").unwrap_or(near.len());
@@ -159,7 +159,7 @@ fn is_public(body: &[u8]) -> bool {
 }
 
 /// Runs of base64 that hold text with a secret in it.
-fn encoded(text: &[u8], depth: usize, found: &mut Found) {
+fn encoded(text: &[u8], depth: usize, found: &mut Matches) {
     let Some(wrapped) = WRAPPED.as_ref() else { return };
     let mut at = 0;
     while let Some(run) = next_run(text, at) {
@@ -207,7 +207,7 @@ fn sextet(byte: u8) -> Option<u8> {
 }
 
 /// Parts of a URL that hold a secret behind their percent signs.
-fn escaped(text: &[u8], depth: usize, found: &mut Found) {
+fn escaped(text: &[u8], depth: usize, found: &mut Matches) {
     let Some(parts) = PARTS.as_ref().filter(|_| text.contains(&b'%')) else { return };
     for part in parts.find_iter(text) {
         if hides(&unescaped(part.as_bytes()), depth + 1).is_some() {

@@ -7,7 +7,7 @@ use std::sync::LazyLock;
 
 use aho_corasick::AhoCorasick;
 
-use super::Found;
+use super::Matches;
 use super::cursor::{Cursor, Place, Separator};
 use super::names::{Class, class};
 use super::values::{is_secret, is_secret_in_prose};
@@ -18,7 +18,7 @@ static STEMS: LazyLock<Option<AhoCorasick>> = LazyLock::new(|| {
 });
 
 /// Finds every value whose name says that it is secret.
-pub fn find(text: &[u8], found: &mut Found) {
+pub fn find(text: &[u8], found: &mut Matches) {
     let Some(stems) = STEMS.as_ref() else { return };
     let mut done = 0;
     // The same few names stand in a text many times.
@@ -70,7 +70,7 @@ fn with_path(text: &[u8], name: &Range<usize>) -> Range<usize> {
 }
 
 /// Looks for the value that belongs to a name.
-fn value_of(text: &[u8], name: Range<usize>, class: Class, found: &mut Found) {
+fn value_of(text: &[u8], name: Range<usize>, class: Class, found: &mut Matches) {
     let mut cursor = Cursor { text, at: name.end };
     let is_quoted = cursor.quote().is_some();
     cursor.blanks();
@@ -96,7 +96,7 @@ fn value_of(text: &[u8], name: Range<usize>, class: Class, found: &mut Found) {
     }
 }
 
-fn put(value: Option<Range<usize>>, class: Class, place: Place, text: &[u8], found: &mut Found) {
+fn put(value: Option<Range<usize>>, class: Class, place: Place, text: &[u8], found: &mut Matches) {
     let Some(range) = value else { return };
     let value = &text[range.clone()];
     let yes = if place == Place::Prose { is_secret_in_prose(class, value) } else { is_secret(class, value) };

@@ -11,17 +11,17 @@ use crate::facts::{Cluster, Fact, Kind, Row, Why, kinds};
 /// Commands that are named, and kinds that one `kubectl get` lists.
 const COMMANDS: usize = 4;
 const KINDS: usize = 6;
-/// What is said of a pod that is not well counts as much as what so many checks lack.
+/// What is said of a pod that is not healthy counts as much as what so many checks lack.
 const SUSPICION: usize = 12;
 
 /// Something to run, and whom it would help.
 #[derive(Default)]
-struct Asked<'d> {
+struct Request<'d> {
     checks: BTreeSet<&'d str>,
     suspicions: usize,
 }
 
-impl Asked<'_> {
+impl Request<'_> {
     fn weight(&self) -> usize {
         self.checks.len() + self.suspicions * SUSPICION
     }
@@ -29,8 +29,8 @@ impl Asked<'_> {
 
 /// The commands, the most telling first.
 pub(super) fn ask_for(diagnosis: &Diagnosis, pieces: &Pieces) -> Vec<String> {
-    let mut lists: BTreeMap<String, BTreeMap<Kind, Asked<'_>>> = BTreeMap::new();
-    let mut others: BTreeMap<String, Asked<'_>> = BTreeMap::new();
+    let mut lists: BTreeMap<String, BTreeMap<Kind, Request<'_>>> = BTreeMap::new();
+    let mut others: BTreeMap<String, Request<'_>> = BTreeMap::new();
     for outcome in &diagnosis.outcomes {
         let code = outcome.check.code;
         for unknown in outcome.blind.iter().filter(|it| matches!(it.why, Why::NotCaptured | Why::Part)) {
@@ -53,7 +53,7 @@ pub(super) fn ask_for(diagnosis: &Diagnosis, pieces: &Pieces) -> Vec<String> {
         others.extend(operator_log(cluster, &diagnosis.outcomes));
     }
     let lists = lists.into_iter().map(|(place, kinds)| {
-        let mut kinds: Vec<(Kind, Asked<'_>)> = kinds.into_iter().collect();
+        let mut kinds: Vec<(Kind, Request<'_>)> = kinds.into_iter().collect();
         kinds.sort_by_key(|(_, asked)| std::cmp::Reverse(asked.weight()));
         kinds.truncate(KINDS);
         let checks: BTreeSet<&str> = kinds.iter().flat_map(|(_, asked)| asked.checks.iter().copied()).collect();
@@ -103,12 +103,12 @@ fn command(fact: &Fact) -> Option<(String, Option<&str>)> {
 }
 
 /// The operator tells in its log what it waits for; checks read it where they know its pod.
-fn operator_log<'d>(cluster: &Cluster, outcomes: &'d [Outcome]) -> Option<(String, Asked<'d>)> {
+fn operator_log<'d>(cluster: &Cluster, outcomes: &'d [Outcome]) -> Option<(String, Request<'d>)> {
     let is_known = outcomes.iter().flat_map(|outcome| &outcome.blind).any(|it| matches!(it.fact, Fact::Log { .. }));
     let blind = outcomes.iter().filter(|outcome| outcome.status == Status::Unknown && outcome.check.area == Area::Opr);
     let readers =
         blind.filter(|outcome| outcome.check.needs.contains(&Row::Logs) && !outcome.touched.contains(&Row::Logs));
     let checks: BTreeSet<&str> = readers.map(|outcome| outcome.check.code).collect();
     let command = format!("kubectl -n {} logs deploy/rook-ceph-operator", cluster.operator_ns);
-    (!is_known && !checks.is_empty()).then_some((command, Asked { checks, suspicions: 1 }))
+    (!is_known && !checks.is_empty()).then_some((command, Request { checks, suspicions: 1 }))
 }

@@ -102,7 +102,7 @@ impl Report {
         self
     }
 
-    /// The same, of a recording: which other tool made it, and what else is to be said of it.
+    /// The same, of a bundle: which other tool made it, and what else is to be said of it.
     pub fn recorded_as(mut self, format: Option<Format>, notes: &[Text]) -> Self {
         self.notes = notes.iter().map(|note| sentence(note.told(self.lang))).collect();
         let recording = |format: Format| Recording {
@@ -114,7 +114,7 @@ impl Report {
         self
     }
 
-    /// The same, of what somebody pasted.
+    /// The same, of what someone pasted.
     pub fn pasted(mut self, pieces: Option<&Pieces>, diagnosis: &Diagnosis) -> Self {
         if let Some((recording, pieces)) = self.recording.as_mut().zip(pieces) {
             let cleaned = |texts: &[String]| texts.iter().map(sentence).collect();

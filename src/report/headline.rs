@@ -130,7 +130,7 @@ pub(super) fn fix_command_here(report: &Report, finding: &Finding) -> String {
 }
 
 fn here(report: &Report, finding: &Finding, next: String) -> String {
-    // What was pasted cannot be mended from here, and is not read twice.
+    // What was pasted cannot be fixed from here, and is not read twice.
     if report.recording.as_ref().is_some_and(|recording| !recording.pieces.is_empty()) {
         return format!("kubectl rookdoctor explain {}", finding.code);
     }

@@ -156,7 +156,7 @@ fn contents(part: &Part<'_>, sections: &[Section]) -> Markup {
 
 #[cfg(test)]
 mod tests {
-    use super::sample::{Told, report};
+    use super::sample::{SampleFinding, report};
     use super::*;
     use crate::check::Severity;
 
@@ -164,7 +164,10 @@ mod tests {
 
     /// Whatever is a word of the cluster, as hostile as it can be.
     fn hostile() -> Report {
-        let mut report = report(&[Told("OVN007", Severity::Critical, &[]), Told("MON002", Severity::Warning, &[0])]);
+        let mut report = report(&[
+            SampleFinding("OVN007", Severity::Critical, &[]),
+            SampleFinding("MON002", Severity::Warning, &[0]),
+        ]);
         for finding in &mut report.findings {
             finding.summary = HOSTILE.into();
             finding.remedy.summary = HOSTILE.into();

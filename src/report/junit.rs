@@ -40,7 +40,7 @@ fn case(report: &Report, check: &Check) -> TestCase {
             status.set_description(failing.iter().map(|finding| told(finding)).collect::<Vec<_>>().join("\n"));
             status
         }
-        // Not to have seen is no less so because somebody knows of it.
+        // Not to have seen is no less so because someone knows of it.
         CheckStatus::Found if is_blind(check, &suppressed) && report.fail_on != FailOn::Never => {
             let mut status = TestCaseStatus::non_success(NonSuccessKind::Error);
             status.set_message(decisions(&suppressed)).set_type("unknown");

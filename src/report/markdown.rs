@@ -186,7 +186,7 @@ fn told_with_roots(report: &Report) -> BTreeSet<&str> {
     roots.flat_map(|root| report.below(root).into_iter().chain([root])).map(|finding| finding.id.as_str()).collect()
 }
 
-/// What somebody decided to live with, and what follows from it and counts all the same.
+/// What someone decided to live with, and what follows from it and counts all the same.
 fn suppressed(text: &mut String, report: &Report) {
     let lang = report.lang;
     let told = |it: &Finding| Some((it.code.clone(), it.object().to_owned(), it.suppressed.as_ref()?.told()));

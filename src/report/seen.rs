@@ -16,7 +16,7 @@ pub(super) struct Seen {
 
 impl Seen {
     pub(super) fn of(diagnosis: &Diagnosis, decided: &Decided) -> Self {
-        // What is suppressed does not count. But not to have seen is no less so because somebody knows of it.
+        // What is suppressed does not count. But not to have seen is no less so because someone knows of it.
         let counted = diagnosis.findings.iter().enumerate().filter(|(at, _)| !decided.suppressed.contains_key(at));
         let counted: Vec<&Placed> = counted.map(|(_, placed)| placed).collect();
         // A finding about sight tells of a loss of sight: it makes the answer unknown, not bad.

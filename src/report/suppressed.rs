@@ -21,7 +21,7 @@ use crate::suppress::{self, Entry};
 pub struct Suppression {
     pub reason: String,
     pub by: Option<String>,
-    /// The last moment; null for ever.
+    /// The last moment; null forever.
     #[schemars(with = "Option<String>")]
     pub expires: Option<Timestamp>,
     /// The path of a file, or `ConfigMap namespace/name`.

@@ -109,7 +109,7 @@ impl Answer {
     }
 }
 
-/// Who made the recording, in the words of a refusal that it met.
+/// Who made the bundle, in the words of a refusal that it met.
 pub const RECORDER: &str = "recorder";
 
 /// What a failure says of the object that it is about.

@@ -1,6 +1,6 @@
 //! Who is let in: clients on this machine that know the key of the generated kubeconfig.
 //!
-//! A recording may hold what not every user of a shared machine may see, and any page in a browser can send
+//! A bundle may hold what not every user of a shared machine may see, and any page in a browser can send
 //! requests to the loopback. So the server's address ends in a random key, which only the kubeconfig tells: kubectl
 //! sends a bearer token over TLS only, and a certificate would be more machinery than a path. Requests by another
 //! name than this machine's (DNS rebinding) and requests of web pages, which say where they come from, are refused

@@ -102,7 +102,7 @@ impl Server {
         }
         let words = asked.query.iter().filter(|(key, _)| key == "command").map(|(_, word)| word.clone()).collect();
         let command = Command { ns: target.ns.clone().unwrap_or_default(), pod: target.name.clone(), container, words };
-        // Where the recording was refused its Ceph commands, exec itself is.
+        // Where the bundle was refused its Ceph commands, exec itself is.
         let status = Fact::Ceph { ns: command.cluster().to_owned(), command: CephCommand::Status };
         match state.bundle.fetch(&status).await {
             Err(why @ Why::Forbidden(_)) => Err(Answer::unknown(&why, target)),
@@ -117,7 +117,7 @@ impl Server {
         pods.named(&target.name).ok_or_else(|| Answer::not_found(target))
     }
 
-    /// What the recording says that the command did.
+    /// What the bundle says that the command did.
     pub async fn ran(&self, command: &Command) -> Option<Ran> {
         match command.several() {
             Some(all) => Some(Ran::of_several(&join_all(all.iter().map(|one| self.ran_alone(one))).await)),

@@ -48,7 +48,7 @@ impl Server {
 }
 
 /// The id of the container whose log is asked for, or what the kubelet says where none can have written one, in the order
-/// of its `validateContainerLogStatus`. Where a recording has no id, it is empty.
+/// of its `validateContainerLogStatus`. Where a bundle has no id, it is empty.
 pub fn writer(pod: &Value, container: &str, previous: bool) -> Result<String, String> {
     let name = pod["metadata"]["name"].as_str().unwrap_or_default();
     let statuses = ["containerStatuses", "initContainerStatuses", "ephemeralContainerStatuses"];
@@ -112,7 +112,7 @@ impl Wanted {
         }
     }
 
-    /// The recording keeps the stamps that the kubelet puts before each line on demand. A line without one is as old
+    /// The bundle keeps the stamps that the kubelet puts before each line on demand. A line without one is as old
     /// as the one before it; where none has one, no line is left out for its age.
     fn of(&self, log: &str) -> String {
         let (mut is_young, mut chosen) = (true, Vec::new());

@@ -351,7 +351,7 @@ mod tests {
         }
     }
 
-    /// What the recording does not hold, after the printers' source.
+    /// What the bundle does not hold, after the printers' source.
     #[test]
     fn other_kinds_are_printed() {
         let metadata = json!({"name": "x", "creationTimestamp": "2026-11-21T20:04:29Z"});

@@ -1,4 +1,4 @@
-//! What a user may do with a recording: read it.
+//! What a user may do with a bundle: read it.
 
 use serde_json::{Value, json};
 

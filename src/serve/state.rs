@@ -21,11 +21,11 @@ pub struct State {
     /// What the server's clock says.
     pub now: Timestamp,
     /// Lists that were asked for, by resource: of all namespaces, or what is known of one.
-    listings: Mutex<BTreeMap<Asked, Arc<OnceCell<Listed>>>>,
+    listings: Mutex<BTreeMap<ResourceKey, Arc<OnceCell<Listed>>>>,
 }
 
 /// The resource, and the namespace if it is about one.
-type Asked = (String, Option<String>);
+type ResourceKey = (String, Option<String>);
 
 /// Every object of a resource, or why there is none.
 type Listed = Result<Arc<Listing>, Why>;
@@ -59,7 +59,7 @@ impl Part {
 }
 
 impl State {
-    /// The clock stands where the recording ended.
+    /// The clock stands where the bundle ended.
     pub fn new(bundle: Bundle, version: u64) -> Self {
         Self { version, now: bundle.now(), bundle, listings: Mutex::default() }
     }
@@ -121,7 +121,7 @@ impl State {
     /// Objects of any other kind. As for those, an empty file means none and no file means unknown, unless the
     /// manifest says that the kind was read.
     fn others(&self, group: &str, plural: &str, ns: Option<&str>) -> Result<Listing, Why> {
-        // They are dropped unread wherever a recording has them.
+        // They are dropped unread wherever a bundle has them.
         if (group, plural) == ("", "secrets") {
             return Err(Why::NotCaptured);
         }

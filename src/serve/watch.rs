@@ -115,7 +115,7 @@ impl Watching {
     fn begin(&self) -> (usize, Option<Arc<State>>) {
         let states = self.server.states.lock().unwrap_or_else(PoisonError::into_inner);
         match self.asked.get("resourceVersion").parse::<u64>() {
-            // A recorded object may be newer than the recording as a whole.
+            // A recorded object may be newer than the bundle as a whole.
             Ok(version) if version > 0 && !self.asked.is("sendInitialEvents") => {
                 let known = states.iter().rposition(|state| state.version <= version).unwrap_or_default();
                 (known + 1, states.get(known).map(Arc::clone))

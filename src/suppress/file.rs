@@ -147,7 +147,7 @@ fn entry(item: Item, from: &str) -> Result<Entry, String> {
     Ok(Entry { code: check.code, object, pattern, reason, by: given(item.by), expires, from: from.to_owned() })
 }
 
-/// The last moment of a decision; none for ever.
+/// The last moment of a decision; none forever.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Until(pub Option<Timestamp>);
 

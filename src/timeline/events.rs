@@ -10,7 +10,7 @@ use crate::facts::kinds;
 use crate::objects::kube::{Event, Involved};
 use crate::say;
 
-/// Said time after time while all is well.
+/// Said time after time while all is healthy.
 const IDLE: &[&str] = &[
     "NodeHasSufficientMemory",
     "NodeHasNoDiskPressure",

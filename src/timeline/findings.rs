@@ -6,7 +6,7 @@ use crate::check::{Activity, Evidence, Finding, Severity, Source};
 use crate::diagnosis::Placed;
 use crate::say;
 
-/// Findings that are context only tell of what is well.
+/// Findings that are context only tell of what is healthy.
 pub fn moments(findings: &[Placed]) -> Vec<Moment> {
     let is_trouble = |it: &Finding| it.severity > Severity::Info || it.activity != Activity::Current;
     let is_told = |placed: &Placed| is_trouble(&placed.finding) && !placed.check.about_sight;

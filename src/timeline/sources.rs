@@ -165,7 +165,7 @@ impl Taking {
         rows
     }
 
-    /// Pods that are not well or restarted lately, the worst first. An age in a row is rounded and no time of its own.
+    /// Pods that are not healthy or restarted lately, the worst first. An age in a row is rounded and no time of its own.
     fn open(&mut self, facts: &Facts<'_>, rows: &[&PodRow]) {
         let told = |row: &&&PodRow| !row.is_well() || restarted_lately(row);
         let mut rows: Vec<&PodRow> = rows.iter().filter(told).copied().collect();

@@ -292,7 +292,7 @@ fn node_plugin(facts: &Facts<'_>, sight: &Sight<'_>, driver: &str, pod: &Pod, as
         Ok(Some(known)) if !known.spec.drivers.iter().any(|known| known.name == driver) => {
             link(&row.name, broken, say!("not registered with the kubelet"))
         }
-        // The pod is well, and only what the kubelet thinks of it was not seen.
+        // The pod is healthy, and only what the kubelet thinks of it was not seen.
         _ => link(&row.name, State::Well, say!("")),
     }
 }

@@ -92,10 +92,10 @@ fn disk<'s>(sight: &Sight<'s>, osd: &str) -> Target<'s> {
 }
 
 /// Volumes, a pod without any, and why not all could be looked at.
-type Found<'s> = (Vec<Seed<'s>>, Option<String>, Option<Text>);
+type Matches<'s> = (Vec<Seed<'s>>, Option<String>, Option<Text>);
 
-/// Of each pod its claims, each claim, and each PersistentVolume of this name.
-fn volumes<'s>(facts: &Facts<'s>, wanted: &Wanted, asking: &mut Asking) -> Found<'s> {
+/// Of each pod its PVCs, each PVC, and each PersistentVolume of this name.
+fn volumes<'s>(facts: &Facts<'s>, wanted: &Wanted, asking: &mut Asking) -> Matches<'s> {
     let named = || Select::field(format!("metadata.name={}", wanted.name));
     let ns = wanted.ns.as_deref();
     let mut seeds = Vec::new();

@@ -40,7 +40,7 @@ pub struct Loss {
 /// A volume that suffers.
 #[derive(Debug)]
 pub struct Hit {
-    /// `namespace/name` of the claim; of a volume without one the PersistentVolume.
+    /// `namespace/name` of the PVC; of a volume without one the PersistentVolume.
     pub claim: String,
     pub pools: Vec<String>,
     pub pods: Vec<String>,
@@ -60,7 +60,7 @@ pub enum Effect {
 }
 
 impl Loss {
-    /// Critical if somebody stops; well if nobody does, and all was seen.
+    /// Critical if someone stops; well if nobody does, and all was seen.
     pub fn state(&self) -> State {
         let stops = self.ends_quorum || self.volumes.iter().any(|hit| hit.effect > Effect::Redundancy);
         match (stops, self.blind.is_empty()) {

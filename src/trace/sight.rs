@@ -71,7 +71,7 @@ pub(super) struct Sight<'s> {
     pub pools: Known<&'s Vec<Pool>>,
     pub rules: Known<&'s Vec<CrushRule>>,
     pub tree: Known<&'s OsdTree>,
-    /// What older recordings do not hold.
+    /// What older bundles do not hold.
     pub groups: Known<&'s [Pg]>,
 }
 

@@ -194,7 +194,7 @@ fn preparation(facts: &Facts<'_>, object: &CephCluster) -> Result<Option<Stage>,
     let stage = Stage::counted(&PREPARATION, (done, wanted), say!("{} of {} jobs done", done, wanted));
     let pod = |job: &str| pods.iter().rfind(|pod| pod.is_of_daemon_set(job) && !pod.is_done());
     let stage = stage.for_pods(facts, open.iter().filter_map(|job| pod(job)));
-    // A job is named after its node, or its claim.
+    // A job is named after its node, or its PVC.
     let name = |job: &&str| {
         let name = job.strip_prefix(PREFIX).unwrap_or(job);
         pod(job).map_or_else(|| name.to_owned(), |pod| format!("{name} ({})", pod.status))
@@ -276,7 +276,7 @@ fn csi(facts: &Facts<'_>) -> Result<Option<Stage>, Gap> {
     Ok(Some(stage.for_pods(facts, pods.into_iter().filter(|pod| !pod.is_well()))))
 }
 
-/// The first volume that somebody gets. Nobody has to want one.
+/// The first volume that someone gets. Nobody has to want one.
 fn claim(facts: &Facts<'_>) -> Result<Option<Stage>, Gap> {
     let (classes, claims) = both(ceph_classes(facts), facts.claims())?;
     if classes.is_empty() {

@@ -36,7 +36,7 @@ pub fn trip(facts: &Facts<'_>, is_rolling: bool) -> Result<Trip, Gap> {
     let mut stages: Vec<Stage> = away.iter().map(stage).collect();
     if !is_rolling {
         let current: Vec<&PodRow> = pods.iter().copied().filter(|pod| !pod.is_replaced()).collect();
-        // The last word of a kubelet that is gone was that all is well.
+        // The last word of a kubelet that is gone was that all is healthy.
         let runs = |pod: &&PodRow| pod.is_well() && !away.contains(&pod.node.as_str());
         let running = current.iter().filter(|pod| runs(pod)).count();
         let said = say!("{} of {} running", running, current.len());

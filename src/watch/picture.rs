@@ -24,7 +24,7 @@ pub struct Frame<'a> {
     /// `rook-ceph/rook-ceph`
     pub name: &'a str,
     pub now: Timestamp,
-    /// When watching began; none for a recorded cluster.
+    /// When watching began; none for a bundle.
     pub begun: Option<Timestamp>,
     /// Since when the API server has not told what changes.
     pub lost: Option<Timestamp>,

@@ -141,7 +141,7 @@ impl Stage {
     }
 }
 
-/// `mon.c (Pending)`, `mgr.a (1/2)`; a pod that is well itself waits with its node.
+/// `mon.c (Pending)`, `mgr.a (1/2)`; a pod that is healthy itself waits with its node.
 fn named(pod: &PodRow) -> String {
     let name = short(pod);
     match (pod.status.as_str(), pod.ready) {
@@ -163,7 +163,7 @@ fn fails(status: &str) -> bool {
     status.ends_with("BackOff") || status.ends_with("Error") || status.starts_with("Err") || status == "OOMKilled"
 }
 
-/// Since when a pod is not well, as far as a row tells.
+/// Since when a pod is not healthy, as far as a row tells.
 fn since(facts: &Facts<'_>, pod: &PodRow) -> Option<Timestamp> {
     let before = |age: SignedDuration| facts.now().checked_sub(age).ok();
     if !pod.restarted.is_empty() {

@@ -45,7 +45,7 @@ pub fn trip(facts: &Facts<'_>) -> Result<Trip, Gap> {
     Ok(Trip { is_on, since, ..trip })
 }
 
-/// When somebody chose the image that the operator has not rolled out everywhere.
+/// When someone chose the image that the operator has not rolled out everywhere.
 fn chosen(object: &CephCluster) -> Option<Timestamp> {
     let is_news = object.status.observed_generation.is_some_and(|seen| seen < object.metadata.generation);
     object.metadata.written_by(&["f:spec", "f:cephVersion", "f:image"]).filter(|_| is_news)?.time

@@ -81,7 +81,7 @@ fn data(text: &str) -> Value {
     serde_json::from_str(data).unwrap()
 }
 
-/// An example as the support bundle of somebody.
+/// An example as the support bundle of someone.
 fn bundle(folder: &Path, name: &str) -> PathBuf {
     let path = folder.join(format!("{name}.tar.gz"));
     fs::write(&path, examples::find(name).unwrap().archive).unwrap();

@@ -1,4 +1,4 @@
-//! Alerts and the dashboard of `manifests`, by the real Prometheus, on what recorded clusters measure.
+//! Alerts and the dashboard of `manifests`, by the real Prometheus, on what bundles measure.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -44,7 +44,7 @@ fn promtool(folder: &Path, arguments: &[&str]) -> Output {
     Command::new("promtool").args(arguments).current_dir(folder).output().unwrap()
 }
 
-/// The series of a recorded cluster, each with its value.
+/// The series of a bundle, each with its value.
 fn series(example: &str) -> Vec<(String, String)> {
     lines(&stdout(&run(&["--example", example, "-o", "prometheus"])))
 }

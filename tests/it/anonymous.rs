@@ -1,4 +1,4 @@
-//! A recorded cluster without the names and addresses of its owner has the diagnosis that it had with them.
+//! A bundle without the names and addresses of its owner has the diagnosis that it had with them.
 
 use std::collections::BTreeSet;
 

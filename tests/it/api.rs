@@ -28,7 +28,7 @@ use crate::scenarios;
 use crate::support::{self, Scenario};
 
 /// A live cluster, as comparable to its recording as it can be: its clock stands still, so that no age depends on
-/// how fast this machine is, and what the recording lacks it does not tell either, by whatever error it says so.
+/// how fast this machine is, and what the bundle lacks it does not tell either, by whatever error it says so.
 struct Comparable<'b> {
     live: Live,
     now: Timestamp,
@@ -87,7 +87,7 @@ fn diagnose_live(double: &Double, timeout: Duration, recording: Option<&Bundle>)
     })
 }
 
-/// Diagnoses a recorded cluster as a live one, with these faults on the way.
+/// Diagnoses a bundle as a live one, with these faults on the way.
 fn diagnose_with(name: &str, faults: Faults) -> (Diagnosis, Cost) {
     diagnose_live(&Double::serve(support::base(name), faults), A_MINUTE, None)
 }
@@ -292,7 +292,7 @@ fn a_slow_server_is_not_waited_for() {
     assert!(report["unknowns"].as_array().unwrap().iter().any(|unknown| unknown["why"] == "timeout"));
 }
 
-/// What is read ahead for the sake of a round trip, but decides nothing while all is well.
+/// What is read ahead for the sake of a round trip, but decides nothing while all is healthy.
 /// Decisions hide nothing if they are not known, and nobody is blind for them.
 const SPARE: [&str; 3] = ["poddisruptionbudgets", "network-attachment-definitions", "rookdoctor-suppressions"];
 

@@ -1,4 +1,4 @@
-//! Recording a live cluster: the recording says what the cluster says.
+//! Recording a live cluster: the bundle says what the cluster says.
 
 use std::path::Path;
 use std::process::{Command, Output, Stdio};
@@ -97,7 +97,7 @@ fn captured(double: &Double, all: bool) -> Captured {
     runtime().block_on(async { capture(&connected(double).await, &plan, &|_, _, _, _| {}).await.unwrap() })
 }
 
-/// The recording, with the clock of the cluster at the beginning: how long this took is of no account.
+/// The bundle, with the clock of the cluster at the beginning: how long this took is of no account.
 fn recorded(captured: &Captured, now: Timestamp) -> Bundle {
     let mut tree = captured.tree.clone();
     let manifest = rookdoctor::facts::manifest::Manifest { capture_time: Some(now), ..captured.manifest.clone() };
@@ -177,7 +177,7 @@ fn a_recording_says_what_scenarios_say() {
 
 const BASE: &str = "healthy-classic-podnet";
 
-/// What fails for a diagnosis fails for a capture, and the recording says so as the cluster does.
+/// What fails for a diagnosis fails for a capture, and the bundle says so as the cluster does.
 #[test]
 #[ignore = "nightly"]
 fn failures_are_recorded_as_what_they_are() {
@@ -241,7 +241,7 @@ fn failures_are_recorded_as_what_they_are() {
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
-/// Whose role is of one namespace sees little, and the recording neither more nor less.
+/// Whose role is of one namespace sees little, and the bundle neither more nor less.
 #[test]
 fn one_namespace_is_enough_to_record_it() {
     let path = |kind: &Kind| match kind.group {

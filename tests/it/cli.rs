@@ -456,6 +456,19 @@ fn strings(value: &Value, visit: &mut impl FnMut(&str)) {
 }
 
 #[test]
+fn debug_log_shows_the_chosen_cause_on_stderr() {
+    let with = |level: &str| {
+        let args = ["--example", "kubeovn-after-reboot", "-q"];
+        Command::new(PROGRAM).args(args).env("ROOKDOCTOR_LOG", level).output().unwrap()
+    };
+    let (logged, quiet) = (with("debug"), with(""));
+    let log = String::from_utf8_lossy(&logged.stderr);
+    assert!(log.lines().any(|line| line.contains("OVN007/") && line.contains("chosen=true")), "{log}");
+    assert_eq!((&logged.stdout, quiet.stderr.len()), (&quiet.stdout, 0));
+    assert_eq!(with("loud").status.code(), Some(64));
+}
+
+#[test]
 fn help_is_an_answer() {
     let help = run(&["--help"]);
     assert_eq!(help.status.code(), Some(0));

@@ -114,7 +114,7 @@ fn the_last_word_is_completed() {
     assert_eq!(answer(&["--example", ""]).len(), examples::ALL.len() + 1);
 }
 
-/// A folder as PATH has it: the plugin, and what kubectl asks about it.
+/// A directory as PATH has it: the plugin, and what kubectl asks about it.
 #[cfg(unix)]
 fn installed() -> tempfile::TempDir {
     let bin = tempfile::tempdir().unwrap();

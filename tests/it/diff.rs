@@ -10,7 +10,7 @@ use crate::cli::run;
 use crate::double::{Double, Faults};
 use crate::support::base;
 
-/// Lays a recorded cluster down as a folder.
+/// Lays a bundle down as a directory.
 pub fn unpack(tree: &Tree, folder: &Path) {
     for (path, file) in tree.below("") {
         let path = folder.join(path);
@@ -30,7 +30,7 @@ fn codes(list: &Value) -> Vec<&str> {
     list.as_array().unwrap().iter().map(|finding| finding["code"].as_str().unwrap()).collect()
 }
 
-/// A recorded cluster in which a monitor's pod restarted, a node was rebooted and another image runs.
+/// A bundle in which a monitor's pod restarted, a node was rebooted and another image runs.
 fn later(folder: &Path) {
     let replace = |path: &str, pairs: &[(&str, &str)]| {
         let path = folder.join(path);

@@ -1,4 +1,4 @@
-//! A stand-in for an API server: what `serve` makes of any recorded cluster, which here can also be written to, and
+//! A stand-in for an API server: what `serve` makes of any bundle, which here can also be written to, and
 //! breaks on demand. Free of the other test modules, because the benchmark uses it too.
 
 #[path = "double/ceph.rs"]
@@ -258,7 +258,7 @@ impl Doubled {
     }
 
     /// The refusal of what a test forbade. Running a command begins with a GET, and from Kubernetes 1.35 the server
-    /// asks for the right to create as well.
+    /// asks for the permission to create as well.
     fn denial(&self, target: &Target<'_>) -> Option<Answer> {
         let version = self.state().bundle.server_version().unwrap_or_default();
         let minor: u32 = version.split('.').nth(1).and_then(|minor| minor.parse().ok()).unwrap_or_default();

@@ -25,7 +25,7 @@ fn all(source: &dyn Source, checks: &[&'static Check], scope: &Scope) -> Vec<Dia
     runtime.block_on(diagnose(source, checks, scope, &|_, _| {}))
 }
 
-/// Serves a recorded cluster, refuses what it is told to, and remembers what was asked.
+/// Serves a bundle, refuses what it is told to, and remembers what was asked.
 struct Refusing {
     inner: Bundle,
     refuse: fn(&Fact) -> Option<Why>,
@@ -99,7 +99,7 @@ fn two_clusters_are_diagnosed_over_one_store() {
     assert_eq!(names(&Scope { namespace: Some("storage".into()), ..Scope::default() }), ["larch-ceph"]);
 }
 
-/// The recorded cluster, and another one like it in a namespace of its own, under the same operator.
+/// The bundle, and another one like it in a namespace of its own, under the same operator.
 fn with_a_second_cluster() -> Tree {
     let mut tree = support::base("healthy-classic-podnet");
     let copies: Vec<(String, Vec<u8>)> = tree

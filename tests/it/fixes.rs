@@ -1,5 +1,5 @@
-//! Every fix, end to end: the program itself against the double, from the finding to a cluster that is well again,
-//! and broken off, refused, taken back on the way.
+//! Every fix, end to end: the program itself against the fake API server, from the finding to a cluster that is healthy again,
+//! and broken off, refused, rolled back on the way.
 //!
 //! A fix is one line in a table of [`Case`]s, in the file of its area. The tests here walk all of them.
 
@@ -41,11 +41,11 @@ fn rook_ceph() -> Cluster {
 pub struct Case {
     /// Names the plan's snapshot.
     pub name: &'static str,
-    /// A recorded cluster or a scenario.
+    /// A bundle or a scenario.
     pub on: &'static str,
     /// What stands behind `fix`: `OVN007`, `NET003 --object Pod/x`.
     pub fix: &'static str,
-    /// How the cluster gets well when the right things are done to it: hooks of the double.
+    /// How the cluster gets well when the right things are done to it: hooks of the fake API server.
     pub heals: fn(&Double),
     /// Objects that the fix changes and that taking it back must bring back: namespace, resource, name.
     pub changes: &'static [(&'static str, &'static str, &'static str)],
@@ -93,7 +93,7 @@ impl Ran {
     }
 }
 
-/// A recorded cluster or a scenario by its name.
+/// A bundle or a scenario by its name.
 pub fn tree(name: &str) -> Tree {
     if support::root().join(name).join("scenario.yaml").exists() {
         Scenario::named(name).tree()
@@ -347,7 +347,7 @@ fn every_fix_has_a_case() {
     assert_eq!(unproven.map(|check| check.code).collect::<Vec<_>>(), [] as [&str; 0]);
 }
 
-/// The requests that are made where fixes are tried, applied and taken back.
+/// The requests that are made where fixes are tried, applied and rolled back.
 pub fn requests() -> Vec<String> {
     let all = std::sync::Mutex::new(Vec::new());
     each_case(|case| {

@@ -1,4 +1,4 @@
-//! Recordings that other tools make: each format is written from a recorded cluster, as that tool lays it out, and
+//! Recordings that other tools make: each format is written from a bundle, as that tool lays it out, and
 //! gives the same root causes; what it cannot hold is unknown.
 
 pub mod writers;
@@ -34,7 +34,7 @@ fn formats(recorded: &Recorded) -> Vec<(&'static str, Format, Files)> {
     ]
 }
 
-/// As a folder, which goes with its guard: what is read later is read from the disk.
+/// As a directory, which goes with its guard: what is read later is read from the disk.
 fn as_folder(files: &Files) -> (Bundle, Option<tempfile::TempDir>) {
     let folder = tempfile::tempdir().unwrap();
     for (path, content) in files {
@@ -390,7 +390,7 @@ fn several_clusters_are_not_mixed() {
     let error = open(&Files::from([gathered("monday"), gathered("tuesday")])).unwrap_err();
     assert!(error.contains("case/monday/image, case/tuesday/image"), "{error}");
 
-    // `oc adm inspect` writes a folder at each call: parts of one cluster, unless the same names are other objects.
+    // `oc adm inspect` writes a directory at each call: parts of one cluster, unless the same names are other objects.
     let inspected = |folder: &str, ns: &str, uid: &str| {
         let object = format!("kind: Namespace\nmetadata: {{name: {ns}, uid: {uid}}}\n").into_bytes();
         let pods = (format!("inspect.local.{folder}/namespaces/{ns}/core/pods.yaml"), pod("p", "w").into_bytes());

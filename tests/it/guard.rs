@@ -1,4 +1,4 @@
-//! The guard against the double: what it mends, what it leaves, and what it does after it was killed.
+//! The guard against the fake API server: what it fixes, what it leaves, and what it does after it was killed.
 
 use std::io::{BufRead, BufReader};
 use std::path::Path;
@@ -117,7 +117,7 @@ fn a_fault_is_mended_when_nobody_is_there() {
     assert_eq!((count(&bed, "DELETE"), changes(&bed).len()), (1, 3), "{:?}", changes(&bed));
     assert_eq!(bed.double.object("rook-ceph", "leases", LEASE), None, "the Lease is given back");
     fits_its_roles(&bed, "OVN007,NET002");
-    // What it did is told here as well, and can be taken back.
+    // What it did is told here as well, and can be rolled back.
     let history = bed.run("fix history -o json").json();
     let item = &history["items"][0];
     assert_eq!((&item["state"], &item["finding"]), (&json!("verified"), &fixed["finding"]), "{history}");
@@ -233,7 +233,7 @@ fn guard_until(bed: &Bed, code: &str, word: Word) -> Vec<Told> {
     all.into_inner().unwrap()
 }
 
-/// What does not help is taken back, told, and not tried again.
+/// What does not help is rolled back, told, and not tried again.
 #[test]
 fn a_fix_that_does_not_help_is_taken_back_and_the_last() {
     let bed = Bed::of("story4-clock-and-pool-app");

@@ -1,4 +1,4 @@
-//! What happens to a recorded cluster, in words. Each verb changes every object and every answer of Ceph that would be
+//! What happens to a bundle, in words. Each verb changes every object and every answer of Ceph that would be
 //! different in a real cluster; times are told by how long ago they were when the cluster was recorded.
 
 mod ceph;

@@ -41,7 +41,7 @@ fn entry(kind: EntryType, path: &str, size: u64) -> Header {
     header
 }
 
-/// An archive of these files, the one of the claims last, and what is added at its end.
+/// An archive of these files, the one of the PVCs last, and what is added at its end.
 fn archive(files: &Files, add: impl FnOnce(&mut tar::Builder<Vec<u8>>)) -> Vec<u8> {
     let mut archive = tar::Builder::new(Vec::new());
     let last = |path: &&String| path.as_str() == CLAIMS;

@@ -1,4 +1,4 @@
-//! The Lease that keeps two fixes apart, against the double.
+//! The Lease that keeps two fixes apart, against the fake API server.
 
 use std::time::Duration;
 

@@ -1,7 +1,7 @@
 //! README.md and the pages under docs/ hold: every command, script, screen and recipe is run, every link leads somewhere,
 //! and what they list is complete.
 //!
-//! Live commands meet a recorded cluster that `serve` serves, so that kubectl itself is in between. Where the program
+//! Live commands meet a bundle that `serve` serves, so that kubectl itself is in between. Where the program
 //! prints something new, `UPDATE_SCREENS=1 cargo test --test it manual` writes it into the pages.
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -35,7 +35,7 @@ const ENDS: &[(&str, &[i32])] = &[
     ("kubectl rookdoctor --bundle must-gather.tar.gz", &[1]),
     ("kubectl rookdoctor --bundle issue.md", &[1]),
     ("kubectl rookdoctor --bundle - < issue.md", &[1]),
-    ("kubectl rookdoctor --example story7-mon-down-one", &[1]),
+    ("kubectl rookdoctor --example mon-down-one", &[1]),
     ("kubectl rookdoctor --only", &[0]),
     ("kubectl rookdoctor --only MON", &[1]),
     // What can be read in its three seconds depends on the machine.
@@ -50,7 +50,7 @@ const ENDS: &[(&str, &[i32])] = &[
     // A served recording takes no writes; and without a terminal and without --yes nothing is done.
     ("kubectl rookdoctor fix OVN007", &[5]),
     ("kubectl rookdoctor fix OVN007 --script", &[0]),
-    ("kubectl rookdoctor fix OVN007 --example story5-kubeovn-after-reboot --dry-run", &[0]),
+    ("kubectl rookdoctor fix OVN007 --example kubeovn-after-reboot --dry-run", &[0]),
     ("kubectl rookdoctor fix undo", &[64]),
     ("kubectl rookdoctor fix finish", &[64]),
     ("kubectl rookdoctor guard", &[0]),
@@ -62,7 +62,7 @@ const ENDS: &[(&str, &[i32])] = &[
     ("kubectl rookdoctor preflight --to", &[0]),
     ("kubectl rookdoctor preflight -f nad.yaml -f cluster.yaml", &[1]),
     ("kubectl rookdoctor preflight -f nad.yaml -f cluster.yaml --alone", &[2]),
-    // A recording that is served runs no script.
+    // A bundle that is served runs no script.
     ("kubectl rookdoctor probe", &[3]),
     // Nor may anything be made there.
     ("kubectl rookdoctor probe --create", &[5]),
@@ -73,7 +73,7 @@ const ENDS: &[(&str, &[i32])] = &[
     ("kubectl rookdoctor trace data-ledger-0", &[2]),
     ("kubectl rookdoctor trace osd.3", &[0]),
     ("kubectl rookdoctor version", &[0]),
-    // It watches a cluster that does not mend itself.
+    // It watches a cluster that does not fix itself.
     ("kubectl rookdoctor watch", &[2, 3]),
 ];
 
@@ -140,7 +140,7 @@ fn prose(page: &str) -> String {
     page.split("\n```").step_by(2).collect()
 }
 
-/// A machine of a user: a home, a folder to work in, the plugin in `PATH`, and contexts that reach the cluster.
+/// A machine of a user: a home, a directory to work in, the plugin in `PATH`, and contexts that reach the cluster.
 struct Machine {
     home: TempDir,
     served: Mutex<Vec<Child>>,
@@ -174,7 +174,7 @@ impl Machine {
             fs::write(machine.path("storage").join(name), text).unwrap();
         }
         fs::write(machine.path("issue.md"), include_str!("../data/pasted/issue.md")).unwrap();
-        machine.run("kubectl rookdoctor --example story7-mon-down-one -o json --output-file yesterday.json");
+        machine.run("kubectl rookdoctor --example mon-down-one -o json --output-file yesterday.json");
         let suppressions = of("yaml").into_iter().find(|block| block.text.contains("kind: Suppressions")).unwrap();
         fs::write(machine.path("suppressions.yaml"), suppressions.text).unwrap();
         machine
@@ -268,7 +268,7 @@ fn failures(machine: &Machine, page: &[String]) -> Vec<String> {
             machine.serve(&arguments, arguments.last().unwrap());
             continue;
         }
-        // The recording behind the commands takes no writes: kubectl reads and checks what it would apply.
+        // The bundle behind the commands takes no writes: kubectl reads and checks what it would apply.
         let read_only = line
             .replace("--pages docs/checks", "--pages checks")
             .replace("kubectl apply -f -", "kubectl create --dry-run=client --validate=false -f -")
@@ -403,8 +403,8 @@ fn what_the_pages_list_is_complete() {
         missing.extend(of_page.map(|word| format!("docs/{name}: {word}")));
     };
     let help = machine.good("kubectl rookdoctor --help");
-    let commands = help.split("\nCommands:\n").nth(1).unwrap().split("\n\n").next().unwrap();
-    let names = commands.lines().filter_map(|line| line.strip_prefix("  ")?.split(' ').next());
+    let commands = help.split(" Commands:\n").skip(1).filter_map(|group| group.split("\n\n").next());
+    let names = commands.flat_map(str::lines).filter_map(|line| line.strip_prefix("  ")?.split(' ').next());
     look("commands.md", &names.filter(|name| !name.is_empty() && *name != "help").collect());
 
     let schema: Value = serde_json::from_str(&machine.good("kubectl rookdoctor schema")).unwrap();

@@ -18,7 +18,7 @@ fn map(lib: &str) -> Vec<&str> {
     heads.flat_map(|head| name.captures_iter(head).map(|found| found.extract::<1>().1[0]).collect::<Vec<_>>()).collect()
 }
 
-/// Every file below a folder, with its text.
+/// Every file below a directory, with its text.
 fn files(folder: &Path) -> Vec<(PathBuf, String)> {
     let all = fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path());
     let read = |path: PathBuf| match path.extension() {

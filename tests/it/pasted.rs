@@ -1,4 +1,4 @@
-//! What reporters paste: made by the real kubectl from recorded clusters, it gives their faults, and a part of a list gives
+//! What reporters paste: made by the real kubectl from bundles, it gives their faults, and a part of a list gives
 //! none.
 
 use std::collections::BTreeSet;
@@ -23,7 +23,7 @@ const NS: &str = "-n rook-ceph";
 /// An issue as Rook's template asks for it.
 const ISSUE: &str = include_str!("../data/pasted/issue.md");
 
-/// A reporter: somebody with a terminal on a recorded cluster.
+/// A reporter: someone with a terminal on a bundle.
 struct Reporter {
     served: Child,
     home: TempDir,
@@ -100,7 +100,7 @@ fn a_reporters_paste_shows_the_fault() {
     let status = reporter.asks_ceph("status");
     let found = read(&format!("Ceph warns since today:\n\n```\n{status}```\n\nThe pods:\n```console\n{pods}```\n"));
     assert_eq!(roots(&found), ["MON002"], "{}", outline(&found));
-    // The pods alone tell of no cause, which is not to say that all is well.
+    // The pods alone tell of no cause, which is not to say that all is healthy.
     let found = read(&pods);
     assert!(faults(&found).is_empty(), "{}", outline(&found));
     assert!(found.outcomes.iter().any(|outcome| outcome.status == Status::Unknown));
@@ -181,7 +181,7 @@ fn standard_input_is_read_and_told() {
     }
 }
 
-/// Files of a folder, each with one output, are one paste.
+/// Files of a directory, each with one output, are one paste.
 #[test]
 fn a_folder_of_outputs_is_read() {
     let folder = tempfile::tempdir().unwrap();

@@ -54,7 +54,7 @@ fn against(answer: &Answer) -> Vec<String> {
     told.collect()
 }
 
-/// The recorded cluster of story 1 before its network was changed.
+/// The bundle of story 1 before its network was changed.
 fn before_story_1() -> Tree {
     let mut tree = support::base("story1-nad-default-route");
     let list = String::from_utf8(tree.file(NADS).unwrap().bytes().unwrap().into_owned()).unwrap();

@@ -25,7 +25,7 @@ fn asked(command: &Command) -> Option<Value> {
     (python == "python3" && script.contains("ThreadPoolExecutor")).then(|| serde_json::from_str(asked).unwrap())
 }
 
-/// A network in which all is well, but for what this changes: the pod that is asked, and its answer.
+/// A network in which all is healthy, but for what this changes: the pod that is asked, and its answer.
 fn network(bed: &Bed, change: impl Fn(&Command, &mut Value) + Send + Sync + 'static) {
     bed.double.program(move |command| {
         let asked = asked(command)?;

@@ -20,7 +20,7 @@ struct Faulty {
     seed: u64,
     /// Of a hundred facts, so many are lost.
     share: u64,
-    /// Delay some for ever, so that the deadline ends the run.
+    /// Delay some forever, so that the deadline ends the run.
     hangs: bool,
 }
 
@@ -118,7 +118,7 @@ fn a_source_that_hangs_is_cut_off_by_the_deadline() {
     }
 }
 
-/// A source whose answers are well formed and full of values that nobody expects, the same ones for the same seed.
+/// A source whose answers are healthy formed and full of values that nobody expects, the same ones for the same seed.
 struct Hostile {
     inner: Bundle,
     seed: u64,

@@ -1,4 +1,4 @@
-//! `publish`, end to end: the program itself against the double, and small servers in the place of a Pushgateway.
+//! `publish`, end to end: the program itself against the fake API server, and small servers in the place of a Pushgateway.
 
 use std::io::{Read, Write};
 use std::net::TcpListener;
@@ -150,7 +150,7 @@ fn an_unreadable_memory_floods_nobody() {
         });
         let ran = bed.run("publish");
         published(&ran);
-        assert!(ran.says("what was told before is not known (told.json"), "{ran:?}");
+        assert!(ran.says("what was reported before is unknown (told.json"), "{ran:?}");
         assert_eq!(since(&bed, &first), [] as [&str; 0]);
         let told: Value = serde_json::from_str(text(&config_map(&bed), "told.json")).unwrap();
         assert_eq!(told["rootCauses"], json!([{"cluster": "rook-ceph/rook-ceph", "id": ROOT}]));
@@ -192,7 +192,7 @@ fn who_may_not_write_is_told_so() {
     for (verb, resource, said) in [
         ("create", "configmaps", "the report was not written to ConfigMap default/rookdoctor-report"),
         ("get", "configmaps", "what is there cannot be read"),
-        ("create", "events", "not all Events at CephCluster rook-ceph/rook-ceph were made"),
+        ("create", "events", "not all Events for CephCluster rook-ceph/rook-ceph were created"),
     ] {
         let bed = Bed::of(STORY);
         bed.double.deny(verb, resource);

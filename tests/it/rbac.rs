@@ -26,7 +26,7 @@ use crate::support;
 
 const A_MINUTE: Duration = Duration::from_secs(60);
 
-/// Scenarios in which something is read that no recorded cluster makes anyone read.
+/// Scenarios in which something is read that no bundle makes anyone read.
 const SCENARIOS: [&str; 22] = [
     "ACC004-cephcluster-missing-near-miss",
     "ACC005-ceph-command-unavailable-near-miss",
@@ -169,7 +169,7 @@ fn told_of(name: &str, kind: &str, other: &str) -> Tree {
 }
 
 /// The part of the table that a right belongs to, whatever the namespaces of a cluster are called. None for those
-/// that somebody adds.
+/// that someone adds.
 fn part(right: &Right, places: &Places) -> Option<(String, String, String)> {
     let place = match right.ns.as_str() {
         "" => "everywhere",

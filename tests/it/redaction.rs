@@ -9,16 +9,16 @@ use rookdoctor::facts::archive::Tree;
 use rookdoctor::redact;
 
 use crate::double::{Double, Faults};
-use crate::{plants, support};
+use crate::{secret_fixtures, support};
 
 #[test]
 fn no_secret_of_any_kind_survives_in_any_place() {
     let mut failures = Vec::new();
-    for plant in plants::all().iter() {
-        for (path, content) in plants::places(plant) {
-            assert!(plants::found(plant, &content).is_some(), "{} was not planted in {path}", plant.kind);
+    for plant in secret_fixtures::all().iter() {
+        for (path, content) in secret_fixtures::places(plant) {
+            assert!(secret_fixtures::found(plant, &content).is_some(), "{} was not planted in {path}", plant.kind);
             let out = redact::file(&path, content);
-            if let Some(form) = plants::found(plant, &out) {
+            if let Some(form) = secret_fixtures::found(plant, &out) {
                 failures.push(format!(
                     "{} as {} in {path}: {form}\n{}",
                     plant.kind,
@@ -41,7 +41,7 @@ fn no_secret_of_any_kind_survives_in_any_place() {
     );
 }
 
-/// What of the recorded clusters is said to be secret: nothing, so each file comes back as it was.
+/// What of the bundles is said to be secret: nothing, so each file comes back as it was.
 #[test]
 fn a_recorded_cluster_comes_back_as_it_was() {
     let mut changed = Vec::new();
@@ -64,14 +64,14 @@ fn a_recorded_cluster_comes_back_as_it_was() {
 #[test]
 fn a_cluster_full_of_secrets_has_the_same_diagnosis_without_them() {
     for example in ["healthy-csi-operator", "story7-mon-down-one"] {
-        let planted = plants::planted(&support::base(example));
+        let planted = secret_fixtures::planted(&support::base(example));
         let logs = planted.below("namespaces/").filter(|(path, _)| path.ends_with(".log"));
         assert!(logs.count() > 3, "{example}: nothing was planted");
         let mut clean = Tree::default();
         for (path, file) in planted.below("") {
             let Ok(bytes) = file.bytes() else { continue };
             let out = redact::file(path, bytes.to_vec());
-            assert_eq!(plants::any_found(&out), None, "{example}: survives in {path}");
+            assert_eq!(secret_fixtures::any_found(&out), None, "{example}: survives in {path}");
             clean.write(path, out);
         }
         let [before, after] = [planted, clean].map(|tree| support::told(&support::run(&support::bundle(tree))));
@@ -82,8 +82,8 @@ fn a_cluster_full_of_secrets_has_the_same_diagnosis_without_them() {
 /// The whole way: a cluster full of secrets, the command, the bytes of its archive.
 #[test]
 fn an_archive_holds_no_secret() {
-    let planted = plants::planted(&support::base("story7-mon-down-one"));
-    let there = planted.below("").filter_map(|(_, file)| plants::any_found(&file.bytes().ok()?));
+    let planted = secret_fixtures::planted(&support::base("story7-mon-down-one"));
+    let there = planted.below("").filter_map(|(_, file)| secret_fixtures::any_found(&file.bytes().ok()?));
     assert!(there.count() > 50, "nothing was planted");
     let double = Double::serve(planted, Faults::none());
     let folder = tempfile::tempdir().unwrap();
@@ -96,8 +96,8 @@ fn an_archive_holds_no_secret() {
     MultiGzDecoder::new(packed.as_slice()).read_to_end(&mut archive).unwrap();
     let text = String::from_utf8_lossy(&archive);
     assert!(text.matches(redact::REDACTED).count() > 1000, "hardly anything was planted and taken out again");
-    assert_eq!(plants::any_found(&archive), None);
+    assert_eq!(secret_fixtures::any_found(&archive), None);
     for said in [&output.stdout, &output.stderr] {
-        assert_eq!(plants::any_found(said), None);
+        assert_eq!(secret_fixtures::any_found(said), None);
     }
 }

@@ -49,7 +49,7 @@ fn the_printed_catalogue_is_current() {
     assert!(same, "print it again: cargo run -q -- checks -o markdown > docs/checks.md");
 }
 
-/// Every code has a page on the web, a retired one, too; and the folder has no other.
+/// Every code has a page on the web, a retired one, too; and the directory has no other.
 #[test]
 fn the_pages_are_current() {
     let folder = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("docs/checks");
@@ -152,7 +152,7 @@ fn messages_are_fragments() {
     assert!(wrong.is_empty(), "{wrong:#?}");
 }
 
-/// The program's own code below a folder, without its tests: path and text of each file.
+/// The program's own code below a directory, without its tests: path and text of each file.
 fn sources(below: &str) -> Vec<(String, String)> {
     let mut files = Vec::new();
     let root = std::path::Path::new(env!("CARGO_MANIFEST_DIR"));

@@ -249,7 +249,7 @@ fn the_workflow_builds_what_the_manifest_names() {
     assert!(!text.contains("secrets."), "the workflow needs no secret");
 }
 
-/// `cargo install --git` looks for programs in every folder whose name has no dot in front, and takes no choice of two.
+/// `cargo install --git` looks for programs in every directory whose name has no dot in front, and takes no choice of two.
 #[test]
 fn one_package_has_the_program() {
     let mut found = Vec::new();

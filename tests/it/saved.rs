@@ -1,5 +1,5 @@
 //! Recordings as people save and send them: in the encodings of Windows, packed and packed again, with what operating
-//! systems leave beside them, several in one folder, or cut off on the way.
+//! systems leave beside them, several in one directory, or cut off on the way.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -191,7 +191,7 @@ fn of_several_recordings_of_a_cluster_one_is_read_and_the_others_are_named() {
     assert_eq!(one["rootCauses"], serde_json::json!([ROOT]));
     assert!(one["notes"][0].as_str().unwrap().ends_with("were not read: monday.tgz"), "{}", one["notes"]);
 
-    // What somebody noted beside them is no cluster.
+    // What someone noted beside them is no cluster.
     fs::write(folder.path().join("notes.txt"), "$ ceph health\nHEALTH_ERR 3 osds down\n").unwrap();
     assert_eq!(report()["rootCauses"], one["rootCauses"]);
 
@@ -245,7 +245,7 @@ fn a_dump_that_is_cut_off_lacks_no_more_than_its_end() {
     assert!(unknown(&part) <= unknown(&whole) + 1, "{} and {}", unknown(&part), unknown(&whole));
 }
 
-/// Outputs of `kubectl` and `ceph`, each in a file. Some have the names that they have in a recording.
+/// Outputs of `kubectl` and `ceph`, each in a file. Some have the names that they have in a bundle.
 fn outputs() -> Files {
     let answers = "ceph/namespaces/rook-ceph/must_gather_commands/";
     let files = files(CLUSTER);

@@ -1,4 +1,4 @@
-//! Every recorded cluster says what its page says, and every scenario what it expects.
+//! Every bundle says what its page says, and every scenario what it expects.
 
 use std::collections::BTreeSet;
 use std::sync::{LazyLock, OnceLock};
@@ -10,7 +10,7 @@ use serde::Deserialize;
 
 use crate::support::{self, Expect, Finds, Scenario};
 
-/// The page of a recorded cluster.
+/// The page of a bundle.
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 struct Page {
@@ -116,7 +116,7 @@ fn compare_roots(page: &Page, diagnosis: &Diagnosis) -> Vec<String> {
         // Several findings of one code may stand for one line of the page.
         from = at;
         let severity = roots[at].finding.severity.word();
-        if said.severity.as_deref().is_some_and(|wanted| wanted != severity && severity != "info") {
+        if said.severity.as_deref().is_some_and(|wanted| wanted != severity) {
             complaints.push(format!("{} is {severity}", roots[at].id));
         }
     }
@@ -158,8 +158,10 @@ fn forbidden(said: &Said, diagnosis: &Diagnosis) -> Vec<String> {
         Some("sda1, sda2 as findings") => {
             Box::new(|_, placed| placed.finding.evidence.iter().any(|evidence| evidence.excerpt.contains("sda1")))
         }
-        // The verdict is compared, and a check about data needs an answer of Ceph.
-        Some("a healthy or warning verdict from status.ceph.health") => Box::new(|_, _| false),
+        Some("a healthy or warning verdict from status.ceph.health") => {
+            let is_critical = diagnosis.findings.iter().any(|placed| placed.finding.severity == Severity::Critical);
+            return Vec::from_iter((!is_critical).then(|| "the verdict must be critical".to_owned()));
+        }
         Some("any answer about PGs or OSD state as fact") => {
             Box::new(|_, placed| ["CEPH003", "CEPH004"].contains(&placed.check.code))
         }

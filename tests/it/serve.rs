@@ -436,7 +436,7 @@ fn a_watch_tells_the_list_and_stays() {
     assert!(watched.status.success(), "{}", text(&watched.stderr));
 }
 
-/// The tool itself says of a served recording what it says of the recording.
+/// The tool itself says of a served recording what it says of the bundle.
 #[test]
 #[ignore = "nightly"]
 fn the_report_is_the_same() {

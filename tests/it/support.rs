@@ -24,7 +24,7 @@ pub fn root() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/scenarios")
 }
 
-/// A recorded cluster of the binary, unpacked and parsed once per process.
+/// A bundle of the binary, unpacked and parsed once per process.
 pub fn base(name: &str) -> Tree {
     static BASES: LazyLock<Mutex<BTreeMap<String, Tree>>> = LazyLock::new(Mutex::default);
     let mut bases = BASES.lock().unwrap();
@@ -36,14 +36,14 @@ pub fn base(name: &str) -> Tree {
     tree.clone()
 }
 
-/// The names of all recorded clusters and of the scenarios. A scenario is put together by [`cluster`], which takes a while:
+/// The names of all bundles and of the scenarios. A scenario is put together by [`cluster`], which takes a while:
 /// choose first.
 pub fn clusters() -> Vec<&'static str> {
     let scenarios = Scenario::all().iter().map(|scenario| scenario.name.as_str());
     examples::ALL.iter().map(|example| example.name).chain(scenarios).collect()
 }
 
-/// The recorded cluster or scenario of this name.
+/// The bundle or scenario of this name.
 pub fn cluster(name: &str) -> Tree {
     match Scenario::all().iter().find(|scenario| scenario.name == name) {
         Some(scenario) => scenario.tree(),
@@ -163,7 +163,7 @@ pub struct Finds {
 }
 
 impl Scenario {
-    /// The scenarios of the repository, by name, read once per process. The recorded clusters have pages of their own.
+    /// The scenarios of the repository, by name, read once per process. The bundles have pages of their own.
     /// While working on a few checks, `SCENARIOS=MON005,MON007 cargo test --test it scenarios` runs only those that
     /// begin so.
     pub fn all() -> &'static [Self] {
@@ -198,7 +198,7 @@ impl Scenario {
         scenario
     }
 
-    /// The recorded cluster that this scenario describes.
+    /// The bundle that this scenario describes.
     pub fn tree(&self) -> Tree {
         let mut over = Tree::folder(&self.folder).unwrap();
         for (path, text) in &self.write {

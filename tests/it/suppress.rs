@@ -1,4 +1,4 @@
-//! What somebody decided to live with: from a file, from the cluster, in every format, and what it never hides.
+//! What someone decided to live with: from a file, from the cluster, in every format, and what it never hides.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -35,7 +35,7 @@ fn all(expires: &str) -> String {
     document(&[CAUSE, CONSEQUENCES[0], CONSEQUENCES[1]].map(|id| entry(id, expires)).concat())
 }
 
-/// A file with decisions, and the folder that it lies in.
+/// A file with decisions, and the directory that it lies in.
 fn file(text: &str) -> (TempDir, PathBuf) {
     let folder = tempfile::tempdir().unwrap();
     let path = folder.path().join("suppressions.yaml");
@@ -146,7 +146,7 @@ fn what_follows_from_a_suppressed_cause_still_counts() {
 
 #[test]
 fn what_is_over_comes_back_and_says_so() {
-    // The recording is from 2025-09-03.
+    // The bundle is from 2025-09-03.
     let output = diagnose(&all("2025-09-02"), &["-o", "json"]);
     let report = json_of(&output);
     assert_eq!((output.status.code(), &report["rootCauses"]), (Some(1), &json!([CAUSE])));

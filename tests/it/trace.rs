@@ -49,7 +49,7 @@ fn scenario(text: &str) -> Tree {
     Scenario { folder: folder.path().to_owned(), ..scenario }.tree()
 }
 
-/// Each link that is not well: `claim!` for critical, `osds` for a warning, `pool?` for unknown.
+/// Each link that is not healthy: `claim!` for critical, `osds` for a warning, `pool?` for unknown.
 fn unwell(volume: &Volume) -> Vec<String> {
     let links = volume.links.iter().filter(|link| link.state != State::Well);
     let part = |part| serde_json::to_value(part).unwrap().as_str().unwrap().to_owned();
@@ -97,7 +97,7 @@ fn a_claim_that_waits_is_explained_by_its_provisioner() {
     let (report, volumes) = chain(support::base("story2-csiaddons-9070-pending"), "apps/data-ledger-0");
     assert_eq!(unwell(&volumes[0]), ["pod!", "claim!", "provisioner!", "volume!"]);
     let page = page(&report, &volumes);
-    assert!(page.starts_with("✖ apps/data-ledger-0: host port 9070") && page.contains("fix CSI004"), "{page}");
+    assert!(page.starts_with("✖ apps/data-ledger-0: host port 9070") && page.contains("explain CSI004"), "{page}");
 }
 
 const WITHOUT_PLUGIN: &str = r#"
@@ -118,7 +118,7 @@ fn a_pod_that_waits_for_its_node_plugin_is_told_so() {
     assert_eq!(unwell(&volumes[0]), ["pod!", "node-plugin!", "image?"]);
     let page = page(&report, &volumes);
     assert!(
-        page.starts_with("✖ apps/data-postgres-0: there is no node plugin") && page.contains("fix CSI001"),
+        page.starts_with("✖ apps/data-postgres-0: there is no node plugin") && page.contains("CSI001 driver-missing"),
         "{page}"
     );
 }

@@ -1,4 +1,4 @@
-//! `watch`: stages and changes of recorded clusters that are changed step by step, and the program against the double.
+//! `watch`: stages and changes of bundles that are changed step by step, and the program against the fake API server.
 
 #[path = "watch/live.rs"]
 mod live;

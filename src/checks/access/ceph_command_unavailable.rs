@@ -74,7 +74,7 @@ fn has_quorum(facts: &Facts<'_>) -> Result<bool, Gap> {
     Ok(!facts.cluster()?.external && matches!(optional(quorum(facts))?, Some(Quorum::Holds { .. })))
 }
 
-/// Somebody chose not to ask: what stands in for the answer, and how old that is.
+/// Someone chose not to ask: what stands in for the answer, and how old that is.
 fn not_asked(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let object = ObjectRef::cluster(facts.cluster()?);
     let status = &facts.ceph_cluster()?.status.ceph;

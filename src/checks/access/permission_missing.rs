@@ -36,7 +36,7 @@ check! {
 }
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
-    let mut asked = Asked::default();
+    let mut asked = DeniedReads::default();
     asked.note(facts.ceph_clusters());
     asked.note(facts.operators());
     let cluster = match facts.cluster() {
@@ -66,7 +66,7 @@ fn is_missed(facts: &Facts<'_>, fact: &Fact) -> bool {
     }
 }
 
-fn ask_for_cluster(facts: &Facts<'_>, asked: &mut Asked) {
+fn ask_for_cluster(facts: &Facts<'_>, asked: &mut DeniedReads) {
     asked.note(facts.nodes());
     asked.note(facts.daemon_sets());
     asked.note(facts.node_leases());
@@ -87,11 +87,11 @@ fn ask_for_cluster(facts: &Facts<'_>, asked: &mut Asked) {
 }
 
 #[derive(Default)]
-struct Asked {
+struct DeniedReads {
     wanted: BTreeSet<Fact>,
 }
 
-impl Asked {
+impl DeniedReads {
     /// Sees to it that the fact is read; what came of it is for the checks that need it.
     fn note<T>(&mut self, read: Result<T, Gap>) {
         if let Err(Gap::Wanted(more)) = read {

@@ -123,7 +123,7 @@ pub(crate) fn service(message: &str) -> Option<(&str, &str)> {
     host.strip_suffix(".svc")?.split_once('.')
 }
 
-/// What is wrong with the webhook's backend now; none if it is well again, or called no more.
+/// What is wrong with the webhook's backend now; none if it is healthy again, or called no more.
 fn backend(facts: &Facts<'_>, webhook: &str, failure: &Failure<'_>) -> Result<Option<Backend>, Gap> {
     let message = failure.message;
     let fresh = failure.at.is_some_and(|at| facts.now().duration_since(at) <= FRESH);

@@ -44,7 +44,7 @@ check! {
 /// What every provisioner of Rook's buckets ends with.
 const PROVISIONER: &str = "ceph.rook.io/bucket";
 
-/// A claim that waits, its class, the store that the class names, and the operator's last error about it.
+/// A PVC that waits, its class, the store that the class names, and the operator's last error about it.
 struct Waiting<'s> {
     claim: &'s BucketClaim,
     class: Option<&'s StorageClass>,
@@ -61,7 +61,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     }
     let home = &facts.cluster()?.operator_ns;
     let (classes, stores) = both(facts.storage_classes(), facts.list::<ObjectStore>(Some(ns), Select::all()))?;
-    // Both only explain: that the claim waits is known without them.
+    // Both only explain: that the PVC waits is known without them.
     let config = facts.object::<ConfigMap>(home, OPERATOR_CONFIG).settled();
     let (config, log) = both(config, operator_log(facts).settled())?;
     let answers = config.unwrap_or_default().map(|config| answers_to(config, ns));
@@ -103,12 +103,12 @@ fn answers_to(config: &ConfigMap, ns: &str) -> String {
     }
 }
 
-/// The operator's last error about this claim.
+/// The operator's last error about this PVC.
 fn said<'l>(claim: &BucketClaim, pod: &'l PodRow, log: &'l Log) -> Option<(&'l PodRow, &'l LogLine)> {
     Some((pod, log.last(&format!("error syncing '{}/{}'", claim.metadata.namespace, claim.metadata.name))?))
 }
 
-/// Why the claim waits, and what gives it its bucket, as far as the objects tell.
+/// Why the PVC waits, and what gives it its bucket, as far as the objects tell.
 fn judged(waiting: &Waiting<'_>, answers: Option<&str>, stores: &[ObjectStore]) -> (Text, Remedy) {
     let name = &waiting.claim.spec.storage_class_name;
     let stores = stores.iter().take(3).map(|store| &store.metadata);

@@ -101,7 +101,7 @@ fn absent(facts: &Facts<'_>, server: &Nfs) -> Result<Finding, Gap> {
         .evidence([count].into_iter().chain(replicas)))
 }
 
-/// Ceph misses a gateway whose pod is well, or gone.
+/// Ceph misses a gateway whose pod is healthy, or gone.
 fn told_by_ceph(cluster: &Cluster, check: &HealthCheck) -> Finding {
     let summary = say!("Ceph reports an NVMe-oF gateway down: {}", check.summary.message.trim_end_matches('.'));
     let remedy = Remedy::advice(say!("restart the gateway that Ceph reports, or recreate it if its pod is gone"));

@@ -1,6 +1,6 @@
 use jiff::{SignedDuration, Timestamp};
 
-use super::{daemons, owner, trimming, tuned};
+use super::{changed_options, daemons, owner, trimming};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::known::{cure_by, named_by};
@@ -58,7 +58,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             _ if finding.severity == Severity::Info => Ok(finding),
             trimming::CODE => trimming::explain(facts, health, finding),
             "PG_NOT_SCRUBBED" | "PG_NOT_DEEP_SCRUBBED" => {
-                tuned::blamed(facts, code, finding.summary.clone(), None, finding)
+                changed_options::blamed(facts, code, finding.summary.clone(), None, finding)
             }
             _ => Ok(finding),
         }

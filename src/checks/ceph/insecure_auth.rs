@@ -67,7 +67,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 
 fn ciphers(facts: &Facts<'_>, cluster: &Cluster, health: &Health) -> Result<Option<Finding>, Gap> {
     let codes = raised(health, CIPHERS);
-    // What somebody muted is not what comes next.
+    // What someone muted is not what comes next.
     let Some((next, _)) = codes.iter().find(|(_, check)| !check.muted).or(codes.first()) else { return Ok(None) };
     let remedy = match *next {
         "AUTH_INSECURE_SERVICE_KEY_TYPE" => rotate(facts, cluster, &codes)?,

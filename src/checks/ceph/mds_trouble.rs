@@ -27,7 +27,7 @@ pub(super) struct Trouble<'s> {
     pub serves: bool,
 }
 
-/// The filesystems of which MDS pods are not well.
+/// The filesystems of which MDS pods are not healthy.
 pub(super) fn by_pods<'s>(pods: &'s [PodRow], filesystems: &'s [Filesystem]) -> BTreeMap<String, Trouble<'s>> {
     let troubles = filesystems.iter().filter_map(|fs| {
         let own = || pods.iter().filter(|row| lettered(row, PREFIX) == Some(&fs.metadata.name));

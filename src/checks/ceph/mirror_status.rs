@@ -4,7 +4,7 @@ use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::objects::rook::{BlockPool, Filesystem, MirrorPeer};
 use crate::say;
 
-/// What the status of a mirrored pool means; none if it is well, or was not seen yet.
+/// What the status of a mirrored pool means; none if it is healthy, or was not seen yet.
 pub(super) fn behind(pool: &BlockPool) -> Option<Finding> {
     let status = &pool.status.mirroring_status;
     let summary = &status.summary;

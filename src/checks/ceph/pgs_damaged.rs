@@ -1,6 +1,6 @@
 use std::collections::BTreeSet;
 
-use super::bad_copy::bad_copy;
+use super::bad_replica::bad_copy;
 use super::{acting, ceph_command, data_command, of_codes, pg_of, places, pool_names, pools_of, raised};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Place, Remedy, Severity, Text};
@@ -180,7 +180,7 @@ fn not_found(
     Ok(of_codes(cluster, Severity::Critical, &codes, summary, remedy).detail(UNFOUND).at(pools).at(places))
 }
 
-/// Those of the OSDs that somebody has switched off.
+/// Those of the OSDs that someone has switched off.
 fn stopped(facts: &Facts<'_>, down: &[i64]) -> Result<Vec<i64>, Gap> {
     let ns = &facts.cluster()?.ns;
     let read = facts.each(down.iter().copied().take(LOOKED_AT), |facts, id| {

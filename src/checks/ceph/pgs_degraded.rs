@@ -1,7 +1,7 @@
 use std::collections::BTreeSet;
 
 use super::pool_unplaceable::room;
-use super::{ceph_command, old_pg_states, pg_of, pg_states, places, pool_names, pools_of, toned, tuned};
+use super::{ceph_command, changed_options, old_pg_states, pg_of, pg_states, places, pool_names, pools_of, toned};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity, Text};
 use crate::checks::node::maintenance::in_maintenance;
@@ -82,7 +82,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         .evidence(code.details().take(3).map(|detail| Evidence::ceph("health detail", detail)))
         .evidence([pg_states(status)]);
     let finding = if finding.severity > Severity::Info && is_slow(&status.pgmap) {
-        tuned::blamed(facts, "PG_DEGRADED", finding.summary.clone(), None, finding)?
+        changed_options::blamed(facts, "PG_DEGRADED", finding.summary.clone(), None, finding)?
     } else {
         finding
     };

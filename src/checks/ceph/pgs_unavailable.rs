@@ -1,6 +1,6 @@
 use super::{
-    acting, ceph_command, mgr_unheard, old_pg_states, one_host, peering_hangs, pg_states, places, pool_names, pools_of,
-    toned, unreported,
+    acting, ceph_command, mgr_unreachable, old_pg_states, one_host, peering_hangs, pg_states, places, pool_names,
+    pools_of, toned, unreported,
 };
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
@@ -60,7 +60,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let finding = one_host::explain(facts, &pools, all, finding)?;
     let finding = peering_hangs::explain(facts, code, status, finding)?;
     let finding = unreported::explain(facts, code, status, finding)?;
-    Ok(Answered::judged(vec![mgr_unheard::explain(facts, status, finding)?]).blind(blind))
+    Ok(Answered::judged(vec![mgr_unreachable::explain(facts, status, finding)?]).blind(blind))
 }
 
 /// An erasure-coded pool with an incomplete PG that has fewer shards than `min_size`. Ceph suggests a lower `min_size`

@@ -38,7 +38,8 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let (cluster, health) = (facts.cluster()?, facts.ceph_health()?);
     let codes = raised(health, CODES);
     let details = codes.iter().flat_map(|(code, check)| check.details().map(move |text| (*code, *check, text)));
-    let (quota, space): (Vec<Told<'_>>, Vec<Told<'_>>) = details.partition(|(.., text)| is_of_quota(text));
+    let (quota, space): (Vec<HealthDetail<'_>>, Vec<HealthDetail<'_>>) =
+        details.partition(|(.., text)| is_of_quota(text));
     // Without details nobody knows which pools, and the code stands all the same.
     let bare =
         codes.iter().filter(|_| quota.is_empty() && space.is_empty()).map(|(code, check)| bare(cluster, code, check));
@@ -52,9 +53,9 @@ pub(crate) fn is_of_quota(detail: &str) -> bool {
 }
 
 /// A code, and one of its details.
-type Told<'h> = (&'h str, &'h HealthCheck, &'h str);
+type HealthDetail<'h> = (&'h str, &'h HealthCheck, &'h str);
 
-fn severity(told: &[Told<'_>]) -> Severity {
+fn severity(told: &[HealthDetail<'_>]) -> Severity {
     let of = |code: &str, check| toned(check, if code == "POOL_FULL" { Severity::Critical } else { Severity::Warning });
     told.iter().map(|(code, check, _)| of(code, check)).max().unwrap_or(Severity::Warning)
 }
@@ -64,11 +65,11 @@ fn pool(detail: &str) -> Option<&str> {
     detail.split_once('\'')?.1.rsplit_once('\'').map(|(name, _)| name)
 }
 
-fn pools<'h>(told: &[Told<'h>]) -> BTreeSet<&'h str> {
+fn pools<'h>(told: &[HealthDetail<'h>]) -> BTreeSet<&'h str> {
     told.iter().filter_map(|(.., detail)| pool(detail)).collect()
 }
 
-fn by_quota(cluster: &Cluster, told: &[Told<'_>]) -> Option<Finding> {
+fn by_quota(cluster: &Cluster, told: &[HealthDetail<'_>]) -> Option<Finding> {
     told.first()?;
     let names = pools(told);
     let summary = say!("pool {} is at or near its quota", names.iter().copied().collect::<Vec<_>>().join(", "));
@@ -84,7 +85,7 @@ fn by_quota(cluster: &Cluster, told: &[Told<'_>]) -> Option<Finding> {
     Some(finding(cluster, "quota", summary, remedy, told).lacks(Some(&[])))
 }
 
-fn no_space(cluster: &Cluster, health: &Health, told: &[Told<'_>]) -> Option<Finding> {
+fn no_space(cluster: &Cluster, health: &Health, told: &[HealthDetail<'_>]) -> Option<Finding> {
     told.first()?;
     let names = pools(told);
     let shown = names.iter().take(4).copied().collect::<Vec<_>>().join(", ");
@@ -106,7 +107,7 @@ fn bare(cluster: &Cluster, code: &str, check: &HealthCheck) -> Finding {
     finding(cluster, code, summary, remedy, &[(code, check, "")])
 }
 
-fn finding(cluster: &Cluster, detail: &str, summary: Text, remedy: Remedy, told: &[Told<'_>]) -> Finding {
+fn finding(cluster: &Cluster, detail: &str, summary: Text, remedy: Remedy, told: &[HealthDetail<'_>]) -> Finding {
     let quotes = told.iter().filter(|(.., detail)| !detail.is_empty()).take(4);
     let codes: BTreeSet<(&str, &str)> =
         told.iter().map(|(code, check, _)| (*code, check.summary.message.as_str())).collect();

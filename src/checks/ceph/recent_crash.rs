@@ -37,7 +37,7 @@ check! {
 
 /// So old a crash is no longer news.
 pub(crate) const FRESH: SignedDuration = SignedDuration::from_hours(24);
-/// After so long a daemon that is well has got over it.
+/// After so long a daemon that is healthy has got over it.
 pub(crate) const SETTLED: SignedDuration = SignedDuration::from_hours(1);
 /// The code for modules of the mgr, whose reports name the module.
 pub(crate) const MODULES: &str = "RECENT_MGR_MODULE_CRASH";
@@ -123,7 +123,7 @@ fn names_error(line: &str) -> bool {
     is_name && name.starts_with(|c: char| c.is_alphabetic())
 }
 
-/// Whether it can be asked if this daemon is well.
+/// Whether it can be asked if this daemon is healthy.
 fn tells_if_well(daemon: &str) -> bool {
     daemon.split_once('.').is_some_and(|(kind, _)| ["osd", "mon", "mgr", "mds"].contains(&kind))
 }

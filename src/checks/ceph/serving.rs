@@ -24,7 +24,7 @@ pub(super) struct Serving<'s> {
 /// Services by name, and the pods that could not be opened.
 pub(super) type Services<'s> = (BTreeMap<&'s str, Serving<'s>>, Vec<Unknown>);
 
-/// Groups pods by the service that a row belongs to. Touches `Nodes` and, where a pod is not well, `Objects`.
+/// Groups pods by the service that a row belongs to. Touches `Nodes` and, where a pod is not healthy, `Objects`.
 pub(super) fn serving<'s>(
     facts: &Facts<'s>,
     rows: &'s [PodRow],
@@ -59,7 +59,7 @@ pub(super) fn lettered<'s>(row: &'s PodRow, prefix: &str) -> Option<&'s str> {
     Some(row.daemon_id(prefix)?.rsplit_once('-')?.0)
 }
 
-/// A service without any pod, which somebody may have switched off. What the operator says of it is read on.
+/// A service without any pod, which someone may have switched off. What the operator says of it is read on.
 pub(super) fn without_pod(facts: &Facts<'_>, ns: &str, deployment: &str) -> Result<(Remedy, Option<Evidence>), Gap> {
     let scale = format!("kubectl -n {ns} scale deployment {deployment} --replicas=1");
     let start = Remedy::guided(say!("scale Deployment {} back up, unless it was stopped on purpose", deployment));

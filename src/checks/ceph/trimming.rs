@@ -1,6 +1,6 @@
 //! Why the space of deleted snapshots is not freed: nobody may trim, or nobody does.
 
-use super::{ceph_command, pg_states, tuned};
+use super::{ceph_command, changed_options, pg_states};
 use crate::check::{Evidence, Finding, Remedy};
 use crate::facts::{Facts, Gap, Settled};
 use crate::objects::ceph::{Health, Status};
@@ -35,7 +35,7 @@ pub(super) fn explain(facts: &Facts<'_>, health: &Health, finding: Finding) -> R
         return Ok(Finding { summary, remedy, has_reason: true, ..finding }.evidence([flags]));
     }
     let Some(status) = facts.ceph_status().settled()?.ok().filter(|status| stands(status)) else {
-        return tuned::blamed(facts, CODE, broken, None, finding);
+        return changed_options::blamed(facts, CODE, broken, None, finding);
     };
     let summary = say!(
         "{}, because trimming has stalled: all PGs are clean, and none is trimming deleted snapshots or waiting to",

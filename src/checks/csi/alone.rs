@@ -1,4 +1,4 @@
-//! Drivers that somebody installed without Rook, from the charts or the manifests of ceph-csi.
+//! Drivers that someone installed without Rook, from the charts or the manifests of ceph-csi.
 
 use std::collections::{BTreeMap, BTreeSet};
 

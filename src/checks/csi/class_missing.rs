@@ -24,7 +24,7 @@ pub(super) fn findings(facts: &Facts<'_>, rows: &[ClaimRow], blind: &mut Vec<Unk
             missing.entry(&row.storage_class).or_insert(row);
         }
     }
-    // The first of each class says whether it waits for a volume that somebody makes by hand.
+    // The first of each class says whether it waits for a volume that someone makes by hand.
     let read = facts.each(missing, |facts, (_, row)| claims_named(facts, &row.name))?;
     blind.extend(read.blind);
     // What the operator asks for has its own check.

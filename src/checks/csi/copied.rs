@@ -9,7 +9,7 @@ use crate::objects::snapshot::VolumeSnapshot;
 use crate::say;
 use crate::shell::{Command, quoted};
 
-/// The claim that a new one copies, directly or by a snapshot of it.
+/// The PVC that a new one copies, directly or by a snapshot of it.
 fn source<'s>(facts: &Facts<'s>, claim: &Claim) -> Result<Option<&'s Claim>, Gap> {
     let (ns, from) = (&claim.metadata.namespace, &claim.spec.data_source);
     match from.kind.as_str() {
@@ -22,7 +22,7 @@ fn source<'s>(facts: &Facts<'s>, claim: &Claim) -> Result<Option<&'s Claim>, Gap
     }
 }
 
-/// The error of the snapshot is that of the claim, and comes first, so that it is the one that is read on from.
+/// The error of the snapshot is that of the PVC, and comes first, so that it is the one that is read on from.
 fn of_failed(snapshot: &VolumeSnapshot, mut finding: Finding) -> Finding {
     let object = ObjectRef::of::<VolumeSnapshot>(&snapshot.metadata);
     let summary = say!("{}: its VolumeSnapshot {} is not ready", finding.summary, &snapshot.metadata.name);
@@ -30,7 +30,7 @@ fn of_failed(snapshot: &VolumeSnapshot, mut finding: Finding) -> Finding {
     Finding { summary, ..finding }
 }
 
-/// Quotes why the snapshot is not ready that the claim is to be made from, or names both filesystems if it asks for a copy
+/// Quotes why the snapshot is not ready that the PVC is to be made from, or names both filesystems if it asks for a copy
 /// across them.
 pub(super) fn explain(
     facts: &Facts<'_>,

@@ -118,7 +118,7 @@ fn roll_out(remedy: Remedy, ns: &str) -> Remedy {
     })
 }
 
-/// PR 15433 is in 1.17.0 and was taken back to 1.16.5.
+/// PR 15433 is in 1.17.0 and was rolled back to 1.16.5.
 pub(crate) fn knows_ports(version: Version) -> bool {
     version >= (1, 16, 5)
 }

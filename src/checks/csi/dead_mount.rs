@@ -139,7 +139,7 @@ fn ended(facts: &Facts<'_>, said: &str, at: &Use<'_>) -> Result<Option<Reason>, 
     Ok(Some(Reason { also, ..Reason::new(why, remedy, vec![evidence]) }))
 }
 
-/// Pods that run with a mount of ceph-fuse that has ended, whether they have noticed it or not, and the claims.
+/// Pods that run with a mount of ceph-fuse that has ended, whether they have noticed it or not, and the PVCs.
 pub(super) fn left_behind<'s>(
     facts: &Facts<'s>,
     classes: &BTreeMap<&str, &StorageClass>,

@@ -16,7 +16,7 @@ use crate::shell::Command;
 
 /// Rook deploys CSI within minutes after the CephCluster is made.
 const PATIENCE: SignedDuration = SignedDuration::from_mins(10);
-/// Controllers try again for ever, at least every quarter of an hour.
+/// Controllers try again forever, at least every quarter of an hour.
 const CURRENT: SignedDuration = SignedDuration::from_mins(20);
 
 check! {

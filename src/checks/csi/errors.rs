@@ -1,4 +1,4 @@
-//! What the errors of Ceph CSI mean, in events of claims and pods.
+//! What the errors of Ceph CSI mean, in events of PVCs and pods.
 
 use serde::Deserialize;
 

@@ -1,4 +1,4 @@
-//! What the events of claims and pods say of volumes.
+//! What the events of PVCs and pods say of volumes.
 
 use std::collections::BTreeMap;
 
@@ -52,7 +52,7 @@ pub(super) fn volume_of<'v>(event: &Event, volumes: &'v [VolumeRow]) -> Option<&
     volumes.iter().find(|row| row.name == name)
 }
 
-/// The volumes of claims that a pod waits for, as the kubelet names them while it does.
+/// The volumes of PVCs that a pod waits for, as the kubelet names them while it does.
 pub(super) fn unmounted<'v>(pod: &Pod, message: &str, rows: &'v [VolumeRow]) -> Vec<&'v VolumeRow> {
     let named = message.split_once(UNMOUNTED).and_then(|(_, rest)| rest.split_once(']')).map_or("", |(named, _)| named);
     let waits = pod.spec.volumes.iter().filter(|volume| named.split([' ', ',']).any(|name| name == volume.name));
@@ -61,7 +61,7 @@ pub(super) fn unmounted<'v>(pod: &Pod, message: &str, rows: &'v [VolumeRow]) -> 
     rows.iter().filter(|row| claims.contains(&row.claim)).collect()
 }
 
-/// What the provisioner says now of claims that are Pending, with their classes. The row of a claim does not say its
+/// What the provisioner says now of PVCs that are Pending, with their classes. The row of a PVC does not say its
 /// namespace; its name must do.
 pub(crate) fn refused_claims<'s>(facts: &Facts<'s>) -> Result<Vec<(&'s Event, &'s StorageClass)>, Gap> {
     let (events, (claims, classes)) = both(facts.provision_events(), both(facts.claims(), ceph_classes(facts)))?;

@@ -19,9 +19,9 @@ pub(super) enum Fault {
     Damaged,
     Locked,
     Denied,
-    /// SQLite does not say why: it may not, or there is no such folder.
+    /// SQLite does not say why: it may not, or there is no such directory.
     Unopened,
-    /// A folder within the volume cannot be looked at, and nobody says why.
+    /// A directory within the volume cannot be looked at, and nobody says why.
     SubPath,
     /// It links or moves files from one mount to another.
     OtherMount,

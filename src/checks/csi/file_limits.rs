@@ -22,7 +22,7 @@ pub(super) fn reason(facts: &Facts<'_>, fault: Fault, said: &str, at: &Use<'_>) 
     match fault {
         _ if family(at.driver_name()) != Some("cephfs") => Ok(None),
         Fault::TooLarge => too_large(facts, said, at).map(Some),
-        // A claim that is full is told as a quota there.
+        // A PVC that is full is told as a quota there.
         Fault::Full if lower.contains("no space left on device") || lower.contains("enospc") => {
             no_entry_left(facts, DELETES.iter().any(|word| lower.contains(word)))
         }
@@ -77,7 +77,7 @@ fn in_tebibytes(bytes: u64) -> String {
     if bytes.is_multiple_of(TIB) { format!("{} TiB", bytes / TIB) } else { format!("{} GiB", bytes >> 30) }
 }
 
-/// A folder, or the one for what is deleted, has as many entries as it may have; if no pool is full.
+/// A directory, or the one for what is deleted, has as many entries as it may have; if no pool is full.
 fn no_entry_left(facts: &Facts<'_>, deletes: bool) -> Result<Option<Reason>, Gap> {
     const FULL: &[&str] = &["POOL_FULL", "OSD_FULL"];
     let cluster = facts.cluster()?;

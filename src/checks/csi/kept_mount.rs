@@ -1,4 +1,4 @@
-//! Containers that keep the mount of a volume alive after its pod has gone: a container that sees folders of the host gets a
+//! Containers that keep the mount of a volume alive after its pod has gone: a container that sees directories of the host gets a
 //! copy of every mount below them, and the end of the mount reaches that copy only with `mountPropagation`.
 
 use jiff::Timestamp;

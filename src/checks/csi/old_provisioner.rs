@@ -12,7 +12,7 @@ use crate::shell::{Command, quoted};
 /// Rook 1.4 no longer started it by itself, and 1.8 was the first without it.
 const FLEX: &[&str] = &["ceph.rook.io/block", "rook.io/block"];
 
-/// Those that claims wait for, longer than a driver needs that may still run.
+/// Those that PVCs wait for, longer than a driver needs that may still run.
 pub(super) fn findings(facts: &Facts<'_>, claims: &[ClaimRow], blind: &mut Vec<Unknown>) -> Result<Vec<Finding>, Gap> {
     let ns = &facts.cluster()?.operator_ns;
     let old = facts.storage_classes()?.iter().filter(|class| FLEX.contains(&class.provisioner.as_str()));

@@ -44,7 +44,7 @@ check! {
     breaks: Bound,
 }
 
-/// A claim that waits, its class, and what its events say.
+/// A PVC that waits, its class, and what its events say.
 pub(super) struct Waiting<'s> {
     claim: &'s Claim,
     pub class: &'s StorageClass,
@@ -81,7 +81,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     for ((driver, cause), group) in &groups {
         let filesystems = group.iter().filter_map(|waiting| filesystem(ns, waiting.class));
         let Some(finding) = finding(facts.cluster()?, driver, *cause, group, unopened) else { continue };
-        // A key that Ceph does not take is refused with -13; rights that do not reach a pool with -1.
+        // A key that Ceph does not take is refused with -13; permissions that do not reach a pool with -1.
         let is_for_rights = || group.iter().flat_map(|it| failures(it.events)).any(|it| it.message.contains("ret=-1,"));
         let finding = match cause {
             Some(Cause::Denied) if is_for_rights() => pool_tags::explain(facts, group, finding)?,
@@ -101,7 +101,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     Ok(Answered::judged(findings).blind(opened.blind).blind(read.blind).blind(blind))
 }
 
-/// A row does not say its namespace, so a claim is looked up by its name everywhere.
+/// A row does not say its namespace, so a PVC is looked up by its name everywhere.
 pub(super) fn claims_named<'s>(facts: &Facts<'s>, name: &str) -> Result<&'s [Claim], Gap> {
     facts.list(None, Select::field(format!("metadata.name={name}")))
 }
@@ -162,7 +162,7 @@ fn refused(facts: &Facts<'_>, driver: &str, group: &[Waiting<'_>], finding: Find
     Ok(Finding { summary, remedy, ..finding })
 }
 
-/// The event that tells the cause; else the one that says whom the claim waits for; else its phase.
+/// The event that tells the cause; else the one that says whom the PVC waits for; else its phase.
 fn evidence(waiting: &Waiting<'_>, cause: Option<Cause>) -> Evidence {
     let telling = failures(waiting.events).filter(|event| Some(Cause::of(&event.message)) == cause);
     let newest = telling.max_by_key(|event| event.last_seen());

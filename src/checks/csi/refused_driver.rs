@@ -33,7 +33,7 @@ pub(super) fn owner<'s>(facts: &Facts<'s>) -> Result<Option<Owner<'s>>, Gap> {
 }
 
 impl Owner<'_> {
-    /// Whether a CSIDriver of this name is there that the operator takes for somebody else's: it does not have its mark,
+    /// Whether a CSIDriver of this name is there that the operator takes for someone else's: it does not have its mark,
     /// and the operator says so, where its log can be read.
     pub fn refuses(&self, facts: &Facts<'_>, driver: &str, objects: &[CsiDriver]) -> Result<bool, Gap> {
         let is_asked_for = self.drivers.iter().any(|it| it.metadata.name == driver);

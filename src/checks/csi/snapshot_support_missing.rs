@@ -83,7 +83,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     Ok(Answered::judged(vec![absent(&controllers, &crashes, &asked)]).blind(pods.blind))
 }
 
-/// `parts` are folders of the external-snapshotter, which is taken in the release of the sidecar.
+/// `parts` are directories of the external-snapshotter, which is taken in the release of the sidecar.
 fn install(controllers: &[Plugin<'_>], parts: &[&str]) -> Remedy {
     let remedy = Remedy::proved(say!(
         "install the external-snapshotter CRDs and snapshot controller, in the version that matches the sidecar; Rook does not ship them"
@@ -98,13 +98,13 @@ fn install(controllers: &[Plugin<'_>], parts: &[&str]) -> Remedy {
     })
 }
 
-/// The VolumeSnapshot that a claim is to be made from, of the provisioner's words.
+/// The VolumeSnapshot that a PVC is to be made from, of the provisioner's words.
 fn snapshot(message: &str) -> Option<&str> {
     let (_, rest) = message.split_once("error getting handle for DataSource Type VolumeSnapshot by Name ")?;
     rest.split(':').next()
 }
 
-/// No CRDs: a fault only where somebody asks for snapshots, or the sidecar cannot live without them.
+/// No CRDs: a fault only where someone asks for snapshots, or the sidecar cannot live without them.
 fn absent(controllers: &[Plugin<'_>], crashes: &[(&Pod, Evidence)], asked: &[&Event]) -> Finding {
     let mut objects = controllers.iter().map(Plugin::object);
     let first = objects.next().unwrap_or_else(|| ObjectRef::new(kinds::DEPLOYMENT, "", SIDECAR));
@@ -138,7 +138,7 @@ fn is_untouched(snapshot: &VolumeSnapshot) -> bool {
     snapshot.status.is_none() && snapshot.metadata.deletion_timestamp.is_none()
 }
 
-/// The VolumeSnapshot that a claim waits for, if no controller has touched it.
+/// The VolumeSnapshot that a PVC waits for, if no controller has touched it.
 fn not_looked_at(facts: &Facts<'_>, event: &Event, remedy: &Remedy) -> Result<Option<Finding>, Gap> {
     let (ns, name) = (&event.involved_object.namespace, snapshot(&event.message).unwrap_or_default());
     let named = facts.list::<VolumeSnapshot>(Some(ns), Select::field(format!("metadata.name={name}")))?;

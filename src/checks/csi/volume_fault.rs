@@ -1,4 +1,4 @@
-//! What it means for a volume that an application cannot use files on it, and what mends it.
+//! What it means for a volume that an application cannot use files on it, and what fixes it.
 
 use super::fault::Fault;
 use super::settings::Change;
@@ -140,14 +140,14 @@ impl Use<'_> {
         }
     }
 
-    /// What is asked for, and what the claim has.
+    /// What is asked for, and what the PVC has.
     fn sizes(&self) -> (&str, &str) {
         let asked = self.claim.spec.resources.requests.get("storage").and_then(|size| size.as_str());
         let has = self.claim.status.capacity.get("storage").and_then(|size| size.as_str());
         (asked.unwrap_or_default(), has.unwrap_or_default())
     }
 
-    /// Whether somebody has asked for more, and it has not come yet.
+    /// Whether someone has asked for more, and it has not come yet.
     pub fn is_to_grow(&self) -> bool {
         let (asked, has) = self.sizes();
         !has.is_empty() && asked != has

@@ -39,7 +39,7 @@ const OWNERS: &str = "VolumePermissionChangeInProgress";
 /// What CRI-O says of a container that it could not make in time.
 const LABELS: &str = "stage container volume configuration";
 
-/// With it the kubelet looks at the top folder alone.
+/// With it the kubelet looks at the top directory alone.
 pub(super) const ON_ROOT_MISMATCH: &str = r#"{"securityContext":{"fsGroupChangePolicy":"OnRootMismatch"}}"#;
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {

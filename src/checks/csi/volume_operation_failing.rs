@@ -1,6 +1,6 @@
 use super::errors::Cause;
 use super::events::{current, newest_by, subject};
-use super::{about, by_hand, ceph_classes, class_objects, driver_object, grouped, kept_claim, name_some};
+use super::{about, by_hand, ceph_classes, class_objects, driver_object, grouped, lingering_pvc, name_some};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Severity};
 use crate::facts::tables::VolumeRow;
@@ -49,7 +49,7 @@ struct Failing<'s> {
     /// None of a volume that was made by hand.
     class: Option<&'s StorageClass>,
     event: &'s Event,
-    /// The claim it is, or was, if it is known.
+    /// The PVC it is, or was, if it is known.
     claim: Option<String>,
 }
 
@@ -57,7 +57,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let ((deletes, resizes), classes) = both(both(facts.delete_events(), facts.resize_events()), ceph_classes(facts))?;
     let [deletes, resizes] = [deletes, resizes].map(|all| newest_by(current(facts, all), |it| Some(subject(it))));
     let mut blind = Vec::new();
-    let mut findings = kept_claim::findings(facts, |class| classes.contains_key(class), &mut blind)?;
+    let mut findings = lingering_pvc::findings(facts, |class| classes.contains_key(class), &mut blind)?;
     if !deletes.is_empty() {
         let rows = facts.volumes()?;
         let of_hand = deletes.keys().filter(|(_, name)| {

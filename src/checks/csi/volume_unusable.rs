@@ -44,7 +44,7 @@ check! {
 }
 
 /// A pod that cannot use a volume: what is said of it, and what is known of the volume.
-struct Told<'s> {
+struct UnusableVolume<'s> {
     fault: Fault,
     /// None if it has not noticed yet.
     said: Option<Evidence>,
@@ -52,7 +52,7 @@ struct Told<'s> {
     at: Use<'s>,
 }
 
-/// A claim of Ceph and the volume of the pod that it is.
+/// A PVC of Ceph and the volume of the pod that it is.
 type Mine<'s> = (&'s Volume, &'s Claim);
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
@@ -75,13 +75,13 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let unnoticed = facts.each(behind, |facts, (pod, claim)| {
         let mut containers = pod.containers().map(|(container, _)| container.name.as_str());
         let found = containers.find_map(|name| used(facts, pod, name, claim).transpose()).transpose()?;
-        Ok(found.map(|at| Told { fault: Fault::CutOff, said: None, since: None, at }))
+        Ok(found.map(|at| UnusableVolume { fault: Fault::CutOff, said: None, since: None, at }))
     })?;
     let told_of = told.seen.into_iter().filter_map(|(_, told)| told);
-    let mut groups: BTreeMap<_, Vec<Told<'_>>> = BTreeMap::new();
+    let mut groups: BTreeMap<_, Vec<UnusableVolume<'_>>> = BTreeMap::new();
     for told in told_of.chain(unnoticed.seen.into_iter().filter_map(|(_, told)| told)) {
         let (pod, claim) = (told.at.pod, told.at.claim.metadata.name.as_str());
-        // A mount that is dead is so for all that use the claim.
+        // A mount that is dead is so for all that use the PVC.
         let who = if told.fault == Fault::CutOff { Some(("", claim)) } else { pod.workload() };
         let group = groups.entry((pod.metadata.namespace.as_str(), who, told.fault)).or_default();
         if group.iter().all(|other| other.at.pod.metadata.name != pod.metadata.name) {
@@ -98,17 +98,17 @@ fn kubelet_words(message: &str) -> Option<Fault> {
     const MOUNT: &str = "/volumes/kubernetes.io~csi/";
     const SUB_PATH: &str = "failed to prepare subPath for volumeMount";
     let is_probe = message.contains("probe failed") && message.contains('/');
-    // A runtime that cannot look at a dead mount tries to make the folder, which is there.
+    // A runtime that cannot look at a dead mount tries to make the directory, which is there.
     if message.contains(MOUNT) && message.contains("mkdir") && message.contains("file exists") {
         return Some(Fault::CutOff);
     }
     let fault = Fault::of(message);
-    // The kubelet does not say why it cannot look at a folder in the volume.
+    // The kubelet does not say why it cannot look at a directory in the volume.
     if message.contains(SUB_PATH) {
         return Some(Fault::SubPath);
     }
     if message.contains(MOUNT) {
-        // Whoever starts containers may look at every folder, so one that cannot be looked at is a dead mount.
+        // Whoever starts containers may look at every directory, so one that cannot be looked at is a dead mount.
         return fault
             .filter(|fault| [Fault::CutOff, Fault::Damaged, Fault::Denied].contains(fault))
             .map(|_| Fault::CutOff);
@@ -138,7 +138,7 @@ fn told<'s>(
     pod: &'s Pod,
     events: &[&'s Event],
     is_ceph: &dyn Fn(&Claim) -> bool,
-) -> Result<Option<Told<'s>>, Gap> {
+) -> Result<Option<UnusableVolume<'s>>, Gap> {
     let (claims, mut blind) = claims(facts, pod, is_ceph)?;
     if claims.is_empty() {
         return unless_blind(blind);
@@ -150,7 +150,12 @@ fn told<'s>(
     });
     if let Some((fault, event, container, claim)) = by_kubelet {
         let at = used(facts, pod, container, claim)?;
-        return Ok(at.map(|at| Told { fault, said: Some(Evidence::event(event)), since: event.first_seen(), at }));
+        return Ok(at.map(|at| UnusableVolume {
+            fault,
+            said: Some(Evidence::event(event)),
+            since: event.first_seen(),
+            at,
+        }));
     }
     // Who is killed for memory says nothing of that.
     let is_killed = |status: &&ContainerStatus| status.terminated().is_some_and(|end| end.reason == "OOMKilled");
@@ -171,7 +176,7 @@ fn told<'s>(
         let Some(at) = used(facts, pod, &status.name, claim)? else { continue };
         if fault.is_of_volume(&at) {
             let said = Evidence::log(&pod.metadata.namespace, &pod.metadata.name, &status.name, line);
-            return Ok(Some(Told { fault, said: Some(said), since: line.at, at }));
+            return Ok(Some(UnusableVolume { fault, said: Some(said), since: line.at, at }));
         }
     }
     unless_blind(blind)
@@ -191,7 +196,7 @@ fn meant<'s>(pod: &'s Pod, message: &str, fault: Fault, claims: &[Mine<'s>]) -> 
     }
 }
 
-/// What is known of the volume of a claim that a container uses.
+/// What is known of the volume of a PVC that a container uses.
 fn used<'s>(facts: &Facts<'s>, pod: &'s Pod, container: &'s str, claim: &'s Claim) -> Result<Option<Use<'s>>, Gap> {
     let of_claim = |volume: &&Volume| volume.persistent_volume_claim.claim_name == claim.metadata.name;
     let volume = pod.spec.volumes.iter().find(of_claim);
@@ -223,8 +228,8 @@ fn mount_of<'s>(pod: &'s Pod, container: &str, volume: &Volume) -> Option<&'s Vo
     pod.container(container)?.volume_mounts.iter().find(|mount| mount.name == volume.name)
 }
 
-fn finding(facts: &Facts<'_>, group: &[Told<'_>]) -> Result<Option<Finding>, Gap> {
-    let Some(Told { fault, said, at, .. }) = group.first() else { return Ok(None) };
+fn finding(facts: &Facts<'_>, group: &[UnusableVolume<'_>]) -> Result<Option<Finding>, Gap> {
+    let Some(UnusableVolume { fault, said, at, .. }) = group.first() else { return Ok(None) };
     let said = said.as_ref().map_or("", |said| &said.excerpt);
     let nearer = match dead_mount::reason(facts, *fault, said, at)? {
         Some(reason) => Some(reason),

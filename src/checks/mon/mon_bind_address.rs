@@ -1,4 +1,4 @@
-use super::ends::{Failed, failed};
+use super::exits::{Failed, failed};
 use super::{Mon, deployment, flag, list, mons, own, places, severity_of_one};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Text};

@@ -1,8 +1,8 @@
-use super::ends::failed_with;
+use super::exits::failed_with;
 use super::{Mon, deployment, mons, own, places};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity, Text};
-use crate::checks::ceph::{ceph_command, toned, tuned};
+use crate::checks::ceph::{ceph_command, changed_options, toned};
 use crate::facts::{Cluster, Facts, Gap, Settled, both, known};
 use crate::objects::ceph::HealthCheck;
 use crate::say;
@@ -93,15 +93,19 @@ fn reported(cluster: &Cluster, mons: &[Mon<'_>], code: &str, severity: Severity,
     named.into_iter().map(finding).collect()
 }
 
-/// Where more is free than Ceph wants by default, it is the threshold that somebody has changed.
+/// Where more is free than Ceph wants by default, it is the threshold that someone has changed.
 fn by_threshold(facts: &Facts<'_>, finding: Finding) -> Result<Finding, Gap> {
     const DEFAULT: u32 = 30;
     let free =
         |evidence: &Evidence| evidence.excerpt.split_once(" has ")?.1.strip_suffix("% avail")?.parse::<u32>().ok();
     match finding.evidence.iter().find_map(free) {
-        Some(free) if free > DEFAULT && finding.detail.as_deref() == Some(LOW) => {
-            tuned::blamed(facts, LOW, say!("Ceph warns about a monitor disk that has enough space"), None, finding)
-        }
+        Some(free) if free > DEFAULT && finding.detail.as_deref() == Some(LOW) => changed_options::blamed(
+            facts,
+            LOW,
+            say!("Ceph warns about a monitor disk that has enough space"),
+            None,
+            finding,
+        ),
         _ => Ok(finding),
     }
 }

@@ -1,4 +1,4 @@
-use super::ends::failed_with;
+use super::exits::failed_with;
 use super::switched_network::{ENFORCE, switched};
 use super::{by_id, daemon, deployment, failing_over, flag, list, own};
 use crate::check;

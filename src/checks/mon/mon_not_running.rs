@@ -1,4 +1,4 @@
-use super::ends::{Failed, failed};
+use super::exits::{Failed, failed};
 use super::{daemon, deployment, own, scaled_down};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Place, Remedy};

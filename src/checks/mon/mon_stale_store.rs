@@ -1,6 +1,6 @@
 use jiff::SignedDuration;
 
-use super::ends::failed_with;
+use super::exits::failed_with;
 use super::{Mon, daemon, deployment, flag, mons, own, severity_of_one};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Place, Remedy, quote};

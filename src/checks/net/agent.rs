@@ -113,7 +113,7 @@ pub(crate) fn fail_everywhere<R: Borrow<PodRow>>(down: &[(&PodRow, &Pod)], rows:
     nodes > 1 && down.len() >= nodes && down.iter().all(|(_, pod)| ends_by_itself(pod) || fails_anew(pod))
 }
 
-/// The same finding with what helps where the DaemonSet is at fault: its image, an argument or a right.
+/// The same finding with what helps where the DaemonSet is at fault: its image, an argument or a permission.
 pub(crate) fn undone(finding: Finding, pod: &Pod) -> Finding {
     let owner = pod.metadata.controller().map_or("", |owner| owner.name.as_str());
     let undo = format!("kubectl -n {} rollout undo daemonset {owner}", pod.metadata.namespace);

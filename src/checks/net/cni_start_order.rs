@@ -44,7 +44,7 @@ check! {
 
 /// What Multus says while the file that its readiness indicator names is absent; the path follows.
 const WAITING: &str = "still waiting for readinessindicatorfile @ ";
-/// What thin Multus says, before the folder, when the default CNI has left no configuration there; it then ends.
+/// What thin Multus says, before the directory, when the default CNI has left no configuration there; it then ends.
 const NO_CONFIG: &str = "cannot find valid master CNI config in ";
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
@@ -117,7 +117,7 @@ fn waits(pods: &[&PodRow], node: &str, evidence: Vec<Evidence>) -> Finding {
     Finding::new(severity, object, summary, remedy).at([Place::node(node)]).evidence(evidence)
 }
 
-/// The folder in which thin Multus looks for the default CNI's configuration.
+/// The directory in which thin Multus looks for the default CNI's configuration.
 fn unconfigured(text: &str) -> Option<&str> {
     text.split_once(NO_CONFIG)?.1.split('"').nth(1)
 }

@@ -47,7 +47,7 @@ check! {
 }
 
 /// CNI plugins that give each node a range of their own, one after the other as Kubernetes does: the ranges of most nodes
-/// may be the same, and the others are well, too.
+/// may be the same, and the others are healthy, too.
 const OWN_RANGES: &[&str] = &["cilium", "anetd", "ovnkube-node"];
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {

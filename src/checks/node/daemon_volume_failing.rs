@@ -44,7 +44,7 @@ check! {
 /// The kubelet and the attacher try again within minutes.
 const CURRENT: SignedDuration = SignedDuration::from_mins(15);
 
-/// A pod that waits, the claim that it waits for, and what is said of it.
+/// A pod that waits, the PVC that it waits for, and what is said of it.
 struct Waiting<'s> {
     row: &'s PodRow,
     claim: &'s Claim,
@@ -97,7 +97,7 @@ fn volume<'e>(facts: &Facts<'_>, event: &'e Event) -> Option<&'e str> {
     event.message.split_once("failed for volume \"")?.1.split('"').next().filter(|_| is_current)
 }
 
-/// The claim of the pod that is bound to this volume. Others are of ConfigMaps, Secrets and the host.
+/// The PVC of the pod that is bound to this volume. Others are of ConfigMaps, Secrets and the host.
 fn claim_of<'s>(facts: &Facts<'s>, row: &PodRow, volume: &str) -> Result<Option<&'s Claim>, Gap> {
     let pod: &Pod = facts.pod(&row.ns, &row.name)?;
     let names = pod.spec.volumes.iter().map(|volume| volume.persistent_volume_claim.claim_name.as_str());
@@ -124,7 +124,7 @@ fn finding(group: &[Waiting<'_>], class: Option<&StorageClass>) -> Option<Findin
     let names = listed(group.iter().take(4).map(|it| it.row.name.as_str()));
     let name = &first.claim.spec.storage_class_name;
     let summary = say!("volumes of StorageClass {} cannot be used by {}: {}", name, names, cause(&why(first.event)));
-    // Volumes that somebody made by hand may name a class that does not exist.
+    // Volumes that someone made by hand may name a class that does not exist.
     let provider = class.map_or_else(|| format!("StorageClass {name}"), |class| class.provisioner.clone());
     let remedy = if first.event.reason == "FailedMapVolume" {
         say!(

@@ -44,7 +44,7 @@ check! {
 }
 
 const OUT_OF_SERVICE: &str = "node.kubernetes.io/out-of-service";
-/// A drain waits for placement groups for minutes; after an hour somebody should look.
+/// A drain waits for placement groups for minutes; after an hour someone should look.
 const STUCK: SignedDuration = SignedDuration::from_mins(60);
 /// Between two OSDs of a node an orderly drain waits for a few minutes.
 const HANGS: SignedDuration = SignedDuration::from_mins(30);

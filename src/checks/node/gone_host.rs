@@ -55,7 +55,7 @@ pub(super) fn osd_without_node(
         id,
         host
     );
-    // The volume of an OSD on a claim is bound to the old node, too.
+    // The volume of an OSD on a PVC is bound to the old node, too.
     let nodes = if pod.metadata.labels.contains_key("ceph.rook.io/pvc") { Vec::new() } else { newcomers(facts, pod)? };
     if !nodes.is_empty() {
         return Ok(Some((summary, moved(row, id, host, &nodes))));

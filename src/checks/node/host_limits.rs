@@ -44,11 +44,11 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     suspects.sort_by_key(|(row, _)| row.is_well());
     suspects.truncate(OPEN_AT_MOST);
     let logs = facts.each(suspects, |facts, (row, container)| log(facts, row, container))?;
-    let mut found: BTreeMap<(&str, &str), Vec<Told<'_>>> = BTreeMap::new();
+    let mut found: BTreeMap<(&str, &str), Vec<LimitHit<'_>>> = BTreeMap::new();
     for ((row, container), log) in &logs.seen {
         if let Some((limit, line)) = told(log) {
             let evidence = Evidence::log(&row.ns, &row.name, container, line);
-            found.entry((&row.node, &limit.name)).or_default().push(Told { row, limit, evidence });
+            found.entry((&row.node, &limit.name)).or_default().push(LimitHit { row, limit, evidence });
         }
     }
     let findings = found.into_iter().filter_map(|((node, _), told)| finding(node, told)).collect();
@@ -56,7 +56,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 }
 
 /// A pod, and what its log says is short.
-struct Told<'s> {
+struct LimitHit<'s> {
     row: &'s PodRow,
     limit: &'static Failure,
     evidence: Evidence,
@@ -92,7 +92,7 @@ fn told(log: &Log) -> Option<(&'static Failure, &LogLine)> {
     Step::HostLimit.failures().find_map(|limit| Some((limit, log.lines.iter().rfind(|line| limit.is_in(&line.text))?)))
 }
 
-fn finding(node: &str, told: Vec<Told<'_>>) -> Option<Finding> {
+fn finding(node: &str, told: Vec<LimitHit<'_>>) -> Option<Finding> {
     let limit = told.first()?.limit;
     let object = ObjectRef::node(node);
     let pods: Vec<&str> = told.iter().map(|told| told.row.name.as_str()).collect();

@@ -1,4 +1,4 @@
-//! Nodes that somebody is working on.
+//! Nodes that someone is working on.
 
 use std::collections::BTreeSet;
 
@@ -16,7 +16,7 @@ pub(super) fn cordoned_at(node: &Node) -> Option<Timestamp> {
     node.spec.taints.iter().find(cordon).and_then(|taint| taint.time_added)
 }
 
-/// Whether a node was cordoned a short while ago and is well: what its pods miss is somebody's intention.
+/// Whether a node was cordoned a short while ago and is healthy: what its pods miss is someone's intention.
 fn is_going_on(node: &Node, now: Timestamp) -> bool {
     node.spec.unschedulable && cordoned_at(node).is_some_and(|at| now.duration_since(at) < EXPECTED)
 }

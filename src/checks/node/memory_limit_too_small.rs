@@ -6,7 +6,7 @@ use super::quantity::{MIB, bytes, text};
 use super::{daemon_of, restarted_lately, rook_pods};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
-use crate::checks::ceph::tuned;
+use crate::checks::ceph::changed_options;
 use crate::checks::net::{NODE_BY_NODE, node_by_node};
 use crate::facts::tables::PodRow;
 use crate::facts::{Cluster, Each, Facts, Gap, Kind, both, kinds};
@@ -67,7 +67,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let all = || killed.seen.iter().flat_map(|(row, pod)| Killed::of(row, pod));
     let osd = all().find(|killed| killed.container.name == "osd").and_then(|killed| bytes(&killed.limit()));
     let found = ooms(all(), setting).into_iter().map(|found| match found.detail.as_deref() {
-        Some("osd") => tuned::blamed(facts, "OOMKilled", found.summary.clone(), osd, found),
+        Some("osd") => changed_options::blamed(facts, "OOMKilled", found.summary.clone(), osd, found),
         _ => Ok(found),
     });
     let mut findings = found.collect::<Result<Vec<_>, Gap>>()?;

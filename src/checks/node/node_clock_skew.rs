@@ -65,7 +65,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 
 /// What Ceph tells of clocks, and where its monitors are.
 #[derive(Default)]
-struct Told<'s> {
+struct ClockData<'s> {
     sync: Option<&'s TimeSync>,
     health: Option<&'s Health>,
     mons: &'s [PodRow],
@@ -73,21 +73,21 @@ struct Told<'s> {
 }
 
 /// The provider of an external cluster may keep its answers to itself; the Leases can still be compared.
-fn of_ceph<'s>(facts: &Facts<'s>) -> Result<Told<'s>, Gap> {
+fn of_ceph<'s>(facts: &Facts<'s>) -> Result<ClockData<'s>, Gap> {
     let ceph = both(facts.time_sync().settled(), facts.ceph_health().settled());
     let (sync, health, mons) = match both(ceph, facts.mon_pods().settled()) {
         Ok(((sync, health), mons)) => (sync, health, mons),
-        Err(Gap::NotOffered(_)) => return Ok(Told::default()),
+        Err(Gap::NotOffered(_)) => return Ok(ClockData::default()),
         Err(gap) => return Err(gap),
     };
     let mut blind = Vec::new();
     let (sync, health) = (known(sync, &mut blind), known(health, &mut blind));
     let mons = known(mons, &mut blind).unwrap_or_default();
-    Ok(Told { sync, health, mons, blind })
+    Ok(ClockData { sync, health, mons, blind })
 }
 
 /// By the monitors' own comparison, and what Ceph's health says beyond it.
-fn of_mons(facts: &Facts<'_>, told: &Told<'_>, offsets: &BTreeMap<String, f64>) -> Vec<Finding> {
+fn of_mons(facts: &Facts<'_>, told: &ClockData<'_>, offsets: &BTreeMap<String, f64>) -> Vec<Finding> {
     let raised = told.health.and_then(raised);
     let muted = raised.is_some_and(|code| code.muted);
     let wrong = told.sync.map(wrong_mons).unwrap_or_default();
@@ -104,7 +104,7 @@ fn of_mons(facts: &Facts<'_>, told: &Told<'_>, offsets: &BTreeMap<String, f64>) 
 
 fn mon_finding(
     facts: &Facts<'_>,
-    told: &Told<'_>,
+    told: &ClockData<'_>,
     wrong: &Wrong<'_>,
     offsets: &BTreeMap<String, f64>,
     muted: bool,
@@ -133,7 +133,7 @@ fn mon_finding(
     if wrong.skew.abs() >= LEASE { found.denies(State::MonClock) } else { found }
 }
 
-/// A mute says that somebody knows; but past the lease the quorum itself is at stake.
+/// A mute says that someone knows; but past the lease the quorum itself is at stake.
 fn severity(skew: f64, muted: bool) -> Severity {
     match skew.abs() >= LEASE {
         true => Severity::Critical,
@@ -142,19 +142,19 @@ fn severity(skew: f64, muted: bool) -> Severity {
     }
 }
 
-fn node_of<'s>(told: &Told<'s>, mon: &str) -> Option<&'s str> {
+fn node_of<'s>(told: &ClockData<'s>, mon: &str) -> Option<&'s str> {
     let is_it = |row: &&PodRow| row.daemon_id("rook-ceph-mon-") == Some(mon) && !row.node.is_empty();
     told.mons.iter().find(is_it).map(|row| row.node.as_str())
 }
 
-fn host_of(told: &Told<'_>, mon: &str) -> Text {
+fn host_of(told: &ClockData<'_>, mon: &str) -> Text {
     match node_of(told, mon) {
         Some(node) => say!("node {} (mon.{})", node, mon),
         None => say!("the host of mon.{}", mon),
     }
 }
 
-fn placed(facts: &Facts<'_>, told: &Told<'_>, mon: &str, summary: Text, severity: Severity) -> Finding {
+fn placed(facts: &Facts<'_>, told: &ClockData<'_>, mon: &str, summary: Text, severity: Severity) -> Finding {
     let node = node_of(told, mon);
     let object = match (node, facts.cluster()) {
         (Some(node), _) => ObjectRef::node(node),

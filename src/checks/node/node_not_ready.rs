@@ -56,7 +56,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         let pods = pods.rows.iter().copied().filter(|pod| pod.node == row.name).chain(bound);
         let is_fenced = node.is_some_and(is_out_of_service);
         let finding = finding(row, ready, is_fenced, pods.filter_map(daemon_of).collect());
-        // Somebody has said that it is off, and it carried nothing.
+        // Someone has said that it is off, and it carried nothing.
         let is_known = is_fenced && finding.severity == Severity::Warning;
         let finding = if is_known { Finding { severity: Severity::Info, ..finding } } else { finding };
         if may_need_cgroup_v2(row, facts.nodes()?) { Ok(with_cgroups(finding, row)) } else { Ok(finding) }

@@ -1,4 +1,4 @@
-//! An operator of another release than the chart that installed it: accounts, rights and definitions come with the chart.
+//! An operator of another release than the chart that installed it: accounts, permissions and definitions come with the chart.
 
 use crate::check::{Evidence, Finding, ObjectRef, Remedy};
 use crate::checks::img::release;

@@ -2,7 +2,7 @@ use std::collections::BTreeMap;
 
 use jiff::SignedDuration;
 
-use super::{daemon_of, restarted_lately, rook_pods, shot};
+use super::{daemon_of, externally_killed, restarted_lately, rook_pods};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::opr::operator_crashing::RECENT;
@@ -58,7 +58,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     })?;
     let cluster = facts.cluster()?;
     let pods_seen: Vec<(&PodRow, &Pod)> = opened.seen.iter().map(|(row, (pod, _))| (*row, *pod)).collect();
-    let shot = shot::found(facts, cluster, &pods_seen);
+    let shot = externally_killed::found(facts, cluster, &pods_seen);
     let is_shot = |row: &PodRow| shot.iter().any(|(names, _)| names.contains(&row.name.as_str()));
     let mut alike: BTreeMap<(&str, &str, &str, bool), Vec<Restless<'_>>> = BTreeMap::new();
     for (row, (pod, events)) in opened.seen.iter().filter(|(row, _)| !is_shot(row)) {

@@ -31,7 +31,7 @@ fn is_named(node: &Node, host: &str) -> bool {
     node.metadata.name == host || node.metadata.labels.get("kubernetes.io/hostname").is_some_and(|label| label == host)
 }
 
-/// A taint that somebody has put on the one node that a pod may run on.
+/// A taint that someone has put on the one node that a pod may run on.
 pub(crate) struct Tainted {
     pub cause: Text,
     pub remedy: Remedy,

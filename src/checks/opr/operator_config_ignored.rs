@@ -76,7 +76,7 @@ fn absent(home: &str) -> Finding {
     Finding::info(object, summary, remedy).detail("absent").evidence([evidence])
 }
 
-/// What somebody set in the environment, and the ConfigMap sets to something else.
+/// What someone set in the environment, and the ConfigMap sets to something else.
 fn overridden(map: &ConfigMap, operator: &Deployment) -> Option<Finding> {
     let variables = operator.spec.template.spec.containers.iter().flat_map(|container| &container.env);
     let lost: Vec<String> = variables

@@ -101,7 +101,7 @@ fn scaled_down(facts: &Facts<'_>, scaled: ScaledToZero<'_>, object: ObjectRef) -
     Ok(finding.evidence([scaled.evidence]).evidence(stopped.into_iter().flatten()))
 }
 
-/// The first daemons that somebody has stopped or is working on. None where that cannot be read.
+/// The first daemons that someone has stopped or is working on. None where that cannot be read.
 fn stopped(facts: &Facts<'_>) -> Result<Option<Vec<Evidence>>, Gap> {
     let ns = &facts.cluster()?.ns;
     Ok(optional(facts.daemon_deployments())?.map(|rows| {

@@ -12,7 +12,7 @@ use crate::objects::kube::Claim;
 use crate::say;
 use crate::shell::Command;
 
-/// Where a prepare job finds the device of its claim.
+/// Where a prepare job finds the device of its PVC.
 const MOUNTED: &str = "/mnt/";
 const NO_PROVISIONER: &str = "kubernetes.io/no-provisioner";
 
@@ -24,7 +24,7 @@ struct Formatted<'s> {
     filesystem: String,
 }
 
-/// One finding for each StorageClass. Disks that somebody put there by hand may hold something, and are not told here.
+/// One finding for each StorageClass. Disks that someone put there by hand may hold something, and are not told here.
 pub(super) fn formatted<'s>(
     facts: &Facts<'s>,
     logs: &[(&'s PodRow, PrepareLog<'s>)],

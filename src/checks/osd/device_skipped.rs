@@ -2,7 +2,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::prepare_jobs::{behind_others, is_of, is_wanted, of_few, short};
 use super::prepare_log::{self, CEPH_DISK, Device, PrepareLog, Verdict, disk_of, parse};
-use super::{by_osd, claimed_device, old_numbers, own_fsid};
+use super::{by_osd, claimed_device, own_fsid, reused_ids};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::checks::ceph::edit_cluster;
@@ -71,11 +71,11 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let mut read: Vec<(&PodRow, PrepareLog<'_>)> =
         logs.seen.iter().map(|(pod, log)| (*pod, parse(log))).chain(others).collect();
     let misjudged = own_fsid::found(facts, &mut read, &present)?;
-    old_numbers::mark(facts, &mut read, &present)?;
+    reused_ids::mark(facts, &mut read, &present)?;
     let neighbours = neighbours(facts)?;
     let is_unknown_osd = |device: &Device<'_>| matches!(device.verdict, Verdict::SomeOsd { .. });
     let half_made = if read.iter().any(|(_, log)| log.devices.iter().any(is_unknown_osd)) {
-        super::half_made::places(facts, prepare, &present.keys().copied().collect())?
+        super::interrupted_prepare::places(facts, prepare, &present.keys().copied().collect())?
     } else {
         BTreeSet::new()
     };

@@ -1,4 +1,4 @@
-//! Which OSDs are not well, as Ceph sees it and as their pods show it.
+//! Which OSDs are not healthy, as Ceph sees it and as their pods show it.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -8,7 +8,7 @@ use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Settled, Unknown, both, known, optional};
 use crate::objects::ceph::{OsdTree, Status, TreeNode};
 
-/// An OSD that is not well.
+/// An OSD that is not healthy.
 pub(super) struct Lost<'s> {
     pub id: i64,
     /// As Ceph sees it, if Ceph counts it as down.

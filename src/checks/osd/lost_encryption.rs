@@ -11,7 +11,7 @@ use crate::say;
 const OPENS: &str = "encryption-open";
 const DEVICE_SET: &str = "ceph.rook.io/DeviceSet";
 
-/// Explains an OSD on a claim that finds no data, where the last Deployment opened an encrypted disk and this one does not.
+/// Explains an OSD on a PVC that finds no data, where the last Deployment opened an encrypted disk and this one does not.
 pub(super) fn explain(facts: &Facts<'_>, id: i64, pod: &Pod, finding: Finding) -> Result<Finding, Gap> {
     let Some(set) = pod.metadata.labels.get(DEVICE_SET) else { return Ok(finding) };
     if pod.spec.init_containers.iter().any(|container| container.name == OPENS) {

@@ -6,7 +6,7 @@ use super::{coarse_pool, low_ratio, osd_not_enlarged, wrong_weight};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::checks::ceph::pool_full::is_of_quota;
-use crate::checks::ceph::{ceph_command, osds_of, quoted_codes, raised, toned, tuned, worst};
+use crate::checks::ceph::{ceph_command, changed_options, osds_of, quoted_codes, raised, toned, worst};
 use crate::checks::opr;
 use crate::checks::opr::older;
 use crate::facts::{Cluster, Facts, Gap, Settled, optional};
@@ -73,7 +73,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     } else if let Some(usage) = uneven {
         match optional(facts.pools())?.and_then(|pools| coarse_pool::find(pools, usage.nodes.len())) {
             Some(pool) => coarse_pool::blamed(cluster, pool, found),
-            None => tuned::blamed(facts, "OSD_NEARFULL", found.summary.clone(), None, found)?,
+            None => changed_options::blamed(facts, "OSD_NEARFULL", found.summary.clone(), None, found)?,
         }
     } else {
         found

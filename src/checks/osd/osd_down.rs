@@ -1,7 +1,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::lost::{Lost, Sight, look};
-use super::lost_told::{evidence, remedy, scaled_down, summary, while_cordoned};
+use super::lost_findings::{evidence, remedy, scaled_down, summary, while_cordoned};
 use super::{deployed, deployment, networks, unanswered};
 use crate::check;
 use crate::check::{Answered, Finding, ObjectRef, Place, Severity};

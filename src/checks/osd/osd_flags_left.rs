@@ -104,7 +104,7 @@ fn raised(health: &Health) -> Vec<&str> {
     message.trim_end_matches(" flag(s) set").split(',').map(str::trim).filter(|flag| !flag.is_empty()).collect()
 }
 
-/// Muted flags are somebody's decision.
+/// Muted flags are someone's decision.
 fn softened(mut findings: Vec<Finding>, muted: bool) -> Vec<Finding> {
     for finding in findings.iter_mut().filter(|_| muted) {
         finding.severity = Severity::Info;

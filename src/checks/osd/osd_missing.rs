@@ -2,7 +2,7 @@ use std::collections::BTreeMap;
 
 use super::prepare_jobs::short;
 use super::prepare_log::{Verdict, parse};
-use super::{OsdPods, by_osd, deployed, half_made, names, of_osds};
+use super::{OsdPods, by_osd, deployed, interrupted_prepare, names, of_osds};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::ceph::{ceph_command, is_new};
@@ -70,7 +70,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let gone = all.filter(|osd| osd.reweight > 0.0 && osd.status != "destroyed" && !deployed.contains(&osd.id));
     let mut gone: Vec<&TreeNode> = gone.collect();
     if !gone.is_empty() {
-        let half_made = half_made::places(facts, prepare, &osds.keys().copied().collect())?;
+        let half_made = interrupted_prepare::places(facts, prepare, &osds.keys().copied().collect())?;
         gone.retain(|osd| !half_made.contains(&Place::daemon("osd", osd.id)));
     }
     let unlisted = if gone.is_empty() { Vec::new() } else { unlisted(facts, &object.spec.storage, prepare, &osds)? };
@@ -111,7 +111,7 @@ fn too_few(
     let lacking = total(nodes.iter().map(|(_, here, expected)| expected.saturating_sub(*here)));
     let elsewhere = present.saturating_sub(total(nodes.iter().map(|(_, here, _)| *here)));
     // More OSDs on one node do not make up for another, except those that may belong there: OSDs whose pod has
-    // no node now. Those of claims may run on any node.
+    // no node now. Those of PVCs may run on any node.
     let missing = if claims == 0 { lacking.saturating_sub(elsewhere) } else { expected.saturating_sub(present) };
     if missing == 0 {
         return None;

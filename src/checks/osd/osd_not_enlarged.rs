@@ -155,7 +155,7 @@ fn unused(
     Ok((!misfits.is_empty()).then(|| too_light(cluster, &misfits)))
 }
 
-/// An OSD with the size of its claim.
+/// An OSD with the size of its PVC.
 struct Old<'s> {
     osd: &'s OsdUsage,
     claim: &'s Claim,

@@ -1,6 +1,6 @@
 use std::collections::BTreeSet;
 
-use super::half_made;
+use super::interrupted_prepare;
 use super::{by_osd, deployed, deployment, names, of_osds, own_fsid};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Place, Remedy, Severity, Text};
@@ -98,7 +98,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let nodes = failing.iter().map(|pod| Place::node(&pod.node));
     let findings = [
         told(cluster, kind, &left).map(|it| it.at(nodes)),
-        told(cluster, Kind::Unstarted, &unstarted).map(|it| half_made::by_limit(cluster, object, it)),
+        told(cluster, Kind::Unstarted, &unstarted).map(|it| interrupted_prepare::by_limit(cluster, object, it)),
         told(cluster, Kind::Destroyed, &destroyed),
         told(cluster, Kind::Stopped, &stopped),
         orphans.map(|check| in_crush_alone(cluster, check, &orphaned)),
@@ -122,7 +122,7 @@ fn unexplained<'t>(
     if left.is_empty() || own_fsid::is_wrong(facts, prepare)? {
         return Ok((Vec::new(), Vec::new()));
     }
-    let told = half_made::places(facts, prepare, pods)?;
+    let told = interrupted_prepare::places(facts, prepare, pods)?;
     left.retain(|osd| !told.contains(&Place::daemon("osd", osd.id)));
     let dump = if left.is_empty() { None } else { facts.osd_dump().settled()?.ok() };
     let is_new = |osd: &&TreeNode| dump.is_some_and(|dump| dump.osds.iter().any(|it| it.osd == osd.id && it.is_new()));

@@ -1,5 +1,5 @@
 use super::crash_reasons::first_told;
-use super::half_made::half_made;
+use super::interrupted_prepare::half_made;
 use super::prepare_hangs::hanging;
 use super::prepare_jobs::once_more;
 use super::prepare_log::quote;

@@ -46,7 +46,7 @@ const NO_PROVISIONER: &str = "kubernetes.io/no-provisioner";
 const VOLUMES: &[&str] =
     &["persistent volumes to bind", "PersistentVolumeClaim", "persistentvolumeclaim", "volume node affinity"];
 
-/// A claim that waits, the pod that waits for it, and what was said about both.
+/// A PVC that waits, the pod that waits for it, and what was said about both.
 struct Waiting<'s> {
     claim: &'s Claim,
     pod: Option<&'s Pod>,

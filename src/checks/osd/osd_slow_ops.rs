@@ -5,7 +5,7 @@ use jiff::SignedDuration;
 use super::{by_osd, deployment, names, networks, nodes_by_osd};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
-use crate::checks::ceph::{ceph_command, daemons, osds_of, quoted_codes, raised, tuned, worst};
+use crate::checks::ceph::{ceph_command, changed_options, daemons, osds_of, quoted_codes, raised, worst};
 use crate::checks::opr::older;
 use crate::facts::tables::PodRow;
 use crate::facts::{Cluster, Facts, Gap, LogLine, Settled, both, known};
@@ -115,7 +115,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             hung(facts.cluster()?, finding, oldest, *osd)
         }
         (_, _, Some(broken)) if finding.severity > Severity::Info && !is_hidden(health) => {
-            tuned::blamed(facts, "SLOW_OPS", broken, None, finding)?
+            changed_options::blamed(facts, "SLOW_OPS", broken, None, finding)?
         }
         _ => finding,
     };

@@ -66,7 +66,7 @@ pub(super) fn found(
     Ok(Some(finding.evidence([Evidence::ceph("status", format!("fsid {own}"))]).evidence(quotes.into_iter().take(4))))
 }
 
-/// The same finding about a job that failed, where the disk of its claim is that of an OSD of this cluster.
+/// The same finding about a job that failed, where the disk of its PVC is that of an OSD of this cluster.
 pub(super) fn of_job(facts: &Facts<'_>, line: Option<&LogLine>, finding: Finding) -> Result<Finding, Gap> {
     let Some(line) = line.filter(|line| line.text.contains(" a different ceph cluster ")) else { return Ok(finding) };
     let Some(own) = of_ceph(facts)?.filter(|own| line.text.contains(&format!("cluster \"{own}\""))) else {

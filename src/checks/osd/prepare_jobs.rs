@@ -83,7 +83,7 @@ pub(super) fn job_of(pod: &PodRow) -> ObjectRef {
     ObjectRef::new(kinds::JOB, &pod.ns, pod.name.rsplit_once('-').map_or(&pod.name, |(job, _)| job))
 }
 
-/// Adds the commands that have a job made anew.
+/// Adds the commands that have a job recreated.
 pub(super) fn once_more(remedy: Remedy, cluster: &Cluster, job: &str) -> Remedy {
     remedy
         .step(Command::changes(format!("kubectl -n {} delete job {job}", cluster.ns)))

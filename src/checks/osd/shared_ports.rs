@@ -8,7 +8,7 @@ use crate::knowledge::{Failure, Step, Words};
 use crate::objects::ceph::{Osd, OsdDump};
 use crate::say;
 
-/// The address at which an OSD serves its clients and the other OSDs alike. Each has a port of its own while all is well.
+/// The address at which an OSD serves its clients and the other OSDs alike. Each has a port of its own while all is healthy.
 fn shared(osd: &Osd) -> Option<&str> {
     let own = osd.cluster_addrs.addrvec.iter().map(|address| address.addr.as_str());
     let is_real = |address: &&str| !address.ends_with(":0") && !address.is_empty();

@@ -38,7 +38,7 @@ fn is_of_volume(facts: &Facts<'_>, event: &Event) -> bool {
     WORDS.iter().any(|text| event.message.contains(text)) && !older(facts, event.last_seen(), CURRENT)
 }
 
-/// Whether the claim or pod that an event is about still waits.
+/// Whether the PVC or pod that an event is about still waits.
 fn is_stuck(facts: &Facts<'_>, event: &Event) -> Result<bool, Gap> {
     let about = &event.involved_object;
     Ok(match about.kind.as_str() {
@@ -69,7 +69,7 @@ fn finding(cluster: &Cluster, events: &[&Event], rows: &[VolumeRow]) -> Option<F
     )
 }
 
-/// The claim that an event is about, directly or by the volume that it quotes.
+/// The PVC that an event is about, directly or by the volume that it quotes.
 fn claim_of(event: &Event, rows: &[VolumeRow]) -> Option<String> {
     let about = &event.involved_object;
     if about.kind == "PersistentVolumeClaim" {

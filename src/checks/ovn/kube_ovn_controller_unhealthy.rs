@@ -112,7 +112,7 @@ fn finding(pod: &Pod, served: bool) -> Finding {
     agent::finding(severity, pod, summary, remedy)
 }
 
-/// All replicas are Ready and none leads. The Lease is held against the nodes', which are renewed all the
+/// All replicas are Ready and none leads. The Lease is compared with the nodes', which are renewed all the
 /// time, and not against the clock: a bundle is not written in one moment.
 fn leaderless(facts: &Facts<'_>, ns: &str, rows: &[PodRow]) -> Result<Option<Finding>, Gap> {
     let Some(lease) = facts.object::<Lease>(ns, CONTROLLER)? else { return Ok(None) };

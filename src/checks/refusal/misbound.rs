@@ -1,4 +1,4 @@
-//! Who lacks a right, and which binding gives it to an account of the same name in another namespace: so it is where a
+//! Who lacks a permission, and which binding gives it to an account of the same name in another namespace: so it is where a
 //! chart was rendered without its namespace.
 
 use super::Refusal;

@@ -1,4 +1,4 @@
-//! The report beside a recording that is made for a public issue: what others will read in it.
+//! The report beside a bundle that is made for a public issue: what others will read in it.
 
 use std::time::Instant;
 
@@ -15,7 +15,7 @@ use crate::report::{Document, FailOn, Report, Run, SourceKind};
 /// What GitHub takes of one attached file.
 pub const AT_MOST: u64 = 25_000_000;
 
-/// The diagnosis of a recording, as Markdown. It knows no name but those in the recording.
+/// The diagnosis of a bundle, as Markdown. It knows no name but those in the bundle.
 pub async fn report(tree: Tree) -> anyhow::Result<String> {
     let started = Instant::now();
     let bundle = Bundle::from_tree(tree)?;

@@ -20,7 +20,7 @@ pub fn pages() -> Vec<(String, String)> {
     current.chain(retired).map(|(code, text)| (format!("{code}.md"), text)).collect()
 }
 
-/// Writes them into a folder. Files of other names in it stay as they are.
+/// Writes them into a directory. Files of other names in it stay as they are.
 pub(super) fn write(folder: &Path) -> anyhow::Result<usize> {
     fs::create_dir_all(folder).with_context(|| format!("cannot create the directory {}", folder.display()))?;
     let pages = pages();

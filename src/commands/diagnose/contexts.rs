@@ -7,9 +7,9 @@ use futures::StreamExt;
 use futures::stream;
 
 use crate::cli::Connection;
-use crate::commands::asking::Question;
 use crate::commands::opening::{Target, open};
 use crate::commands::progress::Progress;
+use crate::commands::question::Question;
 use crate::exit::Failed;
 use crate::facts::live::{Options, known};
 use crate::lookup;

@@ -5,9 +5,9 @@ use std::time::Duration;
 use tokio::time::{Instant, sleep, timeout_at};
 
 use crate::clean::clean;
-use crate::commands::asking::Question;
 use crate::commands::opening::{Opened, Target, open};
 use crate::commands::progress::Progress;
+use crate::commands::question::Question;
 use crate::exit::{Exit, Failed};
 use crate::facts::live::Options;
 use crate::report::{CheckStatus, Document, Report};
@@ -90,7 +90,7 @@ impl Waiting {
     }
 }
 
-/// Whether another look is of no use: all is well, or nothing can change without the user.
+/// Whether another look is of no use: all is healthy, or nothing can change without the user.
 fn ended(opened: &Opened, answer: &Result<Document, Failed>) -> bool {
     match answer {
         _ if !opened.may_change() => true,

@@ -8,7 +8,7 @@ use textwrap::core::display_width;
 use tokio::time::timeout;
 
 use super::Session;
-use super::under_way::{Going, answer, apply};
+use super::running::{Going, answer, apply};
 use crate::clean::{self, clean};
 use crate::cli::{Cli, Fix, Format};
 use crate::commands::opening::scope;
@@ -180,7 +180,7 @@ fn steps(page: &mut Page, steps: &[Taken], lang: Lang) {
 }
 
 /// A fix that was broken off comes first: what it left may be all that is wrong, and no check looks for it. Nothing
-/// new begins before it is finished or taken back; what only shows something tells of it and goes on.
+/// new begins before it is finished or rolled back; what only shows something tells of it and goes on.
 pub(super) async fn first(session: &Session<'_>, flags: &Fix) -> Result<Option<Exit>, Failed> {
     if session.opened.live().is_none() {
         return Ok(None);

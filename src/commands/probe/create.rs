@@ -14,8 +14,8 @@ use crate::cli::{Cli, DryRun, Format, Probe};
 use crate::diagnosis::ask_each;
 use crate::exit::{Exit, Failed};
 use crate::facts::Cluster;
-use crate::facts::laid::Laid;
 use crate::facts::live::Live;
+use crate::facts::overlay::Overlay;
 use crate::lang::{Lang, Text, listed};
 use crate::page::{Ink, Page};
 use crate::preflight::files::{Files, read};
@@ -70,7 +70,7 @@ impl Session<'_> {
         }
         let objects = files.manifests.iter().filter_map(|it| Some((it.known()?, &it.object)));
         let mark = format!("{:08x}", getrandom::u32()?);
-        one(ask_each(&Laid::new(opened.source(), objects), &scope, |facts| wanted(facts, &mark)).await)
+        one(ask_each(&Overlay::new(opened.source(), objects), &scope, |facts| wanted(facts, &mark)).await)
     }
 
     fn refused(&self, why: &Text) -> Result<Exit, Failed> {

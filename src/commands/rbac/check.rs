@@ -39,13 +39,13 @@ struct Checked {
     command: String,
     /// Of the clusters that were found, or that were asked for.
     namespaces: Vec<String>,
-    rules: Vec<Asked>,
+    rules: Vec<PermissionResult>,
 }
 
 /// One permission, and what came of asking for it.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
-struct Asked {
+struct PermissionResult {
     role: Role,
     /// `list pods in rook-ceph`
     rule: String,
@@ -162,7 +162,7 @@ async fn ask(live: &Live, questions: BTreeSet<Permission>, end: Instant) -> Answ
     stream::iter(questions).map(ask).buffer_unordered(AT_ONCE).collect().await
 }
 
-fn asked(role: Role, permission: &Permission, places: &[Places], reach: Reach, answers: &Answers) -> Asked {
+fn asked(role: Role, permission: &Permission, places: &[Places], reach: Reach, answers: &Answers) -> PermissionResult {
     let may = |permission: &Permission| matches!(answers.get(permission), Some(Ok(Ok(()))));
     let (allowed, reason) = match answers.get(permission) {
         Some(Ok(Ok(()))) => (Some(true), ""),
@@ -171,7 +171,7 @@ fn asked(role: Role, permission: &Permission, places: &[Places], reach: Reach, a
         None => (None, ""),
     };
     let Permission { verb, group, plural, part, ns } = permission;
-    Asked {
+    PermissionResult {
         role,
         rule: permission.to_string(),
         verb,
@@ -210,7 +210,7 @@ fn command(flags: &Rbac, places: &Places) -> String {
 
 impl Checked {
     /// What is missing, and what could not be asked.
-    fn lacking(&self) -> impl Iterator<Item = &Asked> {
+    fn lacking(&self) -> impl Iterator<Item = &PermissionResult> {
         self.rules.iter().filter(|rule| rule.allowed != Some(true))
     }
 }
@@ -247,8 +247,8 @@ fn title(role: Role) -> &'static str {
     }
 }
 
-fn line(page: &mut Page, rule: &Asked, all_codes: bool) {
-    let Asked { namespace, allowed, reason, blind, .. } = rule;
+fn line(page: &mut Page, rule: &PermissionResult, all_codes: bool) {
+    let PermissionResult { namespace, allowed, reason, blind, .. } = rule;
     let everywhere = if namespace.is_none() && rule.is_namespaced { " in all namespaces" } else { "" };
     let mut said = format!("{}{everywhere}", rule.rule);
     if allowed.is_none() {

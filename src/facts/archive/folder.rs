@@ -1,4 +1,4 @@
-//! Reads a folder: what of it is wanted stays on disk until it is asked for.
+//! Reads a directory: what of it is wanted stays on disk until it is asked for.
 
 use std::fs;
 use std::io;
@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 
 use super::names::{is_log, is_passed_over};
 use super::start::{self, Start};
-use super::{ENTRIES, Found, Opener, TOO_LARGE, put_link};
+use super::{ENTRIES, Located, Opener, TOO_LARGE, put_link};
 use crate::facts::body::{Body, Disk};
 use crate::facts::layout;
 use crate::facts::tree::{FILE_BYTES, LOG_KEPT, Tree};
@@ -14,7 +14,7 @@ use crate::facts::tree::{FILE_BYTES, LOG_KEPT, Tree};
 const FOLDER_DEPTH: usize = 16;
 
 impl Opener {
-    /// The recordings that lie in a folder, as folders and as archives; and texts, if there is no more.
+    /// The bundles that lie in a directory, as directories and as archives; and texts, if there is no more.
     pub(super) fn folder(&mut self, path: &Path) {
         let places = layout::places(path);
         let mut tree = Tree::default();
@@ -26,7 +26,7 @@ impl Opener {
             let body = on_disk(file, size, is_log(&below));
             tree.put(below, body);
         }
-        self.contents.found.push(Found { name: String::new(), tree });
+        self.contents.found.push(Located { name: String::new(), tree });
         let files = places.files.into_iter().filter(|(_, name)| !is_passed_over(name));
         let mut files: Vec<_> = files.filter_map(|(file, name)| Some((start_of(&file)?, name, file))).collect();
         files.sort_by(|(_, one, _), (_, other, _)| one.cmp(other));
@@ -50,7 +50,7 @@ fn start_of(path: &Path) -> Option<Start> {
 }
 
 impl Tree {
-    /// Reads a folder that is itself the root, such as the few files a scenario differs in from its base.
+    /// Reads a directory that is itself the root, such as the few files a scenario differs in from its base.
     pub fn folder(root: &Path) -> io::Result<Self> {
         fs::read_dir(root)?;
         let mut tree = Self::default();
@@ -63,7 +63,7 @@ impl Tree {
     fn walk(&mut self, folder: &Path, below: String, depth: usize) {
         let entries = match fs::symlink_metadata(folder) {
             Ok(metadata) if metadata.is_dir() => fs::read_dir(folder),
-            // Links are not followed, not even to a folder of the layout.
+            // Links are not followed, not even to a directory of the layout.
             Ok(_) => return put_link(self, below),
             Err(error) if error.kind() == io::ErrorKind::NotFound => return,
             Err(error) => Err(error),
@@ -99,7 +99,7 @@ impl Tree {
     }
 }
 
-/// A file of a folder; of a large log its end.
+/// A file of a directory; of a large log its end.
 fn on_disk(path: PathBuf, size: u64, is_log: bool) -> Body {
     if !is_log && size > FILE_BYTES {
         return Body::Refused(TOO_LARGE);

@@ -31,7 +31,7 @@ pub(super) fn is_log(path: &str) -> bool {
     path.ends_with(".log")
 }
 
-/// Whether this is the name of a file, and not one that a folder may have.
+/// Whether this is the name of a file, and not one that a directory may have.
 pub(super) fn is_of_a_file(path: &str) -> bool {
     FILES.iter().any(|end| path.ends_with(end)) || path.contains("/must_gather_commands")
 }

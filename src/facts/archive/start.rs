@@ -53,7 +53,7 @@ impl Start {
             [b'7', b'z', 0xbc, 0xaf, ..] => Self::Other("a 7z archive: unpack it and specify the directory"),
             [b'R', b'a', b'r', b'!', ..] => Self::Other("a RAR archive: unpack it and specify the directory"),
             _ if is_tar(start) => Self::Tar,
-            // A dump begins with its nodes; other JSON is what somebody asked for.
+            // A dump begins with its nodes; other JSON is what someone asked for.
             _ if layout::is_stream(text.as_bytes()) && text.contains("\"NodeList\"") => Self::Stream,
             _ if is_page(text) => Self::Other(
                 "it is a web page, as a server sends one in place of a file: sign in there and fetch it again",
@@ -63,7 +63,7 @@ impl Start {
         }
     }
 
-    /// Whether it may hold a recording, where nothing but its first bytes speaks for that.
+    /// Whether it may hold a bundle, where nothing but its first bytes speaks for that.
     pub fn is_archive(self) -> bool {
         matches!(self, Self::Packed(_) | Self::Zip | Self::Tar | Self::Stream)
     }

@@ -7,7 +7,7 @@ use std::sync::{Arc, Mutex};
 use tar::EntryType;
 
 use super::names::{inside, is_log, is_passed_over};
-use super::{CHUNK, Found, Opener, TOO_LARGE, joined, lost, put_link};
+use super::{CHUNK, Located, Opener, TOO_LARGE, joined, lost, put_link};
 use crate::facts::body::{Body, Disk};
 use crate::facts::layout;
 use crate::facts::tree::{FILE_BYTES, LOG_KEPT, Tree};
@@ -30,7 +30,7 @@ impl Opener {
             // The last checksum of what is packed is behind the end of the tar.
             ends(&mut tree, reader.read >= end + BLOCK, &mut reader);
         }
-        self.contents.found.push(Found { name: name.to_owned(), tree });
+        self.contents.found.push(Located { name: name.to_owned(), tree });
         Ok(())
     }
 
@@ -49,7 +49,7 @@ impl Opener {
             rest.seek(SeekFrom::Start(end)).map_err(failed)?;
             ends(&mut tree, length >= end + BLOCK, &mut rest);
         }
-        self.contents.found.push(Found { name: name.to_owned(), tree });
+        self.contents.found.push(Located { name: name.to_owned(), tree });
         Ok(())
     }
 }

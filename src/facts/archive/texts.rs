@@ -1,11 +1,11 @@
-//! Loose texts, which may be pasted outputs. They are held while nothing else looks like a recording.
+//! Loose texts, which may be pasted outputs. They are held while nothing else looks like a bundle.
 
 use std::io::{BufRead, Read};
 
-use super::{Found, Opener, lost};
+use super::{Located, Opener, lost};
 use crate::facts::tree::Tree;
 
-/// Texts that are read. What has more files than this is a recording.
+/// Texts that are read. What has more files than this is a bundle.
 const TEXTS: usize = 200;
 /// Of all texts together.
 const BYTES: usize = 128 << 20;
@@ -38,7 +38,7 @@ impl Opener {
         if let Some(why) = why {
             let mut tree = Tree::default();
             tree.cut_off(why);
-            self.contents.found.push(Found { name: name.to_owned(), tree });
+            self.contents.found.push(Located { name: name.to_owned(), tree });
         }
     }
 }

@@ -9,7 +9,7 @@ use rawzip::{CompressionMethod, ReaderAt, ZipArchive, ZipFileHeaderRecord};
 use super::names::{inside, is_passed_over};
 use super::start::Packing;
 use super::tarball::leads_out;
-use super::{CHUNK, Found, Opener, joined, lost, put_link};
+use super::{CHUNK, Located, Opener, joined, lost, put_link};
 use crate::facts::body::Body;
 use crate::facts::layout;
 use crate::facts::tree::Tree;
@@ -36,7 +36,7 @@ impl Opener {
                 break;
             }
         }
-        self.contents.found.push(Found { name: name.to_owned(), tree });
+        self.contents.found.push(Located { name: name.to_owned(), tree });
         Ok(())
     }
 

@@ -1,4 +1,4 @@
-//! The objects of one kind, wherever they lie in a recording, and what had to be skipped to find them.
+//! The objects of one kind, wherever they lie in a bundle, and what had to be skipped to find them.
 
 use std::cmp::Reverse;
 use std::collections::HashMap;
@@ -19,7 +19,7 @@ use crate::objects::address::{NAMELESS, is_masked_name};
 #[derive(Default)]
 pub(super) struct Objects<'b> {
     /// By namespace and name. The same object from two files counts once.
-    pub found: HashMap<(&'b str, &'b str), Found<'b>>,
+    pub found: HashMap<(&'b str, &'b str), StoredObject<'b>>,
     pub flaws: Vec<Why>,
     /// Whether there is any, of whatever name.
     pub is_any: bool,
@@ -27,7 +27,7 @@ pub(super) struct Objects<'b> {
 
 /// An object that is not parsed yet.
 #[derive(Clone, Copy)]
-pub(super) struct Found<'b> {
+pub(super) struct StoredObject<'b> {
     pub path: &'b str,
     file: &'b File,
     /// Its place in the file.
@@ -89,7 +89,7 @@ impl Bundle {
             is_captured |= kind != kinds::NAMESPACE || !path.starts_with("namespaces/");
             match self.entries_of(path, file) {
                 Ok(entries) => {
-                    let found = entries.iter().enumerate().map(|(at, entry)| Found { path, file, at, entry });
+                    let found = entries.iter().enumerate().map(|(at, entry)| StoredObject { path, file, at, entry });
                     found.for_each(|found| objects.add(kind, ns, name, found));
                 }
                 Err(why) => objects.flaws.push(why),
@@ -135,8 +135,8 @@ impl Bundle {
 
 impl<'b> Objects<'b> {
     /// Takes an object in, unless it does not belong where it lies or has another name than the one that is asked for.
-    fn add(&mut self, kind: Kind, ns: &'b str, asked: Option<&str>, found: Found<'b>) {
-        let Found { entry, path, .. } = found;
+    fn add(&mut self, kind: Kind, ns: &'b str, asked: Option<&str>, found: StoredObject<'b>) {
+        let StoredObject { entry, path, .. } = found;
         let name = entry.name.as_ref();
         let flaw = if name.is_empty() {
             "an object without a name".to_owned()
@@ -165,7 +165,7 @@ impl<'b> Objects<'b> {
     }
 
     /// What was found, in the order in which a server lists it.
-    pub fn in_order(&self) -> Vec<(&'b str, Found<'b>)> {
+    pub fn in_order(&self) -> Vec<(&'b str, StoredObject<'b>)> {
         let mut found: Vec<_> = self.found.iter().collect();
         found.sort_unstable_by_key(|(key, _)| **key);
         found.into_iter().map(|((ns, _), found)| (*ns, *found)).collect()
@@ -201,11 +201,11 @@ type Key<'b> = (&'b str, &'b str);
 
 /// What is made of objects of one file, up to the first that cannot be read.
 fn of_one_file<'b, T>(
-    found: &[(Key<'b>, Found<'b>)],
+    found: &[(Key<'b>, StoredObject<'b>)],
     read: fn(&mut Reader<'b>, usize) -> Result<Value, String>,
     make: impl Fn(&'b str, Value) -> Option<T>,
 ) -> Vec<Result<(Key<'b>, T), Why>> {
-    let Some((_, Found { path, file, .. })) = found.first() else { return Vec::new() };
+    let Some((_, StoredObject { path, file, .. })) = found.first() else { return Vec::new() };
     let broken = |why: String| Err(Why::Malformed(format!("{path}: {why}")));
     let mut reader = match file.reader() {
         Ok(reader) => reader,
@@ -224,7 +224,7 @@ fn of_one_file<'b, T>(
     made
 }
 
-/// The name of an object's file in a folder, without its extension.
+/// The name of an object's file in a directory, without its extension.
 pub(super) fn stem(name: &str) -> Option<&str> {
     let stem = EXTENSIONS.iter().find_map(|extension| name.strip_suffix(extension))?;
     (!stem.contains('/')).then_some(stem)

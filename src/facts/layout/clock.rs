@@ -1,4 +1,4 @@
-//! When a recording was taken.
+//! When a bundle was taken.
 
 use jiff::Timestamp;
 

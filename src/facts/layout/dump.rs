@@ -1,7 +1,7 @@
 //! `kubectl cluster-info dump --output-directory`: lists of some kinds of some namespaces, and logs.
 
 use super::frames::{Frame, frames};
-use super::{Found, KEPT_BYTES, NO_ROOM, Notes, Place, Tree, WHOLE};
+use super::{BundleRoot, KEPT_BYTES, NO_ROOM, Notes, Place, Tree, WHOLE};
 use crate::facts::kinds;
 
 /// The file of each kind, and where it belongs.
@@ -31,7 +31,7 @@ pub(super) fn place(path: &str) -> Option<Place> {
 }
 
 /// Cuts the logs up, one for each container.
-pub(super) fn look_inside(found: &Found<'_>, tree: &mut Tree, notes: &mut Notes) {
+pub(super) fn look_inside(found: &BundleRoot<'_>, tree: &mut Tree, notes: &mut Notes) {
     // A dump that has lost its nodes, or never got them, does not say that there are none.
     if ["nodes.json", "nodes.yaml"].iter().any(|name| found.below(name).next().is_some()) {
         nodes_are_whole(notes);
@@ -84,7 +84,7 @@ mod tests {
             let mut source = Tree::default();
             source.write(path, b"{}".to_vec());
             let mut notes = Notes::new(Format::Dump);
-            look_inside(&Found { source: &source, root: "", ceph: None }, &mut Tree::default(), &mut notes);
+            look_inside(&BundleRoot { source: &source, root: "", ceph: None }, &mut Tree::default(), &mut notes);
             assert_eq!(notes.coverage.get("nodes").map(String::as_str), expected, "{path}");
         }
     }

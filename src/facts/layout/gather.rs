@@ -1,10 +1,10 @@
-//! kubectl-gather: one file for each object, `cluster` for those without a namespace, no folder for the core group.
+//! kubectl-gather: one file for each object, `cluster` for those without a namespace, no directory for the core group.
 
 use std::collections::BTreeMap;
 
 use serde_json::{Map, Value};
 
-use super::{CRDS, Found, Notes, Place, Tree, WHOLE, ancestors, is_object_file, list_of};
+use super::{BundleRoot, CRDS, Notes, Place, Tree, WHOLE, ancestors, is_object_file, list_of};
 use crate::facts::kinds;
 
 /// Where a file of kubectl-gather lies in our layout, if anything of it is read.
@@ -27,7 +27,7 @@ pub(super) fn place(path: &str) -> Option<Place> {
     }
 }
 
-pub(super) fn look_inside(found: &Found<'_>, tree: &mut Tree, notes: &mut Notes) {
+pub(super) fn look_inside(found: &BundleRoot<'_>, tree: &mut Tree, notes: &mut Notes) {
     events(found, tree);
     if let Some(ns) = found.ceph {
         answers(found, ns, tree);
@@ -38,7 +38,7 @@ pub(super) fn look_inside(found: &Found<'_>, tree: &mut Tree, notes: &mut Notes)
 }
 
 /// Events are gathered as the newer API has them; checks know the older one.
-fn events(found: &Found<'_>, tree: &mut Tree) {
+fn events(found: &BundleRoot<'_>, tree: &mut Tree) {
     let mut by_namespace: BTreeMap<&str, Vec<Value>> = BTreeMap::new();
     for (path, file) in found.below("namespaces/") {
         let names: Vec<&str> = path.split('/').collect();
@@ -78,7 +78,7 @@ fn older(event: Value) -> Value {
 }
 
 /// What the toolbox answered: text for people, unless it happens to be JSON.
-fn answers(found: &Found<'_>, ns: &str, tree: &mut Tree) {
+fn answers(found: &BundleRoot<'_>, ns: &str, tree: &mut Tree) {
     let folder = "addons/rook/commands/";
     for (path, file) in found.below(folder) {
         let command = path[folder.len()..].replace('-', "_");
@@ -91,8 +91,8 @@ fn answers(found: &Found<'_>, ns: &str, tree: &mut Tree) {
     }
 }
 
-/// The tool's own log, in the root or above it, and the name of the cluster there: the folders between them.
-fn log<'f>(found: &Found<'f>) -> Option<(String, &'f str)> {
+/// The tool's own log, in the root or above it, and the name of the cluster there: the directories between them.
+fn log<'f>(found: &BundleRoot<'f>) -> Option<(String, &'f str)> {
     let logs = ancestors(found.root).filter_map(|folder| {
         let bytes = found.source.file(&format!("{folder}gather.log"))?.bytes().ok()?;
         let context = found.root[folder.len()..].trim_end_matches('/');

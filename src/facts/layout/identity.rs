@@ -1,13 +1,13 @@
-//! Whether folders that lie side by side were recorded from one cluster.
+//! Whether directories that lie side by side were recorded from one cluster.
 //!
-//! `oc adm inspect` writes one folder at each call, and a must-gather one for each image. They are read as one recording,
+//! `oc adm inspect` writes one directory at each call, and a must-gather one for each image. They are read as one recording,
 //! which would make one cluster of two if they came from two.
 
 use std::collections::BTreeMap;
 
 use super::Tree;
 
-/// The nodes and namespaces of a recording (`nodes/w1`), with their UIDs.
+/// The nodes and namespaces of a bundle (`nodes/w1`), with their UIDs.
 #[derive(Debug, Default)]
 pub(in super::super) struct Identity(BTreeMap<String, String>);
 
@@ -63,7 +63,7 @@ impl Identity {
     }
 }
 
-/// Whether a file holds nodes or namespaces; each namespace also lies in its own folder, as `<name>.yaml`.
+/// Whether a file holds nodes or namespaces; each namespace also lies in its own directory, as `<name>.yaml`.
 fn plural(path: &str) -> Option<&'static str> {
     let names: Vec<&str> = path.split('/').collect();
     match names[..] {

@@ -3,7 +3,7 @@
 
 use serde_json::Value;
 
-use super::{Found, Notes, Place, Tree, WHOLE, put_cluster};
+use super::{BundleRoot, Notes, Place, Tree, WHOLE, put_cluster};
 use crate::facts::kinds;
 
 /// A file that every such archive has.
@@ -28,7 +28,7 @@ pub(super) fn place(path: &str) -> Option<Place> {
     }
 }
 
-pub(super) fn look_inside(found: &Found<'_>, tree: &mut Tree, notes: &mut Notes) {
+pub(super) fn look_inside(found: &BundleRoot<'_>, tree: &mut Tree, notes: &mut Notes) {
     if found.below("config/node/").next().is_some() {
         notes.coverage.insert(kinds::NODE.resource(), WHOLE.to_owned());
     }

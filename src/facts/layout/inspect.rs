@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
 
-use super::{Found, Notes, PARTIAL, Place, Tree, WHOLE, ancestors, folder_of, is_object_file, list_of};
+use super::{BundleRoot, Notes, PARTIAL, Place, Tree, WHOLE, ancestors, folder_of, is_object_file, list_of};
 use crate::facts::kinds;
 
 const JSON: &str = "_--format_json-pretty";
@@ -30,7 +30,7 @@ pub(super) fn place(path: &str) -> Option<Place> {
             (!has_keys(file)).then(|| Place::At(format!("ceph/namespaces/*/{folder}/{file}")))
         }
         ["ceph", "logs", file] => answer_of(file).map(|_| Place::Inside),
-        // A link in place of a folder: known to be refused.
+        // A link in place of a directory: known to be refused.
         ["namespaces", _] => stays(),
         ["namespaces", ns, file] => (is_object_file(file) && file.starts_with(ns)).then(stays)?,
         ["namespaces", _, "pods", _, file] => is_object_file(file).then(stays)?,
@@ -65,7 +65,7 @@ fn answer_of(log: &str) -> Option<String> {
     command.starts_with("ceph ").then(|| command.replace([' ', '/'], "_") + JSON)
 }
 
-pub(super) fn look_inside(found: &Found<'_>, tree: &mut Tree, notes: &mut Notes) {
+pub(super) fn look_inside(found: &BundleRoot<'_>, tree: &mut Tree, notes: &mut Notes) {
     insecure_logs(found, tree);
     oc_output(found, tree);
     if let Some(ns) = found.ceph {
@@ -75,7 +75,7 @@ pub(super) fn look_inside(found: &Found<'_>, tree: &mut Tree, notes: &mut Notes)
 }
 
 /// A log that was read without checking the certificate, where there is no other.
-fn insecure_logs(found: &Found<'_>, tree: &mut Tree) {
+fn insecure_logs(found: &BundleRoot<'_>, tree: &mut Tree) {
     for (path, _) in found.below("namespaces/") {
         let Some(logs) = path.strip_suffix("/current.insecure.log") else { continue };
         let to = format!("{logs}/current.log");
@@ -89,7 +89,7 @@ fn insecure_logs(found: &Found<'_>, tree: &mut Tree) {
 }
 
 /// Lists that ODF takes with `oc get -o yaml`. A message in place of one is no list.
-fn oc_output(found: &Found<'_>, tree: &mut Tree) {
+fn oc_output(found: &BundleRoot<'_>, tree: &mut Tree) {
     for (path, file) in found.below("namespaces/") {
         let names: Vec<&str> = path.split('/').collect();
         let ["namespaces", ns, "oc_output", name] = names[..] else { continue };
@@ -114,7 +114,7 @@ fn oc_output(found: &Found<'_>, tree: &mut Tree) {
 }
 
 /// What a command said on stderr, where it gave no answer. The run with JSON is the one that is read.
-fn failures(found: &Found<'_>, ns: &str, tree: &mut Tree) {
+fn failures(found: &BundleRoot<'_>, ns: &str, tree: &mut Tree) {
     let mut logs: Vec<&str> = found.below("ceph/logs/").map(|(path, _)| path).collect();
     logs.sort_by_key(|path| !path.ends_with("-json-debug.log"));
     for path in logs {
@@ -126,7 +126,7 @@ fn failures(found: &Found<'_>, ns: &str, tree: &mut Tree) {
 /// Kinds of which single objects are gathered because another one refers to them.
 const REFERRED: [kinds::Kind; 2] = [kinds::VALIDATING_WEBHOOKS, kinds::MUTATING_WEBHOOKS];
 
-fn coverage(found: &Found<'_>, tree: &Tree, notes: &mut Notes) {
+fn coverage(found: &BundleRoot<'_>, tree: &Tree, notes: &mut Notes) {
     let mut cover = |what: String, how: &str| {
         notes.coverage.entry(what).or_insert_with(|| how.to_owned());
     };
@@ -148,8 +148,8 @@ fn coverage(found: &Found<'_>, tree: &Tree, notes: &mut Notes) {
     }
 }
 
-/// The kinds that ODF inspected in all namespaces at once, as folders of the namespace `*`.
-fn inspected_everywhere(found: &Found<'_>) -> BTreeSet<String> {
+/// The kinds that ODF inspected in all namespaces at once, as directories of the namespace `*`.
+fn inspected_everywhere(found: &BundleRoot<'_>) -> BTreeSet<String> {
     let folder = |(path, _): (&str, _)| {
         let names: Vec<&str> = path.split('/').collect();
         let (group, resource) = match names[..] {

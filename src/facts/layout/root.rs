@@ -1,4 +1,4 @@
-//! Where in a folder or an archive a recording begins, and who wrote it.
+//! Where in a directory or an archive a bundle begins, and who wrote it.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use super::identity::clusters;
 use super::{BESIDE, Format, Place, ROOT_DEPTH, Tree, insights};
 
-/// A recording within a tree.
+/// A bundle within a tree.
 pub(super) struct Recording {
     /// None for our own layout.
     pub format: Option<Format>,
@@ -15,19 +15,19 @@ pub(super) struct Recording {
     pub roots: Vec<String>,
 }
 
-/// The path cut at each folder that may be a root: `("", whole)`, `("a/", rest)`, ...
+/// The path cut at each directory that may be a root: `("", whole)`, `("a/", rest)`, ...
 pub(super) fn starts(path: &str) -> impl Iterator<Item = (&str, &str)> {
     let cuts = path.match_indices('/').map(|(at, _)| at + 1);
     std::iter::once(0).chain(cuts).take(ROOT_DEPTH + 1).map(|at| path.split_at(at))
 }
 
-/// A folder and those above it, as paths with a final slash; the outermost is empty.
+/// A directory and those above it, as paths with a final slash; the outermost is empty.
 pub(super) fn ancestors(root: &str) -> impl Iterator<Item = &str> {
     let ends = root.match_indices('/').map(|(at, _)| &root[..=at]);
     std::iter::once("").chain(ends)
 }
 
-/// A support bundle may hold folders of any name; kubectl-gather is told from a must-gather afterwards.
+/// A support bundle may hold directories of any name; kubectl-gather is told from a must-gather afterwards.
 const ORDER: [Format; 5] = [Format::SupportBundle, Format::Dump, Format::Insights, Format::Sos, Format::MustGather];
 
 /// Finds the outermost roots: what lies below one is part of it.
@@ -46,7 +46,7 @@ pub(super) fn recognise(tree: &Tree) -> Vec<Recording> {
         }
     }
     let mut recordings = Vec::new();
-    // The digests of a must-gather, by the folder that they lie in.
+    // The digests of a must-gather, by the directory that they lie in.
     let mut digests: BTreeMap<&str, Vec<String>> = BTreeMap::new();
     let mut outer = None;
     for (root, order) in marked {
@@ -68,7 +68,7 @@ pub(super) fn recognise(tree: &Tree) -> Vec<Recording> {
     recordings
 }
 
-/// Whether a file says that here is the root of a recording of this format. What must-gather and kubectl-gather
+/// Whether a file says that here is the root of a bundle of this format. What must-gather and kubectl-gather
 /// have in common is told apart later.
 fn marks(format: Format, tree: &Tree, root: &str, below: &str) -> bool {
     match format {
@@ -99,7 +99,7 @@ fn is_placed(format: Format, below: &str) -> bool {
     }
 }
 
-/// kubectl-gather has no folder for the core group, and `cluster` where others have `cluster-scoped-resources`.
+/// kubectl-gather has no directory for the core group, and `cluster` where others have `cluster-scoped-resources`.
 fn is_gather(tree: &Tree, root: &str) -> bool {
     let mut is_gather = false;
     for (path, _) in tree.below(root) {
@@ -118,7 +118,7 @@ fn parent(root: &str) -> &str {
     inner.rfind('/').map_or("", |at| &inner[..at])
 }
 
-/// What is to be read of a folder: the roots in it, what lies beside them, and files that may be archives.
+/// What is to be read of a directory: the roots in it, what lies beside them, and files that may be archives.
 #[derive(Default)]
 pub(in super::super) struct Places {
     /// Each with its path in the tree.
@@ -127,12 +127,12 @@ pub(in super::super) struct Places {
     pub files: Vec<(PathBuf, String)>,
 }
 
-/// Entries of one level of folders that are looked at.
+/// Entries of one level of directories that are looked at.
 const ENTRIES: usize = 200_000;
 /// Files that are looked at because they may be archives.
 const FILES: usize = 2_000;
 
-/// Finds the outermost folders that look like roots, without reading any file. Links are not followed.
+/// Finds the outermost directories that look like roots, without reading any file. Links are not followed.
 pub(in super::super) fn places(path: &Path) -> Places {
     let mut places = Places::default();
     let mut level = vec![(path.to_owned(), String::new())];
@@ -177,7 +177,7 @@ fn looks_like_a_root(path: &Path) -> bool {
     !path.ends_with("ceph") && (is_marked || is_dump())
 }
 
-/// Notes of the whole, in the folder that the roots lie in.
+/// Notes of the whole, in the directory that the roots lie in.
 fn beside(roots: &[(PathBuf, String)]) -> Vec<(PathBuf, String)> {
     let above: BTreeSet<(&Path, &str)> = roots
         .iter()

@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use super::{Found, Place, Tree, put_cluster};
+use super::{BundleRoot, Place, Tree, put_cluster};
 use crate::facts::CephCommand;
 
 /// There is no Kubernetes in it, and so no namespace.
@@ -23,7 +23,7 @@ pub(super) fn place(path: &str) -> Option<Place> {
     (plugin.starts_with("ceph") && is_known()).then_some(Place::Inside)
 }
 
-pub(super) fn look_inside(found: &Found<'_>, tree: &mut Tree) {
+pub(super) fn look_inside(found: &BundleRoot<'_>, tree: &mut Tree) {
     for (path, file) in found.below("sos_commands/") {
         let Some(name) = path.rsplit('/').next().filter(|_| place(path).is_some()) else { continue };
         let is_json =

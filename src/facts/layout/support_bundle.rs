@@ -1,15 +1,15 @@
-//! troubleshoot.sh support bundles: `cluster-resources/<kind>/<namespace>.json`, and the answers of Ceph in a folder
+//! troubleshoot.sh support bundles: `cluster-resources/<kind>/<namespace>.json`, and the answers of Ceph in a directory
 //! `ceph` whose path says of which namespace they are.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
 
-use super::{CRDS, Found, Notes, Place, Tree, WHOLE, is_object_file};
+use super::{BundleRoot, CRDS, Notes, Place, Tree, WHOLE, is_object_file};
 use crate::facts::kinds::{self, Kind};
 use crate::facts::manifest::scoped;
 
-/// The folder of each namespaced kind.
+/// The directory of each namespaced kind.
 const NAMESPACED: [(&str, &str); 21] = [
     ("pods", "core/pods"),
     ("events", "core/events"),
@@ -127,7 +127,7 @@ fn kept_of(file: &str, id: &str) -> bool {
     end.is_some_and(|end| matches!(end, ".json" | "-stderr.txt" | "-errors.json" | ".json-error"))
 }
 
-pub(super) fn look_inside(found: &Found<'_>, tree: &mut Tree, notes: &mut Notes) {
+pub(super) fn look_inside(found: &BundleRoot<'_>, tree: &mut Tree, notes: &mut Notes) {
     let version: Option<Value> = found.text(VERSION).and_then(|text| serde_json::from_str(&text).ok());
     notes.server_version = version.and_then(|version| Some(version.get("string")?.as_str()?.to_owned()));
     ceph(found, tree);
@@ -136,7 +136,7 @@ pub(super) fn look_inside(found: &Found<'_>, tree: &mut Tree, notes: &mut Notes)
 }
 
 /// The answers of Ceph, each in the namespace that its path names, and what was said of those that failed.
-fn ceph(found: &Found<'_>, tree: &mut Tree) {
+fn ceph(found: &BundleRoot<'_>, tree: &mut Tree) {
     let mut failed: BTreeMap<(String, &str), String> = BTreeMap::new();
     for (path, file) in found.below("") {
         let names: Vec<&str> = path.split('/').collect();
@@ -165,7 +165,7 @@ fn ceph(found: &Found<'_>, tree: &mut Tree) {
     }
 }
 
-/// The folders above `ceph` are the collector's name and the namespace, each only where it was given; the
+/// The directories above `ceph` are the collector's name and the namespace, each only where it was given; the
 /// default namespace is never written.
 fn namespace(folders: &[&str], tree: &Tree) -> String {
     match folders {
@@ -178,7 +178,7 @@ fn namespace(folders: &[&str], tree: &Tree) -> String {
 }
 
 /// What the collector says of a list that it did not get, for a namespace or for all.
-fn reasons(found: &Found<'_>, notes: &mut Notes) {
+fn reasons(found: &BundleRoot<'_>, notes: &mut Notes) {
     let read = |path: &str| -> Option<Value> { serde_json::from_str(&found.text(path)?).ok() };
     let mut cover = |what: String, said: &str| {
         let word = if said.contains("is forbidden") { "forbidden" } else { "error" };
@@ -215,7 +215,7 @@ fn file_of(kind: Kind) -> Option<&'static str> {
 
 /// Which kinds are there whole. All namespaces were asked if they come as the list that the server gave; of custom
 /// resources a kind without objects then leaves no file.
-fn whole(found: &Found<'_>, tree: &Tree, notes: &mut Notes) {
+fn whole(found: &BundleRoot<'_>, tree: &Tree, notes: &mut Notes) {
     let mut cover = |what: String| {
         notes.coverage.entry(what).or_insert_with(|| WHOLE.to_owned());
     };
@@ -240,7 +240,7 @@ fn whole(found: &Found<'_>, tree: &Tree, notes: &mut Notes) {
 }
 
 /// Whether custom resources were collected, kind by kind. What goes wrong before is noted under other names.
-fn collected_custom(found: &Found<'_>) -> bool {
+fn collected_custom(found: &BundleRoot<'_>) -> bool {
     let errors: Option<Value> = found.text(CUSTOM_ERRORS).and_then(|text| serde_json::from_str(&text).ok());
     let mut said = errors.iter().filter_map(Value::as_object).flat_map(|said| said.keys());
     let is_early = |what: &String| what.starts_with("crd") || what.starts_with("discover ");
@@ -248,7 +248,7 @@ fn collected_custom(found: &Found<'_>) -> bool {
 }
 
 /// The names of all namespaces, if this is the list of all and each was looked into.
-fn all_namespaces(found: &Found<'_>, tree: &Tree) -> Option<BTreeSet<String>> {
+fn all_namespaces(found: &BundleRoot<'_>, tree: &Tree) -> Option<BTreeSet<String>> {
     let list: Value = serde_json::from_str(&found.text(NAMESPACES)?).ok()?;
     let items = list.get("items").filter(|_| list.get("kind").is_some_and(|kind| kind == "NamespaceList"))?;
     let name = |item: &Value| Some(item.pointer("/metadata/name")?.as_str()?.to_owned());

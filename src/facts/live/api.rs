@@ -285,7 +285,10 @@ impl Api {
         if is_secret(request.uri().path()) {
             return Err(refused(StatusCode::FORBIDDEN, "", "this program never reads Secrets".to_owned()));
         }
+        let (method, uri) = (request.method().clone(), request.uri().clone());
+        tracing::debug!(%method, %uri, "request");
         let response = self.client.send(request).await.map_err(|error| Failure::Lost(error.into()))?;
+        tracing::debug!(%method, %uri, status = response.status().as_u16(), "response");
         self.note_time(response.headers());
         if let Some(message) = not_whole(response.headers()) {
             return Err(refused(StatusCode::NOT_IMPLEMENTED, MALFORMED, message));

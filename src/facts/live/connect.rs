@@ -168,7 +168,7 @@ pub async fn connect_to_read(options: &Options) -> Result<Live, ConnectError> {
     Ok(live)
 }
 
-/// A connection over which nothing was asked yet, and the server's address. A pod's ServiceAccount is in this folder.
+/// A connection over which nothing was asked yet, and the server's address. A pod's ServiceAccount is in this directory.
 async fn unproved(options: &Options, folder: &Path) -> Result<(Live, String), ConnectError> {
     let limits = Limits::new(options);
     let (context, config) = configure(options, folder, &limits).await?;

@@ -21,7 +21,7 @@ pub(super) struct Event {
 
 /// What an event made of the list.
 #[derive(Debug, PartialEq, Eq)]
-pub(super) enum Told {
+pub(super) enum Update {
     Changed,
     /// Only the version is another.
     Nothing,
@@ -69,19 +69,19 @@ impl Copy {
     }
 
     /// Takes over what an event tells.
-    pub fn take(&mut self, event: Event) -> Told {
+    pub fn take(&mut self, event: Event) -> Update {
         let Event { what, object } = event;
         if what == "ERROR" {
             let text = |key: &str| object[key].as_str().unwrap_or_default().to_owned();
             let is_old = object["code"] == 410 || ["Expired", "Gone"].contains(&text("reason").as_str());
-            return if is_old { Told::TooOld } else { Told::Error(text("message")) };
+            return if is_old { Update::TooOld } else { Update::Error(text("message")) };
         }
         if let Some(version) = object["metadata"]["resourceVersion"].as_str().filter(|version| !version.is_empty()) {
             version.clone_into(&mut self.version);
         }
         let is_gone = what == "DELETED";
         if !is_gone && what != "ADDED" && what != "MODIFIED" {
-            return Told::Nothing;
+            return Update::Nothing;
         }
         match &mut self.items {
             Items::Objects(objects) if is_gone => drop(objects.remove(&place(&object))),
@@ -91,7 +91,7 @@ impl Copy {
                 let told = object["columnDefinitions"].as_array().into_iter().flatten();
                 let told: Vec<String> = told.filter_map(|column| column["name"].as_str()).map(str::to_owned).collect();
                 if !told.is_empty() && told != *columns {
-                    return Told::TooOld;
+                    return Update::TooOld;
                 }
                 for row in object["rows"].as_array().into_iter().flatten() {
                     let cells = row["cells"].as_array().cloned().unwrap_or_default();
@@ -100,7 +100,7 @@ impl Copy {
                 }
             }
         }
-        Told::Changed
+        Update::Changed
     }
 }
 
@@ -141,12 +141,12 @@ mod tests {
     fn a_table_follows_its_events() {
         let mut pods = pods();
         let columns = json!([{"name": "Name"}, {"name": "Ready"}]);
-        assert_eq!(pods.take(event("MODIFIED", row("8", columns, json!(["a", "1/1"])))), Told::Changed);
+        assert_eq!(pods.take(event("MODIFIED", row("8", columns, json!(["a", "1/1"])))), Update::Changed);
         // Later events have no columns.
-        assert_eq!(pods.take(event("DELETED", row("9", Value::Null, json!(["b", "1/1"])))), Told::Changed);
-        assert_eq!(pods.take(event("ADDED", row("10", Value::Null, json!(["c", "0/1"])))), Told::Changed);
+        assert_eq!(pods.take(event("DELETED", row("9", Value::Null, json!(["b", "1/1"])))), Update::Changed);
+        assert_eq!(pods.take(event("ADDED", row("10", Value::Null, json!(["c", "0/1"])))), Update::Changed);
         // The row of a bookmark is nobody's.
-        assert_eq!(pods.take(event("BOOKMARK", row("12", Value::Null, json!(["", "0/0"])))), Told::Nothing);
+        assert_eq!(pods.take(event("BOOKMARK", row("12", Value::Null, json!(["", "0/0"])))), Update::Nothing);
         assert_eq!(pods.version, "12");
         let Answer::Rows(table) = pods.received().reading.answer else { panic!("a table") };
         assert_eq!(table.cells, [[json!("a"), json!("1/1")], [json!("c"), json!("0/1")]]);
@@ -155,11 +155,11 @@ mod tests {
     #[test]
     fn other_columns_and_a_version_that_is_gone_need_a_new_list() {
         let columns = json!([{"name": "Name"}, {"name": "Phase"}]);
-        assert_eq!(pods().take(event("MODIFIED", row("8", columns, json!(["a", "Running"])))), Told::TooOld);
+        assert_eq!(pods().take(event("MODIFIED", row("8", columns, json!(["a", "Running"])))), Update::TooOld);
         let gone = json!({"kind": "Status", "code": 410, "reason": "Expired", "message": "too old resource version"});
-        assert_eq!(pods().take(event("ERROR", gone)), Told::TooOld);
+        assert_eq!(pods().take(event("ERROR", gone)), Update::TooOld);
         let other = json!({"kind": "Status", "code": 500, "message": "etcd is away"});
-        assert_eq!(pods().take(event("ERROR", other)), Told::Error("etcd is away".into()));
+        assert_eq!(pods().take(event("ERROR", other)), Update::Error("etcd is away".into()));
     }
 
     #[test]

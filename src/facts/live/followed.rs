@@ -17,12 +17,12 @@ use tokio::task::JoinSet;
 use super::Live;
 use super::aging::Received;
 use super::api::{Failure, PLAIN, spread};
-use super::copy::{Copy, Event, Told};
+use super::copy::{Copy, Event, Update};
 use super::lists::TABLE;
 use super::paths::query;
 use crate::facts::{Answer, Cluster, Cost, Fact, Reading, Source, Why, kinds};
 
-/// How old an answer of Ceph may be unless somebody needs it newer.
+/// How old an answer of Ceph may be unless someone needs it newer.
 const CEPH: Duration = Duration::from_secs(15);
 /// The same for what else cannot be watched.
 const OTHERS: Duration = Duration::from_secs(60);
@@ -345,10 +345,10 @@ impl Follower {
                 Err(_) => return End::Lost,
             };
             match event.map(|event| copy.take(event)) {
-                Ok(Told::Changed) => self.tell(Ok(copy.received())),
-                Ok(Told::Nothing) => {}
-                Ok(Told::TooOld) => return End::TooOld,
-                Ok(Told::Error(_)) => return End::Failed,
+                Ok(Update::Changed) => self.tell(Ok(copy.received())),
+                Ok(Update::Nothing) => {}
+                Ok(Update::TooOld) => return End::TooOld,
+                Ok(Update::Error(_)) => return End::Failed,
                 // Half a line is what a cut connection leaves.
                 Err(_) => return End::Lost,
             }

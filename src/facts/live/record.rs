@@ -5,8 +5,8 @@ use serde_json::Value;
 
 use super::Live;
 use super::api::PLAIN;
+use super::ceph_exec::JSON;
 use super::discovery::Resource;
-use super::ladder::JSON;
 use super::lists::{Meta, OBJECTS_PER_PAGE, Page, path_of};
 use crate::facts::{Kind, Why};
 

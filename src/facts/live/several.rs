@@ -57,16 +57,16 @@ pub fn told(at: usize, rc: i32, stdout: &[u8], stderr: &[u8]) -> Vec<u8> {
 }
 
 /// A command, and who waits for what it leaves behind.
-pub(super) struct Asked {
+pub(super) struct QueuedCommand {
     pub line: Vec<String>,
     pub tell: oneshot::Sender<Result<Ran, Why>>,
 }
 
 /// What a command will have left behind.
-pub(super) type Told = oneshot::Receiver<Result<Ran, Why>>;
+pub(super) type PendingOutput = oneshot::Receiver<Result<Ran, Why>>;
 
-impl Asked {
-    pub fn new(line: Vec<String>) -> (Self, Told) {
+impl QueuedCommand {
+    pub fn new(line: Vec<String>) -> (Self, PendingOutput) {
         let (tell, told) = oneshot::channel();
         (Self { line, tell }, told)
     }
@@ -79,10 +79,10 @@ impl Api {
     }
 
     /// Runs the commands in one container until each has ended or `limit` is over, or nobody waits any longer.
-    pub fn run_several(self: &Arc<Self>, at: &Container, asked: Vec<Asked>, limit: Duration) {
+    pub fn run_several(self: &Arc<Self>, at: &Container, asked: Vec<QueuedCommand>, limit: Duration) {
         let (api, at) = (Arc::clone(self), at.clone());
         tokio::spawn(async move {
-            let mut asked: Vec<Option<Asked>> = asked.into_iter().map(Some).collect();
+            let mut asked: Vec<Option<QueuedCommand>> = asked.into_iter().map(Some).collect();
             let is_one = asked.len() == 1 || !api.joins();
             let joined = if is_one { Ok(()) } else { api.run_joined(&at, &mut asked, limit).await };
             let left = asked.into_iter().flatten();
@@ -96,7 +96,7 @@ impl Api {
         });
     }
 
-    async fn run_one(&self, at: &Container, Asked { line, mut tell }: Asked, limit: Duration) {
+    async fn run_one(&self, at: &Container, QueuedCommand { line, mut tell }: QueuedCommand, limit: Duration) {
         let ran = tokio::select! {
             biased;
             () = tell.closed() => return,
@@ -106,7 +106,12 @@ impl Api {
     }
 
     /// Tells those whose command ended, and leaves the others.
-    async fn run_joined(&self, at: &Container, asked: &mut [Option<Asked>], limit: Duration) -> Result<(), Why> {
+    async fn run_joined(
+        &self,
+        at: &Container,
+        asked: &mut [Option<QueuedCommand>],
+        limit: Duration,
+    ) -> Result<(), Why> {
         let lines: Vec<&[String]> = asked.iter().flatten().map(|one| one.line.as_slice()).collect();
         let command = joined(&lines);
         let permits = u32::try_from(lines.len()).unwrap_or(u32::MAX);
@@ -152,7 +157,7 @@ impl Api {
 }
 
 /// Returns when nobody waits for any of them.
-async fn deserted(asked: &mut [Option<Asked>]) {
+async fn deserted(asked: &mut [Option<QueuedCommand>]) {
     for one in asked.iter_mut().flatten() {
         one.tell.closed().await;
     }

@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 
 use super::Live;
 use super::api::{Failure, PLAIN, Post, is_webhook};
-use super::ladder::JSON;
+use super::ceph_exec::JSON;
 use super::paths::encode;
 use crate::facts::{Kind, Why, kinds, redact};
 

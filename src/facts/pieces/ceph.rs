@@ -14,15 +14,15 @@ pub(super) struct Answer {
     pub is_whole: bool,
 }
 
-type Found = Option<(Answer, usize)>;
+type Parsed = Option<(Answer, usize)>;
 
 /// An answer that has all that is read of it.
-fn whole(command: CephCommand, value: Value, lines: usize) -> Found {
+fn whole(command: CephCommand, value: Value, lines: usize) -> Parsed {
     Some((Answer { command, value, is_whole: true }, lines))
 }
 
 /// The answer that begins here, and how many lines it has.
-pub(super) fn read(lines: &[&str]) -> Found {
+pub(super) fn read(lines: &[&str]) -> Parsed {
     status(lines).or_else(|| health(lines)).or_else(|| osd_tree(lines)).or_else(|| osd_df(lines))
 }
 
@@ -34,7 +34,7 @@ fn number(text: &str) -> Option<u64> {
 }
 
 /// `ceph status`: sections whose lines are indented.
-fn status(lines: &[&str]) -> Found {
+fn status(lines: &[&str]) -> Parsed {
     let is_start = lines.first()?.trim() == "cluster:" && lines.get(1)?.trim_start().starts_with("id:");
     is_start.then_some(())?;
     let is_inside = |line: &&&str| line.trim().is_empty() || line.starts_with([' ', '\t']);
@@ -198,7 +198,7 @@ fn check(severity: &str, message: &str, details: Vec<Value>, muted: bool) -> Val
 }
 
 /// `ceph health detail`, and `ceph health`, which has one line.
-fn health(lines: &[&str]) -> Found {
+fn health(lines: &[&str]) -> Parsed {
     let (status, rest) = lines.first()?.split_once(' ').unwrap_or((lines.first()?.trim(), ""));
     ["HEALTH_OK", "HEALTH_WARN", "HEALTH_ERR"].contains(&status).then_some(())?;
     let (mut checks, mut mutes, mut end) = (Map::new(), Vec::new(), 1);
@@ -254,7 +254,7 @@ fn coded(line: &str) -> Option<(&str, &str, &str, Option<&str>)> {
 }
 
 /// `ceph osd tree`: the indent of a name tells below which bucket it lies.
-fn osd_tree(lines: &[&str]) -> Found {
+fn osd_tree(lines: &[&str]) -> Parsed {
     let header = lines.first()?;
     let words: Vec<&str> = header.split_whitespace().collect();
     let is_tree = words.starts_with(&["ID", "CLASS", "WEIGHT", "TYPE", "NAME"]) && words.contains(&"REWEIGHT");
@@ -297,7 +297,7 @@ fn osd_tree(lines: &[&str]) -> Found {
 }
 
 /// `ceph osd df`: how full each OSD is.
-fn osd_df(lines: &[&str]) -> Found {
+fn osd_df(lines: &[&str]) -> Parsed {
     let header: Vec<&str> = lines.first()?.split_whitespace().collect();
     let is_df = header.starts_with(&["ID", "CLASS", "WEIGHT", "REWEIGHT", "SIZE"]);
     // Counted from the end, as classes may be empty and sizes have two words.

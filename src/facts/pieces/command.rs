@@ -6,7 +6,7 @@ use crate::facts::{Kind, kinds};
 /// A command line that was understood.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Command {
-    pub asked: Asked,
+    pub asked: PastedCommand,
     /// `-n`
     pub ns: Option<String>,
     /// `-A`
@@ -16,7 +16,7 @@ pub(super) struct Command {
 }
 
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(super) enum Asked {
+pub(super) enum PastedCommand {
     /// `kubectl get`, the kinds that are known.
     Get(Vec<Kind>),
     Describe(Option<Kind>),
@@ -98,7 +98,7 @@ impl Command {
         let prompts = before.iter().rposition(|word| is_prompt(word));
         let typed = &before[prompts.map_or(0, |at| at + 1)..];
         let is_typed = typed.iter().all(|word| BEFORE.contains(word) || word.contains('='));
-        // Some shells put the folder behind the mark.
+        // Some shells put the directory behind the mark.
         let is_fancy = before.first().is_some_and(|word| ["➜", "❯", "λ"].contains(word));
         if !is_typed && !is_fancy {
             return None;
@@ -127,7 +127,7 @@ impl Command {
         let flags = |word: &&&str| !word.starts_with('-') && !["json", "json-pretty", "plain"].contains(*word);
         let words: Vec<&str> = words.iter().filter(flags).copied().collect();
         let words = if is_short { "status".to_owned() } else { words.join(" ") };
-        Self { asked: Asked::Ceph(words), is_whole: true, ..Self::default() }
+        Self { asked: PastedCommand::Ceph(words), is_whole: true, ..Self::default() }
     }
 
     fn kubectl(words: &[&str]) -> Option<Self> {
@@ -167,19 +167,19 @@ impl Command {
         command.asked = match (*verb, inner) {
             (_, Some(inner)) => {
                 let at = inner.iter().position(|word| *word == "ceph");
-                at.map_or(Asked::Other, |at| Self::ceph(&inner[at + 1..]).asked)
+                at.map_or(PastedCommand::Other, |at| Self::ceph(&inner[at + 1..]).asked)
             }
             ("get", _) => {
                 command.is_whole &= names.len() == 1 && !of.contains('/');
-                Asked::Get(of.split(',').flat_map(kinds_of).collect())
+                PastedCommand::Get(of.split(',').flat_map(kinds_of).collect())
             }
-            ("describe", _) => Asked::Describe(kinds_of(of.split('/').next().unwrap_or(of)).first().copied()),
+            ("describe", _) => PastedCommand::Describe(kinds_of(of.split('/').next().unwrap_or(of)).first().copied()),
             ("logs" | "log", _) => {
                 let container =
                     if container.is_empty() { names.get(1).copied().unwrap_or_default() } else { &container };
-                Asked::Logs { of: of.to_owned(), container: container.to_owned(), previous }
+                PastedCommand::Logs { of: of.to_owned(), container: container.to_owned(), previous }
             }
-            _ => Asked::Other,
+            _ => PastedCommand::Other,
         };
         Some(command)
     }
@@ -187,15 +187,15 @@ impl Command {
     /// The kind that it asked for, where it is one.
     pub fn kind(&self) -> Option<Kind> {
         match &self.asked {
-            Asked::Get(kinds) => kinds.first().copied().filter(|_| kinds.len() == 1),
-            Asked::Describe(kind) => *kind,
+            PastedCommand::Get(kinds) => kinds.first().copied().filter(|_| kinds.len() == 1),
+            PastedCommand::Describe(kind) => *kind,
             _ => None,
         }
     }
 
     /// Whether all objects of this kind were asked for, in its namespace or in all.
     pub fn lists(&self, kind: Kind) -> bool {
-        self.is_whole && matches!(&self.asked, Asked::Get(kinds) if kinds.contains(&kind))
+        self.is_whole && matches!(&self.asked, PastedCommand::Get(kinds) if kinds.contains(&kind))
     }
 }
 
@@ -258,11 +258,16 @@ mod tests {
     use super::*;
 
     fn get(kind: Kind, ns: Option<&str>, is_whole: bool) -> Command {
-        Command { asked: Asked::Get(vec![kind]), ns: ns.map(str::to_owned), is_whole, is_everywhere: false }
+        Command { asked: PastedCommand::Get(vec![kind]), ns: ns.map(str::to_owned), is_whole, is_everywhere: false }
     }
 
     fn ceph(words: &str, ns: Option<&str>) -> Command {
-        Command { asked: Asked::Ceph(words.into()), ns: ns.map(str::to_owned), is_whole: true, is_everywhere: false }
+        Command {
+            asked: PastedCommand::Ceph(words.into()),
+            ns: ns.map(str::to_owned),
+            is_whole: true,
+            is_everywhere: false,
+        }
     }
 
     #[test]
@@ -286,7 +291,7 @@ mod tests {
         }
         let logs = Command::of("$ kubectl logs -n rook-ceph deploy/rook-ceph-operator --previous --tail=100").unwrap();
         let of = "deploy/rook-ceph-operator".to_owned();
-        assert_eq!(logs.asked, Asked::Logs { of, container: String::new(), previous: true });
+        assert_eq!(logs.asked, PastedCommand::Logs { of, container: String::new(), previous: true });
     }
 
     #[test]

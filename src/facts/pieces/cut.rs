@@ -3,7 +3,7 @@
 use serde_json::Value;
 
 use super::ceph::{self, Answer};
-use super::command::{Asked, Command};
+use super::command::{Command, PastedCommand};
 use super::describe::{self, Described};
 use super::table::Table;
 use super::{logs, objects};
@@ -12,13 +12,13 @@ use super::{logs, objects};
 #[derive(Debug)]
 pub(super) struct Piece {
     pub command: Option<Command>,
-    pub found: Found,
+    pub found: Recognized,
     /// The first and the last line, counted from 1.
     pub lines: (usize, usize),
 }
 
 #[derive(Debug)]
-pub(super) enum Found {
+pub(super) enum Recognized {
     Objects(Vec<Value>),
     Table(Table),
     /// `No resources found`
@@ -123,34 +123,34 @@ impl Cut {
 }
 
 /// What was printed for people, and how many lines it has.
-fn output(lines: &[&str], command: Option<&Command>) -> Option<(Found, usize)> {
+fn output(lines: &[&str], command: Option<&Command>) -> Option<(Recognized, usize)> {
     let first = lines.first()?;
     let asked = command.map(|command| &command.asked);
-    if let Some(Asked::Logs { .. }) = asked {
-        return Some((Found::Log(text(lines)), lines.len()));
+    if let Some(PastedCommand::Logs { .. }) = asked {
+        return Some((Recognized::Log(text(lines)), lines.len()));
     }
     if let Some((answer, length)) = ceph::read(lines) {
-        return Some((Found::Answer(answer), length));
+        return Some((Recognized::Answer(answer), length));
     }
     if let Some((map, length)) = ceph::mon_map(lines) {
-        return Some((Found::MonMap(map), length));
+        return Some((Recognized::MonMap(map), length));
     }
     if let Some((table, length)) = Table::read(lines) {
-        return Some((Found::Table(table), length));
+        return Some((Recognized::Table(table), length));
     }
     if let Some((described, length)) = describe::read(lines, command.and_then(Command::kind)) {
-        return Some((Found::Described(Box::new(described)), length));
+        return Some((Recognized::Described(Box::new(described)), length));
     }
     if first.starts_with("No resources found") && command.is_some() {
-        return Some((Found::Nothing, 1));
+        return Some((Recognized::Nothing, 1));
     }
-    if let Some(Asked::Ceph(_)) = asked
+    if let Some(PastedCommand::Ceph(_)) = asked
         && let Some(at) = lines.iter().position(|line| is_failure(line))
     {
-        return Some((Found::Failure(text(&lines[..=at])), at + 1));
+        return Some((Recognized::Failure(text(&lines[..=at])), at + 1));
     }
     let length = logs::read(lines)?;
-    Some((Found::Log(text(&lines[..length])), length))
+    Some((Recognized::Log(text(&lines[..length])), length))
 }
 
 fn text(lines: &[&str]) -> String {
@@ -227,9 +227,9 @@ Thanks!";
         let cut = cut(ISSUE);
         let lines: Vec<_> = cut.pieces.iter().map(|piece| piece.lines).collect();
         assert_eq!(lines, [(7, 8), (10, 12), (14, 14), (21, 29)], "{cut:?}");
-        assert!(matches!(&cut.pieces[0], Piece { found: Found::Table(_), command: Some(it), .. } if !it.is_whole));
-        assert!(matches!(&cut.pieces[2].found, Found::Failure(why) if why.contains("RADOS timed out")));
-        assert!(matches!(&cut.pieces[3].found, Found::Objects(objects) if objects.len() == 1));
+        assert!(matches!(&cut.pieces[0], Piece { found: Recognized::Table(_), command: Some(it), .. } if !it.is_whole));
+        assert!(matches!(&cut.pieces[2].found, Recognized::Failure(why) if why.contains("RADOS timed out")));
+        assert!(matches!(&cut.pieces[3].found, Recognized::Objects(objects) if objects.len() == 1));
         let left: Vec<_> = cut.left.iter().map(|left| left.lines).collect();
         assert_eq!(left, [(15, 16)]);
     }

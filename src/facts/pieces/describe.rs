@@ -3,7 +3,7 @@
 use jiff::fmt::rfc2822;
 use serde_json::{Map, Value, json};
 
-use super::events::{self, Told};
+use super::events::{self, EventLine};
 use crate::facts::{Kind, kinds};
 
 /// One object, as far as it is described.
@@ -14,7 +14,7 @@ pub(super) struct Described {
     pub name: String,
     /// The object of a pod; of other kinds only the events are read.
     pub pod: Option<Value>,
-    pub events: Vec<Told>,
+    pub events: Vec<EventLine>,
 }
 
 /// The description that begins here, and how many lines it has.
@@ -94,14 +94,14 @@ fn kind_of(parts: &[Part<'_>]) -> Option<Kind> {
 }
 
 /// The table of events: type, reason, age, who, message.
-fn told(lines: &[&str], of: &Described, kind: Kind) -> Vec<Told> {
-    let mut events: Vec<Told> = Vec::new();
+fn told(lines: &[&str], of: &Described, kind: Kind) -> Vec<EventLine> {
+    let mut events: Vec<EventLine> = Vec::new();
     for line in lines {
         let cells: Vec<&str> = line.split("  ").map(str::trim).filter(|cell| !cell.is_empty()).collect();
         match cells[..] {
             [severity @ ("Normal" | "Warning"), reason, age, from, ..] => {
                 let times = age.split("(x").nth(1).and_then(|rest| rest.split([' ', ')']).next()?.parse().ok());
-                events.push(Told {
+                events.push(EventLine {
                     ns: of.ns.clone(),
                     kind: kind.kind.to_owned(),
                     name: of.name.clone(),

@@ -7,7 +7,7 @@ use crate::facts::kinds;
 
 /// One event, as far as a text tells it.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(super) struct Told {
+pub(super) struct EventLine {
     pub ns: String,
     pub kind: String,
     pub name: String,
@@ -21,7 +21,7 @@ pub(super) struct Told {
     pub from: String,
 }
 
-impl Told {
+impl EventLine {
     /// The object that the API has of it. When it was is only known where `now` is.
     pub fn object(&self, at: usize, ns: &str, now: Option<Timestamp>) -> Value {
         let (component, host) = self.from.split_once(", ").unwrap_or((&self.from, ""));

@@ -1,4 +1,4 @@
-//! Puts pieces together as one recorded cluster in our own layout.
+//! Puts pieces together as one bundle in our own layout.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -6,9 +6,9 @@ use jiff::Timestamp;
 use serde_json::{Value, json};
 
 use super::ceph::Answer;
-use super::command::{Asked, Command};
-use super::cut::{Found, Piece};
-use super::events::Told;
+use super::command::{Command, PastedCommand};
+use super::cut::{Piece, Recognized};
+use super::events::EventLine;
 use super::printed_rows::{self, Rows};
 use super::{Pieces, logs, names, said};
 use crate::facts::layout::{folder_of, list_of};
@@ -25,7 +25,7 @@ const HOME: &str = "rook-ceph";
 struct Gathered {
     objects: BTreeMap<(Kind, String), Vec<Value>>,
     rows: BTreeMap<Kind, Rows>,
-    events: Vec<Told>,
+    events: Vec<EventLine>,
     answers: BTreeMap<CephCommand, Answer>,
     mon_map: Option<Value>,
     failures: BTreeMap<CephCommand, String>,
@@ -50,8 +50,8 @@ pub(super) fn gather(pieces: &[(String, Piece)]) -> (Tree, Notes, Vec<usize>) {
     for (at, (file, piece)) in pieces.iter().enumerate() {
         let command = piece.command.as_ref();
         match &piece.found {
-            Found::Objects(objects) => all.take_objects(objects, command),
-            Found::Table(table) => match table.kind() {
+            Recognized::Objects(objects) => all.take_objects(objects, command),
+            Recognized::Table(table) => match table.kind() {
                 Some(kind) if kind == kinds::EVENT => all.take_events(table.events(), command, !table.is_cut),
                 Some(kind) => {
                     if let Some(rows) = table.rows_of(kind) {
@@ -61,20 +61,20 @@ pub(super) fn gather(pieces: &[(String, Piece)]) -> (Tree, Notes, Vec<usize>) {
                 }
                 None => {}
             },
-            Found::Nothing => all.take_nothing(command),
-            Found::Answer(answer) => all.take_answer(answer),
-            Found::MonMap(map) => all.mon_map = Some(map.clone()),
-            Found::Failure(why) => {
+            Recognized::Nothing => all.take_nothing(command),
+            Recognized::Answer(answer) => all.take_answer(answer),
+            Recognized::MonMap(map) => all.mon_map = Some(map.clone()),
+            Recognized::Failure(why) => {
                 let asked = command.and_then(|command| ceph_command(&command.asked));
                 all.failures.extend(asked.map(|command| (command, why.clone())));
             }
-            Found::Described(described) => {
+            Recognized::Described(described) => {
                 if let Some(pod) = &described.pod {
                     all.take_objects(std::slice::from_ref(pod), None);
                 }
                 all.take_events(described.events.clone(), None, false);
             }
-            Found::Log(text) => logs.push((at, Log { text, command, file })),
+            Recognized::Log(text) => logs.push((at, Log { text, command, file })),
         }
     }
     let mut tree = Tree::default();
@@ -84,7 +84,8 @@ pub(super) fn gather(pieces: &[(String, Piece)]) -> (Tree, Notes, Vec<usize>) {
         now = log.text.lines().rev().take(100).filter_map(logs::stamp).max().max(now);
         match all.owner(log, &operator) {
             Some((ns, pod, container)) => {
-                let previous = matches!(log.command, Some(Command { asked: Asked::Logs { previous: true, .. }, .. }));
+                let previous =
+                    matches!(log.command, Some(Command { asked: PastedCommand::Logs { previous: true, .. }, .. }));
                 let name = if previous { "previous.log" } else { "current.log" };
                 let path = format!("{}/{name}", places::log_path(&ns, &pod, &container));
                 said.extend(said::by_log(&format!("log of {ns}/{pod}/{container}"), log.text));
@@ -129,18 +130,18 @@ fn cluster(pieces: &[(String, Piece)]) -> (String, String, String) {
             }
         };
         match found {
-            Found::Table(table) => table.names().for_each(|(ns, name)| see(table.kind(), ns, name)),
-            Found::Described(it) => see(it.kind, &it.ns, &it.name),
-            Found::Objects(objects) => {
+            Recognized::Table(table) => table.names().for_each(|(ns, name)| see(table.kind(), ns, name)),
+            Recognized::Described(it) => see(it.kind, &it.ns, &it.name),
+            Recognized::Objects(objects) => {
                 for object in objects {
                     let text = |path| printed::text(object, path);
                     see(kind_of(object), text("/metadata/namespace"), text("/metadata/name"));
                 }
             }
-            Found::Log(text) if logs::is_of_operator(&text.lines().take(200).collect::<Vec<_>>()) => {
+            Recognized::Log(text) if logs::is_of_operator(&text.lines().take(200).collect::<Vec<_>>()) => {
                 of_operator = of_operator.or(typed);
             }
-            Found::Answer(_) | Found::Failure(_) => asked = asked.or(typed),
+            Recognized::Answer(_) | Recognized::Failure(_) => asked = asked.or(typed),
             _ => {}
         }
     }
@@ -158,8 +159,8 @@ fn kind_of(object: &Value) -> Option<Kind> {
     kinds::ALL.iter().find(|kind| kind.kind == word && kind.group == group).copied()
 }
 
-fn ceph_command(asked: &Asked) -> Option<CephCommand> {
-    let Asked::Ceph(words) = asked else { return None };
+fn ceph_command(asked: &PastedCommand) -> Option<CephCommand> {
+    let PastedCommand::Ceph(words) = asked else { return None };
     CephCommand::ALL.iter().find(|command| command.words().join(" ") == *words).copied()
 }
 
@@ -222,13 +223,13 @@ impl Gathered {
         }
     }
 
-    fn take_events(&mut self, events: Vec<Told>, command: Option<&Command>, is_uncut: bool) {
+    fn take_events(&mut self, events: Vec<EventLine>, command: Option<&Command>, is_uncut: bool) {
         if events.is_empty() {
             return;
         }
         for event in events {
             let ns = self.ns(&event.ns, command);
-            self.events.push(Told { ns, ..event });
+            self.events.push(EventLine { ns, ..event });
         }
         self.cover(kinds::EVENT, command, is_uncut);
     }
@@ -252,7 +253,7 @@ impl Gathered {
     fn owner(&self, log: &Log<'_>, operator: &str) -> Option<(String, String, String)> {
         let asked = log.command.map(|command| &command.asked);
         let (of, container) = match asked {
-            Some(Asked::Logs { of, container, .. }) => (of.as_str(), container.as_str()),
+            Some(PastedCommand::Logs { of, container, .. }) => (of.as_str(), container.as_str()),
             _ => ("", ""),
         };
         let lines: Vec<&str> = log.text.lines().take(200).collect();

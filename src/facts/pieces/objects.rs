@@ -3,8 +3,8 @@
 use serde_json::Value;
 
 use super::ceph::{self, Answer};
-use super::command::{Asked, Command};
-use super::cut::Found;
+use super::command::{Command, PastedCommand};
+use super::cut::Recognized;
 use crate::yaml;
 
 /// Fields that stand at the left edge of an object in YAML.
@@ -36,12 +36,12 @@ const TOP: [&str; 24] = [
 ];
 
 /// What begins here, and how many lines it has; or why it cannot be read, and up to where.
-pub(super) fn read(lines: &[&str], command: Option<&Command>) -> Option<(Result<Found, String>, usize)> {
+pub(super) fn read(lines: &[&str], command: Option<&Command>) -> Option<(Result<Recognized, String>, usize)> {
     let first = lines.first()?;
     if first.starts_with(['{', '[']) { json(lines, command) } else { yaml(lines, command) }
 }
 
-fn json(lines: &[&str], command: Option<&Command>) -> Option<(Result<Found, String>, usize)> {
+fn json(lines: &[&str], command: Option<&Command>) -> Option<(Result<Recognized, String>, usize)> {
     let text = lines.join("\n");
     // A log line or a link may begin so, too.
     let is_json = text.trim_start_matches(['{', '[']).trim_start().starts_with(['"', '{', '}', ']']);
@@ -58,21 +58,21 @@ fn json(lines: &[&str], command: Option<&Command>) -> Option<(Result<Found, Stri
     Some((found(value, command), end))
 }
 
-fn found(value: Value, command: Option<&Command>) -> Result<Found, String> {
+fn found(value: Value, command: Option<&Command>) -> Result<Recognized, String> {
     if value.get("apiVersion").is_some() || value.get("kind").is_some() {
         return objects(&value.to_string(), command);
     }
     if let Some(command) = ceph::command_of(&value) {
-        return Ok(Found::Answer(Answer { command, value, is_whole: true }));
+        return Ok(Recognized::Answer(Answer { command, value, is_whole: true }));
     }
     match command.map(|command| &command.asked) {
-        _ if value.get("mons").is_some() && value.get("epoch").is_some() => Ok(Found::MonMap(value)),
-        Some(Asked::Ceph(words)) => Err(format!("no check reads `ceph {words}`")),
+        _ if value.get("mons").is_some() && value.get("epoch").is_some() => Ok(Recognized::MonMap(value)),
+        Some(PastedCommand::Ceph(words)) => Err(format!("no check reads `ceph {words}`")),
         _ => Err("JSON of neither Kubernetes nor Ceph".to_owned()),
     }
 }
 
-fn objects(text: &str, command: Option<&Command>) -> Result<Found, String> {
+fn objects(text: &str, command: Option<&Command>) -> Result<Recognized, String> {
     let mut objects = Vec::new();
     yaml::each_object(text, &mut |object| {
         objects.push(object);
@@ -80,14 +80,14 @@ fn objects(text: &str, command: Option<&Command>) -> Result<Found, String> {
     })?;
     // A list without items says that there are none, if it is known of what.
     if objects.is_empty() && command.is_some_and(|command| command.kind().is_some()) {
-        return Ok(Found::Nothing);
+        return Ok(Recognized::Nothing);
     }
     objects.retain(|object| object.get("kind").is_some_and(Value::is_string));
-    if objects.is_empty() { Err("no object is in it".into()) } else { Ok(Found::Objects(objects)) }
+    if objects.is_empty() { Err("no object is in it".into()) } else { Ok(Recognized::Objects(objects)) }
 }
 
 /// Documents that stand below each other.
-fn yaml(lines: &[&str], command: Option<&Command>) -> Option<(Result<Found, String>, usize)> {
+fn yaml(lines: &[&str], command: Option<&Command>) -> Option<(Result<Recognized, String>, usize)> {
     let is_start = |line: &str| ["apiVersion:", "kind:", "items:"].iter().any(|key| line.starts_with(key));
     let head = lines.iter().position(|line| !is_between(line))?;
     let starts = |line: &&str| is_start(line) || line.starts_with("metadata:") || line.starts_with("spec:");

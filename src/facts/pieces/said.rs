@@ -1,9 +1,9 @@
-//! What the pieces say themselves of what is not well: pods, warnings, the last words of logs.
+//! What the pieces say themselves of what is not healthy: pods, warnings, the last words of logs.
 
 use jiff::SignedDuration;
 use serde_json::Value;
 
-use super::events::Told;
+use super::events::EventLine;
 use super::{Said, logs};
 use crate::facts::tables::{self, PodRow};
 use crate::facts::{Table, kinds, printed};
@@ -28,7 +28,7 @@ pub(super) fn by_log(from: &str, text: &str) -> Vec<Said> {
     lines.into_iter().map(|line| Said { from: from.to_owned(), words: line.to_owned() }).collect()
 }
 
-pub(super) fn by_event(event: &Told) -> Option<Said> {
+pub(super) fn by_event(event: &EventLine) -> Option<Said> {
     let from = format!("event {} of {} {}", event.reason, event.kind, event.name);
     (event.severity == "Warning").then(|| Said { from, words: event.message.clone() })
 }
@@ -46,7 +46,7 @@ pub(super) fn by_pod(pod: &Value) -> Vec<Said> {
     words.filter(|words| !words.is_empty()).map(said).collect()
 }
 
-/// The pods that are not well: `rook-ceph-osd-0-… CrashLoopBackOff 0/2`.
+/// The pods that are not healthy: `rook-ceph-osd-0-… CrashLoopBackOff 0/2`.
 pub(super) fn unwell(cells: Vec<Vec<Value>>) -> Vec<String> {
     let Ok((columns, _)) = printed::printer(kinds::POD) else { return Vec::new() };
     let rows: Vec<PodRow> = tables::rows(&Table { columns, cells }).unwrap_or_default();

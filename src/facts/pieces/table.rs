@@ -5,7 +5,7 @@
 
 use serde_json::Value;
 
-use super::events::{self, Told};
+use super::events::{self, EventLine};
 use crate::facts::{Kind, kinds, printed};
 
 /// A table, cut into cells.
@@ -13,7 +13,7 @@ use crate::facts::{Kind, kinds, printed};
 pub(super) struct Table {
     pub columns: Vec<String>,
     pub rows: Vec<Vec<String>>,
-    /// Somebody left rows out: `...`.
+    /// Someone left rows out: `...`.
     pub is_cut: bool,
 }
 
@@ -108,12 +108,12 @@ impl Table {
     }
 
     /// The rows of a table of events.
-    pub fn events(&self) -> Vec<Told> {
+    pub fn events(&self) -> Vec<EventLine> {
         let event = |row: &Vec<String>| {
             let text = |column| self.cell(row, column).unwrap_or_default().to_owned();
             let object = text("OBJECT");
             let (kind, name) = object.split_once('/')?;
-            Some(Told {
+            Some(EventLine {
                 ns: text("NAMESPACE"),
                 kind: events::kind_of(kind),
                 name: name.to_owned(),

@@ -58,7 +58,7 @@ impl Lease {
         }
     }
 
-    /// Says that we are still at work. One that somebody else has taken meanwhile is an error.
+    /// Says that we are still at work. One that someone else has taken meanwhile is an error.
     pub async fn keep(&mut self, live: &Live) -> Result<(), String> {
         if self.renewed.elapsed() < RENEW_AFTER {
             return Ok(());
@@ -88,7 +88,7 @@ impl Lease {
         }
     }
 
-    /// Lets go of it. One that somebody else has taken meanwhile is left alone.
+    /// Lets go of it. One that someone else has taken meanwhile is left alone.
     pub async fn give_back(self, live: &Live) -> Result<(), Written> {
         let mut deleted = delete(live, &self.whole).await;
         if matches!(deleted, Err(Written::Conflict(_))) {

@@ -1,7 +1,7 @@
 //! CEPH013: the crash reports of one daemon are archived.
 //!
 //! Archiving ends a reminder; the report stays readable. It is done when the last crash is a day old, or an hour and
-//! the daemon is well: what may happen still is for a person to read first.
+//! the daemon is healthy: what may happen still is for a person to read first.
 
 use jiff::{SignedDuration, Timestamp};
 

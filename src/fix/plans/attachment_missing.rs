@@ -1,7 +1,7 @@
 //! NET016: a pod that started without Multus is recreated.
 //!
 //! The kubelet does not make a sandbox again, so the pod stays without its network until it goes. Its successor gets
-//! the interface if Multus is well on its node, which is asked before. One pod a time, and with the care that its
+//! the interface if Multus is healthy on its node, which is asked before. One pod a time, and with the care that its
 //! daemon needs: a monitor only while the others hold the quorum, an OSD only when Ceph lets it go. Where host-local
 //! hands out one range on several nodes (NET012), a new pod may take an address that another has, so nothing is done.
 
@@ -86,7 +86,7 @@ pub(super) fn not_shared(nad: &ObjectRef) -> Condition {
     Condition::Passes { code: "NET012".to_owned(), object: Some(nad.to_string()) }
 }
 
-/// The pod of Multus on this node is well; none if there is none.
+/// The pod of Multus on this node is healthy; none if there is none.
 pub(super) fn multus_on(facts: &Facts<'_>, node: &str) -> Result<Option<Condition>, Gap> {
     let all = facts.each(multus_daemon_sets(facts)?, |facts, set| {
         let (ns, label) = (set.metadata.namespace.clone(), set.pod_labels());

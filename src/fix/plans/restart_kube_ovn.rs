@@ -93,7 +93,7 @@ fn leaderless(facts: &Facts<'_>, ns: &str) -> Result<Proposal, Gap> {
     Ok(Proposal::Plan(plan))
 }
 
-/// How many replicas of the controller are well.
+/// How many replicas of the controller are healthy.
 fn well(facts: &Facts<'_>, ns: &str) -> Result<usize, Gap> {
     Ok(facts.pods_where(ns, LABEL)?.iter().filter(|row| row.is_well()).count())
 }

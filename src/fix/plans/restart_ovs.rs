@@ -101,7 +101,7 @@ struct Noout {
 
 fn stays_in(facts: &Facts<'_>, node: &str) -> Result<Noout, Gap> {
     let (pods, dump) = both(facts.osd_pods().settled(), facts.osd_dump().settled())?;
-    // Monitors that do not answer mark no OSD out either, and a flag that is set is somebody else's.
+    // Monitors that do not answer mark no OSD out either, and a flag that is set is someone else's.
     let (Ok(pods), Ok(dump)) = (pods, dump) else { return Ok(Noout::default()) };
     let here: Vec<i64> = by_osd(pods).values().filter(|osd| osd.node() == Some(node)).map(|osd| osd.id).collect();
     if here.is_empty() || dump.flags_set.iter().any(|flag| flag == "noout") {

@@ -1,6 +1,6 @@
 //! OSD011: flags that an earlier fix of this tool set, and that were left, are taken away.
 //!
-//! The journal says which these are. All others somebody set for a reason that only they know. `noout` stays while an
+//! The journal says which these are. All others someone set for a reason that only they know. `noout` stays while an
 //! OSD is down that it covers: without it the OSD would be marked out, and its data copied elsewhere.
 
 use crate::check::Text;

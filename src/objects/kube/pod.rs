@@ -33,12 +33,12 @@ impl Pod {
         if self.spec.node_name.is_empty() { owner.to_owned() } else { format!("{owner}@{}", self.spec.node_name) }
     }
 
-    /// Names of the claims that it mounts, those that are made and deleted with it among them.
+    /// Names of the PVCs that it mounts, those that are made and deleted with it among them.
     pub fn claims(&self) -> impl Iterator<Item = String> {
         self.spec.volumes.iter().filter_map(|volume| self.claim_of(volume))
     }
 
-    /// The claim behind a volume of it.
+    /// The PVC behind a volume of it.
     pub fn claim_of(&self, volume: &Volume) -> Option<String> {
         match volume.persistent_volume_claim.claim_name.as_str() {
             "" if volume.ephemeral.is_some() => Some(format!("{}-{}", self.metadata.name, volume.name)),
@@ -104,7 +104,7 @@ pub(crate) fn paths(line: &str) -> impl Iterator<Item = &str> {
     line.split(|c: char| c.is_whitespace() || "'\"`,;()=[]".contains(c)).filter(|word| word.starts_with('/'))
 }
 
-/// Whether a path is a folder or lies in it; one that a line names may end with a colon.
+/// Whether a path is a directory or lies in it; one that a line names may end with a colon.
 pub(crate) fn lies_in(path: &str, folder: &str) -> bool {
     let rest = path.strip_prefix(folder.trim_end_matches('/'));
     rest.is_some_and(|rest| rest.is_empty() || rest == "." || rest.starts_with(['/', ':']))
@@ -221,7 +221,7 @@ pub struct Volume {
     pub config_map: Option<NameRef>,
     pub secret: SecretSource,
     pub persistent_volume_claim: ClaimSource,
-    /// Holds the template of a claim.
+    /// Holds the template of a PVC.
     pub ephemeral: Option<Value>,
 }
 

@@ -92,7 +92,7 @@ pub struct PersistentVolume {
 #[serde(default, rename_all = "camelCase")]
 pub struct PersistentVolumeSpec {
     pub csi: CsiSource,
-    /// The claim that has it.
+    /// The PVC that has it.
     pub claim_ref: NameRef,
     pub storage_class_name: String,
     pub mount_options: Vec<String>,
@@ -103,7 +103,7 @@ pub struct PersistentVolumeSpec {
     pub node_affinity: Value,
 }
 
-/// A disk or a folder of a host.
+/// A disk or a directory of a host.
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default)]
 pub struct LocalSource {

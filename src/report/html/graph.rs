@@ -119,7 +119,7 @@ impl Graph {
 
 #[cfg(test)]
 mod tests {
-    use super::super::sample::{Told, report};
+    use super::super::sample::{SampleFinding, report};
     use super::*;
     use crate::check::Severity::{Critical, Info, Warning};
 
@@ -139,10 +139,10 @@ mod tests {
     #[test]
     fn few_are_drawn_one_by_one() {
         let told = [
-            Told("NODE001", Critical, &[]),
-            Told("MON004", Warning, &[0]),
-            Told("MON002", Info, &[1]),
-            Told("MON004", Warning, &[0]),
+            SampleFinding("NODE001", Critical, &[]),
+            SampleFinding("MON004", Warning, &[0]),
+            SampleFinding("MON002", Info, &[1]),
+            SampleFinding("MON004", Warning, &[0]),
         ];
         let report = report(&told);
         let graph = graph(&Part::new(&report, 0, true));
@@ -155,9 +155,9 @@ mod tests {
 
     #[test]
     fn of_many_the_alike_become_one() {
-        let mut told = vec![Told("NODE001", Critical, &[]), Told("NODE002", Critical, &[])];
-        told.extend((0..50).map(|_| Told("OSD007", Warning, &[0])));
-        told.extend((0..50).map(|_| Told("OSD007", Warning, &[1])));
+        let mut told = vec![SampleFinding("NODE001", Critical, &[]), SampleFinding("NODE002", Critical, &[])];
+        told.extend((0..50).map(|_| SampleFinding("OSD007", Warning, &[0])));
+        told.extend((0..50).map(|_| SampleFinding("OSD007", Warning, &[1])));
         let report = report(&told);
         let graph = graph(&Part::new(&report, 0, true));
         is_whole(&graph, told.len());
@@ -168,8 +168,10 @@ mod tests {
     #[test]
     fn a_layer_holds_so_many_and_counts_the_rest() {
         let codes: Vec<String> = (0..60).map(|at| format!("CSI{at:03}")).collect();
-        let mut told = vec![Told("NODE001", Critical, &[])];
-        told.extend(codes.iter().map(|code| Told(code, if code < &codes[50] { Info } else { Critical }, &[0])));
+        let mut told = vec![SampleFinding("NODE001", Critical, &[])];
+        told.extend(
+            codes.iter().map(|code| SampleFinding(code, if code < &codes[50] { Info } else { Critical }, &[0])),
+        );
         let report = report(&told);
         let graph = graph(&Part::new(&report, 0, true));
         is_whole(&graph, told.len());
@@ -184,8 +186,8 @@ mod tests {
     fn what_is_too_deep_is_counted() {
         let causes: Vec<[usize; 1]> = (0..20).map(|at| [at]).collect();
         let codes: Vec<String> = (0..20).map(|at| format!("MON{at:03}")).collect();
-        let mut told = vec![Told("NODE001", Critical, &[])];
-        told.extend(codes.iter().zip(&causes).map(|(code, causes)| Told(code, Warning, causes)));
+        let mut told = vec![SampleFinding("NODE001", Critical, &[])];
+        told.extend(codes.iter().zip(&causes).map(|(code, causes)| SampleFinding(code, Warning, causes)));
         let report = report(&told);
         let graph = graph(&Part::new(&report, 0, true));
         is_whole(&graph, told.len());

@@ -6,12 +6,12 @@ use crate::check::{FixKind, Severity};
 use crate::report::{ApiVersion, Cause, FailOn, Finding, Kind, Object, Remedy, Report, Stats, Tool, Verdict};
 
 /// A finding of this code with these causes, by their places.
-pub struct Told<'t>(pub &'t str, pub Severity, pub &'t [usize]);
+pub struct SampleFinding<'t>(pub &'t str, pub Severity, pub &'t [usize]);
 
 /// Those without causes are root causes.
-pub fn report(told: &[Told<'_>]) -> Report {
+pub fn report(told: &[SampleFinding<'_>]) -> Report {
     let id = |at: usize| format!("{}/Node/n{at}", told[at].0);
-    let finding = |(at, Told(code, severity, causes)): (usize, &Told<'_>)| Finding {
+    let finding = |(at, SampleFinding(code, severity, causes)): (usize, &SampleFinding<'_>)| Finding {
         id: id(at),
         code: (*code).to_owned(),
         name: "name".into(),

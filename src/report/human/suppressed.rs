@@ -1,4 +1,4 @@
-//! What somebody decided to live with: one line each, and below it what follows from it and counts all the same.
+//! What someone decided to live with: one line each, and below it what follows from it and counts all the same.
 
 use std::collections::BTreeSet;
 

@@ -37,7 +37,7 @@ fn judged(tree: Tree) -> Report {
     Report::new(&diagnoses[0], &run).with_story(&timeline::story(&diagnoses[0]))
 }
 
-/// The page of a recorded cluster.
+/// The page of a bundle.
 pub fn example(name: &str) -> String {
     html(&Document::new(vec![report(support::base(name))]))
 }

@@ -69,7 +69,7 @@ impl Doubled {
     }
 }
 
-/// Where nothing was recorded of it, an OSD may be stopped if all PGs are well. Like every command that fails, a
+/// Where nothing was recorded of it, an OSD may be stopped if all PGs are healthy. Like every command that fails, a
 /// refusal leaves stdout empty.
 fn ok_to_stop(pgmap: &Value, osds: &[&str]) -> Ran {
     let count = |state: &Value| state["count"].as_u64().unwrap_or_default();

@@ -191,7 +191,7 @@ impl Changed<'_> {
         }
     }
 
-    /// The first node that is ready and takes pods.
+    /// The first node that is ready and schedulable.
     fn node_with_room(&self) -> Option<String> {
         let nodes = self.all("", "nodes");
         let mut fit = nodes.iter().filter(|node| {

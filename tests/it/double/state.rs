@@ -61,7 +61,7 @@ impl<'s> Changed<'s> {
         (self.now - SignedDuration::from_secs(seconds)).strftime("%Y-%m-%dT%H:%M:%SZ").to_string()
     }
 
-    /// Puts a file of the recording in, in place of any at this path.
+    /// Puts a file of the bundle in, in place of any at this path.
     pub fn write(&mut self, path: &str, bytes: impl Into<Vec<u8>>) {
         self.tree.write(path, bytes.into());
     }
@@ -202,7 +202,7 @@ impl<'s> Changed<'s> {
 const ENDINGS: [&str; 3] = [".yaml", ".yml", ".json"];
 
 impl Spot<'_> {
-    /// The path of the kind's file or folder.
+    /// The path of the kind's file or directory.
     fn base(&self) -> String {
         let Resource { group, plural, .. } = self.resource;
         let group = if group.is_empty() { "core" } else { group };

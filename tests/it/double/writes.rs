@@ -49,7 +49,7 @@ impl Double {
         self.server.writes.lock().unwrap().clone()
     }
 
-    /// Performs only so many writes from now on: whoever asks for one more waits for ever, so that a test can end it
+    /// Performs only so many writes from now on: whoever asks for one more waits forever, so that a test can end it
     /// there. None lets all writes through again.
     pub fn hold_after(&self, more: Option<usize>) {
         let writes = self.server.writes.lock().unwrap().len();
@@ -161,7 +161,7 @@ impl Doubled {
         answer.unwrap_or_else(|answer| answer)
     }
 
-    /// What the recording was refused, or never saw, cannot be changed either. But among what it never saw
+    /// What the bundle was refused, or never saw, cannot be changed either. But among what it never saw
     /// something new may be made.
     async fn may_be_there(&self, state: &std::sync::Arc<State>, target: &Target<'_>) -> Result<(), Answer> {
         let spot =

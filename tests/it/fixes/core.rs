@@ -48,7 +48,7 @@ fn a_dead_holder_is_not_waited_for() {
     assert_eq!(ran.code, Some(0), "{ran:?}");
 }
 
-/// What may be finished or taken back is completed from the journal.
+/// What may be finished or rolled back is completed from the journal.
 #[test]
 fn fixes_of_the_past_are_completed() {
     let bed = bed();
@@ -203,7 +203,7 @@ fn what_is_asked_for_wrongly_is_said() {
     for (arguments, code, said) in [
         ("fix NOPE001", 64, "no check or area is called"),
         ("fix NET007", 0, "NET007 found nothing: there is nothing to fix"),
-        ("fix OVN007 --object Pod/other", 64, "OVN007 finds nothing for Pod/other; there is OVN007/Pod"),
+        ("fix OVN007 --object Pod/other", 64, "OVN007 finds nothing about Pod/other; there is OVN007/Pod"),
         ("fix --object Pod/x", 64, "required"),
         ("fix OVN007 --cluster-name other", 3, "no CephCluster is named \"other\"; there is rook-ceph/rook-ceph"),
         ("fix OVN007 -n elsewhere", 3, "OVN007 was not asked: there is no CephCluster"),
@@ -329,5 +329,5 @@ fn answers_without_substance_hold_nothing() {
         },
         without,
     );
-    assert!(mons.contains("only b of 2 monitors would be in quorum, and 2 are needed"), "{mons}");
+    assert!(mons.contains("only b of 2 would be in quorum, and 2 are needed"), "{mons}");
 }

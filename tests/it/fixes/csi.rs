@@ -175,7 +175,7 @@ fn names(cluster: &Changed<'_>, prefix: &str) -> Vec<String> {
 
 const SETTINGS: &str = "PATCH /api/v1/namespaces/rook-ceph/configmaps/rook-ceph-operator-config";
 
-/// Edits the object of this name in a file of a recorded cluster.
+/// Edits the object of this name in a file of a bundle.
 fn edit(tree: &mut Tree, path: &str, name: &str, edit: impl Fn(&mut Value)) {
     let mut objects = tree.file(path).unwrap().objects().unwrap().to_vec();
     objects.iter_mut().filter(|object| object["metadata"]["name"] == name).for_each(edit);
@@ -310,7 +310,7 @@ fn a_limit_is_raised_only_where_every_host_has_room() {
         "spec": {"nodeName": "birch-w3", "containers": [{"name": "hog", "image": "x:1",
             "resources": {"requests": {"memory": "62Gi"}}}]}, "status": {"phase": "Running"}});
     full.write("namespaces/big/core/pods.yaml", hog.to_string().into_bytes());
-    refused(&Bed::serve(full), "NODE009", "of birch-w3 other pods request");
+    refused(&Bed::serve(full), "NODE009", "on birch-w3, other pods request");
 
     let fault = Fault::at("/api/v1/pods", Act::Refuse(403)).query("spec.nodeName");
     let double = Double::serve(tree("NODE009-mgr-killed"), Faults::some([fault]));
@@ -343,7 +343,11 @@ fn a_limit_that_comes_from_elsewhere_or_waits_is_a_persons_matter() {
         edit(&mut tree, CLUSTER, "rook-ceph", |cluster| cluster["spec"]["resources"]["mgr"]["limits"] = limits.clone());
         refused(&Bed::serve(tree), "NODE009", says);
     }
-    refused(&Bed::of("NODE009-osd-killed"), "NODE009", "a new spec.resources.osd.limits.memory restarts all daemons");
+    refused(
+        &Bed::of("NODE009-osd-killed"),
+        "NODE009",
+        "changing spec.resources.osd.limits.memory restarts all daemons",
+    );
     refused(&Bed::of("NODE009-limit-below-minimum"), "NODE009", "no container has been OOM-killed yet");
 }
 
@@ -413,7 +417,7 @@ fn an_entry_that_is_lost_stops_and_fails() {
         ids: vec!["rook-ceph".into(), "second".into()],
     };
     let shown = Bed::serve(told(STALE)).run("fix CSI009 --dry-run");
-    assert!(shown.says("4. check that all entries are there: rook-ceph, second"), "{shown:?}");
+    assert!(shown.says("4. check that all entries are present: rook-ceph, second"), "{shown:?}");
     let cluster = super::rook_ceph();
     for (entries, says) in [
         (STALE, None),
@@ -435,7 +439,7 @@ fn an_entry_that_is_lost_stops_and_fails() {
 #[test]
 fn what_no_operator_can_write_is_a_persons_matter() {
     refused(&Bed::serve(told("[{")), "CSI009", "so a restart would change nothing");
-    refused(&Bed::of("CSI009-unknown-cluster-id"), "CSI009", "clusterID rook-ceph-old is not of this cluster");
+    refused(&Bed::of("CSI009-unknown-cluster-id"), "CSI009", "clusterID rook-ceph-old does not belong to this cluster");
     let mut gone = told(STALE);
     edit(&mut gone, "namespaces/rook-ceph/apps/deployments.yaml", "rook-ceph-operator", |it| {
         it["spec"]["replicas"] = 0.into()
@@ -460,7 +464,7 @@ fn an_own_entry_that_is_missing_is_written_by_the_operator() {
     let shown =
         Bed::serve(told(r#"[{"clusterID":"second","monitors":["10.96.77.1:6789"]}]"#)).run("fix CSI009 --dry-run");
     assert_eq!(shown.code, Some(0), "{shown:?}");
-    assert!(shown.says("check that all entries are there: second, rook-ceph"), "{shown:?}");
+    assert!(shown.says("check that all entries are present: second, rook-ceph"), "{shown:?}");
 }
 
 #[test]

@@ -125,7 +125,7 @@ fn interface(at: usize, network: &Value) -> Value {
     json!({"name": name, "interface": format!("net{}", at + 1), "ips": [format!("192.168.14{at}.99")]})
 }
 
-/// A recorded cluster in which objects of a list whose names begin so are other.
+/// A bundle in which objects of a list whose names begin so are other.
 fn with(name: &str, path: &str, prefix: &str, edit: impl Fn(&mut Value)) -> Tree {
     let mut tree = super::tree(name);
     edit_in(&mut tree, path, prefix, edit);
@@ -225,7 +225,7 @@ fn a_pod_without_its_network_stays_while_addresses_may_be_given_twice() {
     let shared = with("NET016-started-without-multus", NETWORKS, "public-net", |nad| {
         config(nad, r#"{"type": "host-local", "subnet": "192.168.140.0/24"}"#);
     });
-    refuses(shared, "NET016", "an address that a pod on another node has: fix that first (NET012");
+    refuses(shared, "NET016", "an address already used by a pod on another node: fix that first (NET012");
     // An OSD has two networks, and takes an address in each.
     let shared = with("NET016-osd-without-its-network", NETWORKS, "cluster-net", |nad| {
         config(nad, r#"{"type": "host-local", "subnet": "192.168.141.0/24"}"#);
@@ -236,7 +236,7 @@ fn a_pod_without_its_network_stays_while_addresses_may_be_given_twice() {
 #[test]
 fn no_pod_is_taken_from_a_node_that_would_not_have_it_back() {
     let tree = cordoned(super::tree("NET016-started-without-multus"), "elm-02");
-    refuses(tree, "NET016", "elm-02 is ready and takes pods: no, it is Ready,SchedulingDisabled");
+    refuses(tree, "NET016", "elm-02 is ready and schedulable: no, it is Ready,SchedulingDisabled");
 }
 
 #[test]
@@ -246,7 +246,7 @@ fn a_monitor_goes_only_while_the_others_hold_the_quorum() {
         said["quorum_names"] = json!(["a", "b"]);
         said["quorum"] = json!([0, 1]);
     });
-    refuses(tree, "NET016", "the monitors keep their quorum without mon.b: no, only a of 3 would be in quorum");
+    refuses(tree, "NET016", "the monitors keep quorum without mon.b: no, only a of 3 would be in quorum");
 }
 
 #[test]
@@ -256,7 +256,7 @@ fn an_osd_goes_only_with_ceph_s_word() {
         said["pgmap"]["pgs_by_state"] =
             json!([{"state_name": "undersized+degraded+peered", "count": said["pgmap"]["num_pgs"]}]);
     });
-    refuses(tree, "NET016", "Ceph says that osd.1 may stop: no");
+    refuses(tree, "NET016", "Ceph reports that osd.1 is OK to stop: no");
 }
 
 #[test]
@@ -264,14 +264,14 @@ fn nobody_s_maintenance_is_disturbed() {
     let path = "namespaces/rook-ceph/apps/deployments.yaml";
     let stopped =
         with("NET016-started-without-multus", path, "rook-ceph-osd-2", |it| it["spec"]["replicas"] = 0.into());
-    refuses(stopped, "NET016", "no maintenance and no deletion is going on: no");
+    refuses(stopped, "NET016", "no maintenance or deletion is in progress: no");
     let stopped = with(NEW, path, "rook-ceph-mon-b", |it| it["spec"]["replicas"] = 0.into());
-    refuses(stopped, "NET007", "no maintenance and no deletion is going on: no");
+    refuses(stopped, "NET007", "no maintenance or deletion is in progress: no");
 }
 
 #[test]
 fn a_default_route_stays_where_data_is() {
-    let why = "the cluster holds data (Deployments of OSDs exist";
+    let why = "the cluster holds data (OSD Deployments exist";
     let osds = with("healthy-multus-kubeovn", NETWORKS, "public-net", |nad| {
         config(nad, r#"{"type": "whereabouts", "range": "192.168.140.0/24", "routes": [{"dst": "0.0.0.0/0"}]}"#);
     });
@@ -280,7 +280,7 @@ fn a_default_route_stays_where_data_is() {
     let pool = with(NEW, "namespaces/rook-ceph/ceph.rook.io/cephblockpools.yaml", "replicapool", |pool| {
         pool["status"]["phase"] = "Ready".into();
     });
-    refuses(pool, "NET007", "the cluster holds data (CephBlockPool replicapool was made)");
+    refuses(pool, "NET007", "the cluster holds data (CephBlockPool replicapool was created)");
     let mut volume = super::tree(NEW);
     let object = json!({"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": "pv-1", "uid": "u"},
         "spec": {"storageClassName": "rook-ceph-block"}, "status": {"phase": "Released"}});
@@ -347,7 +347,7 @@ fn monitors_restart_only_where_multus_is_well_and_nodes_take_them() {
     });
     let ran = bed.run("fix NET007 --yes");
     assert_eq!(ran.code, Some(4), "{ran:?}");
-    assert!(ran.says("before step 4") && ran.says("quarz-2 is ready and takes pods: no"), "{ran:?}");
+    assert!(ran.says("before step 4") && ran.says("quarz-2 is ready and schedulable: no"), "{ran:?}");
     let made = bed.changes_made();
     assert!(made.len() == 2 && made[0].starts_with("PATCH") && made[1].contains("rook-ceph-mon-a-"), "{made:?}");
 }

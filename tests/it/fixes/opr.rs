@@ -60,7 +60,7 @@ pub const CASES: &[Case] = &[
 
 const WEBHOOKS: &str = "validatingwebhookconfigurations";
 
-/// What the double does by itself is all that happens.
+/// What the fake API server does by itself is all that happens.
 fn by_itself(_: &Double) {}
 
 fn the_standby_is_well(double: &Double) {
@@ -230,12 +230,7 @@ fn every_guard_stops_its_fix() {
     stops("CEPH010-module-ended", "CEPH010", no_mgr_stands_by, "there is no standby mgr");
     stops("CEPH010-module-ended", "CEPH010", the_mgr_is_gone, "no mgr is active");
     stops("CEPH013-old-crash", "CEPH013", the_mgr_is_gone, "no mgr is active");
-    stops(
-        "OPR005-reconcile-stalled",
-        "OPR005",
-        quorum_is_lost,
-        "only a of 3 monitors would be in quorum, and 2 are needed",
-    );
+    stops("OPR005-reconcile-stalled", "OPR005", quorum_is_lost, "only a of 3 would be in quorum, and 2 are needed");
     stops("OPR005-reconcile-stalled", "OPR005", somebody_works_on_an_osd, "scaled Deployment rook-ceph-osd-1 to 0");
     stops("OPR006-osd-forgotten", "OPR006", a_pg_is_degraded, "3 active+undersized+degraded");
     stops("OPR006-osd-forgotten", "OPR006", the_osd_may_not_stop, "1 PGs would become inactive (2.1f");

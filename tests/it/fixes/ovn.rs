@@ -122,7 +122,7 @@ fn the_quorum_is_kept() {
     let ran = refusal(|cluster| {
         cluster.edit_ceph("rook-ceph", "quorum_status", |quorum| quorum["quorum_names"] = json!(["a", "b"]));
     });
-    assert!(ran.says("only a of 3 monitors would be in quorum, and 2 are needed"), "{ran:?}");
+    assert!(ran.says("only a of 3 would be in quorum, and 2 are needed"), "{ran:?}");
 }
 
 #[test]

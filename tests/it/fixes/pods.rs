@@ -180,7 +180,7 @@ const GUARDED: &[Guarded] = &[
         on: "OVN004-nobody-leads",
         fix: "OVN004",
         meanwhile: somebody_leads,
-        says: "nobody renews the Lease kube-system/kube-ovn-controller: no, \
+        says: "nothing is renewing the Lease kube-system/kube-ovn-controller: no, \
                kube-ovn-controller-rgmjx2vhs-m6prt renewed it",
     },
     Guarded {
@@ -338,7 +338,7 @@ const BY_HAND: &[(&str, &str, &str)] = &[
     (
         "story5-kubeovn-after-reboot",
         "NET002",
-        "OVN007/Pod/kube-system/ovs-ovn@ash-w2 causes this: fix that first, and this ends by itself",
+        "OVN007/Pod/kube-system/ovs-ovn@ash-w2 causes this: fix that first, and this clears on its own",
     ),
 ];
 

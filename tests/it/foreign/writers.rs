@@ -1,4 +1,4 @@
-//! Lays a recorded cluster out as other tools do: their paths, their choice of YAML or JSON, and only what each of
+//! Lays a bundle out as other tools do: their paths, their choice of YAML or JSON, and only what each of
 //! them takes.
 
 use std::collections::BTreeMap;
@@ -13,7 +13,7 @@ pub type Files = BTreeMap<String, Vec<u8>>;
 
 pub const DIGEST: &str = "must-gather.local.42/registry-example-odf-must-gather-sha256-0af1";
 
-/// A recorded cluster, taken apart.
+/// A bundle, taken apart.
 pub struct Recorded {
     /// By namespace, group and plural; an empty list was read too.
     lists: BTreeMap<(String, String, String), Vec<Value>>,
@@ -136,7 +136,7 @@ fn custom(recorded: &Recorded, files: &mut Files, place: impl Fn(&str, &str, &st
     }
 }
 
-/// `oc adm inspect` of namespaces, nodes, storage and the custom resources, in the folder that it makes.
+/// `oc adm inspect` of namespaces, nodes, storage and the custom resources, in the directory that it makes.
 pub fn inspect(recorded: &Recorded) -> Files {
     let mut files = Files::new();
     let root = "inspect.local.7/";
@@ -218,7 +218,7 @@ pub fn dump(recorded: &Recorded) -> Files {
             files.insert(format!("dump/{ns}/{}/logs.txt", name(pod)), framed(recorded, ns, pod));
         }
     }
-    // Nothing that kubectl writes: a file that somebody laid beside.
+    // Nothing that kubectl writes: a file that someone laid beside.
     files.insert("dump/rook-ceph/secrets.json".to_owned(), pretty(&secret()));
     files
 }

@@ -1,4 +1,4 @@
-//! Changes to the files of a recorded cluster.
+//! Changes to the files of a bundle.
 
 use rookdoctor::facts::archive::Tree;
 use serde_json::Value;
@@ -41,7 +41,7 @@ pub fn add(tree: &mut Tree, path: &str, objects: &[Value]) -> Result<(), String>
 }
 
 pub fn put_list(tree: &mut Tree, path: &str, objects: Vec<Value>) {
-    // A folder of single objects holds one in each file.
+    // A directory of single objects holds one in each file.
     let body = match <[Value; 1]>::try_from(objects) {
         Ok([one]) => one,
         Err(many) => serde_json::json!({"apiVersion": "v1", "kind": "List", "items": many}),

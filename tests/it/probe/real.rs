@@ -14,7 +14,7 @@ use crate::fixes::{Bed, Ran as Ended};
 const WIRE: &str = include_str!("../../data/probe/wire.py");
 const DAEMONS: &str = include_str!("../../data/probe/daemons.py");
 
-/// The nodes of the recorded cluster, with the addresses of their OSD and their monitor.
+/// The nodes of the bundle, with the addresses of their OSD and their monitor.
 const NODES: [(&str, [&str; 3]); 3] = [
     ("elm-01", ["192.168.140.15", "192.168.141.10", "10.96.20.100"]),
     ("elm-02", ["192.168.140.16", "192.168.141.11", "10.96.24.182"]),
@@ -40,6 +40,7 @@ impl Lab {
         let mut lab = Self { name: format!("rd{}{which}", std::process::id()), running: Vec::new() };
         let hub = lab.name.clone();
         if !ip(&format!("netns add {hub}")) {
+            assert!(std::env::var_os("ROOKDOCTOR_TEST_NEEDS_NETNS").is_none(), "cannot create a network namespace");
             return None;
         }
         let must = |arguments: String| assert!(ip(&arguments), "ip {arguments}");
@@ -89,7 +90,7 @@ impl Lab {
         assert_eq!(line, "ready\n", "{space}");
     }
 
-    /// Runs `probe` against the recorded cluster whose pods live in these namespaces.
+    /// Runs `probe` against the bundle whose pods live in these namespaces.
     fn probe(&self) -> Ended {
         let bed = Bed::of(MULTUS);
         let pods = bed.double.objects("rook-ceph", "pods");

@@ -1,4 +1,4 @@
-//! The program against the double: events while it looks, watches that end, a server that goes away, refusals.
+//! The program against the fake API server: events while it looks, watches that end, a server that goes away, refusals.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{BufRead, BufReader, Read};
@@ -187,7 +187,7 @@ fn a_server_that_restarts_is_waited_for() {
     let mut watcher = Watcher::start(&gate.kubeconfig, &[]);
     watcher.until("monitors: 1 of 3 run");
     gate.close();
-    // What happens meanwhile is seen later, and nothing that was known is taken back.
+    // What happens meanwhile is seen later, and nothing that was known is rolled back.
     become_(&double, &deployment(5));
     thread::sleep(Duration::from_secs(4));
     gate.open();

@@ -95,7 +95,7 @@ fn an_upgrade_goes_daemon_by_daemon() {
         news[0].iter().find(|line| line.contains(" osd")).unwrap(),
         "Going osd: 3 of 6 on v18.2.2; waiting for osd.3, osd.4 and osd.5"
     );
-    assert_eq!(news[1], ["Going osd: 5 of 6 on v18.2.2; waits for osd.5"]);
+    assert_eq!(news[1], ["Going osd: 5 of 6 on v18.2.2; waiting for osd.5"]);
     assert_eq!(news[2], ["Done osd: 6 of 6 on v18.2.2"]);
     // Between two OSDs it waits for the data.
     half.misplaced(500);
@@ -128,7 +128,7 @@ fn a_node_goes_and_comes_back() {
     assert!(news[2][0].starts_with("Done daemons: "), "{news:#?}");
     let node = course.legs.iter().find(|leg| leg.stage.object.as_deref() == Some("birch-w2")).unwrap();
     assert_eq!(node.took, Some(SignedDuration::from_secs(150)), "the node told since when it was away");
-    // A node without a daemon of Ceph is somebody else's.
+    // A node without a daemon of Ceph is someone else's.
     let mut other = World::healthy();
     let used: Vec<String> = other
         .tree

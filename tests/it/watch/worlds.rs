@@ -1,4 +1,4 @@
-//! A healthy cluster, taken back to an earlier moment of its life.
+//! A healthy cluster, rolled back to an earlier moment of its life.
 
 use jiff::{SignedDuration, Timestamp};
 use rookdoctor::facts::Source;

@@ -22,6 +22,6 @@ expect:
     - code: CSI006
       id: "CSI006/CSINode/birch-w1#rook-ceph.rbd.csi.ceph.com"
       severity: critical
-      says: ["DaemonSet rook-ceph/csi-rbdplugin does not tolerate the taint example.com/batch=only:NoSchedule", "CSI_PLUGIN_TOLERATIONS", "# or, if nobody needs the taint: kubectl taint node birch-w1 example.com/batch:NoSchedule-"]
+      says: ["DaemonSet rook-ceph/csi-rbdplugin does not tolerate the taint example.com/batch=only:NoSchedule", "CSI_PLUGIN_TOLERATIONS", "# or, if the taint is not needed: kubectl taint node birch-w1 example.com/batch:NoSchedule-"]
   roots: [CSI006]
   below: {CSI011: CSI006}

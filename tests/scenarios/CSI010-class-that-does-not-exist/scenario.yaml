@@ -10,5 +10,5 @@ add:
         status: {phase: Pending}
 expect:
   finds:
-    - {code: CSI010, severity: warning, says: ["by a copy of rook-ceph-block", "StorageClass openebs-hostpath does not exist", "rook-ceph-block"]}
+    - {code: CSI010, severity: warning, says: ["with a copy of rook-ceph-block", "StorageClass openebs-hostpath does not exist", "rook-ceph-block"]}
   roots: [CSI010]

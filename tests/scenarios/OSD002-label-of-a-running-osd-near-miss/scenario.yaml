@@ -12,6 +12,6 @@ write:
     2024-07-09T07:19:41.241309207Z 2024-07-09 07:19:41.241309 D | exec: Running command: stdbuf -oL ceph-volume raw prepare --bluestore --data /dev/sdd
   namespaces/rook-ceph/pods/rook-ceph-osd-prepare-birch-w2-jmns8/provision/provision/logs/current.log: |
     2024-07-09T07:19:45.882408955Z 2024-07-09 07:19:45.882408 I | cephosd: skipping device "sdd", detected an existing OSD. UUID=e3e70682-c209-4cac-a29f-6fbed82c07cd
-    2024-07-09T07:19:46.882408955Z 2024-07-09 07:19:46.882408 I | cephosd: 2 ceph-volume raw osd devices configured on this node
+    2024-07-09T07:19:46.882408955Z 2024-07-09 07:19:46.882408 I | cephosd: 0 ceph-volume raw osd devices configured on this node
 expect:
   silent: [OSD002]

@@ -13,4 +13,4 @@ patch:
     /status/containerStatuses/0/restartCount: 1
     /status/containerStatuses/0/lastState: {terminated: {exitCode: 137, reason: Error, startedAt: "2024-07-09T07:19:10Z", finishedAt: "2024-07-09T07:40:00Z"}}
 expect:
-  below: {OSD010: MON002}
+  roots: [MON002, OSD010]

@@ -27,7 +27,7 @@ expect:
     id: OSD016/PersistentVolumeClaim/apps/data-secret
     severity: critical
     says:
-    - 'gives no key for encrypted volumes: apps/data-secret'
+    - 'returns no key for encrypted volumes: apps/data-secret'
     - not authorized
   below:
     CSI010: OSD016

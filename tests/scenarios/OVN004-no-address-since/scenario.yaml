@@ -15,7 +15,7 @@ expect:
     severity: critical
     says:
     - "# if there is still no leader"
-    - nobody leads
+    - has no leader
     - no address allocated to pod
   roots:
   - OVN004

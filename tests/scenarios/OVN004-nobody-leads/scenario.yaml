@@ -6,4 +6,4 @@ patch:
     set: {/spec/renewTime: "2026-02-17T13:05:42.907550Z"}
 expect:
   finds:
-    - {code: OVN004, severity: critical, says: [nobody leads]}
+    - {code: OVN004, severity: critical, says: [has no leader]}

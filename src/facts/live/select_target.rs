@@ -10,10 +10,10 @@ use futures::stream::{FuturesUnordered, StreamExt};
 use serde::Deserialize;
 
 use super::Live;
+use super::ceph_exec::{CephExec, JSON, WAY};
 use super::exec::{Container, Ran};
-use super::ladder::{JSON, Ladder, WAY};
-use super::rungs::{Rung, ceph};
-use super::several::{Asked, TOGETHER, Told};
+use super::exec_targets::{Rung, ceph};
+use super::several::{PendingOutput, QueuedCommand, TOGETHER};
 use crate::facts::tables::{self, NodeRow, PodRow};
 use crate::facts::{CephCommand, Cluster, Why, kinds};
 
@@ -37,18 +37,18 @@ pub(super) struct Way {
 }
 
 /// The way that answered.
-pub(super) struct Found {
+pub(super) struct Selected {
     pub way: Way,
     /// What the probe said, and whether a mgr is active.
     pub status: Vec<u8>,
     pub mgr: bool,
     /// What the probe took along.
-    along: Mutex<Vec<(Vec<String>, Told)>>,
+    along: Mutex<Vec<(Vec<String>, PendingOutput)>>,
 }
 
-impl Found {
+impl Selected {
     /// What will be left behind by a command that the probe took along.
-    pub fn take(&self, line: &[String]) -> Option<Told> {
+    pub fn take(&self, line: &[String]) -> Option<PendingOutput> {
         let mut along = self.along.lock().unwrap_or_else(PoisonError::into_inner);
         let at = along.iter().position(|(one, _)| one == line)?;
         Some(along.swap_remove(at).1)
@@ -57,13 +57,13 @@ impl Found {
 
 /// What came of trying the rungs.
 #[derive(Default)]
-pub(super) struct Climb {
-    pub found: Option<Found>,
+pub(super) struct TargetSelection {
+    pub found: Option<Selected>,
     tried: Vec<(Rung, String)>,
     why: Option<Why>,
 }
 
-impl Climb {
+impl TargetSelection {
     fn note(&mut self, rung: Rung, pod: &str, why: Why) {
         let text = if pod.is_empty() { why.to_string() } else { format!("{pod}: {why}") };
         self.tried.push((rung, text));
@@ -103,17 +103,17 @@ impl Climb {
 
 /// What one step brought.
 enum Step {
-    /// The pods of a rung: first those on nodes that are well.
+    /// The pods of a rung: first those on nodes that are healthy.
     Looked(Rung, Result<[Vec<Way>; 2], Why>),
     /// And whether it was Ceph that was silent.
-    Probed(Way, Result<Found, Why>, bool),
+    Probed(Way, Result<Selected, Why>, bool),
 }
 
 impl Live {
     /// Tries the rungs in their order, within a third of the time of the whole run.
-    pub(super) async fn climb(&self, cluster: &Cluster, ladder: &Ladder) -> Climb {
+    pub(super) async fn climb(&self, cluster: &Cluster, ladder: &CephExec) -> TargetSelection {
         let end = Instant::now() + self.limits.run / 3;
-        let mut climb = Climb::default();
+        let mut climb = TargetSelection::default();
         if !self.api.runs_commands {
             climb.why = Some(Why::no_commands());
             return climb;
@@ -209,9 +209,9 @@ impl Live {
         let status = ceph(CephCommand::Status.words(), JSON, PROBE_CONNECT, PROBE_LIMIT);
         let lines = [vec![status.clone()], along].concat();
         let lines = lines.into_iter().take(if self.api.joins() { TOGETHER } else { 1 });
-        let (asked, told): (Vec<Asked>, Vec<_>) = lines
+        let (asked, told): (Vec<QueuedCommand>, Vec<_>) = lines
             .map(|line| {
-                let (asked, told) = Asked::new(way.rung.command(cluster, line.clone()));
+                let (asked, told) = QueuedCommand::new(way.rung.command(cluster, line.clone()));
                 (asked, (line, told))
             })
             .unzip();
@@ -223,7 +223,7 @@ impl Live {
         let is_silent = ran.as_ref().is_ok_and(Ran::timed_out);
         let found = ran.and_then(Ran::succeeded).and_then(|status| {
             let mgr = mgr_available(&status)?;
-            Ok(Found { way: way.clone(), status, mgr, along: Mutex::new(along.collect()) })
+            Ok(Selected { way: way.clone(), status, mgr, along: Mutex::new(along.collect()) })
         });
         Step::Probed(way, found, is_silent)
     }
@@ -254,7 +254,7 @@ mod tests {
 
     #[test]
     fn the_weightiest_reason_stands_for_all() {
-        let mut climb = Climb::default();
+        let mut climb = TargetSelection::default();
         climb.note(Rung::Toolbox, "", Why::Unreachable("no running pod".into()));
         assert_eq!(climb.why(), Why::Unreachable("toolbox: unreachable: no running pod".into()));
         climb.note(Rung::Operator, "op-1", Why::Timeout);

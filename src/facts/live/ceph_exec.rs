@@ -6,10 +6,10 @@ use std::time::Duration;
 use tokio::sync::OnceCell;
 
 use super::Live;
-use super::climb::{Climb, Found, Way};
 use super::exec::{Container, Ran};
-use super::rungs::{TIMEOUT, ceph};
-use super::several::{Asked, TOGETHER, Told};
+use super::exec_targets::{TIMEOUT, ceph};
+use super::select_target::{Selected, TargetSelection, Way};
+use super::several::{PendingOutput, QueuedCommand, TOGETHER};
 use crate::facts::{CephCommand, Cluster, Why, redact};
 
 const CONNECT: u32 = 10;
@@ -23,15 +23,15 @@ const NO_MGR: &str = "no active mgr answers this command";
 
 /// The way to the Ceph of one cluster, and what waits for it.
 #[derive(Default)]
-pub(super) struct Ladder {
-    pub climb: OnceCell<Climb>,
+pub(super) struct CephExec {
+    pub climb: OnceCell<TargetSelection>,
     /// What can be asked of any Ceph that answers: the probe takes it along.
     wanted: Mutex<Vec<Vec<String>>>,
     /// What goes to the container next.
-    next: Mutex<Vec<Asked>>,
+    next: Mutex<Vec<QueuedCommand>>,
 }
 
-impl Ladder {
+impl CephExec {
     pub fn wanted(&self) -> Vec<Vec<String>> {
         lock(&self.wanted).clone()
     }
@@ -82,7 +82,7 @@ impl Live {
         let told = match found.take(&line) {
             Some(told) => told,
             None => {
-                let (asked, told) = Asked::new(found.way.rung.command(&cluster, line.clone()));
+                let (asked, told) = QueuedCommand::new(found.way.rung.command(&cluster, line.clone()));
                 lock(&ladder.next).push(asked);
                 // Whoever asks at the same time does so before this goes on.
                 tokio::task::yield_now().await;
@@ -100,13 +100,13 @@ impl Live {
         let (cluster, ladder) = (self.cluster(ns), self.ladder_of(ns));
         let found = self.found(&cluster, &ladder, needs_mgr).await?;
         let line = ceph(words, form, CONNECT, LIMIT);
-        let (asked, told) = Asked::new(found.way.rung.command(&cluster, line.clone()));
+        let (asked, told) = QueuedCommand::new(found.way.rung.command(&cluster, line.clone()));
         self.start(&found.way.at, vec![asked]);
         self.ended(&cluster, &found.way, &line, told, LIMIT).await
     }
 
     /// The way to Ceph, which is looked for once.
-    async fn found<'l>(&self, cluster: &Cluster, ladder: &'l Ladder, needs_mgr: bool) -> Result<&'l Found, Why> {
+    async fn found<'l>(&self, cluster: &Cluster, ladder: &'l CephExec, needs_mgr: bool) -> Result<&'l Selected, Why> {
         let climb = ladder.climb.get_or_init(|| self.climb(cluster, ladder)).await;
         match &climb.found {
             None => Err(climb.why()),
@@ -116,7 +116,7 @@ impl Live {
     }
 
     /// Starts commands in a container.
-    pub(super) fn start(&self, at: &Container, asked: Vec<Asked>) {
+    pub(super) fn start(&self, at: &Container, asked: Vec<QueuedCommand>) {
         if !asked.is_empty() {
             self.api.run_several(at, asked, self.limit(LIMIT));
         }
@@ -129,7 +129,7 @@ impl Live {
         cluster: &Cluster,
         way: &Way,
         line: &[String],
-        told: Told,
+        told: PendingOutput,
         seconds: u32,
     ) -> Result<Ran, Why> {
         let ran = told.await.unwrap_or(Err(Why::Timeout));
@@ -159,7 +159,7 @@ impl Live {
         (Duration::from_secs(seconds.into()) + WAY).min(self.limits.run)
     }
 
-    pub(super) fn ladder_of(&self, ns: &str) -> Arc<Ladder> {
+    pub(super) fn ladder_of(&self, ns: &str) -> Arc<CephExec> {
         Arc::clone(lock(&self.ladders).entry(ns.to_owned()).or_default())
     }
 }

@@ -1,4 +1,4 @@
-//! What is said of OSDs that are not well, and what to do.
+//! What is said of OSDs that are not healthy, and what to do.
 
 use std::collections::BTreeSet;
 
@@ -11,7 +11,7 @@ use crate::objects::kube::Deployment;
 use crate::say;
 use crate::shell::Command;
 
-/// Somebody works on the node: its OSDs come back when it may take pods again.
+/// Someone works on the node: its OSDs come back when it may take pods again.
 pub(super) fn while_cordoned(finding: Finding, host: &str) -> Finding {
     let remedy =
         Remedy::guided(say!("when the work on {} is done, uncordon it; the OSDs then come back on their own", host))

@@ -1,4 +1,4 @@
-//! Options that somebody has changed, and that lead to what Ceph complains of. Which these are stands in
+//! Options that someone has changed, and that lead to what Ceph complains of. Which these are stands in
 //! `knowledge/ceph/options.yaml`.
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -27,7 +27,7 @@ const SHOWN: usize = 4;
 enum By {
     /// `spec.cephConfig` of the CephCluster.
     Cluster,
-    /// Somebody with `ceph config set`, or an OSD that measured its disk.
+    /// Someone with `ceph config set`, or an OSD that measured its disk.
     Ceph,
     /// The ConfigMap [`OVERRIDE`].
     File,

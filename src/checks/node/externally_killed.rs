@@ -1,4 +1,4 @@
-//! Pods that somebody kills as a whole: not the kubelet, which ends one container after its probe, and not the kernel at a
+//! Pods that someone kills as a whole: not the kubelet, which ends one container after its probe, and not the kernel at a
 //! limit, which calls it OOMKilled.
 
 use std::collections::BTreeMap;

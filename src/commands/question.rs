@@ -44,7 +44,7 @@ pub(super) struct Question {
 }
 
 /// What came of it: a report of each diagnosis.
-pub(super) struct Asked {
+pub(super) struct Diagnosed {
     pub diagnoses: Vec<Diagnosis>,
     pub reports: Vec<Report>,
 }
@@ -66,14 +66,14 @@ impl Question {
     }
 
     /// Asks a cluster that was opened since then: connecting is part of the time that the user gave.
-    pub async fn ask(&self, opened: &Opened, started: Instant, progress: &Progress) -> Result<Asked, Failed> {
+    pub async fn ask(&self, opened: &Opened, started: Instant, progress: &Progress) -> Result<Diagnosed, Failed> {
         let asked = self.ask_whatever_is_there(opened, started, progress).await;
         is_there(&self.scope, &asked.diagnoses)?;
         Ok(asked)
     }
 
     /// The same where a CephCluster of another name than the one that was asked for is no mistake.
-    pub async fn ask_whatever_is_there(&self, opened: &Opened, started: Instant, progress: &Progress) -> Asked {
+    pub async fn ask_whatever_is_there(&self, opened: &Opened, started: Instant, progress: &Progress) -> Diagnosed {
         let mut scope = self.scope.clone();
         scope.timeout = scope.timeout.saturating_sub(started.elapsed()).max(Duration::from_secs(1));
         if let Some(namespace) = &opened.namespace {
@@ -108,7 +108,7 @@ impl Question {
                 .aimed(&aim)
         };
         let reports = diagnoses.iter().map(report).collect();
-        Asked { diagnoses, reports }
+        Diagnosed { diagnoses, reports }
     }
 }
 

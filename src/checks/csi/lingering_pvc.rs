@@ -14,14 +14,14 @@ use crate::shell::Command;
 
 /// A pod that ends may take some minutes.
 const ENDING: SignedDuration = SignedDuration::from_mins(15);
-/// Who deletes a claim before its pods mostly deletes them as well.
+/// Who deletes a PVC before its pods mostly deletes them as well.
 const IN_USE: SignedDuration = SignedDuration::from_hours(1);
-/// Kubernetes takes it off when no pod refers to the claim any more, not even one that has ended.
+/// Kubernetes takes it off when no pod refers to the PVC any more, not even one that has ended.
 const BY_PODS: &str = "kubernetes.io/pvc-protection";
 /// The snapshot controller takes it off when the snapshot is made.
 const BY_SNAPSHOTS: &str = "snapshot.storage.kubernetes.io/pvc-as-source-protection";
 
-/// The pods that refer to a claim.
+/// The pods that refer to a PVC.
 #[derive(Default)]
 struct Keepers<'s> {
     ended: Vec<&'s Pod>,
@@ -44,7 +44,7 @@ impl<'s> Keepers<'s> {
     }
 }
 
-/// Of the volumes of Ceph that were deleted and live on as long as their claim does, and of the claims that were.
+/// Of the volumes of Ceph that were deleted and live on as long as their claim does, and of the PVCs that were.
 pub(super) fn findings(
     facts: &Facts<'_>,
     is_ceph: impl Fn(&str) -> bool,
@@ -52,7 +52,7 @@ pub(super) fn findings(
 ) -> Result<Vec<Finding>, Gap> {
     let (rows, volumes) = both(facts.claims(), facts.volumes())?;
     let is_deleted = |status: &str, class: &str| status == "Terminating" && is_ceph(class);
-    // A row does not tell the namespace of a claim, that of its volume does.
+    // A row does not tell the namespace of a PVC, that of its volume does.
     let of_claims = rows.iter().filter(|row| is_deleted(&row.status, &row.storage_class));
     let of_claims = of_claims.filter_map(|row| volumes.iter().find(|volume| volume.name == row.volume));
     let claims = facts.each(of_claims, |facts, volume| {

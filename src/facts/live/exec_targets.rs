@@ -73,7 +73,7 @@ impl Rung {
 pub(super) const TIMEOUT: &str = "timeout";
 
 /// `timeout 20 ceph osd tree --connect-timeout 10 --format json`: with no active mgr, or no quorum, a command
-/// without limits hangs in the container for ever.
+/// without limits hangs in the container forever.
 pub(super) fn ceph(words: &[&str], form: &str, connect: u32, limit: u32) -> Vec<String> {
     let (connect, limit) = (connect.to_string(), limit.to_string());
     let ends = ["--connect-timeout", &connect, "--format", form];
@@ -82,7 +82,7 @@ pub(super) fn ceph(words: &[&str], form: &str, connect: u32, limit: u32) -> Vec<
 
 #[cfg(test)]
 mod tests {
-    use super::super::ladder::JSON;
+    use super::super::ceph_exec::JSON;
     use super::*;
 
     fn cluster(external: bool) -> Cluster {

@@ -4,7 +4,7 @@ use std::net::IpAddr;
 
 use ipnet::IpNet;
 
-use super::sayings::Saying;
+use super::observations::Observation;
 use crate::check::{ObjectRef, Remedy, Text};
 use crate::facts::{Facts, Gap, Select, Settled};
 use crate::objects::kube::{NetworkPolicy, PolicyRule};
@@ -31,9 +31,9 @@ fn admits(rule: &PolicyRule, api: IpAddr) -> bool {
 }
 
 /// The policy that forbids it, and what lets the pod through.
-pub(super) fn behind(facts: &Facts<'_>, saying: &Saying) -> Result<Option<(Text, Remedy)>, Gap> {
-    let Some(api) = unanswered(&saying.evidence.excerpt) else { return Ok(None) };
-    let Some(pod) = saying.pod(facts) else { return Ok(None) };
+pub(super) fn behind(facts: &Facts<'_>, observation: &Observation) -> Result<Option<(Text, Remedy)>, Gap> {
+    let Some(api) = unanswered(&observation.evidence.excerpt) else { return Ok(None) };
+    let Some(pod) = observation.pod(facts) else { return Ok(None) };
     let ns = &pod.metadata.namespace;
     let Ok(policies) = facts.list::<NetworkPolicy>(Some(ns), Select::all()).settled()? else { return Ok(None) };
     let governs = |it: &&NetworkPolicy| {

@@ -84,12 +84,12 @@ impl Source for Nowhere {
 }
 
 /// A source as it would answer if these objects were applied.
-pub struct Laid<'s> {
+pub struct Overlay<'s> {
     under: &'s dyn Source,
     objects: Vec<(Kind, &'s Value)>,
 }
 
-impl<'s> Laid<'s> {
+impl<'s> Overlay<'s> {
     /// Objects of kinds that no check reads change nothing.
     pub fn new(under: &'s dyn Source, objects: impl IntoIterator<Item = (Kind, &'s Value)>) -> Self {
         Self { under, objects: objects.into_iter().collect() }
@@ -146,7 +146,7 @@ impl<'s> Laid<'s> {
     }
 }
 
-impl Source for Laid<'_> {
+impl Source for Overlay<'_> {
     fn fetch<'a>(&'a self, fact: &'a Fact) -> BoxFuture<'a, Result<Reading, Why>> {
         async move {
             let answer = match fact {

@@ -18,7 +18,7 @@ use crate::objects::kube::{ContainerStatus, DaemonSet, Deployment, Event, Pod, c
 use crate::products::ceph_csi::MANAGER;
 
 /// A message, and where it was found.
-pub(super) struct Saying {
+pub(super) struct Observation {
     pub evidence: Evidence,
     pub proximity: Proximity,
     /// The container whose status it is.
@@ -51,7 +51,7 @@ const RESTLESS: SignedDuration = SignedDuration::from_hours(2);
 /// By this name in `in`, a fact counts only for the last line of a container that hangs.
 const HANGS: &str = "hangs";
 
-impl Saying {
+impl Observation {
     pub fn of(evidence: &Evidence) -> Self {
         Self {
             evidence: evidence.clone(),
@@ -93,15 +93,15 @@ impl Saying {
 }
 
 /// Everything current that is said about the objects of a finding.
-pub(super) fn about(facts: &Facts<'_>, check: &Check, finding: &Finding) -> Result<Vec<Saying>, Gap> {
+pub(super) fn about(facts: &Facts<'_>, check: &Check, finding: &Finding) -> Result<Vec<Observation>, Gap> {
     let objects = &finding.objects;
     let is_new = |at: usize| objects[..at].iter().filter(|other| other.kind == objects[at].kind).count() < OBJECTS;
     let looked_at = (0..objects.len()).filter(|at| is_new(*at)).take(AT_MOST).map(|at| {
         let mut said = about_object(facts, &objects[at])?;
         if objects[at].kind == "CephCluster" {
-            said.retain(|saying| related::concerns_cluster(check, finding, saying.text()));
+            said.retain(|observation| related::concerns_cluster(check, finding, observation.text()));
         }
-        said.into_iter().map(|saying| scheduler::applied(facts, saying)).collect()
+        said.into_iter().map(|observation| scheduler::applied(facts, observation)).collect()
     });
     // What a volume needs on a node its plugin there does.
     let node = finding.at.iter().find_map(|place| place.as_node());
@@ -110,7 +110,7 @@ pub(super) fn about(facts: &Facts<'_>, check: &Check, finding: &Finding) -> Resu
     gather(looked_at.chain(on_node))
 }
 
-fn about_object(facts: &Facts<'_>, object: &ObjectRef) -> Result<Vec<Saying>, Gap> {
+fn about_object(facts: &Facts<'_>, object: &ObjectRef) -> Result<Vec<Observation>, Gap> {
     let (ns, name) = (object.namespace.as_str(), object.name.as_str());
     let said = match object.kind.as_str() {
         "Pod" => of_pod(facts, ns, name),
@@ -121,7 +121,7 @@ fn about_object(facts: &Facts<'_>, object: &ObjectRef) -> Result<Vec<Saying>, Ga
                 let failure =
                     failure.map(|it| Evidence::field(object, "status.conditions[ReplicaFailure]", &it.message));
                 let pods = of_pods(facts, ns, &labels(&deployment.spec.selector.match_labels));
-                gather([pods, Ok(failure.iter().map(Saying::of).collect())])
+                gather([pods, Ok(failure.iter().map(Observation::of).collect())])
             }
             None => Ok(Vec::new()),
         },
@@ -141,7 +141,7 @@ fn about_object(facts: &Facts<'_>, object: &ObjectRef) -> Result<Vec<Saying>, Ga
 }
 
 /// Everything that could be read; what could not be says nothing. Wants are collected, so that all is read at once.
-pub(super) fn gather(parts: impl IntoIterator<Item = Result<Vec<Saying>, Gap>>) -> Result<Vec<Saying>, Gap> {
+pub(super) fn gather(parts: impl IntoIterator<Item = Result<Vec<Observation>, Gap>>) -> Result<Vec<Observation>, Gap> {
     let (mut said, mut wanted) = (Vec::new(), BTreeSet::new());
     for part in parts {
         match part {
@@ -157,20 +157,20 @@ pub(super) fn labels(labels: &std::collections::BTreeMap<String, String>) -> Str
     labels.iter().map(|(key, value)| format!("{key}={value}")).collect::<Vec<_>>().join(",")
 }
 
-/// Of the pods that are not well.
-fn of_pods(facts: &Facts<'_>, ns: &str, labels: &str) -> Result<Vec<Saying>, Gap> {
+/// Of the pods that are not healthy.
+fn of_pods(facts: &Facts<'_>, ns: &str, labels: &str) -> Result<Vec<Observation>, Gap> {
     let rows = facts.pods_where(ns, labels)?;
     let ill = rows.iter().filter(|row| !row.is_well() && !row.is_replaced()).take(PODS);
     gather(ill.map(|row| of_pod(facts, ns, &row.name)))
 }
 
-pub(super) fn of_pod(facts: &Facts<'_>, ns: &str, name: &str) -> Result<Vec<Saying>, Gap> {
+pub(super) fn of_pod(facts: &Facts<'_>, ns: &str, name: &str) -> Result<Vec<Observation>, Gap> {
     let pod = facts.pod(ns, name)?;
     let object = ObjectRef::of::<Pod>(&pod.metadata);
     // Conditions outlive the Events.
     let unplaced =
         unschedulable(pod).map(|it| Evidence::field(&object, "status.conditions[PodScheduled]", &it.message));
-    let mut said = Vec::from_iter(unplaced.iter().map(Saying::of));
+    let mut said = Vec::from_iter(unplaced.iter().map(Observation::of));
     for status in pod.statuses() {
         let field = format!("container {}", status.name);
         let waits = status.state.waiting.as_ref().filter(|waiting| waiting.reason != "CrashLoopBackOff");
@@ -188,7 +188,7 @@ pub(super) fn of_pod(facts: &Facts<'_>, ns: &str, name: &str) -> Result<Vec<Sayi
             let misses = mounted::behind(pod, &status.name, &line.text);
             let is_aside = failed.is_some_and(|failed| at < failed) && is_routine(&line.text);
             let is_last = at + 1 == log.lines.len();
-            Saying { misses, is_aside, is_last, ..Saying::of(&Evidence::log(ns, name, &status.name, line)) }
+            Observation { misses, is_aside, is_last, ..Observation::of(&Evidence::log(ns, name, &status.name, line)) }
         });
         Ok(said.collect())
     });
@@ -199,12 +199,12 @@ pub(super) fn of_pod(facts: &Facts<'_>, ns: &str, name: &str) -> Result<Vec<Sayi
     let refused = pod.statuses().filter(waits).map(|status| {
         let is_error = |text: &str| refusal(text).is_some() || (is_fault(text) && has_had_time(facts, pod));
         let refused = lately(facts.log(ns, name, &status.name)?).filter(|line| is_error(&line.text));
-        Ok(refused.map(|line| Saying::of(&Evidence::log(ns, name, &status.name, line))).collect())
+        Ok(refused.map(|line| Observation::of(&Evidence::log(ns, name, &status.name, line))).collect())
     });
     let is_waiting = pod.status.container_statuses.iter().any(|status| waits(&status)) && has_had_time(facts, pod);
     let steps = pod.status.init_container_statuses.iter().filter(|_| is_waiting).map(|status| {
         let log = facts.log(ns, name, &status.name)?;
-        Ok(log.lines.iter().map(|line| Saying::of(&Evidence::log(ns, name, &status.name, line))).collect())
+        Ok(log.lines.iter().map(|line| Observation::of(&Evidence::log(ns, name, &status.name, line))).collect())
     });
     let hanging = pod
         .status
@@ -238,8 +238,8 @@ fn is_an_application(facts: &Facts<'_>, pod: &Pod) -> bool {
     !is_ours && pod.spec.volumes.iter().any(|volume| !volume.persistent_volume_claim.claim_name.is_empty())
 }
 
-fn said_by(container: &str, object: &ObjectRef, field: &str, words: String) -> Saying {
-    Saying { container: Some(container.to_owned()), ..Saying::of(&Evidence::field(object, field, words)) }
+fn said_by(container: &str, object: &ObjectRef, field: &str, words: String) -> Observation {
+    Observation { container: Some(container.to_owned()), ..Observation::of(&Evidence::field(object, field, words)) }
 }
 
 /// The log of the run that ended.
@@ -253,7 +253,7 @@ fn last_run<'s>(facts: &Facts<'s>, ns: &str, pod: &str, status: &ContainerStatus
     }
 }
 
-fn events_of(facts: &Facts<'_>, object: &ObjectRef) -> Result<Vec<Saying>, Gap> {
+fn events_of(facts: &Facts<'_>, object: &ObjectRef) -> Result<Vec<Observation>, Gap> {
     if object.namespace.is_empty() {
         return Ok(Vec::new());
     }
@@ -263,7 +263,7 @@ fn events_of(facts: &Facts<'_>, object: &ObjectRef) -> Result<Vec<Saying>, Gap> 
     let about = about.filter(|event| event.reason != "BackOff");
     gather(about.map(|event| {
         let is_current = of_event(facts, event)? == Activity::Current;
-        Ok(is_current.then(|| Saying::of(&Evidence::event(event))).into_iter().collect())
+        Ok(is_current.then(|| Observation::of(&Evidence::event(event))).into_iter().collect())
     }))
 }
 
@@ -274,8 +274,8 @@ pub(super) fn lately(log: &Log) -> impl Iterator<Item = &LogLine> {
     log.lines.iter().filter(is_new)
 }
 
-/// What the sidecars of a driver's controller said lately: they owe it to a claim that it is made, attached and grows.
-pub(super) fn of_controller(facts: &Facts<'_>, driver: &str) -> Result<Vec<Saying>, Gap> {
+/// What the sidecars of a driver's controller said lately: they owe it to a PVC that it is made, attached and grows.
+pub(super) fn of_controller(facts: &Facts<'_>, driver: &str) -> Result<Vec<Observation>, Gap> {
     const SIDECARS: &[&str] = &["csi-provisioner", "csi-attacher", "csi-resizer", "csi-snapshotter"];
     let (plugins, rows) = both(plugins(facts), facts.csi_pods())?;
     let controllers = plugins.iter().filter(|plugin| plugin.is_controller() && plugin.driver() == driver);
@@ -285,12 +285,12 @@ pub(super) fn of_controller(facts: &Facts<'_>, driver: &str) -> Result<Vec<Sayin
         let log = facts.log(&row.ns, &row.name, container)?;
         let is_refused = |text: &str| text.starts_with('W') && text.contains("is forbidden");
         let faults = lately(log).filter(|line| line.text.starts_with(['E', 'F']) || is_refused(&line.text));
-        Ok(faults.map(|line| Saying::of(&Evidence::log(&row.ns, &row.name, container, line))).collect())
+        Ok(faults.map(|line| Observation::of(&Evidence::log(&row.ns, &row.name, container, line))).collect())
     }))
 }
 
 /// What the driver's plugin on a node complained of lately.
-fn of_node_plugin(facts: &Facts<'_>, driver: &str, node: &str) -> Result<Vec<Saying>, Gap> {
+fn of_node_plugin(facts: &Facts<'_>, driver: &str, node: &str) -> Result<Vec<Observation>, Gap> {
     let (plugins, rows) = both(plugins(facts), facts.csi_pods())?;
     let plugin = plugins.iter().find(|plugin| plugin.is_node_plugin() && plugin.driver() == driver);
     let row = plugin.and_then(|plugin| rows.iter().find(|row| row.node == node && plugin.owns(row)));
@@ -301,22 +301,22 @@ fn of_node_plugin(facts: &Facts<'_>, driver: &str, node: &str) -> Result<Vec<Say
     let (Some(row), Some(container)) = (row, container) else { return Ok(Vec::new()) };
     let log = facts.log(&row.ns, &row.name, &container.name)?;
     let faults = lately(log).filter(|line| line.text.starts_with(['E', 'F', 'W']));
-    Ok(faults.map(|line| Saying::of(&Evidence::log(&row.ns, &row.name, &container.name, line))).collect())
+    Ok(faults.map(|line| Observation::of(&Evidence::log(&row.ns, &row.name, &container.name, line))).collect())
 }
 
 /// What the ceph-csi-operator complained of lately, where it is there: it deploys the drivers.
-fn of_csi_operator(facts: &Facts<'_>) -> Result<Vec<Saying>, Gap> {
+fn of_csi_operator(facts: &Facts<'_>) -> Result<Vec<Observation>, Gap> {
     let rows = facts.csi_pods()?.iter().filter(|row| row.is_of_deployment(MANAGER) && !row.is_replaced());
     gather(rows.take(PODS).map(|row| {
         let log = facts.log(&row.ns, &row.name, "manager")?;
         let faults = lately(log).filter(|line| line.text.starts_with('E') || line.text.contains("ERROR"));
-        Ok(faults.map(|line| Saying::of(&Evidence::log(&row.ns, &row.name, "manager", line))).collect())
+        Ok(faults.map(|line| Observation::of(&Evidence::log(&row.ns, &row.name, "manager", line))).collect())
     }))
 }
 
 /// What the operator still says about a resource of Rook, about a driver, or about anything that it makes. Of a Deployment it
 /// speaks when it comes to it, which may be long ago.
-fn of_operator(facts: &Facts<'_>, object: &ObjectRef) -> Result<Vec<Saying>, Gap> {
+fn of_operator(facts: &Facts<'_>, object: &ObjectRef) -> Result<Vec<Observation>, Gap> {
     let (names, always) = match object.kind.as_str() {
         "CephCluster" => (vec![String::new()], false),
         "CSIDriver" => (vec!["csi".to_owned()], false),
@@ -330,8 +330,8 @@ fn of_operator(facts: &Facts<'_>, object: &ObjectRef) -> Result<Vec<Saying>, Gap
     let said = faults.filter(|line| names.iter().any(|name| name.is_empty() || related::has_word(&line.text, name)));
     let ns = &facts.cluster()?.operator_ns;
     let said = OperatorLog::new(facts, log).current(facts, said)?;
-    let saying = |line| Saying::of(&Evidence::log(ns, &pod.name, OPERATOR, line)).at(Proximity::Operator);
-    Ok(said.into_iter().map(saying).collect())
+    let observation = |line| Observation::of(&Evidence::log(ns, &pod.name, OPERATOR, line)).at(Proximity::Operator);
+    Ok(said.into_iter().map(observation).collect())
 }
 
 /// `rook-ceph-osd-3` is `OSD 3` and `osd.3`, too.
