@@ -79,9 +79,12 @@ pub(super) fn shortened(command: Command) -> Command {
 }
 
 fn groups(command: &Command) -> String {
+    const INDENT: usize = 14;
+    let width = textwrap::termwidth().clamp(40, 100) - INDENT;
     let (header, literal) = (command.get_styles().get_header(), command.get_styles().get_literal());
     let line = |name: &&str| {
         let about = command.find_subcommand(name)?.get_about()?;
+        let about = textwrap::wrap(&about.to_string(), width).join(&format!("\n{:INDENT$}", ""));
         Some(format!("  {literal}{name:10}{literal:#}  {about}\n"))
     };
     let group = |(title, names): &(&str, &[&str])| {

@@ -89,13 +89,16 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     Ok(Answered::judged(vec![finding]).blind(blind))
 }
 
+/// A pool that its rule cannot place, and how many replicas it can.
+type Unplaceable<'p> = (&'p Pool, usize);
+
 /// All OSDs are up and nothing is copied: the rules of these pools are compared with the OSDs that are in. Beside the
 /// remedy, a pool that does not fit although no OSD is out, and how many replicas do.
 fn at_rest<'p>(
     facts: &Facts<'_>,
     code: &HealthCheck,
     pools: &[&'p Pool],
-) -> Result<(Option<(&'p Pool, usize)>, Remedy), Gap> {
+) -> Result<(Option<Unplaceable<'p>>, Remedy), Gap> {
     let cluster = facts.cluster()?;
     let (tree, rules) = both(optional(facts.osd_tree()), optional(facts.crush_rules()))?;
     let out = tree.into_iter().flat_map(OsdTree::osds).filter(|osd| osd.reweight == 0.0);

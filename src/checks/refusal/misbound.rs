@@ -86,6 +86,7 @@ impl Binding {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::checks::refusal::refusal;
 
     #[test]
     fn a_binding_of_another_namespace_is_found_unless_one_fits() {
