@@ -210,7 +210,7 @@ mod tests {
             (
                 format!(r#"nodes "w3" {user} get resource "nodes" in API group "" at the cluster scope"#),
                 Some((
-                    "get nodes in the cluster",
+                    "get nodes at the cluster scope",
                     "kubectl create clusterrole csi-sa-nodes --verb=get,list,watch --resource=nodes",
                 )),
             ),
@@ -223,7 +223,7 @@ mod tests {
             ),
             (
                 r#"{"error":"User \"system:serviceaccount:a:b\" cannot get resource \"pods\" in API group \"\" at the cluster scope"}"#.to_owned(),
-                Some(("get pods in the cluster", "kubectl create clusterrole b-pods --verb=get,list,watch --resource=pods")),
+                Some(("get pods at the cluster scope", "kubectl create clusterrole b-pods --verb=get,list,watch --resource=pods")),
             ),
             (r#"pods "x" is forbidden: violates PodSecurity "baseline:latest""#.to_owned(), None),
             (format!(r#"x {user} get resource "a;b" in API group "" at the cluster scope"#), None),

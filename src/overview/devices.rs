@@ -192,7 +192,7 @@ mod tests {
             [
                 "nvme0n1 used as osd.3 (DB), which has no pod",
                 "sdb used as osd.3, which has no pod",
-                "sdc empty: waits for the operator's next look at this node",
+                "sdc empty: waiting for the operator's next scan of this node",
                 "sdd holds ext4",
             ]
         );

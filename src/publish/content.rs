@@ -211,7 +211,7 @@ mod tests {
     #[test]
     fn whatever_is_found_fits_and_what_went_is_told_in_its_order() {
         for (roots, evidence, objects, left_out) in
-            [(3, 2, 1, 0), (100, 8, 1, 3), (200, 15, 1, 4), (470, 1, 1, 6), (470, 1, 100, 7), (1500, 1, 1, 8)]
+            [(3, 2, 1, 0), (100, 8, 1, 3), (200, 15, 1, 4), (340, 1, 1, 6), (340, 1, 100, 7), (1500, 1, 1, 8)]
         {
             let document = document(roots, evidence, objects);
             let open: Vec<Root> = document.reports()[0]

@@ -205,7 +205,7 @@ mod tests {
         let told = of_container(&ObjectRef::node("x"), &status);
         let told: Vec<_> = told.iter().map(|it| (it.what.english(), it.bad, it.at.to_string())).collect();
         let (end, back) =
-            ("container osd ended: OOMKilled, exit status 137", "container osd is running again, restart 3");
+            ("container osd terminated: OOMKilled, exit status 137", "container osd is running again, restart 3");
         assert_eq!(
             told,
             [

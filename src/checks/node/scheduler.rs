@@ -72,7 +72,7 @@ mod tests {
                 false,
                 "tolerate",
             ),
-            ("something new", true, "no node"),
+            ("something new", true, "no suitable node"),
         ] {
             assert!(decode(words, any_node).why.english().contains(why), "{words}");
         }

@@ -163,7 +163,7 @@ mod tests {
             (r#"pods "x" is forbidden: violates PodSecurity "baseline:latest""#.to_owned(), None),
         ] {
             let told = refused(&text, ours).map(|it| it.english());
-            let expected = expected.map(|what| format!("the operator's service account may not {what}"));
+            let expected = expected.map(|what| format!("the operator's service account cannot {what}"));
             assert_eq!(told, expected, "{text}");
         }
         for (text, expected) in [

@@ -74,7 +74,8 @@ impl Api {
         let pods: Pods<Pod> = Pods::namespaced(self.client.clone(), &at.ns);
         let params = AttachParams::default().stdin(false).stdout(true).stderr(true);
         let params = params.max_stdout_buf_size(PIPE).max_stderr_buf_size(PIPE).container(at.container.as_str());
-        tracing::debug!(ns = at.ns, pod = at.pod, command = one_line(&command.join(" ")), "exec");
+        let words = || command.iter().map(|word| if word.contains('\n') { "<script>" } else { word });
+        tracing::debug!(ns = at.ns, pod = at.pod, command = ?words().collect::<Vec<_>>(), "exec");
         self.spent.requests.fetch_add(1, Ordering::Relaxed);
         let mut tries = 0;
         loop {

@@ -160,7 +160,8 @@ mod tests {
         assert_eq!(why(json!({})), "");
         assert!(why(json!({"spec": {"replicas": 0}})).contains("scaled it to 0"));
         assert!(
-            why(json!({"metadata": {"annotations": {"osd.rook.io/replace-in-progress": "true"}}})).contains("replaces")
+            why(json!({"metadata": {"annotations": {"osd.rook.io/replace-in-progress": "true"}}}))
+                .contains("is replacing")
         );
         let other = json!({"spec": {"template": {"spec": {"containers": [{"image": "ceph:v19-fix"}]}}}});
         assert!(why(other).contains("ceph:v19-fix"));
