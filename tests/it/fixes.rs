@@ -245,13 +245,13 @@ fn each_case(test: impl Fn(&Case) + Sync) {
 
 #[test]
 fn every_fix_is_planned_as_shown() {
-    let wait = regex::Regex::new("replaces it in [0-9]+ s").unwrap();
+    let wait = regex::Regex::new("will replace it in [0-9]+ s").unwrap();
     each_case(|case| {
         let bed = Bed::healing(case);
         let shown = bed.run(&format!("fix {} --dry-run", case.fix));
         assert_eq!(shown.code, Some(0), "{}: {shown:?}", case.name);
         // How long Rook still waits depends on how fast this runs.
-        let shown = wait.replace(&shown.stdout, "replaces it in … s");
+        let shown = wait.replace(&shown.stdout, "will replace it in … s");
         insta::assert_snapshot!(format!("plan_{}", case.name), shown);
     });
 }

@@ -20,6 +20,11 @@ pub(super) fn while_cordoned(finding: Finding, host: &str) -> Finding {
     Finding { remedy, ..finding }.evidence([line])
 }
 
+/// The pods of a node that is not Ready keep their last status, so `Running` says nothing there.
+pub(super) fn on_lost_node(finding: Finding, osds: &[&Lost<'_>], host: &str) -> Finding {
+    Finding { summary: say!("down on {}: {}", host, names(osds.iter().map(|osd| osd.id))), ..finding }
+}
+
 pub(super) fn summary(sight: &Sight<'_>, osds: &[&Lost<'_>], host: &str) -> Text {
     let host = if host.is_empty() { say!("an unknown host") } else { say!("{}", host) };
     let names = names(osds.iter().map(|osd| osd.id));

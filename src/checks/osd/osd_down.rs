@@ -1,7 +1,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::lost::{Lost, Sight, look};
-use super::lost_findings::{evidence, remedy, scaled_down, summary, while_cordoned};
+use super::lost_findings::{evidence, on_lost_node, remedy, scaled_down, summary, while_cordoned};
 use super::{deployed, deployment, networks, unanswered};
 use crate::check;
 use crate::check::{Answered, Finding, ObjectRef, Place, Severity};
@@ -55,16 +55,22 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     // A cordoned node changes the advice, never the fault.
     // A process that runs and is not heard points at the network between the daemons.
     let (networks, nodes) = both(networks(facts, &["public", "cluster"]), facts.nodes().settled())?;
-    let cordoned = nodes.into_iter().flatten().filter(|node| node.is_cordoned() && node.is_ready());
+    let nodes = nodes.unwrap_or_default();
+    let cordoned = nodes.iter().filter(|node| node.is_cordoned() && node.is_ready());
     let cordoned: BTreeSet<&str> = cordoned.map(|node| node.name.as_str()).collect();
     let planned = in_maintenance(facts)?;
     let groups = together(&sight);
     let mut findings = Vec::new();
     for osds in &groups {
         let found = finding(cluster, &networks, &sight, osds, severity);
-        let found = unanswered::explain(facts, osds, &sight.pods, found)?;
-        let found = scaled_down(facts, osds, found)?;
         let host = osds.first().map_or("", |osd| osd.host.as_str());
+        let is_host_lost = nodes.iter().any(|node| node.name == host && !node.is_ready());
+        let found = if is_host_lost && osds.iter().any(|osd| osd.is_unheard()) {
+            on_lost_node(found, osds, host)
+        } else {
+            unanswered::explain(facts, osds, &sight.pods, found)?
+        };
+        let found = scaled_down(facts, osds, found)?;
         // One node at a time is maintenance; a second one that is down meanwhile is not.
         let severity = if planned.contains(host) && groups.len() == 1 { Severity::Info } else { found.severity };
         let found = Finding { severity, ..found };

@@ -37,3 +37,4 @@ no-device-mapper:
   truth: The kernel has no device mapper. Unrelated, mgr modules crash, and old ciphers are allowed.
   roots: [OSD002, CEPH014, CEPH013]
   never: [placement groups of the new pool]
+power-cycle: {truth: 'node2 is powered off, and its pods still show as Running.', roots: [NODE001], confidence: high, never: [although the pod is running]}
