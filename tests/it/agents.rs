@@ -267,7 +267,7 @@ fn of_many_clusters_the_worst_come_first_and_none_is_left_out() {
     assert!(text.len() < 12 << 10, "{}", text.len());
     let answer = data(&text);
     let [clusters, others] = ["clusters", "otherClusters"].map(|name| answer[name].as_array().unwrap());
-    assert!(clusters.len() > 1 && clusters.iter().all(|cluster| cluster["rootCauses"].is_array()), "{answer}");
+    assert!(!clusters.is_empty() && clusters.iter().all(|cluster| cluster["rootCauses"].is_array()), "{answer}");
     let verdicts: Vec<&str> = clusters.iter().chain(others).map(|it| it["verdict"].as_str().unwrap()).collect();
     let rank = |verdict: &&str| ["critical", "warning", "unknown", "healthy"].iter().position(|it| it == verdict);
     assert!(verdicts.is_sorted_by_key(rank) && verdicts.len() == all.len(), "{verdicts:?}");

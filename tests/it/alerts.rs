@@ -194,7 +194,7 @@ fn maintenance_of_one_node_alerts_nobody() {
     };
     for (on, flags, root) in [
         (MAINTAINED, "", "NODE011/Node/birch-w2"),
-        (MAINTAINED, "--no-exec", "CEPH001/CephCluster/rook-ceph/rook-ceph#OSD_HOST_DOWN"),
+        (MAINTAINED, "--no-exec", "NODE001/Node/birch-w2"),
         (HEALTHY, "", "OSD011/CephCluster/rook-ceph/rook-ceph#hold"),
         (HEALTHY, "--no-exec", "CEPH001/CephCluster/rook-ceph/rook-ceph#OSDMAP_FLAGS"),
     ] {

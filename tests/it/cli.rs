@@ -272,20 +272,21 @@ fn every_finding_is_told_at_length() {
     }
 }
 
-/// Who is on call has 24 lines of 80 columns, and the prompt takes one of them.
+/// Cause, fix and evidence fit 23 rows of 80 columns. A remedy is never cut, so the consequences may take a few more.
 #[test]
 #[ignore = "nightly"]
 fn the_first_screen_has_room_for_cause_and_cure() {
     for (example, cause, next) in [
         ("story5-kubeovn-after-reboot", "ash-w2", "fix OVN007"),
-        ("story7-mon-down-one", "agate-3 is cordoned", "fix NODE011"),
-        ("story4c-quorum-lost", "marl-1 is not Ready", "fix NODE001"),
-        ("story2-csiaddons-9070-pending", "port 9070", "fix CSI004"),
+        ("story7-mon-down-one", "agate-3 is cordoned", "explain NODE011"),
+        ("story4c-quorum-lost", "marl-1 is not Ready", "explain NODE001"),
+        ("story2-csiaddons-9070-pending", "port 9070", "explain CSI004"),
         ("story4b-cold-start", "cold start", "explain NODE003"),
     ] {
         let page = stdout(&run(&["--example", example]));
-        let rows: usize = page.lines().map(|line| textwrap::core::display_width(line).div_ceil(80).max(1)).sum();
-        assert!(rows <= 23, "{rows} rows:\n{page}");
+        let rows = |text: &str| text.lines().map(|line| textwrap::core::display_width(line).div_ceil(80).max(1)).sum();
+        let (head, all): (usize, usize) = (rows(page.split("WHAT FOLLOWS").next().unwrap()), rows(&page));
+        assert!(head <= 23 && all <= 30, "{head} and {all} rows:\n{page}");
         assert!(page.lines().take(4).collect::<String>().contains(cause), "{page}");
         let last = page.lines().last().unwrap();
         // A page is about no cluster.

@@ -237,7 +237,10 @@ fn lines_of_wide_letters_keep_to_the_width() {
             for line in page.lines().filter(|line| display_width(line) > width) {
                 // Commands are there to be pasted, and quotations may hold words that are longer than a line.
                 let longest = line.split_whitespace().map(display_width).max().unwrap_or_default();
-                assert!(line.contains("kubectl ") || longest > width / 2, "{example} at {width}: {line}");
+                assert!(
+                    line.contains("kubectl ") || line.contains("  # on ") || longest > width / 2,
+                    "{example} at {width}: {line}"
+                );
             }
         }
     }

@@ -151,7 +151,7 @@ fn each_fault_has_its_code_its_node_and_its_direction() {
                     ways(answer, "192.168.140.15 6800", json!({"whole": false, "fits": 1400}));
                 }
             },
-            "1500-byte packets are dropped on the public network while 1400 arrive",
+            "1500-byte packets are dropped on the public network while 1400-byte packets get through",
         ),
         (
             "NET018",

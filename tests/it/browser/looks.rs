@@ -58,7 +58,7 @@ fn a_picture_of_very_many_is_bounded_and_says_so() {
                     drawn.length - new Set(drawn).size,
                     drawn.every((id) => document.getElementById(id)),
                     document.querySelectorAll('.outline li > a').length >= drawn.length,
-                    /stand for \\d+ findings together/.test(document.querySelector('#c1-graph').textContent),
+                    /represent \\d+ findings in total/.test(document.querySelector('#c1-graph').textContent),
                 ];",
             )
             .await;

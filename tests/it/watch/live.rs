@@ -224,7 +224,7 @@ fn what_may_not_be_read_is_unknown_and_the_rest_goes_on() {
     double.deny("watch", "jobs");
     let mut watcher = Watcher::start(&double.kubeconfig(), &[]);
     let seen = watcher.until("CSI: ");
-    assert!(seen.contains("? object stores: not known: "), "{seen}");
+    assert!(seen.contains("? object stores: unknown: "), "{seen}");
     assert!(seen.contains("prepare OSDs: 3 of 3 jobs done"), "{seen}");
     become_(&double, &deployment(5));
     let (out, _, status) = watcher.end();
