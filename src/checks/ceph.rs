@@ -23,7 +23,7 @@ mod mgr_unreachable;
 mod mirror_status;
 pub mod mirroring_unhealthy;
 mod one_host;
-mod overlapping_roots;
+pub(crate) mod overlapping_roots;
 mod peering_hangs;
 pub mod pg_count;
 mod pg_limit;

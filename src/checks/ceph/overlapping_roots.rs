@@ -18,7 +18,7 @@ const FILLED: f64 = 0.1;
 const UNEVEN: f64 = 20.0;
 
 /// A fault only where the data lies unevenly: then the numbers of placement groups matter.
-pub(super) fn found(facts: &Facts<'_>, blind: &mut Vec<Unknown>) -> Result<Option<Finding>, Gap> {
+pub(crate) fn found(facts: &Facts<'_>, blind: &mut Vec<Unknown>) -> Result<Option<Finding>, Gap> {
     let Some(status) = known(facts.ceph_status().settled()?, blind).filter(|status| is_filled(status)) else {
         return Ok(None);
     };

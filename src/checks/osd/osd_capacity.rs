@@ -6,7 +6,9 @@ use super::{coarse_pool, low_ratio, osd_not_enlarged, wrong_weight};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::checks::ceph::pool_full::is_of_quota;
-use crate::checks::ceph::{ceph_command, changed_options, osds_of, quoted_codes, raised, toned, worst};
+use crate::checks::ceph::{
+    ceph_command, changed_options, osds_of, overlapping_roots, quoted_codes, raised, toned, worst,
+};
 use crate::checks::opr;
 use crate::checks::opr::older;
 use crate::facts::{Cluster, Facts, Gap, Settled, optional};
@@ -38,7 +40,7 @@ check! {
     /// Ceph: health codes OSD_FULL, OSD_BACKFILLFULL and OSD_NEARFULL, "Storage Capacity". Rook: `spec.storage`,
     /// `fullRatio`.
     "OSD008" "osd-capacity" Osd,
-    needs: [Discovery, CephClusters, CephHealth, CephStatus, OsdDf, OsdDump, OsdTree, Pools, Objects],
+    needs: [Discovery, CephClusters, CephHealth, CephStatus, OsdDf, OsdDump, OsdTree, Pools, Objects, CrushRules],
     breaks: Space,
 }
 
@@ -72,7 +74,14 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         wrong_weight::blamed(cluster, &misfits, found)
     } else if let Some(usage) = uneven {
         match optional(facts.pools())?.and_then(|pools| coarse_pool::find(pools, usage.nodes.len())) {
-            Some(pool) => coarse_pool::blamed(cluster, pool, found),
+            // The autoscaler cannot add PGs while CRUSH roots overlap, so that comes first.
+            Some(pool) => match overlapping_roots::found(facts, &mut Vec::new())? {
+                Some(overlap) => {
+                    let summary = say!("{}; {}", found.summary, overlap.summary);
+                    Finding { summary, remedy: overlap.remedy, ..found }.evidence(overlap.evidence)
+                }
+                None => coarse_pool::blamed(cluster, pool, found),
+            },
             None => changed_options::blamed(facts, "OSD_NEARFULL", found.summary.clone(), None, found)?,
         }
     } else {
