@@ -86,7 +86,7 @@ pub(super) fn contradiction(cli: &Cli, name: Option<&str>) -> Option<String> {
     if output.output_file.is_some() && !diagnoses && !answers {
         return Some("--output-file belongs to `diagnose`; this command has no use for it".into());
     }
-    // A plan can be made for a recorded cluster as well; a comparison names what it diagnoses.
+    // A plan can be made for a bundle as well; a comparison names what it diagnoses.
     let plans = matches!(&cli.command, Some(Command::Fix(fix)) if fix.action.is_none());
     let opens = plans || matches!(cli.command, Some(Command::Serve(_) | Command::Why { .. } | Command::Trace { .. }));
     let compares = matches!(&cli.command, Some(Command::Diff(_)));

@@ -104,10 +104,10 @@ fn wanted(cli: &Cli, flags: &Manifests, places: Places) -> Wanted {
 fn about_guard(wanted: &Wanted, guarded: &Guarded) -> Vec<String> {
     let Wanted { places, into, .. } = wanted;
     let codes: Vec<&str> = guarded.checks.iter().map(|check| check.code).collect();
-    let does = if guarded.dry_run { "reports what it would fix" } else { "mends" };
+    let does = if guarded.dry_run { "reports how it would fix" } else { "fixes" };
     let mut about = vec![format!(
-        "kubectl-rookdoctor {} as a guard, in {into}, for the CephCluster in {}: it {does} what {} find, and may do what \
-         that takes.",
+        "kubectl-rookdoctor {} as a guard, in {into}, for the CephCluster in {}: it {does} the findings of {}, and has \
+         the permissions for that.",
         env!("CARGO_PKG_VERSION"),
         places.cluster,
         codes.join(", ")

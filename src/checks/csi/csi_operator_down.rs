@@ -111,7 +111,9 @@ fn forbidden(facts: &Facts<'_>, manager: &Deployment, rows: &[&PodRow]) -> Resul
     let Some(row) = rows.iter().find(|row| row.is_well()) else { return Ok(None) };
     let ns = &manager.metadata.namespace;
     let denied = optional(facts.log(ns, &row.name, "manager"))?.and_then(newest);
-    let Some((line, refusal)) = denied.filter(|(line, _)| !older(facts, line.at, PATIENCE)) else { return Ok(None) };
+    // A line without a time may be old.
+    let current = denied.filter(|(line, _)| line.at.is_some() && !older(facts, line.at, PATIENCE));
+    let Some((line, refusal)) = current else { return Ok(None) };
     let summary = say!("the ceph-csi-operator is Ready but creates no CSI pods: {}", refusal.words());
     let finding = Finding::warning(ObjectRef::of::<Deployment>(&manager.metadata), summary, refusal.remedy(facts)?);
     Ok(Some(finding.evidence([Evidence::log(ns, &row.name, "manager", line)])))
