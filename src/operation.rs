@@ -28,7 +28,7 @@ pub(crate) enum Operation {
     Edit(Target, Edit),
     /// Deletes a pod that its owner recreates, or the pods of a workload.
     Restart(Target),
-    /// Creates a RoleBinding or ClusterRoleBinding.
+    /// Creates a ServiceAccount, RoleBinding or ClusterRoleBinding.
     Create(Target, Value),
     Ceph(CephChange),
 }
@@ -58,7 +58,7 @@ impl Operation {
         match self {
             Self::Edit(_, Edit::Scale(replicas)) => *replicas > 0,
             Self::Edit(_, Edit::Cordon(cordon)) => !cordon,
-            Self::Ceph(change) => matches!(change, CephChange::Unset { .. }),
+            Self::Ceph(change) => matches!(change, CephChange::Unset { .. } | CephChange::MarkIn(_)),
             _ => false,
         }
     }
@@ -121,6 +121,8 @@ mod tests {
             "kubectl -n kube-system set resources daemonset kube-multus-ds -c kube-multus --limits=memory=256Mi",
             "kubectl -n a create rolebinding b --role rook-ceph-system --serviceaccount a:rook-ceph-system",
             "ceph! osd ok-to-stop 1 && kubectl -n a delete pod rook-ceph-osd-1-abc",
+            "kubectl -n a create serviceaccount rook-ceph-osd",
+            r#"kubectl -n a patch resourcequota q --type merge -p '{"spec":{"hard":{"pods":"50"}}}'"#,
             "ceph! osd set-full-ratio 0.95",
             "ceph! config rm osd osd_max_backfills",
         ] {
@@ -132,6 +134,7 @@ mod tests {
     fn anything_else_is_left_to_a_person() {
         for line in [
             "kubectl -n a delete pvc data",
+            "kubectl -n a create serviceaccount admin",
             "kubectl -n a delete pod rook-ceph-osd-1-abc --force",
             "kubectl -n a delete pod csi-rbdplugin-x7k2p",
             "kubectl -n kube-system rollout restart daemonset ovs-ovn",

@@ -15,6 +15,8 @@ const KINDS: &[(Kind, &str)] = &[
     (kinds::DEPLOYMENT, "deploy"),
     (kinds::DAEMON_SET, "ds"),
     (kinds::CONFIG_MAP, "cm"),
+    (kinds::RESOURCE_QUOTA, "quota"),
+    (kinds::SERVICE_ACCOUNT, "sa"),
     (kinds::ROLE_BINDING, ""),
     (kinds::CLUSTER_ROLE_BINDING, ""),
     (kinds::CEPH_CLUSTER, ""),
@@ -92,7 +94,10 @@ pub(super) fn parse(words: &[&str]) -> Option<Operation> {
     let operation = match arguments.next()? {
         "delete" => Operation::Restart(arguments.target().filter(|it| it.kind == kinds::POD && is_restartable(it))?),
         "rollout" if arguments.next()? == "restart" => Operation::Restart(arguments.target().filter(is_workload)?),
-        "create" => binding(&mut arguments)?,
+        "create" => match arguments.target()? {
+            target if target.kind == kinds::SERVICE_ACCOUNT => service_account(target)?,
+            target => binding(target, &mut arguments)?,
+        },
         verb @ ("cordon" | "uncordon") => {
             let name = arguments.next()?;
             Operation::Edit(arguments.named(kinds::NODE, name)?, Edit::Cordon(verb == "cordon"))
@@ -197,9 +202,16 @@ fn container(field: &str, arguments: &mut Arguments<'_>) -> Option<Edit> {
     Some(Edit::Container { name: name.to_owned(), patch })
 }
 
-fn binding(arguments: &mut Arguments<'_>) -> Option<Operation> {
-    let target =
-        arguments.target().filter(|it| [kinds::ROLE_BINDING, kinds::CLUSTER_ROLE_BINDING].contains(&it.kind))?;
+fn service_account(target: Target) -> Option<Operation> {
+    let metadata = json!({"name": target.name, "namespace": target.ns});
+    let object = json!({"apiVersion": "v1", "kind": target.kind.kind, "metadata": metadata});
+    target.name.starts_with("rook-").then_some(Operation::Create(target, object))
+}
+
+fn binding(target: Target, arguments: &mut Arguments<'_>) -> Option<Operation> {
+    if ![kinds::ROLE_BINDING, kinds::CLUSTER_ROLE_BINDING].contains(&target.kind) {
+        return None;
+    }
     let mut role = |flag, kind| arguments.flags.remove(flag).map(|name| (kind, name));
     let (kind, role) = role("--role", "Role").or_else(|| role("--clusterrole", "ClusterRole"))?;
     let (ns, account) = arguments.flags.remove("--serviceaccount")?.split_once(':')?;

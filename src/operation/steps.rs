@@ -24,6 +24,8 @@ pub(crate) struct RemedyStep {
     pub number: usize,
     pub command: Command,
     pub kind: Kind,
+    /// The number of the step that it continues, or its own. Steps with the same one are taken together.
+    pub option: usize,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -38,6 +40,10 @@ pub(crate) enum Kind {
 impl RemedyStep {
     pub fn is_typed(&self) -> bool {
         self.kind != Kind::Manual
+    }
+
+    pub fn is_continuation(&self) -> bool {
+        self.option != self.number
     }
 
     fn is_optional(&self) -> bool {
@@ -94,9 +100,19 @@ pub(crate) fn steps(placed: &Placed) -> Vec<RemedyStep> {
             Some(operations) => Kind::Typed { ends_maintenance: operations.iter().any(Operation::ends_maintenance) },
             None => Kind::Manual,
         };
-        RemedyStep { number: at + 1, command: command.clone(), kind }
+        RemedyStep { number: at + 1, command: command.clone(), kind, option: at + 1 }
     };
-    remedy.current_steps().iter().enumerate().filter(|(_, command)| !command.only_reads()).map(step).collect()
+    grouped(remedy.current_steps().iter().enumerate().filter(|(_, command)| !command.only_reads()).map(step).collect())
+}
+
+/// Joins each continuation to the option before it.
+fn grouped(mut steps: Vec<RemedyStep>) -> Vec<RemedyStep> {
+    for at in 1..steps.len() {
+        if steps[at].command.is_continuation() {
+            steps[at].option = steps[at - 1].option;
+        }
+    }
+    steps
 }
 
 /// Whether `fix` can apply a remedy, given answers to its questions.
@@ -107,16 +123,16 @@ pub(crate) fn can_apply(placed: &Placed) -> bool {
         || if required.peek().is_some() {
             required.all(RemedyStep::is_typed)
         } else {
-            steps.iter().any(RemedyStep::is_typed)
+            steps.iter().any(|first| steps.iter().filter(|it| it.option == first.option).all(RemedyStep::is_typed))
         }
 }
 
 /// The next question, or what to do. `None` if the remedy changes nothing.
 pub(crate) fn resolve(steps: &[RemedyStep], answers: &Answers) -> Option<Resolved> {
     let (optional, required): (Vec<RemedyStep>, Vec<RemedyStep>) =
-        steps.iter().cloned().partition(RemedyStep::is_optional);
+        steps.iter().filter(|step| !step.is_continuation()).cloned().partition(RemedyStep::is_optional);
     let asks_maintenance = |step: &RemedyStep| step.kind == Kind::Typed { ends_maintenance: true };
-    let mut chosen: Vec<&RemedyStep> = match (answers.get("choice"), &optional[..]) {
+    let first: Vec<&RemedyStep> = match (answers.get("choice"), &optional[..]) {
         (Some(numbers), [_, ..]) => {
             let find = |number: &str| steps.iter().find(|step| number.trim().parse() == Ok(step.number));
             match numbers.split(',').map(find).collect() {
@@ -130,9 +146,8 @@ pub(crate) fn resolve(steps: &[RemedyStep], answers: &Answers) -> Option<Resolve
         (_, [only]) if asks_maintenance(only) => steps.iter().collect(),
         _ => return Some(Resolved::Ask(Question::Choice(optional))),
     };
-    chosen.extend(&required);
-    chosen.sort_by_key(|step| step.number);
-    chosen.dedup_by_key(|step| step.number);
+    let is_chosen = |step: &&RemedyStep| first.iter().copied().chain(&required).any(|it| it.option == step.option);
+    let mut chosen: Vec<&RemedyStep> = steps.iter().filter(is_chosen).collect();
     if chosen.iter().any(|step| asks_maintenance(step)) {
         match answers.get("maintenance").map(String::as_str) {
             Some("no" | "n") => {}
@@ -209,8 +224,9 @@ mod tests {
             number: at + 1,
             command: command.clone(),
             kind: *kind,
+            option: at + 1,
         };
-        let steps: Vec<RemedyStep> = commands.iter().enumerate().map(step).collect();
+        let steps = grouped(commands.iter().enumerate().map(step).collect());
         match resolve(&steps, &answers.iter().map(|(name, value)| ((*name).into(), (*value).into())).collect()).unwrap()
         {
             Resolved::Ask(question) => format!("ask {}", question.name()),
@@ -239,6 +255,18 @@ mod tests {
         assert_eq!(resolved(&options, &[("choice", "1"), ("node", "w1 --all")]), "invalid node");
         assert_eq!(resolved(&options, &[("choice", "1"), ("node", "w1")]), "0 manual, 1 typed");
         assert_eq!(resolved(&options, &[("choice", "2")]), "1 manual, 0 typed");
+    }
+
+    #[test]
+    fn an_option_brings_its_continuations_and_no_others() {
+        let steps = [
+            (Command::changes("mv a b").on("w1").when("if the disk is healthy"), Kind::Manual),
+            (Command::changes("kubectl cordon w1").after_that(), TYPED),
+            (Command::changes("kubectl cordon w2").when("otherwise"), TYPED),
+        ];
+        assert_eq!(resolved(&steps, &[("choice", "1")]), "1 manual, 1 typed");
+        assert_eq!(resolved(&steps, &[("choice", "2")]), "1 manual, 1 typed");
+        assert_eq!(resolved(&steps, &[("choice", "3")]), "0 manual, 1 typed");
     }
 
     #[test]

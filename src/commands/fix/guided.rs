@@ -1,11 +1,12 @@
 //! A remedy without a plan of its own: asks what only the user knows, walks through the manual steps, and plans the rest.
 
 use std::collections::BTreeSet;
+use std::time::Duration;
 
 use super::running::line_typed;
 use super::{Session, is_interactive};
 use crate::activity;
-use crate::check::{Activity, Answered, Text};
+use crate::check::{Activity, Answered, Finding, Text};
 use crate::clean::{self, clean};
 use crate::cli::Fix;
 use crate::diagnosis::{Diagnosis, Placed, ask, id};
@@ -17,6 +18,7 @@ use crate::fix::runbook::{Needed, heading};
 use crate::operation::{Answers, Question, RemedyStep, Resolved, resolve, steps};
 use crate::report::Step;
 use crate::say;
+use crate::shell::Command;
 
 pub(super) enum Guided {
     Proposed(Proposal),
@@ -51,7 +53,8 @@ pub(super) async fn guide(
                 if !manual.is_empty() && !asks {
                     return Ok(Guided::Runbook);
                 }
-                return Ok(match walk(session, cluster, placed, &manual).await? {
+                let then = operations.first().map(|(command, _)| command);
+                return Ok(match walk(session, cluster, placed, &manual, then).await? {
                     Some(ended) => ended,
                     None if operations.is_empty() => Guided::Runbook,
                     None => Guided::Proposed(
@@ -125,37 +128,59 @@ fn offered(facts: &Facts<'_>, name: &str) -> Result<Vec<String>, Gap> {
     Ok(values.into_iter().map(str::to_owned).collect())
 }
 
-/// Shows one step at a time, and reruns the check after each. `None` if the finding is still there after the last.
+/// Shows one step at a time. `None` if the finding is still there after the last; `then` is the step that `fix` takes next.
 async fn walk(
     session: &Session<'_>,
     cluster: &Cluster,
     placed: &Placed,
     manual: &[RemedyStep],
+    then: Option<&Command>,
 ) -> Result<Option<Guided>, Failed> {
-    for step in manual {
+    for (at, step) in manual.iter().enumerate() {
         show(session, step);
         if !line_typed(&say!("Run it, then press Enter; or type q to stop:").told(session.lang)).await?.is_empty() {
             let why = say!("stopped before step {}; to resume there, add --set done={}", step.number, step.number - 1);
             return Ok(Some(Guided::Proposed(Proposal::Guided(why))));
         }
-        let is_gone = ask(session.fresh().as_ref(), cluster, session.cli.source.timeout, |facts| {
-            Ok(match activity::run(placed.check, facts)? {
-                Answered::Judged { findings, blind } => {
-                    blind.is_empty()
-                        && findings
-                            .iter()
-                            .all(|it| it.activity != Activity::Current || id(placed.check, it) != placed.id)
-                }
-                Answered::NotApplicable(_) => false,
-            })
-        })
-        .await;
-        if is_gone == Ok(true) {
+        let is_gone = match manual.get(at + 1).map(|next| &next.command).or(then) {
+            // A finding can go before its procedure is complete: a purged OSD is not down, but not yet replaced.
+            Some(next) if next.is_continuation() => continue,
+            Some(_) => is_gone(session, cluster, placed).await,
+            None => goes(session, cluster, placed).await,
+        };
+        if is_gone {
             return Ok(Some(Guided::Fixed));
         }
         tell(session, &say!("{} is still found, or cannot be checked yet", placed.check.code));
     }
     Ok(None)
+}
+
+/// Waits for the cluster to recover after the last step.
+async fn goes(session: &Session<'_>, cluster: &Cluster, placed: &Placed) -> bool {
+    const POLL: Duration = Duration::from_secs(5);
+    const MINUTES: u64 = 3;
+    tell(session, &say!("waiting up to {} minutes for {} to go; Ctrl-C stops waiting", MINUTES, placed.check.code));
+    let poll = async {
+        while !is_gone(session, cluster, placed).await {
+            tokio::time::sleep(POLL).await;
+        }
+    };
+    tokio::time::timeout(Duration::from_secs(MINUTES * 60), poll).await.is_ok()
+}
+
+async fn is_gone(session: &Session<'_>, cluster: &Cluster, placed: &Placed) -> bool {
+    let answer = ask(session.fresh().as_ref(), cluster, session.cli.source.timeout, |facts| {
+        Ok(match activity::run(placed.check, facts)? {
+            Answered::Judged { findings, blind } => {
+                let is_it = |it: &Finding| it.activity == Activity::Current && id(placed.check, it) == placed.id;
+                blind.is_empty() && !findings.iter().any(is_it)
+            }
+            Answered::NotApplicable(_) => false,
+        })
+    })
+    .await;
+    answer == Ok(true)
 }
 
 fn show(session: &Session<'_>, step: &RemedyStep) {

@@ -3,8 +3,18 @@ import json
 import re
 import subprocess
 
+from .person import Person
+
 FIX_NOT_APPLIED = 5
 NEEDS_A_TERMINAL = re.compile(r' edit | -it ')
+
+
+def spelled_out(answer, root):
+    """`choose=PATTERN` is the choice of the first step whose command matches, if there is one."""
+    if not answer.startswith('choose='):
+        return [answer]
+    steps = enumerate(root['remedy']['steps'], 1)
+    return [f'choice={number}' for number, step in steps if step['effect'] != 'reads' and re.search(answer[7:], step['command'])][:1]
 
 
 class Doctor:
@@ -31,14 +41,16 @@ class Doctor:
         subprocess.run([self.binary, 'capture', '--file', path], env=self.env, stdout=log, stderr=log)
 
     def follow(self, root, answers, log):
-        """Runs `fix`; where that does not act, pastes the remedy's commands. Returns what was done, or None."""
-        sets = [word for answer in answers for word in ('--set', answer)]
+        """Runs `fix`, then `fix` in a terminal, then the remedy's commands, until one acts. Returns what was done, or None."""
+        sets = [word for answer in answers for it in spelled_out(answer, root) for word in ('--set', it)]
         status, document = self.run('fix', root['id'], '--yes', *sets, log=log, timeout=1200)
         print(json.dumps(document, indent=1), file=log, flush=True)
         if status is None:
             return 'fix: did not end'
         if status != FIX_NOT_APPLIED and (document or {}).get('kind') == 'Fix':
             return f"fix: {document['ended']}"
+        if Person(self.env, log).follow([self.binary, 'fix', root['id'], *sets]):
+            return 'guided'
         remedy = root['remedy']
         lines = [line for line, step in zip(remedy['commands'], remedy['steps']) if step['effect'] != 'reads']
         lines = [line for line in lines if line.startswith('kubectl ') and not NEEDS_A_TERMINAL.search(line)]

@@ -1,5 +1,5 @@
 #!/bin/bash
-# fault.sh FILE describe|inject|is_fixed|heal|clean_up: runs one function of a fault, with the helpers below.
+# fault.sh FILE describe|is_possible|inject|is_fixed|heal|clean_up: runs one function of a fault, with the helpers below.
 # `gameday` sets KUBECONFIG, NODES, NODE_COMMAND, SCRATCH (a directory that lasts as long as the fault) and LAB.
 set -eo pipefail
 read -r NODE1 NODE2 NODE3 _ <<<"$NODES"
@@ -31,6 +31,48 @@ recreate_on_multus() {
     delete_pods "$@"
 }
 
+# needs_volumes: the fault needs CSI and manifests/volumes.yaml
+needs_volumes() { is_possible() { kubectl get deployment writer; }; }
+writer_node() { kubectl get pod -l app=writer -o 'jsonpath={.items[0].spec.nodeName}'; }
+restart_writer() { kubectl delete pod -l app=writer --wait=false; }
+
+# new_pvc CLASS: creates the PVC `new`
+new_pvc() {
+    kubectl apply -f - <<<"{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: new},
+        spec: {storageClassName: $1, accessModes: [ReadWriteOnce], resources: {requests: {storage: 100Mi}}}}"
+}
+is_bound() { [[ $(kubectl get pvc new -o 'jsonpath={.status.phase}') == Bound ]]; }
+
+# wrong_class SED: the fault is a PVC of the StorageClass `new`, which is `block` with a mistake
+wrong_class() {
+    mistake=$1
+    needs_volumes
+    class() { kubectl get storageclass block -o yaml | sed -e 's/^  name: block/  name: new/' -e "$1" | kubectl replace --force -f -; }
+    inject() { class "$mistake"; new_pvc new; }
+    is_fixed() { is_bound; }
+    heal() { class ''; kubectl delete pvc new; new_pvc new; }
+    clean_up() { kubectl delete pvc/new storageclass/new --ignore-not-found; }
+}
+
+# corrupt_mon NODE: overwrites the RocksDB manifest of the mon, and restarts it
+mon_store() { local mon; mon=$(daemon_on mon "$1"); echo "/var/lib/rook/${mon#rook-ceph-}/data"; }
+corrupt_mon() {
+    on_node "$1" "for f in $(mon_store "$1")/store.db/MANIFEST-*; do rm \$f; head -c 4096 /dev/urandom >\$f; done"
+    delete_pods "$1" app=rook-ceph-mon
+}
+reset_mon() {
+    on_node "$1" "rm -rf $(mon_store "$1")"
+    k scale deployment "$(daemon_on mon "$1")" --replicas 1
+    delete_pods "$1" app=rook-ceph-mon
+}
+has_three_mons() { [[ $(ceph quorum_status | tr -d ' \n') =~ \"quorum\":\[0,1,2\] ]]; }
+
+# write_data SECONDS: client I/O in the background. On Multus only the mgr's sidecar reaches the OSDs.
+write_data() {
+    timeout $(($1 + 60)) kubectl -n rook-ceph exec deploy/rook-ceph-mgr-a -c cmd-proxy -- \
+        timeout $(($1 + 50)) rados -p replicapool bench "$1" write -b 65536 -t 4 --max-objects 200 &>/dev/null &
+}
+
 # remember NAME VALUE in `inject`, recall NAME later
 remember() { echo "$2" >"$SCRATCH/$1"; }
 recall() { cat "$SCRATCH/$1"; }
@@ -45,6 +87,7 @@ pair() {
     read -ra answers <<<"${first[5]} ${second[5]}"
     paired="$1 $2" wait=$((first[4] > second[4] ? first[4] : second[4]))
     each() { for part in "${parts[@]}"; do "$0" "$part" "$1"; done; }
+    is_possible() { each is_possible; }
     inject() { each inject; }
     is_fixed() { each is_fixed; }
     heal() { "$0" "${parts[1]}" heal || true; "$0" "${parts[0]}" heal; }
@@ -53,6 +96,7 @@ pair() {
 
 # What a fault leaves out
 requires=() codes=() says='' paired='' never='' wait=60 answers=(maintenance=no)
+is_possible() { true; }
 is_fixed() { true; }
 clean_up() { true; }
 describe() { printf '%s\n' "${requires[*]}" "${codes[*]}" "$says" "$never" "$wait" "${answers[*]}" "$paired"; }

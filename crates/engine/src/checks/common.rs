@@ -14,6 +14,7 @@ pub mod operator;
 pub mod placement;
 pub(crate) mod probes;
 pub mod quantity;
+pub(crate) mod recovery;
 pub(crate) mod refusal;
 pub(crate) mod rollout;
 pub(crate) mod sandbox;

@@ -35,6 +35,7 @@ type Rule = fn(&Node<'_, '_>) -> Result<Inspected, Gap>;
 fn rules(state: State) -> &'static [Rule] {
     match state {
         State::OsdRuns => &[daemons::device, daemons::space, daemons::killed, networks::listener],
+        State::OsdHeard => &[daemons::device],
         State::MonRuns | State::MonStore | State::MonAddress => &[networks::listener, daemons::space, daemons::killed],
         State::NodeRoom => &[daemons::free_space],
         State::PodLives | State::Multus => &[daemons::killed, networks::listener],
@@ -48,7 +49,7 @@ fn rules(state: State) -> &'static [Rule] {
 
 /// Whether the node can say more although the check has proved its finding.
 pub(super) fn is_inspected_anyway(state: State) -> bool {
-    [State::Attached, State::MonAddress, State::OsdRuns].contains(&state)
+    [State::Attached, State::MonAddress, State::OsdRuns, State::OsdHeard].contains(&state)
 }
 
 pub(super) fn inspect(

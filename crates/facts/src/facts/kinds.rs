@@ -135,6 +135,7 @@ kinds! {
     EVENT: kube::Event = "" "v1" "events" "Event" true;
     CONFIG_MAP: kube::ConfigMap = "" "v1" "configmaps" "ConfigMap" true;
     SERVICE_ACCOUNT: kube::ServiceAccount = "" "v1" "serviceaccounts" "ServiceAccount" true;
+    RESOURCE_QUOTA: kube::ResourceQuota = "" "v1" "resourcequotas" "ResourceQuota" true;
     SERVICE: kube::Service = "" "v1" "services" "Service" true;
     PERSISTENT_VOLUME: kube::PersistentVolume = "" "v1" "persistentvolumes" "PersistentVolume" false;
     CLAIM: kube::Claim = "" "v1" "persistentvolumeclaims" "PersistentVolumeClaim" true;

@@ -131,6 +131,13 @@ pub struct ServiceAccount {
     pub metadata: Meta,
 }
 
+/// Read only to be patched.
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(default)]
+pub struct ResourceQuota {
+    pub metadata: Meta,
+}
+
 /// Only its being there counts; conditions of knowledge look at the whole.
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default)]

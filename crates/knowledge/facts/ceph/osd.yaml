@@ -468,9 +468,11 @@ messages:
 - id: ceph-osd-max-markdown-count
   says: 'osd_max_markdown_count'
   in: [rook-ceph-osd]
-  means: the OSD was marked down more than five times in ten minutes and gave up; Rook puts it to sleep, usually for a day
-  cure: Fix its network or disk first. Then delete the OSD pod to start it at once. The sleep is spec.storage.flappingRestartIntervalHours of the CephCluster.
+  lasts: true
+  means: its peers reported it down again and again while it ran, so it gave up; a firewall or the network keeps them from its ports on {node}, or its disk stalls
+  cure: Allow TCP 6800-7568 between all nodes and their pods, and check the link and the disk. Then delete the OSD pod, because Rook may have put it to sleep for spec.storage.flappingRestartIntervalHours.
   run:
+  - {reads: 'iptables-save', on: '{node}'}
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'when its network or disk is repaired'}
   seen: 'osd.5 412 _committed_osd_maps marked down 6 > osd_max_markdown_count 5 in last 600.000000 seconds, shutting down'
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Cluster/ceph-cluster-crd.md

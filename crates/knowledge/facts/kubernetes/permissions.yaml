@@ -29,11 +29,11 @@ messages:
   seen: 'E0928 14:49:38.654281 1 leaderelection.go:330] error retrieving resource lock rook-ceph/rook-ceph-rbd-csi-ceph-com: Unauthorized'
   source: https://github.com/kubernetes/kubernetes/issues/91070
 - id: kubernetes-exceeded-quota-requested
-  says: 'exceeded quota: {quota}, requested:'
+  says: 'exceeded quota: {quota}, requested: {resource}='
   means: ResourceQuota {quota} of the namespace is exhausted
   cure: 'Raise the numbers in ResourceQuota {quota}, or delete it for the storage namespace: a full quota blocks monitors and OSDs in the middle of a repair.'
   run:
-  - {changes: 'kubectl -n {object_ns} edit resourcequota {quota}'}
+  - {changes: 'kubectl -n {object_ns} patch resourcequota {quota} --type merge -p ''{"spec":{"hard":{"{resource}":"<limit>"}}}'''}
   seen: 'pods "rook-ceph-osd-0" is forbidden: exceeded quota: compute, requested: limits.memory=4Gi, used: limits.memory=30Gi, limited: limits.memory=32Gi'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/staging/src/k8s.io/apiserver/pkg/admission/plugin/resourcequota/controller.go
 - id: kubernetes-failed-fetch-token-serviceaccounts-not-found

@@ -109,6 +109,16 @@ impl Command {
         Self { precondition: Some(precondition.into()), ..self }
     }
 
+    /// Makes it the continuation of the command before it.
+    pub fn after_that(self) -> Self {
+        self.when(AFTER_THAT)
+    }
+
+    /// Whether it continues the command before it, and is taken whenever that one is.
+    pub fn is_continuation(&self) -> bool {
+        self.precondition.as_deref() == Some(AFTER_THAT)
+    }
+
     /// Sets the precondition, unless it has one already.
     pub fn or_when(mut self, precondition: &str) -> Self {
         self.precondition.get_or_insert_with(|| precondition.to_owned());

@@ -1,7 +1,7 @@
 //! Commands that remedies print for Ceph and the CephCluster.
 
 use crate::facts::{Cluster, Facts, Gap, Settled};
-use crate::shell::Command;
+use crate::shell::{Command, quoted};
 
 /// A command for Ceph that can be pasted: through the operator, which needs no toolbox.
 pub fn ceph_command(cluster: &Cluster, words: &str) -> String {
@@ -22,6 +22,16 @@ pub(crate) fn data_command(facts: &Facts<'_>, words: &str) -> Result<String, Gap
 /// A command that merges these fields into the specification of the CephCluster.
 pub(crate) fn patch_cluster(cluster: &Cluster, spec: &str) -> String {
     format!(r#"kubectl -n {} patch cephcluster {} --type merge -p '{{"spec":{{{spec}}}}}'"#, cluster.ns, cluster.name)
+}
+
+/// A command that applies a JSON patch to the CephCluster.
+pub(crate) fn patch_cluster_json(cluster: &Cluster, patch: &serde_json::Value) -> String {
+    format!(
+        "kubectl -n {} patch cephcluster {} --type json -p {}",
+        cluster.ns,
+        cluster.name,
+        quoted(&patch.to_string())
+    )
 }
 
 /// For a change of the CephCluster that only a person can write.

@@ -1,16 +1,18 @@
-//! The taints that keep a pod off nodes.
+//! The taints and labels that keep a pod off nodes.
 
 use std::borrow::Cow;
 use std::collections::BTreeSet;
 
 use crate::check::{Evidence, ObjectRef, Remedy, Text};
 use crate::checks::node::bound_to;
-use crate::facts::{Facts, Gap, optional};
+use crate::facts::{Facts, Gap, Select, optional};
 use crate::knowledge::{self, Versions};
 use crate::objects::kube::{Node, Pod, Taint, Toleration};
 use crate::products::kubernetes::UNNAMED_TAINTS;
 use crate::say;
 use crate::shell::{Command, quoted};
+
+const HOSTNAME: &str = "kubernetes.io/hostname";
 
 /// The scheduler's message, followed by the taints that newer versions only count: `{dedicated: db}`, as older ones printed
 /// them. Unreadable nodes are skipped.
@@ -28,10 +30,10 @@ pub(crate) fn named<'w>(facts: &Facts<'_>, pod: &Pod, words: &'w str) -> Result<
 }
 
 fn is_named(node: &Node, host: &str) -> bool {
-    node.metadata.name == host || node.metadata.labels.get("kubernetes.io/hostname").is_some_and(|label| label == host)
+    node.metadata.name == host || node.metadata.labels.get(HOSTNAME).is_some_and(|label| label == host)
 }
 
-/// A taint that someone has put on the one node that a pod may run on.
+/// A taint or label that someone has put on the one node that a pod may run on.
 pub(crate) struct Tainted {
     pub cause: Text,
     pub remedy: Remedy,
@@ -40,14 +42,19 @@ pub(crate) struct Tainted {
 
 /// `None` for taints from Kubernetes and known controllers: they indicate a different fault.
 pub(crate) fn on_bound_node(facts: &Facts<'_>, pod: &Pod, message: &str) -> Result<Option<Tainted>, Gap> {
-    let Some(host) = bound_to(pod).filter(|_| message.contains("untolerated taint")) else { return Ok(None) };
+    let (is_tainted, is_unmatched) =
+        (message.contains("untolerated taint"), message.contains("node affinity/selector"));
+    let Some(host) = bound_to(pod).filter(|_| is_tainted || is_unmatched) else { return Ok(None) };
     let Some(node) = optional(facts.object::<Node>("", host))?.flatten() else { return Ok(None) };
+    if let Some(relabelled) = relabelled(facts, node, host)? {
+        return Ok(Some(relabelled));
+    }
     let is_custom = |taint: &&Taint| {
         let known = knowledge::all().meanings(&format!("taint {{{}: }}", taint.key), &[], &Versions::new());
         !taint.key.contains("kubernetes.io/") && known.is_empty()
     };
     let mut taints = node.spec.taints.iter().filter(|taint| !is_tolerated(taint, &pod.spec.tolerations));
-    let Some(taint) = taints.find(is_custom) else { return Ok(None) };
+    let Some(taint) = taints.find(is_custom).filter(|_| is_tainted) else { return Ok(None) };
     let cluster = facts.cluster()?;
     let remedy = Remedy::proved(say!(
         "remove the taint if it is a leftover; otherwise add a toleration for it to spec.placement in the CephCluster"
@@ -64,6 +71,18 @@ pub(crate) fn on_bound_node(facts: &Facts<'_>, pod: &Pod, message: &str) -> Resu
         cause: say!("its node {} has the taint {}, which it does not tolerate", host, taint),
         remedy,
         evidence: Evidence::field(&ObjectRef::node(host), "spec.taints", taint),
+    }))
+}
+
+/// The node that has the name which a pod selects, but no longer the label, while no other node has it.
+fn relabelled(facts: &Facts<'_>, node: &Node, host: &str) -> Result<Option<Tainted>, Gap> {
+    let Some(label) = node.metadata.labels.get(HOSTNAME).filter(|label| *label != host) else { return Ok(None) };
+    let labelled = optional(facts.list::<Node>(None, Select::label(format!("{HOSTNAME}={host}"))))?;
+    Ok(labelled.filter(|nodes| nodes.is_empty()).map(|_| Tainted {
+        cause: say!("it selects the hostname label {}, which was changed to {} on that node", host, label),
+        remedy: Remedy::proved(say!("restore the label: monitors and OSDs are bound to their node by it"))
+            .step(Command::changes(format!("kubectl label node {host} --overwrite {HOSTNAME}={host}"))),
+        evidence: Evidence::field(&ObjectRef::node(host), &format!("metadata.labels[{HOSTNAME}]"), label),
     }))
 }
 

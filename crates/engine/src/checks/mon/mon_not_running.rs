@@ -1,14 +1,13 @@
 use super::support::exits::{Failed, failed};
-use super::support::scaled_down;
+use super::support::{damaged_store, scaled_down};
 use super::{daemon, deployment, own};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Place, Remedy};
-use crate::facts::{Each, Facts, Gap, Settled};
+use crate::facts::{Each, Facts, Gap, Settled, optional};
 use crate::knowledge::Failure;
 use crate::lang::cause;
 use crate::objects::kube::Event;
 use crate::say;
-use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -30,12 +29,13 @@ check! {
     ///
     /// # Fix
     /// Depending on the reason: the node's network if the sandbox cannot be created; the disk for a store error. While
-    /// the others hold the quorum, a broken store is best left to Rook's failover.
+    /// the others hold the quorum, set a damaged store aside so that the monitor copies theirs, or let Rook fail it over.
+    /// Without a quorum, restore it from a surviving monitor as described for MON001.
     ///
     /// # References
     /// Rook: Troubleshooting/ceph-common-issues; Ceph: rados/troubleshooting/troubleshooting-mon.
     "MON004" "mon-not-running" Mon,
-    needs: [Discovery, CephClusters, OperatorPods, MonPods, MonDeployments, ClusterEvents, Objects, Logs],
+    needs: [Discovery, CephClusters, OperatorPods, MonPods, MonDeployments, MonSockets, Nodes, CephStatus, ClusterEvents, Objects, Logs],
     breaks: MonRuns,
 }
 
@@ -74,10 +74,10 @@ fn finding(facts: &Facts<'_>, ns: &str, failed: &Failed<'_>) -> Result<Finding, 
             "fix what keeps its pod from running; leave its data alone. If its store is damaged and the others hold quorum, leave that to Rook's failover"
         )
     };
-    let remedy = Remedy::open(meaning.map_or_else(unknown, Failure::cure)).step(
-        Command::disrupts(format!("kubectl -n {ns} scale deployment rook-ceph-mon-{} --replicas=0", mon.id))
-            .when("if it cannot be repaired and the others hold the quorum, so that Rook replaces it in ten minutes"),
-    );
+    let of_store = meaning.map(|_| optional(damaged_store::remedy(facts, failed))).transpose()?.flatten().flatten();
+    let remedy = of_store.unwrap_or_else(|| {
+        Remedy::open(meaning.map_or_else(unknown, Failure::cure)).step(damaged_store::fail_over(ns, mon.id))
+    });
     Ok(Finding::warning(deployment(ns, mon.id), summary, remedy)
         .at([daemon(mon.id), Place::node(&mon.pod.node)])
         .lacks(meaning.map(|_| &[][..]))

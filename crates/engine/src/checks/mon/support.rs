@@ -1,5 +1,6 @@
 //! Code for this area's checks that is not itself a check.
 
+pub(crate) mod damaged_store;
 pub(crate) mod exits;
 pub(crate) mod numbers;
 pub(crate) mod scaled_down;

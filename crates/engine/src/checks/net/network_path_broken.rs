@@ -1,3 +1,7 @@
+use std::net::IpAddr;
+
+use ipnet::IpNet;
+
 use super::support::path_faults::{Failure, Fault, Mechanism, faults};
 use super::support::path_remedies::{OddLink, describe, measured, restore_route};
 use super::support::short_probe::{Endpoint, Origin, probe};
@@ -9,7 +13,9 @@ use crate::checks::mon;
 use crate::checks::node::daemon_of;
 use crate::facts::inspect::node::{Link, NodeOutput};
 use crate::facts::{Facts, Gap, Inspection, Why, both, optional};
+use crate::objects::kube::Node;
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -108,9 +114,22 @@ fn missing_route(facts: &Facts<'_>, fault: &Fault<'_, '_>, endpoints: &[Endpoint
         let object = ObjectRef::node(from.node);
         let evidence =
             Evidence::field(&object, "/proc/net/route", format!("no route to {} but the default", to.address.ip()));
-        return Ok(Some(Finding::critical(object, summary, restore_route(from.node, to)).evidence([evidence])));
+        let remedy = restore_route(from.node, to).steps(static_route(facts, from.node, to)?);
+        return Ok(Some(Finding::critical(object, summary, remedy).evidence([evidence])));
     }
     Ok(None)
+}
+
+/// The command that routes the pods of the other node through its address.
+fn static_route(facts: &Facts<'_>, node: &str, to: &Endpoint<'_>) -> Result<Option<Command>, Gap> {
+    let (other, rows) = both(optional(facts.object::<Node>("", to.node)), facts.nodes())?;
+    let ranges =
+        other.flatten().into_iter().flat_map(|it| &it.spec.pod_cidrs).filter_map(|it| it.parse::<IpNet>().ok());
+    let range = ranges.into_iter().find(|range| range.contains(&to.address.ip()));
+    let gateway = rows.iter().find(|row| row.name == to.node).and_then(|row| row.address.parse::<IpAddr>().ok());
+    Ok(range.zip(gateway).map(|(range, gateway)| {
+        Command::changes(format!("ip route add {range} via {gateway}")).on(node).when("if the routes are static")
+    }))
 }
 
 fn odd_link<'s>(facts: &Facts<'s>, mechanism: Mechanism, node: &str, peer: &str) -> Result<Option<OddLink<'s>>, Gap> {

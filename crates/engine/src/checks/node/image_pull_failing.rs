@@ -112,7 +112,8 @@ fn finding(facts: &Facts<'_>, image: &str, stuck: &[Stuck<'_>]) -> Result<Findin
         }
         (None, None) => Vec::new(),
     };
-    let remedy = Remedy::guided(fix).steps(steps);
+    let back = stuck.iter().find_map(|it| source::roll_back(facts, it.pod, image).transpose()).transpose()?;
+    let remedy = Remedy::guided(fix).steps(back).steps(steps);
     let places = stuck.iter().flat_map(|it| [Some(Place::node(&it.row.node)), daemon_of(it.row)]).flatten();
     Ok(Finding::critical(first, summary, remedy).also(objects).detail(image).at(places).evidence(evidence))
 }

@@ -5,8 +5,9 @@ use super::drain_blocked::is_out_of_service;
 use super::{bound_to, daemon_of, rook_pods, unplaced};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
+use crate::checks::common::recovery::{are_down_osds_redundant, remove_node};
 use crate::facts::tables::NodeRow;
-use crate::facts::{Facts, Gap, both};
+use crate::facts::{Facts, Gap, both, optional};
 use crate::objects::kube::{Condition, Node, condition};
 use crate::products::kubernetes::NEEDS_CGROUP_V2;
 use crate::products::version::minor;
@@ -29,14 +30,14 @@ check! {
     /// `journalctl -u kubelet`.
     ///
     /// # Fix
-    /// Bring the node back: power, network, kubelet. Only if it is lost for good: confirm that it is off, then replace
-    /// its daemons one at a time using Rook's own procedures.
+    /// Bring the node back: power, network, kubelet. Only if it is lost for good: confirm that it is off, and give it
+    /// the taint `node.kubernetes.io/out-of-service`. If all PGs are active, the remedy then has the steps that remove it.
     ///
     /// # References
     /// Kubernetes: Architecture, Nodes, "Node status"; Rook:
     /// Storage-Configuration/Block-Storage-RBD/block-storage, on the loss of a node; Troubleshooting/disaster-recovery, "Restoring Mon Quorum".
     "NODE001" "node-not-ready" Node,
-    needs: [Nodes, MonPods, MgrPods, OsdPods, PreparePods, MdsPods, RgwPods, GatewayPods, CsiPods, Objects],
+    needs: [Discovery, CephClusters, CephStatus, Nodes, MonPods, MgrPods, OsdPods, PreparePods, MdsPods, RgwPods, GatewayPods, CsiPods, Objects],
     breaks: NodeUp,
 }
 
@@ -55,7 +56,12 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         let bound = waiting.seen.iter().filter(|(_, pod)| bound_to(pod) == Some(host)).map(|(row, _)| *row);
         let pods = pods.rows.iter().copied().filter(|pod| pod.node == row.name).chain(bound);
         let is_fenced = node.is_some_and(is_out_of_service);
-        let finding = finding(row, ready, is_fenced, pods.filter_map(daemon_of).collect());
+        let mut finding = finding(row, ready, is_fenced, pods.filter_map(daemon_of).collect());
+        if is_fenced && finding.severity == Severity::Critical && are_down_osds_redundant(facts)? {
+            let osds: Vec<i64> = finding.at.iter().filter_map(|place| place.as_daemon("osd")?.parse().ok()).collect();
+            let removal = optional(remove_node(facts, &row.name, host, &osds))?;
+            finding.remedy = finding.remedy.steps(removal.unwrap_or_default());
+        }
         // Someone marked it as powered off, and it hosted nothing.
         let is_known = is_fenced && finding.severity == Severity::Warning;
         let finding = if is_known { Finding { severity: Severity::Info, ..finding } } else { finding };

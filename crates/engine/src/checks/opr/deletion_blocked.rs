@@ -6,6 +6,7 @@ use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Text};
 use crate::checks::common::age::{ago, older};
 use crate::checks::common::failures::{Said, newest, said};
 use crate::checks::common::operator::operator_log;
+use crate::checks::common::recovery::restore_deleted;
 use crate::facts::{Facts, Gap, Settled, both, kinds, known};
 use crate::lang::cause;
 use crate::objects::kube::{Definition, Meta, condition};
@@ -50,6 +51,8 @@ check! {
 
 /// Time allowed for a normal deletion.
 pub(super) const PATIENCE: SignedDuration = SignedDuration::from_mins(10);
+/// Time allowed for dependents that are deleted along with it.
+const BLOCKED_PATIENCE: SignedDuration = SignedDuration::from_mins(1);
 /// The operator says it again with each try; its pauses grow to a quarter of an hour, and the event is renewed each half
 /// one.
 const REPEATED: SignedDuration = SignedDuration::from_mins(35);
@@ -100,11 +103,11 @@ fn object(said: &Said<'_>, meta: &Meta) -> ObjectRef {
 
 fn cluster_finding(facts: &Facts<'_>, cluster: &CephCluster, said: Option<Said<'_>>) -> Option<Finding> {
     let meta = &cluster.metadata;
-    if !older(facts, meta.deletion_timestamp, PATIENCE) {
-        return None;
-    }
     let object = ObjectRef::of::<CephCluster>(meta);
     let blocked = condition(&cluster.status.conditions, "DeletionIsBlocked").filter(|it| it.status == "True");
+    if !older(facts, meta.deletion_timestamp, if blocked.is_some() { BLOCKED_PATIENCE } else { PATIENCE }) {
+        return None;
+    }
     let (why, evidence) = match (blocked, said) {
         (Some(blocked), _) => (
             dependents(&blocked.message),
@@ -151,13 +154,10 @@ fn dependents(message: &str) -> Text {
 fn finding(facts: &Facts<'_>, object: ObjectRef, meta: &Meta, why: Text, evidence: Evidence) -> Finding {
     let since = meta.deletion_timestamp;
     let age = since.map_or_else(String::new, |at| ago(facts, at));
-    let (ns, kind) = (&object.namespace, object.kind.to_lowercase());
-    let home = facts.cluster().map_or(ns, |cluster| &cluster.operator_ns);
-    let restore =
-        format!("kubectl rook-ceph --operator-namespace {home} -n {ns} restore-deleted {kind}s {}", object.name);
+    let restore = facts.cluster().map(|it| restore_deleted(it, &object.kind, &object.name, "if it was a mistake"));
     let summary = say!("{} {} has been terminating for {}: {}", object.kind, object.name, age, cause(&why));
     let remedy = Remedy::proved(say!("if the deletion was intended, delete what it is waiting for (volumes and buckets first: this destroys data); if it was a mistake, touch nothing and follow Rook's \"Restoring CRDs After Deletion\""))
-        .step(Command::disrupts(restore).when("if it was a mistake, with the plugin rook-ceph"));
+        .steps(restore.into_iter().flatten());
     let stamp =
         Evidence::field(&object, "metadata.deletionTimestamp", since.map_or_else(String::new, |at| at.to_string()));
     Finding::warning(object, summary, remedy).since(since).evidence([stamp.at(since), evidence])

@@ -1,7 +1,7 @@
 use std::collections::BTreeSet;
 
 use super::support::interrupted_prepare;
-use super::support::own_fsid;
+use super::support::{marked_out, own_fsid};
 use super::{by_osd, deployed, deployment, names, of_osds};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Place, Remedy, Severity, Text};
@@ -26,6 +26,8 @@ check! {
     ///
     /// If Ceph knows none of the deployed OSDs, they are not leftovers: the monitors have most likely lost their store,
     /// and the disks hold the only copy of the data.
+    ///
+    /// An OSD that is up and out is reported if its data cannot move.
     ///
     /// If an OSD never ran and the prepare jobs have a low memory limit, it infers that the job was killed.
     ///
@@ -67,7 +69,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let (known, up) = (status.osdmap.num_osds, status.osdmap.num_up_osds);
     let pods: BTreeSet<i64> = by_osd(rows).into_keys().collect();
     if orphans.is_none() && known == up && usize::try_from(known) == Ok(pods.len()) {
-        return Ok(Answered::passed());
+        return Ok(Answered::judged(marked_out::finding(facts, status)?.into_iter().collect()));
     }
     let ((tree, deployments), prepare) =
         both(both(facts.osd_tree(), facts.daemon_deployments()), facts.prepare_pods())?;

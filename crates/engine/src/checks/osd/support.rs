@@ -12,6 +12,7 @@ pub(crate) mod lost;
 pub(crate) mod lost_encryption;
 pub(crate) mod lost_findings;
 pub(crate) mod low_ratio;
+pub(crate) mod marked_out;
 pub(crate) mod memory_target;
 pub(crate) mod node_names;
 pub(crate) mod on_partition;

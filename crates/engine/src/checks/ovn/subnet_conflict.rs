@@ -171,7 +171,7 @@ fn finding(subnet: &Subnet, summary: crate::check::Text) -> Finding {
             format!(r#"kubectl patch subnets.kubeovn.io {name} --type merge -p '{{"spec":{{"namespaces":null}}}}'"#);
         remedy
             .step(super::new_subnet(&format!("{name}-2"), other).when("with a free range"))
-            .step(Command::changes(unbind).when("then"))
+            .step(Command::changes(unbind).after_that())
             .step(
                 Command::changes(format!("kubectl delete subnets.kubeovn.io {name}"))
                     .when("when no pod has an address of it"),

@@ -3,10 +3,11 @@
 use super::{Inspected, Node, measured, proved};
 use crate::check::Remedy;
 use crate::checks::common::node_access::Access;
+use crate::checks::common::recovery::{are_down_osds_redundant, replace_osd};
 use crate::checks::node::memory_limit_too_small::more_memory;
 use crate::checks::osd::{by_osd, env_of};
 use crate::facts::inspect::node::{Disk, NodeOutput, Signature, Space};
-use crate::facts::{Gap, Inspection};
+use crate::facts::{Gap, Inspection, both};
 use crate::objects::kube::Pod;
 use crate::say;
 use crate::shell::Command;
@@ -22,7 +23,13 @@ pub(super) fn device(node: &Node<'_, '_>) -> Result<Inspected, Gap> {
     let Some((id, row)) = ids.find_map(|id| Some((id, *here.get(&id)?.rows.first()?))) else {
         return Ok(Inspected::default());
     };
-    let pod = node.facts.pod(&row.ns, &row.name)?;
+    if row.status == "Running" && row.is_well() {
+        return Ok(Inspected::default());
+    }
+    let (pod, is_redundant) = both(node.facts.pod(&row.ns, &row.name), are_down_osds_redundant(node.facts))?;
+    let cluster = node.facts.cluster()?;
+    let replace =
+        |precondition, wipe| if is_redundant { replace_osd(cluster, id, precondition, wipe) } else { Vec::new() };
     // The device of an OSD on a PVC or on LVM has no name of the node's kernel here.
     let path = env_of(pod, "ROOK_BLOCK_PATH").unwrap_or_default();
     let Some(name) = path.strip_prefix("/dev/").filter(|name| !name.contains('/')) else {
@@ -39,9 +46,10 @@ pub(super) fn device(node: &Node<'_, '_>) -> Result<Inspected, Gap> {
             None => proved(
                 "osd-device-missing",
                 say!("its device {} is missing on {}", path, node.name),
-                Remedy::proved(say!("attach the disk again; the OSD then starts on its own. If the disk is dead, replace the OSD: kubectl rookdoctor explain OSD006"))
+                Remedy::proved(say!("attach the disk again; the OSD then starts on its own. If the disk is dead, purge the OSD once all PGs are active, and add a new disk"))
                     .step(look)
-                    .step(Command::reads("dmesg -T").on(node.name)),
+                    .step(Command::reads("dmesg -T").on(node.name))
+                    .steps(replace("if the disk is dead, and a new one is in", None)),
                 node.evidence("/sys/class/block", format!("no {name}")),
             ),
             Some(Disk { signature: Signature::None, .. }) => proved(
@@ -49,7 +57,7 @@ pub(super) fn device(node: &Node<'_, '_>) -> Result<Inspected, Gap> {
                 say!("its device {} on {} has no BlueStore label: it was wiped or replaced", path, node.name),
                 Remedy::proved(say!("the data of osd.{} is gone. Purge it once all PGs are active, and restart the operator, which creates a new OSD on the disk", id))
                     .step(look)
-                    .steps(purge(&row.ns, &node.facts.cluster().ok()?.operator_ns, id)),
+                    .steps(replace("if this is the disk of the OSD", Some((node.name, path)))),
                 node.evidence(&format!("blkid -p {path}"), "no signature"),
             ),
             Some(Disk { signature: Signature::Type(other), .. }) if other != BLUESTORE => {
@@ -61,17 +69,6 @@ pub(super) fn device(node: &Node<'_, '_>) -> Result<Inspected, Gap> {
     // Any pod sees the names of the devices; only a privileged one can read their signatures.
     let privileged = crate::checks::common::node_access::find(node.facts, node.name, Access::is_privileged)?.is_some();
     node.read(|access| (access.is_privileged() || !privileged).then_some(Inspection::Disks), judge)
-}
-
-fn purge(ns: &str, operator_ns: &str, id: i64) -> [Command; 3] {
-    [
-        Command::disrupts(format!("kubectl -n {ns} scale deployment rook-ceph-osd-{id} --replicas=0"))
-            .when("if the disk will not come back"),
-        Command::destroys(format!(
-            "kubectl rook-ceph -n {ns} --operator-namespace {operator_ns} rook purge-osd {id} --force"
-        )),
-        crate::checks::common::operator::restart(operator_ns).when("after that"),
-    ]
 }
 
 /// Inspects the filesystem under `dataDirHostPath`.

@@ -74,14 +74,17 @@ pub(crate) fn describe(fault: &Fault<'_, '_>, first: &Failure<'_, '_>, odd: Opti
                 "firewall-cmd --permanent --add-service=ceph --add-service=ceph-mon && firewall-cmd --reload",
             );
             let open = open.on(node).when("if the node runs firewalld");
-            (summary, Remedy::proved(remedy).steps([look("iptables-save"), look("nft list ruleset"), open]))
+            let chain = if first.from.access.is_on_host_network() { "INPUT" } else { "FORWARD" };
+            let accept = format!("iptables -I {chain} -p tcp -m multiport --dports 3300,6789,6800:7568 -j ACCEPT");
+            let accept = Command::changes(accept).on(node).when("with plain iptables, until the next boot");
+            (summary, Remedy::proved(remedy).steps([look("iptables-save"), look("nft list ruleset"), open, accept]))
         }
         (Mechanism::NoServiceRouting, _) => (
             say!(
                 "there is no Service routing on {}: the monitors answer at their pod IPs, but not at their ClusterIPs",
                 node
             ),
-            Remedy::proved(say!("restart kube-proxy on {}, or the CNI agent that replaces it", node))
+            Remedy::proved(say!("restart kube-proxy on {}, or the CNI agent that replaces it; if it runs, look for a firewall rule that drops traffic to ClusterIPs", node))
                 .step(restart_proxy(node).when("if kube-proxy runs as a pod"))
                 .step(Command::disrupts("systemctl restart kube-proxy").on(node).when("if it runs as a service")),
         ),

@@ -2,8 +2,8 @@
 
 use crate::checks::common::known::rook_tag;
 use crate::checks::common::operator::OPERATOR;
-use crate::facts::{Facts, Gap, Settled};
-use crate::objects::kube::Pod;
+use crate::facts::{Facts, Gap, optional};
+use crate::objects::kube::{Deployment, Meta, Pod};
 use crate::products::version::minor;
 use crate::shell::Command;
 
@@ -49,15 +49,31 @@ pub(crate) fn of_image(facts: &Facts<'_>, pod: &Pod, image: &str) -> Result<Vec<
             if has_image_set(facts)? { "rook-csi-operator-image-set-configmap" } else { "rook-ceph-operator-config" };
         return Ok(vec![Command::disrupts(format!("kubectl -n {} edit configmap {map}", cluster.operator_ns))]);
     }
-    let (ns, name) = (&cluster.ns, &cluster.name);
-    let runs = facts.ceph_cluster().settled()?.ok().map(|it| it.status.version.image.as_str());
-    let back = runs.filter(|runs| !runs.is_empty() && *runs != image).map(|runs| {
-        let patch = serde_json::json!({"spec": {"cephVersion": {"image": runs}}}).to_string();
-        let patch = crate::shell::quoted(&patch);
-        Command::changes(format!(" kubectl -n {ns} patch cephcluster {name} --type merge -p {patch}"))
-            .when("or stay with the image that runs")
-    });
-    Ok([Command::disrupts(format!("kubectl -n {ns} edit cephcluster {name}"))].into_iter().chain(back).collect())
+    let edit = Command::disrupts(format!("kubectl -n {} edit cephcluster {}", cluster.ns, cluster.name));
+    Ok(vec![edit.when("to correct the image")])
+}
+
+/// The command that returns to the previous image, if the image that cannot be pulled came with the last change.
+pub(crate) fn roll_back(facts: &Facts<'_>, pod: &Pod, image: &str) -> Result<Option<Command>, Gap> {
+    const PRECONDITION: &str = "to roll back to the previous image";
+    let ns = &pod.metadata.namespace;
+    if pod.workload().is_some_and(|(_, name)| name == OPERATOR) {
+        let deployment = optional(facts.object::<Deployment>(ns, OPERATOR))?.flatten();
+        let revision = deployment.and_then(|it| it.metadata.annotations.get("deployment.kubernetes.io/revision"));
+        let undo = Command::disrupts(format!("kubectl -n {ns} rollout undo deployment {OPERATOR}")).when(PRECONDITION);
+        return Ok(revision.is_some_and(|revision| revision != "1").then_some(undo));
+    }
+    let Some(object) = optional(facts.ceph_cluster())? else { return Ok(None) };
+    let (runs, wanted) = (&object.status.version.image, &object.spec.all["cephVersion"]["image"]);
+    // Only the job that detects the version has used the new image so far, so this is no downgrade.
+    let is_untried = pod.metadata.name.contains("detect-version") && wanted == image;
+    if !is_untried || runs.is_empty() || runs == image {
+        return Ok(None);
+    }
+    let patch = crate::shell::quoted(&serde_json::json!({"spec": {"cephVersion": {"image": runs}}}).to_string());
+    let Meta { name, namespace, .. } = &object.metadata;
+    let patch = format!("kubectl -n {namespace} patch cephcluster {name} --type merge -p {patch}");
+    Ok(Some(Command::changes(patch).when(PRECONDITION)))
 }
 
 /// Whether no operator writes this workload.

@@ -66,7 +66,7 @@ fn finding(cluster: &Cluster, class: &str, driver: &str, group: &[Formatted<'_>]
         driver
     ))
     .step(Command::destroys(format!("kubectl -n {ns} delete pvc {}", names.join(" "))).when("once the driver is upgraded"))
-    .step(operator::restart(&cluster.operator_ns).when("after that"));
+    .step(operator::restart(&cluster.operator_ns).after_that());
     let mut pvcs = names.iter().map(|name| ObjectRef::new(kinds::CLAIM, ns, name));
     let finding = Finding::warning(pvcs.next()?, summary, remedy)
         .also(pvcs.chain([ObjectRef::new(kinds::STORAGE_CLASS, "", class)]))

@@ -1,0 +1,94 @@
+//! Procedures that give up a daemon or its data. Each is one option of a remedy: a step with a precondition, and the steps
+//! that follow it. `fix` walks a person through them, and never runs one that can lose data.
+
+use super::commands::patch_cluster_json;
+use super::operator;
+use crate::facts::{Cluster, Facts, Gap, optional};
+use crate::shell::{Command, quoted};
+
+/// A command of the plugin rook-ceph.
+pub(crate) fn plugin(cluster: &Cluster, words: &str) -> String {
+    format!("kubectl rook-ceph --operator-namespace {} -n {} {words}", cluster.operator_ns, cluster.ns)
+}
+
+/// Backs up the store of the surviving monitor, and makes it the only one. Rook then adds new monitors.
+pub(crate) fn restore_quorum(cluster: &Cluster, survivor: &str, precondition: &str) -> [Command; 2] {
+    let ns = &cluster.ns;
+    let backup = format!(
+        "(umask 077; kubectl -n {ns} exec deploy/rook-ceph-mon-{survivor} -c mon -- tar -C /var/lib/ceph/mon -cz ceph-{survivor} > mon-{survivor}.tar.gz)"
+    );
+    [
+        Command::changes(backup).when(precondition).note("the backup contains all keys"),
+        Command::destroys(plugin(cluster, &format!("mons restore-quorum {survivor}")))
+            .after_that()
+            .note("it needs the toolbox"),
+    ]
+}
+
+/// Sets a monitor's damaged store aside. The monitor then copies a new one from the others.
+pub(crate) fn resynchronize_mon(ns: &str, pod: &str, node: &str, store: &str) -> [Command; 2] {
+    let (store, aside) = (quoted(store), quoted(&format!("{store}.damaged")));
+    [
+        Command::changes(format!("mv -T {store} {aside}"))
+            .on(node)
+            .when("if the disk is healthy, to copy the store from the other monitors"),
+        Command::disrupts(format!("kubectl -n {ns} delete pod {pod}")).after_that(),
+    ]
+}
+
+/// Whether Ceph shows that the OSDs which are down hold no data that the others lack.
+pub(crate) fn are_down_osds_redundant(facts: &Facts<'_>) -> Result<bool, Gap> {
+    let is_served = |state: &str| {
+        let mut words = state.split('+');
+        words.clone().any(|word| word == "active") && !words.any(|word| word == "stale" || word.ends_with("unfound"))
+    };
+    Ok(optional(facts.ceph_status())?.is_some_and(|status| {
+        let states = &status.pgmap.pgs_by_state;
+        !states.is_empty()
+            && states.iter().all(|it| is_served(&it.state_name))
+            && status.health.raised("OBJECT_UNFOUND").is_none()
+    }))
+}
+
+/// Purges an OSD, and has Rook create a new one. `wipe` is the node and the device, if the same disk is used again.
+pub(crate) fn replace_osd(cluster: &Cluster, id: i64, precondition: &str, wipe: Option<(&str, &str)>) -> Vec<Command> {
+    let stop = Command::disrupts(format!("kubectl -n {} scale deployment rook-ceph-osd-{id} --replicas=0", cluster.ns));
+    // wipefs refuses a device that is in use. BlueStore repeats its label at these offsets.
+    let wipe = wipe.map(|(node, device)| {
+        let device = quoted(device);
+        let labels = format!("for gib in 0 1 10 100 1000; do dd if=/dev/zero of={device} bs=1M count=1 seek=$((gib * 1024)) conv=fsync 2>/dev/null || true; done");
+        Command::destroys(format!("wipefs -a {device} && {labels}")).on(node).after_that()
+    });
+    let restart = operator::restart(&cluster.operator_ns).after_that();
+    [stop.when(precondition), purge(cluster, &[id])].into_iter().chain(wipe).chain([restart]).collect()
+}
+
+/// Removes a node and its OSDs. Rook then fails its monitor over.
+pub(crate) fn remove_node(facts: &Facts<'_>, node: &str, host: &str, osds: &[i64]) -> Result<Vec<Command>, Gap> {
+    let cluster = facts.cluster()?;
+    let listed = facts.ceph_cluster()?.spec.all.pointer("/storage/nodes").and_then(|nodes| nodes.as_array());
+    let at = listed.and_then(|nodes| nodes.iter().position(|it| it["name"] == host));
+    let unlist = at.map(|at| {
+        let path = format!("/spec/storage/nodes/{at}");
+        let patch = serde_json::json!([{"op": "test", "path": format!("{path}/name"), "value": host}, {"op": "remove", "path": path}]);
+        Command::changes(patch_cluster_json(cluster, &patch)).after_that()
+    });
+    let delete = Command::disrupts(format!("kubectl delete node {node}")).when("only if it is gone for good");
+    Ok([delete].into_iter().chain(unlist).chain((!osds.is_empty()).then(|| purge(cluster, osds))).collect())
+}
+
+/// `--force`, because safe-to-destroy never passes while no other failure domain can take the replicas.
+fn purge(cluster: &Cluster, osds: &[i64]) -> Command {
+    let ids: Vec<String> = osds.iter().map(i64::to_string).collect();
+    Command::destroys(plugin(cluster, &format!("rook purge-osd {} --force", ids.join(",")))).after_that()
+}
+
+/// Backs up a resource that is being deleted, and creates it again without touching what it owns.
+pub(crate) fn restore_deleted(cluster: &Cluster, kind: &str, name: &str, precondition: &str) -> [Command; 2] {
+    let kind = kind.to_lowercase();
+    [
+        Command::changes(format!("kubectl -n {} get {kind} {name} -o yaml > {kind}-{name}.yaml", cluster.ns))
+            .when(precondition),
+        Command::disrupts(plugin(cluster, &format!("restore-deleted {kind}s {name}"))).after_that(),
+    ]
+}

@@ -1,0 +1,40 @@
+//! The remedy for a monitor whose store is damaged, which depends on what the other monitors can do.
+
+use crate::check::Remedy;
+use crate::checks::common::recovery::{restore_quorum, resynchronize_mon};
+use crate::checks::mon::support::exits::Failed;
+use crate::checks::mon::{Quorum, quorum};
+use crate::facts::{Facts, Gap};
+use crate::say;
+use crate::shell::Command;
+
+/// `None` if it is not known whether the others have a quorum, or none of them responds.
+pub(crate) fn remedy(facts: &Facts<'_>, Failed { mon, pod }: &Failed<'_>) -> Result<Option<Remedy>, Gap> {
+    let cluster = facts.cluster()?;
+    Ok(match quorum(facts)? {
+        Quorum::Holds { .. } => {
+            let volume = pod.spec.volumes.iter().find(|volume| volume.name == "ceph-daemon-data");
+            let store = volume.and_then(|volume| volume.host_path.as_ref());
+            let copy = store.map(|store| resynchronize_mon(&cluster.ns, &mon.pod.name, &mon.pod.node, &store.path));
+            let summary = say!(
+                "the other monitors have the quorum, so nothing is lost: check the disk of {}, and give mon.{} a new store or let Rook fail it over",
+                mon.pod.node,
+                mon.id
+            );
+            Some(Remedy::proved(summary).steps(copy.into_iter().flatten()).step(fail_over(&cluster.ns, mon.id)))
+        }
+        Quorum::Lost(lost) => lost.answered.first().map(|survivor| {
+            let summary = say!(
+                "first bring back any monitor whose store is intact. Only if that gives no quorum, back up mon.{} and restore the quorum from it, which discards the other monitors",
+                survivor.name
+            );
+            Remedy::proved(summary).steps(restore_quorum(cluster, &survivor.name, "if no other monitor can be brought back"))
+        }),
+        Quorum::Open(_) => None,
+    })
+}
+
+pub(crate) fn fail_over(ns: &str, id: &str) -> Command {
+    Command::disrupts(format!("kubectl -n {ns} scale deployment rook-ceph-mon-{id} --replicas=0"))
+        .when("if it cannot be repaired and the others hold the quorum, so that Rook replaces it in ten minutes")
+}

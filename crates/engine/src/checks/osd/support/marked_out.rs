@@ -1,0 +1,33 @@
+//! OSDs that run, but were marked out.
+
+use crate::check::{Evidence, Finding, Remedy, Severity};
+use crate::checks::common::commands::ceph_command;
+use crate::checks::osd::{names, of_osds};
+use crate::facts::{Facts, Gap};
+use crate::objects::ceph::Status;
+use crate::say;
+use crate::shell::Command;
+
+/// That is also how an OSD is drained before its removal, so it is a fault only if its data cannot move.
+pub(crate) fn finding(facts: &Facts<'_>, status: &Status) -> Result<Option<Finding>, Gap> {
+    if status.osdmap.num_in_osds.is_none_or(|count| count >= status.osdmap.num_up_osds) {
+        return Ok(None);
+    }
+    let out = facts.osd_tree()?.osds().filter(|osd| osd.status == "up" && osd.reweight == 0.0);
+    let out: Vec<i64> = out.map(|osd| osd.id).collect();
+    let states = &status.pgmap.pgs_by_state;
+    let is_settled = states.iter().all(|it| it.state_name.starts_with("active+clean"));
+    let Some(stuck) = states.iter().find(|it| is_settled && !out.is_empty() && it.state_name.contains("remapped"))
+    else {
+        return Ok(None);
+    };
+    let (cluster, who) = (facts.cluster()?, names(out.iter().copied()));
+    let summary = say!("{} is up but marked out, and CRUSH finds no other place for its data", who);
+    let remedy = Remedy::proved(say!("mark it in again; to remove it, first add another OSD in its failure domain"))
+        .steps(out.iter().map(|id| Command::changes(ceph_command(cluster, &format!("osd in {id}")))));
+    let evidence = [
+        Evidence::ceph("osd tree", format!("{who} up, out")),
+        Evidence::ceph("status", format!("{} pgs {}", stuck.count, stuck.state_name)),
+    ];
+    Ok(Some(of_osds(cluster, Severity::Warning, out.iter().copied(), summary, remedy).detail("out").evidence(evidence)))
+}

@@ -1,0 +1,64 @@
+"""Someone at a terminal who does what `fix` says, and nothing else."""
+import os
+import pty
+import re
+import select
+import subprocess
+import tempfile
+
+SILENT_FOR = 700  # seconds, more than a fix waits for its result
+STEP = re.compile(r'^\d+\. ([^\n]*)\n   ([^\n]*)\nRun it, then press Enter; or type q to stop: *\Z', re.M)
+HOST = re.compile(r'run it on (?!your workstation)(\S+)')
+CANNOT_BE_TYPED = re.compile(r' edit |<[a-z -]+>')
+
+
+class Person:
+    def __init__(self, env, log):
+        # The plugin rook-ceph asks for confirmation too.
+        self.env = {**env, 'NO_COLOR': '1', 'COLUMNS': '1000', 'LANG': 'C.UTF-8', 'ROOK_PLUGIN_SKIP_PROMPTS': 'true'}
+        self.log, self.has_acted = log, False
+
+    def follow(self, command):
+        """Whether any step was taken."""
+        terminal, other_end = pty.openpty()
+        fix = subprocess.Popen(command, env=self.env, stdin=other_end, stdout=other_end, stderr=other_end)
+        os.close(other_end)
+        screen = ''
+        while text := read(terminal):
+            print(text, end='', file=self.log, flush=True)
+            screen += re.sub(r'\r|\x1b\[[0-9;?]*[A-Za-z]', '', text)
+            if (answer := self.answer(screen, terminal)) is not None:
+                os.write(terminal, f'{answer}\n'.encode())
+                screen = ''
+        fix.kill()
+        fix.wait()
+        os.close(terminal)
+        return self.has_acted
+
+    def answer(self, screen, terminal):
+        """None while nothing is asked. Questions that the fault has no answer to get an empty one."""
+        if step := STEP.search(screen):
+            return '' if self.run(*step.groups()) else 'q'
+        if re.search(r'Apply\? [^\n]*\Z', screen):
+            self.has_acted = True
+            return 'y'
+        is_prompt = re.search(r'[?:\]] \Z', screen) and not select.select([terminal], [], [], 1)[0]
+        return '' if is_prompt else None
+
+    def run(self, heading, command):
+        if CANNOT_BE_TYPED.search(command):
+            return False
+        self.has_acted = True
+        host = HOST.search(heading)
+        shell = self.env['NODE_COMMAND'].replace('{node}', host[1]) + ' sh' if host else 'bash'
+        with tempfile.TemporaryDirectory() as directory:
+            ran = subprocess.run(f'timeout 600 {shell}', shell=True, input=command.replace(' -it ', ' -i ').encode(),
+                                 cwd=directory, env=self.env, stdout=self.log, stderr=self.log)
+        return ran.returncode == 0
+
+
+def read(terminal):
+    try:
+        return os.read(terminal, 1 << 16).decode(errors='replace') if select.select([terminal], [], [], SILENT_FOR)[0] else ''
+    except OSError:  # the program has exited
+        return ''
