@@ -149,10 +149,10 @@ impl Capture<'_> {
         });
         within.extend(refused);
         let namespaces = scope::namespaces(self.collected.tree(), &self.plan.scope);
-        let reads = namespaces
-            .iter()
-            .flat_map(|ns| within.iter().map(move |of| Read::List { of: of.clone(), ns: Some(ns.clone()) }));
-        self.run(reads.collect()).await;
+        // One kind at a time: a list is held whole until it is compressed, and pods and their owners are the largest.
+        for of in within {
+            self.run(namespaces.iter().map(|ns| Read::List { of: of.clone(), ns: Some(ns.clone()) }).collect()).await;
+        }
     }
 
     /// The namespaces that matter. Who may not look for CephClusters in all has one in the namespace of the context.

@@ -116,7 +116,7 @@ impl Collected {
         for (ns, lines) in by_ns {
             let count = lines.len();
             let path = format!("{}.yaml", base(&of.group, &of.plural, of.namespaced.then_some(ns.as_str())));
-            self.put(path.clone(), list_of(&kind, &api_version, &lines))?;
+            self.put_redacted(path.clone(), redacted_list(&path, &kind, &api_version, lines))?;
             self.objects.insert(path, count);
         }
         if ns.is_none() && of.namespaced {
@@ -197,12 +197,16 @@ impl Collected {
         let _ = self.put(format!("{base}.stderr"), stderr.as_bytes().to_vec());
     }
 
-    /// The one door into a bundle: whatever passes it is within the budget, has a harmless path and no secrets.
     fn put(&mut self, path: String, content: Vec<u8>) -> Result<(), Why> {
+        let content = Redacted::new(&path, content);
+        self.put_redacted(path, content)
+    }
+
+    /// The only way into a bundle: whatever passes it is within the budget, has a harmless path and no secrets.
+    fn put_redacted(&mut self, path: String, Redacted(content): Redacted) -> Result<(), Why> {
         if !is_plain(&path) {
             return Err(Why::Malformed("it has a name that no API server takes".into()));
         }
-        let content = redact::file(&path, content);
         let before = self.tree.file(&path).map_or(0, |file| file.size());
         let bytes = self.counts.bytes - before + content.len() as u64;
         if bytes > self.budget.all {
@@ -303,12 +307,29 @@ fn base(group: &str, plural: &str, ns: Option<&str>) -> String {
     }
 }
 
-/// A list with one object on each line, so that `grep` finds objects.
-fn list_of(kind: &str, api_version: &str, lines: &[Line]) -> Vec<u8> {
-    let head = serde_json::json!({"apiVersion": api_version, "kind": kind}).to_string();
-    let items: Vec<&str> = lines.iter().map(|line| line.json.as_str()).collect();
-    let items = items.join(",\n");
-    format!("{},\"items\":[\n{items}\n]}}\n", head.trim_end_matches('}')).into_bytes()
+/// Content without its secrets.
+struct Redacted(Vec<u8>);
+
+impl Redacted {
+    fn new(path: &str, content: Vec<u8>) -> Self {
+        Self(redact::file(path, content))
+    }
+}
+
+/// A list with one object on each line, so that `grep` finds objects. Each is redacted and freed in turn: a list can be
+/// hundreds of megabytes.
+fn redacted_list(path: &str, kind: &str, api_version: &str, lines: Vec<Line>) -> Redacted {
+    let Redacted(mut list) =
+        Redacted::new(path, serde_json::json!({"apiVersion": api_version, "kind": kind}).to_string().into_bytes());
+    list.pop();
+    list.reserve(lines.iter().map(|line| line.json.len() + 2).sum::<usize>() + 64);
+    list.extend(b",\"items\":[\n");
+    for (at, line) in lines.into_iter().enumerate() {
+        list.extend(if at == 0 { &b""[..] } else { b",\n" });
+        list.extend(Redacted::new(path, line.json.into_bytes()).0);
+    }
+    list.extend(b"\n]}\n");
+    Redacted(list)
 }
 
 /// An object with what a list says of its items.

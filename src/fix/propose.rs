@@ -39,7 +39,7 @@ pub async fn propose(
     // The check's plan is for the check's remedy, not for that of a cause proved behind it. A probable cause
     // leaves the plan and its guards in place.
     let is_replaced = placed.finding.has_reason
-        && placed.finding.explanation.confidence == Confidence::High
+        && (placed.finding.explanation.confidence == Confidence::High || placed.finding.remedy.is_proved)
         && placed.finding.remedy.fix == FixKind::Guided
         && placed.finding.explanation.reason.as_ref().is_some_and(|reason| reason.id != placed.check.name);
     let fix = fix.filter(|_| is_known || !is_replaced);

@@ -21,7 +21,10 @@ pub fn volumes(report: &Report, volumes: &[Volume], look: Look) -> String {
     let Some(first) = volumes.first() else { return page.finish() };
     let answer = first.answer(report);
     // Where Ceph says nothing, what is wrong with the cluster is the next thing to know.
-    let of_cluster = || headline::first_root(report).filter(|_| first.state() != State::Well);
+    let is_only_unmounted =
+        |link: &Link| link.state == State::Unknown && [Part::Image, Part::Subvolume].contains(&link.part);
+    let is_open = first.links.iter().any(|link| link.state != State::Well && !is_only_unmounted(link));
+    let of_cluster = || headline::first_root(report).filter(|_| is_open);
     let root = answer.and_then(|answer| answer.way.first().copied()).or_else(of_cluster);
     head(&mut page, report, first, root);
     if look.quiet {

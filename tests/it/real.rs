@@ -28,6 +28,8 @@ struct Truth {
     reason: Option<String>,
     #[serde(default)]
     says: Vec<String>,
+    /// Text from its remedy.
+    remedy: Option<String>,
 }
 
 fn directory() -> PathBuf {
@@ -40,7 +42,7 @@ fn truths() -> BTreeMap<String, Truth> {
 
 fn diagnose(name: &str, flags: &[&str]) -> (Option<i32>, String) {
     let capture = directory().join(format!("{name}.tar.gz"));
-    // The lab has no CSI: in some captures its operator is scaled to 0.
+    // In some captures the lab has no CSI, and its operator is scaled to 0.
     let output = program().arg("--bundle").arg(capture).args(["--skip", "CSI019"]).args(flags).output().unwrap();
     (output.status.code(), String::from_utf8(output.stdout).unwrap())
 }
@@ -61,6 +63,8 @@ fn mistakes(name: &str, truth: &Truth) -> Vec<String> {
     }
     let summary = first["summary"].as_str().unwrap_or_default();
     mistakes.extend(truth.says.iter().filter(|it| !summary.contains(*it)).map(|it| format!("no {it:?} in {summary}")));
+    let remedy = first["remedy"]["summary"].as_str().unwrap_or_default();
+    mistakes.extend(truth.remedy.iter().filter(|it| !remedy.contains(*it)).map(|it| format!("no {it:?} in {remedy}")));
     let is_past = |code: &&String| findings.iter().any(|it| it["code"] == **code && it["activity"] != "current");
     mistakes.extend(truth.past.iter().filter(|code| !is_past(code)).map(|code| format!("{code} is not past")));
     let warnings = findings.iter().filter(|it| it["severity"] != "info").map(|it| it["summary"].as_str().unwrap());

@@ -275,3 +275,30 @@ fn findings_offer_what_there_is() {
     }
     assert!(wrong.is_empty(), "{}", wrong.into_iter().collect::<Vec<_>>().join("\n"));
 }
+
+/// Each area may use those before it, so there is no cycle.
+#[test]
+fn areas_import_in_one_direction() {
+    const ORDER: [&str; 12] =
+        ["common", "node", "mon", "img", "ceph", "osd", "access", "opr", "csi", "ext", "net", "ovn"];
+    let checks = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("crates/engine/src/checks");
+    let import = regex::Regex::new(r"checks::(\{[^}]*\}|\w+)").unwrap();
+    let mut open: Vec<_> = ORDER
+        .iter()
+        .enumerate()
+        .flat_map(|(rank, area)| [(rank, checks.join(area)), (rank, checks.join(format!("{area}.rs")))])
+        .collect();
+    let mut upward = Vec::new();
+    while let Some((rank, path)) = open.pop() {
+        if path.is_dir() {
+            open.extend(path.read_dir().unwrap().map(|entry| (rank, entry.unwrap().path())));
+            continue;
+        }
+        let text = std::fs::read_to_string(&path).unwrap();
+        let used = import.captures_iter(&text).flat_map(|it| it.get(1).unwrap().as_str().split(['{', '}', ',', ' ']));
+        upward.extend(
+            used.filter(|area| ORDER[rank + 1..].contains(area)).map(|area| format!("{} uses {area}", path.display())),
+        );
+    }
+    assert!(upward.is_empty(), "move what they share to checks/common: {upward:#?}");
+}

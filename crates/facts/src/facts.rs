@@ -562,11 +562,11 @@ impl<'s> Facts<'s> {
             match read(self, &object) {
                 Ok(value) => each.seen.push((object, value)),
                 Err(Gap::Wanted(more)) if at >= OPEN_AT_MOST => {
-                    let left = more.into_iter().next();
+                    let left = more.first().cloned();
                     each.blind.extend(left.map(|fact| Unknown { fact, why: Why::OverBudget }));
                     break;
                 }
-                Err(Gap::Wanted(more)) => wanted.extend(more),
+                Err(Gap::Wanted(more)) => merge(&mut wanted, more),
                 Err(Gap::Unknown(unknown)) => each.blind.push(unknown),
                 Err(gap @ Gap::NotInstalled(_)) => return Err(gap),
                 Err(Gap::NotOffered(_)) => {}
@@ -574,6 +574,12 @@ impl<'s> Facts<'s> {
         }
         if wanted.is_empty() { Ok(each) } else { Err(Gap::Wanted(wanted)) }
     }
+}
+
+/// Kept out of the generic functions that call it, which have hundreds of instances.
+#[inline(never)]
+fn merge(wanted: &mut BTreeSet<Fact>, more: BTreeSet<Fact>) {
+    wanted.extend(more);
 }
 
 fn no_cluster() -> Gap {
@@ -586,7 +592,7 @@ pub fn both<A, B>(a: Result<A, Gap>, b: Result<B, Gap>) -> Result<(A, B), Gap> {
     match (a, b) {
         (Ok(a), Ok(b)) => Ok((a, b)),
         (Err(Gap::Wanted(mut a)), Err(Gap::Wanted(b))) => {
-            a.extend(b);
+            merge(&mut a, b);
             Err(Gap::Wanted(a))
         }
         (Err(wanted @ Gap::Wanted(_)), _) | (_, Err(wanted @ Gap::Wanted(_))) => Err(wanted),

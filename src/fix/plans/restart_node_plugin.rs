@@ -39,13 +39,16 @@ pub fn plan(case: &Case<'_>) -> Result<Proposal, Gap> {
     let (held, steps) = both(outlive.judge(case.facts), of_daemon_set(case.facts, pod))?;
     if let Held::No(seen) = held {
         return Ok(Proposal::Guided(say!(
-            "mounts on {} may break when the pod exits: {}. Drain the node first",
+            "mounts on {} may break when the pod exits: {}. Stop the pods that use them first",
             node,
             seen
         )));
     }
     if case.finding.remedy.fix != FixKind::Auto {
-        return Ok(Proposal::Guided(say!("a StorageClass mounts with ceph-fuse or rbd-nbd: drain {} first", node)));
+        return Ok(Proposal::Guided(say!(
+            "a StorageClass mounts with ceph-fuse or rbd-nbd: stop the pods that use its volumes on {} first",
+            node
+        )));
     }
     let Some([delete, wait]) = steps else {
         return Ok(Proposal::Guided(say!("pod {} has no DaemonSet, and might not be recreated", name)));

@@ -38,3 +38,10 @@ no-device-mapper:
   roots: [OSD002, CEPH014, CEPH013]
   never: [placement groups of the new pool]
 power-cycle: {truth: 'node2 is powered off, and its pods still show as Running.', roots: [NODE001], confidence: high, never: [although the pod is running]}
+cni-binary-removed: {truth: 'node3 lacks the macvlan plugin, and the pod of osd.2 is 50 seconds old.', roots: [NET014], says: [macvlan]}
+multus-oom: {truth: 'Multus on node2 is killed at its memory limit. The runtime reports Error, not OOMKilled.', roots: [NET003], confidence: medium, reason: killed-at-memory-limit}
+# With ceph-csi 3.12.2 and the ceph-csi-operator 1.0.4.
+healthy-with-volumes: {truth: 'Healthy, after several CSI faults. A pod writes to a CephFS volume.', roots: []}
+csi-too-old: {truth: 'This ceph-csi wants adminID, which Rook no longer writes.', roots: [CSI008], says: [adminID], remedy: too old}
+csi-wrong-pool: {truth: 'The StorageClass names a pool that does not exist. An earlier PVC of the same name failed for a wrong Secret.', roots: [CSI016], says: [replica-pool], never: [provisoner]}
+csi-plugin-restarted: {truth: The CephFS node plugin was restarted under a FUSE mount., roots: [CSI024], confidence: high}

@@ -323,7 +323,7 @@ const BY_HAND: &[(&str, &str, &str)] = &[
     ("story5b-multus-text-file-busy", "NET002", "the cause is outside the pod, or unknown"),
     ("story5b-multus-text-file-busy", "NET002", "-- rm /host/opt/cni/bin/multus-shim"),
     ("CSI006-nowhere-to-mount", "CSI006 --object CSINode/birch-cp1", "has no pod on birch-cp1 to register it"),
-    ("CSI006-nowhere-to-mount", "CSI006 --object CSINode/birch-w2", "drain birch-w2 first"),
+    ("CSI006-nowhere-to-mount", "CSI006 --object CSINode/birch-w1", "Stop the pods that use them first"),
     ("CSI006-mounts-in-the-pod", "CSI006", "may break when the pod exits: PersistentVolume"),
     ("CSI006-mounts-in-the-pod", "CSI006", "exec csi-rbdplugin-rjmsv -c csi-rbdplugin -- sh -c"),
     ("CSI006-nobody-knows-it", "CSI006", "rook-ceph.rbd.csi.ceph.com is not registered on any node"),

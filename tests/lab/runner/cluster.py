@@ -1,6 +1,7 @@
 """The cluster under test, and whether it is healthy, judged without kubectl-rookdoctor."""
 import json
 import os
+import re
 import subprocess
 
 DISPOSABLE = 'rookdoctor.dev/disposable'
@@ -66,6 +67,15 @@ class Cluster:
             return bool(self.items('daemonsets', '-n', 'kube-system', '-l', 'app=multus'))
         return cluster['spec'].get('network', {}).get('provider') == 'multus'
 
+    def status(self):
+        return self.kubectl('-n', 'rook-ceph', 'exec', 'deploy/rook-ceph-tools', '--',
+                            'ceph', '--connect-timeout', '10', 'status', '--format', 'json')
+
+    def restart_stuck_mon(self):
+        """After a network fault a mon can keep failure reports as slow ops until it restarts."""
+        if mon := re.search(r'mon\.(\w+) has slow ops', json.dumps(self.status())):
+            self.kubectl('-n', 'rook-ceph', 'delete', 'pod', '-l', f'mon={mon[1]}', '--wait=false')
+
     def problem(self):
         """The first thing that is not healthy, or None."""
         kinds = 'nodes,deployments,daemonsets,cephclusters,cephblockpools,cephfilesystems'
@@ -75,8 +85,7 @@ class Cluster:
         for it in objects:
             if not is_healthy(it):
                 return f"{it['kind']} {it['metadata']['name']} is not ready"
-        status = self.kubectl('-n', 'rook-ceph', 'exec', 'deploy/rook-ceph-tools', '--',
-                              'ceph', '--connect-timeout', '10', 'status', '--format', 'json')
+        status = self.status()
         if status is None:
             return 'Ceph does not answer'
         if checks := set(status['health']['checks']) - HISTORY:

@@ -6,6 +6,7 @@ import subprocess
 from .person import Person
 
 FIX_NOT_APPLIED = 5
+FIX_ENDS_WITHIN = 240  # seconds; the program itself waits longer for a cluster that does not recover
 NEEDS_A_TERMINAL = re.compile(r' edit | -it ')
 
 
@@ -43,7 +44,7 @@ class Doctor:
     def follow(self, root, answers, log):
         """Runs `fix`, then `fix` in a terminal, then the remedy's commands, until one acts. Returns what was done, or None."""
         sets = [word for answer in answers for it in spelled_out(answer, root) for word in ('--set', it)]
-        status, document = self.run('fix', root['id'], '--yes', *sets, log=log, timeout=1200)
+        status, document = self.run('fix', root['id'], '--yes', *sets, log=log, timeout=FIX_ENDS_WITHIN)
         print(json.dumps(document, indent=1), file=log, flush=True)
         if status is None:
             return 'fix: did not end'

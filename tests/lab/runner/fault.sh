@@ -36,6 +36,20 @@ needs_volumes() { is_possible() { kubectl get deployment writer; }; }
 writer_node() { kubectl get pod -l app=writer -o 'jsonpath={.items[0].spec.nodeName}'; }
 restart_writer() { kubectl delete pod -l app=writer --wait=false; }
 
+# run_reader PVC NODE: creates the pod `reader`, which mounts the PVC
+run_reader() {
+    kubectl apply -f - <<<"{apiVersion: v1, kind: Pod, metadata: {name: reader}, spec: {terminationGracePeriodSeconds: 1,
+        nodeSelector: {kubernetes.io/hostname: $2}, volumes: [{name: data, persistentVolumeClaim: {claimName: $1}}],
+        containers: [{name: reader, image: rooklab/shell, imagePullPolicy: Never, command: [sleep, '900'],
+            volumeMounts: [{name: data, mountPath: /data}]}]}}"
+}
+reader_runs() { [[ $(kubectl get pod reader -o 'jsonpath={.status.phase}') == Running ]]; }
+other_node() { if [[ $(writer_node) == "$NODE1" ]]; then echo "$NODE2"; else echo "$NODE1"; fi; }
+restart_cephfs_plugin() {
+    k get pods -o name --field-selector "spec.nodeName=$1" | grep -E 'cephfs.*-nodeplugin-|csi-cephfsplugin-.....$' |
+        xargs kubectl -n rook-ceph delete
+}
+
 # new_pvc CLASS: creates the PVC `new`
 new_pvc() {
     kubectl apply -f - <<<"{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: new},

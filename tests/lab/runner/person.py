@@ -7,7 +7,7 @@ import subprocess
 import tempfile
 
 SILENT_FOR = 700  # seconds, more than a fix waits for its result
-STEP = re.compile(r'^\d+\. ([^\n]*)\n   ([^\n]*)\nRun it, then press Enter; or type q to stop: *\Z', re.M)
+STEP = re.compile(r'\d+\. ([^\n]*)\n   ([^\n]*)\nRun it, then press Enter; or type q to stop: *\Z', re.M)
 HOST = re.compile(r'run it on (?!your workstation)(\S+)')
 CANNOT_BE_TYPED = re.compile(r' edit |<[a-z -]+>')
 
@@ -15,7 +15,7 @@ CANNOT_BE_TYPED = re.compile(r' edit |<[a-z -]+>')
 class Person:
     def __init__(self, env, log):
         # The plugin rook-ceph asks for confirmation too.
-        self.env = {**env, 'NO_COLOR': '1', 'COLUMNS': '1000', 'LANG': 'C.UTF-8', 'ROOK_PLUGIN_SKIP_PROMPTS': 'true'}
+        self.env = {**env, 'TERM': 'dumb', 'NO_COLOR': '1', 'COLUMNS': '1000', 'LANG': 'C.UTF-8', 'ROOK_PLUGIN_SKIP_PROMPTS': 'true'}
         self.log, self.has_acted = log, False
 
     def follow(self, command):

@@ -20,6 +20,7 @@ class Play:
     def __init__(self, fault, cluster, doctor, directory, log, captures):
         self.fault, self.cluster, self.doctor = fault, cluster, doctor
         self.directory, self.log, self.captures = directory, log, captures
+        self.applied = {}  # what was done about each root cause
 
     def run(self, install=None):
         """The row of the table. `install` is the command that installs Rook, for a fault that precedes it."""
@@ -40,13 +41,15 @@ class Play:
                              'remedy': roots[0]['remedy']['summary'], **versions}
         self.say(f"{row['diagnosis']}: {' '.join(row['roots'])} {row['summary'] or ''}")
         if roots and 'no-fault' not in self.fault.requires:
-            applied = [self.doctor.follow(root, self.fault.answers, self.log) for root in roots[:FOLLOWED]]
-            row['applied'] = ', '.join(dict.fromkeys(filter(None, applied))) or None
-        if row['applied']:
-            row['healed'] = self.problem_after(RECOVERS_WITHIN if installing else HEALS_WITHIN) is None
+            self.follow(roots)
+        if any(self.applied.values()):
+            row['healed'] = self.heals(RECOVERS_WITHIN if installing else HEALS_WITHIN)
+            row['applied'] = ', '.join(dict.fromkeys(filter(None, self.applied.values())))
             self.say(f"{row['applied']}; healed: {row['healed']}")
         if not row['healed'] and 'no-fault' not in self.fault.requires:
             self.fault.run('heal', self.log)
+            if self.problem_after(HEALS_WITHIN / 2):
+                self.cluster.restart_stuck_mon()
         if problem := self.problem_after(RECOVERS_WITHIN):
             return {**row, 'left': problem}
         row.update(self.quiet())
@@ -54,6 +57,20 @@ class Play:
         if installing:
             installing.wait()
         return row
+
+    def follow(self, roots):
+        for root in roots:
+            if root['id'] not in self.applied and len(self.applied) < FOLLOWED:
+                self.applied[root['id']] = self.doctor.follow(root, self.fault.answers, self.log)
+
+    def heals(self, seconds):
+        """Whether the cluster recovers. Halfway it is diagnosed again, as a user would, and new root causes are followed."""
+        if self.problem_after(seconds / 2) is None:
+            return True
+        _, roots, report = self.doctor.diagnose(self.log)
+        (self.directory / 'halfway.json').write_text(json.dumps(report, indent=1))
+        self.follow(roots)
+        return self.problem_after(seconds / 2) is None
 
     def restore(self):
         self.fault.run('heal', self.log)

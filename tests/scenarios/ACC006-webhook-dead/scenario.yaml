@@ -20,5 +20,5 @@ add:
 expect:
   finds:
     - {code: ACC006, id: ACC006/Webhook/validate.kyverno.svc-fail, severity: critical, says: ["its Service kyverno/kyverno-svc does not exist, nor does the namespace kyverno", "kubectl delete validatingwebhookconfiguration kyverno-resource-validating-webhook-cfg", "back up the webhook configuration"]}
-    - {code: NODE013, severity: critical, says: ["an admission webhook does not respond"]}
+    - {code: NODE013, severity: critical, reason: webhook-dead, says: ["an admission webhook does not respond"]}
   below: {NODE013: ACC006}

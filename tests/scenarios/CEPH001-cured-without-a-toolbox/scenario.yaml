@@ -10,4 +10,5 @@ delete:
 expect:
   finds:
   - code: CEPH001
+    reason: ceph-mon-msgr2-not-enabled
     says: ['exec deploy/rook-ceph-operator -- ceph mon enable-msgr2 --conf=/var/lib/rook/rook-ceph/rook-ceph.config']

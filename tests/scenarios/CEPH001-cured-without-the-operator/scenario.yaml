@@ -10,5 +10,5 @@ patch:
 - {path: namespaces/rook-ceph/apps/deployments.yaml, name: rook-ceph-operator, merge: {status: {readyReplicas: 0}}}
 expect:
   finds:
-  - {code: CEPH001, says: ['exec deploy/rook-ceph-tools -- ceph mon enable-msgr2']}
+  - {code: CEPH001, reason: ceph-mon-msgr2-not-enabled, says: ['exec deploy/rook-ceph-tools -- ceph mon enable-msgr2']}
   - {code: CEPH001, says: [SOMETHING_NEW]}

@@ -6,4 +6,4 @@ write:
   ceph/namespaces/rook-ceph/must_gather_commands_json_output/ceph_config_dump_--format_json-pretty: |
     [{"section": "global", "name": "osd_deep_scrub_interval", "value": "2419200.000000", "mask": ""}]
 expect:
-  finds: [{code: CEPH001, severity: warning, says: [deep scrubs do not keep up]}]
+  finds: [{code: CEPH001, severity: warning, reason: ceph-pg-not-deep-scrubbed}]

@@ -13,4 +13,4 @@ patch:
   set: {/status/nodeInfo/kernelVersion: 6.0.17-300.fc37.x86_64}
 expect:
   finds:
-  - {code: CEPH003, says: [inferred from the kernel version (6.0.17, rpm-ostree rollback]}
+  - {code: CEPH003, reason: ceph-osd-ports-6-0-16, says: [inferred from the kernel version (6.0.17, rpm-ostree rollback]}

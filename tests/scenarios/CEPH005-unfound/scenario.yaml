@@ -18,5 +18,5 @@ write:
     2024-07-09T07:46:31.123456789Z debug 2024-07-09T07:46:00.000+0000 7f1 -1 bdev(0x55 /var/lib/ceph/osd/ceph-5/block) open open got: (5) Input/output error
 expect:
   finds:
-    - {code: CEPH005, id: CEPH005/CephCluster/rook-ceph/rook-ceph#unfound, severity: critical, says: ["pg 2.8 list_unfound", "never mark objects lost"]}
+    - {code: CEPH005, id: CEPH005/CephCluster/rook-ceph/rook-ceph#unfound, severity: critical, reason: ceph-osd-start-input-output-error, says: ["pg 2.8 list_unfound", "never mark objects lost"]}
   below: {CEPH005: OSD007}

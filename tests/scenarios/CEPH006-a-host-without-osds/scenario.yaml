@@ -12,6 +12,6 @@ write:
     {"nodes": [{"id": -1, "name": "default", "type": "root", "type_id": 11, "children": [-5, -3]}, {"id": -3, "name": "flint-1", "type": "host", "type_id": 1, "pool_weights": {}, "children": [0]}, {"id": 0, "device_class": "ssd", "name": "osd.0", "type": "osd", "type_id": 0, "crush_weight": 0.9313225746, "depth": 2, "pool_weights": {}, "exists": 1, "status": "up", "reweight": 1, "primary_affinity": 1}, {"id": -5, "name": "flint-2", "type": "host", "type_id": 1, "pool_weights": {}, "children": [1]}, {"id": 1, "device_class": "ssd", "name": "osd.1", "type": "osd", "type_id": 0, "crush_weight": 0.9313225746, "depth": 2, "pool_weights": {}, "exists": 1, "status": "up", "reweight": 1, "primary_affinity": 1}], "stray": []}
 expect:
   finds:
-    - {code: CEPH006, severity: warning, says: ["needs 3 replicas", "place only 2", "kind host"]}
+    - {code: CEPH006, severity: warning, reason: device-skipped, says: ["needs 3 replicas", "place only 2", "kind host"]}
   roots: [OSD003/Node/flint-1, OSD003/Node/flint-2, OSD003/Node/flint-3]
   below: {CEPH006: OSD005, CEPH004: CEPH006}

@@ -4,5 +4,5 @@ happens:
 - event: {about: CephBlockPool/rook-ceph/replicapool, reason: ReconcileFailed, since: 12m, last: 30s, count: 12, from: rook-ceph-block-pool-controller,
     message: "failed to reconcile CephBlockPool \"rook-ceph/replicapool\". failed to create replicated pool replicapool. . Error ERANGE: 'pgp_num' must be greater than 0 and lower or equal than 'pg_num', which in this case is 1: exit status 34"}
 expect:
-  finds: [{code: OPR004, says: [osd_pool_default_pgp_num]}]
+  finds: [{code: OPR004, reason: rook-pgp-num-must-greater-than-0-lower}]
   silent: [CEPH008]

@@ -9,7 +9,7 @@ happens:
       POOL_TOO_MANY_PGS: ["1 pools have too many placement groups", "Pool many has 128 placement groups, should have 32"]
 expect:
   finds:
-    - {code: CEPH008, id: CEPH008/CephBlockPool/rook-ceph/replicapool#ERANGE, severity: warning, says: [mon_max_pg_per_osd]}
+    - {code: CEPH008, id: CEPH008/CephBlockPool/rook-ceph/replicapool#ERANGE, severity: warning, reason: ceph-exceeds-max-mon-pg-per-osd}
     - {code: CEPH008, id: CEPH008/CephCluster/rook-ceph/rook-ceph#POOL_TOO_MANY_PGS, severity: warning}
     - {code: CEPH008, id: CEPH008/CephCluster/rook-ceph/rook-ceph#POOL_TOO_FEW_PGS, severity: info}
   below: {OPR004: CEPH008}

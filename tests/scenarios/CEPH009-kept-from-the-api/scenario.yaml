@@ -20,5 +20,5 @@ write:
     2024-07-09T07:49:30.101Z 2024-07-09 07:49:30.101113 C | rookcmd: failed to load cluster info: failed to get mon endpoints configmap: Get "https://10.96.0.1:443/api/v1/namespaces/rook-ceph/configmaps/rook-ceph-mon-endpoints": dial tcp 10.96.0.1:443: i/o timeout
 expect:
   finds:
-    - {code: CEPH009, says: ["NetworkPolicy rook-ceph/hardened-mgr blocks it from reaching the API server (10.96.0.1)", patch networkpolicy hardened-mgr]}
+    - {code: CEPH009, reason: egress-policy-blocks-api-server, says: ["NetworkPolicy rook-ceph/hardened-mgr blocks it from reaching the API server (10.96.0.1)", patch networkpolicy hardened-mgr]}
   roots: [CEPH009]

@@ -9,5 +9,5 @@ happens:
 expect:
   finds:
     - {code: CEPH010, id: CEPH010/CephCluster/rook-ceph/rook-ceph#MGR_MODULE_ERROR, severity: warning, says: [devicehealth, "mgr fail"]}
-    - {code: CEPH010, id: CEPH010/CephCluster/rook-ceph/rook-ceph#MGR_MODULE_DEPENDENCY, says: [balancer, "# if nobody needs it"]}
+    - {code: CEPH010, id: CEPH010/CephCluster/rook-ceph/rook-ceph#MGR_MODULE_DEPENDENCY, reason: ceph-mgr-module-dependency, says: [balancer, "# if nobody needs it"]}
   silent: [CEPH001]

@@ -19,8 +19,7 @@ expect:
   - code: CEPH011
     id: CEPH011/CephFilesystem/rook-ceph/shared
     severity: critical
-    says:
-    - fs shared is offline
-    - 0 of 1 ranks up, failed [0]
+    reason: ceph-fs-failed-mds
+    says: ["fs shared is offline", "0 of 1 ranks up, failed [0]"]
   silent:
   - CEPH001

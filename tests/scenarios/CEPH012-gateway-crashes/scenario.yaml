@@ -20,7 +20,8 @@ expect:
     - code: CEPH012
       id: CEPH012/CephObjectStore/rook-ceph/objects
       severity: critical
+      reason: ceph-cannot-find-zone-id-name
       says: ["object store objects is not serving", "rook-ceph-rgw-objects-a-z694sd9zxt-fsmcg crashes", "exit status 5", "Cannot find zone id=3f2c"]
-    - {code: CEPH018, severity: warning, says: [gets no bucket]}
+    - {code: CEPH018, severity: warning, reason: ceph-cannot-find-zone-id-name, says: [gets no bucket]}
   roots: [CEPH012]
   below: {CEPH018: CEPH012}

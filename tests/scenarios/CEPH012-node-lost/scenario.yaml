@@ -5,5 +5,5 @@ happens:
 expect:
   finds:
     - {code: NODE001, says: ['out-of-service=nodeshutdown:NoExecute']}
-    - {code: CEPH012, severity: critical, says: [object store objects is not serving, on birch-w1]}
+    - {code: CEPH012, severity: critical, reason: node-not-ready, says: [object store objects is not serving, on birch-w1]}
   below: {CEPH012: NODE001}

@@ -27,6 +27,6 @@ add:
             - {name: rgw, ready: false, restartCount: 0, image: "quay.io/ceph/ceph:v18.2.2", state: {waiting: {reason: ImagePullBackOff, message: 'Back-off pulling image "quay.io/ceph/ceph:v18.2.2": ErrImagePull: dial tcp: lookup quay.io: no such host'}}}
 expect:
   finds:
-    - {code: CEPH012, severity: warning, says: ["1 of 2 gateways of object store objects are serving", rook-ceph-rgw-objects-a-z694sd9zxt-q2w8x is not Ready]}
+    - {code: CEPH012, severity: warning, reason: kubernetes-dial-tcp-lookup-no-such-host, says: ["1 of 2 gateways of object store objects are serving", rook-ceph-rgw-objects-a-z694sd9zxt-q2w8x is not Ready]}
   roots: [NODE010]
   below: {CEPH012: NODE010}

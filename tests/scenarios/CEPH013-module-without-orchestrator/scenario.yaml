@@ -12,5 +12,5 @@ write:
     2024-07-09T07:16:50.100Z orchestrator._interface.NoOrchestrator: No orchestrator configured (try `ceph orch set backend`)
 expect:
   finds:
-    - {code: CEPH013, severity: warning, says: ["the module rook is not switched on", "ceph orch set backend rook"]}
+    - {code: CEPH013, severity: warning, reason: ceph-noorchestrator-no-orchestrator-configured}
   roots: [CEPH013]

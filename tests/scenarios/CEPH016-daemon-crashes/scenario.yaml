@@ -31,5 +31,6 @@ expect:
     - code: CEPH016
       id: CEPH016/Pod/rook-ceph/rook-ceph-rbd-mirror-a@birch-w2
       severity: warning
+      reason: ceph-error-connecting-remote-peer
       says: [no daemon is mirroring RBD images, kx2vd crashes, (13) Permission denied]
   roots: [CEPH016]

@@ -23,4 +23,4 @@ write:
     2024-07-09T06:02:55.394Z debug 2024-07-09T06:02:55.394+0000 7fc86d4808c0 -1 rbd::mirror::PoolReplayer: 0x5589c90dc000 init_rados: error connecting to remote peer uuid: 47db1538-bcc0-45f5-a611-a0b271db4c8f cluster: b client: client.rbd-mirror-peer: (2) No such file or directory
 expect:
   finds:
-  - {code: CEPH016, severity: warning, says: ["read the peer before the address of its monitors was stored", "rollout restart deploy -l app=rook-ceph-rbd-mirror"]}
+  - {code: CEPH016, severity: warning, reason: ceph-cannot-identify-monitors-contact-in-rbd-mirror, says: ["rollout restart deploy -l app=rook-ceph-rbd-mirror"]}

@@ -60,5 +60,5 @@ add:
         status: {phase: Ready}
 expect:
   finds:
-    - {code: CEPH001, says: [NVMEOF_SINGLE_GATEWAY]}
+    - {code: CEPH001, reason: ceph-nvmeof-single-gateway, says: [NVMEOF_SINGLE_GATEWAY]}
   silent: [CEPH017]

@@ -67,5 +67,5 @@ expect:
   finds:
     - {code: CEPH017, id: CEPH017/CephNFS/rook-ceph/share, severity: warning, says: [is serving with 1 of 2 pods, rook-ceph-nfs-share-b-7c9d8b6f55-bb2b4 crashes]}
     - {code: CEPH017, id: CEPH017/CephNFS/rook-ceph/lonely, severity: critical, says: [it has no pod]}
-    - {code: CEPH017, id: "CEPH017/CephCluster/rook-ceph/rook-ceph#NVMEOF_GATEWAY_DOWN", severity: warning, says: [1 gateway(s) are in unavailable state]}
+    - {code: CEPH017, id: "CEPH017/CephCluster/rook-ceph/rook-ceph#NVMEOF_GATEWAY_DOWN", severity: warning, reason: ceph-nvmeof-gateway-down, says: [1 gateway(s) are in unavailable state]}
   silent: [CEPH001, CEPH016]

@@ -12,5 +12,5 @@ write:
     2024-07-09T07:49:39.201Z debug 2024-07-09T07:49:39.200+0000 7f1c -1 no ssl_certificate configured for ssl_port
 expect:
   finds:
-    - {code: CEPH019, severity: critical, says: [finds no usable certificate, no ssl_certificate configured]}
+    - {code: CEPH019, severity: critical, reason: ceph-no-ssl-certificate-configured-port, says: [no ssl_certificate configured]}
   below: {CEPH012: CEPH019}

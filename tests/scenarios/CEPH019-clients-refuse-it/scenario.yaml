@@ -9,5 +9,5 @@ write:
     2024-07-09T07:51:25.043Z debug 2024-07-09T07:51:25.043+0000 7f8b123ed6a1  1 ssl handshake failed: sslv3 alert bad certificate
 expect:
   finds:
-  - {code: CEPH019, severity: warning, says: [clients reject the certificate, restart the gateways, rollout restart]}
+  - {code: CEPH019, severity: warning, reason: rook-gateway-certificate-ssl-handshake-failed, says: [rollout restart]}
   roots: [CEPH019]

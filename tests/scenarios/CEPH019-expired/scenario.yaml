@@ -17,7 +17,7 @@ write:
     2024-07-09T07:51:00.101Z E0709 07:51:00.101000       1 controller.go:199] error syncing 'apps/photos': error provisioning bucket: Provision: can't create ceph user: failed to get ceph user "obc-apps-photos": Get "https://rook-ceph-rgw-objects.rook-ceph.svc:443/admin/user?format=json": tls: failed to verify certificate: x509: certificate has expired or is not yet valid: current time 2024-07-09T07:51:00Z is after 2024-07-08T23:59:59Z, requeuing
 expect:
   finds:
-    - {code: CEPH019, severity: critical, says: [has expired or is not yet valid, is after 2024-07-08T23]}
+    - {code: CEPH019, severity: critical, reason: rook-ceph-rgw-x509-certificate-expired, says: [has expired or is not yet valid, is after 2024-07-08T23]}
   roots: [CEPH019]
   below: {CEPH018: CEPH019}
   silent: [CEPH012]

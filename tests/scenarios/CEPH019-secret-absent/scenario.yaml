@@ -23,6 +23,7 @@ expect:
     - code: CEPH019
       id: CEPH019/CephObjectStore/rook-ceph/objects
       severity: critical
-      says: ["its TLS Secret does not exist", 'secret "objects-tls" not found']
+      reason: rook-gateway-certificate-not-found
+      says: ['secret "objects-tls" not found']
   roots: [CEPH019]
   below: {CEPH012: CEPH019}

@@ -8,4 +8,5 @@ expect:
     - code: CSI001
       id: "CSI001/Deployment/rook-ceph/csi-rbdplugin-provisioner"
       severity: critical
-      says: ["ServiceAccount rook-ceph/rook-csi-rbd-provisioner-sa does not exist", "common.yaml"]
+      reason: csi-error-looking-up-service-account-serviceaccount
+      says: ["ServiceAccount rook-ceph/rook-csi-rbd-provisioner-sa does not exist"]

@@ -15,5 +15,5 @@ write:
   namespaces/ceph-csi-rbd/pods/ceph-csi-rbd-nodeplugin-bkgbk/csi-rbdplugin/csi-rbdplugin/logs/previous.log: |
     2024-07-09T07:49:31.123456789Z F0709 07:49:31.123456       1 driver.go:145] missing domain labels [topology/zone] on node "birch-w1"
 expect:
-  finds: [{code: CSI003, severity: critical, says: ["to take its topology from node labels", "topology.domainLabels"]}]
+  finds: [{code: CSI003, severity: critical, reason: csi-missing-domain-labels-node}]
   roots: [CSI003]

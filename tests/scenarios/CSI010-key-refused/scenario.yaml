@@ -18,5 +18,6 @@ expect:
     - code: CSI010
       id: "CSI010/PersistentVolumeClaim/apps/ledger"
       severity: warning
-      says: ["not the one that Ceph has for this user", "rados: ret=-13"]
+      reason: csi-connecting-failed-rados-ret-13-permission-denied
+      says: ["rados: ret=-13"]
   roots: [CSI010]

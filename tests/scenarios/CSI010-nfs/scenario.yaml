@@ -36,8 +36,7 @@ expect:
   finds:
   - code: CSI010
     id: CSI010/PersistentVolumeClaim/apps/share
-    says:
-    - Ceph rejects the key
-    - rollout restart deployment rook-ceph-operator
+    reason: csi-volume-call-denied
+    says: ["rollout restart deployment rook-ceph-operator"]
   roots:
   - CSI010

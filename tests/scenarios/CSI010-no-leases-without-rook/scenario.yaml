@@ -46,5 +46,5 @@ write:
     2024-07-09T07:51:11.123456789Z E0709 07:51:11.123456       1 leaderelection.go:436] error retrieving resource lock kube-system/rbd-csi-ceph-com: leases.coordination.k8s.io "rbd-csi-ceph-com" is forbidden: User "system:serviceaccount:kube-system:ceph-csi-rbd-provisioner" cannot get resource "leases" in API group "coordination.k8s.io" in the namespace "kube-system"
     2024-07-09T07:52:11.123456789Z E0709 07:52:11.123456       1 leaderelection.go:436] error retrieving resource lock kube-system/rbd-csi-ceph-com: leases.coordination.k8s.io "rbd-csi-ceph-com" is forbidden: User "system:serviceaccount:kube-system:ceph-csi-rbd-provisioner" cannot get resource "leases" in API group "coordination.k8s.io" in the namespace "kube-system"
 expect:
-  finds: [{code: CSI010, severity: critical, says: ["cannot get leases.coordination.k8s.io in kube-system"]}]
+  finds: [{code: CSI010, severity: critical, reason: permission-denied, says: ["cannot get leases.coordination.k8s.io in kube-system"]}]
   roots: [CSI010]

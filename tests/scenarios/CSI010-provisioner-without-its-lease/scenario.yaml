@@ -28,9 +28,7 @@ expect:
   finds:
     - code: CSI010
       severity: critical
-      says:
-      - ServiceAccount rook-ceph/rook-csi-rbd-provisioner-sa cannot get leases.coordination.k8s.io in rook-ceph
-      - add this permission to Role rbd-external-provisioner-cfg
-      - common.yaml
+      reason: permission-denied
+      says: ["ServiceAccount rook-ceph/rook-csi-rbd-provisioner-sa cannot get leases.coordination.k8s.io in rook-ceph", "add this permission to Role rbd-external-provisioner-cfg", "common.yaml"]
     - {code: OPR012, says: [cannot list poddisruptionbudgets.policy]}
   roots: [CSI010, OPR012]

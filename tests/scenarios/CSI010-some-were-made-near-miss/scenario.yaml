@@ -25,4 +25,4 @@ write:
     parameters: {clusterID: rook-ceph-external, pool: kube-rbd, csi.storage.k8s.io/provisioner-secret-name: rook-csi-rbd-provisioner, csi.storage.k8s.io/provisioner-secret-namespace: rook-ceph-external}
 expect:
   finds:
-    - {code: CSI010, says: ["an earlier request for the same volume still hangs"]}
+    - {code: CSI010, reason: csi-operation-given-volume-id-pvc-already-exists}

@@ -23,4 +23,4 @@ add:
         status: {phase: Pending, containerStatuses: [{name: reader, ready: false, restartCount: 0, state: {waiting: {reason: ContainerCreating}}}]}
 expect:
   finds:
-    - {code: CSI011, severity: critical, says: ["the kernel of this node gets no answer"]}
+    - {code: CSI011, severity: critical, reason: csi-mount-error-110-connection-timed-out}

@@ -17,4 +17,4 @@ add:
         status: {phase: Pending, containerStatuses: [{name: archive, ready: false, restartCount: 0, state: {waiting: {reason: ContainerCreating}}}]}
 expect:
   finds:
-    - {code: CSI011, severity: critical, says: ["archive-6d9f-x2lkp on birch-w3 cannot mount Ceph volumes"]}
+    - {code: CSI011, severity: critical, reason: csi-wrong-fs-type-bad-option-superblock-dev, says: ["archive-6d9f-x2lkp on birch-w3 cannot mount Ceph volumes"]}

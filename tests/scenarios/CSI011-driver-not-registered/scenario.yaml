@@ -30,8 +30,7 @@ expect:
   finds:
   - code: CSI011
     severity: critical
-    says:
-    - the node plugin of this driver does not run on this node
-    - app in (csi-
+    reason: csi-driver-name-csi-ceph-not-found-list
+    says: ["app in (csi-"]
   roots:
   - CSI011

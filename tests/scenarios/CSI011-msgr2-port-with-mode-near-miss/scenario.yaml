@@ -13,4 +13,4 @@ add:
         status: {phase: Pending, containerStatuses: [{name: reader, ready: false, restartCount: 0, state: {waiting: {reason: ContainerCreating}}}]}
 expect:
   finds:
-    - {code: CSI011, severity: critical, says: ["no MDS of the file system is active"]}
+    - {code: CSI011, severity: critical, reason: csi-mount-error-no-mds}

@@ -13,4 +13,4 @@ add:
         status: {phase: Pending, containerStatuses: [{name: reader, ready: false, restartCount: 0, state: {waiting: {reason: ContainerCreating}}}]}
 expect:
   finds:
-    - {code: CSI011, severity: critical, says: ["lacks the option ms_mode", '"kernelMountOptions":"ms_mode=prefer-crc"']}
+    - {code: CSI011, severity: critical, reason: csi-mon-addr-3300, says: ['"kernelMountOptions":"ms_mode=prefer-crc"']}

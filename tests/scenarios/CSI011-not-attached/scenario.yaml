@@ -15,5 +15,5 @@ add:
         status: {phase: Pending, containerStatuses: [{name: reader, ready: false, restartCount: 0, state: {waiting: {reason: ContainerCreating}}}]}
 expect:
   finds:
-    - {code: CSI011, severity: critical, says: ["no csi-attacher of rook-ceph.cephfs.csi.ceph.com did the work", "timed out waiting for external-attacher"]}
+    - {code: CSI011, severity: critical, reason: kubernetes-timed-out-waiting-external-attacher-csi-driver, says: ["no csi-attacher of rook-ceph.cephfs.csi.ceph.com did the work", "timed out waiting for external-attacher"]}
   roots: [CSI011]

@@ -11,4 +11,4 @@ happens:
       2026-01-27T08:10:57.683Z 2026-01-27 08:10:57.683095 E | ceph-cluster-controller: failed to handle node failure. failed to fence rbd volumes: failed to list watchers for pool/imageName kube-rbd/csi-vol-99851e1c-365d-4f9e-a492-c39f711d3500.: exit status 1
 expect:
   finds:
-    - {code: CSI011, severity: critical, says: [another node still has the image open]}
+    - {code: CSI011, severity: critical, reason: csi-rbd-image-still-being-used}

@@ -16,4 +16,4 @@ add:
         status: {phase: Running, podIP: 10.244.3.47, podIPs: [{ip: 10.244.3.47}], conditions: [{type: Ready, status: "True"}], containerStatuses: [{name: nvmeof, ready: true, restartCount: 0, state: {running: {startedAt: "2024-07-09T06:00:00Z"}}}]}
 expect:
   finds:
-    - {code: CSI011, severity: critical, says: ["cannot reach any of the NVMe-oF gateways"]}
+    - {code: CSI011, severity: critical, reason: csi-failed-connect-any-gateway-address-subsystem}

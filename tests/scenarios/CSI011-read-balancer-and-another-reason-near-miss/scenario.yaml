@@ -7,4 +7,4 @@ happens:
 - answer: {to: osd dump, set: {/pg_upmap_primaries: [{pgid: "2.3", primary_osd: 4}, {pgid: "2.6", primary_osd: 5}]}}
 expect:
   finds:
-    - {code: CSI011, severity: critical, says: ["Ceph rejects the key"]}
+    - {code: CSI011, severity: critical, reason: csi-volume-call-denied}

@@ -11,4 +11,4 @@ happens:
       2026-01-27T08:10:57.683Z 2026-01-27 08:10:57.683095 E | ceph-cluster-controller: failed to handle node failure. failed to fence rbd volumes: failed to list watchers for pool/imageName kube-rbd/csi-vol-31851e1c-365d-4f9e-a492-c39f711d358b.: exit status 1
 expect:
   finds:
-    - {code: CSI011, severity: critical, says: [the user of the external cluster may not query which nodes use an RBD image, create-external-cluster-resources.py]}
+    - {code: CSI011, severity: critical, reason: rook-failed-list-watchers-pool-imagename}

@@ -15,7 +15,8 @@ expect:
     - code: CSI014
       id: CSI014/CSIAddonsNode/rook-ceph/node-1-rook-ceph-daemonset-rook-ceph.rbd.csi.ceph.com-nodeplugin-csi-addons
       severity: warning
-      says: [cannot reach 2 sidecars, its packets do not arrive, Retrying attempt 2/3]
+      reason: csi-addons-connection-deadline-exceeded
+      says: [cannot reach 2 sidecars, Retrying attempt 2/3]
     - code: CSI014
       severity: warning
       says: [1 CSI-Addons sidecars have no CSIAddonsNode, rook-ceph.rbd.csi.ceph.com-nodeplugin-csi-addons-qwmtn]

@@ -19,6 +19,7 @@ expect:
     - code: CSI015
       id: CSI015/Deployment/rook-ceph/csi-rbdplugin-provisioner#csi-snapshotter
       severity: critical
-      says: [does not recognize its argument --enable-volume-group-snapshots, "flag provided but not defined: -enable-volume-group-snapshots", rook-ceph-operator-config]
+      reason: rook-flag-provided-but-not-defined-enable-volume
+      says: [does not recognize its argument --enable-volume-group-snapshots, "flag provided but not defined: -enable-volume-group-snapshots"]
   roots: [CSI015]
   below: {CSI002: CSI015}

@@ -12,4 +12,4 @@ write:
     status: {phase: Released}
 expect:
   finds:
-    - {code: CSI020, id: "CSI020/PersistentVolume/photos#deleted", severity: warning, says: ["kubectl patch pv photos", "created by hand", "finalizer"]}
+    - {code: CSI020, id: "CSI020/PersistentVolume/photos#deleted", severity: warning, reason: csi-failed-decode-csi-identifier-volume-snapshot-made, says: ["kubectl patch pv photos"]}

@@ -15,5 +15,5 @@ add:
         status: {readyToUse: false, error: {message: "Failed to check and update snapshot content: failed to take snapshot of the volume 0001-0009-rook-ceph-0000000000000002-1: \"rpc error: code = Internal desc = rbd: ret=-1, Operation not permitted\""}}
 expect:
   finds:
-    - {code: CSI023, id: CSI023/VolumeSnapshot/apps/nightly-2, severity: warning, says: ["lacks caps that snapshots need", "profile rbd", "ret=-1, Operation not permitted"]}
+    - {code: CSI023, id: CSI023/VolumeSnapshot/apps/nightly-2, severity: warning, reason: csi-failed-take-snapshot-volume-operation-not-permitted, says: ["ret=-1, Operation not permitted"]}
   roots: [CSI023]

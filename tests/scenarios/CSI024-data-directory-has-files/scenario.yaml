@@ -15,5 +15,5 @@ write:
     2024-07-09T07:49:30.120Z 2024-07-09T07:49:30.120154Z 0 [ERROR] Aborting
 expect:
   finds:
-    - {code: CSI024, severity: critical, says: ["it needs an empty directory", '"subPath":"data"']}
+    - {code: CSI024, severity: critical, reason: csi-file-access-not-empty, says: ['"subPath":"data"']}
   roots: [CSI024]

@@ -15,5 +15,5 @@ write:
     2024-07-09T07:49:30.102Z 1:M 09 Jul 2024 07:49:30.102 # Can't open or create append-only dir appendonlydir: Permission denied
 expect:
   finds:
-    - {code: CSI024, severity: critical, says: ["the pod has no fsGroup", '"fsGroup":999']}
+    - {code: CSI024, severity: critical, reason: csi-file-access-denied, says: ['"fsGroup":999']}
   roots: [CSI024]

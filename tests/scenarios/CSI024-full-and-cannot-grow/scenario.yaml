@@ -13,6 +13,6 @@ write:
     2024-07-09T07:49:30.101Z 2024-07-09 07:49:30.101 UTC [1] FATAL:  could not write lock file "postmaster.pid": No space left on device
 expect:
   finds:
-  - {code: CSI020, says: [controllerExpandSecretRef]}
+  - {code: CSI020, reason: csi-resize-volume-resizer-csi-ceph-provided-secret}
   below: {CSI024: CSI020}
   roots: [CSI020]

@@ -16,5 +16,6 @@ expect:
     - code: CSI024
       id: CSI024/Pod/apps/postgres@birch-w1
       severity: critical
-      says: ["a new ext4 file system has lost+found at its root", "patch statefulset postgres", '"mountPath":"/var/lib/postgresql/data","subPath":"data"']
+      reason: csi-file-access-lost-and-found
+      says: ["patch statefulset postgres", '"mountPath":"/var/lib/postgresql/data","subPath":"data"']
   roots: [CSI024]

@@ -16,5 +16,5 @@ write:
     2024-07-09T07:49:30.260Z ERROR: Elasticsearch exited unexpectedly, with exit code 1
 expect:
   finds:
-    - {code: CSI024, severity: critical, says: ["the pod has no fsGroup"]}
+    - {code: CSI024, severity: critical, reason: csi-file-access-denied}
   roots: [CSI024]

@@ -6,5 +6,5 @@ happens:
 - answer: {to: osd dump, set: {/blocklist: {"10.64.12.12:6801/1830427766": "2024-07-09T08:18:31.183211+0000", "10.64.12.13:0/18304": "2024-07-09T08:18:31.183211+0000"}}}
 expect:
   finds:
-    - {code: CSI024, severity: critical, says: ["the mount of its node is dead: Ceph has evicted that client, or the process that served the mount has exited"]}
+    - {code: CSI024, severity: critical, reason: csi-file-access-cut-off}
   roots: [CSI024]

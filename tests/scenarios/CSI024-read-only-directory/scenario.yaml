@@ -15,5 +15,5 @@ write:
     2024-07-09T07:49:30.104Z {"t":{"$date":"2024-07-09T07:49:30.104+00:00"},"s":"I",  "c":"CONTROL",  "id":23138,   "ctx":"initandlisten","msg":"Shutting down","attr":{"exitCode":100}}
 expect:
   finds:
-    - {code: CSI024, severity: critical, says: ["the pod has no fsGroup", '"fsGroup":999']}
+    - {code: CSI024, severity: critical, reason: csi-file-access-denied, says: ['"fsGroup":999']}
   roots: [CSI024]

@@ -10,5 +10,5 @@ happens:
       2024-07-08T11:18:31.024Z debug 2024-07-08T11:18:31.018+0000 7f15e27adf8b  0 log_channel(audit) log [INF] : from='client.4418232 10.64.12.13:0/2290118345' entity='client.csi-rbd-node' cmd=[{"prefix": "osd blocklist", "blocklistop": "add", "addr": "10.64.12.12:0/1830427766"}]: dispatch
 expect:
   finds:
-    - {code: CSI024, severity: critical, says: ["the mount of its node is dead: Ceph has evicted that client, or the process that served the mount has exited"]}
+    - {code: CSI024, severity: critical, reason: csi-file-access-cut-off}
   roots: [CSI024]

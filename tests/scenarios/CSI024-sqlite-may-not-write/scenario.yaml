@@ -13,5 +13,5 @@ write:
     2024-07-09T07:49:30.101Z {"level":"fatal","msg":"open store: unable to open database file (14) SQLITE_CANTOPEN"}
 expect:
   finds:
-    - {code: CSI024, severity: critical, says: ["the pod has no fsGroup", '"fsGroup":65532']}
+    - {code: CSI024, severity: critical, reason: csi-file-access-unopened, says: ['"fsGroup":65532']}
   roots: [CSI024]

@@ -16,4 +16,4 @@ add:
         status: {phase: Pending}
 expect:
   finds:
-    - {code: EXT003, says: [which StorageClass ceph-rbd references, the key in the CSI secret is not the one]}
+    - {code: EXT003, reason: csi-connecting-failed-rados-ret-13, says: [which StorageClass ceph-rbd references]}

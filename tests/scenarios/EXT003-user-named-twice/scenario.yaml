@@ -16,5 +16,5 @@ add:
         status: {phase: Pending}
 expect:
   finds:
-    - {code: EXT003, says: [which StorageClass cephfs references, ceph-csi prepends client. again, Write only csi-cephfs-node into userID]}
+    - {code: EXT003, reason: csi-id-client, says: [which StorageClass cephfs references, Write only csi-cephfs-node into userID]}
   roots: [EXT003]

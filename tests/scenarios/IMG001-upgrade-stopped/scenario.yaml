@@ -42,5 +42,5 @@ expect:
   finds:
   - code: IMG001
     severity: warning
-    says:
-    - 18.2.2 (7), 18.2.4 (7)
+    reason: reconcile-stalled
+    says: ["18.2.2 (7), 18.2.4 (7)"]

@@ -15,5 +15,5 @@ patch:
     merge: {status: {phase: Progressing, ceph: {lastChecked: "2024-07-09T05:39:50Z"}}}
 expect:
   finds:
-    - {code: IMG002, severity: warning, says: [v1.14.99, rook-ceph-osd-0]}
+    - {code: IMG002, severity: warning, reason: kubernetes-image-pull-image, says: [v1.14.99, rook-ceph-osd-0]}
   below: {IMG002: OPR001}

@@ -30,5 +30,6 @@ expect:
     - code: IMG004
       id: IMG004/CephCluster/rook-ceph/rook-ceph#health
       severity: warning
+      reason: pgs-damaged
       says: ["upgrade to quay.io/ceph/ceph:v18.2.4 has been blocked for 2 h", "HEALTH_ERR", "PG_DAMAGED", "do not set skipUpgradeChecks"]
   below: {OPR004: IMG004, IMG004: CEPH005}

@@ -21,6 +21,6 @@ add:
       - {apiVersion: v1, kind: Pod, metadata: {name: rook-ceph-detect-version-x7k2p, namespace: rook-ceph, creationTimestamp: "2024-07-09T07:38:00Z", labels: {app: rook-ceph-detect-version, job-name: rook-ceph-detect-version}, ownerReferences: [{apiVersion: batch/v1, kind: Job, name: rook-ceph-detect-version, controller: true, uid: 0c1}]}, spec: {nodeName: birch-w2, containers: [{name: cmd-reporter, image: "quay.io/ceph/ceph:v1.20.4"}]}, status: {phase: Pending, podIP: 10.244.2.9, conditions: [{type: PodScheduled, status: "True"}], containerStatuses: [{name: cmd-reporter, ready: false, restartCount: 0, image: "quay.io/ceph/ceph:v1.20.4", imageID: "", state: {waiting: {reason: ImagePullBackOff, message: "Back-off pulling image \"quay.io/ceph/ceph:v1.20.4\": ErrImagePull: manifest unknown"}}}]}}
 expect:
   finds:
-    - {code: IMG004, id: IMG004/CephCluster/rook-ceph/rook-ceph#image, severity: warning, says: [v1.20.4, "version of the new image could not be read"]}
+    - {code: IMG004, id: IMG004/CephCluster/rook-ceph/rook-ceph#image, severity: warning, reason: kubernetes-image-pull-image, says: [v1.20.4, "version of the new image could not be read"]}
   roots: [NODE010]
   below: {IMG004: OPR010, OPR004: OPR010}

@@ -5,5 +5,5 @@ happens:
     message: "Helm upgrade failed for release rook-ceph/rook-ceph-cluster with chart rook-ceph-cluster@v1.14.9: cannot patch \"rook-ceph-block\" with kind StorageClass: StorageClass.storage.k8s.io \"rook-ceph-block\" is invalid: reclaimPolicy: Forbidden: updates to reclaimPolicy are forbidden."}
 expect:
   finds:
-    - {code: IMG008, severity: warning, says: ["rook-ceph-cluster is not applied", "reclaimPolicy"]}
+    - {code: IMG008, severity: warning, reason: rook-updates-forbidden, says: ["rook-ceph-cluster is not applied"]}
   roots: [IMG008]

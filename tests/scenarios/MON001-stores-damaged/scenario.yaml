@@ -5,8 +5,8 @@ happens:
 - crash: {pod: rook-ceph-mon-b-*, since: 35m, message: "rocksdb: Corruption: block checksum mismatch"}
 expect:
   finds:
-    - {code: MON001, severity: critical, says: ["1 of 3 monitors respond (mon.c probing)", "do not restore quorum manually"]}
-    - {code: MON004, id: MON004/Deployment/rook-ceph/rook-ceph-mon-a, says: ["the store of this mon is damaged", "Without a quorum restore it"]}
+    - {code: MON001, severity: critical, reason: ceph-mon-start-store, says: ["1 of 3 monitors respond (mon.c probing)", "do not restore quorum manually"]}
+    - {code: MON004, id: MON004/Deployment/rook-ceph/rook-ceph-mon-a, reason: ceph-mon-start-store, says: ["mon-c.tar.gz", "mons restore-quorum c"]}
     - {code: MON004, id: MON004/Deployment/rook-ceph/rook-ceph-mon-b}
   silent: [MON002, MON012]
   below: {MON001: MON004, OPR003: MON001}

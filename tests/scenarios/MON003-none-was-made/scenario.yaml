@@ -100,7 +100,7 @@ add:
         status: {replicas: 0}
 expect:
   finds:
-    - {code: MON003, severity: warning, says: [has created none of the 3 monitors after 32 min]}
-    - {code: NODE013, says: [no PodSecurityPolicy, "psp:rook"]}
+    - {code: MON003, severity: warning, reason: kubernetes-podsecuritypolicy-unable-admit-pod, says: [has created none of the 3 monitors after 32 min]}
+    - {code: NODE013, reason: kubernetes-podsecuritypolicy-unable-admit-pod}
   roots: [NODE013]
   below: {MON003: NODE013, CEPH009: MON003}

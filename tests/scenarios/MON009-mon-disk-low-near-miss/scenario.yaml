@@ -13,5 +13,5 @@ write:
     2024-07-09T07:50:00.101Z debug 2024-07-09T07:50:00.100+0000 7f2c1d0 -1 rocksdb: Corruption: block checksum mismatch
 expect:
   finds:
-    - {"code": "MON004", "says": ["the store of this mon is damaged"]}
+    - {"code": "MON004", "reason": "ceph-mon-start-store", "never": ["restore-quorum"]}
   silent: ["MON009", "MON005", "MON011"]

@@ -14,8 +14,8 @@ write:
     2026-10-21T10:38:00.103Z debug 2026-10-21T10:38:00.102+0000 7fb09d29c6c0 -1 unable to bind monitor to [v2:192.168.60.13:3300/0,v1:192.168.60.13:6789/0]
 expect:
   finds:
-    - {code: MON011, says: ['ss -ltnp']}
-    - {"code": "MON011", "says": ["mon.b cannot bind: probably because another process holds its port on the node", "(98) Address already in use"]}
+    - {code: MON011, reason: ceph-mon-start-bind, says: ['ss -ltnp']}
+    - {"code": "MON011", reason: ceph-mon-start-bind, says: ["mon.b cannot bind: probably because another process holds its port on the node", "(98) Address already in use"]}
   below: {"MON004": "MON011"}
   silent: ["MON010", "MON005", "MON009"]
   roots: ["MON011"]

@@ -11,6 +11,6 @@ patch:
       "/status/containerStatuses/1/state": {waiting: {reason: PodInitializing}}
 expect:
   finds:
-    - {code: MON012, id: MON012/CephCluster/rook-ceph/rook-ceph, severity: critical, says: ["no monitor is running (mon.a, mon.b, mon.c)", "recover in this order", "do not restore quorum manually,"]}
+    - {code: MON012, id: MON012/CephCluster/rook-ceph/rook-ceph, severity: critical, reason: node-rebooted, says: ["no monitor is running (mon.a, mon.b, mon.c)", "recover in this order", "do not restore quorum manually,"]}
   silent: [OPR003]
   below: {MON012: MON004}

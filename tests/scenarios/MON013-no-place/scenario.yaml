@@ -8,5 +8,5 @@ write:
     2025-09-03T20:07:45.680556881Z 2025-09-03 20:07:45.680556 E | op-mon: failed to failover mon "c". failed to place new mon on a node: assignmon: error scheduling monitor
 expect:
   finds:
-    - {"code": "MON013", "id": "MON013/CephCluster/rook-ceph/rook-ceph#blocked", "severity": "warning", "says": ["Rook cannot replace mon.c", "cleaning up replacement mon"]}
+    - {"code": "MON013", "id": "MON013/CephCluster/rook-ceph/rook-ceph#blocked", "severity": "warning", reason: drain-blocked, says: ["Rook cannot replace mon.c", "cleaning up replacement mon"]}
   below: {"MON013": "MON002"}

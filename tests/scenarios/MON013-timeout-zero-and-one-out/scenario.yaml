@@ -6,6 +6,6 @@ patch:
     merge: {"spec": {"healthCheck": {"daemonHealth": {"mon": {"disabled": true}}}}}
 expect:
   finds:
-    - {"code": "MON013", "severity": "warning", "says": ["Rook will not replace mon.c (out of quorum"]}
+    - {"code": "MON013", "severity": "warning", reason: drain-blocked, says: ["Rook will not replace mon.c (out of quorum"]}
   below: {"MON013": "MON002"}
   roots: ["NODE011"]

@@ -10,6 +10,7 @@ expect:
     - code: NET003
       id: NET003/Pod/kube-system/kube-multus-ds@elm-02
       severity: critical
+      reason: memory-limit-too-small
       says: [is OOMKilled, multus.sock, "kubectl -n kube-system set resources daemonset kube-multus-ds -c kube-multus --limits=memory=800Mi"]
     - {code: NET023, id: "NET023/Node/elm-02#multus-socket", severity: warning}
   silent: [NET002, OVN003]

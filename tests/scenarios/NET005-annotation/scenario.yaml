@@ -15,5 +15,5 @@ patch:
       /status/containerStatuses/0/state: {waiting: {reason: PodInitializing}}
 expect:
   finds:
-    - {code: NET005, id: NET005/NetworkAttachmentDefinition/rook-ceph/backup-net, severity: critical, says: [rook-ceph-osd-1]}
+    - {code: NET005, id: NET005/NetworkAttachmentDefinition/rook-ceph/backup-net, severity: critical, reason: multus-cannot-find-network-attachment-definition-namespace, says: [rook-ceph-osd-1]}
   below: {NET023: NET005}

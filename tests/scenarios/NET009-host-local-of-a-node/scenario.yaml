@@ -6,6 +6,6 @@ happens:
     message: "Failed to create pod sandbox: rpc error: code = Unknown desc = failed to setup network for sandbox \"77ab\": plugin type=\"bridge\" name=\"cbr0\" failed (add): failed to allocate for range 0: no IP addresses available in range set: 10.244.2.1-10.244.2.254"}
 expect:
   finds:
-    - {code: NET009, id: NET009/Node/birch-w2#host-local, severity: warning, says: ["no free addresses left on birch-w2", "/var/lib/cni/networks"]}
+    - {code: NET009, id: NET009/Node/birch-w2#host-local, severity: warning, reason: multus-no-ip-addresses-available-range-set, says: ["no free addresses left on birch-w2"]}
   roots: [NET009]
   silent: [NET023]

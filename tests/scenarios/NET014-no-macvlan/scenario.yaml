@@ -18,5 +18,6 @@ expect:
     - code: NET014
       id: NET014/Node/elm-02#macvlan
       severity: critical
-      says: ['tar -xz -C /opt/cni/bin ./macvlan', elm-02 has no CNI plugin macvlan, "the reference plugins"]
+      reason: multus-failed-find-plugin-path
+      says: ['tar -xz -C /opt/cni/bin ./macvlan', elm-02 has no CNI plugin macvlan]
   silent: [NET013, NET023]

@@ -18,6 +18,6 @@ add:
 expect:
   finds:
     - {code: NET015, severity: warning, says: ["still holds 3 addresses"]}
-    - {code: NET009, severity: warning, says: ["all 13 are allocated"]}
+    - {code: NET009, severity: warning, reason: address-leak, says: ["all 13 are allocated"]}
   roots: [NET015]
   below: {NET009: NET015}

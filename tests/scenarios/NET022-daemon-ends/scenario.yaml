@@ -11,8 +11,8 @@ expect:
   finds:
   - code: NET022
     severity: critical
-    says:
-    - "/host/run/openvswitch/kube-ovn-daemon.sock is missing"
+    reason: multus-still-waiting-readinessindicatorfile
+    says: ["/host/run/openvswitch/kube-ovn-daemon.sock is missing"]
   - code: NET003
   below:
     NET003: NET022

@@ -25,10 +25,8 @@ expect:
   - code: NET022
     id: NET022/Pod/kube-system/kube-multus-ds@elm-02
     severity: critical
-    says:
-    - "/host/etc/cni/net.d/10-kube-ovn.conflist is missing"
-    - Multus there is waiting
-    - --field-selector spec.nodeName=elm-02
+    reason: multus-still-waiting-readinessindicatorfile
+    says: ["/host/etc/cni/net.d/10-kube-ovn.conflist is missing", "Multus there is waiting", "--field-selector spec.nodeName=elm-02"]
   - code: NET022
     id: NET022/DaemonSet/kube-system/kube-multus-ds#indicator
     severity: info

@@ -13,8 +13,8 @@ expect:
   finds:
   - code: NET022
     severity: warning
-    says:
-    - no configuration in /host/etc/cni/net.d
+    reason: multus-cannot-find-valid-master-cni-config
+    says: ["no configuration in /host/etc/cni/net.d"]
   - code: NET003
   below:
     NET003: NET022

@@ -30,8 +30,6 @@ expect:
   finds:
     - code: NET023
       severity: critical
-      says:
-      - ServiceAccount kube-system/ovn cannot list ippools.kubeovn.io at the cluster
-      - "add this permission to ClusterRole system:ovn-of-the-company"
-      - '"apiGroups":["kubeovn.io"],"resources":["ippools"],"verbs":["get","list","watch"]'
+      reason: permission-denied
+      says: ["ServiceAccount kube-system/ovn cannot list ippools.kubeovn.io at the cluster", "add this permission to ClusterRole system:ovn-of-the-company", "\"apiGroups\":[\"kubeovn.io\"],\"resources\":[\"ippools\"],\"verbs\":[\"get\",\"list\",\"watch\"]"]
   roots: [NET023]

@@ -14,4 +14,4 @@ patch:
       /status/containerStatuses/0/ready: false
       /status/containerStatuses/0/state: {waiting: {reason: PodInitializing}}
 expect:
-  finds: [{code: NET023, says: ["probably of different versions", "ipam.example.org", "kubectl apply --server-side"]}]
+  finds: [{code: NET023, reason: kubernetes-invalid-required-value, says: ["ipam.example.org", "kubectl apply --server-side"]}]

@@ -18,5 +18,6 @@ expect:
     - code: NET023
       id: NET023/Node/elm-02#link-busy
       severity: critical
+      reason: multus-failed-create-macvlan-device-resource-busy
       says: ['cannot get a network: failed to create macvlan: device or resource busy', "1 pod (1 from Rook)"]
   silent: [NET003, NET009, NET013, NET014, OVN003]

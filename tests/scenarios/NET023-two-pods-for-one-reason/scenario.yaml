@@ -9,5 +9,5 @@ happens:
     message: "Failed to create pod sandbox: rpc error: code = Unknown desc = failed to setup network for sandbox \"8c2\": plugin type=\"multus-shim\" failed (add): error adding container to network \"public-net\": at the second try, no allocated node slice for node"}
 expect:
   finds:
-  - {code: NET023, severity: critical, says: [node_slice_size, whereabouts to 0.9.4]}
+  - {code: NET023, severity: critical, reason: multus-no-allocated-node-slice}
   roots: [NET023]

@@ -10,5 +10,5 @@ add:
     objects:
       - {apiVersion: v1, kind: Event, metadata: {name: p.1, namespace: default}, type: Warning, reason: EvictionThresholdMet, count: 40, firstTimestamp: "2024-07-09T07:20:00Z", lastTimestamp: "2024-07-09T07:52:00Z", involvedObject: {kind: Node, name: birch-w2, uid: birch-w2}, message: "Attempting to reclaim ephemeral-storage"}
 expect:
-  finds: [{code: NODE002, severity: warning, says: ["low on memory and accepts no new pods", "kubectl top pods"]}]
+  finds: [{code: NODE002, severity: warning, reason: kubernetes-node-room-memory-pressure, says: ["low on memory and accepts no new pods"]}]
   roots: [NODE002]

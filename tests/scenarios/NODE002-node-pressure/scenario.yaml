@@ -13,4 +13,4 @@ add:
     objects:
       - {apiVersion: v1, kind: Pod, metadata: {name: rook-ceph-osd-4-fdmw5hdgr-gone1, namespace: rook-ceph, creationTimestamp: "2024-07-01T07:00:00Z", labels: {app: rook-ceph-osd, rook_cluster: rook-ceph, ceph-osd-id: "4"}}, spec: {nodeName: birch-w2, containers: [{name: osd, image: c}]}, status: {phase: Failed, reason: Evicted, message: "The node was low on resource: ephemeral-storage."}}
 expect:
-  finds: [{code: NODE002, id: NODE002/Node/birch-w2, severity: critical, says: ["low on disk and has evicted 1 Rook pods", "kubelet has disk pressure", "status.phase=Failed,spec.nodeName=birch-w2"]}]
+  finds: [{code: NODE002, id: NODE002/Node/birch-w2, severity: critical, reason: kubernetes-node-room-disk-pressure, says: ["low on disk and has evicted 1 Rook pods", "kubelet has disk pressure", "status.phase=Failed,spec.nodeName=birch-w2"]}]

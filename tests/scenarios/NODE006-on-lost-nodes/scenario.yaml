@@ -10,5 +10,5 @@ patch:
     merge:
       status: {conditions: [{type: Ready, status: Unknown, reason: NodeStatusUnknown, message: Kubelet stopped posting node status., lastTransitionTime: '2024-07-09T07:50:00Z'}]}
 expect:
-  finds: [{code: NODE006, severity: critical, says: [no DNS pod is Ready]}]
+  finds: [{code: NODE006, severity: critical, reason: node-not-ready, says: [no DNS pod is Ready]}]
   below: {NODE006: NODE001}

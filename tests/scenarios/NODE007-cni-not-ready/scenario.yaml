@@ -14,5 +14,5 @@ patch:
 expect:
   finds:
     - {code: NODE007, id: NODE007/Node/birch-w2, severity: critical, says: [NetworkPluginNotReady]}
-    - {code: NODE001, id: NODE001/Node/birch-w2, severity: critical, says: ["mon.b", "osd.1, osd.4"]}
+    - {code: NODE001, id: NODE001/Node/birch-w2, severity: critical, reason: cni-not-ready, says: ["mon.b", "osd.1, osd.4"]}
   below: {NODE001: NODE007}

@@ -12,4 +12,4 @@ patch:
             message: 'container runtime network not ready: NetworkReady=false reason:NetworkPluginNotReady message:Network plugin returns error: cni plugin not initialized'
             lastTransitionTime: '2026-02-17T13:20:20Z'
 expect:
-  finds: [{code: NODE007, says: ["is not ready: no pod can start there"]}]
+  finds: [{code: NODE007, reason: multus-cni-plugin-not-initialized, says: ["is not ready: no pod can start there"]}]

@@ -21,4 +21,4 @@ add:
         status: {phase: Pending, conditions: [{type: PodScheduled, status: "False", reason: Unschedulable, lastTransitionTime: "2024-07-09T07:00:00Z", message: "0/4 nodes are available: 1 node(s) had untolerated taint {node-role.kubernetes.io/control-plane: }, 1 node(s) didn't match Pod's node affinity/selector, 2 node(s) didn't match pod anti-affinity rules."}]}
 expect:
   finds:
-    - {code: NODE008, severity: warning, says: ["its nodes already have one of its kind", "add a node"]}
+    - {code: NODE008, severity: warning, reason: kubernetes-placement-anti-affinity}

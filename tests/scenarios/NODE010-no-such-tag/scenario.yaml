@@ -16,4 +16,5 @@ expect:
     - code: NODE010
       id: "NODE010/Pod/rook-ceph/rook-ceph-mgr-b@birch-w3#quay.io/ceph/ceph:v1.20.4"
       severity: critical
-      says: [there is no such tag, spec.cephVersion.image, "code = NotFound"]
+      reason: kubernetes-image-pull-image
+      says: ["code = NotFound"]

@@ -22,5 +22,5 @@ expect:
     - out-of-service
   - code: NODE008
     severity: warning
-    says:
-    - out-of-service
+    reason: drain-blocked
+    says: ["out-of-service"]

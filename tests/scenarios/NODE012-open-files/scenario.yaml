@@ -10,4 +10,4 @@ write:
   namespaces/rook-ceph/pods/rook-ceph-osd-3-gl4446jg5h-4g5lg/osd/osd/logs/previous.log: |
     2024-07-09T06:30:59.100Z debug 2024-07-09T06:30:59.000+0000 7f7c0e3bd540 -1 rocksdb: IO error: No such file or directory While open a file for random read: db/003212.sst: Too many open files
 expect:
-  finds: [{code: NODE012, id: "NODE012/Node/birch-w1#open-files", severity: warning, says: ["open files", "LimitNOFILE=1048576"]}]
+  finds: [{code: NODE012, id: "NODE012/Node/birch-w1#open-files", severity: warning, reason: kubernetes-host-limit-open-files, says: ["LimitNOFILE=1048576"]}]

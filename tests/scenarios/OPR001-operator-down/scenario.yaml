@@ -21,6 +21,6 @@ expect:
       id: OPR001/Deployment/rook-ceph/rook-ceph-operator
       severity: warning
       says: ["kubectl-scale, 3 h ago", "scale deploy rook-ceph-operator --replicas=1", "rollout status"]
-    - {code: OPR005, severity: warning, says: [lastChecked]}
+    - {code: OPR005, severity: warning, reason: operator-down, says: [lastChecked]}
   roots: [OPR001]
   below: {OPR005: OPR001}

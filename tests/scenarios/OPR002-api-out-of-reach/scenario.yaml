@@ -13,5 +13,5 @@ write:
   namespaces/rook-ceph/pods/rook-ceph-operator-bckfdbzfs-6v7rf/rook-ceph-operator/rook-ceph-operator/logs/previous.log: |
     2024-07-09T07:47:41.004Z 2024-07-09 07:47:41.004000 C | rookcmd: failed to run operator: gave up to run the operator manager: failed to set up overall controller-runtime manager: Get "https://10.96.0.1:443/api?timeout=32s": dial tcp 10.96.0.1:443: i/o timeout
 expect:
-  finds: [{code: OPR002, severity: warning, says: ["probably because it cannot reach the API server", "dial tcp 10.96.0.1:443: i/o timeout"]}]
+  finds: [{code: OPR002, severity: warning, reason: rook-operator-start-i-o-timeout, says: ["dial tcp 10.96.0.1:443: i/o timeout"]}]
   below: {OPR001: OPR002}

@@ -21,5 +21,5 @@ write:
     2024-07-09T07:45:31.004Z 	/home/runner/go/pkg/apis/ceph.rook.io/v1/annotations.go:25 +0x9d
 expect:
   finds:
-    - {code: OPR002, severity: warning, says: ["Annotations.Merge, where it reads spec.annotations.mgr of the CephCluster"]}
+    - {code: OPR002, severity: warning, reason: stack-trace, says: ["Annotations.Merge, where it reads spec.annotations.mgr of the CephCluster"]}
   roots: [OPR002]

@@ -14,4 +14,4 @@ add:
         spec: {containers: [{name: mon, image: "quay.io/ceph/ceph:v18.2.2"}]}
         status: {phase: Pending}
 expect:
-  finds: [{code: OPR004, says: ["rook-ceph-mon-d-canary-6d9f-x2lkp  0/4 nodes are available: 4 Insufficient memory", "spec.placement.mon not set"]}]
+  finds: [{code: OPR004, reason: rook-failed-schedule-canary-pod, says: ["rook-ceph-mon-d-canary-6d9f-x2lkp  0/4 nodes are available: 4 Insufficient memory", "spec.placement.mon not set"]}]

@@ -16,4 +16,4 @@ add:
         status: {phase: Failure}
 expect:
   finds:
-    - {code: OPR004, severity: critical, says: ["the first data pool of projects is erasure coded", "patch cephfilesystem projects --type json"]}
+    - {code: OPR004, severity: critical, reason: rook-failed-enabling-ceph-fs-first-data-pool, says: ["the first data pool of projects is erasure coded", "patch cephfilesystem projects --type json"]}

@@ -11,5 +11,5 @@ expect:
   - code: OPR004
     id: OPR004/CephObjectStore/rook-ceph/objects
     severity: warning
-    says:
-    - 'failed to commit RGW configuration period changes: exit status 2'
+    reason: rook-commit-rgw-configuration-changes-exit-status-2
+    says: ["failed to commit RGW configuration period changes: exit status 2"]

@@ -15,5 +15,5 @@ happens:
     from: rook-ceph-operator
 expect:
   finds:
-    - {code: OPR004, severity: warning, says: ["Rook cannot change keys in kmip"]}
+    - {code: OPR004, severity: warning, reason: rook-update-secret-not-supported-kms, says: ["Rook cannot change keys in kmip"]}
   roots: [OPR004]

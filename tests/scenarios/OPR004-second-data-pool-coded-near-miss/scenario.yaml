@@ -16,4 +16,4 @@ add:
         status: {phase: Failure}
 expect:
   finds:
-    - {code: OPR004, severity: critical, says: ["already tagged for another use"]}
+    - {code: OPR004, severity: critical, reason: rook-failed-enabling-ceph-fs}

@@ -8,4 +8,4 @@ happens:
     since: 40m
     count: 7
 expect:
-  finds: [{code: OPR004, says: [in stretch mode already, 1.20.7]}]
+  finds: [{code: OPR004, reason: rook-enable-stretch-cluster-election-strategy-exit-status}]

@@ -17,5 +17,6 @@ expect:
     - code: OPR010
       id: OPR010/Job/rook-ceph/rook-ceph-csi-detect-version
       severity: critical
-      says: [Rook is not deploying any CSI driver, gets no answer from the Kubernetes API, NetworkPolicy, "# when that is repaired: kubectl -n rook-ceph delete job"]
+      reason: rook-save-command-output-configmap-i-o-timeout
+      says: [Rook is not deploying any CSI driver, "# when that is repaired: kubectl -n rook-ceph delete job"]
   below: {CSI001: OPR010}

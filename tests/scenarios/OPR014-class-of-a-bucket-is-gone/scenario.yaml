@@ -9,5 +9,5 @@ write:
     2024-07-09T07:45:34.510Z E0709 07:45:34.510600       7 controller.go:204] error syncing 'apps/reports': error getting StorageClass "bucket-reports": storageclasses.storage.k8s.io "bucket-reports" not found, requeuing
 expect:
   finds:
-    - {code: OPR014, severity: warning, says: ['"bucket-reports" not found']}
+    - {code: OPR014, severity: warning, reason: kubernetes-object-storageclass, says: ['"bucket-reports" not found']}
   roots: [OPR014]

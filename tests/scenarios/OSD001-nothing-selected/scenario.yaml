@@ -19,8 +19,8 @@ expect:
   finds:
   - code: OSD001
     severity: critical
-    says:
-    - spec.storage
+    reason: storage-selection-empty
+    says: ["spec.storage"]
   below:
     OSD001: OSD004
   roots:

@@ -21,7 +21,5 @@ expect:
   finds:
   - code: OSD002
     severity: warning
-    says:
-    - was opened before and not closed
-    - dmsetup remove set1-data-2mv4hd-block-dmcrypt
-    - purge or wipe anything
+    reason: rook-device-already-exists
+    says: ["dmsetup remove set1-data-2mv4hd-block-dmcrypt"]

@@ -21,9 +21,7 @@ expect:
   - code: OSD002
     id: OSD002/Job/rook-ceph/rook-ceph-osd-prepare-birch-w2
     severity: warning
-    says:
-    - the package lvm2 is missing on the node
-    - birch-w2
-    - binary "lvm" does not exist
+    reason: rook-binary-lvm-does-not-exist-host-make
+    says: ["birch-w2", "binary \"lvm\" does not exist"]
   silent:
   - OSD003

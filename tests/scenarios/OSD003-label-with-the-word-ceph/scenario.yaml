@@ -9,5 +9,5 @@ write:
     2024-07-09 07:50:30.120913 I | cephcmd: desired devices to configure osds: [{Name:/dev/disk/by-partlabel/ceph-fast OSDsPerDevice:1 IsFilter:false IsDevicePathFilter:false}]
     2024-07-09 07:50:31.220913 I | cephosd: skipping device "nvme0n1p3": ["Used by ceph-disk"].
 expect:
-  finds: [{code: OSD003, severity: warning, says: [the partition nvme0n1p3 has the word ceph in its label]}]
+  finds: [{code: OSD003, severity: warning, reason: rook-skipping-device-used-ceph-disk, says: [the partition nvme0n1p3 has the word ceph in its label]}]
   roots: [OSD003]

@@ -13,4 +13,4 @@ write:
     2024-07-09 07:50:31.420913 I | cephosd: devices = [{ID:0 Cluster:ceph UUID:efcedd91-5893-44bc-abe7-baa07aa5ab23 DevicePartUUID: DeviceClass:ssd BlockPath:/dev/sdb} {ID:3 Cluster:ceph UUID:abd2021a-1dd3-4c8a-a3e3-ba06fae01961 DevicePartUUID: DeviceClass:ssd BlockPath:/dev/sdc}]
 expect:
   finds:
-    - {code: OSD003, id: OSD003/Node/birch-w1, severity: warning, says: ["nvme0n1p3 (it is a partition and ceph version is too old", "cephVersion.image"]}
+    - {code: OSD003, id: OSD003/Node/birch-w1, severity: warning, reason: rook-partition-ceph-version-too-old-you-need, says: ["nvme0n1p3 (it is a partition and ceph version is too old"]}

@@ -46,8 +46,8 @@ write:
 expect:
   finds:
   - code: OSD005
-    says:
-    - "osd.0, osd.1, osd.2 is in the OSD"
+    reason: device-skipped
+    says: ["osd.0, osd.1, osd.2 is in the OSD"]
   - code: OSD003
     id: OSD003/Node/birch-w1
     says:

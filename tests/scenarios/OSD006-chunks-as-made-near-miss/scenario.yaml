@@ -15,5 +15,5 @@ write:
 expect:
   finds:
   - code: OSD006
-    says:
-    - it crashes in ECUtil::decode
+    reason: stack-trace
+    says: ["it crashes in ECUtil::decode"]

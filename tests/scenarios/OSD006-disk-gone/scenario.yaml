@@ -44,8 +44,7 @@ expect:
   finds:
   - code: OSD006
     id: OSD006/Deployment/rook-ceph/rook-ceph-osd-2
-    says:
-    - container activate
-    - no disk of its node carries this OSD
+    reason: ceph-osd-start-no-disk-found-osd
+    says: ["container activate"]
   below:
     OSD007: OSD006

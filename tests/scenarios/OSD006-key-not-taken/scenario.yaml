@@ -36,10 +36,8 @@ expect:
   - code: OSD006
     id: OSD006/Deployment/rook-ceph/rook-ceph-osd-5
     severity: warning
-    says:
-    - osd.5 does not start (container osd)
-    - no keyring that it can use
-    - 'monclient: keyring not found'
+    reason: ceph-monclient-keyring-not-found
+    says: ["osd.5 does not start (container osd)", "monclient: keyring not found"]
   below:
     OSD007: OSD006
   roots:

@@ -12,5 +12,5 @@ write:
     end
 expect:
   finds:
-  - {code: OSD006, confidence: high, reason: osd-device-wiped}
+  - {code: OSD006, confidence: high, reason: osd-device-wiped, says: [purge-osd 2 --force, wipefs -a /dev/sdb]}
   roots: [OSD006]

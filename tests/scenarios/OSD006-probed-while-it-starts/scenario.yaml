@@ -5,4 +5,4 @@ happens:
 - event: {about: Pod/rook-ceph/rook-ceph-osd-4-fdmw5hdgr-tq4tq, reason: Unhealthy, message: "Liveness probe failed: admin_socket: invalid command", since: 35m, last: 2m, count: 21}
 expect:
   finds:
-  - {code: OSD006, says: [its liveness probe fails while it is still starting]}
+  - {code: OSD006, reason: ceph-osd-start-admin-socket-invalid-command}

@@ -37,6 +37,4 @@ expect:
   finds:
   - code: OSD006
     id: OSD006/Deployment/rook-ceph/rook-ceph-osd-2
-    says:
-    - do not replace the OSD
-    - "KeyError: 'osd_id'"
+    reason: rook-disk-search-stumbles

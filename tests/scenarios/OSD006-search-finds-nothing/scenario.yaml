@@ -35,7 +35,4 @@ expect:
   finds:
   - code: OSD006
     id: OSD006/Deployment/rook-ceph/rook-ceph-osd-2
-    says:
-    - lists no OSD at all
-    - do not replace the OSD
-    - 1.20.4
+    reason: rook-disk-search-unlisted

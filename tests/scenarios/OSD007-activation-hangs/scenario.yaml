@@ -22,4 +22,4 @@ write:
     2024-07-09T07:33:01.000000000Z + ceph-volume raw list /dev/sdb
 expect:
   finds:
-  - {code: OSD007, says: ["ceph-volume waits for a block device that does not respond", "Restart the nodes of these OSDs"]}
+  - {code: OSD007, reason: rook-ceph-volume-raw-list}

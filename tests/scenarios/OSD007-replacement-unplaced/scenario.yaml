@@ -9,9 +9,8 @@ expect:
   finds:
   - code: OSD007
     id: OSD007/Node/marl-1
-    says:
-    - osd.0, osd.2
-    - Pending
+    reason: node-not-ready
+    says: ["osd.0, osd.2", "Pending"]
   unknown:
   - CEPH003
   - CEPH004

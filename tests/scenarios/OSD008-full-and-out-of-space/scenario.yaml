@@ -31,9 +31,8 @@ expect:
     - osd.4 (
     - backfillfull
   - code: OSD006
-    says:
-    - its disk is completely full
-    - ENOSPC from bluestore
+    reason: osd-capacity
+    says: ["its disk is completely full", "ENOSPC from bluestore"]
   below:
     OSD006: OSD008
     OSD007: OSD006

@@ -9,4 +9,4 @@ happens:
       2024-07-09T07:52:05.153Z debug 2024-07-09T07:52:05.153+0000 7fb618bba700  0 [rbd_support ERROR root] execute_task: [errno 39] RBD image has snapshots (error deleting image from trash)
 expect:
   finds:
-    - {code: OSD008, severity: warning, says: [a deleted volume is in the trash of its pool and cannot be removed, Delete the VolumeSnapshots]}
+    - {code: OSD008, severity: warning, reason: csi-rbd-image-snapshots-error-deleting-trash}

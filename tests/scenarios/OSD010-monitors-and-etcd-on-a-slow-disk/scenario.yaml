@@ -14,5 +14,5 @@ write:
     2024-07-09T07:46:34.860Z {"level":"warn","msg":"leader failed to send out heartbeat on time; took too long, leader is overloaded likely from slow disk","to":"5a1c"}
 expect:
   finds:
-    - {code: OSD010, says: [requests are blocked on mon.c, the disk under etcd is too slow]}
+    - {code: OSD010, reason: kubernetes-leader-overloaded-likely-slow-disk, says: [requests are blocked on mon.c]}
   roots: [OSD010]

@@ -81,9 +81,8 @@ expect:
   - code: OSD012
     id: OSD012/PersistentVolumeClaim/rook-ceph/set1-data-0x7k2q
     severity: warning
-    says:
-    - finds no local volume
-    - available persistent volumes to bind
+    reason: rook-did-not-find-available-persistent-volumes-bind
+    says: ["available persistent volumes to bind"]
   below:
     NODE008: OSD012
   roots:

@@ -81,5 +81,4 @@ expect:
   - OSD012
   finds:
   - code: NODE008
-    says:
-    - does not tolerate the taints
+    reason: kubernetes-placement-untolerated-taint

@@ -20,7 +20,7 @@ expect:
   - code: OSD016
     id: OSD016/CephCluster/rook-ceph/rook-ceph
     severity: critical
-    says:
-    - rook-vault-token
+    reason: rook-failed-fetch-kms-token-secret
+    says: ["rook-vault-token"]
   below:
     OPR004: OSD016

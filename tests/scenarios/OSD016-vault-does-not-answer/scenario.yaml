@@ -54,9 +54,8 @@ expect:
   - code: OSD016
     id: OSD016/Deployment/rook-ceph/rook-ceph-osd-5
     severity: critical
-    says:
-    - osd.5 cannot fetch
-    - connection refused
+    reason: rook-failed-get-secret-vault
+    says: ["osd.5 cannot fetch", "connection refused"]
   silent:
   - OSD006
   below:

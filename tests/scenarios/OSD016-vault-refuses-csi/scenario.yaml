@@ -26,9 +26,8 @@ expect:
   - code: OSD016
     id: OSD016/PersistentVolumeClaim/apps/data-secret
     severity: critical
-    says:
-    - 'returns no key for encrypted volumes: apps/data-secret'
-    - not authorized
+    reason: csi-service-account-name-not-authorized
+    says: ["returns no key for encrypted volumes: apps/data-secret", "not authorized"]
   below:
     CSI010: OSD016
   roots:

@@ -19,5 +19,5 @@ happens:
 - event: {about: PersistentVolumeClaim/rook-ceph/set1-data-0xk2p0, reason: VolumeResizeFailed, since: 50m, last: 3m, count: 16,
     message: "resize volume failed: Could not modify volume: api error VolumeModificationRateExceeded: You've reached the maximum modification rate per volume limit. Wait at least 6 hours between modifications per EBS volume."}
 expect:
-  finds: [{code: OSD019, severity: warning, says: [OSD volumes cannot be expanded (set1-data-0xk2p0), only once every six hours]}]
+  finds: [{code: OSD019, severity: warning, reason: kubernetes-volume-modification-rate-exceeded, says: [OSD volumes cannot be expanded (set1-data-0xk2p0)]}]
   roots: [OSD019]

@@ -19,4 +19,4 @@ expect:
   finds:
     - code: OVN001
       severity: critical
-      says: ["kube-ovn-tls does not exist", "ENABLE_SSL"]
+      reason: kube-ovn-failed-load-client-certificates

@@ -14,7 +14,7 @@ write:
     2026-02-17T13:19:39.000000000Z ovs-vsctl: unix:/var/run/openvswitch/db.sock: database connection failed (No such file or directory)
 expect:
   finds:
-    - {code: OVN002, id: OVN002/Pod/kube-system/ovs-ovn@elm-02, severity: critical, says: [db.sock]}
+    - {code: OVN002, id: OVN002/Pod/kube-system/ovs-ovn@elm-02, severity: critical, reason: kube-ovn-db-sock-database-connection-failed, says: [db.sock]}
     - {code: OVN003, id: OVN003/Pod/kube-system/kube-ovn-cni@elm-02, severity: critical}
   silent: [OVN007]
   below: {OVN003: OVN002}

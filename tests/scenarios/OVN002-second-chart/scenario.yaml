@@ -38,8 +38,8 @@ expect:
   - code: OVN002
     id: OVN002/Pod/kube-system/ovs-ovn@elm-02
     severity: critical
-    says:
-    - db.sock
+    reason: kube-ovn-db-sock-database-connection-failed
+    says: ["db.sock"]
   - code: OVN003
     id: OVN003/Pod/kube-system/kube-ovn-cni@elm-02
     severity: critical

@@ -13,5 +13,5 @@ write:
     2026-02-17T13:19:39.000000000Z E0217 13:19:39.000000 1 server.go:88] open /var/lib/rancher/rke2/agent/etc/cni/net.d/01-kube-ovn.conflist: no such file or directory
 expect:
   finds:
-  - {code: OVN003, says: ["in the container that directory is mounted at /etc/cni/net.d", "patch daemonset kube-ovn-cni"]}
+  - {code: OVN003, reason: host-path-mounted-elsewhere, says: ["in the container that directory is mounted at /etc/cni/net.d", "patch daemonset kube-ovn-cni"]}
   roots: [OVN003]

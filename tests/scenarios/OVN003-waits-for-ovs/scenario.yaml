@@ -9,5 +9,6 @@ expect:
   finds:
     - code: OVN003
       severity: critical
-      says: ["the gateway does not answer yet", "network not ready after 198 ping to gateway"]
+      reason: kube-ovn-network-not-ready-after-ping-gateway
+      says: ["network not ready after 198 ping to gateway"]
   silent: [OVN002, OVN007]

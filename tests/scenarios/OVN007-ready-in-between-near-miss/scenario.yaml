@@ -6,5 +6,5 @@ patch:
     set: {/status/conditions/2/lastTransitionTime: "2025-06-30T10:40:18Z"}
 expect:
   finds:
-    - {code: OVN003, severity: critical, says: [network not ready after]}
+    - {code: OVN003, severity: critical, reason: kube-ovn-network-not-ready-after-ping-gateway, says: [network not ready after]}
   silent: [OVN007]

@@ -19,5 +19,6 @@ expect:
     - code: OVN011
       id: "OVN011/Deployment/kube-system/ovn-central#database"
       severity: warning
-      says: ["has no space on its disk", "is stuck while it joins the others", "the other members are serving", "free space on the file system"]
+      reason: kube-ovn-ovn-database-disk-full
+      says: ["is stuck while it joins the others", "the other members are serving"]
   silent: [OVN001]

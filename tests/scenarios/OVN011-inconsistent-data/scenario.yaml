@@ -20,6 +20,7 @@ expect:
     - code: OVN011
       id: "OVN011/Deployment/kube-system/ovn-central#database"
       severity: critical
-      says: ["found its file corrupt", "attempts to truncate log", joins the other members again, "all members are damaged"]
+      reason: kube-ovn-attempts-truncate-log-entries-but-commit-index
+      says: ["found its file corrupt", "attempts to truncate log"]
   roots: [OVN011]
   below: {OVN001: OVN011}

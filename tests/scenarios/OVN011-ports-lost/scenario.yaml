@@ -12,5 +12,6 @@ expect:
     - code: OVN011
       id: OVN011/Pod/rook-ceph/rook-ceph-osd-1@elm-02
       severity: critical
+      reason: kube-ovn-lsp-lost-pod-delete-retry
       says: ["# when the one before is back", "2 running pod(s) (1 from Rook)", "kubectl -n rook-ceph delete pod rook-ceph-osd-1-798wnjcq9l-p6fwv"]
   roots: [OVN011]

@@ -26,5 +26,6 @@ expect:
     - code: OVN012
       id: "OVN012/ProviderNetwork/fabric#elm-02"
       severity: critical
-      says: ["Link not found", "cannot be put into the bridge", "customInterfaces of the ProviderNetwork"]
+      reason: kube-ovn-failed-add-nic-external-bridge
+      says: ["Link not found"]
   roots: [OVN012]

@@ -10,7 +10,7 @@ write:
   ceph/namespaces/rook-ceph/must_gather_commands_json_output/ceph_time-sync-status_--format_json-pretty: |
     {"time_skew_status": {"a": {"skew": 0, "latency": 0, "health": "HEALTH_OK"}, "b": {"skew": 0.0001, "latency": 0.0007, "health": "HEALTH_OK"}, "c": {"skew": 6.4012, "latency": 0.0009, "health": "HEALTH_WARN"}}, "timechecks": {"epoch": 31, "round": 9, "round_status": "finished"}}
 expect:
-  finds: [{code: NODE004, id: NODE004/Node/birch-w3#mon.c, severity: critical, says: [chronyc makestep]}, {code: MON002, says: ["mon.c is out of quorum"]}]
+  finds: [{code: NODE004, id: NODE004/Node/birch-w3#mon.c, severity: critical, says: [chronyc makestep]}, {code: MON002, reason: node-clock-skew, says: ["mon.c is out of quorum"]}]
   roots: [NODE004]
   silent: [MON001, MON004]
   below: {MON002: NODE004}

@@ -14,7 +14,7 @@ expect:
   verdict: warning
   finds:
     - {code: OPR001, severity: warning, says: [no Deployment rook-ceph-operator]}
-    - {code: OPR005, severity: warning, says: ["last checked Ceph 10 d ago", lastChecked]}
+    - {code: OPR005, severity: warning, reason: operator-down, says: ["last checked Ceph 10 d ago", lastChecked]}
   roots: [OPR001]
   below: {OPR005: OPR001}
   unknown: [CEPH001, CEPH003]

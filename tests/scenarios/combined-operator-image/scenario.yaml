@@ -19,6 +19,6 @@ patch:
     name: rook-ceph
     merge: {status: {ceph: {lastChecked: '2024-07-09T07:19:40Z'}}}
 expect:
-  finds: [{code: NODE010, severity: critical, says: [kubectl -n rook-ceph edit deployment rook-ceph-operator]}, {code: OPR001, severity: warning}, {code: OPR005, severity: warning}]
+  finds: [{code: NODE010, severity: critical, reason: kubernetes-image-pull-image, says: [kubectl -n rook-ceph edit deployment rook-ceph-operator]}, {code: OPR001, severity: warning}, {code: OPR005, severity: warning}]
   roots: [NODE010]
   below: {OPR001: NODE010, OPR005: OPR001}

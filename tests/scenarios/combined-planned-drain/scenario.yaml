@@ -25,5 +25,5 @@ write:
 expect:
   roots: [NODE011]
   finds:
-  - {code: OSD007, id: OSD007/Node/birch-w3, says: [kubectl uncordon birch-w3]}
+  - {code: OSD007, id: OSD007/Node/birch-w3, reason: drain-blocked, says: [kubectl uncordon birch-w3]}
   silent: [OSD011, OSD005, CEPH001]

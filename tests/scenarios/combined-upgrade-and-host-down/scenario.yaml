@@ -39,5 +39,5 @@ expect:
   roots: [NODE001, OPR006]
   below: {IMG001: OPR006, OSD007: NODE001, CEPH004: OSD007}
   finds:
-  - {code: IMG001, says: ["osd: 18.2.2 (3), 18.2.4 (3)", osd.0]}
+  - {code: IMG001, reason: do-not-reconcile-left, says: ["osd: 18.2.2 (3), 18.2.4 (3)", osd.0]}
   silent: [IMG003, CEPH001]

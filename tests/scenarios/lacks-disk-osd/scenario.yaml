@@ -9,6 +9,6 @@ write: {namespaces/rook-ceph/pods/rook-ceph-osd-4-fdmw5hdgr-tq4tq/osd/osd/logs/p
     '}
 expect:
   finds:
-  - {code: OSD006, says: ['ceph osd out osd.4']}
+  - {code: OSD006, reason: ceph-osd-start-input-output-error, says: ['ceph osd out osd.4']}
   roots: [OSD006]
   below: {OSD007: OSD006}

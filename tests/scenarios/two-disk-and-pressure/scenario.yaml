@@ -18,6 +18,6 @@ write: {namespaces/rook-ceph/pods/rook-ceph-osd-4-fdmw5hdgr-tq4tq/osd/osd/logs/p
 
     '}
 expect:
-  finds: [{code: NODE002, says: ['crictl rmi --prune  # on birch-w2']}]
+  finds: [{code: NODE002, reason: kubernetes-node-room-disk-pressure, says: ['crictl rmi --prune  # on birch-w2']}]
   roots: [OSD006, NODE002]
   below: {OSD007: OSD006}

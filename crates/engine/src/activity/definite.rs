@@ -10,13 +10,18 @@ use crate::products::multus::SHIM_TIMEOUT;
 
 /// Failures of a sandbox that only a change of the network's configuration or addresses ends.
 const SANDBOX: &[&str] = &["nad-missing", "whereabouts-full", "host-local-full", "master-missing"];
+/// CNI plugins that come with the node. Others may be missing for a moment, until their DaemonSet has installed them.
+const NODE_PLUGINS: &[&str] = &["macvlan", "ipvlan", "host-device"];
 
 /// Whether a warning names a specific fault that lasts. A plugin that is still starting, or a timeout, is none.
 pub(crate) fn is_definite(event: &Event) -> bool {
     if event.reason == "FailedCreatePodSandBox" {
         let failure = Step::Sandbox.failure(&event.message);
         // The shim has waited a minute for its daemon before it says so.
-        return event.message.contains(SHIM_TIMEOUT) || failure.is_some_and(|it| SANDBOX.contains(&it.name.as_str()));
+        let lacks = |plugin: &&str| event.message.contains(&format!("failed to find plugin \"{plugin}\""));
+        return event.message.contains(SHIM_TIMEOUT)
+            || NODE_PLUGINS.iter().any(lacks)
+            || failure.is_some_and(|it| SANDBOX.contains(&it.name.as_str()));
     }
     let said_in = [event.involved_object.name.as_str(), event.reason.as_str()];
     let meanings = knowledge::all().meanings(&event.message, &said_in, &Versions::default());

@@ -46,23 +46,6 @@ pub fn configurations<'s>(facts: &Facts<'s>, webhook: &str) -> Result<Vec<Config
     Ok(named.map(|(kind, name, webhooks)| Configuration { kind, name, webhooks }).collect())
 }
 
-/// A webhook by the name that the API server calls it in its messages; they do not name its configuration.
-pub(crate) fn webhook_object(name: &str) -> ObjectRef {
-    ObjectRef {
-        api_version: "admissionregistration.k8s.io/v1".to_owned(),
-        kind: "Webhook".to_owned(),
-        namespace: String::new(),
-        name: name.to_owned(),
-        stable: None,
-    }
-}
-
-/// The webhook that a message says could not be called.
-pub(crate) fn failed_webhook(message: &str) -> Option<&str> {
-    let (_, rest) = message.split_once("failed calling webhook \"")?;
-    rest.split_once('"').map(|(name, _)| name)
-}
-
 /// The API server itself, which no object represents.
 pub(crate) fn api_server() -> ObjectRef {
     ObjectRef {

@@ -27,124 +27,31 @@ pub mod volume_operation_failing;
 pub mod volume_stuck_attached;
 pub mod volume_unusable;
 
-use crate::products::version::{Version, image_version};
-use std::collections::{BTreeMap, BTreeSet};
+use crate::checks::common::age::is_young;
+#[doc(hidden)]
+pub use crate::checks::common::csi_plugins::Plugin;
+pub use crate::checks::common::csi_plugins::is_ceph_driver;
+#[doc(hidden)]
+pub use crate::checks::common::csi_plugins::is_plugin;
+#[doc(hidden)]
+pub use crate::checks::common::csi_plugins::plugins;
+#[doc(hidden)]
+#[doc(hidden)]
+pub use crate::checks::common::operator::rook_version;
+use std::collections::BTreeMap;
 
-use jiff::{SignedDuration, Timestamp};
+use jiff::Timestamp;
 use serde::de::DeserializeOwned;
 
-use self::support::alone::{is_ours, served_family};
-use crate::check::{Finding, ObjectRef, Place, Remedy, Severity, Text};
-use crate::checks::common::operator::{operator, restart};
-use crate::facts::tables::{NodeRow, PodRow};
-use crate::facts::{Facts, Gap, Kind, Settled, both, kinds};
+use crate::check::{ObjectRef, Place, Remedy};
+use crate::checks::common::operator::restart;
+use crate::checks::common::standalone_csi::is_ours;
+use crate::facts::{Facts, Gap, kinds};
 use crate::knowledge::{Failure, Step};
-use crate::lang::{Listed, listed};
-use crate::objects::kube::{Container, ContainerStatus, DaemonSet, Meta, Pod, StorageClass, Template, condition};
+use crate::objects::kube::{Container, ContainerStatus, Pod, StorageClass, condition};
 use crate::products::ceph_csi::{MANAGER, family};
 use crate::say;
 use crate::shell::{Command, quoted};
-
-/// A Deployment or DaemonSet that serves a Ceph CSI driver: the controller, or the node plugin.
-#[derive(Clone, Copy)]
-pub struct Plugin<'s> {
-    pub kind: Kind,
-    pub metadata: &'s Meta,
-    pub template: &'s Template,
-    pub wanted: i32,
-    pub ready: i32,
-}
-
-impl<'s> Plugin<'s> {
-    fn of_daemon_set(node_plugin: &'s DaemonSet) -> Self {
-        Self {
-            kind: kinds::DAEMON_SET,
-            metadata: &node_plugin.metadata,
-            template: &node_plugin.spec.template,
-            wanted: node_plugin.status.desired_number_scheduled,
-            ready: node_plugin.status.number_ready,
-        }
-    }
-
-    /// Creates, deletes, resizes and attaches volumes; a node plugin mounts them.
-    pub fn is_controller(&self) -> bool {
-        self.kind == kinds::DEPLOYMENT
-    }
-
-    /// Whether the ceph-csi-operator created it rather than Rook: only the former names it after the driver.
-    pub fn is_of_csi_operator(&self) -> bool {
-        self.metadata.name.contains(".csi.ceph.com-")
-    }
-
-    /// `rook-ceph.rbd.csi.ceph.com`; the workload name if no container specifies it.
-    pub fn driver(&self) -> &'s str {
-        let told = self.template.spec.containers.iter().find_map(|container| container.flag("--drivername"));
-        told.unwrap_or(&self.metadata.name)
-    }
-
-    /// Whether it serves volumes of `rbd` or `cephfs`, in either layout.
-    pub fn is_of_family(&self, family: &str) -> bool {
-        let name = &self.metadata.name;
-        let is_named_so =
-            name.starts_with(&format!("csi-{family}plugin")) || name.contains(&format!(".{family}.csi.ceph.com-"));
-        is_named_so || served_family(self.template) == Some(family)
-    }
-
-    /// Whether it mounts: not one of the helpers that CSI-Addons and Multus add as DaemonSets.
-    pub fn is_node_plugin(&self) -> bool {
-        let name = &self.metadata.name;
-        !self.is_controller() && !name.ends_with("-csi-addons") && !name.contains("plugin-holder-")
-    }
-
-    fn container(&self, name: &str) -> Option<&'s Container> {
-        self.template.spec.containers.iter().find(|container| container.name == name)
-    }
-
-    pub fn owns(&self, row: &PodRow) -> bool {
-        let name = &self.metadata.name;
-        if self.is_controller() { row.is_of_deployment(name) } else { row.is_of_daemon_set(name) }
-    }
-
-    pub fn object(&self) -> ObjectRef {
-        ObjectRef::new(self.kind, &self.metadata.namespace, &self.metadata.name)
-    }
-
-    /// One of its pods, named so that the name lasts.
-    pub fn pod_object(&self, row: &PodRow) -> ObjectRef {
-        let node = if row.node.is_empty() { &row.name } else { &row.node };
-        ObjectRef::pod_row(row, &self.metadata.namespace, format!("{}@{node}", self.metadata.name))
-    }
-}
-
-/// Workloads serving this operator's Ceph CSI drivers, in either layout.
-pub fn plugins<'s>(facts: &Facts<'s>) -> Result<Vec<Plugin<'s>>, Gap> {
-    let ns = &facts.cluster()?.operator_ns;
-    let (deployments, daemon_sets) = both(facts.csi_deployments(), facts.daemon_sets())?;
-    let controllers = deployments.iter().map(|controller| Plugin {
-        kind: kinds::DEPLOYMENT,
-        metadata: &controller.metadata,
-        template: &controller.spec.template,
-        wanted: controller.spec.replicas.unwrap_or(1),
-        ready: controller.status.ready_replicas,
-    });
-    let node_plugins = daemon_sets.iter().map(Plugin::of_daemon_set);
-    // With a ceph-csi chart, the user chooses the names.
-    let serves = |plugin: &Plugin<'_>| facts.is_without_rook() && served_family(plugin.template).is_some();
-    let is_one = |plugin: &Plugin<'_>| is_plugin(&plugin.metadata.name) || serves(plugin);
-    let here = controllers.chain(node_plugins).filter(|plugin| plugin.metadata.namespace == *ns);
-    let found: Vec<Plugin<'s>> = here.filter(is_one).collect();
-    if found.is_empty() {
-        // If the operators are unreadable, their namespace is a guess, so nothing can be concluded.
-        facts.operators()?;
-    }
-    Ok(found)
-}
-
-/// Rook's own names, and those that the ceph-csi-operator derives from the driver name.
-pub fn is_plugin(name: &str) -> bool {
-    let classic = ["csi-rbdplugin", "csi-cephfsplugin", "csi-nfsplugin"];
-    name.contains(".csi.ceph.com-") || classic.iter().any(|prefix| name.starts_with(prefix))
-}
 
 /// The driver as an object, which is what a broken controller and a PVC that waits for it share.
 pub(crate) fn driver_object(driver: &str) -> ObjectRef {
@@ -162,19 +69,9 @@ pub fn ceph_classes<'s>(facts: &Facts<'s>) -> Result<BTreeMap<&'s str, &'s Stora
     Ok(classes)
 }
 
-/// StorageClasses as objects: what a PVC that fails shares with the reason why it does.
-pub(crate) fn class_objects<'c>(classes: impl IntoIterator<Item = &'c StorageClass>) -> Vec<ObjectRef> {
-    let names: BTreeSet<&str> = classes.into_iter().map(|class| class.metadata.name.as_str()).collect();
-    names.into_iter().map(|name| ObjectRef::new(kinds::STORAGE_CLASS, "", name)).collect()
-}
-
 /// The CephFilesystem that volumes of this class lie in.
 pub(crate) fn filesystem(ns: &str, class: &StorageClass) -> Option<ObjectRef> {
     class.parameters.get("fsName").map(|name| ObjectRef::new(kinds::FILESYSTEM, ns, name))
-}
-
-pub fn is_ceph_driver(driver: &str) -> bool {
-    family(driver).is_some()
 }
 
 /// The command that lists what runs in the pod of a node plugin, ceph-fuse and rbd-nbd among it.
@@ -209,14 +106,6 @@ pub(crate) fn may_pass(facts: &Facts<'_>, pod: &Pod) -> bool {
     is_ready || is_young(facts, not_ready_since(pod))
 }
 
-/// Time allowed for a rollout, restart or first provisioning before it counts as a fault.
-pub(crate) const PATIENCE: SignedDuration = SignedDuration::from_mins(2);
-
-/// Whether this is recent enough that it may resolve by itself. No timestamp means not recent.
-pub(crate) fn is_young(facts: &Facts<'_>, since: Option<Timestamp>) -> bool {
-    since.is_some_and(|since| facts.now().duration_since(since) < PATIENCE)
-}
-
 /// The deployer of a driver: the Rook operator, or the ceph-csi-operator if present.
 fn maker(facts: &Facts<'_>) -> Result<Remedy, Gap> {
     let ns = &facts.cluster()?.operator_ns;
@@ -230,20 +119,6 @@ fn maker(facts: &Facts<'_>) -> Result<Remedy, Gap> {
         ));
     }
     Ok(Remedy::open(say!("restart the Rook operator: it then redeploys the drivers")).step(restart(ns)))
-}
-
-/// The version in the tag of the operator's image; none if there is no tag, or the operator cannot be read:
-/// it only decides what a remedy says.
-pub fn rook_version(facts: &Facts<'_>) -> Result<Option<Version>, Gap> {
-    let operator = operator(facts).settled()?.unwrap_or_default();
-    Ok(operator.and_then(|operator| image_version(&operator.spec.template.spec.containers.first()?.image)))
-}
-
-/// The command that sets keys of the operator's ConfigMap: `"CSI_ENABLE_CSIADDONS":"false"`.
-pub(crate) fn configure(ns: &str, data: &str) -> Command {
-    Command::disrupts(format!(
-        "kubectl -n {ns} patch configmap rook-ceph-operator-config --type merge -p '{{\"data\":{{{data}}}}}'"
-    ))
 }
 
 /// The command that recreates a StorageClass with this change, as none of its fields can be changed. Its volumes stay.
@@ -271,40 +146,13 @@ fn retain(volume: &str) -> Command {
     ))
 }
 
-/// One finding about all of these objects, if there are any.
-pub(crate) fn about(severity: Severity, objects: &[ObjectRef], summary: Text, remedy: Remedy) -> Option<Finding> {
-    let (first, rest) = objects.split_first()?;
-    Some(Finding::new(severity, first.clone(), summary, remedy).also(rest.iter().cloned()))
-}
-
 fn claim_place(ns: &str, pvc: &str) -> Place {
     Place::Volume(format!("{ns}/{pvc}"))
-}
-
-pub(crate) fn grouped<K: Ord, T>(items: impl IntoIterator<Item = (K, T)>) -> BTreeMap<K, Vec<T>> {
-    let mut groups: BTreeMap<K, Vec<T>> = BTreeMap::new();
-    for (key, item) in items {
-        groups.entry(key).or_default().push(item);
-    }
-    groups
 }
 
 /// Reasons a step can fail, each with the variant that its name maps to.
 fn named_reasons<T: DeserializeOwned>(step: Step) -> impl Iterator<Item = (T, &'static Failure)> {
     step.failures().filter_map(|failure| Some((serde_json::from_value(failure.name.as_str().into()).ok()?, failure)))
-}
-
-/// The row of a pod on a node that is lost still says Running.
-pub(crate) fn is_lost(nodes: &[NodeRow], name: &str) -> bool {
-    nodes.iter().any(|node| node.name == name && !node.is_ready())
-}
-
-/// `Pod apps/a and 3 more`: some of these objects, and how many more there are.
-pub(crate) fn name_some(objects: &[ObjectRef], unopened: usize) -> Listed {
-    const SHOWN: usize = 4;
-    let names = objects.iter().take(SHOWN).map(|object| say!("{}", object));
-    let more = objects.len().saturating_sub(SHOWN) + unopened;
-    listed(names.chain((more > 0).then(|| say!("{} more", more))))
 }
 
 #[cfg(test)]

@@ -26,10 +26,10 @@ use std::collections::BTreeMap;
 use jiff::Timestamp;
 
 use crate::check::{Evidence, ObjectRef, Place};
-use crate::checks::csi::plugins;
+use crate::checks::common::csi_plugins::plugins;
 use crate::facts::tables::PodRow;
 use crate::facts::{Each, Facts, Gap, PodRowTable, Settled, Unknown, both};
-use crate::objects::kube::{Condition, Event, Pod, Terminated, condition};
+use crate::objects::kube::{Event, Pod, Terminated};
 
 /// Rook's own pods as rows: the daemons, the operator and CSI.
 pub(crate) struct RookPods<'s> {
@@ -98,16 +98,6 @@ pub(crate) const SERVICE_PROXIES: &str = "k8s-app in (kube-proxy,calico-node,cil
 
 /// Pods of the jobs that detect an image's version.
 pub(crate) const VERSION_JOBS: &str = "app in (rook-ceph-detect-version,rook-ceph-csi-detect-version)";
-
-/// The scheduler's message for a pod it cannot place.
-pub(crate) fn unschedulable(pod: &Pod) -> Option<&Condition> {
-    condition(&pod.status.conditions, "PodScheduled").filter(|it| it.status == "False" && it.reason == "Unschedulable")
-}
-
-/// The one node that a pod may run on, as Rook binds the daemons that keep their data on a host.
-pub(crate) fn bound_to(pod: &Pod) -> Option<&str> {
-    pod.spec.node_selector.get("kubernetes.io/hostname").map(String::as_str)
-}
 
 /// Restarted within two days: the printer counts longer times in days and years.
 pub(crate) fn restarted_lately(row: &PodRow) -> bool {

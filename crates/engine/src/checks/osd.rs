@@ -20,6 +20,9 @@ pub mod osds_not_deployed;
 pub mod storage_selection_empty;
 pub mod support;
 
+#[doc(hidden)]
+pub use crate::checks::common::osds::crush_name;
+use crate::checks::common::osds::id_of;
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::check::{Finding, ObjectRef, Place, Remedy, Severity, Text};
@@ -49,11 +52,6 @@ impl<'r> OsdPods<'r> {
     }
 }
 
-/// The OSD that a pod runs.
-pub(crate) fn id_of(row: &PodRow) -> Option<i64> {
-    row.daemon_id("rook-ceph-osd-")?.parse().ok()
-}
-
 /// OSD pods by OSD.
 pub fn by_osd(rows: &[PodRow]) -> BTreeMap<i64, OsdPods<'_>> {
     let mut osds: BTreeMap<i64, OsdPods<'_>> = BTreeMap::new();
@@ -72,11 +70,6 @@ pub fn nodes_by_osd(rows: &[PodRow]) -> BTreeMap<i64, &str> {
 /// The Deployment that Rook creates for an OSD.
 pub(crate) fn deployment(ns: &str, osd: i64) -> ObjectRef {
     ObjectRef::new(kinds::DEPLOYMENT, ns, &format!("rook-ceph-osd-{osd}"))
-}
-
-/// The name that Rook gives a node's bucket in the CRUSH map, where dots are not allowed.
-pub fn crush_name(node: &str) -> String {
-    node.replace('.', "-")
 }
 
 /// The OSD that a Deployment of this name runs.
@@ -130,11 +123,6 @@ pub(crate) fn networks(facts: &Facts<'_>, roles: &[&str]) -> Result<Vec<Place>, 
     // A selector that cannot be read is NET005's to report.
     let names = selectors.flat_map(|text| selections(text, &cluster.metadata.namespace).unwrap_or_default());
     Ok(names.map(|selection| Place::Network(selection.full_name())).collect())
-}
-
-/// `osd.1, osd.4`
-pub(crate) fn names(osds: impl IntoIterator<Item = i64>) -> String {
-    osds.into_iter().map(|id| format!("osd.{id}")).collect::<Vec<_>>().join(", ")
 }
 
 /// Adds what is done with an OSD that is down, whatever the reason: keep its data where it is, or have it copied.

@@ -17,7 +17,7 @@ pub mod subnet_exhausted;
 pub(crate) mod support;
 pub mod vpc_nat_gateway_failing;
 
-use crate::check::{Evidence, ObjectRef, Place};
+use crate::check::{Evidence, ObjectRef};
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Log, LogLine, Select, Settled, both, kinds};
 use crate::objects::kube::{DaemonSet, Lease, Pod};
@@ -121,12 +121,6 @@ fn proof(
         }
     }
     unread.map_or(Ok(None), |unknown| Err(Gap::Unknown(unknown)))
-}
-
-/// The network of a provider, as Subnets and errors name it: the default one, or that of a NAD.
-pub(crate) fn network(provider: &str) -> Place {
-    let nad = provider.strip_suffix(".ovn").unwrap_or(provider);
-    Place::Network(nad.rsplit_once('.').map_or_else(|| "ovn".to_owned(), |(name, ns)| format!("{ns}/{name}")))
 }
 
 /// The command that lists who has an address of a Subnet: these objects are as many as pods, and are not read.

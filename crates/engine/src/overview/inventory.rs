@@ -6,8 +6,8 @@
 use std::collections::BTreeSet;
 
 use super::{Listing, Overview};
+use crate::checks::common::csi_plugins::{Plugin, is_ceph_driver, plugins};
 use crate::checks::common::operator::operator;
-use crate::checks::csi::{Plugin, is_ceph_driver, plugins};
 use crate::checks::opr::reconcile_stalled;
 use crate::checks::osd::osd_of_deployment;
 use crate::facts::tables::{DeploymentRow, PodRow};

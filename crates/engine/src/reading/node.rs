@@ -49,7 +49,7 @@ fn rules(state: State) -> &'static [Rule] {
 
 /// Whether the node can say more although the check has proved its finding.
 pub(super) fn is_inspected_anyway(state: State) -> bool {
-    [State::Attached, State::MonAddress, State::OsdRuns, State::OsdHeard].contains(&state)
+    [State::Attached, State::MonAddress, State::OsdRuns, State::OsdHeard, State::Clock].contains(&state)
 }
 
 pub(super) fn inspect(

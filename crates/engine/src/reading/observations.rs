@@ -9,12 +9,13 @@ use super::faults::{is_fault, is_routine};
 use super::{mounted, related, scheduler, silence};
 use crate::activity::{OperatorLog, of_event};
 use crate::check::{Activity, Check, Evidence, Finding, ObjectRef};
+use crate::checks::common::csi_plugins::plugins;
 use crate::checks::common::operator::{OPERATOR, operator_log};
+use crate::checks::common::pods::unschedulable;
 use crate::checks::common::refusal::refusal;
-use crate::checks::csi::plugins;
-use crate::checks::node::unschedulable;
+use crate::checks::csi::support::events::is_of;
 use crate::facts::{Facts, Gap, Log, LogLine, Select, Settled, both};
-use crate::objects::kube::{ContainerStatus, DaemonSet, Deployment, Event, Pod, condition};
+use crate::objects::kube::{Claim, ContainerStatus, DaemonSet, Deployment, Event, Pod, condition};
 use crate::products::ceph_csi::MANAGER;
 
 /// A message, and where it was found.
@@ -261,6 +262,9 @@ fn events_of(facts: &Facts<'_>, object: &ObjectRef) -> Result<Vec<Observation>, 
     let about = events.iter().filter(|event| event.is_about(&object.kind, &object.namespace, &object.name));
     // That a container is started again says nothing about why.
     let about = about.filter(|event| event.reason != "BackOff");
+    let pvcs = if object.kind == "PersistentVolumeClaim" { facts.at_hand::<Claim>() } else { Vec::new() };
+    let pvc = pvcs.into_iter().find(|it| it.metadata.namespace == object.namespace && it.metadata.name == object.name);
+    let about = about.filter(|event| pvc.is_none_or(|pvc| is_of(event, &pvc.metadata)));
     gather(about.map(|event| {
         let is_current = of_event(facts, event)? == Activity::Current;
         Ok(is_current.then(|| Observation::of(&Evidence::event(event))).into_iter().collect())
@@ -285,6 +289,8 @@ pub(super) fn of_controller(facts: &Facts<'_>, driver: &str) -> Result<Vec<Obser
         let log = facts.log(&row.ns, &row.name, container)?;
         let is_refused = |text: &str| text.starts_with('W') && text.contains("is forbidden");
         let faults = lately(log).filter(|line| line.text.starts_with(['E', 'F']) || is_refused(&line.text));
+        // An error about one PVC is also an Event of that PVC. In the log it outlives the PVC, and is about any of them.
+        let faults = faults.filter(|line| !line.text.contains("error syncing claim"));
         Ok(faults.map(|line| Observation::of(&Evidence::log(&row.ns, &row.name, container, line))).collect())
     }))
 }

@@ -1,8 +1,8 @@
 //! The scheduler counts a reason for every node. Only some of them are about a node that the pod was meant for.
 
 use super::observations::Observation;
+use crate::checks::common::pods::bound_to;
 use crate::checks::common::taints;
-use crate::checks::node::bound_to;
 use crate::facts::{Facts, Gap, optional};
 
 const BEGINS: &str = "nodes are available: ";

@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::check::Place;
+use crate::checks::common::multus::{multus_daemon_sets, multus_pods};
 use crate::checks::common::operator::operator_log;
-use crate::checks::net::{multus_daemon_sets, multus_pods};
 use crate::checks::node::{Boots, boots, daemon_of, restarted_lately, rook_pods};
 use crate::checks::ovn;
 use crate::facts::tables::PodRow;

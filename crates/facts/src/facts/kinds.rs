@@ -119,7 +119,15 @@ macro_rules! kinds {
         $(
             pub const $name: Kind = Kind {
                 group: $group, version: $version, plural: $plural, kind: $kind,
-                namespaced: $namespaced, parse: parse::<$view>,
+                namespaced: $namespaced,
+                // Not `parse::<$view>` itself: every crate that names the constant would compile the parser again.
+                parse: {
+                    #[inline(never)]
+                    fn of_kind(objects: Vec<Value>) -> Result<Parsed, String> {
+                        parse::<$view>(objects)
+                    }
+                    of_kind
+                },
             };
             impl View for $view { const KIND: Kind = $name; }
         )*

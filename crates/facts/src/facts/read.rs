@@ -269,6 +269,7 @@ pub(super) fn parse(fact: &Fact, answer: Answer) -> Result<Parsed, String> {
         (Fact::Log { .. } | Fact::FileErrors { .. }, Answer::Text(text)) => Ok(Box::new(Log::parse(&text)?)),
         (Fact::OkToStop { .. }, Answer::Text(text)) => view::<ceph::OkToStop>(value(&text)?),
         (Fact::Ceph { command, .. }, Answer::Text(text)) => command.parse(&text),
+        (Fact::Socket { command: "ops", .. }, Answer::Text(text)) => view::<ceph::MonOps>(value(&text)?),
         (Fact::Socket { .. }, Answer::Text(text)) => view::<ceph::MonStatus>(value(&text)?),
         (Fact::Inspect { inspection: Inspection::Network { .. }, .. }, Answer::Text(text)) => {
             Ok(Box::new(Seen::parse(&text).map_err(|why| why.to_string())?))
@@ -472,13 +473,22 @@ impl<'s> Facts<'s> {
 
     /// `mon_status` from a monitor's admin socket.
     pub fn mon_socket(&self, mon: &MonPod<'_>) -> Result<&'s ceph::MonStatus, Gap> {
+        self.of_mon_socket(mon, "mon_status")
+    }
+
+    /// The requests that a monitor is working on, from its admin socket.
+    pub fn mon_ops(&self, mon: &MonPod<'_>) -> Result<&'s ceph::MonOps, Gap> {
+        self.of_mon_socket(mon, "ops")
+    }
+
+    fn of_mon_socket<T: 'static>(&self, mon: &MonPod<'_>, command: &'static str) -> Result<&'s T, Gap> {
         self.touch(Row::MonSockets);
         self.get(Fact::Socket {
             ns: self.cluster()?.ns.clone(),
             pod: mon.pod.to_owned(),
             container: "mon".to_owned(),
             daemon: format!("mon.{}", mon.id),
-            command: "mon_status",
+            command,
         })
     }
 }

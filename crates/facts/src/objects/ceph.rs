@@ -542,6 +542,20 @@ pub struct OkToStop {
     pub reason: String,
 }
 
+/// The output of `ops` on a monitor's admin socket.
+#[derive(Clone, Debug, Deserialize)]
+pub struct MonOps {
+    pub ops: Vec<MonOp>,
+}
+
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(default)]
+pub struct MonOp {
+    pub description: String,
+    /// In seconds.
+    pub age: f64,
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

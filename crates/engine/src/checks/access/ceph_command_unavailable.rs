@@ -1,3 +1,4 @@
+use crate::checks::common::health::refuses_key;
 use jiff::{SignedDuration, Timestamp};
 
 use crate::check;
@@ -101,12 +102,6 @@ fn finding(cluster: &Cluster, severity: Severity, unknown: &Unknown, why: Text, 
         cluster.ns
     )));
     Finding::new(severity, ObjectRef::cluster(cluster), summary, remedy).evidence([Evidence::unknown(unknown)])
-}
-
-/// Whether the monitors answer, and do not take the key.
-pub(crate) fn refuses_key(why: &Why) -> bool {
-    const WORDS: &[&str] = &["EACCES", "Permission denied", "handle_auth_bad_method"];
-    matches!(why, Why::Failed { stderr, .. } if WORDS.iter().any(|words| stderr.contains(words)))
 }
 
 /// Why, and what to do; none if no command was tried.

@@ -1,11 +1,14 @@
+#[doc(hidden)]
+pub use crate::checks::common::webhooks::service;
 use std::collections::BTreeMap;
 
 use jiff::{SignedDuration, Timestamp};
 
-use super::{Configuration, configurations, failed_webhook, webhook_object};
+use super::{Configuration, configurations};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Remedy, Text};
 use crate::checks::common::operator::{OPERATOR, operator_log};
+use crate::checks::common::webhooks::{failed_webhook, webhook_object};
 use crate::facts::{Facts, Gap, Settled, both};
 use crate::objects::kube::{Event, Namespace, Service};
 use crate::say;
@@ -114,13 +117,6 @@ impl Backend {
     fn new(why: Text, fix: Text) -> Self {
         Self { why, fix, commands: Vec::new(), auto: false }
     }
-}
-
-/// `https://<service>.<namespace>.svc:443/…`, as the API server calls it; none for a webhook by URL.
-pub fn service(message: &str) -> Option<(&str, &str)> {
-    let (_, rest) = message.split_once("Post \"https://")?;
-    let host = rest.split(['/', ':', '?', '"']).next()?;
-    host.strip_suffix(".svc")?.split_once('.')
 }
 
 /// The current problem with the webhook's backend; `None` if it recovered or is no longer called.

@@ -2,9 +2,10 @@ use std::collections::BTreeMap;
 
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Text};
+use crate::checks::common::age::is_young;
 use crate::checks::common::failures::innermost;
+use crate::checks::common::findings::{class_objects, name_some};
 use crate::checks::common::operator::{OPERATOR, OPERATOR_CONFIG, operator_log};
-use crate::checks::csi::{class_objects, is_young, name_some};
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Log, LogLine, Select, Settled, both};
 use crate::lang::cause;

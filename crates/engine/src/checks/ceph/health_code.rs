@@ -1,10 +1,11 @@
 use jiff::{SignedDuration, Timestamp};
 
 use super::owner;
-use super::support::{changed_options, trimming};
+use super::support::trimming;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::common::age::older;
+use crate::checks::common::changed_options;
 use crate::checks::common::health::daemons;
 use crate::checks::common::known::{named_by, remedy_by};
 use crate::facts::{CephCommand, Cluster, Fact, Facts, Gap, Unknown, Why, kinds};

@@ -3,7 +3,7 @@ use crate::check;
 use crate::check::{Answered, Finding, Remedy, Severity};
 use crate::checks::common::commands::{ceph_command, patch_cluster};
 use crate::checks::common::health::raised;
-use crate::checks::csi::rook_version;
+use crate::checks::common::operator::rook_version;
 use crate::checks::img::running;
 use crate::facts::{Cluster, Facts, Gap, Settled};
 use crate::lang::{Listed, clauses};

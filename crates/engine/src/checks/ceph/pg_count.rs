@@ -1,7 +1,8 @@
 use super::of_codes;
-use super::support::{changed_options, overlapping_roots, pg_limit};
+use super::support::{overlapping_roots, pg_limit};
 use crate::check;
 use crate::check::{Answered, Finding, ObjectRef, Remedy, Severity};
+use crate::checks::common::changed_options;
 use crate::checks::common::commands::ceph_command;
 use crate::checks::common::failures::{Said, still_failing};
 use crate::checks::common::health::raised;

@@ -1,16 +1,16 @@
 use std::collections::BTreeSet;
 
 use super::pool_unplaceable::{resize, room};
-use super::support::changed_options;
 use super::{old_pg_states, pg_of, pg_states, places, pool_names, pools_of};
 use crate::check;
 use crate::check::FixKind;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity, Text};
+use crate::checks::common::changed_options;
 use crate::checks::common::commands::ceph_command;
 use crate::checks::common::health::unless_muted;
 use crate::checks::common::maintenance::in_maintenance;
 use crate::checks::common::operator::restart;
-use crate::checks::osd::{crush_name, names};
+use crate::checks::common::osds::{crush_name, names};
 use crate::facts::{Facts, Gap, Settled, both, known, optional};
 use crate::objects::ceph::{HealthCheck, OsdTree, PgMap, Pool, Status};
 use crate::say;

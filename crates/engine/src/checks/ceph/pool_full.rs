@@ -4,7 +4,7 @@ use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::checks::common::commands::ceph_command;
 use crate::checks::common::health::{osds_of, raised, unless_muted};
-use crate::checks::osd::osd_capacity;
+use crate::checks::common::osds::CAPACITY_CODES;
 use crate::facts::{Cluster, Facts, Gap};
 use crate::objects::ceph::{Health, HealthCheck};
 use crate::say;
@@ -98,7 +98,7 @@ fn no_space(cluster: &Cluster, health: &Health, told: &[HealthDetail<'_>]) -> Op
     let remedy =
         Remedy::proved(say!("free up space on the OSDs: delete data, add OSDs, or let the balancer spread the data"));
     // The OSDs that are full are where the space is lacking.
-    let osds = raised(health, osd_capacity::CODES).into_iter().flat_map(|(_, check)| osds_of(check));
+    let osds = raised(health, CAPACITY_CODES).into_iter().flat_map(|(_, check)| osds_of(check));
     Some(finding(cluster, "space", summary, remedy, told).at(osds.map(|osd| Place::daemon("osd", osd))))
 }
 

@@ -7,7 +7,7 @@ use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::checks::common::commands::ceph_command;
 use crate::checks::common::health::raised;
-use crate::checks::osd::crush_name;
+use crate::checks::common::osds::crush_name;
 use crate::facts::tables::NodeRow;
 use crate::facts::{CephCommand, Cluster, Fact, Facts, Gap, Settled, Unknown, Why, both, known};
 use crate::lang::listed;

@@ -17,3 +17,11 @@ pub(crate) fn ago(facts: &Facts<'_>, at: Timestamp) -> String {
         _ => format!("{} d", minutes / 1440),
     }
 }
+
+/// Time allowed for a rollout, restart or first provisioning before it counts as a fault.
+pub(crate) const PATIENCE: SignedDuration = SignedDuration::from_mins(2);
+
+/// Whether this is recent enough that it may resolve by itself. No timestamp means not recent.
+pub(crate) fn is_young(facts: &Facts<'_>, since: Option<Timestamp>) -> bool {
+    since.is_some_and(|since| facts.now().duration_since(since) < PATIENCE)
+}

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use super::sandbox::{Failure, is_settled};
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
-use crate::checks::net::{crashing, is_down, last_words, status_evidence};
+use crate::checks::common::pods::{crashing, is_down, last_words, status_evidence};
 use crate::facts::tables::PodRow;
 use crate::facts::{Each, Facts, Gap, Unknown};
 use crate::objects::kube::{ContainerStatus, Pod, Terminated};
@@ -142,10 +142,14 @@ pub(crate) fn unreached<'r>(
     let settled = opened.seen.iter().filter(|(_, pod)| is_settled(pod, facts.now()));
     let findings = settled.map(|((row, failure), pod)| {
         let (summary, fix) = words(failure);
-        Finding::critical(object(row), summary, Remedy::guided(fix).step(crate::checks::net::delete(pod)).auto())
-            .at([Place::node(&row.node)])
-            .evidence([Evidence::pod_row(row, &row.ns)])
-            .evidence(failure.quoted(1))
+        Finding::critical(
+            object(row),
+            summary,
+            Remedy::guided(fix).step(crate::checks::common::pods::delete(pod)).auto(),
+        )
+        .at([Place::node(&row.node)])
+        .evidence([Evidence::pod_row(row, &row.ns)])
+        .evidence(failure.quoted(1))
     });
     Ok((findings.collect(), opened.blind))
 }

@@ -1,7 +1,12 @@
 //! Commands that remedies print for Ceph and the CephCluster.
 
+use crate::check::Remedy;
 use crate::facts::{Cluster, Facts, Gap, Settled};
+use crate::objects::kube::StorageClass;
 use crate::shell::{Command, quoted};
+
+/// The script that exports the settings of an external cluster.
+pub(crate) const EXPORT: &str = "python3 create-external-cluster-resources.py";
 
 /// A command for Ceph that can be pasted: through the operator, which needs no toolbox.
 pub fn ceph_command(cluster: &Cluster, words: &str) -> String {
@@ -45,4 +50,14 @@ fn tool_command(cluster: &Cluster, words: &str) -> String {
         return words.to_owned();
     }
     format!("kubectl -n {operator_ns} exec deploy/rook-ceph-operator -- {words} --conf=/var/lib/rook/{ns}/{ns}.config")
+}
+
+/// Adds the two import steps: the provider's output, and the script that creates Secrets from it.
+pub(crate) fn import_again(remedy: Remedy, ns: &str, class: Option<&StorageClass>) -> Remedy {
+    let pool = class.filter(|class| !class.parameters.contains_key("fsName")).and_then(|it| it.parameters.get("pool"));
+    let pool = pool.map_or("<pool>".to_owned(), |pool| quoted(pool));
+    let export = format!("{EXPORT} --rbd-data-pool-name {pool} --namespace {ns} --format bash");
+    remedy
+        .step(Command::changes(export).on_external_ceph().when("with the flags of the first import"))
+        .step(Command::changes(". import-external-cluster.sh").when("here, after pasting what that prints"))
 }

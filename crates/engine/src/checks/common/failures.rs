@@ -11,8 +11,11 @@ use jiff::{SignedDuration, Timestamp};
 use super::age::older;
 use super::operator::{OPERATOR, operator_log};
 use crate::check::Evidence;
+use crate::check::ObjectRef;
+use crate::facts::kinds;
 use crate::facts::{Facts, Gap, Select, Settled};
 use crate::objects::kube::Event;
+use crate::objects::rook::{ObjectZone, ObjectZoneGroup};
 
 /// A write conflict; Rook rereads and continues.
 pub(crate) const CONFLICT: &str = "the object has been modified";
@@ -132,6 +135,24 @@ fn says_nothing(part: &str) -> bool {
     ["", "signal", "interrupt", "killed", "terminated"].contains(&part)
         || ENDS.iter().any(|end| part.starts_with(end))
         || part.chars().all(|c| c.is_ascii_digit())
+}
+
+/// The zone and its parents that the operator fails to create. They are created from the realm down.
+pub(crate) fn failing_from(facts: &Facts<'_>, ns: &str, zone: &str) -> Result<Vec<ObjectRef>, Gap> {
+    let mut chain = vec![ObjectRef::new(kinds::OBJECT_ZONE, ns, zone)];
+    if let Ok(Some(zone)) = facts.object::<ObjectZone>(ns, zone).settled()? {
+        let group = &zone.spec.zone_group;
+        chain.push(ObjectRef::new(kinds::OBJECT_ZONE_GROUP, ns, group));
+        if let Ok(Some(group)) = facts.object::<ObjectZoneGroup>(ns, group).settled()? {
+            let realm = ObjectRef::new(kinds::OBJECT_ZONE_GROUP, ns, &group.spec.realm);
+            chain.push(ObjectRef { kind: "CephObjectRealm".into(), ..realm });
+        }
+    }
+    let events = facts.cluster_events().settled()?.unwrap_or_default();
+    let failing = still_failing(facts, events)?;
+    let fails = |object: &ObjectRef, it: &Said<'_>| it.kind == object.kind && it.name == object.name;
+    chain.retain(|object| failing.iter().any(|it| fails(object, it)));
+    Ok(chain)
 }
 
 #[cfg(test)]

@@ -1,6 +1,7 @@
 //! Ceph's health checks, and the daemons that their details name.
 
 use crate::check::{Evidence, Severity};
+use crate::facts::Why;
 use crate::objects::ceph::{Health, HealthCheck};
 use std::collections::BTreeSet;
 
@@ -52,4 +53,10 @@ pub(crate) fn daemons(text: &str) -> impl Iterator<Item = (&str, &str)> {
 pub(crate) fn osds_of(check: &HealthCheck) -> BTreeSet<i64> {
     let texts = check.details().chain([check.summary.message.as_str()]);
     texts.flat_map(daemons).filter(|(kind, _)| *kind == "osd").filter_map(|(_, id)| id.parse().ok()).collect()
+}
+
+/// Whether the monitors answer, and do not take the key.
+pub(crate) fn refuses_key(why: &Why) -> bool {
+    const WORDS: &[&str] = &["EACCES", "Permission denied", "handle_auth_bad_method"];
+    matches!(why, Why::Failed { stderr, .. } if WORDS.iter().any(|words| stderr.contains(words)))
 }

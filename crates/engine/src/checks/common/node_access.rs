@@ -1,6 +1,6 @@
 //! Finds a container that already runs on a node, from which the node can be inspected.
 
-use crate::checks::net::multus_pods;
+use crate::checks::common::multus::multus_pods;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, both, optional};
 use crate::objects::kube::{Container, Pod, lies_in};
@@ -60,10 +60,13 @@ pub(crate) fn find<'s>(
     let tables = [facts.osd_pods(), facts.mon_pods(), facts.mgr_pods(), facts.csi_pods()];
     let tables = tables.into_iter().chain([facts.pods_where("kube-system", "app=kube-ovn-cni")]);
     let tables = tables.map(|rows| rows.map(Vec::from_iter)).chain([multus_pods(facts)]);
+    // A CSI controller sees nothing of its node.
+    let is_controller = |row: &PodRow| ["-provisioner-", "-ctrlplugin-"].iter().any(|part| row.name.contains(part));
+    let is_candidate = |row: &&PodRow| row.node == node && row.status == "Running" && !is_controller(row);
     let mut rows: Result<Vec<&PodRow>, Gap> = Ok(Vec::new());
     for table in tables {
         rows = both(rows, optional(table)).map(|(mut rows, table)| {
-            rows.extend(table.into_iter().flatten().find(|row| row.node == node && row.status == "Running"));
+            rows.extend(table.into_iter().flatten().find(is_candidate));
             rows
         });
     }

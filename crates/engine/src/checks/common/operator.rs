@@ -1,9 +1,11 @@
 //! The Rook operator's Deployment, pod, log and settings.
 
 use crate::check::ObjectRef;
+use crate::facts::Settled;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Log, kinds};
 use crate::objects::kube::{ConfigMap, Deployment};
+use crate::products::version::{Version, image_version};
 use crate::shell::Command;
 
 /// The name of the operator's Deployment and of its container.
@@ -70,4 +72,18 @@ pub fn operator_log<'s>(facts: &Facts<'s>) -> Result<Option<(&'s PodRow, &'s Log
     let ns = &facts.cluster()?.operator_ns;
     let Some(pod) = operator_pod(facts)? else { return Ok(None) };
     Ok(Some((pod, facts.log(ns, &pod.name, OPERATOR)?)))
+}
+
+/// The version in the tag of the operator's image; none if there is no tag, or the operator cannot be read:
+/// it only decides what a remedy says.
+pub fn rook_version(facts: &Facts<'_>) -> Result<Option<Version>, Gap> {
+    let operator = operator(facts).settled()?.unwrap_or_default();
+    Ok(operator.and_then(|operator| image_version(&operator.spec.template.spec.containers.first()?.image)))
+}
+
+/// The command that sets keys of the operator's ConfigMap: `"CSI_ENABLE_CSIADDONS":"false"`.
+pub(crate) fn configure(ns: &str, data: &str) -> Command {
+    Command::disrupts(format!(
+        "kubectl -n {ns} patch configmap rook-ceph-operator-config --type merge -p '{{\"data\":{{{data}}}}}'"
+    ))
 }

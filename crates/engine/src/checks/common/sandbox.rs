@@ -6,7 +6,7 @@ use jiff::{SignedDuration, Timestamp};
 
 use crate::activity::is_definite;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
-use crate::checks::net::{STARTING, daemon_place};
+use crate::checks::common::pods::{STARTING, daemon_place};
 use crate::facts::{Cluster, Facts, Gap, OPEN_AT_MOST, Settled, Unknown, both, kinds};
 use crate::knowledge::Step;
 use crate::objects::kube::{Event, Pod, condition};

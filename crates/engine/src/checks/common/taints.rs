@@ -4,7 +4,7 @@ use std::borrow::Cow;
 use std::collections::BTreeSet;
 
 use crate::check::{Evidence, ObjectRef, Remedy, Text};
-use crate::checks::node::bound_to;
+use crate::checks::common::pods::bound_to;
 use crate::facts::{Facts, Gap, Select, optional};
 use crate::knowledge::{self, Versions};
 use crate::objects::kube::{Node, Pod, Taint, Toleration};

@@ -42,6 +42,9 @@ check! {
     breaks: Backend,
 }
 
+/// The resources that are applied along with a StorageClass exist after this long.
+const APPLIED: jiff::SignedDuration = jiff::SignedDuration::from_secs(20);
+
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let cluster = facts.cluster()?;
     let (pvcs, classes) = both(facts.claims(), ceph_classes(facts))?;
@@ -54,8 +57,12 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         let id = class.parameters.get("clusterID");
         id.map_or_else(monitors, |id| *id == cluster.ns || *id == cluster.name)
     };
-    let is_new =
-        |class: &StorageClass| class.metadata.creation_timestamp.is_some_and(|made| facts.now() - PATIENCE < made);
+    let is_younger =
+        |class: &StorageClass, age| class.metadata.creation_timestamp.is_some_and(|made| facts.now() - age < made);
+    // The pools of a filesystem have no resource that would show that they are on their way.
+    let is_new = |class: &StorageClass| {
+        is_younger(class, if class.parameters.contains_key("fsName") { PATIENCE } else { APPLIED })
+    };
     let suspects = classes.values().filter(|class| pending.contains(class.metadata.name.as_str()));
     let suspects: Vec<&StorageClass> = suspects.copied().filter(|class| is_ours(class) && !is_new(class)).collect();
     if suspects.is_empty() {
@@ -64,7 +71,13 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let (pools, filesystems) = both(facts.pools(), facts.fs_dump())?;
     let absent = suspects.iter().flat_map(|class| absent(class, pools, filesystems));
     let read = facts.each(absent, |facts, backend| asked_for(facts, &cluster.ns, backend))?;
-    let findings = read.seen.iter().map(|(backend, asked)| finding(backend, asked.as_ref(), pools, filesystems));
+    let is_coming =
+        |(backend, asked): &&(Backend<'_>, Option<_>)| asked.is_some() && is_younger(backend.class, PATIENCE);
+    let findings = read
+        .seen
+        .iter()
+        .filter(|it| !is_coming(it))
+        .map(|(backend, asked)| finding(backend, asked.as_ref(), pools, filesystems));
     Ok(Answered::judged(findings.collect()).blind(read.blind))
 }
 

@@ -1,11 +1,11 @@
 use std::net::IpAddr;
 
-use super::grouped;
 use super::support::errors::Cause;
 use super::support::events::{current, pod_of};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::common::commands::ceph_command;
+use crate::checks::common::findings::grouped;
 use crate::facts::tables::NodeRow;
 use crate::facts::{Cluster, Facts, Gap, Select, both, kinds};
 use crate::lang::listed;

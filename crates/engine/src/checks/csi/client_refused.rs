@@ -1,10 +1,10 @@
 use jiff::{SignedDuration, Timestamp};
 
 use super::support::failing_apps::{failing, last_run, unless_blind};
-use super::{grouped, name_some};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::common::commands::ceph_command;
+use crate::checks::common::findings::{grouped, name_some};
 use crate::checks::common::known::{named_by, remedy_by, running};
 use crate::checks::mon::ENDPOINTS;
 use crate::facts::{Facts, Gap, LogLine, Settled, Unknown, both, optional};

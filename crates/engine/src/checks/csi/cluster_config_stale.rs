@@ -3,9 +3,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::Deserialize;
 
 use super::support::own_config;
-use super::{Plugin, about, ceph_classes, class_objects, driver_object, grouped, plugins};
+use super::{ceph_classes, driver_object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity, Text};
+use crate::checks::common::csi_plugins::{Plugin, plugins};
+use crate::checks::common::findings::{about, class_objects, grouped};
 use crate::facts::{Facts, Gap, both, kinds, masked};
 use crate::lang::listed;
 use crate::objects::address::is_masked;
@@ -261,9 +263,16 @@ fn without_entry(
                 id
             ),
         };
-        let remedy = restart(Remedy::guided(advice), &object.namespace, CLASSIC.writer);
-        // The writer of other entries is unknown.
-        let remedy = if id == own { remedy.auto() } else { remedy };
+        let remedy = if id == own {
+            restart(Remedy::guided(advice), &object.namespace, CLASSIC.writer).auto()
+        } else {
+            let change = serde_json::json!({"parameters": {"clusterID": own}});
+            let corrected = classes.iter().filter(|_| entries.iter().any(|entry| entry.id == own)).map(|class| {
+                super::recreate_class(&class.metadata.name, &change).when(format!("if it is meant for the cluster in {own}"))
+            });
+            let restart = crate::checks::common::operator::restart(&object.namespace).when("if the clusterID is correct");
+            Remedy::guided(advice).steps(corrected).step(restart)
+        };
         let seen = Evidence::field(object, format!("data.{}", layout.key), format!("clusterIDs: {}", known.english()));
         Some(of_id(id, &classes, summary, remedy)?.evidence([seen]))
     });

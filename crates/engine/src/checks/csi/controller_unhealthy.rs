@@ -1,9 +1,11 @@
 use std::collections::BTreeSet;
 
 use super::support::refused_pods;
-use super::{Plugin, driver_object, is_auxiliary, is_lost, may_pass, not_ready, not_ready_since, plugins};
+use super::{driver_object, is_auxiliary, may_pass, not_ready, not_ready_since};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
+use crate::checks::common::csi_plugins::{Plugin, plugins};
+use crate::checks::common::pods::is_lost;
 use crate::facts::tables::{NodeRow, PodRow};
 use crate::facts::{Facts, Gap, Settled, both};
 use crate::lang::listed;

@@ -1,8 +1,10 @@
 use std::collections::BTreeMap;
 
-use super::{Plugin, about, is_young, plugins};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
+use crate::checks::common::age::is_young;
+use crate::checks::common::csi_plugins::{Plugin, plugins};
+use crate::checks::common::findings::about;
 use crate::checks::common::known::{named_by, remedy_of};
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Select, both, optional};

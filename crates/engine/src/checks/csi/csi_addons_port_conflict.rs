@@ -1,8 +1,9 @@
 use super::support::clash::Clash;
 use super::support::ports::{Clashes, clashes, free};
-use super::{Plugin, configure, rook_version};
 use crate::check;
 use crate::check::{Answered, Remedy};
+use crate::checks::common::csi_plugins::Plugin;
+use crate::checks::common::operator::{configure, rook_version};
 use crate::facts::{Facts, Gap};
 use crate::products::version::Version;
 use crate::say;

@@ -1,9 +1,9 @@
-use super::{PATIENCE, is_young};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::common::age::older;
+use crate::checks::common::age::{PATIENCE, is_young};
+use crate::checks::common::pods::status_evidence;
 use crate::checks::common::refusal::newest;
-use crate::checks::net::status_evidence;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Select, both, kinds, optional};
 use crate::objects::ceph_csi::ClientProfile;

@@ -3,10 +3,13 @@ use std::collections::BTreeMap;
 use jiff::SignedDuration;
 
 use super::support::refused_driver::owner;
-use super::{Plugin, ceph_classes, class_objects, configure, driver_object, grouped, maker, plugins, rook_version};
+use super::{ceph_classes, driver_object, maker};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Text};
+use crate::checks::common::csi_plugins::{Plugin, plugins};
+use crate::checks::common::findings::{class_objects, grouped};
 use crate::checks::common::operator::OPERATOR_CONFIG;
+use crate::checks::common::operator::{configure, rook_version};
 use crate::facts::{Facts, Gap, both, kinds};
 use crate::lang::cause;
 use crate::objects::kube::{ConfigMap, Event, StorageClass};

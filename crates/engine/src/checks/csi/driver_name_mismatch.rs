@@ -1,8 +1,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{Plugin, ceph_classes, class_objects, driver_object, is_ceph_driver, plugins, recreate_class};
+use super::{ceph_classes, driver_object, recreate_class};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
+use crate::checks::common::csi_plugins::{Plugin, is_ceph_driver, plugins};
+use crate::checks::common::findings::class_objects;
 use crate::facts::{Facts, Gap, both, kinds};
 use crate::lang::listed;
 use crate::objects::kube::StorageClass;

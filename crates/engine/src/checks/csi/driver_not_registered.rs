@@ -4,9 +4,11 @@ use super::support::events::{current, newest_by};
 use super::support::kept_away::{Reason, awaited, reason};
 use super::support::kubelet_directory::{REGISTRAR, never_asked, offered, socket, wanted};
 use super::support::settings::KUBELET_DIRECTORY;
-use super::{Plugin, ceph_classes, driver_object, is_ceph_driver, is_young, list_processes, plugins};
+use super::{ceph_classes, driver_object, list_processes};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, quote};
+use crate::checks::common::age::is_young;
+use crate::checks::common::csi_plugins::{Plugin, is_ceph_driver, plugins};
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Settled, both, kinds};
 use crate::lang::listed;
@@ -33,7 +35,7 @@ check! {
     ///
     /// # Fix
     /// Restart the node plugin pod on that node: it re-registers. If ceph-fuse or rbd-nbd is used, its mounts live in
-    /// that pod and die with it: drain the node first. `kubectl rookdoctor fix CSI006` restarts it only if the
+    /// that pod and die with it: recreate the pods that use them. `kubectl rookdoctor fix CSI006` restarts it only if the
     /// PersistentVolumes, StorageClasses and the node's kernel prove that there is no such mount. If the driver is not
     /// registered on any node, compare `ROOK_CSI_KUBELET_DIR_PATH` (`nodePlugin.kubeletDirPath` in the Driver) with the
     /// kubelet's `--root-dir`; on the host, `ls <kubelet directory>/plugins_registry` shows the sockets.
@@ -41,7 +43,7 @@ check! {
     /// # References
     /// rook issues 4183 and 8791; ceph-csi issues 710 and 1218.
     "CSI006" "driver-not-registered" Csi,
-    needs: [
+    needs: [Attachments,
         MountEvents, AttachEvents, StorageClasses, CsiDeployments, DaemonSets, CsiPods, Operators, Objects, Logs,
     ],
     breaks: Registered,
@@ -74,9 +76,14 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         }
     }
     let classes = ceph_classes(facts)?;
-    let lives_in_pod = |driver: &str| {
-        let mut of_it = classes.values().filter(|class| class.provisioner == driver);
-        of_it.any(|class| class.parameters.get("mounter").is_some_and(|it| it == "rbd-nbd" || it == "fuse"))
+    let attachments = if suspects.is_empty() { &[] } else { facts.attachments().settled()?.unwrap_or_default() };
+    let lives_in_pod = |Suspect { node, driver, .. }: &Suspect<'_>| {
+        // A driver without any attachment may be one that needs none.
+        let attached = || attachments.iter().filter(|row| row.attached && row.attacher == *driver);
+        let may_have_mounts = attached().next().is_none() || attached().any(|row| row.node == *node);
+        let mut of_it = classes.values().filter(|class| class.provisioner == *driver);
+        may_have_mounts
+            && of_it.any(|class| class.parameters.get("mounter").is_some_and(|it| it == "rbd-nbd" || it == "fuse"))
     };
     let logs = facts.each(suspects.iter().filter_map(|suspect| suspect.row), |facts, row| {
         facts.log(&row.ns, &row.name, REGISTRAR)
@@ -98,7 +105,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         let said = log.and_then(|(row, log)| quote(&row.ns, &row.name, REGISTRAR, log, &words));
         let host = suspect.host.filter(|_| suspect.row.is_none());
         let reason = host.map_or(Ok(None), |host| reason(facts, suspect.plugin, host))?;
-        findings.push(finding(suspect, lives_in_pod(suspect.driver), reason).evidence(said.or(waits)));
+        findings.push(finding(suspect, lives_in_pod(suspect), reason).evidence(said.or(waits)));
     }
     for (directory, group) in moved {
         findings.extend(elsewhere(facts, &directory, &group)?);
@@ -182,14 +189,14 @@ fn finding(suspect: &Suspect<'_>, lives_in_pod: bool, reason: Option<Reason>) ->
             let restart = format!("kubectl -n {ns} delete pod {}", row.name);
             let remedy = if lives_in_pod {
                 Remedy::proved(say!(
-                    "drain {}, then restart its node plugin: a StorageClass mounts with rbd-nbd or ceph-fuse, whose mounts live in that pod and die with it",
+                    "restart the node plugin on {}, and recreate the pods there that use its volumes: a StorageClass mounts with rbd-nbd or ceph-fuse, whose mounts die with the plugin. Stop applications that write first",
                     node
                 ))
-                .step(Command::disrupts(format!("kubectl drain {node} --ignore-daemonsets --delete-emptydir-data && {restart}")))
-                .step(Command::changes(format!("kubectl uncordon {node}")).when("when its new pod is Ready"))
+                .step(Command::reads(format!("kubectl rookdoctor trace node/{node}")).note("it lists the volumes and their pods"))
+                .step(Command::disrupts(restart).when("when those pods can be interrupted"))
             } else {
                 Remedy::proved(say!(
-                    "check whether ceph-fuse or rbd-nbd is running in the {} node plugin on {}: if so, drain the node first, as their mounts die with the pod. Then restart the pod, which re-registers. If that does not help, compare the kubelet's --root-dir with the path that the registrar uses",
+                    "check whether ceph-fuse or rbd-nbd is running in the {} node plugin on {}: if so, stop the pods that use its volumes first, as their mounts die with the pod. Then restart the pod, which re-registers. If that does not help, compare the kubelet's --root-dir with the path that the registrar uses",
                     driver,
                     node
                 ))

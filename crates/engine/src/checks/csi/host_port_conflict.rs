@@ -1,8 +1,8 @@
 use super::support::clash::Clash;
 use super::support::ports::{Clashes, clashes, free};
-use super::{configure, rook_version};
 use crate::check;
 use crate::check::{Answered, Remedy};
+use crate::checks::common::operator::{configure, rook_version};
 use crate::facts::{Facts, Gap};
 use crate::products::version::Version;
 use crate::say;

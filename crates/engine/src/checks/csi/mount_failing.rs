@@ -1,14 +1,15 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::support::errors::Cause;
-use super::support::events::{UNMOUNTED, current, subject, unmounted, volume_of};
+use super::support::events::{UNMOUNTED, current, is_of, subject, unmounted, volume_of};
 use super::support::{by_hand, kernel_client, mount_options, old_address, used_twice, way};
-use super::{
-    about, ceph_classes, class_objects, driver_object, filesystem, grouped, is_ceph_driver, is_young, name_some,
-};
+use super::{ceph_classes, driver_object, filesystem};
 use crate::activity::is_definite;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Severity};
+use crate::checks::common::age::is_young;
+use crate::checks::common::csi_plugins::is_ceph_driver;
+use crate::checks::common::findings::{about, class_objects, grouped, name_some};
 use crate::facts::tables::{AttachmentRow, VolumeRow};
 use crate::facts::{Cluster, Facts, Gap, OPEN_AT_MOST, Unknown, both};
 use crate::lang;
@@ -98,9 +99,12 @@ pub(crate) fn failing_mounts<'s>(facts: &Facts<'s>) -> Result<Mounts<'s>, Gap> {
     let mut groups: BTreeMap<(&str, Cause), Vec<Failing<'_>>> = BTreeMap::new();
     for ((_, events), found) in pods.seen {
         let Some((pod, volumes)) = found else { continue };
+        let events: Vec<&Event> = events.into_iter().filter(|event| is_of(event, &pod.metadata)).collect();
         // While the driver's plugin starts, after a boot or in a roll-out, the first tries fail.
         let first = events.iter().filter_map(|event| event.first_seen()).min();
-        if is_young(facts, first) && !events.iter().any(|event| is_definite(event)) {
+        if events.is_empty()
+            || is_young(facts, first) && !events.iter().any(|event| is_definite(event) || is_refused_repeatedly(event))
+        {
             continue;
         }
         let cause = events.iter().map(|event| Cause::of(&event.message)).min().unwrap_or(Cause::Other);
@@ -213,4 +217,9 @@ fn finding(
         .lacks(cause.lacks())
         .since(events().filter_map(Event::first_seen).min());
     Some(finding.evidence(telling().take(4).map(Evidence::event)))
+}
+
+/// The plugin runs, and has answered with the same error many times.
+fn is_refused_repeatedly(event: &Event) -> bool {
+    event.count >= 6 && ["code = Internal", "code = InvalidArgument"].iter().any(|code| event.message.contains(code))
 }

@@ -1,9 +1,12 @@
-use super::support::alone::beside_rook;
 use super::support::ports::meant_for;
 use super::support::refused_pods;
-use super::{Plugin, grouped, is_auxiliary, is_lost, may_pass, not_ready, not_ready_since, plugins};
+use super::{is_auxiliary, may_pass, not_ready, not_ready_since};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Place, Remedy, Severity};
+use crate::checks::common::csi_plugins::{Plugin, plugins};
+use crate::checks::common::findings::grouped;
+use crate::checks::common::pods::is_lost;
+use crate::checks::common::standalone_csi::beside_rook;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, both};
 use crate::lang::listed;

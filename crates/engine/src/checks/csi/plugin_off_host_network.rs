@@ -1,6 +1,7 @@
-use super::{Plugin, configure, plugins};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Remedy};
+use crate::checks::common::csi_plugins::{Plugin, plugins};
+use crate::checks::common::operator::configure;
 use crate::facts::{Facts, Gap};
 use crate::lang::listed;
 use crate::say;

@@ -1,11 +1,14 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::support::errors::{Cause, restart_plugin};
+use super::support::events::{is_of, pvcs_named};
 use super::support::{class_missing, copied, old_provisioner, pool_tags, way};
-use super::{about, ceph_classes, claim_place, class_objects, driver_object, filesystem, is_young, name_some};
+use super::{ceph_classes, claim_place, driver_object, filesystem};
 use crate::activity::is_definite;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
+use crate::checks::common::age::is_young;
+use crate::checks::common::findings::{about, class_objects, name_some};
 use crate::checks::common::refusal::refusal;
 use crate::facts::{Cluster, Facts, Gap, OPEN_AT_MOST, Select, both};
 use crate::lang;
@@ -46,7 +49,7 @@ check! {
 pub(crate) struct Waiting<'s> {
     claim: &'s Claim,
     pub class: &'s StorageClass,
-    events: &'s [Event],
+    events: Vec<&'s Event>,
 }
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
@@ -66,10 +69,13 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     // Claims of one driver that fail for one reason share a finding.
     let mut groups: BTreeMap<(&str, Option<Cause>), Vec<Waiting<'_>>> = BTreeMap::new();
     for ((pvc, class), events) in read.seen {
-        if is_young(facts, pvc.metadata.creation_timestamp) && !failures(events).any(is_definite) {
+        let events: Vec<&Event> = events.iter().filter(|event| is_of(event, &pvc.metadata)).collect();
+        if is_young(facts, pvc.metadata.creation_timestamp)
+            && !failures(&events).any(|event| is_definite(event) || is_denied(event))
+        {
             continue;
         }
-        let cause = failures(events).map(|event| Cause::of(&event.message)).min();
+        let cause = failures(&events).map(|event| Cause::of(&event.message)).min();
         groups.entry((&class.provisioner, cause)).or_default().push(Waiting { claim: pvc, class, events });
     }
     let ns = &facts.cluster()?.ns;
@@ -81,7 +87,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         let Some(finding) = finding(facts.cluster()?, driver, *cause, group, unopened) else { continue };
         // A key that Ceph does not take is refused with -13; permissions that do not reach a pool with -1.
         let is_for_permissions =
-            || group.iter().flat_map(|it| failures(it.events)).any(|it| it.message.contains("ret=-1,"));
+            || group.iter().flat_map(|it| failures(&it.events)).any(|it| it.message.contains("ret=-1,"));
         let finding = match cause {
             Some(Cause::Denied) if is_for_permissions() => pool_tags::explain(facts, group, finding)?,
             _ => refused(facts, driver, group, finding)?,
@@ -100,9 +106,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     Ok(Answered::judged(findings).blind(opened.blind).blind(read.blind).blind(gaps))
 }
 
-/// A row does not say its namespace, so a PVC is looked up by its name everywhere.
-pub(super) fn pvcs_named<'s>(facts: &Facts<'s>, name: &str) -> Result<&'s [Claim], Gap> {
-    facts.list(None, Select::field(format!("metadata.name={name}")))
+/// Ceph has rejected the key more than once.
+fn is_denied(event: &Event) -> bool {
+    event.count > 1 && event.message.contains("ret=-13")
 }
 
 fn is_waiting(pvc: &Claim, class: &StorageClass) -> bool {
@@ -112,8 +118,8 @@ fn is_waiting(pvc: &Claim, class: &StorageClass) -> bool {
     pvc.status.phase == "Pending" && !waits_for_pod && !gone
 }
 
-fn failures(events: &[Event]) -> impl Iterator<Item = &Event> {
-    events.iter().filter(|event| event.reason == "ProvisioningFailed")
+fn failures<'s>(events: &[&'s Event]) -> impl Iterator<Item = &'s Event> {
+    events.iter().copied().filter(|event| event.reason == "ProvisioningFailed")
 }
 
 fn finding(
@@ -127,7 +133,7 @@ fn finding(
 
     let names = name_some(&objects, unopened);
     let (summary, remedy) = if let Some(cause) = cause {
-        let mut errors = group.iter().flat_map(|waiting| failures(waiting.events));
+        let mut errors = group.iter().flat_map(|waiting| failures(&waiting.events));
         let why = cause.told(&errors.find(|event| Cause::of(&event.message) == cause)?.message);
         (
             say!("{} of {} cannot be provisioned: {}", names, driver, lang::cause(&why)),
@@ -154,7 +160,7 @@ fn finding(
 
 /// Says which right the provisioner lacks, and how it gets it, if that is the cause.
 fn refused(facts: &Facts<'_>, driver: &str, group: &[Waiting<'_>], finding: Finding) -> Result<Finding, Gap> {
-    let newest = group.iter().flat_map(|waiting| failures(waiting.events)).max_by_key(|event| event.last_seen());
+    let newest = group.iter().flat_map(|waiting| failures(&waiting.events)).max_by_key(|event| event.last_seen());
     let Some(refusal) = newest.and_then(|event| refusal(&event.message)) else { return Ok(finding) };
     let summary = say!("PVCs of {} cannot be provisioned: {}", driver, refusal.words());
     let remedy = refusal.remedy(facts)?;
@@ -163,9 +169,9 @@ fn refused(facts: &Facts<'_>, driver: &str, group: &[Waiting<'_>], finding: Find
 
 /// The event that shows the cause; else the one that shows what the PVC waits for; else its phase.
 fn evidence(waiting: &Waiting<'_>, cause: Option<Cause>) -> Evidence {
-    let telling = failures(waiting.events).filter(|event| Some(Cause::of(&event.message)) == cause);
+    let telling = failures(&waiting.events).filter(|event| Some(Cause::of(&event.message)) == cause);
     let newest = telling.max_by_key(|event| event.last_seen());
-    let event = newest.or_else(|| waiting.events.iter().max_by_key(|event| event.last_seen()));
+    let event = newest.or_else(|| waiting.events.iter().copied().max_by_key(|event| event.last_seen()));
     match event {
         Some(event) => Evidence::event(event),
         None => Evidence::field(&ObjectRef::of::<Claim>(&waiting.claim.metadata), "status.phase", "Pending"),

@@ -1,15 +1,17 @@
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::support::events::{current, pod_of, quoted_after, refused_pvcs, subject, volume_of};
-use super::{ceph_classes, class_objects, grouped};
+use super::{ceph_classes, recreate_class};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
-use crate::checks::common::operator::restart;
-use crate::checks::ext::import_again;
+use crate::checks::common::commands::import_again;
+use crate::checks::common::findings::{class_objects, grouped};
+use crate::checks::common::operator::{restart, rook_version};
 use crate::facts::{Cluster, Facts, Gap, both};
 use crate::objects::kube::{Event, StorageClass};
-use crate::say;
+use crate::products::version::Version;
 use crate::shell::{Command, quoted};
+use crate::{plural, say};
 
 check! {
     /// # What it looks at
@@ -34,9 +36,14 @@ check! {
     /// ceph-csi internal/util/credentials.go; Rook: Storage-Configuration/Block-Storage-RBD/block-storage; from
     /// Rook 1.18 the CephFS Secrets hold userID and userKey, before that adminID and adminKey.
     "CSI008" "secret-reference-broken" Csi,
-    needs: [Discovery, CephClusters, ProvisionEvents, MountEvents, Claims, Volumes, StorageClasses, Objects],
+    needs: [Discovery, CephClusters, Operators, ProvisionEvents, MountEvents, Claims, Volumes, StorageClasses, Objects],
     breaks: Keys,
 }
+
+/// The Secrets that Rook creates for CSI.
+const SECRETS: [&str; 4] =
+    ["rook-csi-rbd-provisioner", "rook-csi-rbd-node", "rook-csi-cephfs-provisioner", "rook-csi-cephfs-node"];
+const USER_KEYS_ONLY: Version = (1, 18, 0);
 
 /// A problem with a Secret.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -71,9 +78,10 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let cluster = facts.cluster()?;
     // Without Rook there is no import script either.
     let external = !cluster.without_rook && facts.ceph_cluster()?.spec.external.enable;
+    let rook = if by_secret.is_empty() { None } else { rook_version(facts)? };
     let home = &cluster.ns;
     let findings = by_secret.iter().filter_map(|((flaw, secret), group)| {
-        let finding = finding(*flaw, secret, group, cluster, external)?;
+        let finding = finding(*flaw, secret, group, cluster, external, rook)?;
         // A brother that works shows what the class should say.
         let is_broken = |class: &StorageClass| group.iter().any(|it| it.class.metadata.name == class.metadata.name);
         let right = classes.values().filter(|class| !is_broken(class)).find_map(|class| well_named(class, home));
@@ -124,6 +132,23 @@ fn recreated(class: &str, from: &str, to: &str) -> Command {
     ))
 }
 
+/// The Secret of Rook that this name is a typo of.
+fn misspelled(name: &str) -> Option<&'static str> {
+    SECRETS.into_iter().find(|secret| (1..=2).contains(&strsim::damerau_levenshtein(name, secret)))
+}
+
+/// Recreates each class with another name for this Secret.
+fn renamed(group: &[Complaint<'_>], name: &str, meant: &str) -> Vec<Command> {
+    let classes: BTreeMap<&str, &StorageClass> =
+        group.iter().map(|it| (it.class.metadata.name.as_str(), it.class)).collect();
+    let recreate = |(class, it): (&str, &StorageClass)| {
+        let wrong = it.parameters.iter().filter(|(key, value)| key.ends_with("-secret-name") && *value == name);
+        let parameters: BTreeMap<&String, &str> = wrong.map(|(key, _)| (key, meant)).collect();
+        recreate_class(class, &serde_json::json!({"parameters": parameters}))
+    };
+    classes.into_iter().map(recreate).collect()
+}
+
 /// The keys that CSI wants: those of CephFS had other names up to Rook 1.17.
 fn wanted(group: &[Complaint<'_>]) -> [&'static str; 2] {
     let of_admin = group.iter().any(|complaint| complaint.event.message.contains(" field 'admin"));
@@ -136,6 +161,7 @@ fn finding(
     group: &[Complaint<'_>],
     cluster: &Cluster,
     external: bool,
+    rook: Option<Version>,
 ) -> Option<Finding> {
     let home = cluster.ns.as_str();
     let namespace = if ns.is_empty() { home } else { ns };
@@ -149,13 +175,14 @@ fn finding(
         name: name.clone(),
         stable: None,
     };
+    let waiting = plural!(pvcs.len(), "1 object waiting", "{} objects waiting");
     let summary = match flaw {
         Flaw::Absent => {
-            say!("{} references {}, which does not exist ({} objects waiting)", first, object, pvcs.len())
+            say!("{} references {}, which does not exist ({})", first, object, waiting)
         }
         Flaw::Keys => {
             let [id, key] = wanted(group);
-            say!("{} is missing the keys {} and {} that CSI requires ({} objects waiting)", object, id, key, pvcs.len())
+            say!("{} is missing the keys {} and {} that CSI requires ({})", object, id, key, waiting)
         }
     };
     let is_rooks = name.starts_with("rook-csi-");
@@ -176,6 +203,16 @@ fn finding(
             "rerun the import script with the variables that the provider printed for the installed Rook version; restricted users have Secrets named after the pool and cluster, and the StorageClass must reference those"
         ));
         import_again(remedy, home, Some(group.first()?.class))
+    } else if let Some(meant) = misspelled(name).filter(|_| flaw == Flaw::Absent) {
+        Remedy::proved(say!(
+            "Rook creates no Secret of that name: recreate the StorageClass with {}, as its parameters are immutable",
+            meant
+        ))
+        .steps(renamed(group, name, meant))
+    } else if is_rooks && wanted(group)[0] == "adminID" && rook.is_some_and(|rook| rook >= USER_KEYS_ONLY) {
+        Remedy::proved(say!(
+            "this ceph-csi is too old for Rook 1.18 and later, which write only userID and userKey: remove the override of its image, so that the one that comes with Rook runs"
+        ))
     } else if is_rooks {
         Remedy::proved(say!(
             "restart the Rook operator: it then recreates {}, unless the CephCluster sets skipUserCreation",

@@ -1,8 +1,11 @@
-use super::{Plugin, configure, grouped, is_auxiliary, plugins};
+use super::is_auxiliary;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
+use crate::checks::common::csi_plugins::{Plugin, plugins};
+use crate::checks::common::findings::grouped;
+use crate::checks::common::operator::configure;
 use crate::checks::common::operator::{OPERATOR_CONFIG, restart};
-use crate::checks::net::status_evidence;
+use crate::checks::common::pods::status_evidence;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, both, kinds, optional};
 use crate::objects::kube::{ConfigMap, ContainerStatus, Pod};

@@ -1,14 +1,17 @@
 use crate::products::version::image_version;
 use jiff::SignedDuration;
 
+use super::claim_place;
 use super::snapshot_failing::snapshots;
 use super::support::events::current;
 use super::support::snapshots_unserved;
-use super::{Plugin, about, claim_place, is_young, name_some, plugins};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
+use crate::checks::common::age::is_young;
 use crate::checks::common::age::older;
-use crate::checks::net::{crashing, last_words};
+use crate::checks::common::csi_plugins::{Plugin, plugins};
+use crate::checks::common::findings::{about, name_some};
+use crate::checks::common::pods::{crashing, last_words};
 use crate::facts::{Facts, Gap, OPEN_AT_MOST, Select, Settled, both, kinds, known};
 use crate::objects::kube::{Event, Pod};
 use crate::objects::snapshot::VolumeSnapshot;

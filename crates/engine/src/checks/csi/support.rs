@@ -1,6 +1,5 @@
 //! Code for this area's checks that is not itself a check.
 
-pub(crate) mod alone;
 pub(crate) mod by_hand;
 pub mod clash;
 pub(crate) mod class_missing;

@@ -2,9 +2,11 @@ use std::collections::BTreeMap;
 
 use jiff::SignedDuration;
 
-use super::{Plugin, about, driver_object, plugins};
+use super::driver_object;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
+use crate::checks::common::csi_plugins::{Plugin, plugins};
+use crate::checks::common::findings::about;
 use crate::facts::{Facts, Gap, both, kinds};
 use crate::lang::listed;
 use crate::objects::kube::Meta;

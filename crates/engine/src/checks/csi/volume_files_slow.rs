@@ -1,7 +1,8 @@
+use super::ceph_classes;
 use super::support::events::{current, newest_by, subject};
-use super::{about, ceph_classes, grouped, name_some};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
+use crate::checks::common::findings::{about, grouped, name_some};
 use crate::facts::{Facts, Gap, Select, both};
 use crate::objects::kube::{Claim, Event, Pod};
 use crate::say;

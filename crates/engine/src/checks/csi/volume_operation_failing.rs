@@ -1,9 +1,10 @@
 use super::support::errors::Cause;
 use super::support::events::{current, newest_by, subject};
 use super::support::{by_hand, lingering_pvc};
-use super::{about, ceph_classes, class_objects, driver_object, grouped, name_some};
+use super::{ceph_classes, driver_object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Severity};
+use crate::checks::common::findings::{about, class_objects, grouped, name_some};
 use crate::facts::tables::VolumeRow;
 use crate::facts::{Cluster, Facts, Gap, both, kinds};
 use crate::lang;

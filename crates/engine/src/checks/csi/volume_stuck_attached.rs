@@ -2,11 +2,13 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::{SignedDuration, Timestamp};
 
+use super::driver_object;
 use super::support::events::{UNMOUNTED, current, pod_of, unmounted};
 use super::support::{kept_mount, used_twice};
-use super::{driver_object, is_ceph_driver, is_young};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
+use crate::checks::common::age::is_young;
+use crate::checks::common::csi_plugins::is_ceph_driver;
 use crate::facts::tables::{AttachmentRow, NodeRow, VolumeRow};
 use crate::facts::{Facts, Gap, Select, Settled, Unknown, both, kinds};
 use crate::lang::listed;

@@ -1,9 +1,11 @@
 use std::collections::BTreeMap;
 
-use super::{EXPORT, external, import_again, is_refusal};
+use super::{external, is_refusal};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
-use crate::checks::csi::rook_version;
+use crate::checks::common::commands::EXPORT;
+use crate::checks::common::commands::import_again;
+use crate::checks::common::operator::rook_version;
 use crate::checks::csi::secret_reference_broken::parameter;
 use crate::checks::csi::support::errors::Cause;
 use crate::checks::csi::support::events::refused_pvcs;

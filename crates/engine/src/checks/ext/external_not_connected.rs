@@ -3,6 +3,7 @@ use jiff::SignedDuration;
 use super::external;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, quote};
+use crate::checks::common::commands::import_again;
 use crate::checks::mon::ENDPOINTS;
 use crate::facts::{Facts, Gap, both, kinds};
 use crate::objects::kube::{ConfigMap, condition};
@@ -76,7 +77,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         ENDPOINTS,
         ns
     ));
-    let remedy = super::import_again(remedy, ns, None);
+    let remedy = import_again(remedy, ns, None);
     let shown = missing.then(|| {
         let map = ObjectRef::new(kinds::CONFIG_MAP, ns, ENDPOINTS);
         Evidence::field(&map, "data.data", if endpoints.is_some() { "empty" } else { "the ConfigMap does not exist" })

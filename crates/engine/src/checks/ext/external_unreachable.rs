@@ -1,6 +1,7 @@
 use super::{external, is_refusal};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
+use crate::checks::common::commands::import_again;
 use crate::checks::mon::ENDPOINTS;
 use crate::facts::{Facts, Gap, Settled, Unknown, Why};
 use crate::objects::kube::ConfigMap;
@@ -79,7 +80,7 @@ fn at_unusual_ports(facts: &Facts<'_>, finding: Finding) -> Result<Finding, Gap>
     let remedy = Remedy::proved(say!(
         "have the provider's monitors listen on the default ports 3300 and 6789, or forward 3300 to their msgr2 port on each of their hosts. Then rerun create-external-cluster-resources.py there, and import its output"
     ));
-    Ok(Finding { summary, remedy: super::import_again(remedy, ns, None), ..finding })
+    Ok(Finding { summary, remedy: import_again(remedy, ns, None), ..finding })
 }
 
 /// The command ran, and Ceph did not answer it.

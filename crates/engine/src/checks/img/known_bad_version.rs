@@ -4,7 +4,7 @@ use super::{dotted, running};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity, Text};
 use crate::checks::common::commands::{ceph_command, patch_cluster};
-use crate::checks::net::list;
+use crate::checks::common::findings::list;
 use crate::facts::{Cluster, Facts, Gap, Select, both};
 use crate::objects::ceph::Pool;
 use crate::objects::ceph_csi::CephConnection;

@@ -3,7 +3,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::{dotted, image_of, others, running, tag};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
-use crate::checks::net::list;
+use crate::checks::common::findings::list;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, both};
 use crate::objects::kube::Pod;

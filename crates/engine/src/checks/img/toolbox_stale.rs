@@ -1,7 +1,7 @@
 use super::{dotted, image_of, is_rolling, running, tag};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
-use crate::checks::net::list;
+use crate::checks::common::findings::list;
 use crate::facts::{Facts, Gap, both};
 use crate::objects::kube::Deployment;
 use crate::objects::rook::CephCluster;

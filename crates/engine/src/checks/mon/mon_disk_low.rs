@@ -2,7 +2,7 @@ use super::support::exits::failed_with;
 use super::{Mon, deployment, mons, own, places};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity, Text};
-use crate::checks::ceph::support::changed_options;
+use crate::checks::common::changed_options;
 use crate::checks::common::commands::ceph_command;
 use crate::checks::common::health::unless_muted;
 use crate::facts::{Cluster, Facts, Gap, Settled, both, known};

@@ -7,7 +7,7 @@ use super::{
 };
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
-use crate::checks::csi::grouped;
+use crate::checks::common::findings::grouped;
 use crate::facts::{Cluster, Facts, Gap, Select, Settled, Unknown, both, kinds, known, masked};
 use crate::objects::address::is_masked;
 use crate::objects::ceph::{Mon as MapMon, host};

@@ -1,9 +1,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::IpAddr;
 
-use super::{StorageNetwork, daemon_place, daemon_rows, delete, multus_networks};
+use super::{daemon_rows, multus_networks};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
+use crate::checks::common::networks::StorageNetwork;
+use crate::checks::common::pods::{daemon_place, delete};
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Settled, both};
 use crate::lang::clauses;

@@ -2,10 +2,11 @@ use std::net::IpAddr;
 
 use ipnet::IpNet;
 
-use super::{StorageNetwork, list, some_of, storage_networks};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Text};
 use crate::checks::common::failures::innermost;
+use crate::checks::common::findings::{list, some_of};
+use crate::checks::common::networks::{StorageNetwork, storage_networks};
 use crate::checks::opr::reconcile_failing::error_of_cluster;
 use crate::facts::{Facts, Gap, Settled};
 use crate::objects::ceph::Osd;

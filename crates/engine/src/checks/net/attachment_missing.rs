@@ -1,10 +1,12 @@
 use super::nad_host_local_shared::is_shared;
 use super::support::kept_by_cilium;
 use super::support::never_attached::never_attached;
-use super::{daemon_place, daemon_rows, delete, list, multus_networks};
+use super::{daemon_rows, multus_networks};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::common::commands::ceph_command;
+use crate::checks::common::findings::list;
+use crate::checks::common::pods::{daemon_place, delete};
 use crate::facts::tables::PodRow;
 use crate::facts::{Cluster, Facts, Gap, both};
 use crate::objects::kube::Pod;

@@ -2,11 +2,12 @@ use std::collections::BTreeMap;
 
 use serde_json::Value;
 
-use super::{last_words, multus_daemon_sets, multus_pods};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::checks::common::agent;
 use crate::checks::common::agent::down;
+use crate::checks::common::multus::{multus_daemon_sets, multus_pods};
+use crate::checks::common::pods::last_words;
 use crate::checks::common::sandbox::{Blame, failures};
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, both};

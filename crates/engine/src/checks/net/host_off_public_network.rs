@@ -3,11 +3,12 @@ use std::net::IpAddr;
 
 use ipnet::IpNet;
 
-use super::{StorageNetwork, edit_nad, list, storage_networks};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
+use crate::checks::common::csi_plugins::plugins;
+use crate::checks::common::findings::list;
+use crate::checks::common::networks::{StorageNetwork, edit_nad, storage_networks};
 use crate::checks::csi::mount_failing::{Failing, failing_mounts};
-use crate::checks::csi::plugins;
 use crate::checks::csi::support::errors::Cause;
 use crate::facts::tables::NodeRow;
 use crate::facts::{Facts, Gap, both};

@@ -2,10 +2,13 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
 
-use super::{StorageNetwork, daemon_place, delete, edit_nad, list, multus_networks, overlap};
+use super::{multus_networks, overlap};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
+use crate::checks::common::findings::list;
 use crate::checks::common::health::osds_of;
+use crate::checks::common::networks::{StorageNetwork, edit_nad};
+use crate::checks::common::pods::{daemon_place, delete};
 use crate::checks::osd::{OsdPods, by_osd};
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, both};

@@ -1,13 +1,14 @@
-use super::STARTING;
 use super::multus_init_crash::init_crash;
 use super::support::multus_fails::{evicted, rolled_out};
-use super::{delete, multus_pods};
 use crate::check;
 use crate::check::Evidence;
 use crate::check::{Answered, Finding, ObjectRef, Remedy, Severity, Text};
 use crate::checks::common::age::older;
 use crate::checks::common::agent;
 use crate::checks::common::agent::{by_its_owner, down, fail_everywhere, fails_again, how, killed, undone, unreached};
+use crate::checks::common::multus::multus_pods;
+use crate::checks::common::pods::STARTING;
+use crate::checks::common::pods::delete;
 use crate::checks::common::quantity;
 use crate::checks::common::sandbox::{Blame, Failure, failures};
 use crate::checks::node::memory_limit_too_small::more_memory;

@@ -1,9 +1,10 @@
-use super::{NODE_BY_NODE, crashing, delete, last_words, multus_pods, node_by_node};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Remedy, Severity};
 use crate::checks::common::agent;
 use crate::checks::common::agent::{down, killed};
 use crate::checks::common::known::remedy_of;
+use crate::checks::common::multus::{NODE_BY_NODE, multus_pods, node_by_node};
+use crate::checks::common::pods::{crashing, delete, last_words};
 use crate::facts::{Facts, Gap};
 use crate::knowledge::Step;
 use crate::lang::cause;

@@ -1,6 +1,7 @@
-use super::{delete, multus_pods};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
+use crate::checks::common::multus::multus_pods;
+use crate::checks::common::pods::delete;
 use crate::checks::common::sandbox::{Blame, Failure, failures, is_settled};
 use crate::facts::{Facts, Gap, both};
 use crate::objects::kube::Pod;

@@ -1,8 +1,10 @@
 use super::support::default_route::{Repair, repair};
 use super::support::recreate::by_hand;
-use super::{StorageNetwork, daemon_rows, list, multus_networks, nad_host_local_shared};
+use super::{daemon_rows, multus_networks, nad_host_local_shared};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity, Text};
+use crate::checks::common::findings::list;
+use crate::checks::common::networks::StorageNetwork;
 use crate::facts::tables::PodRow;
 use crate::facts::{Cluster, Each, Facts, Gap, Settled, Why, both};
 use crate::objects::kube::Pod;

@@ -2,9 +2,11 @@ use std::net::IpAddr;
 
 use super::support::default_route::repair;
 use super::support::whereabouts::{Book, books};
-use super::{StorageNetwork, daemon_rows, list, multus_networks, nad_default_route};
+use super::{daemon_rows, multus_networks, nad_default_route};
 use crate::check;
 use crate::check::{Answered, Finding, Remedy, Severity, Text};
+use crate::checks::common::findings::list;
+use crate::checks::common::networks::StorageNetwork;
 use crate::facts::{Facts, Gap, Settled, both, known};
 use crate::objects::multus::{Plugin, has_way_out};
 use crate::say;

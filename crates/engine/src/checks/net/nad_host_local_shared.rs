@@ -1,9 +1,11 @@
 use std::collections::BTreeSet;
 
 use super::address_given_twice::{Doubles, doubles, hosts, is_among, shared};
-use super::{StorageNetwork, daemon_place, daemon_rows, delete, multus_networks};
+use super::{daemon_rows, multus_networks};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
+use crate::checks::common::networks::StorageNetwork;
+use crate::checks::common::pods::{daemon_place, delete};
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Settled, both};
 use crate::lang::clauses;

@@ -1,7 +1,8 @@
+use super::multus_networks;
 use super::support::unread_range::unread;
-use super::{StorageNetwork, multus_networks};
 use crate::check;
 use crate::check::{Answered, Finding, Remedy, Severity, Text};
+use crate::checks::common::networks::StorageNetwork;
 use crate::facts::{Facts, Gap, Settled, known};
 use crate::objects::multus::{NetworkAttachment, Plugin};
 use crate::say;

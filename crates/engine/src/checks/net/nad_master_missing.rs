@@ -1,6 +1,6 @@
-use super::edit_nad;
 use crate::check;
 use crate::check::{Answered, Finding, Remedy};
+use crate::checks::common::networks::edit_nad;
 use crate::checks::common::sandbox::{Blame, Failure, each_blamed, quoted_after};
 use crate::facts::{Cluster, Facts, Gap};
 use crate::objects::multus::NetworkAttachment;

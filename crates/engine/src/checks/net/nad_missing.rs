@@ -1,8 +1,8 @@
 use std::collections::BTreeMap;
 
-use super::some_of;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
+use crate::checks::common::findings::some_of;
 use crate::checks::common::sandbox::{Blame, failures, missing_nad};
 use crate::facts::{Facts, Gap, both, kinds};
 use crate::lang::phrase;

@@ -3,9 +3,10 @@ use std::net::IpAddr;
 
 use super::nad_default_route::severity;
 use super::support::own_networks::{Own, own_networks};
-use super::{StorageNetwork, daemon_rows, multus_networks, overlap};
+use super::{daemon_rows, multus_networks, overlap};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity, Text};
+use crate::checks::common::networks::StorageNetwork;
 use crate::facts::tables::{NodeRow, PodRow};
 use crate::facts::{Facts, Gap, both};
 use crate::lang::listed;

@@ -1,10 +1,11 @@
 use std::collections::BTreeMap;
 
+use super::daemon_rows;
 use super::support::holders::{Idle, idle};
 use super::support::whereabouts::{Book, books};
-use super::{StorageNetwork, change_nad, daemon_rows, storage_networks};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
+use crate::checks::common::networks::{StorageNetwork, change_nad, storage_networks};
 use crate::checks::common::sandbox::{Blame, Failure, attachments, failures};
 use crate::facts::{Cluster, Facts, Gap, Settled, both, known};
 use crate::objects::multus::NetworkAttachment;

@@ -66,7 +66,10 @@ fn finding(facts: &Facts<'_>, fault: &Fault<'_, '_>, endpoints: &[Endpoint<'_>])
     {
         return Ok(Some(placed(facts, fault, endpoints, found)?));
     }
-    let (summary, remedy) = describe(fault, first, odd.as_ref());
+    let (summary, mut remedy) = describe(fault, first, odd.as_ref());
+    if first.to.network.is_some() && odd.as_ref().is_some_and(|odd| odd.here.mtu < odd.there.mtu) {
+        remedy = remedy.steps(recreate_pods(facts, node)?);
+    }
     // Path MTU discovery works: new connections adapt, and the value may be left from a fault that is over.
     let is_learned = first.mechanism == Mechanism::LargePacketsDropped && first.result.whole == Some(true);
     let severity =
@@ -139,10 +142,21 @@ fn odd_link<'s>(facts: &Facts<'s>, mechanism: Mechanism, node: &str, peer: &str)
         _ => return Ok(None),
     };
     let (Some(here), Some(there)) = both(links(facts, node), links(facts, peer))? else { return Ok(None) };
-    let pairs = here
-        .links
-        .iter()
-        .filter_map(|here| Some(OddLink { here, there: there.links.iter().find(|it| it.name == here.name)? }));
+    let pairs = here.links.iter().filter_map(|here| Some((here, there.links.iter().find(|it| it.name == here.name)?)));
+    let mut pairs: Vec<(&Link, &Link)> = pairs.filter(|(here, there)| differs(here, there)).collect();
     // An interface on top of another one inherits its state, and usually has the longer name.
-    Ok(pairs.filter(|pair| differs(pair.here, pair.there)).min_by_key(|pair| pair.here.name.len()))
+    pairs.sort_by_key(|(here, _)| here.name.len());
+    Ok(pairs.split_first().map(|(&(here, there), others)| {
+        let alike = others.iter().filter(|(one, other)| (one.mtu, other.mtu) == (here.mtu, there.mtu));
+        OddLink { here, there, alike: alike.map(|(link, _)| *link).collect() }
+    }))
+}
+
+/// Recreates the node's Ceph pods: the interface of a pod shrinks with its parent, but does not grow with it.
+fn recreate_pods(facts: &Facts<'_>, node: &str) -> Result<Vec<Command>, Gap> {
+    let ((osds, mons), mgrs) = both(both(facts.osd_pods(), facts.mon_pods()), facts.mgr_pods())?;
+    let here = osds.iter().chain(mons).chain(mgrs).filter(|row| row.node == node && !row.is_replaced());
+    Ok(here
+        .map(|row| Command::disrupts(format!("kubectl -n {} delete pod {}", row.ns, row.name)).after_that())
+        .collect())
 }

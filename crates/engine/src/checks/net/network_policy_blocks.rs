@@ -1,14 +1,15 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
 
-use super::list;
 use super::support::gateway_egress;
 use super::support::policies::{Direction, Leg, blockers};
 use super::support::traffic::{AMONG_DAEMONS, DAEMON_PORTS, MON_PORTS, Party, Pods, TO_MONS, parties, suffers};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
+use crate::checks::common::csi_plugins::{Plugin, plugins};
+use crate::checks::common::findings::list;
 use crate::checks::common::operator::operator_object;
-use crate::checks::csi::{Plugin, driver_object, plugins};
+use crate::checks::csi::driver_object;
 use crate::checks::mon::EXTERNAL;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, both};

@@ -1,8 +1,8 @@
-use super::multus_pods;
 use crate::check;
 use crate::check::{Answered, Finding, ObjectRef, Place, Remedy};
+use crate::checks::common::multus::multus_pods;
+use crate::checks::common::networks;
 use crate::checks::common::sandbox::{Blame, Failure, failures, missing_nad, without_address};
-use crate::checks::ovn;
 use crate::facts::tables::PodRow;
 use crate::facts::{Cluster, Facts, Gap, Settled, both};
 use crate::knowledge::Step;
@@ -64,7 +64,7 @@ fn finding(cluster: &Cluster, failure: &Failure<'_>) -> Option<Finding> {
         None => say!("on {}, fix what the plugin's error reports", node),
     };
     let network = missing_nad(&newest.message).map(|(ns, name)| Place::Network(format!("{ns}/{name}")));
-    let network = network.or_else(|| without_address(&newest.message).map(ovn::network));
+    let network = network.or_else(|| without_address(&newest.message).map(networks::network));
     let finding = failure.finding(cluster, failure.object(), summary, Remedy::advice(advice)).at(network);
     Some(finding.detail(known.map_or("other", |known| &known.name)).lacks(known.and_then(|it| it.lacks.as_deref())))
 }

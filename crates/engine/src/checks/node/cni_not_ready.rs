@@ -1,9 +1,10 @@
 use jiff::Timestamp;
 
 use super::support::cni_files::despite_agent;
-use super::{boots, unplaced, unschedulable};
+use super::{boots, unplaced};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
+use crate::checks::common::pods::unschedulable;
 use crate::checks::common::taints;
 use crate::facts::tables::{NodeRow, PodRow};
 use crate::facts::{Each, Facts, Gap, both};

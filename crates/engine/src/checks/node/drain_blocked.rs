@@ -1,11 +1,12 @@
 use jiff::{SignedDuration, Timestamp};
 
-use super::{bound_to, daemon_of, rook_pods, unplaced, unschedulable};
+use super::{daemon_of, rook_pods, unplaced};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::checks::common::budgets::{closed_on, held_up, pods_on, tight};
 use crate::checks::common::commands::patch_cluster;
 use crate::checks::common::maintenance::{cordoned_at, in_maintenance};
+use crate::checks::common::pods::{bound_to, unschedulable};
 use crate::checks::common::taints;
 use crate::facts::tables::{NodeRow, PodRow};
 use crate::facts::{Cluster, Facts, Gap, Settled, both};

@@ -3,10 +3,11 @@ use std::collections::BTreeMap;
 use jiff::SignedDuration;
 
 use super::pod_failing::other_pods;
-use super::{daemon_of, is_of_rook, rook_pods, unschedulable};
+use super::{daemon_of, is_of_rook, rook_pods};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, named};
 use crate::checks::common::known::remedy_for_missing;
+use crate::checks::common::pods::unschedulable;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Settled, both, known};
 use crate::lang::listed;

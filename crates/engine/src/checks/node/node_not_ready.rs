@@ -2,9 +2,10 @@ use std::collections::BTreeSet;
 
 use super::cni_not_ready::is_of_network;
 use super::drain_blocked::is_out_of_service;
-use super::{bound_to, daemon_of, rook_pods, unplaced};
+use super::{daemon_of, rook_pods, unplaced};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
+use crate::checks::common::pods::bound_to;
 use crate::checks::common::recovery::{are_down_osds_redundant, remove_node};
 use crate::facts::tables::NodeRow;
 use crate::facts::{Facts, Gap, both, optional};

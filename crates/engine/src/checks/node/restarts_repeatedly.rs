@@ -8,7 +8,7 @@ use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::common::age::older;
 use crate::checks::common::operator::OPERATOR;
-use crate::checks::opr::operator_crashing::RECENT;
+use crate::checks::common::pods::RECENT;
 use crate::facts::tables::PodRow;
 use crate::facts::{Cluster, Facts, Gap, Select, Settled, both};
 use crate::lang::listed;

@@ -1,4 +1,4 @@
-use jiff::SignedDuration;
+use crate::checks::common::pods::RECENT;
 
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
@@ -40,8 +40,6 @@ check! {
     breaks: OperatorLives,
 }
 
-/// Older exits are no longer reported.
-pub(crate) const RECENT: SignedDuration = SignedDuration::from_mins(60);
 /// So many restarts are no accident.
 const OFTEN: u32 = 3;
 const PANIC: &[&str] = &["panic: ", "Panic: ", "fatal error: ", "[signal SIG"];

@@ -1,7 +1,7 @@
-use super::support::multisite::failing_from;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Lack, ObjectRef, Remedy};
 use crate::checks::ceph::support::rule_limit;
+use crate::checks::common::failures::failing_from;
 use crate::checks::common::failures::{CONFLICT, Said, innermost, still_failing};
 use crate::checks::common::operator::operator_log;
 use crate::facts::{Facts, Gap, Settled, known};

@@ -1,9 +1,10 @@
+use super::of_osds;
 use super::osd_crashing::{FETCHES_KEY, failed, may_crash};
 use super::support::volume_keys;
-use super::{id_of, names, of_osds};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::common::commands::edit_cluster;
+use crate::checks::common::osds::{id_of, names};
 use crate::facts::tables::PodRow;
 use crate::facts::{Cluster, Facts, Gap, Settled, both, known};
 use crate::lang::cause;

@@ -1,3 +1,4 @@
+use crate::checks::common::osds::CAPACITY_CODES;
 use std::collections::BTreeSet;
 
 use jiff::SignedDuration;
@@ -7,8 +8,9 @@ use super::support::{coarse_pool, low_ratio, wrong_weight};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::checks::ceph::pool_full::is_of_quota;
-use crate::checks::ceph::support::{changed_options, overlapping_roots};
+use crate::checks::ceph::support::overlapping_roots;
 use crate::checks::common::age::older;
+use crate::checks::common::changed_options;
 use crate::checks::common::commands::ceph_command;
 use crate::checks::common::health::{osds_of, quoted_codes, raised, unless_muted, worst};
 use crate::checks::common::operator;
@@ -45,9 +47,6 @@ check! {
     breaks: Space,
 }
 
-/// The worst first.
-pub(crate) const CODES: &[&str] = &["OSD_FULL", "OSD_BACKFILLFULL", "OSD_NEARFULL"];
-
 /// A reconcile stuck on the OSDs this long will not reach new ones by itself.
 const STANDS: SignedDuration = SignedDuration::from_mins(30);
 
@@ -56,7 +55,7 @@ const UNEVEN: f64 = 10.0;
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let health = facts.ceph_health()?;
-    let codes = raised(health, CODES);
+    let codes = raised(health, CAPACITY_CODES);
     let Some((code, fullest)) = codes.first() else { return Ok(Answered::passed()) };
     // Per-OSD usage clarifies the finding, which holds without it.
     let (cluster, usage) = (facts.cluster()?, optional(facts.osd_df())?);

@@ -1,8 +1,8 @@
-use super::crush_name;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::checks::common::commands::ceph_command;
 use crate::checks::common::health::is_muted;
+use crate::checks::common::osds::crush_name;
 use crate::facts::tables::NodeRow;
 use crate::facts::{Cluster, Facts, Gap, Settled, both, known};
 use crate::objects::ceph::{Health, OsdDump, OsdTree};

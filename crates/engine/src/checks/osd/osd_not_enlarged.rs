@@ -3,12 +3,14 @@ use std::collections::BTreeMap;
 use jiff::SignedDuration;
 
 use super::support::{ghost_space, wrong_weight};
-use super::{names, of_osds, one_by_one, osd_capacity, restart_osds};
+use super::{of_osds, one_by_one, restart_osds};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
 use crate::checks::common::age::older;
 use crate::checks::common::failures::innermost;
 use crate::checks::common::health::raised;
+use crate::checks::common::osds::CAPACITY_CODES;
+use crate::checks::common::osds::names;
 use crate::checks::common::quantity::{bytes, text};
 use crate::facts::{Cluster, Facts, Gap, Select, Settled, Unknown, both, optional};
 use crate::lang::{cause, listed};
@@ -58,7 +60,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let (claims, (status, tree)) = both(claims(facts), both(facts.ceph_status(), facts.osd_tree()))?;
     let mut findings: Vec<Finding> = refused(facts, claims)?.into_iter().collect();
     let mut gaps = Vec::new();
-    if raised(&status.health, osd_capacity::CODES).is_empty() {
+    if raised(&status.health, CAPACITY_CODES).is_empty() {
         findings.extend(unused(facts, claims, status, tree, &mut gaps)?);
     }
     Ok(Answered::judged(findings).blind(gaps))

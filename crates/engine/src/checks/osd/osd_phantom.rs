@@ -2,13 +2,14 @@ use std::collections::BTreeSet;
 
 use super::support::interrupted_prepare;
 use super::support::{marked_out, own_fsid};
-use super::{by_osd, deployed, deployment, names, of_osds};
+use super::{by_osd, deployed, deployment, of_osds};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Place, Remedy, Severity, Text};
 use crate::checks::ceph::is_new;
 use crate::checks::common::commands::ceph_command;
 use crate::checks::common::health::{osds_of, quoted_codes, unless_muted};
 use crate::checks::common::operator::restart;
+use crate::checks::common::osds::names;
 use crate::checks::img::is_rolling;
 use crate::facts::tables::PodRow;
 use crate::facts::{Cluster, Facts, Gap, Settled, both};

@@ -5,7 +5,7 @@ use jiff::SignedDuration;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Text};
 use crate::checks::common::age::older;
-use crate::checks::node::unschedulable;
+use crate::checks::common::pods::unschedulable;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Settled, both, known};
 use crate::lang::cause;

@@ -1,10 +1,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{names, networks, nodes_by_osd};
+use super::{networks, nodes_by_osd};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::common::commands::{ceph_command, patch_cluster};
 use crate::checks::common::health::raised;
+use crate::checks::common::osds::names;
 use crate::facts::{Facts, Gap, Settled, both, known};
 use crate::say;
 use crate::shell::Command;

@@ -2,13 +2,15 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::SignedDuration;
 
-use super::{by_osd, deployment, names, networks, nodes_by_osd};
+use super::support::stale_reports;
+use super::{by_osd, deployment, networks, nodes_by_osd};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
-use crate::checks::ceph::support::changed_options;
 use crate::checks::common::age::older;
+use crate::checks::common::changed_options;
 use crate::checks::common::commands::ceph_command;
 use crate::checks::common::health::{daemons, osds_of, quoted_codes, raised, worst};
+use crate::checks::common::osds::names;
 use crate::facts::tables::PodRow;
 use crate::facts::{Cluster, Facts, Gap, LogLine, Settled, both, known};
 use crate::objects::ceph::{Health, HealthCheck};
@@ -42,7 +44,7 @@ check! {
     /// Ceph: health codes SLOW_OPS, BLUESTORE_SLOW_OP_ALERT and MDS_SLOW_METADATA_IO, "Troubleshooting OSDs". Rook:
     /// Troubleshooting/ceph-common-issues.
     "OSD010" "osd-slow-ops" Osd,
-    needs: [MonPods, Discovery, CephClusters, CephHealth, CephStatus, OsdPods, Logs, Objects],
+    needs: [MonPods, MonSockets, Discovery, CephClusters, CephHealth, CephStatus, OsdPods, Logs, Objects],
     breaks: Requests,
 }
 
@@ -121,6 +123,11 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         (_, _, Some(broken)) if finding.severity > Severity::Info && !is_hidden(health) => {
             changed_options::blamed(facts, "SLOW_OPS", broken, None, finding)?
         }
+        _ => finding,
+    };
+    let slow_mons: BTreeSet<&str> = raised.iter().flat_map(|(_, check)| monitors(check)).collect();
+    let finding = match slow_mons.first().filter(|_| suspect == Suspect::Monitors && slow_mons.len() == 1) {
+        Some(mon) if !facts.cluster()?.external => stale_reports::explain(facts, mon, finding)?,
         _ => finding,
     };
     // A monitor whose disk is slow loses its lease, and others then fall out of the quorum though they run.

@@ -1,11 +1,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::support::heartbeats::{Silence, silences};
-use super::support::shared_ports;
-use super::{OsdPods, by_osd, names, restart_osds};
+use super::{OsdPods, by_osd, restart_osds};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Text};
 use crate::checks::common::health::acting;
+use crate::checks::common::osds::names;
+use crate::checks::common::shared_ports;
 use crate::facts::{Cluster, Facts, Gap, Settled, both};
 use crate::lang::listed;
 use crate::objects::ceph::HealthCheck;

@@ -1,10 +1,11 @@
 use std::collections::BTreeSet;
 
 use super::support::wrong_weight;
-use super::{by_osd, names, of_osds};
+use super::{by_osd, of_osds};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Remedy, Severity, Text};
 use crate::checks::ceph::pool_unplaceable::set_class;
+use crate::checks::common::osds::names;
 use crate::facts::{Cluster, Facts, Gap};
 use crate::lang::listed;
 use crate::objects::ceph::{OsdDf, OsdUsage};

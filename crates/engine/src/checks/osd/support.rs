@@ -21,7 +21,7 @@ pub(crate) mod prepare_hangs;
 pub(crate) mod prepare_jobs;
 pub mod prepare_log;
 pub(crate) mod reused_ids;
-pub(crate) mod shared_ports;
+pub(crate) mod stale_reports;
 pub(crate) mod template_diff;
 pub(crate) mod unanswered;
 pub(crate) mod volume_keys;

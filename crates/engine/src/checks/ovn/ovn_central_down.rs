@@ -1,7 +1,7 @@
 use super::{central, central_object, namespace, scale_up};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Text};
-use crate::checks::net::is_starting;
+use crate::checks::common::pods::is_starting;
 use crate::facts::{Facts, Gap};
 use crate::lang::{Words, listed};
 use crate::objects::kube::{Deployment, Pod};

@@ -3,12 +3,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use jiff::{SignedDuration, Timestamp};
 
 use super::ovn_central_down::faults;
-use super::{LogOf, central, central_object, leader_log, namespace, network, proof};
+use super::{LogOf, central, central_object, leader_log, namespace, proof};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::common::age::older;
 use crate::checks::common::known::remedy_of;
-use crate::checks::net::{daemon_place, delete, is_starting};
+use crate::checks::common::networks::network;
+use crate::checks::common::pods::{daemon_place, delete, is_starting};
 use crate::facts::{Facts, Gap, Log, LogLine, Select, Unknown, both};
 use crate::knowledge::{Failure, Step};
 use crate::lang::listed;

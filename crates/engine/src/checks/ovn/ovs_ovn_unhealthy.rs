@@ -3,7 +3,7 @@ use crate::check;
 use crate::check::{Answered, Finding, Remedy, Severity};
 use crate::checks::common::agent;
 use crate::checks::common::agent::{by_its_owner, each_down, fails_again, how, killed};
-use crate::checks::net::delete;
+use crate::checks::common::pods::delete;
 use crate::checks::node::memory_limit_too_small::set_memory;
 use crate::facts::{Facts, Gap};
 use crate::objects::kube::Pod;

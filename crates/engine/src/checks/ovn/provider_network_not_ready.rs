@@ -1,9 +1,10 @@
 use jiff::SignedDuration;
 
-use super::{namespace, network};
+use super::namespace;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
-use crate::checks::net::storage_networks;
+use crate::checks::common::networks::network;
+use crate::checks::common::networks::storage_networks;
 use crate::facts::{Facts, Gap, both, kinds};
 use crate::lang::cause;
 use crate::objects::kube_ovn::{NodeCondition, ProviderNetwork, Subnet};

@@ -2,9 +2,10 @@ use std::net::IpAddr;
 
 use ipnet::IpNet;
 
-use super::{namespace, network};
+use super::namespace;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
+use crate::checks::common::networks::network;
 use crate::checks::net::overlap;
 use crate::facts::tables::NodeRow;
 use crate::facts::{Facts, Gap, both};

@@ -1,8 +1,9 @@
-use super::{namespace, network};
+use super::namespace;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
+use crate::checks::common::networks::network;
+use crate::checks::common::networks::{StorageNetwork, storage_networks};
 use crate::checks::common::sandbox::{failures, without_address};
-use crate::checks::net::{StorageNetwork, storage_networks};
 use crate::facts::{Cluster, Facts, Gap, both};
 use crate::objects::kube::{Event, Pod};
 use crate::objects::kube_ovn::Subnet;

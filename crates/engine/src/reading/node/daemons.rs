@@ -1,7 +1,7 @@
 //! Why a daemon does not run on its node: its device, the disk under its data directory, the OOM killer, the clock.
 
 use super::{Inspected, Node, measured, proved};
-use crate::check::Remedy;
+use crate::check::{Confidence, Evidence, ObjectRef, Remedy};
 use crate::checks::common::node_access::Access;
 use crate::checks::common::recovery::{are_down_osds_redundant, replace_osd};
 use crate::checks::node::memory_limit_too_small::more_memory;
@@ -9,6 +9,7 @@ use crate::checks::osd::{by_osd, env_of};
 use crate::facts::inspect::node::{Disk, NodeOutput, Signature, Space};
 use crate::facts::{Gap, Inspection, both};
 use crate::objects::kube::Pod;
+use crate::reading::candidate::{Candidate, Cause, Proximity};
 use crate::say;
 use crate::shell::Command;
 
@@ -122,7 +123,7 @@ pub(super) fn killed(node: &Node<'_, '_>) -> Result<Inspected, Gap> {
     let Some((pod, container)) = pods.seen.iter().find_map(|(_, pod)| Some((*pod, victim(pod)?))) else {
         return Ok(Inspected::default());
     };
-    node.read(
+    let read = node.read(
         |access| access.is_privileged().then_some(Inspection::Kernel),
         |output, _| {
             // The systemd cgroup driver writes the UID with underscores.
@@ -139,7 +140,29 @@ pub(super) fn killed(node: &Node<'_, '_>) -> Result<Inspected, Gap> {
             };
             proved("killed-by-oom-killer", cause, remedy, node.evidence("dmesg", line))
         },
-    )
+    )?;
+    let candidates =
+        if read.candidates.is_empty() { at_limit(pod, &container).into_iter().collect() } else { read.candidates };
+    Ok(Inspected { candidates, ..read })
+}
+
+/// Without the kernel's word. Only a failed liveness probe would make the kubelet kill it.
+fn at_limit(pod: &Pod, name: &str) -> Option<Candidate> {
+    let (container, status) = pod.containers().find(|(container, _)| container.name == name)?;
+    let is_repeated = status.is_some_and(|it| it.restart_count > 0 && it.state.running.is_none());
+    let limit = container
+        .resources
+        .limits
+        .get("memory")?
+        .as_str()
+        .filter(|_| is_repeated && container.liveness_probe.is_none())?;
+    let cause = say!("the kernel kills it at its memory limit of {}", limit);
+    let cause = Cause::Rule { id: "killed-at-memory-limit", cause, remedy: Box::new(raise_limit(pod, name)) };
+    let excerpt = format!("exit code 137; memory limit {limit}; no liveness probe");
+    let evidence = Evidence::field(&ObjectRef::pod(pod), format!("containers[{name}]"), excerpt);
+    let mut candidate = Candidate::specific(cause, evidence, Confidence::Medium, Proximity::Backend);
+    candidate.rank.lasts = true;
+    Some(candidate)
 }
 
 fn raise_limit(pod: &Pod, container: &str) -> Remedy {

@@ -2,8 +2,8 @@
 
 use super::{Inspected, Node, measured, proved};
 use crate::check::Remedy;
+use crate::checks::common::multus::multus_pods;
 use crate::checks::common::node_access::Access;
-use crate::checks::net::multus_pods;
 use crate::facts::{Gap, Inspection};
 use crate::say;
 use crate::shell::Command;
@@ -81,7 +81,7 @@ fn recreate(node: &Node<'_, '_>) -> Vec<Command> {
         node.finding.objects.contains(&crate::check::ObjectRef::pod(pod))
             && crate::checks::net::attachment_missing::lacking(pod).is_some()
     });
-    pods.map(crate::checks::net::delete).collect()
+    pods.map(crate::checks::common::pods::delete).collect()
 }
 
 /// The process that holds a port which a pod on the host network cannot bind.

@@ -1,10 +1,13 @@
 //! Why a volume does not mount on a node: its kernel clients, modules and messages.
 
-use super::{Inspected, Node, measured};
+use super::{Inspected, Node, measured, proved};
+use crate::check::Remedy;
 use crate::checks::common::node_access::Access;
 use crate::facts::{Gap, Inspection};
 use crate::reading::candidate::Proximity;
 use crate::reading::observations::Observation;
+use crate::say;
+use crate::shell::Command;
 
 /// The CSI node plugin is privileged, and mounts the node's `/sys`.
 fn in_plugin(inspection: Inspection) -> impl Fn(Access<'_>) -> Option<Inspection> {
@@ -22,11 +25,27 @@ pub(super) fn clients(node: &Node<'_, '_>) -> Result<Inspected, Gap> {
 }
 
 pub(super) fn module(node: &Node<'_, '_>) -> Result<Inspected, Gap> {
-    let Some(message) = node.messages("modprobe").next() else { return Ok(Inspected::default()) };
+    let Some(message) = node.messages("modprobe").chain(node.messages("krbd")).next() else {
+        return Ok(Inspected::default());
+    };
     let module = if message.contains("rbd") { "rbd" } else { "ceph" };
     node.read(in_plugin(Inspection::Modules), |output, _| {
         let state = if output.modules.contains(module) { "loaded" } else { "not loaded" };
-        measured(node.evidence("/sys/module", format!("{module}: {state}")))
+        let evidence = node.evidence("/sys/module", format!("{module}: {state}"));
+        // The error of modprobe says more.
+        if output.modules.contains(module) || message.contains("modprobe") {
+            return measured(evidence);
+        }
+        let remedy = Remedy::proved(say!(
+            "load the module, also at boot; a kernel without it needs mounter: rbd-nbd in the StorageClass"
+        ))
+        .step(Command::changes(format!("modprobe {module}")).on(node.name));
+        proved(
+            "kernel-module-not-loaded",
+            say!("the kernel module {} is not loaded on {}", module, node.name),
+            remedy,
+            evidence,
+        )
     })
 }
 

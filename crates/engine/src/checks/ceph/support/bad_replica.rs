@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use crate::check::Evidence;
 use crate::checks::ceph::pg_of;
 use crate::checks::common::health::acting;
-use crate::checks::osd::id_of;
+use crate::checks::common::osds::id_of;
 use crate::facts::{Facts, Gap, LogLine, Settled};
 
 /// The only OSD with bad replicas, and the lines that show it.

@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::check::{Evidence, Finding, Remedy};
-use crate::checks::osd::crush_name;
+use crate::checks::common::osds::crush_name;
 use crate::facts::{Facts, Gap, Settled, both};
 use crate::lang::listed;
 use crate::objects::ceph::{CrushRule, Pool};

@@ -3,7 +3,7 @@
 use crate::check::{Finding, Place, Remedy};
 use crate::checks::common::commands::ceph_command;
 use crate::checks::common::health::acting;
-use crate::checks::osd::support::shared_ports;
+use crate::checks::common::shared_ports;
 use crate::facts::{Cluster, Facts, Gap};
 use crate::objects::ceph::{HealthCheck, Status};
 use crate::say;

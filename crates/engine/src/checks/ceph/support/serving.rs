@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
-use crate::checks::net::{crashing, daemon_place, is_down, status_evidence};
+use crate::checks::common::pods::{crashing, daemon_place, is_down, status_evidence};
 use crate::checks::node::daemon_of;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Unknown, kinds, optional};

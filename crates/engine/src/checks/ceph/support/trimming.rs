@@ -1,8 +1,8 @@
 //! Reasons that space from deleted snapshots is not freed: trimming is blocked or not running.
 
-use super::changed_options;
 use crate::check::{Evidence, Finding, Remedy};
 use crate::checks::ceph::pg_states;
+use crate::checks::common::changed_options;
 use crate::checks::common::commands::ceph_command;
 use crate::facts::{Facts, Gap, Settled};
 use crate::objects::ceph::{Health, Status};

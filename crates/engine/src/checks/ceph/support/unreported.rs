@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use crate::check::{Finding, Place, Remedy};
 use crate::checks::common::health::acting;
-use crate::checks::osd::{id_of, names};
+use crate::checks::common::osds::{id_of, names};
 use crate::facts::{Facts, Gap, optional};
 use crate::lang::listed;
 use crate::objects::ceph::{HealthCheck, Status};

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use super::alone::is_ours;
 use crate::check::{Evidence, Finding, ObjectRef, Remedy};
-use crate::checks::csi::is_ceph_driver;
+use crate::checks::common::csi_plugins::is_ceph_driver;
+use crate::checks::common::standalone_csi::is_ours;
 use crate::facts::tables::VolumeRow;
 use crate::facts::{Facts, Gap, Unknown, kinds};
 use crate::objects::kube::PersistentVolume;

@@ -4,9 +4,12 @@ use std::collections::BTreeSet;
 
 use super::ports::{Listener, Victim};
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
+use crate::checks::common::csi_plugins::Plugin;
+use crate::checks::common::findings::{about, grouped};
+use crate::checks::common::operator::configure;
 use crate::checks::common::operator::upgrade;
 use crate::checks::csi::csi_addons_port_conflict::port_key;
-use crate::checks::csi::{Plugin, about, configure, grouped, patch_driver};
+use crate::checks::csi::patch_driver;
 use crate::facts::{Facts, Gap, Select, Settled};
 use crate::lang::{Listed, listed};
 use crate::objects::kube::{Node, Taint, condition};

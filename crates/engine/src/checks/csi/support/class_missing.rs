@@ -3,8 +3,10 @@
 use std::collections::BTreeMap;
 
 use crate::check::{Evidence, Finding, ObjectRef, Remedy, Severity};
-use crate::checks::csi::provisioning_failing::pvcs_named;
-use crate::checks::csi::{about, ceph_classes, claim_place, class_with, is_young, name_some};
+use crate::checks::common::age::is_young;
+use crate::checks::common::findings::{about, name_some};
+use crate::checks::csi::support::events::pvcs_named;
+use crate::checks::csi::{ceph_classes, claim_place, class_with};
 use crate::facts::tables::ClaimRow;
 use crate::facts::{Facts, Gap, Unknown, both};
 use crate::lang::listed;

@@ -7,8 +7,8 @@ use jiff::Timestamp;
 use super::fault::Fault;
 use super::volume_fault::{Reason, Use};
 use crate::check::{Evidence, ObjectRef, Remedy};
+use crate::checks::common::csi_plugins::plugins;
 use crate::checks::common::known::where_set;
-use crate::checks::csi::plugins;
 use crate::facts::tables::{NodeRow, VolumeRow};
 use crate::facts::{Facts, Gap, LogLine, Select, both, optional};
 use crate::objects::address::is_masked;
@@ -131,7 +131,7 @@ fn ended(facts: &Facts<'_>, said: &str, at: &Use<'_>) -> Result<Option<Reason>, 
     };
     let names: Vec<&str> = cut_off.iter().map(|pod| pod.metadata.name.as_str()).collect();
     let remedy = Remedy::proved(fix).step(Command::disrupts(format!("kubectl -n {ns} delete pod {}", names.join(" "))));
-    let state = if killed.is_some() { "started anew after OOMKilled" } else { "started" };
+    let state = if killed.is_some() { "restarted after OOMKilled" } else { "started" };
     let object = ObjectRef::pod(server.pod);
     let evidence = Evidence::field(&object, format!("container {}", server.status.name), state).at(Some(server.since));
     let also = cut_off.iter().map(|pod| ObjectRef::pod(pod)).collect();

@@ -4,9 +4,9 @@ use serde::Deserialize;
 
 use crate::check::{Remedy, Text};
 use crate::checks::common::commands::ceph_command;
+use crate::checks::common::commands::import_again;
 use crate::checks::common::operator::restart;
 use crate::checks::csi::named_reasons;
-use crate::checks::ext::import_again;
 use crate::clean::telling;
 use crate::facts::Cluster;
 use crate::knowledge::{Failure, Step};

@@ -1,13 +1,14 @@
 //! Volume information from PVC and pod events.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::SignedDuration;
 
-use crate::checks::csi::{ceph_classes, grouped};
+use crate::checks::common::findings::grouped;
+use crate::checks::csi::ceph_classes;
 use crate::facts::tables::VolumeRow;
-use crate::facts::{Facts, Gap, both};
-use crate::objects::kube::{Event, Pod, StorageClass};
+use crate::facts::{Facts, Gap, Select, both};
+use crate::objects::kube::{Claim, Event, Meta, Pod, StorageClass};
 
 /// The kubelet and the sidecars try again every few minutes; an older event says nothing of now.
 const CURRENT: SignedDuration = SignedDuration::from_mins(15);
@@ -37,8 +38,21 @@ pub(crate) fn subject(event: &Event) -> (&str, &str) {
     (&event.involved_object.namespace, &event.involved_object.name)
 }
 
+/// Whether an event is about this object, and not about an earlier one of the same name.
+pub(crate) fn is_of(event: &Event, object: &Meta) -> bool {
+    let uid = &event.involved_object.uid;
+    subject(event) == (&object.namespace, &object.name)
+        && (uid.is_empty() || object.uid.is_empty() || *uid == object.uid)
+}
+
 pub(crate) fn pod_of<'s>(facts: &Facts<'s>, event: &Event) -> Result<Option<&'s Pod>, Gap> {
-    facts.object(&event.involved_object.namespace, &event.involved_object.name)
+    let (ns, name) = subject(event);
+    Ok(facts.object::<Pod>(ns, name)?.filter(|pod| is_of(event, &pod.metadata)))
+}
+
+/// A row does not say its namespace, so a PVC is looked up by its name everywhere.
+pub(crate) fn pvcs_named<'s>(facts: &Facts<'s>, name: &str) -> Result<&'s [Claim], Gap> {
+    facts.list(None, Select::field(format!("metadata.name={name}")))
 }
 
 /// The text between this prefix and the next quotation mark.
@@ -61,10 +75,20 @@ pub(crate) fn unmounted<'v>(pod: &Pod, message: &str, rows: &'v [VolumeRow]) -> 
     rows.iter().filter(|row| pvcs.contains(&row.claim)).collect()
 }
 
-/// Current provisioner messages for Pending PVCs, with their classes. A PVC row has no namespace, so its name must suffice.
+/// Current provisioner messages for Pending PVCs, with their classes.
 pub(crate) fn refused_pvcs<'s>(facts: &Facts<'s>) -> Result<Vec<(&'s Event, &'s StorageClass)>, Gap> {
     let (events, (pvcs, classes)) = both(facts.provision_events(), both(facts.claims(), ceph_classes(facts)))?;
     let waits = |event: &&Event| pvcs.iter().any(|row| row.name == subject(event).1 && row.status == "Pending");
     let class = |event: &Event| classes.get(quoted_after(&event.message, "StorageClass \"")?).copied();
-    Ok(current(facts, events).filter(waits).filter_map(|event| Some((event, class(event)?))).collect())
+    let refused: Vec<_> =
+        current(facts, events).filter(waits).filter_map(|event| Some((event, class(event)?))).collect();
+    let names: BTreeSet<&str> = refused.iter().map(|(event, _)| subject(event).1).collect();
+    // An event counts unless its PVC is known to be gone.
+    let opened = facts.each(names, |facts, name| pvcs_named(facts, name))?.seen;
+    let is_gone = |event: &Event| {
+        opened
+            .iter()
+            .any(|(name, pvcs)| *name == subject(event).1 && !pvcs.iter().any(|pvc| is_of(event, &pvc.metadata)))
+    };
+    Ok(refused.into_iter().filter(|(event, _)| !is_gone(event)).collect())
 }

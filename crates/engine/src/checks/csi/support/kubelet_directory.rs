@@ -1,7 +1,8 @@
 //! Whether the kubelet looks for drivers where the node plugin offers its own.
 
 use crate::check::{Evidence, ObjectRef};
-use crate::checks::csi::{Plugin, is_young};
+use crate::checks::common::age::is_young;
+use crate::checks::common::csi_plugins::Plugin;
 use crate::facts::{Facts, Gap, Log, LogLine};
 use crate::objects::kube::{CsiNode, DaemonSet, Node, PodSpec};
 

@@ -3,8 +3,10 @@
 use std::collections::BTreeSet;
 
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
+use crate::checks::common::csi_plugins::Plugin;
+use crate::checks::common::findings::class_objects;
+use crate::checks::csi::ceph_classes;
 use crate::checks::csi::cluster_config_stale::{Entry, by_id, entries, of_id, unusable};
-use crate::checks::csi::{Plugin, ceph_classes, class_objects};
 use crate::facts::{Facts, Gap, kinds, masked};
 use crate::lang::listed;
 use crate::objects::address::is_masked_name;

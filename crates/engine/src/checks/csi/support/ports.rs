@@ -5,7 +5,8 @@ use std::collections::BTreeSet;
 
 use super::clash::Clash;
 use crate::check::{Evidence, ObjectRef, quote};
-use crate::checks::csi::{Plugin, grouped, plugins};
+use crate::checks::common::csi_plugins::{Plugin, plugins};
+use crate::checks::common::findings::grouped;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Kind, Select, Settled, Unknown, both, kinds, known};
 use crate::objects::kube::{DaemonSet, Deployment, Meta, Pod, Template, condition};

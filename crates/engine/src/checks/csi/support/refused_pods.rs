@@ -1,8 +1,9 @@
 //! Pods of a driver whose container ends because its service account may not do what it has to.
 
 use crate::check::{Evidence, Finding, Place, Severity};
+use crate::checks::common::csi_plugins::Plugin;
 use crate::checks::common::refusal::{Refusal, newest};
-use crate::checks::csi::{Plugin, is_auxiliary, not_ready, not_ready_since};
+use crate::checks::csi::{is_auxiliary, not_ready, not_ready_since};
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Log, Settled, both};
 use crate::objects::kube::Pod;

@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 
 use crate::check::{Remedy, Text};
 use crate::checks::common::operator::OPERATOR_CONFIG;
-use crate::checks::csi::rook_version;
+use crate::checks::common::operator::rook_version;
 use crate::facts::{Facts, Gap, Settled, both};
 use crate::objects::kube::ConfigMap;
 use crate::products::ceph_csi::family;

@@ -1,8 +1,12 @@
 //! Snapshots that wait for a driver whose controller runs without `csi-snapshotter`.
 
 use crate::check::{Evidence, Finding, ObjectRef, Remedy};
+use crate::checks::common::age::is_young;
+use crate::checks::common::csi_plugins::Plugin;
+use crate::checks::common::findings::grouped;
+use crate::checks::common::operator::configure;
+use crate::checks::csi::patch_driver;
 use crate::checks::csi::snapshot_failing::{snapshots, source};
-use crate::checks::csi::{Plugin, configure, grouped, is_young, patch_driver};
 use crate::facts::{Facts, Gap, both};
 use crate::objects::kube::Claim;
 use crate::objects::snapshot::VolumeSnapshot;

@@ -4,8 +4,9 @@ use std::collections::BTreeSet;
 
 use super::errors::Cause;
 use crate::check::{Evidence, Finding, ObjectRef, Remedy};
+use crate::checks::common::csi_plugins::plugins;
 use crate::checks::common::operator::OPERATOR_CONFIG;
-use crate::checks::csi::{patch_driver, plugins};
+use crate::checks::csi::patch_driver;
 use crate::facts::tables::NodeRow;
 use crate::facts::{Facts, Gap, Settled, both, optional};
 use crate::lang::listed;

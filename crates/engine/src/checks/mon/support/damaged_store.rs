@@ -1,10 +1,11 @@
 //! The remedy for a monitor whose store is damaged, which depends on what the other monitors can do.
 
 use crate::check::Remedy;
+use crate::checks::common::commands::patch_cluster;
 use crate::checks::common::recovery::{restore_quorum, resynchronize_mon};
 use crate::checks::mon::support::exits::Failed;
 use crate::checks::mon::{Quorum, quorum};
-use crate::facts::{Facts, Gap};
+use crate::facts::{Cluster, Facts, Gap};
 use crate::say;
 use crate::shell::Command;
 
@@ -21,7 +22,7 @@ pub(crate) fn remedy(facts: &Facts<'_>, Failed { mon, pod }: &Failed<'_>) -> Res
                 mon.pod.node,
                 mon.id
             );
-            Some(Remedy::proved(summary).steps(copy.into_iter().flatten()).step(fail_over(&cluster.ns, mon.id)))
+            Some(Remedy::proved(summary).steps(copy.into_iter().flatten()).step(fail_over_soon(cluster)))
         }
         Quorum::Lost(lost) => lost.answered.first().map(|survivor| {
             let summary = say!(
@@ -32,6 +33,12 @@ pub(crate) fn remedy(facts: &Facts<'_>, Failed { mon, pod }: &Failed<'_>) -> Res
         }),
         Quorum::Open(_) => None,
     })
+}
+
+fn fail_over_soon(cluster: &Cluster) -> Command {
+    Command::changes(patch_cluster(cluster, r#""healthCheck":{"daemonHealth":{"mon":{"timeout":"60s"}}}"#))
+        .when("to have Rook fail it over after one minute, not ten")
+        .note("afterwards set the timeout back, or run fix undo")
 }
 
 pub(crate) fn fail_over(ns: &str, id: &str) -> Command {

@@ -2,8 +2,8 @@
 //! runs, and Rook does not move monitors.
 
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy};
+use crate::checks::common::operator::configure;
 use crate::checks::common::operator::{OPERATOR_CONFIG, restart};
-use crate::checks::csi::configure;
 use crate::checks::mon::{Mon, PREFIX, daemon, deployment, list};
 use crate::facts::{Facts, Gap, Settled, kinds};
 use crate::objects::kube::Service;

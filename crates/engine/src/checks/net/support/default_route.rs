@@ -9,8 +9,10 @@ use serde_json::json;
 
 use crate::check::Text;
 use crate::checks::ceph::support::held::held;
-use crate::checks::csi::plugins;
-use crate::checks::net::{StorageNetwork, daemon_rows, list, nad_host_local_shared};
+use crate::checks::common::csi_plugins::plugins;
+use crate::checks::common::findings::list;
+use crate::checks::common::networks::StorageNetwork;
+use crate::checks::net::{daemon_rows, nad_host_local_shared};
 use crate::facts::{Facts, Gap, Settled, Unknown, both};
 use crate::json_text::{Part, replaced};
 use crate::lang::clauses;

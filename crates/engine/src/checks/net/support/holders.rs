@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::whereabouts::{Given, books, release, reservations};
 use crate::check::{Evidence, Text};
-use crate::checks::net::StorageNetwork;
+use crate::checks::common::networks::StorageNetwork;
 use crate::facts::{Facts, Gap};
 use crate::lang::listed;
 use crate::objects::kube::Pod;

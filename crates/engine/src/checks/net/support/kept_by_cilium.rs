@@ -1,7 +1,7 @@
 //! Pods without their storage network because Cilium keeps the CNI configuration of the nodes for itself.
 
 use crate::check::{Evidence, Finding, ObjectRef, Remedy};
-use crate::checks::net::multus_daemon_sets;
+use crate::checks::common::multus::multus_daemon_sets;
 use crate::facts::{Facts, Gap, Settled};
 use crate::objects::kube::ConfigMap;
 use crate::say;

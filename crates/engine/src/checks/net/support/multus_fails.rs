@@ -2,8 +2,9 @@
 
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::common::agent::ends_by_itself;
+use crate::checks::common::multus::{multus_daemon_sets, multus_pods, node_by_node};
+use crate::checks::common::pods::{crashing, delete, status_evidence};
 use crate::checks::common::rollout::{is_silent, rollout};
-use crate::checks::net::{crashing, delete, multus_daemon_sets, multus_pods, node_by_node, status_evidence};
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap};
 use crate::objects::kube::{DaemonSet, Pod};

@@ -5,9 +5,11 @@
 //! daemon advertise its pod address (`--public-addr=$(ROOK_POD_IP)`).
 
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Severity};
+use crate::checks::common::findings::list;
+use crate::checks::common::networks::StorageNetwork;
 use crate::checks::common::operator::restart;
+use crate::checks::common::pods::daemon_place;
 use crate::checks::img::is_rolling;
-use crate::checks::net::{StorageNetwork, daemon_place, list};
 use crate::facts::{Cluster, Facts, Gap, kinds};
 use crate::objects::kube::Pod;
 use crate::objects::multus::NETWORKS;

@@ -9,12 +9,14 @@ use crate::checks::node::service_proxy_down::restart_proxy;
 use crate::facts::inspect::node::Link;
 use crate::lang::listed;
 use crate::say;
-use crate::shell::Command;
+use crate::shell::{Command, quoted};
 
 /// An interface of the node that is down, or has another MTU, unlike the one of the same name on a peer.
 pub(crate) struct OddLink<'s> {
     pub here: &'s Link,
     pub there: &'s Link,
+    /// Interfaces that differ in the same way, such as a macvlan on top of it.
+    pub alike: Vec<&'s Link>,
 }
 
 impl OddLink<'_> {
@@ -36,7 +38,7 @@ pub(crate) fn describe(fault: &Fault<'_, '_>, first: &Failure<'_, '_>, odd: Opti
         (Mechanism::LinkDown | Mechanism::Unreachable, Some(OddLink { here, .. })) => (
             say!("the link {} on {} is down, so its daemons are cut off from {}", here.name, node, network),
             Remedy::proved(say!("bring the link up; if it has no carrier, check the cable and the switch port"))
-                .step(Command::changes(format!("ip link set {} up", here.name)).on(node)),
+                .step(Command::changes(format!("ip link set {} up", quoted(&here.name))).on(node)),
         ),
         (Mechanism::LinkDown, None) => (
             say!("the link to {} is down on {}", network, node),
@@ -88,13 +90,13 @@ pub(crate) fn describe(fault: &Fault<'_, '_>, first: &Failure<'_, '_>, odd: Opti
                 .step(restart_proxy(node).when("if kube-proxy runs as a pod"))
                 .step(Command::disrupts("systemctl restart kube-proxy").on(node).when("if it runs as a service")),
         ),
-        (Mechanism::LargePacketsDropped | Mechanism::MtuDiffers, Some(OddLink { here, there })) => (
+        (Mechanism::LargePacketsDropped | Mechanism::MtuDiffers, Some(OddLink { here, there, alike })) => (
             say!("{} on {} has MTU {}, but on other nodes it has {}", here.name, node, here.mtu, there.mtu),
             Remedy::proved(say!(
                 "set the same MTU on all nodes, and make it persistent; then restart the Ceph pods on {} one at a time",
                 node
             ))
-            .step(Command::disrupts(format!("ip link set {} mtu {}", here.name, there.mtu)).on(node)),
+            .step(Command::disrupts(set_mtu([*here].iter().chain(alike).copied(), there.mtu)).on(node)),
         ),
         (Mechanism::LargePacketsDropped | Mechanism::MtuDiffers, None) => (
             match first.mechanism {
@@ -119,6 +121,10 @@ pub(crate) fn describe(fault: &Fault<'_, '_>, first: &Failure<'_, '_>, odd: Opti
             .step(look("ip link")),
         ),
     }
+}
+
+fn set_mtu<'l>(links: impl Iterator<Item = &'l Link>, mtu: u64) -> String {
+    links.map(|link| format!("ip link set {} mtu {mtu}", quoted(&link.name))).collect::<Vec<_>>().join(" && ")
 }
 
 pub(crate) fn measured(Failure { mechanism, from, to, result, interface }: &Failure<'_, '_>) -> Evidence {

@@ -5,10 +5,10 @@ use std::net::{IpAddr, SocketAddr};
 
 use super::suspects::has_network;
 use crate::check::Place;
+use crate::checks::common::networks::{StorageNetwork, storage_networks};
 use crate::checks::common::node_access::Access;
+use crate::checks::common::osds::id_of;
 use crate::checks::mon::{ENDPOINTS, mons};
-use crate::checks::net::{StorageNetwork, storage_networks};
-use crate::checks::osd::id_of;
 use crate::facts::inspect::network::{Seen, Way};
 use crate::facts::tables::PodRow;
 use crate::facts::{Each, Facts, Gap, both, optional};

@@ -6,7 +6,7 @@ use std::ops::RangeInclusive;
 use jiff::SignedDuration;
 
 use crate::check::Text;
-use crate::checks::csi::plugins;
+use crate::checks::common::csi_plugins::plugins;
 use crate::checks::csi::support::errors::Cause;
 use crate::checks::mon::mons;
 use crate::checks::osd::by_osd;

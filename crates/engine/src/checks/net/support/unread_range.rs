@@ -3,9 +3,9 @@
 use serde_json::Value;
 
 use crate::check::{Evidence, Finding, ObjectRef, Remedy, Severity};
+use crate::checks::common::networks::StorageNetwork;
 use crate::checks::common::operator::operator;
-use crate::checks::csi::rook_version;
-use crate::checks::net::StorageNetwork;
+use crate::checks::common::operator::rook_version;
 use crate::facts::{Facts, Gap};
 use crate::objects::kube::Deployment;
 use crate::say;

@@ -5,7 +5,7 @@ use std::net::IpAddr;
 use serde_json::json;
 
 use crate::check::{Evidence, ObjectRef};
-use crate::checks::net::StorageNetwork;
+use crate::checks::common::networks::StorageNetwork;
 use crate::facts::{Facts, Gap, Select, kinds};
 use crate::objects::multus::{Ipam, Span};
 use crate::objects::whereabouts::{Allocation, IpPool, Reservation};

@@ -1,7 +1,8 @@
 //! A node whose runtime finds no network although the agent of the CNI runs there: the files between them are at fault.
 
 use crate::check::{Evidence, Finding, Remedy};
-use crate::checks::net::{last_words, multus_pods};
+use crate::checks::common::multus::multus_pods;
+use crate::checks::common::pods::last_words;
 use crate::checks::node::cni_not_ready::AGENTS;
 use crate::checks::node::node_not_ready::restart_runtime;
 use crate::facts::tables::NodeRow;

@@ -1,7 +1,7 @@
 //! Causes of a stalled Kubernetes garbage collector: it watches every kind and waits for all of them before it runs.
 
 use crate::check::{Evidence, ObjectRef, Remedy, Text};
-use crate::checks::access::webhook_dead::service;
+use crate::checks::common::webhooks::service;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, LogLine, Select, Settled, both};
 use crate::objects::kube::{Definition, Lease};

@@ -1,7 +1,8 @@
 //! Disks that were enlarged, and whose new space BlueStore takes for used: it keeps the list of what is free from before.
 
 use crate::check::{Evidence, Finding, Remedy, Severity};
-use crate::checks::osd::{names, of_osds, one_by_one};
+use crate::checks::common::osds::names;
+use crate::checks::osd::{of_osds, one_by_one};
 use crate::facts::Cluster;
 use crate::objects::ceph::{OsdDf, OsdUsage};
 use crate::say;

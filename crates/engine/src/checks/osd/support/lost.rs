@@ -3,7 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::activity::is_blocked;
-use crate::checks::osd::{OsdPods, by_osd, crush_name};
+use crate::checks::common::osds::crush_name;
+use crate::checks::osd::{OsdPods, by_osd};
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Settled, Unknown, both, known, optional};
 use crate::objects::ceph::{OsdTree, Status, TreeNode};

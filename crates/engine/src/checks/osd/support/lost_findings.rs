@@ -4,8 +4,9 @@ use std::collections::BTreeSet;
 
 use super::lost::{Lost, Sight};
 use crate::check::{Evidence, Finding, ObjectRef, Remedy, Text};
+use crate::checks::common::osds::names;
 use crate::checks::common::scaled::ScaledToZero;
-use crate::checks::osd::{meanwhile, names, restart_osds};
+use crate::checks::osd::{meanwhile, restart_osds};
 use crate::facts::{Cluster, Facts, Gap};
 use crate::objects::kube::Deployment;
 use crate::say;

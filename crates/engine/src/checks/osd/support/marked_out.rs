@@ -2,7 +2,8 @@
 
 use crate::check::{Evidence, Finding, Remedy, Severity};
 use crate::checks::common::commands::ceph_command;
-use crate::checks::osd::{names, of_osds};
+use crate::checks::common::osds::names;
+use crate::checks::osd::of_osds;
 use crate::facts::{Facts, Gap};
 use crate::objects::ceph::Status;
 use crate::say;

@@ -2,8 +2,9 @@
 
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::common::commands::patch_cluster;
+use crate::checks::common::osds::{id_of, names};
 use crate::checks::common::quantity::{MIB, bytes, text};
-use crate::checks::osd::{id_of, names, of_osds};
+use crate::checks::osd::of_osds;
 use crate::facts::Cluster;
 use crate::facts::tables::PodRow;
 use crate::objects::kube::{ContainerStatus, Pod};

@@ -11,7 +11,7 @@ use super::wrong_address;
 use crate::check::{Evidence, Finding, Remedy, quote};
 use crate::checks::common::age::older;
 use crate::checks::common::commands::patch_cluster;
-use crate::checks::net::storage_networks;
+use crate::checks::common::networks::storage_networks;
 use crate::checks::osd::{OsdPods, restart_osds};
 use crate::facts::{Cluster, Facts, Gap, Settled, optional};
 use crate::lang::listed;

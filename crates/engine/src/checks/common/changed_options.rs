@@ -6,7 +6,7 @@ use serde_json::Value;
 
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Support, Text};
 use crate::checks::common::commands::ceph_command;
-use crate::checks::osd::id_of;
+use crate::checks::common::osds::id_of;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Settled, kinds, optional};
 use crate::knowledge::{Choice, Mclock, Product, Versions, Words, choices, version};

@@ -1,0 +1,21 @@
+//! The names of OSDs and their hosts, and the health codes for their capacity.
+
+use crate::facts::tables::PodRow;
+
+/// The worst first.
+pub(crate) const CAPACITY_CODES: &[&str] = &["OSD_FULL", "OSD_BACKFILLFULL", "OSD_NEARFULL"];
+
+/// The OSD that a pod runs.
+pub(crate) fn id_of(row: &PodRow) -> Option<i64> {
+    row.daemon_id("rook-ceph-osd-")?.parse().ok()
+}
+
+/// The name that Rook gives a node's bucket in the CRUSH map, where dots are not allowed.
+pub fn crush_name(node: &str) -> String {
+    node.replace('.', "-")
+}
+
+/// `osd.1, osd.4`
+pub(crate) fn names(osds: impl IntoIterator<Item = i64>) -> String {
+    osds.into_iter().map(|id| format!("osd.{id}")).collect::<Vec<_>>().join(", ")
+}

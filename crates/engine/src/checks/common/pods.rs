@@ -1,0 +1,92 @@
+//! The state of a pod and its containers.
+
+use jiff::{SignedDuration, Timestamp};
+
+use crate::check::{Evidence, ObjectRef, Place, quote};
+use crate::facts::tables::NodeRow;
+use crate::facts::{Facts, Gap, Log, Settled, both};
+use crate::objects::kube::{Condition, ContainerStatus, Pod, Terminated, condition};
+use crate::shell::Command;
+
+/// Older exits are no longer reported.
+pub(crate) const RECENT: SignedDuration = SignedDuration::from_mins(60);
+
+/// The row of a pod on a node that is lost still says Running.
+pub(crate) fn is_lost(nodes: &[NodeRow], name: &str) -> bool {
+    nodes.iter().any(|node| node.name == name && !node.is_ready())
+}
+
+/// A daemon that was restarted a moment ago is not down yet.
+pub(crate) const STARTING: SignedDuration = SignedDuration::from_mins(2);
+
+/// Crashes, or is not Ready for longer than a start takes.
+pub(crate) fn is_down(pod: &Pod, now: Timestamp) -> bool {
+    let long = pod.unready_since().is_some_and(|since| now.duration_since(since) >= STARTING);
+    !pod.is_ready() && pod.metadata.deletion_timestamp.is_none() && (long || crashing(pod).is_some())
+}
+
+/// Made or restarted a moment ago, and not Ready yet.
+pub(crate) fn is_starting(pod: &Pod, now: Timestamp) -> bool {
+    let lately = pod.unready_since().is_some_and(|since| now.duration_since(since) < STARTING);
+    !pod.is_ready() && lately && crashing(pod).is_none()
+}
+
+/// The container that keeps this pod from running, by its own end and not because it waits for another.
+pub(crate) fn crashing(pod: &Pod) -> Option<&ContainerStatus> {
+    pod.statuses().find(|status| {
+        // The end that a boot leaves is not the container's own.
+        let failed = |ended: &Terminated| ended.exit_code != 0 && ended.reason != "Unknown";
+        let again = status.restart_count > 0 && status.state.waiting.is_none() && !status.ready;
+        status.waiting_reason() == "CrashLoopBackOff" || (again && status.terminated().is_some_and(failed))
+    })
+}
+
+/// The last line of a container's logs, of this run or the one before, that holds one of these texts. None
+/// if none does, or if the log cannot be read: it is for a fault that is known from elsewhere.
+pub(crate) fn last_words(
+    facts: &Facts<'_>,
+    pod: &Pod,
+    container: &str,
+    texts: &[&str],
+) -> Result<Option<Evidence>, Gap> {
+    let (ns, name) = (&pod.metadata.namespace, &pod.metadata.name);
+    let now = facts.log(ns, name, container).settled();
+    let (now, before) = both(now, facts.previous_log(ns, name, container).settled())?;
+    let logs: [Option<&Log>; 2] = [now, before].map(Result::ok);
+    Ok(logs.into_iter().flatten().find_map(|log| quote(ns, name, container, log, texts)))
+}
+
+/// How a container fails, quoted from its status.
+pub(crate) fn status_evidence(pod: &Pod, status: &ContainerStatus) -> Evidence {
+    let ended = status.terminated().map_or_else(String::new, |ended| {
+        let message = ended.message.trim();
+        let message = if message.is_empty() { String::new() } else { format!(": {message}") };
+        format!(", last end {} with exit status {}{message}", ended.reason, ended.exit_code)
+    });
+    let state = if status.waiting_reason().is_empty() { "not ready" } else { status.waiting_reason() };
+    let init = pod.status.init_container_statuses.iter().any(|init| init.name == status.name);
+    let field = if init { "status.initContainerStatuses" } else { "status.containerStatuses" };
+    let excerpt = format!("{state}, {} restarts{ended}", status.restart_count);
+    let at = status.terminated().and_then(|ended| ended.finished_at);
+    Evidence::field(&ObjectRef::pod(pod), format!("{field}[{}]", status.name), excerpt).at(at)
+}
+
+pub(crate) fn delete(pod: &Pod) -> Command {
+    Command::disrupts(format!("kubectl -n {} delete pod {}", pod.metadata.namespace, pod.metadata.name))
+}
+
+/// `osd.3`, by the labels that Rook gives the pod of a daemon.
+pub(crate) fn daemon_place(pod: &Pod) -> Option<Place> {
+    let label = |key: &str| pod.metadata.labels.get(key);
+    Some(Place::daemon(label("ceph_daemon_type")?, label("ceph_daemon_id")?))
+}
+
+/// The scheduler's message for a pod it cannot place.
+pub(crate) fn unschedulable(pod: &Pod) -> Option<&Condition> {
+    condition(&pod.status.conditions, "PodScheduled").filter(|it| it.status == "False" && it.reason == "Unschedulable")
+}
+
+/// The one node that a pod may run on, as Rook binds the daemons that keep their data on a host.
+pub(crate) fn bound_to(pod: &Pod) -> Option<&str> {
+    pod.spec.node_selector.get("kubernetes.io/hostname").map(String::as_str)
+}
