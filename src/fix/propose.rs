@@ -8,6 +8,7 @@ use super::apply::unseen;
 use super::journal::{Begun, ClusterId, History};
 use super::plans::{self, known_cure, of_operations};
 use super::{Case, Fix, Plan, Proposal, preview};
+use crate::checks::net::attachment_missing;
 use crate::diagnosis::{Diagnosis, Placed, ask};
 use crate::facts::{Gap, Source};
 use crate::lang::Text;
@@ -112,6 +113,11 @@ pub fn begin(diagnosis: &Diagnosis, placed: &Placed, plan: Plan, context: &str, 
     let own = roots(diagnosis, placed);
     let below = below.into_iter().flatten().map(|at| &diagnosis.findings[at]);
     let below = below.filter(|it| roots(diagnosis, it).iter().all(|root| *root == placed.id || own.contains(root)));
+    // A pod that started without its networks never gets them: it needs a fix of its own, and so do its consequences.
+    let detached = diagnosis.findings.iter().enumerate().filter(|(_, it)| it.check == &attachment_missing::CHECK);
+    let detached = detached.filter(|_| placed.check != &attachment_missing::CHECK);
+    let lasting: Vec<usize> = detached.flat_map(|(at, _)| diagnosis.below(at).into_iter().chain([at])).collect();
+    let below = below.filter(|it| it.id == placed.id || lasting.iter().all(|&at| diagnosis.findings[at].id != it.id));
     Begun {
         finding: placed.id.clone(),
         consequences: below.map(|it| it.id.clone()).collect(),

@@ -109,11 +109,11 @@ pair() {
 }
 
 # What a fault leaves out
-requires=() codes=() says='' paired='' never='' wait=60 answers=(maintenance=no)
+requires=() codes=() says='' paired='' never='' wait=60 heals_within=150 answers=(maintenance=no)
 is_possible() { true; }
 is_fixed() { true; }
 clean_up() { true; }
-describe() { printf '%s\n' "${requires[*]}" "${codes[*]}" "$says" "$never" "$wait" "${answers[*]}" "$paired"; }
+describe() { printf '%s\n' "${requires[*]}" "${codes[*]}" "$says" "$never" "$wait" "${answers[*]}" "$heals_within" "$paired"; }
 
 . "$1"
 "$2"

@@ -19,9 +19,9 @@ class Fault:
         described = subprocess.run(self.command('describe'), env=env, capture_output=True, text=True)
         if described.returncode:
             raise Refused(f'cannot read {DIRECTORY / name}: {described.stderr.strip()}')
-        requires, codes, self.says, self.never, wait, answers, paired = described.stdout.splitlines()
+        requires, codes, self.says, self.never, wait, answers, heals_within, paired = described.stdout.splitlines()
         self.parts = [Fault(part, env) for part in paired.split()]
-        self.answers = answers.split()
+        self.answers, self.heals_within = answers.split(), int(heals_within)
         self.requires, self.codes, self.wait = set(requires.split()), codes.split(), int(wait)
 
     def command(self, function):

@@ -6,8 +6,7 @@ import time
 
 from .cluster import Refused
 
-HEALS_WITHIN = 150  # seconds after the program's remedy
-RECOVERS_WITHIN = 600  # after the fault's own `heal`, or an install
+RECOVERS_WITHIN = 600  # seconds after the fault's own `heal`, or an install
 QUIET_WITHIN = 120
 FOLLOWED = 3  # root causes whose remedies are applied
 
@@ -43,12 +42,12 @@ class Play:
         if roots and 'no-fault' not in self.fault.requires:
             self.follow(roots)
         if any(self.applied.values()):
-            row['healed'] = self.heals(RECOVERS_WITHIN if installing else HEALS_WITHIN)
+            row['healed'] = self.heals(RECOVERS_WITHIN if installing else self.fault.heals_within)
             row['applied'] = ', '.join(dict.fromkeys(filter(None, self.applied.values())))
             self.say(f"{row['applied']}; healed: {row['healed']}")
         if not row['healed'] and 'no-fault' not in self.fault.requires:
             self.fault.run('heal', self.log)
-            if self.problem_after(HEALS_WITHIN / 2):
+            if self.problem_after(self.fault.heals_within / 2):
                 self.cluster.restart_stuck_mon()
         if problem := self.problem_after(RECOVERS_WITHIN):
             return {**row, 'left': problem}

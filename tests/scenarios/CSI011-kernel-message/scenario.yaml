@@ -20,7 +20,7 @@ patch:
 write:
   rookdoctor/exec/rook-ceph/csi-cephfsplugin-wqwhk/csi-cephfsplugin/inspect_kernel.stdout: |
     uptime 5000.1 1.0
-    [ 4990.0] libceph: mon0 (1)10.96.29.108:6789 missing required protocol features
+    [ 4990.0] libceph: secret too big 32
     end
 expect:
-  finds: [{code: CSI011, says: [missing required protocol features]}]
+  finds: [{code: CSI011, says: [secret too big]}]

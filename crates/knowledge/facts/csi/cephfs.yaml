@@ -231,6 +231,8 @@ messages:
   says: 'subvolume group ''{group}'' does not exist'
   means: 'CephFS has no subvolume group {group}, in which the CSI driver puts its volumes'
   cure: Create a CephFilesystemSubVolumeGroup {group} for this file system, or find out why the operator has not created it. Volumes that were in a deleted group are gone with it.
+  run:
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs subvolumegroup create {filesystem} {group}', if: 'if the resource exists, and the group was removed in Ceph'}
   seen: 'Error ENOENT: subvolume group ''csi'' does not exist'
   source: https://github.com/rook/rook/issues/6183
 - id: csi-subvolume-group-missing-in-external-cluster

@@ -103,7 +103,7 @@ pub(crate) fn failing_mounts<'s>(facts: &Facts<'s>) -> Result<Mounts<'s>, Gap> {
         // While the driver's plugin starts, after a boot or in a roll-out, the first tries fail.
         let first = events.iter().filter_map(|event| event.first_seen()).min();
         if events.is_empty()
-            || is_young(facts, first) && !events.iter().any(|event| is_definite(event) || is_refused_repeatedly(event))
+            || is_young(facts, first) && !events.iter().any(|event| is_definite(event) || has_had_time(event))
         {
             continue;
         }
@@ -219,7 +219,8 @@ fn finding(
     Some(finding.evidence(telling().take(4).map(Evidence::event)))
 }
 
-/// The plugin runs, and has answered with the same error many times.
-fn is_refused_repeatedly(event: &Event) -> bool {
-    event.count >= 6 && ["code = Internal", "code = InvalidArgument"].iter().any(|code| event.message.contains(code))
+/// The plugin has answered with the same error many times, or Kubernetes has already waited two minutes for the attacher.
+fn has_had_time(event: &Event) -> bool {
+    let is_refusal = ["code = Internal", "code = InvalidArgument"].iter().any(|code| event.message.contains(code));
+    (is_refusal && event.count >= 6) || event.message.contains("timed out waiting for external-attacher")
 }

@@ -71,7 +71,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     for ((pvc, class), events) in read.seen {
         let events: Vec<&Event> = events.iter().filter(|event| is_of(event, &pvc.metadata)).collect();
         if is_young(facts, pvc.metadata.creation_timestamp)
-            && !failures(&events).any(|event| is_definite(event) || is_denied(event))
+            && !failures(&events).any(|event| is_definite(event) || is_refused_repeatedly(event))
         {
             continue;
         }
@@ -106,9 +106,10 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     Ok(Answered::judged(findings).blind(opened.blind).blind(read.blind).blind(gaps))
 }
 
-/// Ceph has rejected the key more than once.
-fn is_denied(event: &Event) -> bool {
-    event.count > 1 && event.message.contains("ret=-13")
+/// Ceph has rejected the key more than once, or lacked the subvolume group many times.
+fn is_refused_repeatedly(event: &Event) -> bool {
+    let Event { count, message, .. } = event;
+    (*count > 1 && message.contains("ret=-13")) || (*count >= 6 && message.contains("subvolume group"))
 }
 
 fn is_waiting(pvc: &Claim, class: &StorageClass) -> bool {

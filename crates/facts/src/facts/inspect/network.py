@@ -56,7 +56,8 @@ def fits(host, port, size):
     with opened(host, port, size) as s:
         # Headers, and the timestamp that most packets carry.
         room = told(s, SEGMENT) + (60 if ":" in host else 40) + (12 if told(s, 4) >> 8 & 1 else 0)
-        return min(room, told(s, MTU)) if arrives(s, 4 * told(s, SEGMENT), ACKNOWLEDGED) else 0
+        # One segment: several would be offloaded as one large packet, which virtual switches pass whatever their MTU.
+        return min(room, told(s, MTU)) if arrives(s, told(s, SEGMENT) - len(BANNER), ACKNOWLEDGED) else 0
 
 def whole(host, port, way):
     # At first as large as the interface and the other end allow.
