@@ -22,6 +22,8 @@ fn rank_of(findings: &[Placed], at: usize, below: &BTreeSet<usize>) -> impl Ord 
     let worst = below.iter().chain([&at]).map(|&at| findings[at].finding.severity).max();
     (
         Reverse(worst),
+        // That something cannot be seen, for no known reason, says less than any fault that was seen.
+        placed.check.about_sight && placed.finding.explanation.confidence == Confidence::Low,
         Reverse(below.len()),
         placed.check.is_risk && placed.finding.severity < Severity::Critical,
         placed.check.is_symptom,

@@ -4,12 +4,12 @@ use crate::check::Remedy;
 use crate::checks::common::commands::patch_cluster;
 use crate::checks::common::recovery::{restore_quorum, resynchronize_mon};
 use crate::checks::mon::support::exits::Failed;
-use crate::checks::mon::{Quorum, quorum};
+use crate::checks::mon::{Quorum, majority, mons, quorum};
 use crate::facts::{Cluster, Facts, Gap};
 use crate::say;
 use crate::shell::Command;
 
-/// `None` if it is not known whether the others have a quorum, or none of them responds.
+/// `None` if it is not known whether the others have a quorum, or none of them runs.
 pub(crate) fn remedy(facts: &Facts<'_>, Failed { mon, pod }: &Failed<'_>) -> Result<Option<Remedy>, Gap> {
     let cluster = facts.cluster()?;
     Ok(match quorum(facts)? {
@@ -24,15 +24,22 @@ pub(crate) fn remedy(facts: &Facts<'_>, Failed { mon, pod }: &Failed<'_>) -> Res
             );
             Some(Remedy::proved(summary).steps(copy.into_iter().flatten()).step(fail_over_soon(cluster)))
         }
-        Quorum::Lost(lost) => lost.answered.first().map(|survivor| {
-            let summary = say!(
-                "first bring back any monitor whose store is intact. Only if that gives no quorum, back up mon.{} and restore the quorum from it, which discards the other monitors",
-                survivor.name
-            );
-            Remedy::proved(summary).steps(restore_quorum(cluster, &survivor.name, "if no other monitor can be brought back"))
-        }),
-        Quorum::Open(_) => None,
+        Quorum::Lost(lost) => lost.answered.first().map(|survivor| from_survivor(cluster, &survivor.name)),
+        // The pods show it too, if a busy survivor does not respond in time.
+        Quorum::Open(_) => {
+            let all = mons(facts)?;
+            let running: Vec<&str> = all.iter().filter(|mon| mon.runs()).map(|mon| mon.id).collect();
+            running.first().filter(|_| running.len() < majority(all.len())).map(|id| from_survivor(cluster, id))
+        }
     })
+}
+
+fn from_survivor(cluster: &Cluster, survivor: &str) -> Remedy {
+    let summary = say!(
+        "first bring back any monitor whose store is intact. Only if that gives no quorum, back up mon.{} and restore the quorum from it, which discards the other monitors",
+        survivor
+    );
+    Remedy::proved(summary).steps(restore_quorum(cluster, survivor, "if no other monitor can be brought back"))
 }
 
 fn fail_over_soon(cluster: &Cluster) -> Command {
