@@ -9,5 +9,5 @@ write: {namespaces/rook-ceph/pods/rook-ceph-mon-b-qq6px74qmw-4kdnj/mon/mon/logs/
     '}
 expect:
   finds:
-  - {code: MON004, says: ['{"mon":{"timeout":"60s"}}']}
+  - {code: MON004, says: [rook-ceph-mon-b --replicas=0]}
   roots: [MON004]

@@ -72,8 +72,7 @@ messages:
   means: the store of this mon is damaged on its disk; the other mons have the same data
   cure: Leave the mon down, if the others have a quorum; Rook replaces it after 10 minutes with an empty one that copies the data. Check the disk of the node. Without a quorum restore it from a mon that is intact.
   run:
-  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"daemonHealth":{"mon":{"timeout":"60s"}}}}}''', if: 'if the others have a quorum, to have it replaced after one minute'}
-  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"daemonHealth":{"mon":{"timeout":"600s"}}}}}''', if: 'when the new mon is in quorum, back to the default'}
+  - {reads: 'dmesg -T', on: '{node}'}
   seen:
   - 'Compaction error: Corruption: block checksum mismatch: expected 4038471299, got 3632190262  in /var/lib/ceph/mon/ceph-a/store.db/272775.sst'
   - 'rocksdb: submit_transaction_sync error: Corruption: block checksum mismatch'
@@ -89,8 +88,7 @@ messages:
   means: 'the store of this mon is damaged on its disk; the other mons have the same data'
   cure: Leave the mon down, if the others have a quorum; Rook replaces it after 10 minutes with an empty one that copies the data. Check the disk of the node. Without a quorum restore it from a mon that is intact.
   run:
-  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"daemonHealth":{"mon":{"timeout":"60s"}}}}}''', if: 'if the others have a quorum, to have it replaced after one minute'}
-  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"daemonHealth":{"mon":{"timeout":"600s"}}}}}''', if: 'when the new mon is in quorum, back to the default'}
+  - {reads: 'dmesg -T', on: '{node}'}
   seen:
   - 'Corruption: error in middle of record'
   - 'Corruption: 1 missing files; e.g.: /var/lib/ceph/mon/ceph-a/store.db/1234567.ldb'

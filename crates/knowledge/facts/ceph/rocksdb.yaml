@@ -176,8 +176,7 @@ messages:
   means: the store of this mon is damaged, usually due to a power loss or a full disk; the other mons have the same data
   cure: Leave the mon down, if the others have a quorum; Rook replaces it after 10 minutes with an empty one that copies the data. Without a quorum keep all directories under dataDirHostPath and follow the disaster recovery guide.
   run:
-  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"daemonHealth":{"mon":{"timeout":"60s"}}}}}''', if: 'if the others have a quorum, to have it replaced after one minute'}
-  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"daemonHealth":{"mon":{"timeout":"600s"}}}}}''', if: 'when the new mon is in quorum, back to the default'}
+  - {reads: 'dmesg -T', on: '{node}'}
   seen:
   - 'rocksdb: Corruption: CURRENT file does not end with newline'
   - 'rocksdb: Corruption: file is too short (2487 bytes) to be an sstable'

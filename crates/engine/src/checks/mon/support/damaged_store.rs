@@ -1,7 +1,6 @@
 //! The remedy for a monitor whose store is damaged, which depends on what the other monitors can do.
 
 use crate::check::Remedy;
-use crate::checks::common::commands::patch_cluster;
 use crate::checks::common::recovery::{restore_quorum, resynchronize_mon};
 use crate::checks::mon::support::exits::Failed;
 use crate::checks::mon::{Quorum, majority, mons, quorum};
@@ -22,13 +21,13 @@ pub(crate) fn remedy(facts: &Facts<'_>, Failed { mon, pod }: &Failed<'_>) -> Res
                 mon.pod.node,
                 mon.id
             );
-            Some(Remedy::proved(summary).steps(copy.into_iter().flatten()).step(fail_over_soon(cluster)))
+            Some(Remedy::proved(summary).steps(copy.into_iter().flatten()).step(fail_over(&cluster.ns, mon.id)))
         }
         Quorum::Lost(lost) => lost.answered.first().map(|survivor| from_survivor(cluster, &survivor.name)),
         // The pods show it too, if a busy survivor does not respond in time.
         Quorum::Open(_) => {
             let all = mons(facts)?;
-            let running: Vec<&str> = all.iter().filter(|mon| mon.runs()).map(|mon| mon.id).collect();
+            let running: Vec<&str> = all.iter().filter(|mon| mon.pod.is_well()).map(|mon| mon.id).collect();
             running.first().filter(|_| running.len() < majority(all.len())).map(|id| from_survivor(cluster, id))
         }
     })
@@ -42,12 +41,8 @@ fn from_survivor(cluster: &Cluster, survivor: &str) -> Remedy {
     Remedy::proved(summary).steps(restore_quorum(cluster, survivor, "if no other monitor can be brought back"))
 }
 
-fn fail_over_soon(cluster: &Cluster) -> Command {
-    Command::changes(patch_cluster(cluster, r#""healthCheck":{"daemonHealth":{"mon":{"timeout":"60s"}}}"#))
-        .when("to have Rook fail it over after one minute, not ten")
-        .note("afterwards set the timeout back, or run fix undo")
-}
-
+/// Not by shortening `healthCheck.daemonHealth.mon.timeout`: that starts a reconcile, which waits for the dead monitor and
+/// blocks the failover.
 pub(crate) fn fail_over(ns: &str, id: &str) -> Command {
     Command::disrupts(format!("kubectl -n {ns} scale deployment rook-ceph-mon-{id} --replicas=0"))
         .when("if it cannot be repaired and the others hold the quorum, so that Rook replaces it in ten minutes")
