@@ -57,16 +57,18 @@ pub(crate) fn find<'s>(
     if !is_ready {
         return Ok(None);
     }
-    let tables = [facts.osd_pods(), facts.mon_pods(), facts.mgr_pods(), facts.csi_pods()];
+    // The other pods of the operator's namespace, CSI controllers among them, see nothing of their node.
+    let is_node_plugin = |row: &&PodRow| {
+        row.name.contains("plugin") && !["-provisioner-", "-ctrlplugin-"].iter().any(|it| row.name.contains(it))
+    };
+    let node_plugins = facts.csi_pods().map(|rows| rows.iter().filter(is_node_plugin).collect());
+    let tables = [facts.osd_pods(), facts.mon_pods(), facts.mgr_pods()];
     let tables = tables.into_iter().chain([facts.pods_where("kube-system", "app=kube-ovn-cni")]);
-    let tables = tables.map(|rows| rows.map(Vec::from_iter)).chain([multus_pods(facts)]);
-    // A CSI controller sees nothing of its node.
-    let is_controller = |row: &PodRow| ["-provisioner-", "-ctrlplugin-"].iter().any(|part| row.name.contains(part));
-    let is_candidate = |row: &&PodRow| row.node == node && row.status == "Running" && !is_controller(row);
+    let tables = tables.map(|rows| rows.map(Vec::from_iter)).chain([node_plugins, multus_pods(facts)]);
     let mut rows: Result<Vec<&PodRow>, Gap> = Ok(Vec::new());
     for table in tables {
         rows = both(rows, optional(table)).map(|(mut rows, table)| {
-            rows.extend(table.into_iter().flatten().find(is_candidate));
+            rows.extend(table.into_iter().flatten().find(|row| row.node == node && row.status == "Running"));
             rows
         });
     }
