@@ -8,7 +8,7 @@ import tempfile
 
 SILENT_FOR = 700  # seconds, more than a fix waits for its result
 STEP = re.compile(r'\d+\. ([^\n]*)\n   ([^\n]*)\nRun it, then press Enter; or type q to stop: *\Z', re.M)
-HOST = re.compile(r'run it on (?!your workstation)(the external|\S+)')
+HOST = re.compile(r'run it on (?!your workstation)(\S+)')
 CANNOT_BE_TYPED = re.compile(r' edit |<[a-z -]+>')
 
 
@@ -50,7 +50,7 @@ class Person:
             return False
         self.has_acted = True
         host = HOST.search(heading)
-        shell = self.env['NODE_COMMAND'].replace('{node}', host[1].replace('the external', 'control')) + ' sh' if host else 'bash'
+        shell = self.env['NODE_COMMAND'].replace('{node}', host[1]) + ' sh' if host else 'bash'
         with tempfile.TemporaryDirectory() as directory:
             ran = subprocess.run(f'timeout 600 {shell}', shell=True, input=command.replace(' -it ', ' -i ').encode(),
                                  cwd=directory, env=self.env, stdout=self.log, stderr=self.log)
