@@ -33,7 +33,7 @@ messages:
   means: ResourceQuota {quota} of the namespace is exhausted
   cure: 'Raise the numbers in ResourceQuota {quota}, or delete it for the storage namespace: a full quota blocks monitors and OSDs in the middle of a repair.'
   run:
-  - {changes: 'kubectl -n {object_ns} patch resourcequota {quota} --type merge -p ''{"spec":{"hard":{"{resource}":"<limit>"}}}'''}
+  - {changes: 'kubectl -n {object_ns} patch resourcequota {quota} --type merge -p ''{"spec":{"hard":{"{resource}":"<limit>"}}}''', if: 'with the new limit'}
   seen: 'pods "rook-ceph-osd-0" is forbidden: exceeded quota: compute, requested: limits.memory=4Gi, used: limits.memory=30Gi, limited: limits.memory=32Gi'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/staging/src/k8s.io/apiserver/pkg/admission/plugin/resourcequota/controller.go
 - id: kubernetes-failed-fetch-token-serviceaccounts-not-found

@@ -40,7 +40,7 @@ check! {
     /// # References
     /// Rook: CRDs/Cluster/external-cluster, Upgrade; rook release notes 1.18.2 (import script).
     "EXT003" "external-credentials-wrong" Ext,
-    needs: [Discovery, CephClusters, CephStatus, ProvisionEvents, Claims, StorageClasses, Operators],
+    needs: [Discovery, CephClusters, CephStatus, ProvisionEvents, Claims, StorageClasses, Operators, Objects],
     breaks: Credentials,
 }
 
