@@ -154,21 +154,3 @@ fn claim_place(ns: &str, pvc: &str) -> Place {
 fn named_reasons<T: DeserializeOwned>(step: Step) -> impl Iterator<Item = (T, &'static Failure)> {
     step.failures().filter_map(|failure| Some((serde_json::from_value(failure.name.as_str().into()).ok()?, failure)))
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_tag_tells_the_version() {
-        for (image, expected) in [
-            ("docker.io/rook/ceph:v1.16.3", Some((1, 16, 3))),
-            ("rook/ceph:v1.17.0-beta.1", Some((1, 17, 0))),
-            ("registry:5000/rook/ceph@sha256:00", None),
-            ("rook/ceph:v1.18.2@sha256:00", Some((1, 18, 2))),
-            ("rook/ceph:master", None),
-        ] {
-            assert_eq!(image_version(image), expected, "{image}");
-        }
-    }
-}

@@ -58,29 +58,3 @@ pub(crate) fn daemon_rows<'s>(facts: &Facts<'s>) -> Result<Vec<&'s PodRow>, Gap>
     let ((mons, mgrs), (mds, rgw)) = few;
     Ok([mons, mgrs, mds, rgw, osds].into_iter().flatten().filter(|row| !row.is_done()).collect())
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use serde_json::{Value, json};
-
-    #[test]
-    fn a_container_crashes_by_its_own_end() {
-        let ended = |code: i32, reason: &str| json!({"terminated": {"exitCode": code, "reason": reason}});
-        let running = json!({"running": {}});
-        for (restarts, state, last, expected) in [
-            (6, json!({"waiting": {"reason": "CrashLoopBackOff"}}), ended(1, "Error"), true),
-            (3, running.clone(), ended(255, "Error"), true),
-            (3, ended(1, "Error"), json!({}), true),
-            (0, ended(1, "Error"), json!({}), false),
-            (1, running, ended(255, "Unknown"), false),
-            (4, ended(255, "Unknown"), ended(1, "Error"), false),
-            (1, json!({"waiting": {"reason": "PodInitializing"}}), ended(1, "Error"), false),
-            (0, json!({"waiting": {"reason": "ImagePullBackOff"}}), json!({}), false),
-        ] {
-            let status: Value = json!({"name": "c", "restartCount": restarts, "state": state, "lastState": last});
-            let pod: Pod = serde_json::from_value(json!({"status": {"containerStatuses": [status]}})).unwrap();
-            assert_eq!(crashing(&pod).is_some(), expected, "{status}");
-        }
-    }
-}

@@ -135,17 +135,3 @@ fn new_subnet(name: &str, mut spec: serde_json::Value) -> Command {
         serde_json::json!({"apiVersion": "kubeovn.io/v1", "kind": "Subnet", "metadata": {"name": name}, "spec": spec});
     Command::changes(format!("echo {} | kubectl create -f -", crate::shell::quoted(&subnet.to_string())))
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_provider_names_its_network() {
-        for (provider, name) in
-            [("ovn", "ovn"), ("", "ovn"), ("fast.storage.ovn", "storage/fast"), ("fast.storage", "storage/fast")]
-        {
-            assert_eq!(network(provider), Place::Network(name.into()), "{provider}");
-        }
-    }
-}

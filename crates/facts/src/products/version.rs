@@ -44,4 +44,17 @@ mod tests {
         assert_eq!(image_version("registry:5000/rook/ceph:v1.16.3@sha256:ab"), Some((1, 16, 3)));
         assert_eq!(image_version("rook/ceph:master"), None);
     }
+
+    #[test]
+    fn the_tag_tells_the_version() {
+        for (image, expected) in [
+            ("docker.io/rook/ceph:v1.16.3", Some((1, 16, 3))),
+            ("rook/ceph:v1.17.0-beta.1", Some((1, 17, 0))),
+            ("registry:5000/rook/ceph@sha256:00", None),
+            ("rook/ceph:v1.18.2@sha256:00", Some((1, 18, 2))),
+            ("rook/ceph:master", None),
+        ] {
+            assert_eq!(image_version(image), expected, "{image}");
+        }
+    }
 }

@@ -116,3 +116,17 @@ pub(crate) fn network(provider: &str) -> Place {
     let nad = provider.strip_suffix(".ovn").unwrap_or(provider);
     Place::Network(nad.rsplit_once('.').map_or_else(|| "ovn".to_owned(), |(name, ns)| format!("{ns}/{name}")))
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_provider_names_its_network() {
+        for (provider, name) in
+            [("ovn", "ovn"), ("", "ovn"), ("fast.storage.ovn", "storage/fast"), ("fast.storage", "storage/fast")]
+        {
+            assert_eq!(network(provider), Place::Network(name.into()), "{provider}");
+        }
+    }
+}

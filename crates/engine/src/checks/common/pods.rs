@@ -90,3 +90,29 @@ pub(crate) fn unschedulable(pod: &Pod) -> Option<&Condition> {
 pub(crate) fn bound_to(pod: &Pod) -> Option<&str> {
     pod.spec.node_selector.get("kubernetes.io/hostname").map(String::as_str)
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use serde_json::{Value, json};
+
+    #[test]
+    fn a_container_crashes_by_its_own_end() {
+        let ended = |code: i32, reason: &str| json!({"terminated": {"exitCode": code, "reason": reason}});
+        let running = json!({"running": {}});
+        for (restarts, state, last, expected) in [
+            (6, json!({"waiting": {"reason": "CrashLoopBackOff"}}), ended(1, "Error"), true),
+            (3, running.clone(), ended(255, "Error"), true),
+            (3, ended(1, "Error"), json!({}), true),
+            (0, ended(1, "Error"), json!({}), false),
+            (1, running, ended(255, "Unknown"), false),
+            (4, ended(255, "Unknown"), ended(1, "Error"), false),
+            (1, json!({"waiting": {"reason": "PodInitializing"}}), ended(1, "Error"), false),
+            (0, json!({"waiting": {"reason": "ImagePullBackOff"}}), json!({}), false),
+        ] {
+            let status: Value = json!({"name": "c", "restartCount": restarts, "state": state, "lastState": last});
+            let pod: Pod = serde_json::from_value(json!({"status": {"containerStatuses": [status]}})).unwrap();
+            assert_eq!(crashing(&pod).is_some(), expected, "{status}");
+        }
+    }
+}

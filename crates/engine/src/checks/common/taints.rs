@@ -82,7 +82,7 @@ fn relabelled(facts: &Facts<'_>, node: &Node, host: &str) -> Result<Option<Taint
         cause: say!("it selects the hostname label {}, which was changed to {} on that node", host, label),
         remedy: Remedy::proved(say!("restore the label: monitors and OSDs are bound to their node by it"))
             .step(Command::changes(format!("kubectl label node {host} --overwrite {HOSTNAME}={host}"))),
-        evidence: Evidence::field(&ObjectRef::node(host), &format!("metadata.labels[{HOSTNAME}]"), label),
+        evidence: Evidence::field(&ObjectRef::node(host), format!("metadata.labels[{HOSTNAME}]"), label),
     }))
 }
 
