@@ -37,8 +37,8 @@ pub async fn propose(
     // A complete fix from the knowledge base is closer to the cause than the check's own fix.
     let is_known = !placed.finding.remedy.changes.is_empty();
     let fix = if is_known { Some(known_cure::plan as Fix) } else { plans::fix(placed.check) };
-    // The check's plan is for the check's remedy, not for that of a cause proved behind it. A probable cause
-    // leaves the plan and its guards in place.
+    // The check's plan is for the check's remedy, not for that of a cause behind it. A probable cause
+    // leaves the plan and its guards in place, unless it comes with a proved remedy of its own.
     let is_replaced = placed.finding.has_reason
         && (placed.finding.explanation.confidence == Confidence::High || placed.finding.remedy.is_proved)
         && placed.finding.remedy.fix == FixKind::Guided

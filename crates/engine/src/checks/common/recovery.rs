@@ -44,7 +44,9 @@ pub(crate) fn are_down_osds_redundant(facts: &Facts<'_>) -> Result<bool, Gap> {
     };
     Ok(optional(facts.ceph_status())?.is_some_and(|status| {
         let states = &status.pgmap.pgs_by_state;
-        !states.is_empty()
+        // Without an active mgr the states are old.
+        status.mgrmap.available
+            && !states.is_empty()
             && states.iter().all(|it| is_served(&it.state_name))
             && status.health.raised("OBJECT_UNFOUND").is_none()
     }))
