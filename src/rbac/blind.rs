@@ -82,9 +82,9 @@ mod tests {
     #[test]
     fn a_missing_permission_blinds_who_needs_it() {
         let nodes = without(&missing(Role::Read, "list nodes"), &[places()], Reach::Cluster, &|_| false);
-        assert!(nodes.blinds.contains(&"NODE005") && !nodes.blinds.contains(&"CEPH002"), "{nodes:?}");
+        assert!(nodes.blinds.contains(&"NODE001") && !nodes.blinds.contains(&"CEPH002"), "{nodes:?}");
         let exec = without(&missing(Role::Exec, "create pods/exec in rook"), &[places()], Reach::Cluster, &|_| false);
-        assert!(exec.blinds.contains(&"CEPH002") && !exec.blinds.contains(&"NODE005"), "{exec:?}");
+        assert!(exec.blinds.contains(&"CEPH002") && !exec.blinds.contains(&"NODE001"), "{exec:?}");
         let logs = without(&missing(Role::Read, "get pods/log in op"), &[places()], Reach::Cluster, &|_| false);
         assert!(logs.blinds.is_empty() && !logs.may_blind.is_empty(), "{logs:?}");
     }

@@ -32,7 +32,7 @@ const READS: &[&str] = &[
     r"ceph-bluestore-tool show-label|ceph-volume raw list|cephfs-journal-tool journal export",
     r"awk|base64|basename|blkid|cat|curl|cut|df|dmesg|du|echo|file|findmnt|free|getenforce|getent|grep|head|iostat",
     r"nft list|lsmod|timedatectl status",
-    r"iptables-save|journalctl|jq|ls|lsblk|lspci|lvmconfig|lvs|nc|pgrep|ping|printf|ps|pvs|sha256sum|sort|ss|stat|tail",
+    r"iptables-save|journalctl($| -[a-z]| --(since|no-pager|list-boots|disk-usage))|jq|ls|lsblk|lspci|lvmconfig|lvs|nc|pgrep|ping|printf|ps|pvs|sha256sum|sort|ss|stat|tail",
     r"test|tr|true|uname|uptime|vgs|wc|xfs_info|for|done|\S+ --version|date( -u)?$|sed( -[nE])* X|find \S+( -\w+ \S+)*$",
     r"blockdev --getro|cryptsetup luksDump|dd .*of=/dev/null|dmsetup (info|ls)|(e2fsck|wipefs|xfs_repair) -n|wipefs [^-]\S*$",
     r"losetup -a|mdadm --examine|multipath -ll|nvme list\S*|sgdisk --print|smartctl -a|fuser -vm?|mount$",

@@ -722,6 +722,30 @@ async fn a_watched_row_ages_while_nothing_changes() {
 }
 
 #[tokio::test]
+async fn a_followed_cluster_shows_new_warning_events() {
+    let server = Server::start(|asked| {
+        let event = json!({"metadata": {"name": "new"}, "type": "Warning", "reason": "FailedMount"});
+        let items = if asked.before == 0 { Vec::new() } else { vec![event] };
+        Reply::Json(200, json!({"kind": "EventList", "metadata": {}, "items": items}))
+    })
+    .await;
+    let followed = Followed::new(live(&server).await);
+    followed.ask_ceph_every(Duration::ZERO);
+    let fact = Fact::List { kind: kinds::EVENT, ns: None, select: Select::field("reason=FailedMount") };
+    let events = async || match followed.fetch(&fact).await.unwrap().answer {
+        Answer::Objects(events) => events.len(),
+        other => panic!("{other:?}"),
+    };
+    assert_eq!(events().await, 0);
+    let seen = async {
+        while events().await == 0 {
+            tokio::time::sleep(Duration::from_millis(20)).await;
+        }
+    };
+    tokio::time::timeout(Duration::from_secs(30), seen).await.unwrap();
+}
+
+#[tokio::test]
 async fn a_watch_that_keeps_failing_is_followed_by_a_new_list() {
     for as_event in [true, false] {
         let server = Server::start(move |asked| {

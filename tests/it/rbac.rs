@@ -439,8 +439,8 @@ fn what_is_missing_is_told_with_what_it_blinds() {
     assert_eq!(checked["exitCode"], 3);
     let (exec, nodes) = (rule(&checked, "create pods/exec in rook-ceph"), rule(&checked, "list nodes"));
     assert_eq!((&exec["allowed"], &exec["role"]), (&false.into(), &"exec".into()));
-    assert!(has(&exec["blinds"], "CEPH002") && !has(&exec["blinds"], "NODE005"), "{exec}");
-    assert!(has(&nodes["blinds"], "NODE005") && !has(&nodes["blinds"], "CEPH002"), "{nodes}");
+    assert!(has(&exec["blinds"], "CEPH002") && !has(&exec["blinds"], "NODE001"), "{exec}");
+    assert!(has(&nodes["blinds"], "NODE001") && !has(&nodes["blinds"], "CEPH002"), "{nodes}");
     assert_eq!(rule(&checked, "list events")["allowed"], true);
     let fix = fixture.run("rbac --check --fix -o json").json();
     assert_eq!(rule(&fix, "patch deployments.apps in rook-ceph")["allowed"], false);

@@ -70,6 +70,8 @@ pub(crate) struct Analysis {
     measured: Vec<Evidence>,
     /// Commands that show a person what could not be read on the node.
     by_hand: Vec<Command>,
+    /// Further steps of the remedy.
+    recovery: Vec<Command>,
 }
 
 impl Analysis {
@@ -82,6 +84,7 @@ impl Analysis {
             error: None,
             measured: Vec::new(),
             by_hand: Vec::new(),
+            recovery: Vec::new(),
         }
     }
 

@@ -142,6 +142,14 @@ async fn walk(
             let why = say!("stopped before step {}; to resume there, add --set done={}", step.number, step.number - 1);
             return Ok(Some(Guided::Proposed(Proposal::Guided(why))));
         }
+        if let Some(file) = step.command.backup.as_deref().filter(|file| !has_content(file)) {
+            let why = say!(
+                "the backup {} is missing or empty in the current directory; if it is elsewhere, resume with --set done={}",
+                file,
+                step.number
+            );
+            return Ok(Some(Guided::Proposed(Proposal::Guided(why))));
+        }
         let is_gone = match manual.get(at + 1).map(|next| &next.command).or(then) {
             // A finding can go before its procedure is complete: a purged OSD is not down, but not yet replaced.
             Some(next) if next.is_continuation() => continue,
@@ -154,6 +162,11 @@ async fn walk(
         tell(session, &say!("{} is still found, or cannot be checked yet", placed.check.code));
     }
     Ok(None)
+}
+
+/// A redirection creates its file even if the command fails.
+fn has_content(file: &str) -> bool {
+    std::fs::metadata(file).is_ok_and(|it| it.len() > 0)
 }
 
 /// Waits for the cluster to recover after the last step.

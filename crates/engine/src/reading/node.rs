@@ -3,6 +3,7 @@
 //! Only the nodes of a finding are inspected, and only for what can cause that kind of finding.
 
 mod daemons;
+mod lost;
 mod networks;
 mod volumes;
 
@@ -28,6 +29,8 @@ pub(super) struct Inspected {
     pub evidence: Vec<Evidence>,
     /// Commands that show a person what could not be read.
     pub by_hand: Vec<Command>,
+    /// Steps that the remedy offers in addition, because Ceph shows that they are safe.
+    pub recovery: Vec<Command>,
 }
 
 type Rule = fn(&Node<'_, '_>) -> Result<Inspected, Gap>;
@@ -37,6 +40,7 @@ fn rules(state: State) -> &'static [Rule] {
         State::OsdRuns => &[daemons::device, daemons::space, daemons::killed, networks::listener],
         State::OsdHeard => &[daemons::device],
         State::MonRuns | State::MonStore | State::MonAddress => &[networks::listener, daemons::space, daemons::killed],
+        State::NodeUp => &[lost::removal],
         State::NodeRoom => &[daemons::free_space],
         State::PodLives | State::Multus => &[daemons::killed, networks::listener],
         State::Ports | State::NodePlugin | State::Controller => &[networks::listener],
@@ -49,7 +53,7 @@ fn rules(state: State) -> &'static [Rule] {
 
 /// Whether the node can say more although the check has proved its finding.
 pub(super) fn is_inspected_anyway(state: State) -> bool {
-    [State::Attached, State::MonAddress, State::OsdRuns, State::OsdHeard, State::Clock].contains(&state)
+    [State::Attached, State::MonAddress, State::OsdRuns, State::OsdHeard, State::Clock, State::NodeUp].contains(&state)
 }
 
 pub(super) fn inspect(
@@ -65,11 +69,12 @@ pub(super) fn inspect(
     let mut all = Ok(Inspected::default());
     for one in results {
         all = both(all, one).map(|(mut all, one)| {
-            let Inspected { candidates, messages, evidence, by_hand } = one.unwrap_or_default();
+            let Inspected { candidates, messages, evidence, by_hand, recovery } = one.unwrap_or_default();
             all.candidates.extend(candidates);
             all.messages.extend(messages);
             all.evidence.extend(evidence);
             all.by_hand.extend(by_hand);
+            all.recovery.extend(recovery);
             all
         });
     }

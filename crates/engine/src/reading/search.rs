@@ -26,7 +26,8 @@ pub(super) fn search(facts: &Facts<'_>, found: &Found, depth: Depth) -> Result<A
     let ((), inspected) = both(add(facts, finding, said.into_iter(), &versions, &mut analysis), inspected)?;
     add(facts, finding, inspected.messages.iter(), &versions, &mut analysis)?;
     analysis.others.extend(inspected.candidates);
-    (analysis.measured, analysis.by_hand) = (inspected.evidence, inspected.by_hand);
+    (analysis.measured, analysis.by_hand, analysis.recovery) =
+        (inspected.evidence, inspected.by_hand, inspected.recovery);
     let own = analysis.own.rank.confidence;
     let judged: Vec<Candidate> = analysis.others.iter().filter(|it| is_quoted(it)).cloned().collect();
     analysis.others.retain(|candidate| adds_to_check(candidate, own, depth, &judged));

@@ -100,7 +100,7 @@ impl Inspection {
             ),
             Self::Clock => shell("echo clock $(date +%s)", &[]),
             Self::Kernel => shell(
-                r#"echo uptime $(cat /proc/uptime); dmesg | grep -E 'ceph|rbd|I/O error|oom-kill|Killed process' | tail -n 100"#,
+                r#"echo uptime $(cat /proc/uptime); dmesg | grep -q . && echo dmesg; dmesg | grep -E 'ceph|rbd|I/O error|oom-kill|Killed process' | tail -n 100"#,
                 &[],
             ),
         };

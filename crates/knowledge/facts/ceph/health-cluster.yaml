@@ -226,7 +226,7 @@ messages:
   cure: Free space at once on the node of the named mon, or enlarge its PVC. Do not delete anything under dataDirHostPath; container images, logs and core dumps are what usually fills the disk. The mon starts again when there is room.
   run:
   - {changes: 'crictl rmi --prune', on: '{node}', if: 'if container images fill the disk'}
-  - {reads: 'journalctl --vacuum-size=500M', on: '{node}', if: 'if the journal does'}
+  - {changes: 'journalctl --vacuum-size=500M', on: '{node}', if: 'if the journal does'}
   - {reads: 'du -xh -d 3 /var | sort -h | tail -20', on: '{node}'}
   seen: '[ERR] MON_DISK_CRIT: mon a is very low on available space'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
@@ -236,7 +236,7 @@ messages:
   cure: Free space on the node of the named mon; container images, logs and core dumps usually fill it. If the mon's store is itself large, bring all PGs to active+clean first, because the store shrinks only then.
   run:
   - {changes: 'crictl rmi --prune', on: '{node}', if: 'if container images fill the disk'}
-  - {reads: 'journalctl --vacuum-size=500M', on: '{node}', if: 'if the journal does'}
+  - {changes: 'journalctl --vacuum-size=500M', on: '{node}', if: 'if the journal does'}
   - {reads: 'du -xh -d 3 /var | sort -h | tail -20', on: '{node}'}
   seen: '[WRN] MON_DISK_LOW: mon a is low on available space'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst

@@ -161,7 +161,7 @@ messages:
   cure: Free space on the node (container images, logs, core dumps) or enlarge the PVC of the mon, then delete its pod. Do not delete anything in its directory.
   run:
   - {changes: 'crictl rmi --prune', on: '{node}', if: 'if container images fill the disk'}
-  - {reads: 'journalctl --vacuum-size=500M', on: '{node}', if: 'if the journal does'}
+  - {changes: 'journalctl --vacuum-size=500M', on: '{node}', if: 'if the journal does'}
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-mon,mon={mon}', if: 'when there is room'}
   - {reads: 'du -xh -d 3 /var | sort -h | tail -20', on: '{node}'}
   seen: 'rocksdb: IO error: No space left on device: While appending to file: /var/lib/ceph/mon/ceph-a/store.db/012345.log'
@@ -302,7 +302,7 @@ messages:
   cure: Free space on the node of this mon (container images, logs, core dumps), or enlarge its PVC. Do not delete anything under dataDirHostPath. The mon then starts automatically.
   run:
   - {changes: 'crictl rmi --prune', on: '{node}', if: 'if container images fill the disk'}
-  - {reads: 'journalctl --vacuum-size=500M', on: '{node}', if: 'if the journal does'}
+  - {changes: 'journalctl --vacuum-size=500M', on: '{node}', if: 'if the journal does'}
   - {reads: 'du -xh -d 3 /var | sort -h | tail -20', on: '{node}'}
   seen: 'error: monitor data filesystem reached concerning levels of available storage space (available: 5% 5.52GiB)'
   source: https://github.com/rook/rook/issues/2905

@@ -223,7 +223,7 @@ messages:
   means: 'the system disk of this node is full, so Kube-OVN cannot install its network plugin there'
   cure: Free up space on the system disk of the node, for example by removing unused images and old logs; leave /var/lib/rook as it is. kube-ovn-cni then starts automatically.
   run:
-  - {reads: 'journalctl --vacuum-size=500M', on: '{node}', if: 'if the old journal is not needed'}
+  - {changes: 'journalctl --vacuum-size=500M', on: '{node}', if: 'if the old journal is not needed'}
   - {changes: 'crictl rmi --prune', on: '{node}', if: 'if unused images can be pulled again'}
   - {reads: 'df -h /opt/cni/bin', on: '{node}'}
   seen: 'cp: error writing ''/opt/cni/bin/kube-ovn'': No space left on device'

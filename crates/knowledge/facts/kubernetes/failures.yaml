@@ -298,7 +298,7 @@ failures:
   cure: delete old logs and unused images on the node, but nothing under the cluster's dataDirHostPath
   run:
   - {changes: 'crictl rmi --prune', on: '{node}', if: 'if images can be pulled again'}
-  - {reads: 'journalctl --rotate && journalctl --vacuum-size=500M', on: '{node}', if: 'if the old journal is not needed'}
+  - {changes: 'journalctl --rotate && journalctl --vacuum-size=500M', on: '{node}', if: 'if the old journal is not needed'}
   - {reads: 'df -h /var/lib/kubelet /var/log', on: '{node}'}
   seen: DiskPressure
   source: https://kubernetes.io/docs/concepts/scheduling-eviction/node-pressure-eviction/

@@ -51,7 +51,7 @@ messages:
   cure: 'Free space there: remove unused images ("crictl rmi --prune") and old logs, or make the file system larger; "df -i" shows whether only the inodes ran out. Do not delete anything under /var/lib/rook.'
   run:
   - {changes: 'crictl rmi --prune', on: '{node}', if: 'if images can be pulled again'}
-  - {reads: 'journalctl --vacuum-size=500M', on: '{node}', if: 'if old logs fill the disk'}
+  - {changes: 'journalctl --vacuum-size=500M', on: '{node}', if: 'if old logs fill the disk'}
   - {reads: 'df -h /var/lib/kubelet; df -i /var/lib/kubelet', on: '{node}'}
   seen: 'failed to pull and unpack image "quay.io/ceph/ceph:v19.2.3": failed to extract layer sha256:1: mount callback failed on /var/lib/containerd/tmpmounts/containerd-mount2: write /var/lib/containerd/tmpmounts/containerd-mount2/usr/bin/ceph-osd: no space left on device: unknown'
   source: https://github.com/rancher/k3os/issues/55
@@ -269,7 +269,7 @@ messages:
   means: the disk with the container images is nearly full, and no unused images are left to delete
   cure: Free space on this disk by hand (logs, old files), or make it larger. Do not delete anything under /var/lib/rook.
   run:
-  - {reads: 'journalctl --vacuum-size=500M', on: '{node}', if: 'if old logs fill the disk'}
+  - {changes: 'journalctl --vacuum-size=500M', on: '{node}', if: 'if old logs fill the disk'}
   - {reads: 'du -xh -d 3 /var | sort -h | tail -20', on: '{node}'}
   seen: 'Failed to garbage collect required amount of images. Attempted to free 5000000000 bytes, but only found 0 bytes eligible to free.'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/images/image_gc_manager.go
@@ -358,7 +358,7 @@ messages:
   cure: Free space on the file system of /var/lib/kubelet and the container runtime, or make it larger. Do not delete anything under /var/lib/rook.
   run:
   - {changes: 'crictl rmi --prune', on: '{node}', if: 'if images can be pulled again'}
-  - {reads: 'journalctl --vacuum-size=500M', on: '{node}', if: 'if old logs fill the disk'}
+  - {changes: 'journalctl --vacuum-size=500M', on: '{node}', if: 'if old logs fill the disk'}
   - {reads: 'df -h /var/lib/kubelet; df -i /var/lib/kubelet', on: '{node}'}
   seen: 'kubelet has disk pressure'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/nodestatus/setters.go

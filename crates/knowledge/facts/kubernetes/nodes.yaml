@@ -513,7 +513,7 @@ messages:
   cure: 'Free space on the file system of /var/lib/kubelet: old images (crictl rmi --prune), logs in /var/log, files of dead programs. Note that /var/lib/rook with the monitor databases are often on the same disk: do not delete anything there. Waiting pods start automatically, or after they are deleted.'
   run:
   - {changes: 'crictl rmi --prune', on: '{node}', if: 'if images can be pulled again'}
-  - {reads: 'journalctl --vacuum-size=500M', on: '{node}', if: 'if old logs fill the disk'}
+  - {changes: 'journalctl --vacuum-size=500M', on: '{node}', if: 'if old logs fill the disk'}
   - {reads: 'df -h /var/lib/kubelet; df -i /var/lib/kubelet', on: '{node}'}
   seen: 'MountVolume.SetUp failed for volume "rook-config-override" : write /var/lib/kubelet/pods/1f2e/volumes/kubernetes.io~projected/rook-config-override/..2024_01_01/config: no space left on device'
   source: https://github.com/kubernetes/kubernetes/issues/65965

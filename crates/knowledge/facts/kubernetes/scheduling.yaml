@@ -418,7 +418,7 @@ messages:
   cure: Free space on the file system of /var/lib/kubelet and the container runtime, or make it larger. The taint clears a few minutes later. Do not delete anything under /var/lib/rook.
   run:
   - {changes: 'crictl rmi --prune', on: '{node}', if: 'if images can be pulled again'}
-  - {reads: 'journalctl --vacuum-size=500M', on: '{node}', if: 'if old logs fill the disk'}
+  - {changes: 'journalctl --vacuum-size=500M', on: '{node}', if: 'if old logs fill the disk'}
   - {reads: 'df -h /var/lib/kubelet; df -i /var/lib/kubelet', on: '{node}'}
   seen: '0/1 nodes are available: 1 node(s) had untolerated taint {node.kubernetes.io/disk-pressure: }.'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go

@@ -498,7 +498,7 @@ messages:
   means: the disk of this node with /var/lib/cni is full, so Multus cannot record the networks of new pods
   cure: 'Free space on the system disk of this node: old logs and unused images first. Leave /var/lib/rook and /var/lib/cni alone, since they hold data of running pods. Waiting pods start automatically.'
   run:
-  - {reads: 'journalctl --vacuum-size=500M', on: '{node}', if: 'if the old journal is not needed'}
+  - {changes: 'journalctl --vacuum-size=500M', on: '{node}', if: 'if the old journal is not needed'}
   - {changes: 'crictl rmi --prune', on: '{node}', if: 'if unused images can be pulled again'}
   - {reads: 'df -h /var/lib/cni; df -i /var/lib/cni', on: '{node}'}
   seen: 'error saving the delegates: saveDelegates: error in saving the delegates : saveScratchNetConf: failed to write container data in the path("/var/lib/cni/multus/3f0a"): open /var/lib/cni/multus/3f0a: no space left on device'

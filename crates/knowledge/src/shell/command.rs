@@ -58,6 +58,8 @@ pub struct Command {
     pub precondition: Option<String>,
     /// A hint on what to look for in its output, or a variant.
     pub note: Option<String>,
+    /// The file that it creates on the workstation, which the next step relies on.
+    pub backup: Option<String>,
     is_declared: bool,
 }
 
@@ -70,6 +72,7 @@ impl Command {
             runs_on: RunsOn::Workstation,
             precondition: None,
             note: None,
+            backup: None,
             is_declared: true,
         }
     }
@@ -107,6 +110,11 @@ impl Command {
     /// Sets the precondition.
     pub fn when(self, precondition: impl Into<String>) -> Self {
         Self { precondition: Some(precondition.into()), ..self }
+    }
+
+    /// Declares the backup that it writes.
+    pub fn backs_up_to(self, file: impl Into<String>) -> Self {
+        Self { backup: Some(file.into()), ..self }
     }
 
     /// Makes it the continuation of the command before it.

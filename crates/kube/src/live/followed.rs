@@ -24,6 +24,8 @@ use crate::facts::{Answer, Cluster, Cost, Fact, Reading, Source, Why, kinds};
 
 /// How old an answer of Ceph may be unless someone needs it newer.
 const CEPH: Duration = Duration::from_secs(15);
+/// The most for Events, which are the first sign of many faults.
+const EVENTS: Duration = Duration::from_secs(30);
 /// The same for what else cannot be watched.
 const OTHERS: Duration = Duration::from_secs(60);
 const SETTLED: Duration = Duration::from_secs(600);
@@ -61,6 +63,8 @@ struct Shared {
     lost: Mutex<BTreeMap<Fact, Timestamp>>,
     /// How old an answer of Ceph may be, in seconds.
     ceph: AtomicU64,
+    /// The reader of Events, and when it was created.
+    events: Mutex<Option<(Instant, Arc<Live>)>>,
 }
 
 /// The known state of one fact.
@@ -81,6 +85,7 @@ impl Followed {
             changes: Sender::new(0),
             lost: Mutex::default(),
             ceph: AtomicU64::new(CEPH.as_secs()),
+            events: Mutex::default(),
         };
         Self { shared: Arc::new(shared), known: Mutex::default(), tasks: Mutex::default() }
     }
@@ -156,6 +161,7 @@ impl Followed {
                 SETTLED
             }
             (Some(Ok(_)), Fact::Discovery) => CEPH,
+            (Some(Ok(_)), Fact::List { .. }) => self.shared.events_age(),
             (Some(Ok(_)), _) => OTHERS,
         };
         let is_due = asked.is_none_or(|at| at.elapsed() >= age);
@@ -214,11 +220,27 @@ impl Shared {
         Arc::clone(&lock(&self.live))
     }
 
+    /// How old Events may be: whoever needs Ceph's answers sooner needs them sooner too.
+    fn events_age(&self) -> Duration {
+        EVENTS.min(Duration::from_secs(self.ceph.load(Ordering::Relaxed)) * 3)
+    }
+
+    /// One reader for the lists that are due together, so that they share one request.
+    fn for_events(&self) -> Arc<Live> {
+        let mut events = lock(&self.events);
+        events.take_if(|(created, _)| created.elapsed() >= self.events_age() / 2);
+        Arc::clone(&events.get_or_insert_with(|| (Instant::now(), Arc::new(self.live().fresh()))).1)
+    }
+
     async fn read(&self, fact: &Fact) -> Result<Reading, Why> {
         let live = self.live();
         let Fact::Ceph { ns, command } = fact else {
-            // Discovery is cached per connection.
-            let live = if *fact == Fact::Discovery { Arc::new(live.reopened()) } else { live };
+            // A `Live` reads discovery and the Warning Events only once.
+            let live = match fact {
+                Fact::Discovery => Arc::new(live.reopened()),
+                Fact::List { .. } => self.for_events(),
+                _ => live,
+            };
             return live.fetch(fact).await;
         };
         let answer = live.ceph_answer(ns, command.words(), command.needs_mgr(), false).await;

@@ -14,11 +14,12 @@ pub(crate) fn plugin(cluster: &Cluster, words: &str) -> String {
 /// Backs up the store of the surviving monitor, and makes it the only one. Rook then adds new monitors.
 pub(crate) fn restore_quorum(cluster: &Cluster, survivor: &str, precondition: &str) -> [Command; 2] {
     let ns = &cluster.ns;
+    let file = format!("mon-{survivor}.tar.gz");
     let backup = format!(
-        "(umask 077; kubectl -n {ns} exec deploy/rook-ceph-mon-{survivor} -c mon -- tar -C /var/lib/ceph/mon -cz ceph-{survivor} > mon-{survivor}.tar.gz)"
+        "(umask 077; kubectl -n {ns} exec deploy/rook-ceph-mon-{survivor} -c mon -- tar -C /var/lib/ceph/mon -cz ceph-{survivor} > {file})"
     );
     [
-        Command::changes(backup).when(precondition).note("the backup contains all keys"),
+        Command::changes(backup).backs_up_to(file).when(precondition).note("the backup contains all keys"),
         Command::destroys(plugin(cluster, &format!("mons restore-quorum {survivor}")))
             .after_that()
             .note("it needs the toolbox"),
@@ -88,8 +89,10 @@ fn purge(cluster: &Cluster, osds: &[i64]) -> Command {
 /// Backs up a resource that is being deleted, and creates it again without touching what it owns.
 pub(crate) fn restore_deleted(cluster: &Cluster, kind: &str, name: &str, precondition: &str) -> [Command; 2] {
     let kind = kind.to_lowercase();
+    let file = format!("{kind}-{name}.yaml");
     [
-        Command::changes(format!("kubectl -n {} get {kind} {name} -o yaml > {kind}-{name}.yaml", cluster.ns))
+        Command::changes(format!("kubectl -n {} get {kind} {name} -o yaml > {file}", cluster.ns))
+            .backs_up_to(file)
             .when(precondition),
         Command::disrupts(plugin(cluster, &format!("restore-deleted {kind}s {name}"))).after_that(),
     ]

@@ -202,7 +202,7 @@ fn held<'s>(row: &NodeRow, pending: &[Pending<'s>]) -> Vec<Pending<'s>> {
     pending.iter().filter(|(_, pod)| fits(pod)).copied().collect()
 }
 
-pub(super) fn is_out_of_service(node: &Node) -> bool {
+pub(crate) fn is_out_of_service(node: &Node) -> bool {
     node.spec.taints.iter().any(|taint| taint.key == OUT_OF_SERVICE)
 }
 

@@ -6,9 +6,8 @@ use super::{daemon_of, rook_pods, unplaced};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::common::pods::bound_to;
-use crate::checks::common::recovery::{are_down_osds_redundant, remove_node};
 use crate::facts::tables::NodeRow;
-use crate::facts::{Facts, Gap, both, optional};
+use crate::facts::{Facts, Gap, both};
 use crate::objects::kube::{Condition, Node, condition};
 use crate::products::kubernetes::NEEDS_CGROUP_V2;
 use crate::products::version::minor;
@@ -38,7 +37,7 @@ check! {
     /// Kubernetes: Architecture, Nodes, "Node status"; Rook:
     /// Storage-Configuration/Block-Storage-RBD/block-storage, on the loss of a node; Troubleshooting/disaster-recovery, "Restoring Mon Quorum".
     "NODE001" "node-not-ready" Node,
-    needs: [Discovery, CephClusters, CephStatus, Nodes, MonPods, MgrPods, OsdPods, PreparePods, MdsPods, RgwPods, GatewayPods, CsiPods, Objects],
+    needs: [Discovery, Nodes, MonPods, MgrPods, OsdPods, PreparePods, MdsPods, RgwPods, GatewayPods, CsiPods, Objects],
     breaks: NodeUp,
 }
 
@@ -57,19 +56,14 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         let bound = waiting.seen.iter().filter(|(_, pod)| bound_to(pod) == Some(host)).map(|(row, _)| *row);
         let pods = pods.rows.iter().copied().filter(|pod| pod.node == row.name).chain(bound);
         let is_fenced = node.is_some_and(is_out_of_service);
-        let mut finding = finding(row, ready, is_fenced, pods.filter_map(daemon_of).collect());
-        if is_fenced && finding.severity == Severity::Critical && are_down_osds_redundant(facts)? {
-            let osds: Vec<i64> = finding.at.iter().filter_map(|place| place.as_daemon("osd")?.parse().ok()).collect();
-            let removal = optional(remove_node(facts, &row.name, host, &osds))?;
-            finding.remedy = finding.remedy.steps(removal.unwrap_or_default());
-        }
+        let finding = finding(row, ready, is_fenced, pods.filter_map(daemon_of).collect());
         // Someone marked it as powered off, and it hosted nothing.
         let is_known = is_fenced && finding.severity == Severity::Warning;
         let finding = if is_known { Finding { severity: Severity::Info, ..finding } } else { finding };
-        if may_need_cgroup_v2(row, facts.nodes()?) { Ok(with_cgroups(finding, row)) } else { Ok(finding) }
+        Ok(if may_need_cgroup_v2(row, facts.nodes()?) { with_cgroups(finding, row) } else { finding })
     });
-    let findings: Result<Vec<Finding>, Gap> = findings.collect();
-    Ok(Answered::judged(findings?).blind(waiting.blind).blind(objects.blind))
+    let findings = findings.collect::<Result<Vec<Finding>, Gap>>()?;
+    Ok(Answered::judged(findings).blind(waiting.blind).blind(objects.blind))
 }
 
 /// Whether the other kubelets were upgraded past the release that refuses cgroup v1, and this node's, which last reported

@@ -17,8 +17,8 @@ use crate::state::State;
 
 check! {
     /// # What it looks at
-    /// A CephCluster that has had a deletionTimestamp for ten minutes, with its DeletionIsBlocked condition and its
-    /// finalizers; and pools, filesystems and object stores that are being deleted while the operator's events report
+    /// A CephCluster that has had a deletionTimestamp for ten minutes, or for one if it has the condition
+    /// DeletionIsBlocked, with its finalizers; and pools, filesystems and object stores that are being deleted while the operator's events report
     /// that they `will not be deleted until all dependents are removed`. Also an object that the operator reports it
     /// cannot delete, with its finalizer and what has to remove it: the Kubernetes garbage collector, for example,
     /// stalls while any one kind cannot be listed. And whether the CephCluster CRD itself is being deleted.

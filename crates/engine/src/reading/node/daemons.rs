@@ -123,9 +123,11 @@ pub(super) fn killed(node: &Node<'_, '_>) -> Result<Inspected, Gap> {
     let Some((pod, container)) = pods.seen.iter().find_map(|(_, pod)| Some((*pod, victim(pod)?))) else {
         return Ok(Inspected::default());
     };
+    let mut has_log = false;
     let read = node.read(
         |access| access.is_privileged().then_some(Inspection::Kernel),
         |output, _| {
+            has_log = output.has_kernel_log;
             // The systemd cgroup driver writes the UID with underscores.
             let is_about =
                 |line: &&String| line.contains("oom-kill") && line.replace('_', "-").contains(&pod.metadata.uid);
@@ -141,12 +143,13 @@ pub(super) fn killed(node: &Node<'_, '_>) -> Result<Inspected, Gap> {
             proved("killed-by-oom-killer", cause, remedy, node.evidence("dmesg", line))
         },
     )?;
-    let candidates =
-        if read.candidates.is_empty() { at_limit(pod, &container).into_iter().collect() } else { read.candidates };
-    Ok(Inspected { candidates, ..read })
+    if has_log || node.messages("probe failed").next().is_some() {
+        return Ok(read);
+    }
+    Ok(Inspected { candidates: at_limit(pod, &container).into_iter().collect(), ..read })
 }
 
-/// Without the kernel's word. Only a failed liveness probe would make the kubelet kill it.
+/// Where the kernel's log cannot be read. Only a failed probe would make the kubelet kill it.
 fn at_limit(pod: &Pod, name: &str) -> Option<Candidate> {
     let (container, status) = pod.containers().find(|(container, _)| container.name == name)?;
     let is_repeated = status.is_some_and(|it| it.restart_count > 0 && it.state.running.is_none());

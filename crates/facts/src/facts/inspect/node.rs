@@ -22,6 +22,8 @@ pub struct NodeOutput {
     pub modules: BTreeSet<String>,
     pub clients: Vec<Client>,
     pub kernel: Vec<String>,
+    /// Whether the kernel's log could be read; otherwise a missing message proves nothing.
+    pub has_kernel_log: bool,
     /// Socket inodes by listening port.
     ports: BTreeMap<u16, u64>,
     /// Processes by socket inode.
@@ -120,6 +122,7 @@ impl NodeOutput {
                 let (inodes, free_inodes) = (number(inodes)?, number(free)?);
                 self.space = Some(Space { total: bytes(total)?, available: bytes(available)?, inodes, free_inodes });
             }
+            ["dmesg"] => self.has_kernel_log = true,
             ["listed"] => self.cni_configuration = Some(Vec::new()),
             ["conf", name, mentions] => self.cni_configuration.as_mut()?.push((name.into(), number(mentions)? > 0)),
             ["bin", name] => drop(self.cni_binaries.insert(name.into())),

@@ -4,7 +4,7 @@ use crate::check::Remedy;
 use crate::checks::common::recovery::{restore_quorum, resynchronize_mon};
 use crate::checks::mon::support::exits::Failed;
 use crate::checks::mon::{Quorum, majority, mons, quorum};
-use crate::facts::{Cluster, Facts, Gap};
+use crate::facts::{Cluster, Facts, Gap, Why};
 use crate::say;
 use crate::shell::Command;
 
@@ -24,6 +24,12 @@ pub(crate) fn remedy(facts: &Facts<'_>, Failed { mon, pod }: &Failed<'_>) -> Res
             Some(Remedy::proved(summary).steps(copy.into_iter().flatten()).step(fail_over(&cluster.ns, mon.id)))
         }
         Quorum::Lost(lost) => lost.answered.first().map(|survivor| from_survivor(cluster, &survivor.name)),
+        // Ceph was never asked.
+        Quorum::Open(gaps)
+            if gaps.iter().all(|gap| matches!(gap.why, Why::Forbidden(_) | Why::NotCaptured | Why::NotOffered(_))) =>
+        {
+            None
+        }
         // The pods show it too, if a busy survivor does not respond in time.
         Quorum::Open(_) => {
             let all = mons(facts)?;

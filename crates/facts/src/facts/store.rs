@@ -1,0 +1,68 @@
+//! The answers of one run.
+
+use std::any::Any;
+use std::collections::BTreeMap;
+
+use super::bundle::Bundle;
+use super::{Fact, Reading, Why, parallel, read};
+
+type Parsed = Box<dyn Any + Send + Sync>;
+
+/// Every answer of this run, parsed once when it arrived.
+#[derive(Default)]
+pub struct Store {
+    pub(super) known: BTreeMap<Fact, Result<Parsed, Why>>,
+    pub(super) flaws: BTreeMap<Fact, Vec<Why>>,
+}
+
+/// An answer that is parsed, and what is wrong with it.
+struct Known {
+    answer: Result<Parsed, Why>,
+    flaws: Vec<Why>,
+}
+
+impl Known {
+    fn of(fact: &Fact, answer: Result<Reading, Why>) -> Self {
+        match answer {
+            Ok(Reading { answer, flaws }) => Self { answer: read::parse(fact, answer).map_err(Why::Malformed), flaws },
+            Err(why) => Self { answer: Err(why), flaws: Vec::new() },
+        }
+    }
+}
+
+impl Store {
+    /// Keeps what a source answered; a second answer to the same fact is ignored.
+    pub fn put(&mut self, fact: Fact, answer: Result<Reading, Why>) {
+        let known = Known::of(&fact, answer);
+        self.keep(fact, known);
+    }
+
+    /// Keeps all that a bundle answers, read by all processors at once.
+    pub fn put_recorded(&mut self, bundle: &Bundle, facts: Vec<Fact>) {
+        let known = parallel::each(&facts, |fact| Known::of(fact, bundle.answer(fact)));
+        facts.into_iter().zip(known).for_each(|(fact, known)| self.keep(fact, known));
+    }
+
+    fn keep(&mut self, fact: Fact, Known { answer, flaws }: Known) {
+        if !flaws.is_empty() {
+            self.flaws.insert(fact.clone(), flaws);
+        }
+        self.known.entry(fact).or_insert(answer);
+    }
+
+    pub fn knows(&self, fact: &Fact) -> bool {
+        self.known.contains_key(fact)
+    }
+
+    /// Reason a requested fact is unknown, if it is.
+    pub fn why(&self, fact: &Fact) -> Option<&Why> {
+        self.known.get(fact).and_then(|answer| answer.as_ref().err())
+    }
+
+    pub(super) fn get<T: 'static>(&self, fact: &Fact) -> Option<Result<&T, Why>> {
+        Some(match self.known.get(fact)? {
+            Ok(parsed) => parsed.downcast_ref().ok_or_else(|| Why::Malformed("asked for as another type".into())),
+            Err(why) => Err(why.clone()),
+        })
+    }
+}
