@@ -30,6 +30,8 @@ pub(crate) enum Operation {
     Restart(Target),
     /// Creates a ServiceAccount, RoleBinding or ClusterRoleBinding.
     Create(Target, Value),
+    /// Deletes a StorageClass, whose parameters are immutable, and creates it again with this merge patch.
+    Recreate(Target, Value),
     Ceph(CephChange),
 }
 
@@ -72,6 +74,9 @@ pub(crate) fn parse(line: &str, fill: &dyn Fn(&str) -> String) -> Option<Vec<Ope
     }
     let words: Vec<String> = shlex::split(line)?.iter().map(|word| fill(word)).collect();
     let words: Vec<&str> = words.iter().map(String::as_str).collect();
+    if let Some(operation) = kubectl::recreate(&words) {
+        return Some(vec![operation]);
+    }
     if words.iter().any(|word| ["|", "||", ">", ">>", "<", "&"].contains(word) || word.ends_with(';')) {
         return None;
     }
@@ -123,6 +128,8 @@ mod tests {
             "ceph! osd ok-to-stop 1 && kubectl -n a delete pod rook-ceph-osd-1-abc",
             "kubectl -n a create serviceaccount rook-ceph-osd",
             r#"kubectl -n a patch resourcequota q --type merge -p '{"spec":{"hard":{"pods":"50"}}}'"#,
+            r#"kubectl patch storageclass c --type merge -p '{"parameters":{"pool":"p"}}' --dry-run=client -o yaml | kubectl replace --force -f -"#,
+            "ceph! fs subvolumegroup create shared csi",
             "ceph! osd set-full-ratio 0.95",
             "ceph! config rm osd osd_max_backfills",
         ] {
@@ -134,6 +141,8 @@ mod tests {
     fn anything_else_is_left_to_a_person() {
         for line in [
             "kubectl -n a delete pvc data",
+            r#"kubectl patch storageclass c --type merge -p '{"reclaimPolicy":"Delete"}' --dry-run=client -o yaml | kubectl replace --force -f -"#,
+            r#"kubectl patch pv c --type merge -p '{"parameters":{"pool":"p"}}' --dry-run=client -o yaml | kubectl replace --force -f -"#,
             "kubectl -n a create serviceaccount admin",
             "kubectl -n a delete pod rook-ceph-osd-1-abc --force",
             "kubectl -n a delete pod csi-rbdplugin-x7k2p",

@@ -57,6 +57,10 @@ pub(crate) enum CephChange {
         value: Option<String>,
     },
     MarkIn(i64),
+    CreateSubvolumeGroup {
+        filesystem: String,
+        name: String,
+    },
     /// Makes a standby mgr active, or restarts the only one.
     FailMgr,
 }
@@ -91,6 +95,9 @@ pub(super) fn parse(words: &[&str]) -> Option<CephChange> {
         }
         ["config", "rm", section, name] if is_free(name) => {
             CephChange::Config { section: section.into(), name: name.into(), value: None }
+        }
+        ["fs", "subvolumegroup", "create", filesystem, name] => {
+            CephChange::CreateSubvolumeGroup { filesystem: filesystem.into(), name: name.into() }
         }
         ["mgr", "fail"] => CephChange::FailMgr,
         _ => return None,

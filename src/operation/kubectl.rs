@@ -115,6 +115,18 @@ pub(super) fn parse(words: &[&str]) -> Option<Operation> {
     (arguments.words.is_empty() && arguments.flags.is_empty()).then_some(operation)
 }
 
+/// The one pipeline that is understood: it gives a StorageClass other parameters. Existing volumes keep theirs.
+pub(super) fn recreate(words: &[&str]) -> Option<Operation> {
+    const REPLACE: [&str; 9] = ["--dry-run=client", "-o", "yaml", "|", "kubectl", "replace", "--force", "-f", "-"];
+    let ["kubectl", "patch", "storageclass", name, "--type", "merge", "-p", patch] = words.strip_suffix(&REPLACE)?
+    else {
+        return None;
+    };
+    let patch: Map<String, Value> = serde_json::from_str(patch).ok()?;
+    let target = Target { kind: kinds::STORAGE_CLASS, ns: String::new(), name: (*name).to_owned() };
+    (kinds::is_name(name) && patch.keys().eq(["parameters"])).then(|| Operation::Recreate(target, patch.into()))
+}
+
 fn is_restartable(target: &Target) -> bool {
     RESTARTABLE.iter().any(|prefix| target.name.starts_with(prefix)) && !target.name.contains("csi.ceph.com")
 }

@@ -88,15 +88,16 @@ pub(crate) enum Resolved {
 /// The steps of a finding's remedy that change something. None is typed if the cause is not established.
 pub(crate) fn steps(placed: &Placed) -> Vec<RemedyStep> {
     let (finding, remedy) = (&placed.finding, &placed.finding.remedy);
-    let is_allowed = remedy.fix == FixKind::Guided
-        && !remedy.is_open
-        && finding.explanation.confidence > Confidence::Low
-        && (!OWN_GUARDS.contains(&placed.check.code) || finding.has_reason);
+    let is_allowed =
+        remedy.fix == FixKind::Guided && !remedy.is_open && finding.explanation.confidence > Confidence::Low;
+    let has_own_guards = OWN_GUARDS.contains(&placed.check.code) && !finding.has_reason;
+    // No plan of a check guards a StorageClass.
+    let is_unguarded = |all: &[Operation]| !has_own_guards || matches!(all, [Operation::Recreate(..)]);
     let step = |(at, command): (usize, &Command)| {
         let is_safe =
             command.is_declared() && command.runs_on == RunsOn::Workstation && command.effect < Effect::Destroys;
         let operations = parse(&command.text, &|word| fill(word, |name| Some(example(name).to_owned())));
-        let kind = match operations.filter(|_| is_allowed && is_safe) {
+        let kind = match operations.filter(|all| is_allowed && is_safe && is_unguarded(all)) {
             Some(operations) => Kind::Typed { ends_maintenance: operations.iter().any(Operation::ends_maintenance) },
             None => Kind::Manual,
         };

@@ -9,6 +9,7 @@ use super::{About, Answer, Reason, Step};
 use crate::check::{Check, ObjectRef, Text};
 use crate::checks::ceph::{insecure_auth, mgr_down, pgs_damaged, pgs_degraded, pgs_unavailable};
 use crate::checks::common::operator::operator;
+use crate::checks::csi::ceph_classes;
 use crate::checks::img::toolbox_stale::toolbox;
 use crate::checks::img::{known_bad_version, running, upgrade_blocked};
 use crate::checks::mon::{all_mons_down, mon_out_of_quorum, quorum_lost};
@@ -22,7 +23,7 @@ use crate::facts::overlay::{Kept, Overlay};
 use crate::facts::{Facts, Gap, Select, Source, kinds};
 use crate::lang::listed;
 use crate::objects::ceph_csi::Driver;
-use crate::objects::kube::DaemonSet;
+use crate::objects::kube::{DaemonSet, StorageClass};
 use crate::objects::rook::CephCluster;
 use crate::products::ceph::{MAJORS_AT_ONCE, switches_module_off};
 use crate::products::rook::{MOVES, WITHOUT_HOLDERS, first_to_run, is_holder, must_be_newest};
@@ -134,7 +135,9 @@ fn way(facts: &Facts<'_>, aim: &Aim) -> Result<Answer, Gap> {
         Some(read) => asking.ask(read),
     };
     let daemon_sets = if aim.rook.is_some() { asking.ask(facts.daemon_sets()) } else { Ok(&[][..]) };
+    let classes = if aim.rook.is_some() { asking.ask(ceph_classes(facts)).ok() } else { None };
     asking.end()?;
+    answer.notes.extend(classes.and_then(|classes| mounted_in_plugin(classes.into_values())));
     let (Ok(object), Ok(Some(operator))) = read else {
         answer.blind.push(say!("the operator was not seen, so the Rook version is unknown"));
         return Ok(answer);
@@ -221,6 +224,19 @@ fn way(facts: &Facts<'_>, aim: &Aim) -> Result<Answer, Gap> {
         ));
     }
     Ok(answer)
+}
+
+/// A Rook upgrade replaces the CSI node plugins, and with them the processes that serve such mounts.
+fn mounted_in_plugin<'c>(classes: impl Iterator<Item = &'c StorageClass>) -> Option<Text> {
+    let is_in_plugin =
+        |class: &&StorageClass| class.parameters.get("mounter").is_some_and(|it| it == "fuse" || it == "rbd-nbd");
+    let names: Vec<&str> = classes.filter(is_in_plugin).map(|class| class.metadata.name.as_str()).collect();
+    (!names.is_empty()).then(|| {
+        say!(
+            "volumes of StorageClass {} are mounted with ceph-fuse or rbd-nbd, and stop working when the upgrade replaces the CSI plugin pods: restart the pods that use them afterwards",
+            listed(names)
+        )
+    })
 }
 
 fn dotted(version: Minor) -> String {

@@ -130,7 +130,7 @@ impl Stage {
         Self {
             waits_for: pods.iter().map(|pod| named(pod)).collect(),
             since: pods.iter().filter_map(|pod| since(facts, pod)).min(),
-            fails: pods.iter().any(|pod| fails(&pod.status)),
+            fails: pods.iter().any(|pod| fails(&pod.status) && !is_leaving(pod)),
             ..self
         }
     }
@@ -161,6 +161,14 @@ fn short(pod: &PodRow) -> String {
 fn fails(status: &str) -> bool {
     let status = status.rsplit(':').next().unwrap_or(status);
     status.ends_with("BackOff") || status.ends_with("Error") || status.starts_with("Err") || status == "OOMKilled"
+}
+
+/// A deleted pod shows the exit status of its containers in its last seconds; one that stays would restart them.
+fn is_leaving(pod: &PodRow) -> bool {
+    pod.status == "Error"
+        && pod.restarts == 0
+        && !pod.name.contains("-prepare-")
+        && !pod.name.contains("-detect-version")
 }
 
 /// When a pod became unhealthy, judging by its row.

@@ -11,6 +11,7 @@ mod onset;
 mod operator_log;
 mod permissions;
 mod quorum;
+mod restarts;
 mod retries;
 
 use std::collections::BTreeSet;
@@ -18,7 +19,7 @@ use std::collections::BTreeSet;
 use jiff::{SignedDuration, Timestamp};
 
 use crate::check::{Activity, Answered, Check, Evidence, Finding, FixKind, Remedy, Severity, Source};
-use crate::facts::{Facts, Gap};
+use crate::facts::{Facts, Gap, optional};
 use crate::say;
 
 pub(crate) use daemons::of_crashes;
@@ -55,7 +56,10 @@ fn of_finding(facts: &Facts<'_>, check: &Check, finding: &Finding) -> Result<Act
     if finding.activity != Activity::Current || finding.severity == Severity::Info {
         return Ok(finding.activity);
     }
-    if daemons::are_back(facts, finding.denies.unwrap_or(check.state), finding)? {
+    let state = finding.denies.unwrap_or(check.state);
+    if daemons::are_back(facts, state, finding)?
+        || optional(restarts::are_under_way(facts, state, finding))? == Some(true)
+    {
         return Ok(Activity::Recovering);
     }
     // Evidence without a time is the state that was just read.

@@ -75,6 +75,11 @@ pub(super) fn steps(facts: &Facts<'_>, change: &CephChange) -> Steps {
         CephChange::MarkIn(osd) => {
             (words(&["osd", "in", &osd.to_string()]), Some(words(&["osd", "out", &osd.to_string()])))
         }
+        // It has no inverse: the group holds volumes as soon as it exists.
+        CephChange::CreateSubvolumeGroup { filesystem, name } => {
+            guards.push(Condition::MgrActive);
+            (words(&["fs", "subvolumegroup", "create", filesystem, name]), None)
+        }
         CephChange::FailMgr => (words(&["mgr", "fail"]), None),
     };
     if inverse.as_ref() == Some(&command) {

@@ -33,6 +33,7 @@ pub(crate) fn plan(facts: &Facts<'_>, finding: &Finding, operations: &[(Command,
             Operation::Edit(target, edit) => edited(facts, target, edit, &mut plan)?,
             Operation::Restart(target) => restarted(facts, target)?,
             Operation::Create(target, object) => created(facts, target, object)?,
+            Operation::Recreate(target, patch) => recreated(facts, target, patch)?,
             Operation::Ceph(change) => of_ceph_change::steps(facts, change)?,
         };
         match steps {
@@ -165,6 +166,28 @@ fn created(facts: &Facts<'_>, target: &Target, object: &Value) -> Steps {
     whole["metadata"]["annotations"] = json!({CREATED: "true"});
     let object = Object::new(target.kind, &target.ns, &target.name, "");
     Ok(Ok(vec![Step::new(say!("create {}", object), Act::Create { object, whole })]))
+}
+
+fn recreated(facts: &Facts<'_>, target: &Target, patch: &Value) -> Steps {
+    let Some(read) = facts.whole(target.kind, &target.ns, &target.name)? else { return missing(target) };
+    let mut whole = read.clone();
+    json_patch::merge(&mut whole, patch);
+    if whole == *read {
+        return Ok(Ok(Vec::new()));
+    }
+    let metadata = json!({
+        "annotations": {CREATED: "true"},
+        "uid": null, "resourceVersion": null, "creationTimestamp": null, "managedFields": null,
+    });
+    json_patch::merge(&mut whole["metadata"], &metadata);
+    let (old, new) = (Object::of(target.kind, read), Object::new(target.kind, &target.ns, &target.name, ""));
+    Ok(Ok(vec![
+        Step::new(
+            say!("delete {} {}", target.kind.kind, target.name),
+            Act::Delete { object: old, saved: Some(read.clone()) },
+        ),
+        Step::new(say!("create {}", new), Act::Create { object: new, whole }),
+    ]))
 }
 
 #[cfg(test)]

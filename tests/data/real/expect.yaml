@@ -45,3 +45,4 @@ healthy-with-volumes: {truth: 'Healthy, after several CSI faults. A pod writes t
 csi-too-old: {truth: 'This ceph-csi wants adminID, which Rook no longer writes.', roots: [CSI008], says: [adminID], remedy: too old}
 csi-wrong-pool: {truth: 'The StorageClass names a pool that does not exist. An earlier PVC of the same name failed for a wrong Secret.', roots: [CSI016], says: [replica-pool], never: [provisoner]}
 csi-plugin-restarted: {truth: The CephFS node plugin was restarted under a FUSE mount., roots: [CSI024], confidence: high}
+mgr-own-image: {truth: 'The mgr was given another image, without the label do-not-reconcile.', roots: [IMG003], confidence: high, remedy: restart the operator, never: [remove the label]}

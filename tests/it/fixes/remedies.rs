@@ -69,3 +69,14 @@ fn a_cause_behind_a_finding_replaces_the_plan_of_its_check() {
     let ran = Fixture::of("NET016-node-lacks-the-configuration").run("fix NET016 --dry-run");
     assert!(ran.says("1. delete pod kube-multus-ds-x2mrj") && ran.says("3. evict pod rook-ceph-mgr-a-"), "{ran:?}");
 }
+
+#[test]
+fn a_storage_class_is_recreated_and_restored() {
+    let fixture = Fixture::of("CSI016-backend-missing");
+    let pool = || fixture.double.object("", "storageclasses", "block-misspelt").unwrap()["parameters"]["pool"].clone();
+    let ran = fixture.run("fix CSI016/StorageClass/block-misspelt#replicpool --yes --set choice=1 -o json");
+    assert_eq!((&ran.json()["ended"], pool()), (&"verified".into(), "replicapool".into()), "{ran:?}");
+    let history = fixture.run("fix history -o json").json();
+    let undone = fixture.run(&format!("fix undo {} --yes", history["items"][0]["id"].as_str().unwrap()));
+    assert_eq!((undone.code, pool()), (Some(0), "replicpool".into()), "{undone:?}");
+}

@@ -316,6 +316,9 @@ fn of_csi_operator(facts: &Facts<'_>) -> Result<Vec<Observation>, Gap> {
     gather(rows.take(PODS).map(|row| {
         let log = facts.log(&row.ns, &row.name, "manager")?;
         let faults = lately(log).filter(|line| line.text.starts_with('E') || line.text.contains("ERROR"));
+        // Its log is quiet, so its last lines can be old. A failed reconcile is retried within this time.
+        let is_repeated = |at| facts.now().duration_since(at) <= SignedDuration::from_mins(20);
+        let faults = faults.filter(|line| !row.is_well() || line.at.is_some_and(is_repeated));
         Ok(faults.map(|line| Observation::of(&Evidence::log(&row.ns, &row.name, "manager", line))).collect())
     }))
 }

@@ -12,3 +12,4 @@ normal:
 - 'systemd-run output: System has not been booted with systemd'
 - 'did not load config file, using default settings'
 - 'rbd: failed to set udev buffer size'
+- 'in the operator deployed namespace {key} "WATCH_NAMESPACE must be set'

@@ -5,7 +5,8 @@ use serde_json::Value;
 use super::{Other, image_of, others};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
-use crate::facts::{Facts, Gap, both, kinds};
+use crate::checks::common::operator::{self, DO_NOT_RECONCILE};
+use crate::facts::{Cluster, Facts, Gap, both, kinds};
 use crate::objects::kube::{Deployment, ManagedFields};
 use crate::objects::rook::CephCluster;
 use crate::say;
@@ -48,8 +49,10 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let others = rarest_first(others(rows, object));
     let each = facts.each(others, |facts, other| facts.object::<Deployment>(&cluster.ns, other.deployment))?;
     let edited = each.seen.iter().filter_map(|(other, deployment)| {
-        let by = editor((*deployment)?, other.kind)?;
-        Some(finding(object, other, by))
+        let deployment = (*deployment)?;
+        let is_skipped = deployment.metadata.labels.contains_key(DO_NOT_RECONCILE);
+        let remedy = remedy(cluster, other.deployment, &object.spec.ceph_version.image, is_skipped);
+        Some(finding(object, other, editor(deployment, other.kind)?, remedy))
     });
     let dropped = dropped(object).map(|fields| pruned(object, &fields));
     Ok(Answered::judged(edited.chain(dropped).collect()).blind(each.blind))
@@ -72,7 +75,7 @@ fn editor<'d>(deployment: &'d Deployment, container: &str) -> Option<&'d Managed
     deployment.metadata.written_by(&path).filter(|entry| !entry.manager.starts_with("rook"))
 }
 
-fn finding(cluster: &CephCluster, other: &Other<'_>, by: &ManagedFields) -> Finding {
+fn finding(cluster: &CephCluster, other: &Other<'_>, by: &ManagedFields, remedy: Remedy) -> Finding {
     let ns = &cluster.metadata.namespace;
     let wanted = &cluster.spec.ceph_version.image;
     let object = ObjectRef::new(kinds::DEPLOYMENT, ns, other.deployment);
@@ -84,18 +87,28 @@ fn finding(cluster: &CephCluster, other: &Other<'_>, by: &ManagedFields) -> Find
         by.manager,
         wanted
     );
-    let remedy = Remedy::proved(say!(
-        "find out what it was for and whether {} includes that; then remove the label: the operator restores the cluster's image",
-        wanted
-    ))
-    .step(Command::changes(format!(
-        "kubectl -n {ns} label deployment {} ceph.rook.io/do-not-reconcile-",
-        other.deployment
-    )));
     let excerpt = format!("{} by {} ({})", other.image, by.manager, by.operation);
     let has = Evidence::field(&object, format!("image of {}", other.kind), excerpt).at(by.time);
     let seen = [has, image_of(cluster)];
     Finding::warning(object, summary, remedy).at([Place::daemon(other.kind, other.id)]).since(by.time).evidence(seen)
+}
+
+/// The operator does not watch the image of a Deployment: it restores it when it reconciles the cluster.
+fn remedy(cluster: &Cluster, deployment: &str, wanted: &str, is_skipped: bool) -> Remedy {
+    let restart = operator::restart(&cluster.operator_ns);
+    if !is_skipped {
+        return Remedy::proved(say!(
+            "find out what it was for and whether {} includes that; then restart the operator, which restores the cluster's image",
+            wanted
+        ))
+        .step(restart);
+    }
+    Remedy::proved(say!(
+        "find out what it was for and whether {} includes that; then remove the label: the operator restores the cluster's image",
+        wanted
+    ))
+    .step(Command::changes(format!("kubectl -n {} label deployment {deployment} {DO_NOT_RECONCILE}-", cluster.ns)))
+    .step(restart)
 }
 
 /// Fields about images in what was applied that Rook does not know.

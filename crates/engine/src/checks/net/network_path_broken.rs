@@ -106,29 +106,35 @@ fn missing_route(facts: &Facts<'_>, fault: &Fault<'_, '_>, endpoints: &[Endpoint
     let is_routed = |it: &&Failure<'_, '_>| it.mechanism == Mechanism::Unreachable && it.to.network.is_none();
     for Failure { from, to, .. } in fault.failures.iter().filter(is_routed) {
         let (Some(here), Some(there)) = both(links(facts, from.node), links(facts, to.node))? else { continue };
-        let covers = |node: &NodeOutput, to: &Endpoint<'_>| {
-            node.routes.iter().any(|it| it.prefix_len() > 0 && it.contains(&to.address.ip()))
+        let route = |node: &NodeOutput, to: &Endpoint<'_>| {
+            node.routes.iter().copied().find(|it| it.prefix_len() > 0 && it.contains(&to.address.ip()))
         };
         let mut back = endpoints.iter().filter(|it| it.node == from.node && it.network.is_none());
-        if here.routes.is_empty() || covers(here, to) || !back.any(|it| covers(there, it)) {
+        if here.routes.is_empty() || route(here, to).is_some() || !back.any(|it| route(there, it).is_some()) {
             continue;
         }
         let summary = say!("{} has no route to the pods on {}, on {}", from.node, to.node, say!("the pod network"));
         let object = ObjectRef::node(from.node);
         let evidence =
             Evidence::field(&object, "/proc/net/route", format!("no route to {} but the default", to.address.ip()));
-        let remedy = restore_route(from.node, to).steps(static_route(facts, from.node, to)?);
+        let remedy = restore_route(from.node, to).steps(static_route(facts, from.node, to, route(there, to))?);
         return Ok(Some(Finding::critical(object, summary, remedy).evidence([evidence])));
     }
     Ok(None)
 }
 
-/// The command that routes the pods of the other node through its address.
-fn static_route(facts: &Facts<'_>, node: &str, to: &Endpoint<'_>) -> Result<Option<Command>, Gap> {
+/// The command that routes the pods of the other node through its address. `local` is that node's own route to them.
+fn static_route(
+    facts: &Facts<'_>,
+    node: &str,
+    to: &Endpoint<'_>,
+    local: Option<IpNet>,
+) -> Result<Option<Command>, Gap> {
     let (other, rows) = both(optional(facts.object::<Node>("", to.node)), facts.nodes())?;
     let ranges =
         other.flatten().into_iter().flat_map(|it| &it.spec.pod_cidrs).filter_map(|it| it.parse::<IpNet>().ok());
     let range = ranges.into_iter().find(|range| range.contains(&to.address.ip()));
+    let range = range.or(local.filter(|it| it.prefix_len() < it.max_prefix_len()));
     let gateway = rows.iter().find(|row| row.name == to.node).and_then(|row| row.address.parse::<IpAddr>().ok());
     Ok(range.zip(gateway).map(|(range, gateway)| {
         Command::changes(format!("ip route add {range} via {gateway}")).on(node).when("if the routes are static")
