@@ -177,7 +177,11 @@ pub(crate) fn resolve(steps: &[RemedyStep], answers: &Answers) -> Option<Resolve
         let command = command.clone().with_text(filled(&command.text));
         operations.extend(parsed.into_iter().map(|operation| (command.clone(), operation)));
     }
-    Some(Resolved::Ready { manual: chosen.into_iter().cloned().collect(), operations })
+    let answered = |step: &RemedyStep| {
+        let text = fill(&step.command.text, |name| answers.get(name).filter(|value| is_plain(value)).cloned());
+        RemedyStep { command: step.command.clone().with_text(text), ..step.clone() }
+    };
+    Some(Resolved::Ready { manual: chosen.into_iter().map(answered).collect(), operations })
 }
 
 /// An answer becomes part of an argument or of a JSON string, and must not end either.

@@ -7,10 +7,10 @@ use jiff::Timestamp;
 use super::deployment::{operator, status};
 use super::stage::{DAEMONS_OF, OPERATOR, Stage, State, told};
 use super::{Journey, Trip};
-use crate::checks::img::rook_versions_mixed::{LABEL, expected, is_release};
+use crate::checks::img::rook_versions_mixed::{LABEL, expected};
 use crate::checks::img::{DAEMONS, tag};
-use crate::facts::tables::{DeploymentRow, PodRow};
-use crate::facts::{Facts, Gap, both, optional};
+use crate::facts::tables::DeploymentRow;
+use crate::facts::{Facts, Gap, both};
 use crate::objects::kube::Deployment;
 use crate::objects::rook::CephCluster;
 use crate::say;
@@ -25,10 +25,7 @@ pub fn trip(facts: &Facts<'_>) -> Result<Trip, Gap> {
         _ => return Ok(Trip::new(Journey::Upgrade, Vec::new())),
     };
     let running = operators.iter().find(|operator| operator.metadata.namespace == cluster.operator_ns);
-    let tag = running.and_then(Deployment::image_tag);
-    // The phase can be Ready before a new operator has reached the first monitor.
-    let is_new = optional(facts.operator_pods())?.unwrap_or_default().iter().any(PodRow::is_new);
-    let version = tag.filter(|tag| is_new && is_release(tag)).or_else(|| expected(tag, mons, object));
+    let version = expected(running.and_then(Deployment::image_tag), mons, object);
     let old_rook = match version {
         Some(version) => {
             let label = format!("rook_cluster={},{LABEL},{LABEL}!={version}", cluster.ns);

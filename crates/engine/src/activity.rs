@@ -11,8 +11,8 @@ mod onset;
 mod operator_log;
 mod permissions;
 mod quorum;
-mod restarts;
 mod retries;
+mod upgrade;
 
 use std::collections::BTreeSet;
 
@@ -57,8 +57,7 @@ fn of_finding(facts: &Facts<'_>, check: &Check, finding: &Finding) -> Result<Act
         return Ok(finding.activity);
     }
     let state = finding.denies.unwrap_or(check.state);
-    if daemons::are_back(facts, state, finding)?
-        || optional(restarts::are_under_way(facts, state, finding))? == Some(true)
+    if daemons::are_back(facts, state, finding)? || optional(upgrade::is_restart(facts, state, finding))? == Some(true)
     {
         return Ok(Activity::Recovering);
     }
@@ -95,7 +94,9 @@ fn of_evidence(facts: &Facts<'_>, evidence: &Evidence) -> Result<Activity, Gap> 
 
 /// An error of the operator that it has not retried yet: what it complains of may have been repaired since.
 fn of_error(facts: &Facts<'_>, error: &str, at: Timestamp) -> Result<Activity, Gap> {
-    Ok(quorum::of_error(facts, error, at)?.max(permissions::of_error(facts, error, at)?))
+    Ok(quorum::of_error(facts, error, at)?
+        .max(permissions::of_error(facts, error, at)?)
+        .max(upgrade::of_error(facts, error)?))
 }
 
 fn marked(finding: Finding, activity: Activity) -> Finding {

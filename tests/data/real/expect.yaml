@@ -46,3 +46,8 @@ csi-too-old: {truth: 'This ceph-csi wants adminID, which Rook no longer writes.'
 csi-wrong-pool: {truth: 'The StorageClass names a pool that does not exist. An earlier PVC of the same name failed for a wrong Secret.', roots: [CSI016], says: [replica-pool], never: [provisoner]}
 csi-plugin-restarted: {truth: The CephFS node plugin was restarted under a FUSE mount., roots: [CSI024], confidence: high}
 mgr-own-image: {truth: 'The mgr was given another image, without the label do-not-reconcile.', roots: [IMG003], confidence: high, remedy: restart the operator, never: [remove the label]}
+# Upgrades: Rook 1.16.3 to 1.17.0, then Ceph 18.2.7 to 20.2.4.
+upgrade-osd-stopping: {truth: 'The operator replaces osd.2. The new CSI plugin has ended a FUSE mount.', roots: [CSI024]}
+upgrade-mds-replay: {truth: 'The operator has replaced an MDS, which replays its journal. The new CSI plugin has ended a FUSE mount.', roots: [CSI024]}
+upgrade-mons: {truth: 'The operator replaces the mons, and its other controllers wait for that.', roots: []}
+upgrade-osd-left-behind: {truth: 'osd.1 has the label do-not-reconcile. Ceph 20 rejects the old keys with HEALTH_ERR.', roots: [CEPH014, IMG001], never: [mons still run]}

@@ -1,9 +1,11 @@
 """The cluster under test, and whether it is healthy, judged without kubectl-rookdoctor."""
 import json
 import os
+import pathlib
 import re
 import subprocess
 
+LAB = pathlib.Path(__file__).resolve().parent.parent
 DISPOSABLE = 'rookdoctor.dev/disposable'
 # Ceph keeps these warnings for minutes to weeks after the fault has ended.
 HISTORY = {'RECENT_CRASH', 'RECENT_MGR_MODULE_CRASH', 'BLUESTORE_SLOW_OP_ALERT',
@@ -59,6 +61,8 @@ class Cluster:
         if self.has_multus():
             return 'multus'
         spec = (self.ceph_cluster() or {}).get('spec', {})
+        if spec.get('external', {}).get('enable'):
+            return 'external'
         return 'host-network' if spec.get('network', {}).get('provider') == 'host' else 'pod-network'
 
     def has_multus(self):
@@ -68,6 +72,9 @@ class Cluster:
         return cluster['spec'].get('network', {}).get('provider') == 'multus'
 
     def status(self):
+        if self.network() == 'external':
+            ran = subprocess.run([LAB / 'node', 'control', 'exec', 'ceph', 'status', '--format', 'json'], capture_output=True)
+            return json.loads(ran.stdout) if ran.returncode == 0 else None
         return self.kubectl('-n', 'rook-ceph', 'exec', 'deploy/rook-ceph-tools', '--',
                             'ceph', '--connect-timeout', '10', 'status', '--format', 'json')
 
@@ -105,4 +112,4 @@ def is_healthy(it):
         return 0 < spec['replicas'] == status.get('readyReplicas') == status.get('updatedReplicas') == status.get('replicas')
     if it['kind'] == 'DaemonSet':
         return status['desiredNumberScheduled'] == status['numberReady']
-    return status.get('phase') == 'Ready' and 'deletionTimestamp' not in it['metadata']
+    return status.get('phase') in ('Ready', 'Connected') and 'deletionTimestamp' not in it['metadata']

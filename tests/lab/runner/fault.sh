@@ -87,6 +87,17 @@ write_data() {
         timeout $(($1 + 50)) rados -p replicapool bench "$1" write -b 65536 -t 4 --max-objects 200 &>/dev/null &
 }
 
+# two_hours_ago: for faults that are only faults when they have lasted
+two_hours_ago() { date -u -d '2 hours ago' +%FT%TZ; }
+
+# leave_unreconciled DEPLOYMENT: sets the label do-not-reconcile, dated two hours ago
+leave_unreconciled() {
+    local at
+    k label deployment "$1" ceph.rook.io/do-not-reconcile=true
+    at=$(k get deployment "$1" -o 'jsonpath={range .metadata.managedFields[*]}{.manager}{"\n"}{end}' | awk '/kubectl-label/ { print NR - 1 }')
+    k patch deployment "$1" --type json -p "[{op: replace, path: /metadata/managedFields/$at/time, value: '$(two_hours_ago)'}]"
+}
+
 # remember NAME VALUE in `inject`, recall NAME later
 remember() { echo "$2" >"$SCRATCH/$1"; }
 recall() { cat "$SCRATCH/$1"; }
@@ -99,6 +110,7 @@ pair() {
     mapfile -t second < <("$0" "${parts[1]}" describe)
     read -ra requires <<<"${first[0]} ${second[0]}"
     read -ra answers <<<"${first[5]} ${second[5]}"
+    [[ ${first[8]} == api && ${second[8]} == api ]] || cure=host
     paired="$1 $2" wait=$((first[4] > second[4] ? first[4] : second[4]))
     each() { for part in "${parts[@]}"; do "$0" "$part" "$1"; done; }
     is_possible() { each is_possible; }
@@ -109,11 +121,11 @@ pair() {
 }
 
 # What a fault leaves out
-requires=() codes=() says='' paired='' never='' wait=60 heals_within=150 answers=(maintenance=no)
+requires=() codes=() says='' paired='' never='' cure=api advice='' wait=60 heals_within=150 answers=(maintenance=no)
 is_possible() { true; }
 is_fixed() { true; }
 clean_up() { true; }
-describe() { printf '%s\n' "${requires[*]}" "${codes[*]}" "$says" "$never" "$wait" "${answers[*]}" "$heals_within" "$paired"; }
+describe() { printf '%s\n' "${requires[*]}" "${codes[*]}" "$says" "$never" "$wait" "${answers[*]}" "$heals_within" "$paired" "$cure" "$advice"; }
 
 . "$1"
 "$2"

@@ -19,7 +19,7 @@ class Fault:
         described = subprocess.run(self.command('describe'), env=env, capture_output=True, text=True)
         if described.returncode:
             raise Refused(f'cannot read {DIRECTORY / name}: {described.stderr.strip()}')
-        requires, codes, self.says, self.never, wait, answers, heals_within, paired = described.stdout.splitlines()
+        requires, codes, self.says, self.never, wait, answers, heals_within, paired, self.cure, self.advice = described.stdout.splitlines()
         self.parts = [Fault(part, env) for part in paired.split()]
         self.answers, self.heals_within = answers.split(), int(heals_within)
         self.requires, self.codes, self.wait = set(requires.split()), codes.split(), int(wait)
@@ -39,6 +39,10 @@ class Fault:
         """Only the code and the summary count: they are the headline."""
         has = lambda pattern: bool(re.search(pattern, finding['summary'], re.I))
         return (not self.codes or finding['code'] in self.codes) and has(self.says) and not (self.never and has(self.never))
+
+    def is_advised_by(self, finding):
+        """Whether the remedy names the cure in words, for a fault that no command can repair."""
+        return bool(self.advice and re.search(self.advice, finding['remedy']['summary'], re.I))
 
     def judge(self, roots):
         if 'no-fault' in self.requires:

@@ -8,7 +8,7 @@ import tempfile
 
 SILENT_FOR = 700  # seconds, more than a fix waits for its result
 STEP = re.compile(r'\d+\. ([^\n]*)\n   ([^\n]*)\nRun it, then press Enter; or type q to stop: *\Z', re.M)
-HOST = re.compile(r'run it on (?!your workstation)(\S+)')
+HOST = re.compile(r'run it on (?!your workstation)(the external|\S+)')
 CANNOT_BE_TYPED = re.compile(r' edit |<[a-z -]+>')
 
 
@@ -17,11 +17,12 @@ class Person:
         # The plugin rook-ceph asks for confirmation too.
         self.env = {**env, 'TERM': 'dumb', 'NO_COLOR': '1', 'COLUMNS': '1000', 'LANG': 'C.UTF-8', 'ROOK_PLUGIN_SKIP_PROMPTS': 'true'}
         self.log, self.has_acted = log, False
+        self.directory = tempfile.TemporaryDirectory()  # for backups
 
     def follow(self, command):
         """Whether any step was taken."""
         terminal, other_end = pty.openpty()
-        fix = subprocess.Popen(command, env=self.env, stdin=other_end, stdout=other_end, stderr=other_end)
+        fix = subprocess.Popen(command, env=self.env, stdin=other_end, stdout=other_end, stderr=other_end, cwd=self.directory.name)
         os.close(other_end)
         screen = ''
         while text := read(terminal):
@@ -50,10 +51,9 @@ class Person:
             return False
         self.has_acted = True
         host = HOST.search(heading)
-        shell = self.env['NODE_COMMAND'].replace('{node}', host[1]) + ' sh' if host else 'bash'
-        with tempfile.TemporaryDirectory() as directory:
-            ran = subprocess.run(f'timeout 600 {shell}', shell=True, input=command.replace(' -it ', ' -i ').encode(),
-                                 cwd=directory, env=self.env, stdout=self.log, stderr=self.log)
+        shell = self.env['NODE_COMMAND'].replace('{node}', host[1].replace('the external', 'control')) + ' sh' if host else 'bash'
+        ran = subprocess.run(f'timeout 600 {shell}', shell=True, input=command.replace(' -it ', ' -i ').encode(),
+                             cwd=self.directory.name, env=self.env, stdout=self.log, stderr=self.log)
         return ran.returncode == 0
 
 

@@ -59,7 +59,14 @@ class Play:
 
     def follow(self, roots):
         for root in roots:
-            if root['id'] not in self.applied and len(self.applied) < FOLLOWED:
+            if root['id'] in self.applied or len(self.applied) == FOLLOWED:
+                continue
+            if self.applied and root['id'] not in (it['id'] for it in self.doctor.diagnose(self.log)[1]):
+                continue
+            if self.fault.is_advised_by(root) and 'advice' not in self.applied.values():
+                self.fault.run('heal', self.log)
+                self.applied[root['id']] = 'advice'
+            else:
                 self.applied[root['id']] = self.doctor.follow(root, self.fault.answers, self.log)
 
     def heals(self, seconds):

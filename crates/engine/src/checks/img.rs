@@ -11,6 +11,7 @@ pub(crate) mod support;
 pub mod toolbox_stale;
 pub mod upgrade_blocked;
 
+use crate::objects::kube::Condition;
 use crate::products::version::{Version, parse_version};
 use std::collections::BTreeSet;
 
@@ -74,12 +75,20 @@ pub fn tag(image: &str) -> Option<&str> {
     Some(tag)
 }
 
-/// Whether the operator is at work: progressing, and heard of within the hour.
+/// Whether the operator is at work: progressing, and heard of within the hour. Its health check sets the phase to Ready every
+/// minute, also during a reconcile, but leaves the condition.
 pub(crate) fn is_rolling(cluster: &CephCluster, now: Timestamp) -> bool {
-    let progressing = condition(&cluster.status.conditions, "Progressing").filter(|it| it.status == "True");
-    let heard = progressing.and_then(|it| it.last_heartbeat_time.max(it.last_transition_time));
-    let recent = heard.is_some_and(|at| now.duration_since(at) < SignedDuration::from_hours(1));
-    cluster.status.phase == "Progressing" && recent
+    let heard = progressing(cluster).and_then(|it| it.last_heartbeat_time.max(it.last_transition_time));
+    let within = match cluster.status.phase.as_str() {
+        "Progressing" => SignedDuration::from_hours(1),
+        "Ready" => SignedDuration::from_mins(10),
+        _ => return false,
+    };
+    heard.is_some_and(|at| now.duration_since(at) < within)
+}
+
+fn progressing(cluster: &CephCluster) -> Option<&Condition> {
+    condition(&cluster.status.conditions, "Progressing").filter(|it| it.status == "True")
 }
 
 #[cfg(test)]

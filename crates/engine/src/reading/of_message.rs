@@ -128,6 +128,10 @@ fn permission(
     known: Option<&Meaning>,
 ) -> Result<Option<(&'static str, Text, Remedy)>, Gap> {
     let (specific, lasting) = known.map(Meaning::weight).unwrap_or_default();
+    // They name the roles and manifests of the drivers that Rook deploys itself.
+    if refusal.is_of_csi_operator(facts)? {
+        return Ok(Some((PERMISSION_DENIED, refusal.words(), refusal.remedy(facts)?)));
+    }
     if specific && lasting {
         return Ok(None);
     }

@@ -16,7 +16,7 @@ messages:
   cure: 'Compare the Secret with the output of "ceph auth get" for this daemon, and rewrite it: a line with the name in square brackets, and below it "key = ...". Rook recreates most of its keyring Secrets when they are deleted and the operator is restarted; keep rook-ceph-mon, which it cannot recreate.'
   run:
   - {changes: 'kubectl -n {ns} delete secret <daemon>-keyring', if: 'for the keyring Secret of this daemon, never for rook-ceph-mon'}
-  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'then'}
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after that'}
   seen: 'auth: error parsing file /etc/ceph/keyring-store/keyring: cannot parse buffer: Malformed input [buffer:3]'
   source: https://github.com/ceph/ceph/blob/v20.2.0/src/auth/KeyRing.cc
 - id: ceph-auth-protocol-cephx-authentication-failed-13
@@ -139,7 +139,7 @@ messages:
   cure: 'Confirm that {osd} is gone: it is neither in "ceph osd tree" nor in a Deployment. Then remove only its key with "ceph auth del {osd}" and restart the operator, which starts the prepare job again.'
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth del {osd}', if: 'if {osd} is neither in the OSD tree nor has a Deployment'}
-  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'then'}
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after that'}
   seen: 'stderr: Error EEXIST: entity osd.1 exists but key does not match'
   source: https://github.com/rook/rook/issues/12439
 - id: ceph-error-setting-modifier-type-key
@@ -148,7 +148,7 @@ messages:
   cure: 'Copy the key again from "ceph auth get-key {entity}": a complete one has 40 characters and begins with AQ, or 60 and Ag. External cluster: into ceph-secret of the Secret rook-ceph-mon, then restart the operator. A complete key with Ag needs Ceph 19.2.6, 20.2.4 or newer in this pod.'
   run:
   - {changes: 'kubectl -n {ns} patch secret rook-ceph-mon --type merge -p ''{"stringData":{"ceph-secret":"<key>"}}''', if: 'for an external cluster, with the whole key'}
-  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'then'}
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after that'}
   seen: 'auth: error parsing file /etc/ceph/keyring: error setting modifier for [client.admin] type=key val=REDACTED: Malformed input [buffer:3]'
   source: https://github.com/rook/rook/issues/5259
 - id: ceph-error-setting-modifier-type-key-ceph-cannot-read
@@ -188,7 +188,7 @@ messages:
   cure: 'If "ceph auth get" finds no entry for the OSD, add its key again: write the keyring of its data directory to a file with the caps mon "allow profile osd", mgr "allow profile osd", osd "allow *", and run "ceph auth import -i FILE". If there is one, compare the uuid of the disk with "ceph osd dump"; the data is intact in both cases.'
   run:
   - {changes: 'kubectl -n {ns} exec -i deploy/rook-ceph-tools -- ceph auth import -i - < <file>', if: 'if Ceph has no entry for it, with the keyring and its caps in a file'}
-  - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'then'}
+  - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'after that'}
   seen: 'monclient(hunting): handle_auth_bad_method server allowed_methods [2] but i only support [2]'
   source: https://github.com/rook/rook/issues/6257
 - id: ceph-handle-auth-bad-methods-2-support-2
@@ -297,7 +297,7 @@ messages:
   cure: Check with "ceph osd tree" that osd.{id} was never up. Then remove it with "ceph osd purge-new", which refuses OSDs that were once up, and restart the operator, which prepares the disk again.
   run:
   - {destroys: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd purge-new osd.{id} --yes-i-really-mean-it', if: 'if osd.{id} was never up'}
-  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'then'}
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after that'}
   seen: 'stderr: Error EEXIST: osd.1 exists but secrets do not match'
   source: https://github.com/ceph/ceph/blob/v20.2.0/src/mon/OSDMonitor.cc
 - id: ceph-osd-init-failed-1-operation-not-permitted
@@ -308,7 +308,7 @@ messages:
   cure: Check whether "ceph auth get" knows the OSD, and whether its uuid in "ceph osd dump" is that of the disk. If the entry is missing, import the keyring from the data directory of the OSD again; the data is intact. A disk of a former cluster does not belong to this OSD.
   run:
   - {changes: 'kubectl -n {ns} exec -i deploy/rook-ceph-tools -- ceph auth import -i - < <file>', if: 'if Ceph has no entry for it, with the keyring and its caps in a file'}
-  - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'then'}
+  - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'after that'}
   seen: ' ** ERROR: osd init failed: (1) Operation not permitted'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/ceph_osd.cc
 - id: ceph-osd-mon-cmd-maybe-create-fail-access
@@ -351,7 +351,7 @@ messages:
   cure: Copy the key from "ceph auth get-key" into the Secret again, for an external cluster into ceph-secret of rook-ceph-mon, and restart the pod. A complete key has 40 or 60 characters and no line break.
   run:
   - {changes: 'kubectl -n {ns} patch secret rook-ceph-mon --type merge -p ''{"stringData":{"ceph-secret":"<key>"}}''', if: 'for an external cluster, with the whole key'}
-  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'then'}
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after that'}
   seen: '[errno 5] RADOS I/O error (error connecting to the cluster)'
   source: https://github.com/rook/rook/issues/18240
 - id: ceph-rados-permission-denied-error-connecting
@@ -362,7 +362,7 @@ messages:
   cure: 'Run create-external-cluster-resources.py on the external cluster again and import its output. The import script does not overwrite the Secret rook-ceph-mon, so correct ceph-secret there, too.'
   run:
   - {changes: 'kubectl -n {ns} patch secret rook-ceph-mon --type merge -p ''{"stringData":{"ceph-secret":"<key>"}}''', if: 'with the present key from the external cluster'}
-  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'then'}
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after that'}
   seen: '[errno 13] RADOS permission denied (error connecting to the cluster)'
   source: 'https://github.com/rook/rook/blob/v1.20.6/Documentation/Storage-Configuration/Advanced/cephx-key-rotation.md'
 - id: ceph-rados-permission-denied-error-connecting-cluster

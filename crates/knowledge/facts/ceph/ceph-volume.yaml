@@ -234,7 +234,7 @@ messages:
   cure: Have udev regenerate its files on the node with the command below, then delete the pod. The disks are healthy. Ceph 19.2.4 and 20.2.1 skip such a file.
   run:
   - {changes: 'udevadm trigger --subsystem-match=block && udevadm settle', on: '{node}'}
-  - {disrupts: 'kubectl -n {object_ns} rollout restart {workload}', if: 'then'}
+  - {disrupts: 'kubectl -n {object_ns} rollout restart {workload}', if: 'after that'}
   seen: 'ValueError: not enough values to unpack (expected 2, got 1)'
   source: https://github.com/ceph/ceph/pull/65554
 - id: ceph-valueerror-not-enough-values-unpack-expected-2-in-osd
@@ -245,7 +245,7 @@ messages:
   cure: Have udev regenerate its files on the node with the command below, then delete the pod. The disks are healthy. Ceph 19.2.4 and 20.2.1 skip such a file.
   run:
   - {changes: 'udevadm trigger --subsystem-match=block && udevadm settle', on: '{node}'}
-  - {disrupts: 'kubectl -n {object_ns} rollout restart {workload}', if: 'then'}
+  - {disrupts: 'kubectl -n {object_ns} rollout restart {workload}', if: 'after that'}
   seen: 'ValueError: not enough values to unpack (expected 2, got 1)'
   source: https://github.com/ceph/ceph/pull/65554
 - id: ceph-valueerror-too-many-values-unpack-expected-2

@@ -258,7 +258,7 @@ messages:
   cure: Use "kubectl describe pod" to find the volume for /etc/ceph and the ConfigMap rook-config-override that it comes from. Create the ConfigMap empty if it is gone, or restart the operator, which recreates it. Then delete the pod.
   run:
   - {changes: 'kubectl -n {ns} create configmap rook-config-override --from-literal=config=', if: 'if the ConfigMap is gone'}
-  - {disrupts: 'kubectl -n {object_ns} rollout restart {workload}', if: 'then'}
+  - {disrupts: 'kubectl -n {object_ns} rollout restart {workload}', if: 'after that'}
   seen: 'global_init: unable to open config file from search list /etc/ceph/ceph.conf'
   source: https://github.com/ceph/ceph/blob/v20.2.0/src/global/global_init.cc
 - id: ceph-xfs-superblock-unknown-compatible-features

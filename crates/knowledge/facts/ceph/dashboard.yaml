@@ -44,7 +44,7 @@ messages:
   cure: Set spec.cephVersion.image of the CephCluster to v18.2.2 or later; the data is not affected. Until then there are no metrics on port 9283. Archive the crash reports afterwards.
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v18.2.8"}}}''', if: 'to a version with the fix'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash archive-all', if: 'afterwards'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash archive-all', if: 'after that'}
   seen:
   - debug 2024-01-08T10:02:14.346+0000 7fb7ff998700 -1 mgr load Failed to construct class in 'prometheus'
   - 'ImportError: Module not found'
@@ -142,7 +142,7 @@ messages:
   cure: 'Set spec.cephVersion.image of the CephCluster to v20.2.4 or newer. Archive the crash reports afterwards.'
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v20.2.4"}}}''', if: 'to this version or a newer one'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash archive-all', if: 'afterwards'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash archive-all', if: 'after that'}
   seen: 'Module ''prometheus'' has failed: not all arguments converted during string formatting'
   source: https://github.com/rook/rook/issues/16887
 - id: ceph-password-too-weak
@@ -182,6 +182,6 @@ messages:
   cure: 'Run "ceph dashboard create-self-signed-cert" in the toolbox, or set your own pair with set-ssl-certificate and set-ssl-certificate-key. Then fail over to another mgr. Behind an Ingress spec.dashboard.ssl: false needs no certificate at all.'
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph dashboard create-self-signed-cert', if: 'unless you want a certificate of your own'}
-  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mgr fail', if: 'then'}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mgr fail', if: 'after that'}
   seen: 'Module ''dashboard'' has failed: [(''x509 certificate routines'', ''X509_check_private_key'', ''key values mismatch'')]'
   source: https://github.com/rook/rook/issues/8414

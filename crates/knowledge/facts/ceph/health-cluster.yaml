@@ -129,7 +129,7 @@ messages:
   look: ['CephCluster spec.cephVersion.image']
   run:
   - {changes: 'kubectl -n {ns} label deployment <name> ceph.rook.io/do-not-reconcile-', if: 'if the Deployment carries that label without need'}
-  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'then'}
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after that'}
   seen: '[WRN] DAEMON_OLD_VERSION: There are daemons running an older version of ceph'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-dashboard-debug

@@ -29,7 +29,7 @@ messages:
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin bucket limit check --rgw-realm={store} --rgw-zonegroup={store} --rgw-zone={store}', if: 'to find the bucket'}
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin bucket reshard --bucket=<bucket> --num-shards=<count> --rgw-realm={store} --rgw-zonegroup={store} --rgw-zone={store}', if: 'with a shard for every 100000 objects'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg deep-scrub <pg>', if: 'then'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg deep-scrub <pg>', if: 'after that'}
   seen: '[WRN] LARGE_OMAP_OBJECTS: 1 large omap objects'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-many-objects-per-pg

@@ -15,7 +15,7 @@ messages:
   cure: 'Drain and reboot the node if the former cluster is gone for good: its volumes can no longer be unmounted in the normal way.'
   run:
   - {disrupts: 'kubectl drain {node} --ignore-daemonsets --delete-emptydir-data', if: 'if the former cluster is gone for good'}
-  - {disrupts: 'systemctl reboot', on: '{node}', if: 'then'}
+  - {disrupts: 'systemctl reboot', on: '{node}', if: 'after that'}
   - {changes: 'kubectl uncordon {node}', if: 'when it is back'}
   seen: 'libceph: bad fsid, had 3b3d279c-05ec-42e2-ab6e-28adcbfc3ce5 got 2e220e3f-e216-40b2-910d-b8f43d3606af'
   source: https://github.com/ceph/ceph-container/pull/318

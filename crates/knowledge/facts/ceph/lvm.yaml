@@ -60,7 +60,7 @@ messages:
   run:
   - {reads: 'dmsetup info {device}', on: '{node}'}
   - {changes: 'dmsetup resume {device}', on: '{node}', if: 'if it is SUSPENDED and no command works on it'}
-  - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'then'}
+  - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'after that'}
   seen: ' stderr: Cannot use /dev/dm-3: device is not in a usable state'
   source: https://github.com/lvmteam/lvm2/blob/v2_03_16/lib/cache/lvmcache.c
 - id: ceph-cannot-use-device-partitioned
@@ -191,7 +191,7 @@ messages:
   cure: Add the disk on the node with lvmdevices --adddev, or set use_devicesfile = 0 in /etc/lvm/lvm.conf if LVM should see all disks. Then restart the operator, which tries again.
   run:
   - {changes: 'lvmdevices --adddev /dev/<disk>', on: '{node}', if: 'with the disk that the line names'}
-  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'then'}
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after that'}
   seen: 'stderr: Cannot use /dev/sdb: device is not in devices file'
   source: https://sourceware.org/lvm2/
 - id: ceph-device-rejected-filter-config
@@ -319,7 +319,7 @@ messages:
   cure: Run "vgimport" for it on {node}, then delete the pod. The data is intact.
   run:
   - {changes: 'vgimport {group}', on: '{node}'}
-  - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'then'}
+  - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'after that'}
   seen: ' stderr: Volume group ceph-5f1c is exported'
   source: https://github.com/lvmteam/lvm2/blob/v2_03_16/lib/metadata/metadata.c
 - id: ceph-while-pvs-appear-duplicate-devices

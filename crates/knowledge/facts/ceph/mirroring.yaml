@@ -191,7 +191,7 @@ messages:
   cure: Add a directory to mirror to the filesystem, or upgrade Ceph to 18.2.5 or newer. Archive the crash reports afterwards.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs snapshot mirror add {filesystem} <path>', if: 'with the directory that is to be mirrored'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash archive-all', if: 'afterwards'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash archive-all', if: 'after that'}
   seen: 'KeyError: ''directory_count'''
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/releases/reef.rst
 - id: ceph-local-image-does-not-support-journaling
@@ -222,7 +222,7 @@ messages:
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror pool info {pool}'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror pool peer remove {pool} <uuid>', if: 'when no image is mirrored any more'}
-  - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"mirroring":null}}''', if: 'then'}
+  - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"mirroring":null}}''', if: 'after that'}
   seen: 'librbd::api::Mirror: mode_set: mirror peers still registered'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/librbd/api/Mirror.cc
 - id: ceph-mirroring-enabled-file-system
@@ -311,7 +311,7 @@ messages:
   cure: Mirror either the outer directory or the inner ones. Remove {other} first with `ceph fs snapshot mirror remove`, if you want {path} instead.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs snapshot mirror remove {filesystem} {other}', if: 'if you want {path} instead'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs snapshot mirror add {filesystem} {path}', if: 'then'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs snapshot mirror add {filesystem} {path}', if: 'after that'}
   seen: 'Error EINVAL: /volumes/csi/csi-vol-0a1b is a subtree of tracked path /volumes/csi'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/mirroring/fs/dir_map/policy.py
 - id: ceph-unable-access-remote-pool

@@ -26,7 +26,7 @@ messages:
   cure: Give this OSD the image of the others. Its Deployment was left out of the upgrade, usually due to the label ceph.rook.io/do-not-reconcile or because it was scaled down; remove the label and restart the operator.
   run:
   - {changes: 'kubectl -n {ns} label deployment rook-ceph-osd-{osd} ceph.rook.io/do-not-reconcile-', if: 'if no maintenance of this OSD goes on'}
-  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'then'}
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after that'}
   seen: 'cluster [INF] disallowing boot of OSD osd.3 v2:10.0.0.3:6802/1234 because the osd lacks CEPH_FEATURE_SERVER_SQUID'
   source: https://github.com/ceph/ceph/pull/68608
 - id: ceph-because-require-osd-release
@@ -509,7 +509,7 @@ messages:
   look: ['Node status.nodeInfo.kernelVersion']
   run:
   - {changes: 'kubectl -n kube-system patch configmap cilium-config --type merge -p ''{"data":{"enable-host-reachable-services":"false"}}''', if: 'without Helm, on an old Cilium, and only if kube-proxy runs'}
-  - {disrupts: 'kubectl -n kube-system rollout restart daemonset cilium', if: 'then'}
+  - {disrupts: 'kubectl -n kube-system rollout restart daemonset cilium', if: 'after that'}
   seen: 'libceph: wrong peer, want 10.42.1.5:6789/0, got 10.43.8.20:6789/0'
   source: https://github.com/rook/rook/issues/4752
 - id: ceph-you-run-mkfs

@@ -142,6 +142,6 @@ messages:
   cure: 'Delete the export ("ceph nfs export rm") and create it again with a user that exists. One such export keeps the whole NFS server from starting.'
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph nfs export rm <cephnfs> <pseudo-path>', if: 'for that export (the objects stay)'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph nfs export create rgw --cluster-id <cephnfs> --pseudo-path <pseudo-path> --bucket <bucket> --user-id <user>', if: 'then'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph nfs export create rgw --cluster-id <cephnfs> --pseudo-path <pseudo-path> --bucket <bucket> --user-id <user>', if: 'after that'}
   seen: 'nfs-ganesha-1[main] rgw_fsal_create_export :FSAL :CRIT :Unable to mount RGW cluster for /bkt4exp.'
   source: https://github.com/rook/rook/issues/11592

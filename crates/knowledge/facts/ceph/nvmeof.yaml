@@ -8,7 +8,7 @@ messages:
   look: ['Node status.allocatable.hugepages-2Mi']
   run:
   - {disrupts: 'echo ''vm.nr_hugepages = 2048'' > /etc/sysctl.d/90-hugepages.conf && sysctl -p /etc/sysctl.d/90-hugepages.conf && systemctl restart kubelet', on: '{node}', if: 'if the node can spare 4 GiB'}
-  - {disrupts: 'kubectl -n {object_ns} rollout restart {workload}', if: 'then'}
+  - {disrupts: 'kubectl -n {object_ns} rollout restart {workload}', if: 'after that'}
   seen:
   - 'EAL: FATAL: Cannot get hugepage information.'
   - 'EAL: No free 2048 kB hugepages reported on node 0'

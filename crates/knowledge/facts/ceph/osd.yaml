@@ -295,7 +295,7 @@ messages:
   cure: 'Delete only the link named block in the directory of this OSD on the node, <fsid>_<uuid of the OSD> under dataDirHostPath (/var/lib/rook/{ns}), then delete the pod: it recreates the link. The data is on the disk and is not touched.'
   run:
   - {changes: 'find /var/lib/rook/{ns}/<fsid>_<uuid> -maxdepth 1 -name block -type l -delete', on: '{node}', if: 'with the directory of this OSD, to remove only the link'}
-  - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'then'}
+  - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'after that'}
   seen: "stderr: ln: failed to create symbolic link '/var/lib/ceph/osd/ceph-1/block': File exists"
   source: https://github.com/rook/rook/issues/10860
 - id: ceph-map-says-i-am-stopped-admin
@@ -365,7 +365,7 @@ messages:
   run:
   - {reads: 'lsblk -o NAME,SIZE,SERIAL,FSTYPE', on: '{node}'}
   - {disrupts: 'kubectl -n {ns} delete deployment rook-ceph-osd-{id}', if: 'if the disk is there under another name'}
-  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'then'}
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after that'}
   seen: 'no disk found with OSD ID 3'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/spec.go
 - id: ceph-nsenter-failed-execute-no-such-file-directory

@@ -54,7 +54,7 @@ messages:
   look: ['CephObjectStore/{store} spec.gateway.sslCertificateRef']
   run:
   - {changes: 'kubectl -n {ns} create secret generic <secret> --from-file=cert=<file> --dry-run=client -o yaml | kubectl apply -f -', if: 'with certificate, chain and key in one file'}
-  - {disrupts: 'kubectl -n {ns} rollout restart deployment -l app=rook-ceph-rgw,rook_object_store={store}', if: 'then'}
+  - {disrupts: 'kubectl -n {ns} rollout restart deployment -l app=rook-ceph-rgw,rook_object_store={store}', if: 'after that'}
   seen: 'failed to use ssl_certificate=/etc/ceph/private/rgw-cert.pem as a private key: no start line (PEM routines)'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_asio_frontend.cc
 - id: ceph-invalid-access-key-id
@@ -158,7 +158,7 @@ messages:
   look: ['CephObjectStore/{store} spec.gateway.sslCertificateRef']
   run:
   - {changes: 'kubectl -n {ns} create secret tls <secret> --cert=<cert-file> --key=<key-file>', if: 'with certificate and key in files'}
-  - {disrupts: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"sslCertificateRef":"<secret>"}}}''', if: 'then'}
+  - {disrupts: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"sslCertificateRef":"<secret>"}}}''', if: 'after that'}
   seen: 'no ssl_certificate configured for ssl_private_key'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_asio_frontend.cc
 - id: ceph-request-vault-failed-error
@@ -190,7 +190,7 @@ messages:
   cure: Set rgw_sts_key to a random string of exactly 16 characters and rgw_s3_auth_use_sts to "true" under spec.gateway.rgwConfig (better rgwConfigFromSecret) of the CephObjectStore.
   run:
   - {changes: 'kubectl -n {ns} create secret generic {store}-sts --from-literal=key="$(openssl rand -hex 8)"', if: 'if this object store shall give out temporary keys'}
-  - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"rgwConfigFromSecret":{"rgw_sts_key":{"name":"{store}-sts","key":"key"}},"rgwConfig":{"rgw_s3_auth_use_sts":"true"}}}}''', if: 'then'}
+  - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"rgwConfigFromSecret":{"rgw_sts_key":{"name":"{store}-sts","key":"key"}},"rgwConfig":{"rgw_s3_auth_use_sts":"true"}}}}''', if: 'after that'}
   seen: 'ERROR: rgw sts key not set'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/radosgw/STS.rst
 - id: ceph-signature-does-not-match
@@ -259,7 +259,7 @@ messages:
   look: ['CephObjectStore/{store} spec.security.*.tokenSecretName']
   run:
   - {changes: 'kubectl -n {ns} create secret generic <secret> --from-file=token=<file> --dry-run=client -o yaml | kubectl apply -f -', if: 'with that name, and a valid token in a file'}
-  - {disrupts: 'kubectl -n {ns} rollout restart deployment -l app=rook-ceph-rgw,rook_object_store={store}', if: 'then'}
+  - {disrupts: 'kubectl -n {ns} rollout restart deployment -l app=rook-ceph-rgw,rook_object_store={store}', if: 'after that'}
   seen: 'ERROR: Vault request failed authorization'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_kms.cc
 - id: ceph-vault-token-file-not-found
@@ -271,7 +271,7 @@ messages:
   look: ['CephObjectStore/{store} spec.security.kms.tokenSecretName']
   run:
   - {changes: 'kubectl -n {ns} create secret generic <secret> --from-file=token=<file>', if: 'with that name, and the token in a file'}
-  - {disrupts: 'kubectl -n {ns} rollout restart deployment -l app=rook-ceph-rgw,rook_object_store={store}', if: 'then'}
+  - {disrupts: 'kubectl -n {ns} rollout restart deployment -l app=rook-ceph-rgw,rook_object_store={store}', if: 'after that'}
   seen: 'ERROR: Vault token file ''/etc/vault/rgw/vault.token'' not found'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_kms.cc
 - id: ceph-vault-token-file-permissions-too-open

@@ -116,7 +116,7 @@ messages:
   cure: 'Upgrade Ceph in the cluster of that zone. If it is new enough, add --enable-feature={feature} to "radosgw-admin zone modify" there, and commit the period.'
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin zone modify --enable-feature={feature} --rgw-realm=<realm> --rgw-zonegroup=<zonegroup> --rgw-zone=<zone>', if: 'in the cluster of that zone, if its Ceph is new enough'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin period update --commit --rgw-realm=<realm> --rgw-zonegroup=<zonegroup> --rgw-zone=<zone>', if: 'then'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin period update --commit --rgw-realm=<realm> --rgw-zonegroup=<zonegroup> --rgw-zone=<zone>', if: 'after that'}
   seen: 'ERROR: Zone zone-b does not support feature "resharding" required by zonegroup'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/radosgw/multisite.rst
 - id: ceph-does-not-zone-configured
@@ -171,7 +171,7 @@ messages:
   cure: See whether this cluster can reach the endpoints of the master zone, and whether both have the same system user. Then run "radosgw-admin period pull" with the address and keys of the master, and restart the gateways.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin period pull --rgw-realm=<realm> --url=<endpoint> --access-key=<access-key> --secret=<secret-key>', if: 'with the address of the master zone and the keys of the system user'}
-  - {disrupts: 'kubectl -n {ns} rollout restart deployment -l app=rook-ceph-rgw,rook_object_store={store}', if: 'then'}
+  - {disrupts: 'kubectl -n {ns} rollout restart deployment -l app=rook-ceph-rgw,rook_object_store={store}', if: 'after that'}
   seen: 'failed to pull period 0de8e13b-1cd3-4743-8601-6c9b538847be'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_period_puller.cc
 - id: ceph-gateway-may-need-restarted-recognize
@@ -223,8 +223,8 @@ messages:
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin zone list'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin zone modify --master --rgw-realm=<realm> --rgw-zonegroup=<zonegroup> --rgw-zone=<zone>', if: 'with the zone that has the data'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin period update --commit --rgw-realm=<realm> --rgw-zonegroup=<zonegroup> --rgw-zone=<zone>', if: 'then'}
-  - {disrupts: 'kubectl -n {ns} rollout restart deployment -l app=rook-ceph-rgw,rook_object_store={store}', if: 'then'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin period update --commit --rgw-realm=<realm> --rgw-zonegroup=<zonegroup> --rgw-zone=<zone>', if: 'after that'}
+  - {disrupts: 'kubectl -n {ns} rollout restart deployment -l app=rook-ceph-rgw,rook_object_store={store}', if: 'after that'}
   seen: 'zonegroup my-store missing zone for master_zone=62eb0482-4bdd-43ff-b3be-f22390f7e4a3'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/services/svc_zone.cc
 - id: ceph-multiple-master-zonegroups-configured
@@ -280,7 +280,7 @@ messages:
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin zone list'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin zone modify --master --rgw-realm=<realm> --rgw-zonegroup=<zonegroup> --rgw-zone=<zone>', if: 'with the zone that has all users and buckets'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin period update --commit --rgw-realm=<realm> --rgw-zonegroup=<zonegroup> --rgw-zone=<zone>', if: 'then'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin period update --commit --rgw-realm=<realm> --rgw-zonegroup=<zonegroup> --rgw-zone=<zone>', if: 'after that'}
   seen: 'ERROR: zonegroup my-store has a non existent master zone'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/driver/rados/rgw_period.cc
 - id: ceph-period-does-not-master-zone-zonegroup
@@ -362,6 +362,6 @@ messages:
   cure: 'Name one of its zones as the master, then commit: `radosgw-admin zone modify --rgw-zone=ZONE --master` and `radosgw-admin period update --commit`, both with the realm and the zone group given. Choose the zone that has the newest data.'
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin zone modify --master --rgw-realm=<realm> --rgw-zonegroup={group} --rgw-zone=<zone>', if: 'with the zone that has the newest data'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin period update --commit --rgw-realm=<realm> --rgw-zonegroup={group} --rgw-zone=<zone>', if: 'then'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin period update --commit --rgw-realm=<realm> --rgw-zonegroup={group} --rgw-zone=<zone>', if: 'after that'}
   seen: 'ERROR: zonegroup my-group should have a master zone'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/driver/rados/rgw_zone.cc

@@ -91,7 +91,7 @@ messages:
   cure: Set the type of the zone back with `radosgw-admin zone modify --tier-type=""` and commit the period, or go back to the previous Ceph version if the zone still needs the type.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin zone modify --tier-type="" --rgw-realm=<realm> --rgw-zonegroup=<zonegroup> --rgw-zone=<zone>', if: 'if the zone no longer needs the type'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin period update --commit --rgw-realm=<realm> --rgw-zonegroup=<zonegroup> --rgw-zone=<zone>', if: 'then'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin period update --commit --rgw-realm=<realm> --rgw-zonegroup=<zonegroup> --rgw-zone=<zone>', if: 'after that'}
   seen: 'ERROR: tier type not found: pubsub'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/services/svc_zone.cc
 - id: ceph-failed-bind-address-already-use

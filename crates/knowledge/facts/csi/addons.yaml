@@ -339,7 +339,7 @@ messages:
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist ls'}
   - {changes: 'kubectl patch networkfences.csiaddons.openshift.io <name> --type merge -p ''{"spec":{"fenceState":"Unfenced"}}''', if: 'if the node is healthy and was rebooted since the fence'}
-  - {disrupts: 'kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin-provisioner,{operator_ns}.rbd.csi.ceph.com-ctrlplugin,csi-cephfsplugin-provisioner,{operator_ns}.cephfs.csi.ceph.com-ctrlplugin)''', if: 'then'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin-provisioner,{operator_ns}.rbd.csi.ceph.com-ctrlplugin,csi-cephfsplugin-provisioner,{operator_ns}.cephfs.csi.ceph.com-ctrlplugin)''', if: 'after that'}
   seen: 'rpc error: code = Internal desc = failed to create rbd image: rbd: ret=-108, Cannot send after transport endpoint shutdown'
   source: 'https://github.com/ceph/ceph-csi/issues/6142'
 - id: csi-secret-webhook-server-cert-not-found

@@ -123,7 +123,7 @@ messages:
   cure: 'Mount the file system and clear the mark with "setfattr -n ceph.dir.subvolume -v 0 /volumes/csi"; then restart the CephFS provisioner.'
   run:
   - {changes: 'setfattr -n ceph.dir.subvolume -v 0 <mount point>/volumes/csi', on: 'a host that mounts the filesystem', if: 'where the root of the file system is mounted'}
-  - {disrupts: 'kubectl -n {operator_ns} delete pod -l ''app in (csi-cephfsplugin-provisioner,{operator_ns}.cephfs.csi.ceph.com-ctrlplugin)''', if: 'then'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod -l ''app in (csi-cephfsplugin-provisioner,{operator_ns}.cephfs.csi.ceph.com-ctrlplugin)''', if: 'after that'}
   seen: 'rpc error: code = Internal desc = rados: ret=-22, Invalid argument: "invalid value specified for ceph.dir.subvolume"'
   source: https://github.com/ceph/ceph-csi/issues/1939
 - id: csi-missing-required-field
@@ -277,7 +277,7 @@ messages:
   cure: Apply deploy/cephfs/kubernetes/csidriver.yaml of the running ceph-csi version, then delete the waiting pods.
   run:
   - {changes: 'kubectl apply -f https://raw.githubusercontent.com/ceph/ceph-csi/<release>/deploy/cephfs/kubernetes/csidriver.yaml', if: 'in the running ceph-csi version'}
-  - {disrupts: 'kubectl -n {claim_ns} delete pod <waiting pods>', if: 'then'}
+  - {disrupts: 'kubectl -n {claim_ns} delete pod <waiting pods>', if: 'after that'}
   seen: 'AttachVolume.Attach failed for volume "pvc-1" : timed out waiting for external-attacher of cephfs.csi.ceph.com CSI driver to attach volume 0001-0024-1'
   source: https://github.com/ceph/ceph-csi/issues/3476
 - id: csi-timed-out-waiting-external-attacher-cephfs-csi

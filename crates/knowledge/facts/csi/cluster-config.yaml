@@ -54,7 +54,7 @@ messages:
   cure: 'Add {module} to machine.kernel.modules of the node with talosctl patch machineconfig; most modules for Ceph are part of Talos. The node loads it without a reboot, then restart the pod.'
   run:
   - {disrupts: 'talosctl -n <address> patch machineconfig --mode no-reboot --patch ''{"machine":{"kernel":{"modules":[{"name":"{module}"}]}}}''', if: 'with the address by which talosctl knows {node}'}
-  - {disrupts: 'kubectl -n {object_ns} delete pod <pod>', if: 'then'}
+  - {disrupts: 'kubectl -n {object_ns} delete pod <pod>', if: 'after that'}
   seen: 'modprobe: ERROR: could not insert ''rbd'': Operation not permitted'
   source: https://github.com/siderolabs/talos/issues/9320
 - id: csi-empty-cluster-id-provision-volume

@@ -102,7 +102,7 @@ messages:
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<user>', if: 'for the caps of the user'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps client.<user> mon ''profile rbd'' mgr ''allow rw'' osd ''profile rbd pool={pool}''', if: 'repeating the other caps that it has'}
-  - {disrupts: 'kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin-provisioner,{operator_ns}.rbd.csi.ceph.com-ctrlplugin)''', if: 'then'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin-provisioner,{operator_ns}.rbd.csi.ceph.com-ctrlplugin)''', if: 'after that'}
   seen: 'rpc error: code = Internal desc = failed to create rbd image: rbd: ret=-1, Operation not permitted'
   source: 'https://github.com/ceph/ceph-csi/issues/4388'
 - id: csi-error-getting-secret-namespace-secrets

@@ -106,7 +106,7 @@ messages:
   look: ['StorageClass/{storageclass} allowVolumeExpansion']
   run:
   - {changes: 'kubectl patch storageclass {storageclass} --type merge -p ''{"allowVolumeExpansion":true}'''}
-  - {changes: 'kubectl -n {claim_ns} patch pvc {claim} --type merge -p ''{"spec":{"resources":{"requests":{"storage":"<size>"}}}}''', if: 'then'}
+  - {changes: 'kubectl -n {claim_ns} patch pvc {claim} --type merge -p ''{"spec":{"resources":{"requests":{"storage":"<size>"}}}}''', if: 'after that'}
   seen: 'persistentvolumeclaims "data-0" is forbidden: only dynamically provisioned pvc can be resized and the storageclass that provisions the pvc must support resize'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/plugin/pkg/admission/storage/persistentvolume/resize/admission.go
 - id: csi-panic-runtime-error-rbd-volume-made

@@ -154,7 +154,7 @@ messages:
   cure: 'Cancel its deletion immediately ("aws kms cancel-key-deletion", then "aws kms enable-key"): when the key is gone, all data of these volumes is lost. Pods then mount them again automatically.'
   run:
   - {changes: 'aws kms cancel-key-deletion --key-id <key>', if: 'at once'}
-  - {changes: 'aws kms enable-key --key-id <key>', if: 'then'}
+  - {changes: 'aws kms enable-key --key-id <key>', if: 'after that'}
   seen: 'failed to decrypt DEK: KMSInvalidStateException: arn:aws:kms:eu-west-1:111122223333:key/1 is pending deletion.'
   source: https://docs.aws.amazon.com/goto/WebAPI/kms-2014-11-01/CancelKeyDeletion
 - id: csi-failed-dial-kmip-connection-endpoint

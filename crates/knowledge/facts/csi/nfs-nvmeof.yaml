@@ -131,7 +131,7 @@ messages:
   look: ['Node status.nodeInfo.kernelVersion', 'Node status.nodeInfo.osImage']
   run:
   - {changes: 'apt-get install linux-modules-extra-$(uname -r)', on: '{node}', if: 'on Ubuntu'}
-  - {disrupts: 'kubectl -n {operator_ns} delete pod <node plugin pod>', if: 'then'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod <node plugin pod>', if: 'after that'}
   seen: 'modprobe: FATAL: Module nvme_tcp not found in directory /lib/modules/6.18.9-talos'
   source: 'https://github.com/ceph/ceph-csi/issues/6158'
 - id: csi-mount-nfs-connection-refused

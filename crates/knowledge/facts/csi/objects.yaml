@@ -182,7 +182,7 @@ objects:
   cure: Apply common.yaml of your version, or upgrade the chart rook-ceph; then restart the provisioner pods.
   run:
   - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml', if: 'with Rook in the namespace rook-ceph, without Helm'}
-  - {disrupts: 'kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin-provisioner,{operator_ns}.rbd.csi.ceph.com-ctrlplugin,csi-cephfsplugin-provisioner,{operator_ns}.cephfs.csi.ceph.com-ctrlplugin)''', if: 'then'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin-provisioner,{operator_ns}.rbd.csi.ceph.com-ctrlplugin,csi-cephfsplugin-provisioner,{operator_ns}.cephfs.csi.ceph.com-ctrlplugin)''', if: 'after that'}
   source: https://github.com/rook/rook/blob/v1.19.5/deploy/examples/common.yaml
 - id: csi-object-clusterrole-csi-nodeplugin
   object: 'ClusterRole *-csi-nodeplugin'
@@ -249,7 +249,7 @@ objects:
   cure: Apply client/config/crd and deploy/kubernetes/snapshot-controller of kubernetes-csi/external-snapshotter.
   run:
   - {changes: 'kubectl apply -k ''https://github.com/kubernetes-csi/external-snapshotter//client/config/crd?ref=<release>''', if: 'in the version of the image csi-snapshotter'}
-  - {changes: 'kubectl apply -k ''https://github.com/kubernetes-csi/external-snapshotter//deploy/kubernetes/snapshot-controller?ref=<release>''', if: 'then'}
+  - {changes: 'kubectl apply -k ''https://github.com/kubernetes-csi/external-snapshotter//deploy/kubernetes/snapshot-controller?ref=<release>''', if: 'after that'}
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Troubleshooting/ceph-csi-common-issues.md
 - id: csi-object-customresourcedefinition-volumegroupsnapshot-groupsnapshot-storage-k8s-io
   object: 'CustomResourceDefinition volumegroupsnapshot*.groupsnapshot.storage.k8s.io'

@@ -84,7 +84,7 @@ messages:
   run:
   - {reads: 'kubectl -n {operator_ns} get drivers.csi.ceph.io {driver} -o yaml > driver.yaml'}
   - {changes: 'kubectl create -f driver.yaml', if: 'with a valid name in the file'}
-  - {disrupts: 'kubectl -n {operator_ns} delete drivers.csi.ceph.io {driver}', if: 'then'}
+  - {disrupts: 'kubectl -n {operator_ns} delete drivers.csi.ceph.io {driver}', if: 'after that'}
   seen: 'invalid driver name rook-ceph.rdb.csi.ceph.com'
   source: 'https://github.com/ceph/ceph-csi-operator/blob/v1.0.4/internal/controller/driver_controller.go'
 - id: csi-missing-spec-ceph-connection-ref-name

@@ -71,6 +71,6 @@ messages:
   look: ['Object metadata.annotations.openshift\.io/scc', 'Object spec.serviceAccountName']
   run:
   - {changes: 'kubectl edit scc rook-ceph-csi', if: 'to add the ServiceAccounts of the CSI pods to users'}
-  - {disrupts: 'kubectl -n {operator_ns} delete pod <pod>', if: 'then'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod <pod>', if: 'after that'}
   seen: 'F1129 20:31:08.211363 1 driver.go:110] failed to write ceph configuration file (open /etc/ceph/ceph.conf: permission denied)'
   source: https://github.com/rook/rook/issues/9001

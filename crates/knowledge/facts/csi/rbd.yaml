@@ -34,7 +34,7 @@ messages:
   look: ['Object spec.containers.*.image']
   run:
   - {changes: 'crictl rmi <image>', on: '{node}', if: 'for the image of ceph-csi'}
-  - {disrupts: 'kubectl -n {operator_ns} delete pod <pod>', if: 'then'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod <pod>', if: 'after that'}
   seen: '/usr/local/bin/cephcsi: error while loading shared libraries: librados.so.2: cannot open shared object file: No such file or directory'
   source: 'https://github.com/rook/rook/issues/10609'
 - id: csi-could-not-insert-rbd
@@ -215,7 +215,7 @@ messages:
   look: ['Node status.nodeInfo.kernelVersion', 'Node status.nodeInfo.osImage']
   run:
   - {changes: 'apt-get install linux-modules-extra-$(uname -r)', on: '{node}', if: 'on Ubuntu'}
-  - {disrupts: 'kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-rbdplugin,{operator_ns}.rbd.csi.ceph.com-nodeplugin)''', if: 'then'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-rbdplugin,{operator_ns}.rbd.csi.ceph.com-nodeplugin)''', if: 'after that'}
   seen: 'modprobe: FATAL: Module rbd not found in directory /lib/modules/5.15.0-1060-kvm'
   source: https://github.com/rook/rook/issues/1985
 - id: csi-module-rbd-not-found-directory-lib-modules
@@ -226,7 +226,7 @@ messages:
   look: ['Node status.nodeInfo.kernelVersion']
   run:
   - {disrupts: 'kubectl drain {node} --ignore-daemonsets', if: 'first'}
-  - {disrupts: 'apt update && apt full-upgrade && reboot', on: '{node}', if: 'then'}
+  - {disrupts: 'apt update && apt full-upgrade && reboot', on: '{node}', if: 'after that'}
   - {changes: 'kubectl uncordon {node}', if: 'when it is back'}
   seen: 'modprobe: FATAL: Module rbd not found in directory /lib/modules/6.6.31+rpt-rpi-v8'
   source: https://github.com/raspberrypi/linux/issues/6224
@@ -281,7 +281,7 @@ messages:
   look: ['StorageClass/{storageclass} parameters.pool']
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd pool init {pool}', if: 'for a volume of RBD, not of CephFS'}
-  - {disrupts: 'kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin-provisioner,{operator_ns}.rbd.csi.ceph.com-ctrlplugin)''', if: 'then'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin-provisioner,{operator_ns}.rbd.csi.ceph.com-ctrlplugin)''', if: 'after that'}
   seen: 'rpc error: code = Aborted desc = an operation with the given Volume ID pvc-11111111-2222-3333-4444-555555555555 already exists'
   source: https://github.com/rook/rook/issues/8696
 - id: csi-rbd-image-feature-set-mismatch

@@ -122,7 +122,7 @@ messages:
   cure: A directory there usually comes from a hostPath mount with the wrong path. Move it away on the node, and delete the node plugin pod there; mounted volumes stay mounted.
   run:
   - {changes: 'mv <path> <new place>', on: '{node}', if: 'for the path on the node that the pod sees as {path}'}
-  - {disrupts: 'kubectl -n {operator_ns} delete pod <node plugin pod>', if: 'then'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod <node plugin pod>', if: 'after that'}
   seen: 'file exists in socketPath /registration/rook-ceph.rbd.csi.ceph.com-reg.sock but it''s not a socket.: &{name:x}'
   source: https://github.com/kubernetes-csi/node-driver-registrar/blob/v2.17.0/pkg/util/util_unix.go
 - id: csi-found-list-registered-csi-drivers
@@ -178,7 +178,7 @@ messages:
   look: ['ConfigMap/rook-ceph-operator-config data.CSI_TOPOLOGY_DOMAIN_LABELS']
   run:
   - {changes: 'kubectl label node {node} <label>=<value>', if: 'for each of these labels'}
-  - {disrupts: 'kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-rbdplugin,{operator_ns}.rbd.csi.ceph.com-nodeplugin)''', if: 'then'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-rbdplugin,{operator_ns}.rbd.csi.ceph.com-nodeplugin)''', if: 'after that'}
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_TOPOLOGY":"false"}}''', if: 'or without topology, up to Rook 1.19'}
   - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io {operator_ns}.rbd.csi.ceph.com --type merge -p ''{"spec":{"nodePlugin":{"topology":null}}}''', if: 'or without topology, from Rook 1.20'}
   - {disrupts: 'kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin-provisioner,{operator_ns}.rbd.csi.ceph.com-ctrlplugin)''', if: 'after topology was turned off'}
@@ -271,7 +271,7 @@ messages:
   cure: 'Delete the pod of the node plugin on that node: it recreates the socket. Make sure that only one DaemonSet of this driver runs there. Where ceph-fuse or rbd-nbd is used drain the node first, since their mounts die with the pod.'
   run:
   - {disrupts: 'kubectl drain {node} --ignore-daemonsets', if: 'first, where ceph-fuse or rbd-nbd is used'}
-  - {disrupts: 'kubectl -n {operator_ns} delete pod <node plugin pod>', if: 'then'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod <node plugin pod>', if: 'after that'}
   seen: '"Health check failed, registration socket does not exist"'
   source: https://github.com/kubernetes-csi/node-driver-registrar/blob/v2.17.0/cmd/csi-node-driver-registrar/node_register.go
 - id: csi-sock-connect

@@ -207,7 +207,7 @@ messages:
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<user>', if: 'for the caps of the user'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps client.<user> mon ''profile rbd'' mgr ''profile rbd pool={pool}'' osd ''profile rbd pool={pool}''', if: 'for RBD, repeating those for other pools'}
-  - {disrupts: 'kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin-provisioner,{operator_ns}.rbd.csi.ceph.com-ctrlplugin)''', if: 'then'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin-provisioner,{operator_ns}.rbd.csi.ceph.com-ctrlplugin)''', if: 'after that'}
   seen: 'Failed to check and update snapshot content: failed to take snapshot of the volume 0001-0009-rook-ceph-1: "rpc error: code = Internal desc = rbd: ret=-1, Operation not permitted"'
   source: 'https://github.com/ceph/ceph-csi/issues/6179'
 - id: csi-failed-take-snapshot-without-class

@@ -59,7 +59,7 @@ messages:
   cure: Install the CRDs and the snapshot-controller of external-snapshotter; Rook ships neither. Volumes work without them.
   run:
   - {changes: 'kubectl apply -k ''https://github.com/kubernetes-csi/external-snapshotter//client/config/crd?ref=<release>''', if: 'in the version of the image csi-snapshotter'}
-  - {changes: 'kubectl apply -k ''https://github.com/kubernetes-csi/external-snapshotter//deploy/kubernetes/snapshot-controller?ref=<release>''', if: 'then'}
+  - {changes: 'kubectl apply -k ''https://github.com/kubernetes-csi/external-snapshotter//deploy/kubernetes/snapshot-controller?ref=<release>''', if: 'after that'}
   seen: 'Failed to watch *v1.VolumeSnapshotContent: failed to list *v1.VolumeSnapshotContent: the server could not find the requested resource (get volumesnapshotcontents.snapshot.storage.k8s.io)'
   source: https://github.com/rook/rook/issues/9083
 - id: csi-data-pvc-not-available-possibly-waiting-copy

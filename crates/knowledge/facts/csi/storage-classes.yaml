@@ -300,7 +300,7 @@ messages:
   cure: 'Upgrade the chart to 3.12.2 or later. Until then allow get, list and watch on nodes and on csinodes (storage.k8s.io) in the ClusterRole of the ServiceAccount in the message, and delete the provisioner pods.'
   run:
   - {changes: 'kubectl edit clusterrole <role of the service account>', if: 'until the upgrade'}
-  - {disrupts: 'kubectl -n {operator_ns} delete pod <provisioner pods>', if: 'then'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod <provisioner pods>', if: 'after that'}
   seen: 'failed to list *v1.Node: nodes is forbidden: User "system:serviceaccount:ceph-csi-rbd:ceph-csi-rbd-provisioner" cannot list resource "nodes" in API group "" at the cluster scope'
   source: https://github.com/ceph/ceph-csi/issues/4800
 - id: csi-rados-ret-95-operation-not-supported

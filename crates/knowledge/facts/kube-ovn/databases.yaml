@@ -6,8 +6,8 @@ messages:
   look: ['Pods kube-system app=ovn-central']
   run:
   - {disrupts: 'kubectl ko <nb or sb> kick <server id>', if: 'only if it does not recover and the other members are healthy, with nb or sb matching the file'}
-  - {destroys: 'mv --backup=numbered /etc/origin/ovn/<database file> ~/', on: '{node}', if: 'then'}
-  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovn-central --field-selector spec.nodeName={node}', if: 'then'}
+  - {destroys: 'mv --backup=numbered /etc/origin/ovn/<database file> ~/', on: '{node}', if: 'after that'}
+  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovn-central --field-selector spec.nodeName={node}', if: 'after that'}
   - {reads: 'kubectl ko nb status'}
   - {reads: 'kubectl ko sb status'}
   seen: 'ovsdb-server: ovsdb error: error reading record 2739 from OVN_Northbound log: record 2739 advances commit index to 6308 but last log index is 6307'
@@ -162,8 +162,8 @@ messages:
   look: ['Pods kube-system app=ovn-central']
   run:
   - {disrupts: 'kubectl ko <nb or sb> kick <server id>', if: 'only if it does not recover and the other members are healthy, with nb or sb matching the file'}
-  - {destroys: 'mv --backup=numbered /etc/origin/ovn/<database file> ~/', on: '{node}', if: 'then'}
-  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovn-central --field-selector spec.nodeName={node}', if: 'then'}
+  - {destroys: 'mv --backup=numbered /etc/origin/ovn/<database file> ~/', on: '{node}', if: 'after that'}
+  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovn-central --field-selector spec.nodeName={node}', if: 'after that'}
   - {reads: 'kubectl ko nb status'}
   - {reads: 'kubectl ko sb status'}
   seen: detected database corruption for file /etc/ovn/ovnnb_db.db, try to fix it.
@@ -229,8 +229,8 @@ messages:
   look: ['Pods kube-system app=ovn-central']
   run:
   - {disrupts: 'kubectl ko <nb or sb> kick <server id>', if: 'only if it does not recover and the other members are healthy, with nb or sb matching the file'}
-  - {destroys: 'mv --backup=numbered /etc/origin/ovn/<database file> ~/', on: '{node}', if: 'then'}
-  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovn-central --field-selector spec.nodeName={node}', if: 'then'}
+  - {destroys: 'mv --backup=numbered /etc/origin/ovn/<database file> ~/', on: '{node}', if: 'after that'}
+  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovn-central --field-selector spec.nodeName={node}', if: 'after that'}
   - {reads: 'kubectl ko nb status'}
   - {reads: 'kubectl ko sb status'}
   seen: failed to get sid from db file /etc/ovn/ovnsb_db.db
@@ -262,7 +262,7 @@ messages:
   cure: Check the line above for the error from ovsdb-tool. Kick the old server with the address of this node ("kubectl ko nb kick", or sb), and delete the pod.
   run:
   - {disrupts: 'kubectl ko <nb or sb> kick <server id>', if: 'for the old server at the address of this node, in {db}'}
-  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovn-central --field-selector spec.nodeName={node}', if: 'then'}
+  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovn-central --field-selector spec.nodeName={node}', if: 'after that'}
   - {reads: 'kubectl ko nb status'}
   - {reads: 'kubectl ko sb status'}
   seen: failed to rejoin OVN_Northbound cluster 32ca07fb-739b-4257-b510-12fa18e7cce8 with server ID 1b9a5d76-e69b-410c-8085-39943d0cd38c
@@ -286,7 +286,7 @@ messages:
   look: ['Pods kube-system app=ovn-central']
   run:
   - {destroys: 'mv --backup=numbered /etc/origin/ovn/<database file> ~/', on: 'a node of ovn-central', if: 'if it comes back, only on the node of the member with another Cluster ID'}
-  - {disrupts: 'kubectl -n kube-system delete pod <ovn-central pod of that node>', if: 'then'}
+  - {disrupts: 'kubectl -n kube-system delete pod <ovn-central pod of that node>', if: 'after that'}
   - {reads: 'for pod in $(kubectl -n kube-system get pod -l app=ovn-central -o name); do echo $pod; kubectl -n kube-system exec $pod -c ovn-central -- ovn-appctl -t /var/run/ovn/ovnnb_db.ctl cluster/status OVN_Northbound; done'}
   seen: 'found another ovn-nb leader at 10.0.0.12 for 3 consecutive observations, exiting process to restart'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/ovn_leader_checker/ovn.go
@@ -340,7 +340,7 @@ messages:
   look: ['Pods kube-system app=ovn-central']
   run:
   - {destroys: 'mv --backup=numbered /etc/origin/ovn/$(basename {file}) ~/', on: '{node}', if: 'if the pod does not get Ready while the other members are healthy'}
-  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovn-central --field-selector spec.nodeName={node}', if: 'then'}
+  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovn-central --field-selector spec.nodeName={node}', if: 'after that'}
   seen: 'db file /etc/ovn/ovnnb_db.db is missing, while raft header file /etc/ovn/ovnnb_db.hdr exists.'
   source: https://github.com/kubeovn/kube-ovn/issues/7110
 - id: kube-ovn-network-not-ready-after-ping-gateway

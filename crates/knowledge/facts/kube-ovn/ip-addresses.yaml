@@ -58,7 +58,7 @@ messages:
   look: ['Subnet/{subnet} spec.gateway', 'Subnet/{subnet} spec.cidrBlock']
   run:
   - {changes: 'kubectl edit subnets.kubeovn.io {subnet}'}
-  - {disrupts: 'kubectl -n <namespace> delete pod <the waiting pod>', if: 'then'}
+  - {disrupts: 'kubectl -n <namespace> delete pod <the waiting pod>', if: 'after that'}
   seen: 'the count of ip addresses and gateways mismatch: ips "10.16.0.5/16,fd00::5/64", gateways "10.16.0.1"'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/ovs_linux.go
 - id: kube-ovn-dual-subnet-invalid-gw
@@ -100,7 +100,7 @@ messages:
   look: ['Subnet/join spec.cidrBlock']
   run:
   - {changes: 'kubectl annotate node {node_name} ovn.kubernetes.io/allocated=false --overwrite', if: 'if the range was changed on purpose, when the pods of the node may be cut off for a while'}
-  - {disrupts: 'kubectl -n kube-system rollout restart deployment kube-ovn-controller', if: 'then'}
+  - {disrupts: 'kubectl -n kube-system rollout restart deployment kube-ovn-controller', if: 'after that'}
   - {disrupts: 'kubectl -n kube-system delete pod -l app=kube-ovn-cni --field-selector spec.nodeName={node_name}', if: 'once the controller is Ready, one node after the other'}
   seen: 'failed to alloc static ip addrs for node node-3: AddressOutOfRange'
   source: https://github.com/kubeovn/docs/blob/3cd9a9ac43911181ef4b00b5d4894e9a39312373/docs/ops/change-join-subnet.en.md
@@ -154,7 +154,7 @@ messages:
   look: ['Node metadata.annotations.ovn\.kubernetes\.io/node_networks']
   run:
   - {changes: 'kubectl edit node {node}'}
-  - {disrupts: 'kubectl -n kube-system delete pod -l app=kube-ovn-cni --field-selector spec.nodeName={node}', if: 'then'}
+  - {disrupts: 'kubectl -n kube-system delete pod -l app=kube-ovn-cni --field-selector spec.nodeName={node}', if: 'after that'}
   seen: 'invalid encap IP "10.0.5.11/24" for network "storage"'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/config.go
 - id: kube-ovn-invalid-exclude-ip-range-start-should-smaller
@@ -559,7 +559,7 @@ messages:
   cure: Look in the IP objects for {ip}. If its pod no longer exists, delete that IP object and restart Deployment kube-ovn-controller, which then rereads the addresses. If it exists, give one of the two pods another address.
   run:
   - {changes: 'kubectl delete ips.kubeovn.io <name>', if: 'if the pod of the IP object with {ip} no longer exists'}
-  - {disrupts: 'kubectl -n kube-system rollout restart deployment kube-ovn-controller', if: 'then'}
+  - {disrupts: 'kubectl -n kube-system rollout restart deployment kube-ovn-controller', if: 'after that'}
   seen: 'pod.go:2717] static address 10.3.254.253 for default/web-686ccf7f65-xjb8z has been assigned to default/web-686ccf7f65-abcde'
   source: 'https://github.com/kubeovn/kube-ovn/issues/1436'
 - id: kube-ovn-static-mac-conflicts-gateway

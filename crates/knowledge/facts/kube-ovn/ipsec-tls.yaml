@@ -6,7 +6,7 @@ messages:
   cure: Renew Secret kube-ovn-tls with generate-ssl.sh for this version, then restart ovn-central, kube-ovn-controller and, one node at a time, ovs-ovn. Running pods keep their network as long as ovs-ovn is not restarted before ovn-central.
   run:
   - {changes: 'kubectl -n kube-system create secret generic kube-ovn-tls --from-file=cacert=cacert.pem --from-file=cert=ovn-cert.pem --from-file=key=ovn-privkey.pem --dry-run=client -o yaml | kubectl apply -f -', if: 'with the files that generate-ssl.sh creates'}
-  - {disrupts: 'kubectl -n kube-system rollout restart deployment ovn-central', if: 'then'}
+  - {disrupts: 'kubectl -n kube-system rollout restart deployment ovn-central', if: 'after that'}
   - {disrupts: 'kubectl -n kube-system rollout restart deployment kube-ovn-controller', if: 'once ovn-central is Ready'}
   - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName=<node>', if: 'last, one node after the other'}
   seen: 'stream_ssl|WARN|SSL_accept: error:14094415:SSL routines:ssl3_read_bytes:sslv3 alert certificate expired'
@@ -49,7 +49,7 @@ messages:
   cure: 'Complete the secret kube-ovn-tls (cacert, cert, key), then restart the pod.'
   run:
   - {changes: 'kubectl -n kube-system create secret generic kube-ovn-tls --from-file=cacert=cacert.pem --from-file=cert=ovn-cert.pem --from-file=key=ovn-privkey.pem --dry-run=client -o yaml | kubectl apply -f -', if: 'with the files that generate-ssl.sh created for this cluster'}
-  - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'then'}
+  - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'after that'}
   seen: 'kube-ovn TLS file /var/run/tls/cert is missing or empty'
   source: https://github.com/kubeovn/kube-ovn/blob/1533681d7a6b3dbdd7e8870fa70f0dc6aa49a82a/dist/images/kube-ovn-tls-reload.sh
 - id: kube-ovn-tls-handshake-timeout

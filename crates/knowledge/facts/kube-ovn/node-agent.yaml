@@ -5,7 +5,7 @@ messages:
   cure: 'Set net.ipv6.conf.all.disable_ipv6=0 and net.ipv6.conf.default.disable_ipv6=0 with sysctl on the node, persistently in /etc/sysctl.d. Then delete its kube-ovn-cni pod. Kube-OVN 1.12.24 needs this unnecessarily: upgrade it to the latest 1.12.'
   run:
   - {changes: 'printf ''net.ipv6.conf.all.disable_ipv6=0\nnet.ipv6.conf.default.disable_ipv6=0\n'' > /etc/sysctl.d/99-zz-ipv6.conf && sysctl -p /etc/sysctl.d/99-zz-ipv6.conf', on: '{node}'}
-  - {disrupts: 'kubectl -n kube-system delete pod -l app=kube-ovn-cni --field-selector spec.nodeName={node}', if: 'then'}
+  - {disrupts: 'kubectl -n kube-system delete pod -l app=kube-ovn-cni --field-selector spec.nodeName={node}', if: 'after that'}
   seen: 'failed to initialize node gateway err="can not add address fe80::8004:cdff:fea1:4d6c/64 to nic ovn0: permission denied"'
   source: https://github.com/kubeovn/kube-ovn/issues/4558
 - id: kube-ovn-configmaps-ovn-external-gw-config-forbidden-user
@@ -28,7 +28,7 @@ messages:
   look: ['ProviderNetwork/{pn} spec.defaultInterface']
   run:
   - {disrupts: 'ip link set br-{pn} down && ip link set br-{pn} name {nic} && ip link set {nic} up', on: '{node}', if: 'if the card is called br-{pn} now, at the console'}
-  - {disrupts: 'kubectl -n kube-system delete pod -l app=kube-ovn-cni --field-selector spec.nodeName={node}', if: 'then'}
+  - {disrupts: 'kubectl -n kube-system delete pod -l app=kube-ovn-cni --field-selector spec.nodeName={node}', if: 'after that'}
   - {changes: 'kubectl edit provider-networks.kubeovn.io {pn}', if: 'if the node never had that card'}
   - {reads: 'ip -d link', on: '{node}'}
   seen: 'failed to create and configure external bridge br-storage: nic eth1 does not exist'
@@ -83,7 +83,7 @@ messages:
   look: ['Node metadata.annotations.ovn\.kubernetes\.io/node_networks']
   run:
   - {changes: 'kubectl edit node {node}'}
-  - {disrupts: 'kubectl -n kube-system delete pod -l app=kube-ovn-cni --field-selector spec.nodeName={node}', if: 'then'}
+  - {disrupts: 'kubectl -n kube-system delete pod -l app=kube-ovn-cni --field-selector spec.nodeName={node}', if: 'after that'}
   seen: 'failed to parse node networks annotation "storage=10.0.5.11": invalid character ''s'' looking for beginning of value'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/config.go
 - id: kube-ovn-failed-ping-ovn0-gateway-node-lost-ipv6
@@ -127,7 +127,7 @@ messages:
   cure: 'Check on the node with ip -d link what created {target}, and remove it there if nothing uses it. Have a second way into the node: {nic} may be down now. Then delete the kube-ovn-cni pod of the node.'
   run:
   - {disrupts: 'ip link delete {target}', on: '{node}', if: 'if nothing uses {target}, with a second way into the node'}
-  - {disrupts: 'kubectl -n kube-system delete pod -l app=kube-ovn-cni --field-selector spec.nodeName={node}', if: 'then'}
+  - {disrupts: 'kubectl -n kube-system delete pod -l app=kube-ovn-cni --field-selector spec.nodeName={node}', if: 'after that'}
   - {reads: 'ip -d link show {target}', on: '{node}'}
   seen: 'failed to set name of link eth1 to br-storage: file exists'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/init_linux.go

@@ -96,7 +96,7 @@ messages:
   look: ['Subnet/{subnet} spec.excludeIps']
   run:
   - {changes: 'kubectl edit subnets.kubeovn.io {subnet}', if: 'if the other machine keeps the address, to add it to excludeIps'}
-  - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'then'}
+  - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'after that'}
   seen: 'IPv6 address fd00::15 on interface eth0 has failed duplicate address detection (DAD)'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.13.15/pkg/daemon/ovs_linux.go
 - id: kube-ovn-failed-get-one-netdevice-interface-per
@@ -206,7 +206,7 @@ messages:
   look: ['Subnet/{subnet} spec.excludeIps']
   run:
   - {changes: 'kubectl edit subnets.kubeovn.io {subnet}', if: 'if the other machine keeps it, to add {address} to excludeIps'}
-  - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'then'}
+  - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'after that'}
   seen: 'E0411 10:00:00.000000 1 ovs_linux.go:606] IPv6 DAD of address fd00:10::15 on interface eth0 failed, flags: 0xc8'
   source: https://github.com/kubeovn/kube-ovn/pull/6621
 - id: kube-ovn-lsp-lost-pod-delete-retry

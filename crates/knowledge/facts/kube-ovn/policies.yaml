@@ -200,7 +200,7 @@ messages:
   cure: Recreate the policy under a name that begins with a letter, or upgrade to 1.12.5 or later.
   run:
   - {changes: 'kubectl -n <namespace> apply -f <file>', if: 'with the policy under a name that begins with a letter'}
-  - {changes: 'kubectl -n <namespace> delete networkpolicy <old name>', if: 'then'}
+  - {changes: 'kubectl -n <namespace> delete networkpolicy <old name>', if: 'after that'}
   seen: 'lflow|WARN|error parsing match "outport == @3tier.default && ip": `@'' must be followed by a valid identifier.'
   source: https://github.com/kubeovn/kube-ovn/pull/3551
 - id: kube-ovn-named-port-endport-not-supported

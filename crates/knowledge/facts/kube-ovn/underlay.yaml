@@ -17,7 +17,7 @@ messages:
   cure: Check the routes of the node, and add the default route on the bridge again if it is missing. Then restart the pod. Kube-OVN 1.16 opens its ports first.
   run:
   - {changes: 'ip route add default via <gateway> dev br-<provider network>', on: '{node}', if: 'if the default route is missing'}
-  - {disrupts: 'kubectl -n kube-system delete pod -l app=kube-ovn-cni --field-selector spec.nodeName={node}', if: 'then'}
+  - {disrupts: 'kubectl -n kube-system delete pod -l app=kube-ovn-cni --field-selector spec.nodeName={node}', if: 'after that'}
   - {reads: 'ip route show default; ip -br addr', on: '{node}'}
   seen: 'failed to listen on 192.168.1.10:10665: listen tcp 192.168.1.10:10665: bind: cannot assign requested address'
   source: https://github.com/kubeovn/kube-ovn/pull/6478

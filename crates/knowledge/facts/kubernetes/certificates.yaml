@@ -123,7 +123,7 @@ messages:
   cure: Recreate the certificate with the host name as subject alternative name (DNS). For an object store it is the Secret in spec.gateway.sslCertificateRef, and the name of its service must be among the names.
   run:
   - {changes: 'kubectl -n {ns} create secret tls <secret> --cert=<certificate file> --key=<key file>', if: 'for an object store, with the new certificate'}
-  - {disrupts: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"sslCertificateRef":"<secret>"}}}''', if: 'then'}
+  - {disrupts: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"sslCertificateRef":"<secret>"}}}''', if: 'after that'}
   - {reads: 'openssl x509 -noout -subject -ext subjectAltName -in <certificate file>', if: 'to see the names in a certificate'}
   seen: 'Get "https://rook-ceph-rgw-my-store.rook-ceph.svc:443": x509: certificate relies on legacy Common Name field, use SANs instead'
   source: https://github.com/kubernetes/apiserver/blob/v0.37.3/pkg/util/x509metrics/server_cert_deprecations.go

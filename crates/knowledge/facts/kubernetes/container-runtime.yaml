@@ -494,7 +494,7 @@ messages:
   look: ['Node status.nodeInfo.kernelVersion']
   run:
   - {disrupts: 'kubectl drain {node} --ignore-daemonsets --delete-emptydir-data', if: 'while all PGs are active+clean'}
-  - {disrupts: 'systemctl reboot', on: '{node}', if: 'then'}
+  - {disrupts: 'systemctl reboot', on: '{node}', if: 'after that'}
   - {changes: 'kubectl uncordon {node}', if: 'when it is back'}
   seen: 'unable to ensure pod container exists: failed to create container for [kubepods besteffort podbfea] : mkdir /sys/fs/cgroup/memory/kubepods/besteffort/podbfea: cannot allocate memory'
   source: https://github.com/kubernetes/kubernetes/issues/96701
@@ -647,7 +647,7 @@ messages:
   look: ['Node status.nodeInfo.kernelVersion']
   run:
   - {disrupts: 'kubectl drain {node} --ignore-daemonsets --delete-emptydir-data', if: 'while all PGs are active+clean'}
-  - {disrupts: 'systemctl reboot', on: '{node}', if: 'then'}
+  - {disrupts: 'systemctl reboot', on: '{node}', if: 'after that'}
   - {changes: 'kubectl uncordon {node}', if: 'when it is back'}
   seen: 'runc create failed: unable to start container process: unable to apply cgroup configuration: mkdir /sys/fs/cgroup/memory/kubepods/burstable/pod0a1b: no space left on device'
   source: https://github.com/opencontainers/runc/blob/v1.5.1/libcontainer/process_linux.go

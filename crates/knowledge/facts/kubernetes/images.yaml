@@ -63,7 +63,7 @@ messages:
   look: ['Object spec.containers.*.image']
   run:
   - {changes: 'crictl rmi <image>', on: '{node}', if: 'with the image of the container'}
-  - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'then'}
+  - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'after that'}
   seen: 'failed to create containerd task: failed to create shim task: failed to mount rootfs component: readlink /var/lib/containerd/io.containerd.snapshotter.v1.overlayfs/snapshots/412/fs: no such file or directory'
   source: https://github.com/containerd/containerd/blob/v2.3.4/cmd/containerd-shim-runc-v2/runc/container.go
 - id: kubernetes-content-https-not-found
@@ -92,7 +92,7 @@ messages:
   cure: Drain the node, stop kubelet and crio, and delete the directory /var/lib/containers/storage/overlay-images only; then reboot. CRI-O pulls the images again. Leave /var/lib/rook and the disks of OSDs alone.
   run:
   - {disrupts: 'kubectl drain {node} --ignore-daemonsets --delete-emptydir-data', if: 'while all PGs are active+clean'}
-  - {disrupts: 'systemctl stop kubelet crio && mv /var/lib/containers/storage/overlay-images /var/lib/containers/storage/overlay-images.damaged && systemctl reboot', on: '{node}', if: 'then'}
+  - {disrupts: 'systemctl stop kubelet crio && mv /var/lib/containers/storage/overlay-images /var/lib/containers/storage/overlay-images.damaged && systemctl reboot', on: '{node}', if: 'after that'}
   - {changes: 'kubectl uncordon {node}', if: 'when it is back'}
   seen: 'Failed to create pod sandbox: rpc error: code = Unknown desc = error creating pod sandbox with name "k8s_rook-ceph-osd-3_rook-ceph_0": layer not known'
   source: https://github.com/cri-o/cri-o/issues/4285
@@ -103,7 +103,7 @@ messages:
   cure: 'Drain the node, stop kubelet and crio and reboot. If it persists, run "crio wipe -f" before crio and kubelet start: it deletes images and dead containers only, and they are pulled again. Leave /var/lib/rook and the disks of OSDs alone.'
   run:
   - {disrupts: 'kubectl drain {node} --ignore-daemonsets --delete-emptydir-data', if: 'while all PGs are active+clean'}
-  - {disrupts: 'systemctl stop kubelet crio && systemctl reboot', on: '{node}', if: 'then'}
+  - {disrupts: 'systemctl stop kubelet crio && systemctl reboot', on: '{node}', if: 'after that'}
   - {changes: 'kubectl uncordon {node}', if: 'when it is back'}
   seen: 'error creating read-write layer with ID "7c03": Stat /var/lib/containers/storage/overlay/1f2e: no such file or directory'
   source: https://github.com/cri-o/cri-o/issues/3768

@@ -7,7 +7,7 @@ messages:
   look: ['Node status.nodeInfo.kernelVersion']
   run:
   - {disrupts: 'kubectl drain {node} --ignore-daemonsets --delete-emptydir-data', if: 'while all PGs are active+clean'}
-  - {disrupts: 'systemctl reboot', on: '{node}', if: 'then'}
+  - {disrupts: 'systemctl reboot', on: '{node}', if: 'after that'}
   - {changes: 'kubectl uncordon {node}', if: 'when it is back'}
   seen: 'OCI runtime create failed: unable to apply cgroup configuration: Failed to activate service ''org.freedesktop.systemd1'': timed out (service_start_timeout=25000ms)'
   source: https://github.com/systemd/systemd/issues/34237
@@ -143,7 +143,7 @@ messages:
   cure: 'Raise them on the node permanently: fs.inotify.max_user_instances=8192 and fs.inotify.max_user_watches=524288 in a file under /etc/sysctl.d, then "sysctl --system". Delete the failing pods.'
   run:
   - {changes: 'printf ''fs.inotify.max_user_instances=8192\nfs.inotify.max_user_watches=524288\n'' > /etc/sysctl.d/90-inotify.conf && sysctl -p /etc/sysctl.d/90-inotify.conf', on: '{node}'}
-  - {disrupts: 'kubectl -n {object_ns} delete pod <failing pod>', if: 'then'}
+  - {disrupts: 'kubectl -n {object_ns} delete pod <failing pod>', if: 'after that'}
   seen: 'failed to create fsnotify watcher: too many open files'
   source: 'https://github.com/k0sproject/k0s/issues/8113'
 - id: kubernetes-grpc-received-message-larger-than-max
@@ -152,7 +152,7 @@ messages:
   cure: Delete terminated pods and the jobs that leave them, and remove dead containers on the node with crictl. Then restart the kubelet. If a CSI sidecar reports it, delete old snapshots or volumes of that driver.
   run:
   - {disrupts: 'crictl ps -a -q --state exited | xargs -r crictl rm', on: '{node}', if: 'if exited containers pile up (their logs go with them)'}
-  - {disrupts: 'systemctl restart kubelet', on: '{node}', if: 'then'}
+  - {disrupts: 'systemctl restart kubelet', on: '{node}', if: 'after that'}
   seen: '"PLEG: Unable to retrieve pods" err="rpc error: code = ResourceExhausted desc = grpc: received message larger than max (16777269 vs. 16777216)"'
   source: https://github.com/grpc/grpc-go/blob/v1.82.1/rpc_util.go
 - id: kubernetes-hostpath-type-check-failed-not-directory
@@ -287,7 +287,7 @@ messages:
   cure: Remove the label from --node-labels of the kubelet (labels under node-role.kubernetes.io/ and node-restriction.kubernetes.io/ are rejected), restart the kubelet, and set the label with kubectl label node.
   run:
   - {disrupts: 'systemctl daemon-reload && systemctl restart kubelet', on: '{node}', if: 'after taking the label out of --node-labels'}
-  - {changes: 'kubectl label node {node} <label>=<value>', if: 'then'}
+  - {changes: 'kubectl label node {node} <label>=<value>', if: 'after that'}
   seen: '"Unable to register node with API server" err="nodes \"worker-1\" is forbidden: is not allowed to modify labels: node-role.kubernetes.io/storage" node="worker-1"'
   source: https://kubernetes.io/docs/reference/access-authn-authz/admission-controllers/
 - id: kubernetes-not-enough-cpus-available-satisfy-request
@@ -472,7 +472,7 @@ messages:
   cure: 'Raise them on the node permanently: fs.inotify.max_user_instances=8192 and fs.inotify.max_user_watches=524288 in a file under /etc/sysctl.d, then "sysctl --system". Delete the failing pods.'
   run:
   - {changes: 'printf ''fs.inotify.max_user_instances=8192\nfs.inotify.max_user_watches=524288\n'' > /etc/sysctl.d/90-inotify.conf && sysctl -p /etc/sysctl.d/90-inotify.conf', on: '{node}'}
-  - {disrupts: 'kubectl -n {object_ns} delete pod <failing pod>', if: 'then'}
+  - {disrupts: 'kubectl -n {object_ns} delete pod <failing pod>', if: 'after that'}
   seen: 'accept tcp [::]:8080: accept4: too many open files'
   source: https://github.com/k0sproject/k0s/issues/8113
 - id: kubernetes-too-many-pods-in-csi

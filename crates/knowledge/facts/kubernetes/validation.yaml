@@ -172,6 +172,6 @@ messages:
   cure: 'The rest of the message names the object and the field: correct that field. Then delete the failed InstallPlan, so that OLM creates a new one; never delete the CRD.'
   run:
   - {changes: 'kubectl -n <namespace> edit {crd} <name>', if: 'to correct the field'}
-  - {changes: 'kubectl -n <namespace of the operator> delete installplan <failed plan>', if: 'then'}
+  - {changes: 'kubectl -n <namespace of the operator> delete installplan <failed plan>', if: 'after that'}
   seen: 'error validating existing CRs against new CRD''s schema for "storageclusters.ocs.openshift.io": error validating custom resource against new schema for StorageCluster openshift-storage/ocs: updated validation is too restrictive'
   source: https://github.com/operator-framework/operator-lifecycle-manager/blob/master/pkg/controller/operators/catalog/step.go

@@ -148,7 +148,7 @@ messages:
   look: ['Object spec.automountServiceAccountToken', 'Object spec.serviceAccountName']
   run:
   - {changes: 'kubectl -n {object_ns} patch serviceaccount <account> --type merge -p ''{"automountServiceAccountToken":true}''', if: 'with the ServiceAccount of the pod'}
-  - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'then'}
+  - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'after that'}
   seen: 'failed to create k8s client: open /var/run/secrets/kubernetes.io/serviceaccount/token: no such file or directory'
   source: https://github.com/kubernetes/client-go/blob/v0.35.3/rest/config.go
 - id: kubernetes-quantities-must-match-regular-expression
@@ -196,7 +196,7 @@ messages:
   look: ['Node status.nodeInfo.kernelVersion']
   run:
   - {disrupts: 'kubectl drain {node} --ignore-daemonsets --delete-emptydir-data', if: 'while all PGs are active+clean'}
-  - {disrupts: 'systemctl reboot', on: '{node}', if: 'then'}
+  - {disrupts: 'systemctl reboot', on: '{node}', if: 'after that'}
   - {changes: 'kubectl uncordon {node}', if: 'when it is back'}
   seen: 'Mounting command: systemd-run Output: Failed to start transient scope unit: Connection timed out'
   source: https://github.com/scholzj/terraform-aws-kubernetes/issues/13

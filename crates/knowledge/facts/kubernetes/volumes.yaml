@@ -90,7 +90,7 @@ messages:
   cure: 'Restore Ceph to health and fix the network of this node: the process then exits on its own. If both are healthy, drain and reboot the node. Do not force-delete the pod while the node is running: it may still write to its volume.'
   run:
   - {disrupts: 'kubectl drain {node} --ignore-daemonsets --delete-emptydir-data', if: 'only if Ceph and the network are healthy and it still hangs'}
-  - {disrupts: 'systemctl reboot', on: '{node}', if: 'then'}
+  - {disrupts: 'systemctl reboot', on: '{node}', if: 'after that'}
   - {changes: 'kubectl uncordon {node}', if: 'when it is back'}
   seen: 'error killing pod: failed to "KillContainer" for "db" with KillContainerError: "rpc error: code = DeadlineExceeded desc = an error occurs during waiting for container \"1\" to be killed: wait container \"1\": context deadline exceeded"'
   source: https://github.com/siderolabs/talos/issues/9454

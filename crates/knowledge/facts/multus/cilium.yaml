@@ -250,7 +250,7 @@ messages:
   - 'ConfigMap/cilium-config data.cluster-pool-ipv4-mask-size'
   run:
   - {disrupts: 'helm -n kube-system upgrade cilium cilium/cilium --version <installed release> --reuse-values --set ''ipam.operator.clusterPoolIPv4PodCIDRList={<present ranges>,<new range>}''', if: 'with mode cluster-pool, the present ranges first and unchanged'}
-  - {disrupts: 'kubectl -n kube-system rollout restart deployment cilium-operator', if: 'then'}
+  - {disrupts: 'kubectl -n kube-system rollout restart deployment cilium-operator', if: 'after that'}
   seen: 'level=warning msg="Waiting for k8s node information" error="required IPv4 PodCIDR not available" subsys=daemon'
   source: https://github.com/canonical/k8s-snap/issues/1762
 - id: multus-still-waiting-cilium-operator-register-following

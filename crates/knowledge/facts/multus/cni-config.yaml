@@ -57,7 +57,7 @@ messages:
   cure: 'On {node} delete /etc/cni/net.d/00-multus.conf, then delete the Multus pod of that node: it finds the configuration of the real network and rewrites its own. Waiting pods get their network automatically. To keep it from recurring, specify that file in the arguments of Multus (--multus-master-cni-file-name).'
   run:
   - {changes: 'rm /etc/cni/net.d/00-multus.conf', on: '{node}', if: 'if the file of the real network lies beside it'}
-  - {disrupts: 'kubectl delete pod -A -l app=multus --field-selector spec.nodeName={node}', if: 'then'}
+  - {disrupts: 'kubectl delete pod -A -l app=multus --field-selector spec.nodeName={node}', if: 'after that'}
   - {reads: 'ls /etc/cni/net.d', on: '{node}'}
   seen: 'error adding container to network "multus-cni-network": [rook-ceph/x/1:public-net]: error adding container to network "public-net"'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/issues/1089
@@ -78,7 +78,7 @@ messages:
   cure: Free space on the disk of the node if it is full. Move the file that the message names out of /etc/cni/net.d, then delete the pod of the network plugin on that node, which rewrites it. Many plugins leave an existing file as it is, so a restart alone does not help.
   run:
   - {changes: 'mv /etc/cni/net.d/<file> /var/tmp/', on: '{node}', if: 'with the file that the message names'}
-  - {disrupts: 'kubectl -n <namespace> delete pod <pod of the network plugin on {node}>', if: 'then'}
+  - {disrupts: 'kubectl -n <namespace> delete pod <pod of the network plugin on {node}>', if: 'after that'}
   - {reads: 'ls -l /etc/cni/net.d; df -h /etc', on: '{node}'}
   seen: 'failed to load CNI config list file /etc/cni/net.d/01-kube-ovn.conflist: error parsing configuration: unexpected end of JSON input: invalid cni config'
   source: https://github.com/kubeovn/kube-ovn/pull/7035
@@ -90,7 +90,7 @@ messages:
   cure: Set fs.inotify.max_user_instances=8192 in a file under /etc/sysctl.d on the node and run "sysctl --system"; then delete the Multus pod.
   run:
   - {changes: 'echo fs.inotify.max_user_instances=8192 > /etc/sysctl.d/99-inotify-instances.conf && sysctl -p /etc/sysctl.d/99-inotify-instances.conf', on: '{node}'}
-  - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'then'}
+  - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'after that'}
   seen: 'failed to create new watcher for "/host/etc/cni/net.d": too many open files'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/server/config/manager.go
 - id: multus-failed-delete-server-socket-required-cni-conf

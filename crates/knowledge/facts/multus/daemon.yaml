@@ -369,7 +369,7 @@ messages:
   cure: 'Fix the pod of the default network on this node first (kube-ovn-cni, calico-node, cilium, kube-flannel); Multus then continues automatically. If that pod is Running, the path is wrong: set readinessindicatorfile (thick) or --readiness-indicator-file (thin) to a file that the default network really writes.'
   run:
   - {changes: 'kubectl -n kube-system edit configmap multus-daemon-config', if: 'if the pod of the default network runs, with thick Multus'}
-  - {disrupts: 'kubectl delete pod -A -l app=multus --field-selector spec.nodeName={node}', if: 'then'}
+  - {disrupts: 'kubectl delete pod -A -l app=multus --field-selector spec.nodeName={node}', if: 'after that'}
   seen: 'have you checked that your default network is ready? still waiting for readinessindicatorfile @ /host/run/multus/cni/net.d/10-ovn-kubernetes.conf. pollimmediate error: timed out waiting for the condition'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/cmd/multus-daemon/main.go
 - id: multus-unable-rotate-token-failed-read-file

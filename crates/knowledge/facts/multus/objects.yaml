@@ -6,7 +6,7 @@ objects:
   cure: Install Multus with its whole manifest; then recreate the NetworkAttachmentDefinitions.
   run:
   - {changes: 'kubectl apply -f <manifest of multus>', if: 'without a chart'}
-  - {changes: 'kubectl apply -f <file with the networks>', if: 'then'}
+  - {changes: 'kubectl apply -f <file with the networks>', if: 'after that'}
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/deployments/multus-daemonset-thick.yml
 - id: multus-object-configmap-multus-daemon-config
   object: ConfigMap multus-daemon-config

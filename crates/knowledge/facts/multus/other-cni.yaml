@@ -112,7 +112,7 @@ messages:
   cure: 'Read the log of container antrea-ovs of this pod: "failed to lock file" means that another Open vSwitch runs on the node; stop and disable its service, then delete the pod.'
   run:
   - {disrupts: 'systemctl disable --now <its service>', on: '{node}', if: 'if antrea-ovs reports "failed to lock file" and nothing else needs the Open vSwitch of the host'}
-  - {disrupts: 'kubectl delete pod -A -l component=antrea-agent --field-selector spec.nodeName={node}', if: 'then'}
+  - {disrupts: 'kubectl delete pod -A -l component=antrea-agent --field-selector spec.nodeName={node}', if: 'after that'}
   - {reads: 'systemctl list-units ''openvswitch*'' ''ovs*''', on: '{node}'}
   seen: 'I0418 23:22:15.443925    3356 ovs_client.go:89] Not connected yet, will try again in 2s'
   source: https://github.com/antrea-io/antrea/issues/6028

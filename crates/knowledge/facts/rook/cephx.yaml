@@ -308,7 +308,7 @@ messages:
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get-key client.osd-lockbox.<uuid of the osd>', if: 'if permission is denied, to read the present key'}
   - {changes: 'lvchange --deltag ceph.cephx_lockbox_secret=<old key> --addtag ceph.cephx_lockbox_secret=<new key> <logical volume>', on: '{node}', if: 'if the tag has another key'}
-  - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'afterwards'}
+  - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'after that'}
   - {reads: 'lvs -o lv_path,lv_tags | grep ceph.osd_id', on: '{node}'}
   seen: 'RuntimeError: Unable to retrieve dmcrypt secret'
   source: https://github.com/rook/rook/issues/18282

@@ -28,7 +28,7 @@ messages:
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_CEPH_IMAGE']
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_CEPH_IMAGE":null}}''', if: 'if it names a newer image than that of this version'}
-  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'then'}
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after that'}
   - {disrupts: 'kubectl patch clusterrole rbd-external-provisioner-runner --type json -p ''[{"op":"add","path":"/rules/-","value":{"apiGroups":["replication.storage.openshift.io"],"resources":["volumegroupreplicationcontents","volumegroupreplicationclasses"],"verbs":["get","list","watch"]}}]''', if: 'instead'}
   seen: 'volumegroupreplicationcontents.replication.storage.openshift.io is forbidden: User "system:serviceaccount:rook-ceph:rook-csi-rbd-provisioner-sa" cannot list resource "volumegroupreplicationcontents" in API group "replication.storage.openshift.io" at the cluster scope'
   source: https://github.com/rook/rook/commit/7a934393a
@@ -477,7 +477,7 @@ messages:
   run:
   - {reads: 'kubectl -n {ns} get secret rook-csi-{secret} -o yaml > rook-csi-{secret}.yaml'}
   - {changes: 'kubectl -n {ns} delete secret rook-csi-{secret}', if: 'unless the cluster is external'}
-  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'then'}
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after that'}
   - {changes: 'kubectl replace --force -f rook-csi-{secret}.yaml', if: 'if it is external, with the type kubernetes.io/rook in the file'}
   seen: 'failed to create csi kubernetes secrets: failed to update secret for rook-csi-rbd-provisioner: Secret "rook-csi-rbd-provisioner" is invalid: type: Invalid value: "kubernetes.io/rook": field is immutable'
   source: https://github.com/rook/rook/issues/5732

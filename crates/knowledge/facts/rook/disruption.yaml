@@ -89,7 +89,7 @@ messages:
   cure: Give the nodes the topology label that failureDomain of the pools requires (for example topology.kubernetes.io/zone), then restart the operator; or set failureDomain back to host.
   run:
   - {changes: 'kubectl label node <node> <topology label>=<value>', if: 'for each node with OSDs that lacks its topology label'}
-  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'afterwards'}
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after that'}
   - {changes: 'kubectl -n {ns} patch cephblockpool <pool> --type merge -p ''{"spec":{"failureDomain":"host"}}''', if: 'instead, for each CephBlockPool that asks for it'}
   seen: 'failed to get the topology location label "topology-location-zone" in OSD deployment "rook-ceph-osd-0"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/disruption/clusterdisruption/osd.go

@@ -283,7 +283,7 @@ messages:
   cure: 'On the Ceph side read the key with "ceph auth get-key {user}" and put it, nothing else, into ceph-secret of the Secret rook-ceph-mon. Then restart the operator.'
   run:
   - {changes: 'kubectl -n {ns} patch secret rook-ceph-mon --type merge -p ''{"stringData":{"ceph-secret":"<key>"}}''', if: 'with what ceph auth get-key {user} prints on the Ceph side'}
-  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'afterwards'}
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after that'}
   seen: 'failed to configure external ceph cluster: invalid user health checker key for user "client.healthchecker"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/cluster_external.go
 - id: rook-ip-enter-addresses-all-ceph-mgrs
@@ -313,6 +313,7 @@ messages:
 - id: rook-mon-quorum-status-failed
   says: 'mon quorum status failed'
   if: ['CephCluster spec.external.enable = true']
+  weak: true
   means: the monitors of the external cluster do not answer the operator, or reject the user that was imported
   cure: Test ports 3300 and 6789 of the addresses in the ConfigMap rook-ceph-mon-endpoints from the nodes of Kubernetes. If the ports are open, run create-external-cluster-resources.py on the Ceph cluster again, and reimport its output.
   look: ['ConfigMap/{ns}/rook-ceph-mon-endpoints data.data']

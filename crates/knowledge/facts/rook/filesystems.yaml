@@ -456,6 +456,7 @@ messages:
   cure: Remove the label when the manual repair is over; the operator then updates the Deployment.
   run:
   - {changes: 'kubectl -n {ns} label deployment rook-ceph-mds-{mds} ceph.rook.io/do-not-reconcile-', if: 'when the repair by hand is over'}
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after that'}
   seen: 'W | ceph-file-controller: skipping reconcile for mds daemon "myfs-a" with "ceph.rook.io/do-not-reconcile" label'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/file/mds/mds.go
 - id: rook-subvolumegroup-reconcile-ceph-filesystem-sub-volume

@@ -140,7 +140,7 @@ messages:
   cure: Create a Secret with the token of the key store in the namespace {ns} and name it in spec.security.kms.tokenSecretName; or set VAULT_AUTH_METHOD to kubernetes in connectionDetails.
   run:
   - {changes: 'kubectl -n {ns} create secret generic rook-vault-token --from-file=token=<file>', if: 'with a token of the key store in a file'}
-  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"kms":{"tokenSecretName":"rook-vault-token"}}}}''', if: 'then'}
+  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"kms":{"tokenSecretName":"rook-vault-token"}}}}''', if: 'after that'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"kms":{"connectionDetails":{"VAULT_AUTH_METHOD":"kubernetes","VAULT_AUTH_KUBERNETES_ROLE":"<role>"}}}}}''', if: 'instead, if Vault has a role for the accounts of Rook'}
   seen: 'failed to validate kms connection details: failed to validate kms configuration (missing token in spec)'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/kms/kms.go
@@ -204,7 +204,7 @@ messages:
   cure: Set VAULT_AUTH_METHOD to token in spec.security.kms.connectionDetails of the CephObjectStore, and name a Secret with a Vault token in spec.security.kms.tokenSecretName.
   run:
   - {changes: 'kubectl -n {ns} create secret generic <secret> --from-file=token=<file>', if: 'with a token of Vault in a file'}
-  - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"security":{"kms":{"connectionDetails":{"VAULT_AUTH_METHOD":"token"},"tokenSecretName":"<secret>"}}}}''', if: 'then'}
+  - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"security":{"kms":{"connectionDetails":{"VAULT_AUTH_METHOD":"token"},"tokenSecretName":"<secret>"}}}}''', if: 'after that'}
   seen: 'Deployment.apps "rook-ceph-rgw-media-a" is invalid: spec.template.spec.initContainers[1].volumeMounts[2].name: Not found: "vaultssekms"'
   source: https://github.com/rook/rook/issues/15954
 - id: rook-read-kms-secret-key-not-found-empty
@@ -289,7 +289,7 @@ messages:
   cure: 'Put the CA certificate into a Secret under the key cert, in the namespace of the CephCluster, and name that Secret in {right} instead of {wrong}.'
   run:
   - {changes: 'kubectl -n {ns} create secret generic <secret> --from-file=cert=<file>', if: 'with the CA certificate in a file'}
-  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"kms":{"connectionDetails":{"{wrong}":null,"{right}":"<secret>"}}}}}''', if: 'then'}
+  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"kms":{"connectionDetails":{"{wrong}":null,"{right}":"<secret>"}}}}}''', if: 'after that'}
   seen: 'failed to validate TLS connection details. "VAULT_CAPATH" is not supported. use "VAULT_CACERT" instead'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/kms/vault.go
 - id: rook-validate-vault-kv-version-only-v2-supported

@@ -315,6 +315,7 @@ messages:
   cure: Remove the label when the manual repair is over; the operator then updates the Deployment.
   run:
   - {changes: 'kubectl -n {ns} label deployment rook-ceph-mgr-{mgr} ceph.rook.io/do-not-reconcile-', if: 'when the repair by hand is over'}
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after that'}
   seen: 'W | op-mgr: Skipping reconcile of mgr "a" labeled with "ceph.rook.io/do-not-reconcile"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mgr/mgr.go
 - id: rook-spec-mgr-count-body-should-less

@@ -296,6 +296,7 @@ messages:
   cure: Remove the label when the manual repair is over; the operator then updates the Deployment.
   run:
   - {changes: 'kubectl -n {ns} label deployment -l app=rook-ceph-rbd-mirror ceph.rook.io/do-not-reconcile-', if: 'when the repair by hand is over'}
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after that'}
   seen: 'W | ceph-rbd-mirror-controller: skipping RBD mirror reconcile since RBD mirror daemons are labeled with ceph.rook.io/do-not-reconcile: [a]'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/rbd/mirror.go
 - id: rook-snapshot-schedule-retention-already-exists-no-found

@@ -316,7 +316,7 @@ messages:
   cure: On each node write LimitNOFILE=1048576 into /etc/systemd/system/containerd.service.d/override.conf, run "systemctl daemon-reload" and "systemctl restart containerd", then restart the mons one at a time. If the limit is right already, check whether the disk or the CPU of this node is overloaded.
   run:
   - {changes: 'mkdir -p /etc/systemd/system/containerd.service.d && printf ''\n[Service]\nLimitNOFILE=1048576\n'' >> /etc/systemd/system/containerd.service.d/override.conf', on: '{node}', if: 'if the limit is infinity'}
-  - {disrupts: 'systemctl daemon-reload && systemctl restart containerd', on: '{node}', if: 'then'}
+  - {disrupts: 'systemctl daemon-reload && systemctl restart containerd', on: '{node}', if: 'after that'}
   - {disrupts: 'kubectl -n {ns} rollout restart deployment rook-ceph-mon-{mon}', if: 'then, for one mon after the other'}
   - {reads: 'systemctl show containerd -p LimitNOFILE', on: '{node}'}
   seen: 'Liveness probe failed: command "env -i sh -c \noutp=\"$(ceph --admin-daemon /run/ceph/ceph-mon.b.asok mon_status 2>&1)\"\nrc=$?\nfi\n" timed out'

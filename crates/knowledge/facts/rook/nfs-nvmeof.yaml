@@ -138,7 +138,7 @@ messages:
   cure: Add the pull secret to imagePullSecrets of the ServiceAccount rook-ceph-default and of all others that begin with rook-; with Helm set imagePullSecrets in the values of both charts. The Secret must be in the same namespace. Then delete the waiting pods.
   run:
   - {changes: 'kubectl -n {ns} patch serviceaccount rook-ceph-default --type json -p ''[{"op":"add","path":"/imagePullSecrets","value":[{"name":"<secret>"}]}]''', if: 'with the pull secret, and likewise for the other accounts of Rook'}
-  - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'afterwards'}
+  - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'after that'}
   seen:
   - 'Failed to pull image "registry.example.com/ceph:v19": pull access denied, repository does not exist or may require authorization'
   - 'Failed to pull image "registry.example.com/ceph:v19": unauthorized: authentication required'
@@ -157,7 +157,7 @@ messages:
   cure: Add the pull secret to imagePullSecrets of the ServiceAccount default and of all others that begin with rook-; with Helm set imagePullSecrets in the values of both charts. The Secret must be in the same namespace. Then delete the waiting pods.
   run:
   - {changes: 'kubectl -n {ns} patch serviceaccount default --type json -p ''[{"op":"add","path":"/imagePullSecrets","value":[{"name":"<secret>"}]}]''', if: 'with the pull secret, and likewise for the accounts of Rook'}
-  - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'afterwards'}
+  - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'after that'}
   seen:
   - 'Failed to pull image "registry.example.com/ceph:v19": pull access denied, repository does not exist or may require authorization'
   - 'Failed to pull image "registry.example.com/ceph:v19": unauthorized: authentication required'
@@ -187,6 +187,7 @@ messages:
   cure: Remove the label when the manual repair is over; the operator then updates the Deployment.
   run:
   - {changes: 'kubectl -n {ns} label deployment -l app=rook-ceph-nfs ceph.rook.io/do-not-reconcile-', if: 'when the repair by hand is over'}
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after that'}
   seen: 'W | ceph-nfs-controller: skipping reconcile of nfs daemon "a" with label "ceph.rook.io/do-not-reconcile"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/nfs/nfs.go
 - id: rook-system-security-services-daemon-sssd-enabled

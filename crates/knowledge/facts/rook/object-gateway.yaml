@@ -7,7 +7,7 @@ messages:
   look: ['CephObjectStore/{store} spec.gateway.caBundleRef']
   run:
   - {changes: 'kubectl -n {ns} create secret generic <new-secret> --from-file=cabundle=<file>', if: 'with the certificates in a file'}
-  - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"caBundleRef":"<new-secret>"}}}''', if: 'then'}
+  - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"caBundleRef":"<new-secret>"}}}''', if: 'after that'}
   seen: CaBundle secret should be 'Opaque' type
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/spec.go
 - id: rook-cabundle-secret-should-opaque-type-spec-gateway-cabundleref
@@ -192,7 +192,7 @@ messages:
   look: ['CephObjectStore/{store} spec.gateway.sslCertificateRef']
   run:
   - {changes: 'kubectl -n {ns} create secret tls <new-secret> --cert=<certificate file> --key=<key file>', if: 'with the certificate and its key in files'}
-  - {disrupts: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"sslCertificateRef":"<new-secret>"}}}''', if: 'then'}
+  - {disrupts: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"sslCertificateRef":"<new-secret>"}}}''', if: 'after that'}
   seen: 'failed to get TLS certificate from secret, token is "Opaque" but key "cert" does not exist'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/rgw.go
 - id: rook-get-tls-certificate-secret-unknown-type
@@ -202,7 +202,7 @@ messages:
   look: ['CephObjectStore/{store} spec.gateway.sslCertificateRef']
   run:
   - {changes: 'kubectl -n {ns} create secret tls <new-secret> --cert=<certificate file> --key=<key file>', if: 'with the certificate and its key in files'}
-  - {disrupts: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"sslCertificateRef":"<new-secret>"}}}''', if: 'then'}
+  - {disrupts: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"sslCertificateRef":"<new-secret>"}}}''', if: 'after that'}
   seen: 'failed to get TLS certificate from secret, unknown secret type "kubernetes.io/dockerconfigjson"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/rgw.go
 - id: rook-http-code-500-suggests-rgw-misconfiguration
@@ -414,6 +414,7 @@ messages:
   cure: Remove the label when the manual repair is over; the operator then updates the Deployment.
   run:
   - {changes: 'kubectl -n {ns} label deployment -l app=rook-ceph-rgw ceph.rook.io/do-not-reconcile-', if: 'when the repair by hand is over'}
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after that'}
   seen: 'W | ceph-object-controller: skipping reconcile of rgw deployment with label "ceph.rook.io/do-not-reconcile"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/rgw.go
 - id: rook-spec-gateway-instances-must-set-least-1

@@ -149,6 +149,6 @@ messages:
   cure: Create a key for the user with the command below (its name is that of the CephObjectStoreUser), then restart the operator, which writes it to the Secret. The buckets stay.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin key create --uid=<user> --rgw-realm=<store> --key-type=s3 --gen-access-key --gen-secret', if: 'with the name of the CephObjectStoreUser and of its store'}
-  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'afterwards'}
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after that'}
   seen: 'github.com/rook/rook/pkg/operator/ceph/object/user.(*ReconcileObjectStoreUser).generateCephUserSecret(0xc000a1e000, 0xc0012a4f60, 0xc0012a4f50)'
   source: https://github.com/rook/rook/commit/7f2a68fa9

@@ -307,7 +307,7 @@ messages:
   cure: 'Set ROOK_ENFORCE_HOST_NETWORK in the ConfigMap rook-ceph-operator-config to "true" or "false" (enforceHostNetwork in the chart rook-ceph), and restart the operator.'
   run:
   - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_ENFORCE_HOST_NETWORK":"<choice>"}}''', if: 'with true or false'}
-  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'afterwards'}
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after that'}
   seen: 'failed to parse value "yes" for "ROOK_ENFORCE_HOST_NETWORK". assuming false value'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/controller_utils.go
 - id: rook-failed-process-yaml-node-affinity-input

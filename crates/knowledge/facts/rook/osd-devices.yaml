@@ -104,7 +104,7 @@ messages:
   run:
   - {reads: 'lsblk -f', on: '{node}'}
   - {disrupts: 'kubectl -n {ns} delete deployment rook-ceph-osd-{osd}', if: 'if the disk is there under another name'}
-  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'then'}
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after that'}
   seen: 'stderr: lsblk: /dev/sdb: not a block device'
   source: https://github.com/rook/rook/issues/13564
 - id: rook-lsblk-not-block-device-in-activate
@@ -117,7 +117,7 @@ messages:
   run:
   - {reads: 'lsblk -f', on: '{node}'}
   - {disrupts: 'kubectl -n {ns} delete deployment rook-ceph-osd-{osd}', if: 'if the disk is there under another name'}
-  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'then'}
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after that'}
   seen: 'stderr: lsblk: /dev/sdb: not a block device'
   source: https://github.com/rook/rook/pull/14374
 - id: rook-no-devices-matched-storage-settings
@@ -241,7 +241,7 @@ messages:
   cure: For a local disk add it to the blacklist in /etc/multipath.conf of the node, run "multipath -f" for its map, and restart the operator. For a real multipath disk name /dev/mapper/... in spec.storage, or use it through a PVC.
   run:
   - {disrupts: 'multipath -f <map>', on: '{node}', if: 'for a local disk, once it is in the blacklist of /etc/multipath.conf'}
-  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'afterwards'}
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after that'}
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a real multipath disk, to name it in spec.storage'}
   - {reads: 'multipath -ll', on: '{node}'}
   seen: 'I | cephosd: skipping device "sdb" because it contains a filesystem "mpath_member"'
@@ -353,6 +353,7 @@ messages:
   cure: 'Remove the label from the mon Deployments once the maintenance is over.'
   run:
   - {changes: 'kubectl -n {ns} label deployment -l app=rook-ceph-mon ceph.rook.io/do-not-reconcile-', if: 'when the maintenance is over'}
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after that'}
   seen: 'W | op-mon: skipping mon reconcile since mons are labeled with ceph.rook.io/do-not-reconcile: [a]'
   source: https://github.com/rook/rook/blob/v1.18.11/pkg/operator/ceph/cluster/mon/mon.go
 - id: rook-skipping-osd-configuration-no-devices-matched
@@ -396,6 +397,7 @@ messages:
   cure: Remove the label when the manual repair is over; the operator then updates the Deployment.
   run:
   - {changes: 'kubectl -n {ns} label deployment rook-ceph-mon-{mon} ceph.rook.io/do-not-reconcile-', if: 'when the repair by hand is over'}
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after that'}
   seen: 'I | op-mon: skipping starting deployment for mon "a" since marked to skip reconcile'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/mon.go
 - id: rook-skipping-update-osd-labeled
@@ -404,6 +406,7 @@ messages:
   cure: Remove the label once the maintenance of osd.{id} is over.
   run:
   - {changes: 'kubectl -n {ns} label deployment rook-ceph-osd-{id} ceph.rook.io/do-not-reconcile-', if: 'when the maintenance is over'}
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after that'}
   seen: 'Skipping update for OSD 3 since labeled with ceph.rook.io/do-not-reconcile'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/update.go
 - id: rook-topology-conflict-detected-but-skipping-failure-osds

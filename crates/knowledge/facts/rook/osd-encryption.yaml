@@ -223,6 +223,7 @@ messages:
   cure: 'Remove the label once the maintenance of osd.{id} is over.'
   run:
   - {changes: 'kubectl -n {ns} label deployment rook-ceph-osd-{id} ceph.rook.io/do-not-reconcile-', if: 'when the maintenance is over'}
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after that'}
   seen: 'I | op-osd: skipping migration of OSD.3 labeled with "ceph.rook.io/do-not-reconcile"'
   source: https://github.com/rook/rook/blob/d0c3b9ce6d64ff0c47074437aab7314b7adf7f2c/pkg/operator/ceph/cluster/osd/osd.go
 - id: rook-starting-mon-host-networking-non-default-port

@@ -200,7 +200,7 @@ messages:
   cure: 'Run vgchange -ay on the node, then delete the pod of the OSD. To make it persistent, install the package lvm2 on the host, and make sure that neither a filter nor a devices file in /etc/lvm hides the disk. The data is intact: do not purge anything.'
   run:
   - {changes: 'vgchange -ay ceph-{vg}', on: '{node}'}
-  - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'afterwards'}
+  - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'after that'}
   seen:
   - 'stderr: failed to read label for /dev/ceph-839de169-4203-4156-811e-931a05741e95/osd-block-cec8622b-290f-49fd-84fa-29420d025686: (2) No such file or directory'
   - 'error: "/dev/ceph-839de169-4203-4156-811e-931a05741e95/osd-block-cec8622b-290f-49fd-84fa-29420d025686" does not exist'

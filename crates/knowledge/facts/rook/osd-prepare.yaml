@@ -177,7 +177,7 @@ messages:
   cure: Restart the node, and keep pods with RBD volumes off it (cordon it) until its OSDs run. The data is intact. Rook 1.20.2 and later skip RBD volumes when they search for a renamed disk.
   run:
   - {changes: 'kubectl cordon {node}', if: 'before the restart'}
-  - {disrupts: 'systemctl reboot', on: '{node}', if: 'then'}
+  - {disrupts: 'systemctl reboot', on: '{node}', if: 'after that'}
   - {changes: 'kubectl uncordon {node}', if: 'when its OSDs run'}
   seen: 'INFO: task ceph-volume:12345 blocked for more than 120 seconds.'
   source: https://github.com/rook/rook/commit/da07f0c47

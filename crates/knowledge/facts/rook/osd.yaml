@@ -66,7 +66,7 @@ messages:
   cure: Set spec.cephVersion.image of the CephCluster to v18.2.7 or newer, then restart the operator. The disk is healthy.
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v18.2.7"}}}''', if: 'to update Ceph'}
-  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'afterwards'}
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after that'}
   seen: 'RuntimeError: Command failed with exit code -11: /usr/bin/ceph-osd --cluster ceph --osd-objectstore bluestore --mkfs -i 0'
   source: 'https://github.com/rook/rook/issues/14502'
 - id: rook-failed-get-required-osdinfo

@@ -6,7 +6,7 @@ messages:
   cure: Apply common.yaml of the running Rook version (or upgrade its chart), which gives the operator endpointslices/restricted. Then restart the operator.
   run:
   - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator'}
-  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'afterwards'}
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after that'}
   seen: 'endpointslices.discovery.k8s.io "rook-ceph-active-mons" is forbidden: endpoint address 10.128.2.15 is not allowed'
   source: https://github.com/rook/rook/commit/e7dbab351
 - id: rook-failed-save-command-output-configmap-forbidden

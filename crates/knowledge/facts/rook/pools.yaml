@@ -644,7 +644,7 @@ messages:
   cure: 'Set ROOK_CURRENT_NAMESPACE_ONLY to "false" in the ConfigMap rook-ceph-operator-config (chart rook-ceph: currentNamespaceOnly), and restart the operator. Or create the CephCluster in the namespace {watched}.'
   run:
   - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CURRENT_NAMESPACE_ONLY":"false"}}''', if: 'if no other Rook operator serves the other namespaces'}
-  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'then'}
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after that'}
   seen: 'I | operator: watching the current namespace "rook-ceph" for Ceph CRs'
   source: https://github.com/rook/rook/issues/4667
 - id: rook-will-not-override-erasure-code-profile

@@ -7,6 +7,7 @@ messages:
   look: ['CephCluster spec.mon.stretchCluster.zones', 'ConfigMap/{ns}/rook-ceph-mon-endpoints data.mapping']
   run:
   - {changes: 'kubectl -n {ns} label deployment -l app=rook-ceph-mon ceph.rook.io/do-not-reconcile-', if: 'when the maintenance is over'}
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after that'}
   seen: 'failed to configure stretch arbiter: arbiter not specified for the stretch cluster'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/mon.go
 - id: rook-cannot-configure-stretch-cluster-more-than-2

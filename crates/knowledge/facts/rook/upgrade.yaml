@@ -352,7 +352,7 @@ messages:
   cure: Remove the label ceph.rook.io/do-not-reconcile from the deployments that still have the old image, or fix their pods, then restart the operator.
   run:
   - {changes: 'kubectl -n {ns} label deployment -l ceph.rook.io/do-not-reconcile ceph.rook.io/do-not-reconcile-', if: 'when no repair by hand goes on'}
-  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'afterwards'}
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after that'}
   seen: 'upgrade orchestration completed but somehow we still have more than one Ceph version running. map[ceph version 18.2.4 (abc) reef (stable):1 ceph version 19.2.1 (def) squid (stable):9]:'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/version.go
 - id: rook-user-system-serviceaccount-rook-ceph
@@ -361,7 +361,7 @@ messages:
   cure: Apply common.yaml of the running Rook version, with the namespaces of this cluster filled in; with Helm upgrade the charts rook-ceph and rook-ceph-cluster. Then restart the operator.
   run:
   - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator'}
-  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'afterwards'}
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after that'}
   seen: 'deployments.apps is forbidden: User "system:serviceaccount:rook-ceph:rook-ceph-system" cannot list resource "deployments" in API group "apps" at the cluster scope'
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Upgrade/rook-upgrade.md
 - id: rook-version-does-not-meet-minimum

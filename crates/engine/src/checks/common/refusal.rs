@@ -85,6 +85,13 @@ impl<'t> Refusal<'t> {
         self.resource == "leases"
     }
 
+    /// Whether the account is that of a driver that the ceph-csi-operator deploys for Rook, and has a role.
+    pub fn is_of_csi_operator(&self, facts: &Facts<'_>) -> Result<bool, Gap> {
+        let is_of_driver =
+            self.account.ends_with("plugin-sa") && self.manifest(facts.cluster()?) == Some("csi-operator.yaml");
+        Ok(is_of_driver && roles::lacking(facts, self)?.is_some_and(|role| role.is_bound))
+    }
+
     /// Whether it is known which role lacks it.
     pub fn is_of_known_role(&self, facts: &Facts<'_>) -> Result<bool, Gap> {
         Ok(roles::lacking(facts, self)?.is_some())
@@ -109,11 +116,17 @@ impl<'t> Refusal<'t> {
                 self.account
             )),
         };
-        let last = match role.filter(|role| role.is_bound) {
-            Some(role) => vec![self.rule_for(&role)],
-            None => self.grants().map(Command::changes).to_vec(),
+        let Some(role) = role.filter(|role| role.is_bound) else {
+            return Ok(remedy.steps(self.grants().map(Command::changes)));
         };
-        Ok(remedy.steps(last))
+        let reapply = remedy.current_steps().first().cloned();
+        let rule = self.rule_for(&role);
+        Ok(match reapply {
+            Some(all) => Remedy::proved(remedy.summary)
+                .step(all.when("to restore all roles"))
+                .step(rule.when("to add only this rule")),
+            None => remedy.step(rule),
+        })
     }
 
     /// The manifest of a Rook release that holds the roles of this account, if it is one of Rook's.

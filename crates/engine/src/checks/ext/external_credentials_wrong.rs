@@ -84,7 +84,7 @@ fn operator_refused(cluster: &CephCluster, error: &str, refusal: Evidence) -> Fi
     let summary =
         say!("the provider's Ceph rejects the operator's user (client.healthchecker): its key, name or fsid is wrong");
     let remedy = Remedy::proved(say!(
-        "on the provider, rerun create-external-cluster-resources.py from the installed Rook version with the same flags plus --upgrade, which adds caps. If the key has changed, write it to Secret {}/rook-ceph-mon, which an import leaves unchanged, and restart the operator",
+        "on the provider, rerun create-external-cluster-resources.py from the installed Rook version with the same flags, which creates a missing user; --upgrade adds missing caps. If the key has changed, write it to Secret {}/rook-ceph-mon, which an import leaves unchanged, and restart the operator",
         cluster.metadata.namespace
     ));
     let evidence = Evidence::field(&object, "status.ceph.details.error", error);

@@ -115,5 +115,5 @@ fn named(old: Option<&HealthCheck>) -> BTreeSet<String> {
 fn who(behind: &[Other<'_>], named: &BTreeSet<String>) -> Option<Text> {
     let mut names: BTreeSet<String> = behind.iter().map(|other| format!("{}.{}", other.kind, other.id)).collect();
     names.extend(named.iter().cloned());
-    (!names.is_empty()).then(|| say!("{} are lagging behind", some_of(names, 8)))
+    (!names.is_empty()).then(|| say!("lagging behind: {}", some_of(names, 8)))
 }

@@ -46,7 +46,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         return Ok(Answered::NotApplicable("an external cluster's daemons run elsewhere"));
     }
     let (object, rows) = both(facts.ceph_cluster(), facts.daemon_deployments())?;
-    let others = rarest_first(others(rows, object));
+    let mut others = rarest_first(others(rows, object));
+    // The cluster's previous image, until the operator has accepted the new one.
+    others.retain(|other| other.image != object.status.version.image);
     let each = facts.each(others, |facts, other| facts.object::<Deployment>(&cluster.ns, other.deployment))?;
     let edited = each.seen.iter().filter_map(|(other, deployment)| {
         let deployment = (*deployment)?;

@@ -78,16 +78,14 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 pub fn expected<'s>(tag: Option<&'s str>, mons: &'s [Deployment], cluster: &CephCluster) -> Option<&'s str> {
     let written = mons.iter().filter_map(|mon| mon.metadata.labels.get(LABEL)).map(String::as_str);
     let written: BTreeSet<&str> = written.filter(|version| is_label(version)).collect();
-    let release = tag.filter(|tag| is_release(tag));
+    let release = tag.filter(|tag| {
+        tag.starts_with('v') && crate::products::version::parse_version(tag).is_some() && !tag.contains('-')
+    });
     // A reconcile is over, and no monitor has this version: the image was only tagged so.
-    let is_foreign = release.is_some_and(|tag| !written.contains(tag)) && cluster.status.phase == "Ready";
+    let is_over = cluster.status.phase == "Ready" && super::progressing(cluster).is_none();
+    let is_foreign = release.is_some_and(|tag| !written.contains(tag)) && is_over;
     let by_mons = written.first().copied().filter(|_| written.len() == 1);
     release.filter(|_| !is_foreign).or(by_mons)
-}
-
-/// Whether an image tag is that of a Rook release.
-pub fn is_release(tag: &str) -> bool {
-    tag.starts_with('v') && crate::products::version::parse_version(tag).is_some() && !tag.contains('-')
 }
 
 /// It ends up in commands; a bundle may hold any text.

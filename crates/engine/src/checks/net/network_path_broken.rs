@@ -1,6 +1,7 @@
 use std::net::IpAddr;
 
 use ipnet::IpNet;
+use serde_json::Value;
 
 use super::support::path_faults::{Failure, Fault, Mechanism, faults};
 use super::support::path_remedies::{OddLink, describe, measured, restore_route};
@@ -12,7 +13,7 @@ use crate::checks::common::node_access::{self, Access};
 use crate::checks::mon;
 use crate::checks::node::daemon_of;
 use crate::facts::inspect::node::{Link, NodeOutput};
-use crate::facts::{Facts, Gap, Inspection, Why, both, optional};
+use crate::facts::{Facts, Gap, Inspection, Why, both, kinds, optional};
 use crate::objects::kube::Node;
 use crate::say;
 use crate::shell::Command;
@@ -58,6 +59,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 
 fn finding(facts: &Facts<'_>, fault: &Fault<'_, '_>, endpoints: &[Endpoint<'_>]) -> Result<Option<Finding>, Gap> {
     let Some(first) = fault.failures.first() else { return Ok(None) };
+    if are_gone(facts, fault)? {
+        return Ok(None);
+    }
     let node = fault.node;
     let other = if first.from.node == node { first.to.node } else { first.from.node };
     let odd = odd_link(facts, first.mechanism, node, other)?;
@@ -78,6 +82,14 @@ fn finding(facts: &Facts<'_>, fault: &Fault<'_, '_>, endpoints: &[Endpoint<'_>])
     let finding = placed(facts, fault, endpoints, finding.evidence(odd.as_ref().map(|odd| odd.evidence(node, other))))?;
     let is_guess = odd.is_none() && (is_learned || first.mechanism == Mechanism::Unreachable || fault.peer.is_some());
     Ok(Some(if is_guess { finding.inferred() } else { finding }))
+}
+
+/// Whether the pods that did not answer were deleted after they were listed, as in an upgrade. They are read after the probe.
+fn are_gone(facts: &Facts<'_>, fault: &Fault<'_, '_>) -> Result<bool, Gap> {
+    let pods =
+        facts.each(&fault.failures, |facts, it| optional(facts.whole(kinds::POD, &it.to.pod.ns, &it.to.pod.name)))?;
+    let is_gone = |pod: Option<&Value>| pod.is_none_or(|pod| !pod["metadata"]["deletionTimestamp"].is_null());
+    Ok(pods.seen.iter().all(|(_, read)| read.is_some_and(is_gone)))
 }
 
 /// Adds the measurements, and the nodes and daemons that are affected.

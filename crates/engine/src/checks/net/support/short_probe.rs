@@ -26,6 +26,7 @@ pub(crate) const CLOSED_PORT: u16 = 9;
 /// The address of a running daemon.
 pub(crate) struct Endpoint<'s> {
     pub node: &'s str,
+    pub pod: &'s PodRow,
     pub daemon: Place,
     /// The role of its NAD; `None` on the default network.
     pub network: Option<&'s str>,
@@ -118,7 +119,7 @@ fn of_osd<'s>(
     }
     let endpoint = |(ip, network)| {
         let address = listed.iter().copied().find(|it| it.ip() == ip).unwrap_or(SocketAddr::new(ip, FIRST_OSD_PORT));
-        Endpoint { node: &row.node, daemon: Place::daemon("osd", id), network, address, service: None }
+        Endpoint { node: &row.node, pod: row, daemon: Place::daemon("osd", id), network, address, service: None }
     };
     addresses.into_iter().map(endpoint).collect()
 }
@@ -131,5 +132,5 @@ fn of_mon<'s>(row: &'s PodRow, pod: &Pod, listed: &str) -> Option<Endpoint<'s>> 
     let known = known.map(|address| SocketAddr::new(address.ip(), MON_PORT));
     let own = SocketAddr::new(row.ip.parse().ok()?, MON_PORT);
     let (address, service) = if pod.spec.host_network { (known?, None) } else { (own, known.filter(|it| *it != own)) };
-    Some(Endpoint { node: &row.node, daemon: Place::daemon("mon", id), network: None, address, service })
+    Some(Endpoint { node: &row.node, pod: row, daemon: Place::daemon("mon", id), network: None, address, service })
 }

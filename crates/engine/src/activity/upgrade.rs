@@ -1,0 +1,93 @@
+//! What Ceph and the operator report during a healthy upgrade, and whenever else a daemon restarts.
+
+use jiff::SignedDuration;
+
+use crate::check::{Activity, Finding};
+use crate::checks::img::is_rolling;
+use crate::facts::tables::PodRow;
+use crate::facts::{Facts, Gap, optional};
+use crate::state::State;
+
+/// The health codes of an MDS that takes over a rank.
+const FAILOVER: &[&str] = &["FS_DEGRADED", "MDS_INSUFFICIENT_STANDBY", "MDS_ALL_DOWN"];
+/// Time for a new image to be pulled and to reach all monitors.
+const REACHES_MONS: SignedDuration = SignedDuration::from_mins(10);
+
+/// Whether a finding is only the trace of new pods that are starting, or have just started.
+pub(super) fn is_restart(facts: &Facts<'_>, state: State, finding: &Finding) -> Result<bool, Gap> {
+    let pods = match state {
+        _ if finding.remedy.is_proved => return Ok(false),
+        State::Replicas | State::OsdHeard => facts.osd_pods()?,
+        State::Data if only_peer(facts)? => facts.osd_pods()?,
+        State::Mds => facts.mds_pods()?,
+        State::Mgr => facts.mgr_pods()?,
+        _ => return Ok(false),
+    };
+    let is_rolling = is_rolling(facts.ceph_cluster()?, facts.now());
+    let deleted = pods.iter().filter(|pod| is_rolling && pod.status == "Terminating");
+    let deleted = facts.each(deleted, |facts, row| facts.pod(&row.ns, &row.name))?.seen;
+    // The timestamp is the end of the grace period.
+    let is_stopping = |row: &PodRow| {
+        deleted.iter().any(|(it, pod)| it.name == row.name && pod.metadata.deletion_timestamp > Some(facts.now()))
+    };
+    let is_fresh = |pod: &PodRow| {
+        // Ages below two minutes are printed in seconds. Recovery may take longer than that.
+        let is_new = if state == State::Replicas { pod.is_new() } else { pod.is_new() && !pod.age.contains('m') };
+        let starts = pod.is_starting() || (pod.status.starts_with("Init:") && pod.status.contains('/'));
+        is_stopping(pod) || (is_new && pod.restarts == 0 && (pod.status == "Running" || (starts && is_rolling)))
+    };
+    if !pods.iter().any(is_fresh) || !pods.iter().all(|pod| pod.is_well() || is_fresh(pod)) {
+        return Ok(false);
+    }
+    Ok(match state {
+        State::Mgr => is_rolling,
+        State::OsdHeard if deleted.is_empty() => false,
+        State::Mds => {
+            let codes = facts.ceph_health()?.checks.keys();
+            codes
+                .filter(|code| code.starts_with("MDS_") || code.starts_with("FS_"))
+                .all(|it| FAILOVER.contains(&it.as_str()))
+        }
+        _ => {
+            let is_replaced = |id: i64| {
+                is_rolling
+                    && pods.iter().any(|pod| pod.is_of_deployment(&format!("rook-ceph-osd-{id}")) && is_fresh(pod))
+            };
+            facts.osd_tree()?.osds().all(|osd| osd.reweight > 0.0 && (!osd.is_down() || is_replaced(osd.id)))
+        }
+    })
+}
+
+fn only_peer(facts: &Facts<'_>) -> Result<bool, Gap> {
+    let is_soon_active = |state: &str| state.split('+').any(|word| ["active", "peering", "activating"].contains(&word));
+    Ok(facts
+        .ceph_status()?
+        .pgmap
+        .pgs_by_state
+        .iter()
+        .all(|it| is_soon_active(&it.state_name) && !it.state_name.contains("stale")))
+}
+
+/// The errors of the controllers that wait for a new Ceph image to be detected, and to reach the monitors.
+pub(super) fn of_error(facts: &Facts<'_>, error: &str) -> Result<Activity, Gap> {
+    let waits_for_mons = error.contains("waiting for ceph monitors upgrade to finish");
+    if !waits_for_mons && !error.contains("determine ceph version for the current cluster image") {
+        return Ok(Activity::Current);
+    }
+    let Some(cluster) = optional(facts.ceph_cluster())? else { return Ok(Activity::Current) };
+    let image = &cluster.spec.ceph_version.image;
+    if cluster.status.version.image != *image {
+        return Ok(Activity::Current);
+    }
+    if !waits_for_mons {
+        return Ok(Activity::Over);
+    }
+    let rows = optional(facts.daemon_deployments())?.unwrap_or_default();
+    let mut mons = rows.iter().filter(|row| row.name.starts_with("rook-ceph-mon-")).peekable();
+    if mons.peek().is_some() && mons.all(|row| row.image_of("mon") == Some(image)) {
+        return Ok(Activity::Over);
+    }
+    let chosen = cluster.metadata.written_by(&["f:spec", "f:cephVersion", "f:image"]).and_then(|it| it.time);
+    let is_early = chosen.is_some_and(|at| facts.now().duration_since(at) < REACHES_MONS);
+    Ok(if is_early && is_rolling(cluster, facts.now()) { Activity::Recovering } else { Activity::Current })
+}
