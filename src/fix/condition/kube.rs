@@ -16,7 +16,7 @@ use crate::facts::{Facts, Gap, Select, both};
 use crate::fix::restart::OPERATOR_LABEL;
 use crate::lang::clauses;
 use crate::lookup;
-use crate::objects::kube::{DaemonSet, Lease, Namespace, Pod};
+use crate::objects::kube::{DaemonSet, Deployment, Lease, Namespace, Pod};
 use crate::say;
 
 /// Rook's annotations on an OSD that is being replaced.
@@ -40,11 +40,26 @@ pub(super) fn no_maintenance(facts: &Facts<'_>, counts_scaled_down: bool) -> Res
     if let Some(replaced) = replaced {
         return Ok(Held::No(say!("Rook is replacing the OSD of Deployment {}", replaced.metadata.name)));
     }
-    let stopped = daemons.iter().find(|it| counts_scaled_down && it.ready.1 == 0);
+    let mut stopped = None;
+    for row in daemons.iter().filter(|it| counts_scaled_down && it.ready.1 == 0) {
+        if !is_failed_over(facts, &cluster.ns, &row.name)? {
+            stopped = stopped.or(Some(row));
+        }
+    }
     Ok(Held::when(stopped.is_none(), || {
         let name = stopped.map_or("", |it| it.name.as_str());
         say!("someone deliberately scaled Deployment {} to 0", name)
     }))
+}
+
+/// Rook scales a monitor to 0 while it replaces it.
+fn is_failed_over(facts: &Facts<'_>, ns: &str, name: &str) -> Result<bool, Gap> {
+    if !name.starts_with("rook-ceph-mon-") {
+        return Ok(false);
+    }
+    let deployment = facts.object::<Deployment>(ns, name)?;
+    let writer = deployment.and_then(|it| it.metadata.written_by(&["f:spec", "f:replicas"]));
+    Ok(writer.is_some_and(|it| it.manager == "rook"))
 }
 
 pub(super) fn pod_well(

@@ -47,6 +47,21 @@ fn no_pod_of_ovs_is_taken_while_ovn_central_has_no_leader() {
 }
 
 #[test]
+fn a_mon_that_rook_fails_over_is_no_maintenance() {
+    for (manager, code) in [("rook", 0), ("kubectl", 5)] {
+        let fixture = Fixture::changed(STALE, move |cluster| {
+            cluster.edit("rook-ceph", "deployments", "rook-ceph-mon-b", |mon| {
+                mon["spec"]["replicas"] = 0.into();
+                let fields = serde_json::json!({"f:spec": {"f:replicas": {}}});
+                mon["metadata"]["managedFields"] = serde_json::json!([{"manager": manager, "fieldsV1": fields}]);
+            });
+        });
+        let ran = fixture.run("fix OVN007 --dry-run");
+        assert_eq!((ran.code, ran.says("deliberately scaled")), (Some(code), code != 0), "{ran:?}");
+    }
+}
+
+#[test]
 fn nothing_is_done_while_somebody_works_on_a_daemon() {
     let ran = refusal(|cluster| {
         cluster.edit("rook-ceph", "deployments", "rook-ceph-osd-0", |osd| osd["spec"]["replicas"] = 0.into());

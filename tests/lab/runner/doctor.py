@@ -6,7 +6,7 @@ import subprocess
 from .person import Person
 
 FIX_NOT_APPLIED = 5
-FIX_ENDS_WITHIN = 240  # seconds; the program itself waits longer for a cluster that does not recover
+FIX_TAKES = 120  # seconds, beyond those that the cluster has to heal; the program itself would wait longer
 NEEDS_A_TERMINAL = re.compile(r' edit | -it ')
 
 
@@ -41,10 +41,10 @@ class Doctor:
         path.unlink(missing_ok=True)
         subprocess.run([self.binary, 'capture', '--file', path], env=self.env, stdout=log, stderr=log)
 
-    def follow(self, root, answers, log):
+    def follow(self, root, fault, log):
         """Runs `fix`, then `fix` in a terminal, then the remedy's commands, until one acts. Returns what was done, or None."""
-        sets = [word for answer in answers for it in spelled_out(answer, root) for word in ('--set', it)]
-        status, document = self.run('fix', root['id'], '--yes', *sets, log=log, timeout=FIX_ENDS_WITHIN)
+        sets = [word for answer in fault.answers for it in spelled_out(answer, root) for word in ('--set', it)]
+        status, document = self.run('fix', root['id'], '--yes', *sets, log=log, timeout=FIX_TAKES + fault.heals_within)
         print(json.dumps(document, indent=1), file=log, flush=True)
         if status is None:
             return 'fix: did not end'

@@ -112,6 +112,7 @@ pair() {
     read -ra answers <<<"${first[5]} ${second[5]}"
     [[ ${first[8]} == api && ${second[8]} == api ]] || cure=host
     paired="$1 $2" wait=$((first[4] > second[4] ? first[4] : second[4]))
+    heals_within=$((first[6] > second[6] ? first[6] : second[6]))
     each() { for part in "${parts[@]}"; do "$0" "$part" "$1"; done; }
     is_possible() { each is_possible; }
     inject() { each inject; }

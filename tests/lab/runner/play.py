@@ -67,7 +67,7 @@ class Play:
                 self.fault.run('heal', self.log)
                 self.applied[root['id']] = 'advice'
             else:
-                self.applied[root['id']] = self.doctor.follow(root, self.fault.answers, self.log)
+                self.applied[root['id']] = self.doctor.follow(root, self.fault, self.log)
 
     def heals(self, seconds):
         """Whether the cluster recovers. Halfway it is diagnosed again, as a user would, and new root causes are followed."""

@@ -171,6 +171,7 @@ messages:
 - id: rook-failed-get-ceph-status-operator-does-not-reach
   says: 'failed to get ceph status.'
   if: ['CephCluster spec.external.enable = true']
+  weak: true
   means: the operator cannot reach the monitors of the external Ceph cluster, or they reject its user
   cure: 'Make sure that the addresses in the ConfigMap rook-ceph-mon-endpoints are still those of the external monitors, and that pods reach them on ports 3300 and 6789: if only the nodes do, give the pods a route, or let operator and CSI use the host network (ROOK_ENFORCE_HOST_NETWORK, CSI_ENABLE_HOST_NETWORK). If an address or the key changed, correct it there, or in ceph-secret of the Secret rook-ceph-mon: the import script overwrites neither.'
   look: ['ConfigMap/{ns}/rook-ceph-mon-endpoints data.data']

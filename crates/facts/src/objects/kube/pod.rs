@@ -63,10 +63,12 @@ impl Pod {
         ready.and_then(|ready| ready.last_transition_time).or(self.metadata.creation_timestamp)
     }
 
-    /// Whether its sandbox is up, by the condition of Kubernetes 1.29 and later, else by its address.
+    /// Whether its sandbox is up, by the condition of Kubernetes 1.29 and later, else by its address. A pod that has
+    /// completed had one.
     pub fn has_sandbox(&self) -> bool {
         let condition = condition(&self.status.conditions, "PodReadyToStartContainers");
-        condition.map_or(!self.status.pod_ip.is_empty(), |condition| condition.status == "True")
+        self.status.phase == "Succeeded"
+            || condition.map_or(!self.status.pod_ip.is_empty(), |condition| condition.status == "True")
     }
 
     /// The volume that is mounted at the longest path which a line of the container's log names something in.
