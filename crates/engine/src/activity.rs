@@ -27,6 +27,7 @@ pub(crate) use definite::{is_blocked, is_definite};
 pub(crate) use events::of_event;
 pub(crate) use onset::predates;
 pub(crate) use operator_log::{OperatorLog, failed_resource, shape};
+pub(crate) use upgrade::{is_rolling, progressing};
 
 /// The operator checks Ceph every minute, and retries most reconciles within this time.
 const CATCHES_UP: SignedDuration = SignedDuration::from_mins(5);

@@ -51,5 +51,5 @@ upgrade-osd-stopping: {truth: 'The operator replaces osd.2. The new CSI plugin h
 upgrade-mds-replay: {truth: 'The operator has replaced an MDS, which replays its journal. The new CSI plugin has ended a FUSE mount.', roots: [CSI024]}
 upgrade-mons: {truth: 'The operator replaces the mons, and its other controllers wait for that.', roots: []}
 upgrade-osd-left-behind: {truth: 'osd.1 has the label do-not-reconcile. Ceph 20 rejects the old keys with HEALTH_ERR.', roots: [CEPH014, IMG001], never: [mons still run]}
-ovs-stale-after-reboot: {truth: 'Kube-OVN 1.16.2. After a reboot of node2, ovn-controller there does not reach its bridge. Ceph did not answer in time.', roots: [OVN007], confidence: high}
+ovs-stale-after-reboot: {truth: 'Kube-OVN 1.16.2. After a reboot of node2, ovn-controller there does not reach its bridge. Ceph did not answer in time.', roots: [OVN007, ACC005], confidence: high}
 ovs-recreated: {truth: 'ovs-ovn on node2 was recreated ten minutes ago. A prepare job that waited for it has completed. Ceph did not answer in time.', roots: [ACC005], never: [cannot reach kube-ovn-cni]}

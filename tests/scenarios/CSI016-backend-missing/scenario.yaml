@@ -5,7 +5,7 @@ add:
     objects:
       - apiVersion: storage.k8s.io/v1
         kind: StorageClass
-        metadata: {name: block-misspelt, creationTimestamp: "2024-07-01T07:20:00Z"}
+        metadata: {name: block-misspelt, uid: 5c1f0b7e-3a52-4d19-9f60-2b8e7d4c1a03, creationTimestamp: "2024-07-01T07:20:00Z"}
         provisioner: rook-ceph.rbd.csi.ceph.com
         parameters: {clusterID: rook-ceph, pool: replicpool}
         volumeBindingMode: Immediate

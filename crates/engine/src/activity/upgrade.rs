@@ -1,17 +1,34 @@
 //! What Ceph and the operator report during a healthy upgrade, and whenever else a daemon restarts.
 
-use jiff::SignedDuration;
+use jiff::{SignedDuration, Timestamp};
 
 use crate::check::{Activity, Finding};
-use crate::checks::img::is_rolling;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, optional};
+use crate::objects::kube::{Condition, condition};
+use crate::objects::rook::CephCluster;
 use crate::state::State;
 
 /// The health codes of an MDS that takes over a rank.
 const FAILOVER: &[&str] = &["FS_DEGRADED", "MDS_INSUFFICIENT_STANDBY", "MDS_ALL_DOWN"];
 /// Time for a new image to be pulled and to reach all monitors.
 const REACHES_MONS: SignedDuration = SignedDuration::from_mins(10);
+
+/// Whether the operator is at work: progressing, and heard of within the hour. Its health check sets the phase to Ready every
+/// minute, also during a reconcile, but leaves the condition.
+pub(crate) fn is_rolling(cluster: &CephCluster, now: Timestamp) -> bool {
+    let heard = progressing(cluster).and_then(|it| it.last_heartbeat_time.max(it.last_transition_time));
+    let within = match cluster.status.phase.as_str() {
+        "Progressing" => SignedDuration::from_hours(1),
+        "Ready" => SignedDuration::from_mins(10),
+        _ => return false,
+    };
+    heard.is_some_and(|at| now.duration_since(at) < within)
+}
+
+pub(crate) fn progressing(cluster: &CephCluster) -> Option<&Condition> {
+    condition(&cluster.status.conditions, "Progressing").filter(|it| it.status == "True")
+}
 
 /// Whether a finding is only the trace of new pods that are starting, or have just started.
 pub(super) fn is_restart(facts: &Facts<'_>, state: State, finding: &Finding) -> Result<bool, Gap> {

@@ -11,15 +11,11 @@ pub(crate) mod support;
 pub mod toolbox_stale;
 pub mod upgrade_blocked;
 
-use crate::objects::kube::Condition;
 use crate::products::version::{Version, parse_version};
 use std::collections::BTreeSet;
 
-use jiff::{SignedDuration, Timestamp};
-
 use crate::check::{Evidence, ObjectRef};
 use crate::facts::tables::DeploymentRow;
-use crate::objects::kube::condition;
 use crate::objects::rook::CephCluster;
 
 /// The daemons that run the CephCluster's image: the prefix of their Deployments, and the type of the daemon.
@@ -73,22 +69,6 @@ pub fn tag(image: &str) -> Option<&str> {
     let (_, name) = image.rsplit_once('/').unwrap_or(("", image));
     let (_, tag) = name.split('@').next()?.split_once(':')?;
     Some(tag)
-}
-
-/// Whether the operator is at work: progressing, and heard of within the hour. Its health check sets the phase to Ready every
-/// minute, also during a reconcile, but leaves the condition.
-pub(crate) fn is_rolling(cluster: &CephCluster, now: Timestamp) -> bool {
-    let heard = progressing(cluster).and_then(|it| it.last_heartbeat_time.max(it.last_transition_time));
-    let within = match cluster.status.phase.as_str() {
-        "Progressing" => SignedDuration::from_hours(1),
-        "Ready" => SignedDuration::from_mins(10),
-        _ => return false,
-    };
-    heard.is_some_and(|at| now.duration_since(at) < within)
-}
-
-fn progressing(cluster: &CephCluster) -> Option<&Condition> {
-    condition(&cluster.status.conditions, "Progressing").filter(|it| it.status == "True")
 }
 
 #[cfg(test)]

@@ -1,6 +1,7 @@
+use crate::activity::is_rolling;
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{Other, is_rolling, others};
+use super::{Other, others};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::checks::common::findings::{list, some_of};

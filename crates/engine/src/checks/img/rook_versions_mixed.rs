@@ -1,8 +1,9 @@
+use crate::activity::{is_rolling, progressing};
 use std::collections::BTreeSet;
 
 use jiff::SignedDuration;
 
-use super::{DAEMONS, is_rolling};
+use super::DAEMONS;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
 use crate::checks::common::age::{ago, older};
@@ -82,7 +83,7 @@ pub fn expected<'s>(tag: Option<&'s str>, mons: &'s [Deployment], cluster: &Ceph
         tag.starts_with('v') && crate::products::version::parse_version(tag).is_some() && !tag.contains('-')
     });
     // A reconcile is over, and no monitor has this version: the image was only tagged so.
-    let is_over = cluster.status.phase == "Ready" && super::progressing(cluster).is_none();
+    let is_over = cluster.status.phase == "Ready" && progressing(cluster).is_none();
     let is_foreign = release.is_some_and(|tag| !written.contains(tag)) && is_over;
     let by_mons = written.first().copied().filter(|_| written.len() == 1);
     release.filter(|_| !is_foreign).or(by_mons)

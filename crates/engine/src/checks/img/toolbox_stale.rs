@@ -1,4 +1,5 @@
-use super::{dotted, image_of, is_rolling, running, tag};
+use super::{dotted, image_of, running, tag};
+use crate::activity::is_rolling;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
 use crate::checks::common::findings::list;

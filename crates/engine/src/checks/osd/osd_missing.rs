@@ -1,3 +1,4 @@
+use crate::activity::is_rolling;
 use std::collections::BTreeMap;
 
 use super::support::interrupted_prepare;
@@ -10,7 +11,6 @@ use crate::checks::ceph::is_new;
 use crate::checks::common::commands::ceph_command;
 use crate::checks::common::operator;
 use crate::checks::common::osds::names;
-use crate::checks::img::is_rolling;
 use crate::facts::tables::PodRow;
 use crate::facts::{Cluster, Facts, Gap, Settled, both};
 use crate::lang::listed;

@@ -1,3 +1,4 @@
+use crate::activity::is_rolling;
 use std::collections::BTreeSet;
 
 use super::support::interrupted_prepare;
@@ -10,7 +11,6 @@ use crate::checks::common::commands::ceph_command;
 use crate::checks::common::health::{osds_of, quoted_codes, unless_muted};
 use crate::checks::common::operator::restart;
 use crate::checks::common::osds::names;
-use crate::checks::img::is_rolling;
 use crate::facts::tables::PodRow;
 use crate::facts::{Cluster, Facts, Gap, Settled, both};
 use crate::objects::ceph::{HealthCheck, TreeNode};

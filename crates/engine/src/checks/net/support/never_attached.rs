@@ -4,12 +4,12 @@
 //! resource. If Multus was enabled on a running cluster, that may not have happened: the Deployment then still makes the
 //! daemon advertise its pod address (`--public-addr=$(ROOK_POD_IP)`).
 
+use crate::activity::is_rolling;
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::common::findings::list;
 use crate::checks::common::networks::StorageNetwork;
 use crate::checks::common::operator::restart;
 use crate::checks::common::pods::daemon_place;
-use crate::checks::img::is_rolling;
 use crate::facts::{Cluster, Facts, Gap, kinds};
 use crate::objects::kube::Pod;
 use crate::objects::multus::NETWORKS;
