@@ -59,6 +59,8 @@ pub(super) fn is_restart(facts: &Facts<'_>, state: State, finding: &Finding) -> 
     Ok(match state {
         State::Mgr => is_rolling,
         State::OsdHeard if deleted.is_empty() => false,
+        // Outside a rollout, a filesystem without an MDS is an outage.
+        State::Mds if !is_rolling && facts.ceph_health()?.checks.contains_key("MDS_ALL_DOWN") => false,
         State::Mds => {
             let codes = facts.ceph_health()?.checks.keys();
             codes
