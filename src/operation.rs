@@ -28,6 +28,10 @@ pub(crate) enum Operation {
     Edit(Target, Edit),
     /// Deletes a pod that its owner recreates, or the pods of a workload.
     Restart(Target),
+    /// Deletes any other pod. It is applied only to a pod whose volume is unusable.
+    RestartClient(Target),
+    /// Gives the operator its previous image.
+    RollBack(Target),
     /// Creates a ServiceAccount, RoleBinding or ClusterRoleBinding.
     Create(Target, Value),
     /// Deletes a StorageClass, whose parameters are immutable, and creates it again with this merge patch.
@@ -99,6 +103,12 @@ pub(crate) fn parse(line: &str, fill: &dyn Fn(&str) -> String) -> Option<Vec<Ope
                     operations.push(Operation::Ceph(ceph::parse(&rest)?));
                 }
             }
+            ["kubectl", "-n", ns, "delete", "pod", pods @ ..] if pods.len() > 1 => {
+                for pod in pods {
+                    let operation = kubectl::parse(&["-n", ns, "delete", "pod", pod]);
+                    operations.push(operation.filter(|it| matches!(it, Operation::RestartClient(_)))?);
+                }
+            }
             ["kubectl", rest @ ..] => operations.push(kubectl::parse(rest)?),
             _ => return None,
         }
@@ -129,6 +139,8 @@ mod tests {
             "kubectl -n a create serviceaccount rook-ceph-osd",
             r#"kubectl -n a patch resourcequota q --type merge -p '{"spec":{"hard":{"pods":"50"}}}'"#,
             r#"kubectl patch storageclass c --type merge -p '{"parameters":{"pool":"p"}}' --dry-run=client -o yaml | kubectl replace --force -f -"#,
+            "kubectl -n a rollout undo deployment rook-ceph-operator",
+            "ceph! config set mon auth_allow_insecure_global_id_reclaim false",
             "ceph! fs subvolumegroup create shared csi",
             "ceph! osd set-full-ratio 0.95",
             "ceph! config rm osd osd_max_backfills",
@@ -146,8 +158,11 @@ mod tests {
             "kubectl -n a create serviceaccount admin",
             "kubectl -n a delete pod rook-ceph-osd-1-abc --force",
             "kubectl -n a delete pod csi-rbdplugin-x7k2p",
+            "kubectl -n a delete pod rook-ceph-osd-1-abc rook-ceph-osd-2-abc",
             "kubectl -n kube-system rollout restart daemonset ovs-ovn",
             "kubectl -n a scale deploy postgres --replicas=0",
+            "kubectl -n a rollout undo deployment rook-ceph-mon-a",
+            "ceph! config set mon auth_allow_insecure_global_id_reclaim true",
             "kubectl scale deploy rook-ceph-operator --replicas=1",
             "kubectl taint node w1 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute",
             r#"kubectl -n a patch cephcluster c --type merge -p '{"metadata":{"finalizers":null}}'"#,

@@ -22,6 +22,9 @@ const RATIOS: RangeInclusive<f64> = 0.5..=0.97;
 const PROTECTED: &[&str] =
     &["allow", "auth", "network", "addr", "bluestore", "bluefs", "ms_", "size", "ignore", "key", "down_out"];
 
+/// The one protected setting that may be set. CEPH014 offers it only while no client needs insecure reclaim.
+const SECURE_RECLAIM: (&str, &str) = ("auth_allow_insecure_global_id_reclaim", "false");
+
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum CephChange {
     /// A flag of the cluster, or of one OSD or CRUSH node.
@@ -90,7 +93,7 @@ pub(super) fn parse(words: &[&str]) -> Option<CephChange> {
         ["osd", "pool", "application", "enable", pool, name] => {
             CephChange::Application { pool: pool.into(), name: name.into() }
         }
-        ["config", "set", section, name, value] if is_free(name) => {
+        ["config", "set", section, name, value] if is_free(name) || (name, value) == SECURE_RECLAIM => {
             CephChange::Config { section: section.into(), name: name.into(), value: Some(value.into()) }
         }
         ["config", "rm", section, name] if is_free(name) => {

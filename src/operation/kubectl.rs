@@ -92,8 +92,16 @@ impl<'a> Arguments<'a> {
 pub(super) fn parse(words: &[&str]) -> Option<Operation> {
     let mut arguments = Arguments::new(words)?;
     let operation = match arguments.next()? {
-        "delete" => Operation::Restart(arguments.target().filter(|it| it.kind == kinds::POD && is_restartable(it))?),
-        "rollout" if arguments.next()? == "restart" => Operation::Restart(arguments.target().filter(is_workload)?),
+        "delete" => match arguments.target().filter(|it| it.kind == kinds::POD)? {
+            pod if is_restartable(&pod) => Operation::Restart(pod),
+            pod if pod.name.contains("csi") || pod.name.contains("ovn") => return None,
+            pod => Operation::RestartClient(pod),
+        },
+        "rollout" => match (arguments.next()?, arguments.target().filter(is_workload)?) {
+            ("restart", target) => Operation::Restart(target),
+            ("undo", target) if target.name == "rook-ceph-operator" => Operation::RollBack(target),
+            _ => return None,
+        },
         "create" => match arguments.target()? {
             target if target.kind == kinds::SERVICE_ACCOUNT => service_account(target)?,
             target => binding(target, &mut arguments)?,

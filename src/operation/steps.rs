@@ -1,5 +1,6 @@
 //! Which steps of a remedy are taken, and what only the user can answer about them.
 
+use crate::facts::kinds;
 use std::collections::BTreeMap;
 
 use super::{Operation, parse};
@@ -90,20 +91,33 @@ pub(crate) fn steps(placed: &Placed) -> Vec<RemedyStep> {
     let (finding, remedy) = (&placed.finding, &placed.finding.remedy);
     let is_allowed =
         remedy.fix == FixKind::Guided && !remedy.is_open && finding.explanation.confidence > Confidence::Low;
-    let has_own_guards = OWN_GUARDS.contains(&placed.check.code) && !finding.has_reason;
-    // No plan of a check guards a StorageClass.
-    let is_unguarded = |all: &[Operation]| !has_own_guards || matches!(all, [Operation::Recreate(..)]);
     let step = |(at, command): (usize, &Command)| {
         let is_safe =
             command.is_declared() && command.runs_on == RunsOn::Workstation && command.effect < Effect::Destroys;
         let operations = parse(&command.text, &|word| fill(word, |name| Some(example(name).to_owned())));
-        let kind = match operations.filter(|all| is_allowed && is_safe && is_unguarded(all)) {
+        let kind = match operations.filter(|all| is_allowed && is_safe && all.iter().all(|it| may_apply(placed, it))) {
             Some(operations) => Kind::Typed { ends_maintenance: operations.iter().any(Operation::ends_maintenance) },
             None => Kind::Manual,
         };
         RemedyStep { number: at + 1, command: command.clone(), kind, option: at + 1 }
     };
     grouped(remedy.current_steps().iter().enumerate().filter(|(_, command)| !command.only_reads()).map(step).collect())
+}
+
+fn may_apply(placed: &Placed, operation: &Operation) -> bool {
+    let (code, finding) = (placed.check.code, &placed.finding);
+    match operation {
+        Operation::RestartClient(pod) => {
+            code == "CSI024" && finding.objects.iter().any(|it| it.namespace == pod.ns && it.name == pod.name)
+        }
+        // No plan of a check guards a StorageClass.
+        Operation::Recreate(..) => true,
+        // The plan of NODE009 is for a container that was killed, and it restarts mgrs too.
+        Operation::Edit(target, _) if code == "NODE009" && finding.detail.as_deref() == Some("mgr") => {
+            target.kind == kinds::CEPH_CLUSTER && finding.objects.iter().all(|it| it.kind != "Pod")
+        }
+        _ => !OWN_GUARDS.contains(&code) || finding.has_reason,
+    }
 }
 
 /// Joins each continuation to the option before it.

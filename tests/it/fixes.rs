@@ -147,6 +147,17 @@ impl Fixture {
         Ran::new(&self.command(arguments).output().unwrap())
     }
 
+    /// Runs the program in a terminal, in its home directory, and types this.
+    pub fn typed(&self, arguments: &str, keys: &str) -> Ran {
+        const IN_TERMINAL: &str = "import pty, sys; pty.spawn(sys.argv[1:])";
+        let (program, typed) = (self.command(arguments), self.home.path().join("typed"));
+        std::fs::write(&typed, keys).unwrap();
+        let mut terminal = Command::new("python3");
+        terminal.args(["-c", IN_TERMINAL]).arg(program.get_program()).args(program.get_args());
+        terminal.envs(program.get_envs().filter_map(|(name, value)| Some((name, value?))));
+        Ran::new(&terminal.current_dir(self.home.path()).stdin(std::fs::File::open(typed).unwrap()).output().unwrap())
+    }
+
     /// Runs the program and kills it at the first write beyond this many. False if it never gets there.
     pub fn killed_after(&self, writes: usize, arguments: &str) -> bool {
         self.double.hold_after(Some(writes));

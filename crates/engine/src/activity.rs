@@ -11,6 +11,7 @@ mod onset;
 mod operator_log;
 mod permissions;
 mod quorum;
+mod replaced;
 mod retries;
 mod upgrade;
 
@@ -27,6 +28,7 @@ pub(crate) use definite::{is_blocked, is_definite};
 pub(crate) use events::of_event;
 pub(crate) use onset::predates;
 pub(crate) use operator_log::{OperatorLog, failed_resource, shape};
+pub(crate) use replaced::Replaced;
 pub(crate) use upgrade::{is_rolling, progressing};
 
 /// The operator checks Ceph every minute, and retries most reconciles within this time.
@@ -58,7 +60,9 @@ fn of_finding(facts: &Facts<'_>, check: &Check, finding: &Finding) -> Result<Act
         return Ok(finding.activity);
     }
     let state = finding.denies.unwrap_or(check.state);
-    if daemons::are_back(facts, state, finding)? || optional(upgrade::is_restart(facts, state, finding))? == Some(true)
+    if daemons::are_back(facts, state, finding)?
+        || optional(daemons::hear_again(facts, state, finding))? == Some(true)
+        || optional(upgrade::is_restart(facts, state, finding))? == Some(true)
     {
         return Ok(Activity::Recovering);
     }

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::of_ceph_change;
+use super::{of_ceph_change, roll_back_operator};
 use crate::check::{Confidence, Finding, Text};
 use crate::facts::{Facts, Gap, kinds};
 use crate::fix::restart::{OPERATOR_LABEL, in_order, of_daemon_set, operator_steps, reconcile_warnings, take_away};
@@ -31,7 +31,8 @@ pub(crate) fn plan(facts: &Facts<'_>, finding: &Finding, operations: &[(Command,
     for (_, operation) in operations {
         let steps = match operation {
             Operation::Edit(target, edit) => edited(facts, target, edit, &mut plan)?,
-            Operation::Restart(target) => restarted(facts, target)?,
+            Operation::Restart(target) | Operation::RestartClient(target) => restarted(facts, target)?,
+            Operation::RollBack(target) => roll_back_operator::steps(facts, target)?,
             Operation::Create(target, object) => created(facts, target, object)?,
             Operation::Recreate(target, patch) => recreated(facts, target, patch)?,
             Operation::Ceph(change) => of_ceph_change::steps(facts, change)?,
@@ -47,7 +48,7 @@ pub(crate) fn plan(facts: &Facts<'_>, finding: &Finding, operations: &[(Command,
     Ok(Proposal::Plan(plan))
 }
 
-fn missing(target: &Target) -> Steps {
+pub(super) fn missing(target: &Target) -> Steps {
     Ok(Err(say!("{} {} does not exist", target.kind.kind, target.name)))
 }
 
@@ -141,7 +142,9 @@ fn restarted(facts: &Facts<'_>, target: &Target) -> Steps {
     }
     let pods: Vec<&Pod> = pods.seen.into_iter().map(|(_, pod)| pod).collect();
     if let Some(pod) = pods.iter().find(|pod| {
-        pod.metadata.controller().is_none_or(|owner| !["ReplicaSet", "DaemonSet"].contains(&owner.kind.as_str()))
+        pod.metadata
+            .controller()
+            .is_none_or(|owner| !["ReplicaSet", "DaemonSet", "StatefulSet"].contains(&owner.kind.as_str()))
     }) {
         return Ok(Err(say!("nothing would recreate the pod {}", pod.metadata.name)));
     }

@@ -117,7 +117,7 @@ fn stays_in(facts: &Facts<'_>, node: &str) -> Result<Noout, Gap> {
     Ok(Noout {
         set: Some(Step::ceph(say!("set noout for {} only", who), &set, Some(&unset))),
         unset: vec![
-            Step::wait(say!("wait until {} are up", who), up.clone(), RECOVERS_WITHIN),
+            Step::wait(say!("wait for {} to be up", who), up.clone(), RECOVERS_WITHIN),
             // Taken away while one is down, it would be marked out, and its data moved.
             Step::ceph(say!("unset noout for {}", who), &unset, Some(&set)).guard(up),
         ],

@@ -53,3 +53,4 @@ upgrade-mons: {truth: 'The operator replaces the mons, and its other controllers
 upgrade-osd-left-behind: {truth: 'osd.1 has the label do-not-reconcile. Ceph 20 rejects the old keys with HEALTH_ERR.', roots: [CEPH014, IMG001], never: [mons still run]}
 ovs-stale-after-reboot: {truth: 'Kube-OVN 1.16.2. After a reboot of node2, ovn-controller there does not reach its bridge. Ceph did not answer in time.', roots: [OVN007, ACC005], confidence: high}
 ovs-recreated: {truth: 'ovs-ovn on node2 was recreated ten minutes ago. A prepare job that waited for it has completed. Ceph did not answer in time.', roots: [ACC005], never: [cannot reach kube-ovn-cni]}
+upgrade-osd-stopped-meanwhile: {truth: 'The operator stopped osd.1 after the pods were listed. The new CSI plugin has ended a FUSE mount.', roots: [CSI024]}

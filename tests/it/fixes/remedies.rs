@@ -80,3 +80,32 @@ fn a_storage_class_is_recreated_and_restored() {
     let undone = fixture.run(&format!("fix undo {} --yes", history["items"][0]["id"].as_str().unwrap()));
     assert_eq!((undone.code, pool()), (Some(0), "replicpool".into()), "{undone:?}");
 }
+
+#[test]
+fn only_the_pods_whose_volume_is_unusable_are_recreated() {
+    let ran = Fixture::of("CSI024-ended-with-the-plugin").run("fix CSI024 --dry-run");
+    assert!(ran.code == Some(0) && ran.says("pod media-krcksv6s4-xdpw5"), "{ran:?}");
+    assert!(!ran.says("csi-cephfsplugin"), "{ran:?}");
+}
+
+#[test]
+fn a_limit_below_the_minimum_is_raised_for_mgrs_but_not_for_osds() {
+    let mgr = Fixture::of("NODE009-mgr-limit-below-minimum").run("fix NODE009 --dry-run");
+    assert!(mgr.code == Some(0) && mgr.says("1. patch CephCluster"), "{mgr:?}");
+    let osd = Fixture::of("NODE009-limit-below-minimum");
+    assert_eq!((osd.run("fix NODE009 --yes").code, osd.double.writes().len()), (Some(5), 0));
+}
+
+#[test]
+fn quorum_is_not_restored_before_the_backup_exists() {
+    const FIX: &str = "fix MON004/Deployment/rook-ceph/rook-ceph-mon-a --set choice=1";
+    let fixture = Fixture::of("MON001-stores-damaged");
+    let backup = fixture.home.path().join("mon-c.tar.gz");
+    std::fs::write(&backup, "").unwrap();
+    let without = fixture.typed(FIX, "\nq\n");
+    assert!(without.says("the backup mon-c.tar.gz is missing or empty"), "{without:?}");
+    std::fs::write(&backup, "a store").unwrap();
+    let with = fixture.typed(FIX, "\nq\n");
+    assert!(with.says("stopped before step 2") && with.says("restore-quorum c"), "{with:?}");
+    assert_eq!(fixture.double.writes(), [""; 0]);
+}

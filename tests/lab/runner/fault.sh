@@ -87,6 +87,10 @@ write_data() {
         timeout $(($1 + 50)) rados -p replicapool bench "$1" write -b 65536 -t 4 --max-objects 200 &>/dev/null &
 }
 
+# accepts_ceph_ports NODE: whether the rule that a remedy inserts comes first; forget_ceph_ports NODE deletes it
+accepts_ceph_ports() { on_node "$1" 'iptables -S FORWARD 1 | grep "3300.*ACCEPT"'; }
+forget_ceph_ports() { on_node "$1" 'iptables -S FORWARD | grep "3300.*ACCEPT" | sed s/^-A/-D/ | xargs -rL1 iptables'; }
+
 # two_hours_ago: for faults that are only faults when they have lasted
 two_hours_ago() { date -u -d '2 hours ago' +%FT%TZ; }
 

@@ -1,5 +1,7 @@
 //! Ceph daemons that have failed, and run again.
 
+use std::ops::Range;
+
 use jiff::{SignedDuration, Timestamp};
 
 use super::retries;
@@ -11,6 +13,8 @@ use crate::state::State;
 
 /// A pod that is not Ready so long after its daemon or its node came back has a fault of its own.
 const BECOMES_READY: SignedDuration = SignedDuration::from_mins(5);
+/// How long ago the last missed heartbeat was, if it explains a slow average.
+const OUTAGE_ENDED: Range<SignedDuration> = SignedDuration::from_secs(5)..SignedDuration::from_mins(4);
 
 /// Whether the mons or OSDs whose pods a finding blames have just come back: Ceph sees them, and only the pods' statuses
 /// lag behind.
@@ -50,6 +54,23 @@ fn is_up(facts: &Facts<'_>, kind: &str, id: &str) -> Result<bool, Gap> {
         "mon" => facts.ceph_status()?.quorum_names.iter().any(|name| name == id),
         _ => facts.osd_tree()?.osds().any(|osd| osd.id.to_string() == id && osd.status == "up"),
     })
+}
+
+/// Whether slow heartbeats are the trace of an outage that has just ended. An OSD logs every second that a peer does not reply,
+/// and the late replies then raise its average until Ceph marks the pair as "possibly improving".
+pub(super) fn hear_again(facts: &Facts<'_>, state: State, finding: &Finding) -> Result<bool, Gap> {
+    if state != State::Heartbeats {
+        return Ok(false);
+    }
+    let osds = &facts.ceph_status()?.osdmap;
+    if osds.num_up_osds < osds.num_osds {
+        return Ok(false);
+    }
+    let logs = facts.each(finding.at.iter().filter_map(|place| place.as_daemon("osd")), |facts, id| {
+        row_of(facts, "osd", id)?.map(|row| facts.log(&row.ns, &row.name, "osd")).transpose()
+    })?;
+    let last = logs.seen.iter().filter_map(|(_, log)| (*log)?.last("heartbeat_check: no reply")?.at).max();
+    Ok(logs.blind.is_empty() && last.is_some_and(|at| OUTAGE_ENDED.contains(&facts.now().duration_since(at))))
 }
 
 /// Crashes are over when the daemon is Ready, and its pod has since been replaced or its crash loop has stopped. `times`

@@ -2,6 +2,7 @@
 
 use jiff::{SignedDuration, Timestamp};
 
+use super::Replaced;
 use crate::check::{Activity, Finding};
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, optional};
@@ -40,17 +41,25 @@ pub(super) fn is_restart(facts: &Facts<'_>, state: State, finding: &Finding) -> 
         State::Mgr => facts.mgr_pods()?,
         _ => return Ok(false),
     };
-    let is_rolling = is_rolling(facts.ceph_cluster()?, facts.now());
+    let replaced = Replaced::read(facts)?;
+    let is_rolling = is_rolling(facts.ceph_cluster()?, facts.now()) || pods.iter().any(|pod| replaced.has(pod));
+    // The mgr's beacons are lost while the mons elect.
+    if state == State::Mgr && replaced.has_mon() && !pods.is_empty() && pods.iter().all(PodRow::is_well) {
+        return Ok(true);
+    }
     let deleted = pods.iter().filter(|pod| is_rolling && pod.status == "Terminating");
     let deleted = facts.each(deleted, |facts, row| facts.pod(&row.ns, &row.name))?.seen;
     // The timestamp is the end of the grace period.
     let is_stopping = |row: &PodRow| {
-        deleted.iter().any(|(it, pod)| it.name == row.name && pod.metadata.deletion_timestamp > Some(facts.now()))
+        (row.is_well() && replaced.has(row))
+            || deleted
+                .iter()
+                .any(|(it, pod)| it.name == row.name && pod.metadata.deletion_timestamp > Some(facts.now()))
     };
     let is_fresh = |pod: &PodRow| {
         // Ages below two minutes are printed in seconds. Recovery may take longer than that.
         let is_new = if state == State::Replicas { pod.is_new() } else { pod.is_new() && !pod.age.contains('m') };
-        let starts = pod.is_starting() || (pod.status.starts_with("Init:") && pod.status.contains('/'));
+        let starts = pod.is_starting() || pod.is_initializing();
         is_stopping(pod) || (is_new && pod.restarts == 0 && (pod.status == "Running" || (starts && is_rolling)))
     };
     if !pods.iter().any(is_fresh) || !pods.iter().all(|pod| pod.is_well() || is_fresh(pod)) {
@@ -58,7 +67,7 @@ pub(super) fn is_restart(facts: &Facts<'_>, state: State, finding: &Finding) -> 
     }
     Ok(match state {
         State::Mgr => is_rolling,
-        State::OsdHeard if deleted.is_empty() => false,
+        State::OsdHeard if !pods.iter().any(is_stopping) => false,
         // Outside a rollout, a filesystem without an MDS is an outage.
         State::Mds if !is_rolling && facts.ceph_health()?.checks.contains_key("MDS_ALL_DOWN") => false,
         State::Mds => {

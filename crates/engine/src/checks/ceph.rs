@@ -132,14 +132,18 @@ fn places(pools: &BTreeMap<&str, u32>) -> Vec<Place> {
     pools.keys().map(|name| Place::Pool((*name).to_owned())).collect()
 }
 
-/// Without an active mgr the states of placement groups are those it sent last: old, however green.
+/// Without an active mgr the states of placement groups are those it sent last: old, however green. Those that the mgr has
+/// not heard of are `unknown`, and Ceph stays HEALTH_OK about them for a minute or more.
 fn old_pg_states(facts: &Facts<'_>, status: &Status) -> Result<Option<Unknown>, Gap> {
-    if status.mgrmap.available {
+    let why = if !status.mgrmap.available {
+        "no mgr is active, so the states of placement groups are old"
+    } else if status.pgmap.pgs_by_state.iter().any(|it| it.state_name == "unknown") {
+        "the OSDs have not reported the state of some placement groups"
+    } else {
         return Ok(None);
-    }
+    };
     let fact = Fact::Ceph { ns: facts.cluster()?.ns.clone(), command: CephCommand::Status };
-    let why = Why::Unreachable("no mgr is active, so the states of placement groups are old".into());
-    Ok(Some(Unknown { fact, why }))
+    Ok(Some(Unknown { fact, why: Why::Unreachable(why.into()) }))
 }
 
 #[cfg(test)]

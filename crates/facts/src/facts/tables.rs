@@ -136,6 +136,11 @@ impl PodRow {
         ["ContainerCreating", "PodInitializing"].contains(&self.status.as_str()) || self.status.starts_with("Init:0/")
     }
 
+    /// An init container runs or is due, and none has failed: `Init:1/3`.
+    pub fn is_initializing(&self) -> bool {
+        self.status.strip_prefix("Init:").is_some_and(|progress| progress.contains('/'))
+    }
+
     /// Whether a Deployment of this name owns the pod: `<name>-<hash>-<suffix>`. The server cuts what comes
     /// before the suffix to 58 characters, and the last dash with it.
     pub fn is_of_deployment(&self, deployment: &str) -> bool {

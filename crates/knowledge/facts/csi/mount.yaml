@@ -45,13 +45,13 @@ messages:
   seen: 'MountVolume.MountDevice failed for volume "pvc-1" : rpc error: code = Internal desc = cannot mount unformatted disk /dev/rbd1 as we are manipulating it in read-only mode'
   source: 'https://github.com/ceph/ceph-csi/issues/1406'
 - id: csi-cannot-patch-resource-volumeattachments-status
-  says: 'cannot patch resource "volumeattachments/status"'
+  says: 'User "system:serviceaccount:{sa_ns}:{account}" cannot patch resource "volumeattachments/status"'
   lasts: true
   means: csi-attacher is not allowed to record that a volume is attached, so the pods wait for it
   cure: Apply common.yaml of the exact Rook version that is running, or upgrade its chart. For a standalone ceph-csi allow patch on volumeattachments/status (storage.k8s.io) in the ClusterRole of the provisioner. The pods continue automatically.
   run:
   - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml', if: 'with Rook in the namespace rook-ceph, without Helm'}
-  - {changes: 'kubectl edit clusterrole <role of the provisioner>', if: 'for a ceph-csi of its own, to allow patch on volumeattachments/status'}
+  - {changes: 'kubectl create clusterrole {account}-attach --verb patch --resource volumeattachments.storage.k8s.io/status && kubectl create clusterrolebinding {account}-attach --clusterrole {account}-attach --serviceaccount {sa_ns}:{account}', if: 'for a ceph-csi of its own, to allow patch on volumeattachments/status'}
   seen: 'failed to mark as attached: volumeattachments.storage.k8s.io "csi-1" is forbidden: User "system:serviceaccount:rook-ceph:rook-csi-rbd-provisioner-sa" cannot patch resource "volumeattachments/status" in API group "storage.k8s.io" at the cluster scope'
   source: 'https://github.com/rook/rook/issues/6457'
 - id: csi-ceph-csi-internal-rbd-run-volume-healer

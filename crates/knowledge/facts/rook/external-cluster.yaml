@@ -173,7 +173,7 @@ messages:
   if: ['CephCluster spec.external.enable = true']
   weak: true
   means: the operator cannot reach the monitors of the external Ceph cluster, or they reject its user
-  cure: 'Make sure that the addresses in the ConfigMap rook-ceph-mon-endpoints are still those of the external monitors, and that pods reach them on ports 3300 and 6789: if only the nodes do, give the pods a route, or let operator and CSI use the host network (ROOK_ENFORCE_HOST_NETWORK, CSI_ENABLE_HOST_NETWORK). If an address or the key changed, correct it there, or in ceph-secret of the Secret rook-ceph-mon: the import script overwrites neither.'
+  cure: 'Make sure that the addresses in the ConfigMap rook-ceph-mon-endpoints are still those of the external monitors, and allow traffic on ports 3300 and 6789 from the pods to the monitors, also in the firewall of their hosts: if only the nodes reach them, give the pods a route, or let operator and CSI use the host network (ROOK_ENFORCE_HOST_NETWORK, CSI_ENABLE_HOST_NETWORK). If an address or the key changed, correct it there, or in ceph-secret of the Secret rook-ceph-mon: the import script overwrites neither.'
   look: ['ConfigMap/{ns}/rook-ceph-mon-endpoints data.data']
   run:
   - {changes: 'kubectl -n {ns} edit configmap rook-ceph-mon-endpoints', if: 'if an address changed'}

@@ -82,7 +82,7 @@ fn number(cluster: &Cluster, wanted: usize, severity: Severity) -> Option<Findin
 }
 
 fn missing(cluster: &Cluster, nodes: &[NodeRow], has: usize, wanted: usize, severity: Severity) -> Finding {
-    let summary = say!("the cluster has {} monitors instead of the desired {}", has, wanted);
+    let summary = say!("the cluster has {} of the desired {} monitors", has, wanted);
     let remedy = Remedy::advice(say!(
         "give the missing monitor a node that is Ready, not cordoned, allowed by spec.placement and has no monitor yet. Rook then adds it automatically while the others are in quorum"
     ));

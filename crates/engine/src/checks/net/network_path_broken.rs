@@ -1,3 +1,4 @@
+use crate::activity::Replaced;
 use std::net::IpAddr;
 
 use ipnet::IpNet;
@@ -84,12 +85,13 @@ fn finding(facts: &Facts<'_>, fault: &Fault<'_, '_>, endpoints: &[Endpoint<'_>])
     Ok(Some(if is_guess { finding.inferred() } else { finding }))
 }
 
-/// Whether the pods that did not answer were deleted after they were listed, as in an upgrade. They are read after the probe.
+/// Whether the pods that did not answer were stopped after they were listed, as in an upgrade. They are read after the probe.
 fn are_gone(facts: &Facts<'_>, fault: &Fault<'_, '_>) -> Result<bool, Gap> {
+    let replaced = Replaced::read(facts)?;
     let pods =
         facts.each(&fault.failures, |facts, it| optional(facts.whole(kinds::POD, &it.to.pod.ns, &it.to.pod.name)))?;
     let is_gone = |pod: Option<&Value>| pod.is_none_or(|pod| !pod["metadata"]["deletionTimestamp"].is_null());
-    Ok(pods.seen.iter().all(|(_, read)| read.is_some_and(is_gone)))
+    Ok(pods.seen.iter().all(|(it, read)| read.is_some_and(is_gone) || replaced.has(it.to.pod)))
 }
 
 /// Adds the measurements, and the nodes and daemons that are affected.

@@ -12,8 +12,8 @@ use crate::objects::ceph::Status;
 /// Health codes that lost packets can cause.
 const CODES: &[&str] =
     &["OSD_SLOW_PING_TIME_FRONT", "OSD_SLOW_PING_TIME_BACK", "MON_NETSPLIT", "SLOW_OPS", "PG_AVAILABILITY"];
-/// States of PGs whose OSDs wait for each other.
-const WAITING: &[&str] = &["laggy", "peering", "activating"];
+/// States of PGs whose OSDs wait for each other, or do not reach the mgr.
+const WAITING: &[&str] = &["laggy", "peering", "activating", "unknown"];
 
 /// `None` if nothing points to the network. The list is empty if the symptom names no node.
 pub(crate) fn suspects<'s>(facts: &Facts<'s>) -> Result<Option<Vec<&'s str>>, Gap> {
@@ -59,5 +59,5 @@ fn unheard_osds<'s>(facts: &Facts<'s>, status: &Status, rows: &'s [PodRow]) -> R
 
 /// Whether a pod has an address, and a container that may be using it.
 pub(crate) fn has_network(row: &PodRow) -> bool {
-    !row.ip.is_empty() && (row.status == "Running" || (row.status.starts_with("Init:") && row.status.contains('/')))
+    !row.ip.is_empty() && (row.status == "Running" || row.is_initializing())
 }

@@ -33,10 +33,7 @@ impl Lost<'_> {
         self.pods.as_ref().is_some_and(|pods| {
             let new = pods.rows.iter().any(|row| row.is_new() && row.restarts == 0);
             new && !self.is_blocked
-                && pods.rows.iter().all(|row| {
-                    calm.contains(&row.status.as_str())
-                        || row.status.strip_prefix("Init:").is_some_and(|at| at.contains('/'))
-                })
+                && pods.rows.iter().all(|row| calm.contains(&row.status.as_str()) || row.is_initializing())
         })
     }
 

@@ -1,0 +1,67 @@
+//! The daemons that the operator is replacing at this moment.
+//!
+//! Pods are listed before Ceph is asked, so a daemon that is stopped in between is down while its pod is Ready. The operator's
+//! log is read after both.
+
+use jiff::SignedDuration;
+
+use super::operator_log::CONTAINER;
+use crate::facts::tables::PodRow;
+use crate::facts::{Facts, Gap, LogLine, optional};
+
+/// After it has announced an update, the operator asks Ceph whether the daemon may stop.
+const STOPS_WITHIN: SignedDuration = SignedDuration::from_secs(45);
+/// An OSD's update is announced after that question, and in every reconcile, also if nothing changes.
+const OSD_STOPS_WITHIN: SignedDuration = SignedDuration::from_secs(5);
+
+/// The names of their Deployments.
+pub(crate) struct Replaced(Vec<String>);
+
+impl Replaced {
+    /// None is, if the log cannot be read.
+    pub fn read(facts: &Facts<'_>) -> Result<Self, Gap> {
+        let operator = optional(facts.operator_pods())?.unwrap_or_default().iter().find(|pod| pod.is_well());
+        let Some(operator) = operator else { return Ok(Self(Vec::new())) };
+        let log = optional(facts.log(&operator.ns, &operator.name, CONTAINER))?;
+        let age = |line: &LogLine| Some(facts.now().duration_since(line.at?));
+        let recent = log.iter().flat_map(|log| &log.lines).filter_map(|line| deployment(&line.text, age(line)?));
+        Ok(Self(recent.collect()))
+    }
+
+    pub fn has(&self, pod: &PodRow) -> bool {
+        self.0.iter().any(|deployment| pod.is_of_deployment(deployment))
+    }
+
+    pub fn has_mon(&self) -> bool {
+        self.0.iter().any(|deployment| deployment.starts_with("rook-ceph-mon-"))
+    }
+}
+
+fn deployment(line: &str, age: SignedDuration) -> Option<String> {
+    if age > STOPS_WITHIN {
+        return None;
+    }
+    if let Some((_, rest)) = line.split_once(" updating OSD ") {
+        let id: u32 = rest.split_once(" on ")?.0.parse().ok()?;
+        return (age <= OSD_STOPS_WITHIN).then(|| format!("rook-ceph-osd-{id}"));
+    }
+    let (name, _) = line.split_once(" updating deployment \"")?.1.split_once("\" after verifying")?;
+    Some(name.to_owned())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_announced_update_counts_only_until_the_pod_would_show_it() {
+        let at = |line, seconds| deployment(line, SignedDuration::from_secs(seconds));
+        let osd = r#"I | op-osd: updating OSD 1 on node "node1""#;
+        assert_eq!(at(osd, -2).as_deref(), Some("rook-ceph-osd-1"));
+        assert_eq!(at(osd, 20), None);
+        let mon = r#"I | op-k8sutil: updating deployment "rook-ceph-mon-b" after verifying it is safe to stop"#;
+        assert_eq!(at(mon, 20).as_deref(), Some("rook-ceph-mon-b"));
+        assert_eq!(at(mon, 60), None);
+        assert_eq!(at(r#"I | op-k8sutil: finished waiting for updated deployment "rook-ceph-mon-b""#, 1), None);
+    }
+}

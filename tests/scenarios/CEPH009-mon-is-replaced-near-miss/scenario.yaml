@@ -1,0 +1,12 @@
+about: The operator began to replace a mon 20 seconds ago, and the Ready mgr has lost its session.
+base: healthy-classic-podnet
+happens:
+- health: {warn: {MGR_DOWN: [no active mgr]}}
+- answer: {to: status, set: {/mgrmap/available: false, /mgrmap/num_standbys: 0}}
+- log:
+    pod: rook-ceph-operator-bckfdbzfs-6v7rf
+    container: rook-ceph-operator
+    ends: |
+      2024-07-09T07:52:11.000000000Z 2024-07-09 07:52:11.000000 I | op-k8sutil: updating deployment "rook-ceph-mon-b" after verifying it is safe to stop
+expect:
+  finds: [{code: CEPH009, activity: recovering}]
