@@ -74,6 +74,8 @@ fn edited(facts: &Facts<'_>, target: &Target, edit: &Edit, plan: &mut Plan) -> S
         _ => say!("patch {}", object),
     };
     let mut guards = Vec::from_iter((*edit == Edit::Scale(0)).then(|| may_stop(&target.name)).flatten());
+    // Only the operator applies a change to its resources.
+    guards.extend((target.kind.group == kinds::CEPH_CLUSTER.group).then_some(Condition::OperatorRuns));
     if target.kind == kinds::CEPH_CLUSTER {
         guards.push(Condition::Quorum { without: Vec::new() });
         plan.warnings.extend(reconcile_warnings(facts)?);

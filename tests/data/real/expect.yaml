@@ -54,3 +54,7 @@ upgrade-osd-left-behind: {truth: 'osd.1 has the label do-not-reconcile. Ceph 20 
 ovs-stale-after-reboot: {truth: 'Kube-OVN 1.16.2. After a reboot of node2, ovn-controller there does not reach its bridge. Ceph did not answer in time.', roots: [OVN007, ACC005], confidence: high}
 ovs-recreated: {truth: 'ovs-ovn on node2 was recreated ten minutes ago. A prepare job that waited for it has completed. Ceph did not answer in time.', roots: [ACC005], never: [cannot reach kube-ovn-cni]}
 upgrade-osd-stopped-meanwhile: {truth: 'The operator stopped osd.1 after the pods were listed. The new CSI plugin has ended a FUSE mount.', roots: [CSI024]}
+external-user-deleted: {truth: 'The user client.healthchecker was deleted in the external Ceph cluster.', roots: [EXT003], confidence: high}
+node-mtu-inspected: {truth: 'eth1 of node2 has MTU 1400.', roots: [NET027], confidence: high, says: [eth1 on node2 has MTU 1400]}
+upgrade-csi-image-missing: {truth: 'Rook 1.17.0 asks for a ceph-csi image that cannot be pulled. The sidecars of the provisioners crash without it.', roots: [NODE010]}
+dns-scaled-to-0-after-evictions: {truth: 'CoreDNS is scaled to 0. Evicted pods are left, one of them Completed.', roots: [NODE006], remedy: scale it back up}

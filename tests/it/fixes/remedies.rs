@@ -109,3 +109,13 @@ fn quorum_is_not_restored_before_the_backup_exists() {
     assert!(with.says("stopped before step 2") && with.says("restore-quorum c"), "{with:?}");
     assert_eq!(fixture.double.writes(), [""; 0]);
 }
+
+#[test]
+fn a_resource_of_rook_is_not_patched_while_the_operator_is_down() {
+    let fixture = Fixture::changed("NODE009-mgr-limit-below-minimum", |cluster| {
+        cluster.edit("rook-ceph", "pods", "rook-ceph-operator-bckfdbzfs-6v7rf", |it| it["status"] = serde_json::json!({"phase": "Pending"}));
+    });
+    let ran = fixture.run("fix NODE009 --yes");
+    assert!(ran.code == Some(5) && ran.says("operator"), "{ran:?}");
+    assert_eq!(fixture.double.writes(), [""; 0]);
+}

@@ -83,7 +83,9 @@ has_three_mons() { [[ $(ceph quorum_status | tr -d ' \n') =~ \"quorum\":\[0,1,2\
 
 # write_data SECONDS: client I/O in the background. On Multus only the mgr's sidecar reaches the OSDs.
 write_data() {
-    timeout $(($1 + 60)) kubectl -n rook-ceph exec deploy/rook-ceph-mgr-a -c cmd-proxy -- \
+    local client=(deploy/rook-ceph-tools)
+    [[ $(k get deployment rook-ceph-mgr-a -o yaml) != *cmd-proxy* ]] || client=(deploy/rook-ceph-mgr-a -c cmd-proxy)
+    timeout $(($1 + 60)) kubectl -n rook-ceph exec "${client[@]}" -- \
         timeout $(($1 + 50)) rados -p replicapool bench "$1" write -b 65536 -t 4 --max-objects 200 &>/dev/null &
 }
 

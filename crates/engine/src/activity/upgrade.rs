@@ -66,7 +66,7 @@ pub(super) fn is_restart(facts: &Facts<'_>, state: State, finding: &Finding) -> 
         return Ok(false);
     }
     Ok(match state {
-        State::Mgr => is_rolling,
+        State::Mgr => is_rolling || facts.ceph_status()?.mgrmap.available,
         State::OsdHeard if !pods.iter().any(is_stopping) => false,
         // Outside a rollout, a filesystem without an MDS is an outage.
         State::Mds if !is_rolling && facts.ceph_health()?.checks.contains_key("MDS_ALL_DOWN") => false,

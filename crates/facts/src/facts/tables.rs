@@ -94,7 +94,7 @@ impl PodRow {
 
     /// Running with every container ready, as far as a row shows.
     pub fn is_well(&self) -> bool {
-        self.is_done() || (self.status == "Running" && self.ready.0 == self.ready.1)
+        (self.is_done() && !self.is_replaced()) || (self.status == "Running" && self.ready.0 == self.ready.1)
     }
 
     /// Completed: a job's pod that succeeded.
@@ -109,6 +109,16 @@ impl PodRow {
         const REFUSED: &[&str] = &["NodeAffinity", "NodePorts", "UnexpectedAdmissionError", "Preempting"];
         let status = self.status.as_str();
         status == "Terminating" || LEFT.contains(&status) || REFUSED.contains(&status) || status.starts_with("OutOf")
+            // An evicted daemon that exits with 0 is shown like a job that succeeded.
+            || (self.is_done() && self.restarts == 0 && self.is_of_replica_set())
+    }
+
+    /// Judged by the pod-template-hash in the name, which has no vowels. A CronJob has only digits there.
+    fn is_of_replica_set(&self) -> bool {
+        let hash = self.name.rsplit('-').nth(1).unwrap_or_default();
+        (8..=10).contains(&hash.len())
+            && hash.chars().all(|c| "bcdfghjklmnpqrstvwxz2456789".contains(c))
+            && hash.contains(char::is_alphabetic)
     }
 
     /// Created within the last three days, judging by the rounded age.

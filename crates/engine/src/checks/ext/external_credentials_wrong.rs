@@ -1,3 +1,4 @@
+use crate::state::State;
 use std::collections::BTreeMap;
 
 use super::{external, is_refusal};
@@ -89,6 +90,7 @@ fn operator_refused(cluster: &CephCluster, error: &str, refusal: Evidence) -> Fi
     ));
     let evidence = Evidence::field(&object, "status.ceph.details.error", error);
     Finding::critical(object, summary, renew(remedy, &cluster.metadata.namespace, "rook-ceph-mon", "ceph-secret"))
+        .denies(State::ExternalAnswers)
         .evidence([refusal, evidence])
 }
 

@@ -41,6 +41,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     if pods.is_empty() {
         return nobody(facts);
     }
+    if pods.iter().all(|row| row.is_replaced()) && deployment(facts)?.is_some_and(|it| it.spec.replicas == Some(0)) {
+        return nobody(facts);
+    }
     // The row of a pod on a node that is lost still says Running.
     let nodes = if pods.iter().any(|row| row.is_well()) { facts.nodes()? } else { &[] };
     let lost = |row: &PodRow| nodes.iter().any(|node| node.name == row.node && !node.is_ready());
@@ -63,11 +66,7 @@ fn dns_pods<'s>(facts: &Facts<'s>) -> Result<(Vec<&'s PodRow>, &'static str), Ga
 
 /// No pods at all: DNS is something else here (as in some clouds), or its Deployment was scaled to 0.
 fn nobody(facts: &Facts<'_>) -> Result<Answered, Gap> {
-    let deployments: &[Deployment] = facts.list(Some("kube-system"), Select::all())?;
-    let is_dns = |it: &&Deployment| {
-        it.spec.selector.match_labels.get("k8s-app").is_some_and(|app| app == "kube-dns" || app == "coredns")
-    };
-    let Some(idle) = deployments.iter().find(is_dns) else {
+    let Some(idle) = deployment(facts)? else {
         return Ok(Answered::NotApplicable("no DNS pods are known here"));
     };
     let (meta, object) = (&idle.metadata, ObjectRef::of::<Deployment>(&idle.metadata));
@@ -78,6 +77,13 @@ fn nobody(facts: &Facts<'_>) -> Result<Answered, Gap> {
         .step(Command::changes(format!("kubectl -n {} scale deploy {} --replicas=2", meta.namespace, meta.name)));
     let evidence = Evidence::field(&object, "spec.replicas", replicas);
     Ok(Answered::judged(vec![Finding::critical(object, summary, fix).evidence([evidence])]))
+}
+
+fn deployment<'s>(facts: &Facts<'s>) -> Result<Option<&'s Deployment>, Gap> {
+    let deployments: &[Deployment] = facts.list(Some("kube-system"), Select::all())?;
+    Ok(deployments.iter().find(|it| {
+        it.spec.selector.match_labels.get("k8s-app").is_some_and(|app| app == "kube-dns" || app == "coredns")
+    }))
 }
 
 /// Operator errors about names it cannot resolve. Supporting evidence only: the finding holds without it.
