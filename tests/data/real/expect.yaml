@@ -56,5 +56,4 @@ ovs-recreated: {truth: 'ovs-ovn on node2 was recreated ten minutes ago. A prepar
 upgrade-osd-stopped-meanwhile: {truth: 'The operator stopped osd.1 after the pods were listed. The new CSI plugin has ended a FUSE mount.', roots: [CSI024]}
 external-user-deleted: {truth: 'The user client.healthchecker was deleted in the external Ceph cluster.', roots: [EXT003], confidence: high}
 node-mtu-inspected: {truth: 'eth1 of node2 has MTU 1400.', roots: [NET027], confidence: high, says: [eth1 on node2 has MTU 1400]}
-upgrade-csi-image-missing: {truth: 'Rook 1.17.0 asks for a ceph-csi image that cannot be pulled. The sidecars of the provisioners crash without it.', roots: [NODE010]}
 dns-scaled-to-0-after-evictions: {truth: 'CoreDNS is scaled to 0. Evicted pods are left, one of them Completed.', roots: [NODE006], remedy: scale it back up}

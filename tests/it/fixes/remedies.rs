@@ -113,7 +113,9 @@ fn quorum_is_not_restored_before_the_backup_exists() {
 #[test]
 fn a_resource_of_rook_is_not_patched_while_the_operator_is_down() {
     let fixture = Fixture::changed("NODE009-mgr-limit-below-minimum", |cluster| {
-        cluster.edit("rook-ceph", "pods", "rook-ceph-operator-bckfdbzfs-6v7rf", |it| it["status"] = serde_json::json!({"phase": "Pending"}));
+        cluster.edit("rook-ceph", "pods", "rook-ceph-operator-bckfdbzfs-6v7rf", |it| {
+            it["status"] = serde_json::json!({"phase": "Pending"})
+        });
     });
     let ran = fixture.run("fix NODE009 --yes");
     assert!(ran.code == Some(5) && ran.says("operator"), "{ran:?}");

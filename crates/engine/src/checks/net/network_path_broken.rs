@@ -39,7 +39,7 @@ check! {
     "NET027" "network-path-broken" Net,
     needs: [
         Discovery, CephClusters, Nodes, DaemonSets, MonPods, MgrPods, OsdPods, CsiPods, NetworkAttachments, CephStatus, CephHealth,
-        OsdTree, OsdDump, PodTables, Objects, Inspections,
+        OsdTree, OsdDump, OperatorPods, Logs, PodTables, Objects, Inspections,
     ],
     breaks: Paths,
 }
