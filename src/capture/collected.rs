@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use jiff::Timestamp;
 
 use super::read::{Got, Read};
-use crate::facts::archive::Tree;
+use crate::facts::archive::{Packer, Tree};
 use crate::facts::bundle::{Bundle, file_name, log_path, socket_path};
 use crate::facts::live::{Line, Lines, Resource};
 use crate::facts::manifest::{self, MANIFEST, Manifest, SCHEMA, scoped};
@@ -208,12 +208,12 @@ impl Collected {
             return Err(Why::Malformed("it has a name that no API server takes".into()));
         }
         let before = self.tree.file(&path).map_or(0, |file| file.size());
-        let bytes = self.counts.bytes - before + content.len() as u64;
+        let bytes = self.counts.bytes - before + content.size() as u64;
         if bytes > self.budget.all {
             return Err(Why::OverBudget);
         }
         self.counts.bytes = bytes;
-        self.tree.write(&path, content);
+        self.tree.write_packed(&path, content);
         Ok(())
     }
 
@@ -308,27 +308,30 @@ fn base(group: &str, plural: &str, ns: Option<&str>) -> String {
 }
 
 /// Content without its secrets.
-struct Redacted(Vec<u8>);
+struct Redacted(Packer);
 
 impl Redacted {
     fn new(path: &str, content: Vec<u8>) -> Self {
-        Self(redact::file(path, content))
+        let mut packer = Packer::default();
+        packer.add(&redact::file(path, content));
+        Self(packer)
     }
 }
 
-/// A list with one object on each line, so that `grep` finds objects. Each is redacted and freed in turn: a list can be
+/// A list with one object on each line, so that `grep` finds objects. Each is redacted, compressed and freed in turn: a list can be
 /// hundreds of megabytes.
 fn redacted_list(path: &str, kind: &str, api_version: &str, lines: Vec<Line>) -> Redacted {
-    let Redacted(mut list) =
-        Redacted::new(path, serde_json::json!({"apiVersion": api_version, "kind": kind}).to_string().into_bytes());
-    list.pop();
-    list.reserve(lines.iter().map(|line| line.json.len() + 2).sum::<usize>() + 64);
-    list.extend(b",\"items\":[\n");
+    let mut head =
+        redact::file(path, serde_json::json!({"apiVersion": api_version, "kind": kind}).to_string().into_bytes());
+    head.pop();
+    let mut list = Packer::default();
+    list.add(&head);
+    list.add(b",\"items\":[\n");
     for (at, line) in lines.into_iter().enumerate() {
-        list.extend(if at == 0 { &b""[..] } else { b",\n" });
-        list.extend(Redacted::new(path, line.json.into_bytes()).0);
+        list.add(if at == 0 { b"" } else { b",\n" });
+        list.add(&redact::file(path, line.json.into_bytes()));
     }
-    list.extend(b"\n]}\n");
+    list.add(b"\n]}\n");
     Redacted(list)
 }
 

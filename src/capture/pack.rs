@@ -2,7 +2,7 @@
 //! whole. Only its owner can read it.
 
 use std::fs::{self, OpenOptions};
-use std::io::{self, BufWriter, Write};
+use std::io::{self, BufWriter, Read, Write};
 use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicBool, Ordering};
 
@@ -11,7 +11,7 @@ use flate2::write::GzEncoder;
 use jiff::Timestamp;
 use tempfile::{NamedTempFile, TempDir};
 
-use crate::facts::archive::Tree;
+use crate::facts::archive::{File, Tree};
 use crate::facts::manifest::MANIFEST;
 
 /// Why a bundle could not be written.
@@ -194,20 +194,17 @@ fn tar<W: Write>(
     for (path, file) in tree.below("") {
         let content = content(file, stop).map_err(failed)?.ok_or(PackError::Stopped)?;
         let mut header = tar::Header::new_gnu();
-        header.set_size(content.len() as u64);
+        header.set_size(file.size());
         header.set_mode(0o600);
         header.set_mtime(at.as_second().try_into().unwrap_or_default());
-        archive.append_data(&mut header, format!("{top}/{path}"), content.as_slice()).map_err(failed)?;
+        archive.append_data(&mut header, format!("{top}/{path}"), content).map_err(failed)?;
     }
     archive.into_inner().map_err(failed)
 }
 
 /// The bytes of a file; none if there is no need for them any more.
-fn content(file: &crate::facts::archive::File, stop: &AtomicBool) -> io::Result<Option<Vec<u8>>> {
-    if stop.load(Ordering::Relaxed) {
-        return Ok(None);
-    }
-    file.bytes().map(|bytes| Some(bytes.into_owned())).map_err(io::Error::other)
+fn content(file: &File, stop: &AtomicBool) -> io::Result<Option<impl Read>> {
+    (!stop.load(Ordering::Relaxed)).then(|| file.stored()).transpose()
 }
 
 fn unpacked(
@@ -218,15 +215,19 @@ fn unpacked(
 ) -> Result<u64, PackError> {
     let mut size = 0;
     for (path, file) in tree.below("") {
-        let content = content(file, stop).map_err(failed)?.ok_or(PackError::Stopped)?;
-        write_private(&directory.join(path), &content).map_err(failed)?;
-        size += content.len() as u64;
+        let mut content = content(file, stop).map_err(failed)?.ok_or(PackError::Stopped)?;
+        let mut out = create_private(&directory.join(path)).map_err(failed)?;
+        size += io::copy(&mut content, &mut out).map_err(failed)?;
     }
     Ok(size)
 }
 
 /// Writes a file that only its owner can read.
 pub fn write_private(path: &Path, content: &[u8]) -> io::Result<()> {
+    create_private(path)?.write_all(content)
+}
+
+fn create_private(path: &Path) -> io::Result<fs::File> {
     if let Some(above) = path.parent() {
         fs::create_dir_all(above)?;
     }
@@ -234,7 +235,7 @@ pub fn write_private(path: &Path, content: &[u8]) -> io::Result<()> {
     options.write(true).create_new(true);
     #[cfg(unix)]
     std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o600);
-    options.open(path)?.write_all(content)
+    options.open(path)
 }
 
 /// Moves a directory into place. An existing bundle is moved aside first and restored on failure.

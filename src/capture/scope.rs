@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use serde_json::Value;
 
 use crate::diagnosis::Scope;
-use crate::facts::archive::Tree;
+use crate::facts::archive::{File, Tree};
 use crate::facts::live::Resource;
 use crate::facts::{Fact, Kind, kinds};
 
@@ -77,13 +77,13 @@ pub fn namespaces(tree: &Tree, scope: &Scope) -> Vec<String> {
         let [_, ns, group, plural] = path.split('/').collect::<Vec<_>>()[..] else { continue };
         let Some(plural) = plural.strip_suffix(".yaml") else { continue };
         let is_asked = scope.namespace.as_ref().is_none_or(|asked| asked == ns);
-        if plural == "cephclusters" && is_asked && !objects(file).is_empty() {
+        if plural == "cephclusters" && is_asked && file.first().is_some() {
             clusters.insert(ns.to_owned());
         }
         let runs = ["deployments", "daemonsets"].contains(&plural) && group == "apps";
-        let is_ours = |object: &Value| OURS.iter().any(|part| text(object, "/metadata/name").contains(part));
-        let holds = OUR_GROUPS.contains(&group) && plural != "cephclusters" && !objects(file).is_empty();
-        if holds || (runs && objects(file).iter().any(is_ours)) {
+        let is_ours = |object: Value| OURS.iter().any(|part| text(&object, "/metadata/name").contains(part));
+        let holds = OUR_GROUPS.contains(&group) && plural != "cephclusters" && file.first().is_some();
+        if holds || (runs && file.each_object().any(is_ours)) {
             others.insert(ns.to_owned());
         }
     }
@@ -94,7 +94,6 @@ pub fn namespaces(tree: &Tree, scope: &Scope) -> Vec<String> {
 /// The monitors that run: pod and daemon.
 pub fn mons(tree: &Tree, ns: &str) -> Vec<(String, String)> {
     let mons = pods(tree, ns)
-        .into_iter()
         .filter(|pod| text(pod, "/metadata/labels/app") == "rook-ceph-mon" && text(pod, "/status/phase") == "Running");
     mons.map(|pod| (text(&pod, "/metadata/name").to_owned(), format!("mon.{}", text(&pod, "/metadata/labels/mon"))))
         .collect()
@@ -126,13 +125,8 @@ pub fn logs(tree: &Tree, namespaces: &[String]) -> Vec<Fact> {
     current.into_iter().chain(previous).collect()
 }
 
-fn pods(tree: &Tree, ns: &str) -> Vec<Value> {
-    let file = tree.file(&format!("namespaces/{ns}/core/pods.yaml"));
-    file.map(objects).unwrap_or_default()
-}
-
-fn objects(file: &crate::facts::archive::File) -> Vec<Value> {
-    file.objects().unwrap_or_default()
+fn pods(tree: &Tree, ns: &str) -> impl Iterator<Item = Value> {
+    tree.file(&format!("namespaces/{ns}/core/pods.yaml")).into_iter().flat_map(File::each_object)
 }
 
 fn text<'o>(object: &'o Value, path: &str) -> &'o str {

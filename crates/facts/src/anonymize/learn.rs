@@ -81,10 +81,9 @@ impl Names {
                 continue;
             }
             if path.starts_with("namespaces/") || path.starts_with("cluster-scoped-resources/") {
-                let Ok(objects) = file.objects() else { continue };
-                for object in objects.iter() {
-                    names.of_object(object);
-                    names.of_fields(object, false, &mut fields);
+                for object in file.each_object() {
+                    names.of_object(&object);
+                    names.of_fields(&object, false, &mut fields);
                 }
             } else if let Ok(bytes) = file.bytes() {
                 if let Ok(answer) = serde_json::from_slice::<Value>(&bytes) {

@@ -19,12 +19,13 @@ use std::io::{self, BufRead, BufReader, Read, Seek};
 use std::path::Path;
 use std::rc::Rc;
 
-use super::body::{Body, Packer, tail};
+use super::body::{Body, tail};
 use super::tree::{FILE_BYTES, KEPT_BYTES, LOG_KEPT};
 use super::{layout, pieces};
 use ahead::Ahead;
 use start::{Start, in_utf8, peeked};
 
+pub use super::body::Packer;
 pub use super::tree::{File, LOG_BYTES, Tree};
 
 /// How much is read at once.

@@ -67,6 +67,11 @@ impl Body {
         self.parts()?.get(0..self.size())
     }
 
+    /// The whole content, a part at a time.
+    pub fn stream(&self) -> Result<Stream<'_>, String> {
+        Ok(Stream { parts: self.parts()?, left: 0..self.size() })
+    }
+
     /// A reader of parts.
     pub fn parts(&self) -> Result<Parts<'_>, String> {
         Ok(match self {
@@ -81,6 +86,20 @@ impl Body {
             }
             Self::Refused(reason) => return Err((*reason).to_owned()),
         })
+    }
+}
+
+pub(super) struct Stream<'b> {
+    parts: Parts<'b>,
+    left: Range<usize>,
+}
+
+impl Read for Stream<'_> {
+    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
+        let (start, count) = (self.left.start, buffer.len().min(self.left.len()));
+        buffer[..count].copy_from_slice(&self.parts.get(start..start + count).map_err(io::Error::other)?);
+        self.left.start += count;
+        Ok(count)
     }
 }
 
@@ -167,7 +186,7 @@ impl Packed {
 
 /// Takes a content in piece by piece.
 #[derive(Debug, Default)]
-pub(super) struct Packer {
+pub struct Packer {
     packed: Packed,
     pending: Vec<u8>,
 }
@@ -195,7 +214,7 @@ impl Packer {
         self.pending.extend_from_slice(bytes);
     }
 
-    pub fn into_body(mut self) -> Body {
+    pub(super) fn into_body(mut self) -> Body {
         if self.packed.size <= SMALL {
             Body::Held(std::mem::take(&mut self.pending))
         } else {

@@ -2,12 +2,13 @@
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
+use std::io;
 use std::ops::Bound;
 use std::sync::{Arc, OnceLock};
 
 use serde_json::Value;
 
-use super::body::Body;
+use super::body::{Body, Packer};
 use super::items::{Items, Reader};
 use super::notes::Notes;
 use crate::decode::plain;
@@ -52,10 +53,21 @@ impl File {
         self.body.bytes().map(plain)
     }
 
+    /// The content as it is stored, [`size`](Self::size) bytes, without holding it whole.
+    pub fn stored(&self) -> io::Result<impl io::Read> {
+        self.body.stream().map_err(io::Error::other)
+    }
+
     /// The Kubernetes objects in it, parsed at each call.
     pub fn objects(&self) -> Result<Vec<Value>, String> {
         let mut reader = self.reader()?;
         (0..self.items()?.entries.len()).map(|at| reader.read(at)).collect()
+    }
+
+    /// The same one at a time, without those that cannot be read: parsed, a list is many times its size.
+    pub fn each_object(&self) -> impl Iterator<Item = Value> {
+        let (count, mut reader) = (self.items().map_or(0, |items| items.entries.len()), self.reader().ok());
+        (0..count).filter_map(move |at| reader.as_mut()?.read(at).ok())
     }
 
     /// The first of them.
@@ -103,6 +115,11 @@ impl Tree {
     /// Puts a file in, in place of any at this path.
     pub fn write(&mut self, path: &str, content: Vec<u8>) {
         self.put(path.to_owned(), Body::hold(content));
+    }
+
+    /// The same for a content that was compressed as it came.
+    pub fn write_packed(&mut self, path: &str, content: Packer) {
+        self.put(path.to_owned(), content.into_body());
     }
 
     /// The file at this path.

@@ -60,7 +60,9 @@ impl Line {
     pub fn new(mut object: Value) -> Self {
         trim(&mut object);
         let text = |field: &str| object.pointer(field).and_then(Value::as_str).unwrap_or_default().to_owned();
-        Self { ns: text("/metadata/namespace"), name: text("/metadata/name"), json: object.to_string() }
+        let mut json = object.to_string();
+        json.shrink_to_fit();
+        Self { ns: text("/metadata/namespace"), name: text("/metadata/name"), json }
     }
 }
 
