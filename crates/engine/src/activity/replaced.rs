@@ -24,7 +24,9 @@ impl Replaced {
         let Some(operator) = operator else { return Ok(Self(Vec::new())) };
         let log = optional(facts.log(&operator.ns, &operator.name, CONTAINER))?;
         let age = |line: &LogLine| Some(facts.now().duration_since(line.at?));
-        let recent = log.iter().flat_map(|log| &log.lines).filter_map(|line| deployment(&line.text, age(line)?));
+        let (ns, is_only) = (&facts.cluster()?.ns, facts.as_recorded(Facts::ceph_clusters)?.len() == 1);
+        let lines = log.iter().flat_map(|log| &log.lines).filter(|line| is_of(&line.text, ns, is_only));
+        let recent = lines.filter_map(|line| deployment(&line.text, age(line)?));
         Ok(Self(recent.collect()))
     }
 
@@ -35,6 +37,12 @@ impl Replaced {
     pub fn has_mon(&self) -> bool {
         self.0.iter().any(|deployment| deployment.starts_with("rook-ceph-mon-"))
     }
+}
+
+/// Clusters have Deployments of the same names. Only some lines of newer operators name the namespace.
+fn is_of(line: &str, ns: &str, is_only_cluster: bool) -> bool {
+    let named = line.split_once("] updating ").and_then(|(start, _)| start.rsplit_once(" ["));
+    named.map_or(is_only_cluster, |(_, named)| named == ns)
 }
 
 fn deployment(line: &str, age: SignedDuration) -> Option<String> {
@@ -52,6 +60,14 @@ fn deployment(line: &str, age: SignedDuration) -> Option<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn an_update_in_another_cluster_does_not_count() {
+        let named = r#"I | op-osd: [rook-ceph] updating OSD 0 on node "node1""#;
+        assert!(is_of(named, "rook-ceph", false) && !is_of(named, "archive", true));
+        let unnamed = r#"I | op-k8sutil: updating deployment "rook-ceph-mon-b" after verifying it is safe to stop"#;
+        assert!(is_of(unnamed, "rook-ceph", true) && !is_of(unnamed, "rook-ceph", false));
+    }
 
     #[test]
     fn an_announced_update_counts_only_until_the_pod_would_show_it() {
