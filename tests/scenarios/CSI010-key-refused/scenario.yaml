@@ -20,4 +20,5 @@ expect:
       severity: warning
       reason: csi-connecting-failed-rados-ret-13-permission-denied
       says: ["rados: ret=-13"]
+      never: [patch-file]
   roots: [CSI010]

@@ -62,10 +62,14 @@ impl Stage {
     fn of(row: &PodRow, pod: Option<&Pod>) -> Option<Self> {
         let status = row.status.as_str();
         let starts = ["Pending", "ContainerCreating", "PodInitializing"];
+        let is_pulling = |reason: &str| reason.contains("ImagePull") || reason.contains("InvalidImage");
+        // A row shows one container, which may be a sidecar that crashes for want of the others.
+        let mut waiting = pod.into_iter().flat_map(Pod::containers).filter_map(|(_, it)| Some(it?.waiting_reason()));
+        let lacks_image = is_pulling(status) || waiting.any(is_pulling);
         Some(match status {
             _ if row.is_replaced() || status == "Unknown" => return None,
             _ if !row.placed => Self::Unplaced,
-            _ if status.contains("ImagePull") || status.contains("InvalidImage") => Self::Pulling,
+            _ if lacks_image => Self::Pulling,
             _ if status.ends_with("CreateContainerConfigError") => Self::Configuring,
             "Running" | "Completed" => Self::Running,
             _ if starts.iter().any(|word| status.ends_with(word)) => Self::Starting,

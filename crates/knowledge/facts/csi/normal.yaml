@@ -12,4 +12,6 @@ normal:
 - 'systemd-run output: System has not been booted with systemd'
 - 'did not load config file, using default settings'
 - 'rbd: failed to set udev buffer size'
-- 'in the operator deployed namespace {key} "WATCH_NAMESPACE must be set'
+- 'manager will only watch for resources in the operator deployed namespace'
+- 'error initially creating leader election record: leases.coordination.k8s.io "{name}" already exists'
+- 'in work queue no longer exists'

@@ -165,14 +165,6 @@ messages:
   - {disrupts: 'kubectl -n {operator_ns} patch operatorconfigs.csi.ceph.io ceph-csi-operator-config --type merge -p ''{"spec":{"driverSpecDefaults":{"log":{"rotation":{"maxLogSize":"500M"}}}}}''', if: 'if it stands in the OperatorConfig'}
   seen: 'error: found error in /csi-logs/*.log , skipping /logrotate-config/csi:8 unknown unit ''i'''
   source: https://github.com/ceph/ceph-csi-operator/blob/v1.0.4/api/v1/driver_types.go
-- id: csi-watch-namespace-must-set
-  says: 'WATCH_NAMESPACE must be set'
-  means: the CSI operator was not told which namespaces to watch
-  cure: Set the variable WATCH_NAMESPACE of its Deployment to the namespace of the Driver resources, or apply csi-operator.yaml of your Rook version again.
-  run:
-  - {disrupts: 'kubectl -n {operator_ns} set env deployment/ceph-csi-controller-manager -c manager WATCH_NAMESPACE={operator_ns}', if: 'if the Driver resources lie in {operator_ns}, as those of Rook do'}
-  seen: 'unable to get WatchNamespace error WATCH_NAMESPACE must be set'
-  source: https://github.com/ceph/ceph-csi-operator/blob/v1.0.4/cmd/main.go
 - id: csi-yaml-parse-error-ceph-csi-drivers-templates
   says: 'YAML parse error on ceph-csi-drivers/templates/'
   releases: 'rook >=1.20'

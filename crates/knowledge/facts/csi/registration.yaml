@@ -285,11 +285,13 @@ messages:
   seen: 'MountVolume.SetUp failed for volume "pvc-1" : rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing: dial unix /var/lib/kubelet/plugins/rook-ceph.rbd.csi.ceph.com/csi.sock: connect: connection refused"'
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Troubleshooting/ceph-csi-common-issues.md
 - id: csi-still-connecting-unix-csi
-  says: 'Still connecting to unix:///csi/'
+  says: ['Still connecting to unix:///csi/', '"Failed to connect to the CSI driver" err="context deadline exceeded"']
   weak: true
   means: 'the driver container in the same pod has not opened its socket: it crashes, is still loading kernel modules, or SELinux keeps the other containers away from it'
   cure: Get the driver container (csi-rbdplugin or csi-cephfsplugin) in this pod running first. If it runs fine on a node with SELinux, the sidecars must be privileged, as Rook has them.
-  seen: 'W0101 12:00:00.000000       1 connection.go:232] Still connecting to unix:///csi/csi.sock'
+  seen:
+  - 'W0101 12:00:00.000000       1 connection.go:232] Still connecting to unix:///csi/csi.sock'
+  - 'E1226 20:50:13.439973       1 main.go:151] "Failed to connect to the CSI driver" err="context deadline exceeded" csiAddress="/csi/csi-provisioner.sock"'
   source: https://github.com/rook/rook/pull/4650
 - id: csi-topology-labels-selected-node-does-not-match
   says: 'topology labels from selected node {...}does not match topology keys from CSINode'

@@ -214,7 +214,7 @@ failures:
   source: https://github.com/docker/distribution/blob/v2.8.3/registry/api/errcode/register.go
 - id: kubernetes-image-pull-no-such-host
   step: image-pull
-  says: ['no such host', 'i/o timeout', 'connection refused', 'network is unreachable', 'deadline exceeded', 'tls handshake', 'x509']
+  says: ['no such host', 'server misbehaving', 'i/o timeout', 'connection refused', 'network is unreachable', 'deadline exceeded', 'tls handshake', 'x509']
   means: the registry cannot be reached from the node
   cure: fix DNS, route, proxy or certificate between the node and the registry, or use a mirror
   seen: 'Failed to pull image "registry.example.com/ceph:v19": tls: failed to verify certificate: x509: certificate signed by unknown authority'

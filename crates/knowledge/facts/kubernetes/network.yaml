@@ -21,6 +21,7 @@ messages:
   source: https://github.com/kelseyhightower/kubernetes-the-hard-way/issues/698
 - id: kubernetes-53-i-o-timeout
   says: ':53: i/o timeout'
+  unless: 'pull {...}image'
   means: the name server does not respond
   cure: Bring the pods of CoreDNS to Ready. If only pods of one node fail, fix its network plugin or kube-proxy; if a NetworkPolicy selects the pod, allow its egress to port 53.
   look: ['Pods kube-system k8s-app=kube-dns', 'Pods kube-system k8s-app=kube-proxy']
@@ -149,6 +150,7 @@ messages:
   source: https://kubernetes.io/docs/tasks/administer-cluster/dns-debugging-resolution/
 - id: kubernetes-lookup-server-misbehaving
   says: 'lookup {host} on {server}: server misbehaving'
+  unless: 'pull {...}image'
   means: the name server {server} responds with an error (SERVFAIL) when it is queried for {host}
   cure: For names in the cluster check the log of the CoreDNS pods and whether they reach the API server. For other names fix the name servers to which CoreDNS forwards (forward in its ConfigMap, usually /etc/resolv.conf of the node).
   look: ['Pods kube-system k8s-app=kube-dns']

@@ -2,7 +2,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::support::errors::{Cause, restart_plugin};
 use super::support::events::{is_of, pvcs_named};
-use super::support::{class_missing, copied, old_provisioner, pool_tags, way};
+use super::support::{class_missing, copied, old_provisioner, pool_tags, rejected_key, way};
 use super::{ceph_classes, claim_place, driver_object, filesystem};
 use crate::activity::is_definite;
 use crate::check;
@@ -86,10 +86,12 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         let filesystems = group.iter().filter_map(|waiting| filesystem(ns, waiting.class));
         let Some(finding) = finding(facts.cluster()?, driver, *cause, group, unopened) else { continue };
         // A key that Ceph does not take is refused with -13; permissions that do not reach a pool with -1.
-        let is_for_permissions =
-            || group.iter().flat_map(|it| failures(&it.events)).any(|it| it.message.contains("ret=-1,"));
+        let has = |words: &str| group.iter().flat_map(|it| failures(&it.events)).any(|it| it.message.contains(words));
         let finding = match cause {
-            Some(Cause::Denied) if is_for_permissions() => pool_tags::explain(facts, group, finding)?,
+            Some(Cause::Denied) if has("ret=-1,") => pool_tags::explain(facts, group, finding)?,
+            Some(Cause::Denied) if has("connecting failed: rados: ret=-13") => {
+                rejected_key::explain(facts.cluster()?, group, finding)
+            }
             _ => refused(facts, driver, group, finding)?,
         };
         let classes: Vec<&str> = group.iter().map(|waiting| waiting.class.metadata.name.as_str()).collect();

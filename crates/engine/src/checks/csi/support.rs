@@ -23,6 +23,7 @@ pub(crate) mod pool_tags;
 pub mod ports;
 pub(crate) mod refused_driver;
 pub(crate) mod refused_pods;
+pub(crate) mod rejected_key;
 pub(crate) mod settings;
 pub(crate) mod snapshots_unserved;
 pub(crate) mod used_twice;

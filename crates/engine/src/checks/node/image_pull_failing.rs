@@ -47,7 +47,10 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let jobs = facts.each([ns], |facts, ns| facts.pods_where(ns, VERSION_JOBS));
     let (pods, jobs) = both(rook_pods(facts), jobs)?;
     let rows = pods.rows.into_iter().chain(jobs.seen.iter().flat_map(|(_, rows)| rows.iter()));
-    let stuck = rows.filter(|row| STATUS.iter().any(|status| row.status.ends_with(status)));
+    // A pod's status is that of one container, and CSI sidecars crash for as long as their driver is missing.
+    let may_hide_it =
+        |row: &PodRow| row.name.contains("csi") && ["CrashLoopBackOff", "Error"].contains(&row.status.as_str());
+    let stuck = rows.filter(|row| STATUS.iter().any(|status| row.status.ends_with(status)) || may_hide_it(row));
     let opened = facts.each(stuck, |facts, row| {
         let events = format!("involvedObject.name={},reason=Failed", row.name);
         // Events only give the reason; the finding holds without them.

@@ -1,0 +1,24 @@
+about: Ceph rejects the key in a Secret that the user created.
+base: healthy-classic-podnet
+happens:
+- event: {about: PersistentVolumeClaim/apps/ledger, reason: ProvisioningFailed, since: 32m 31s, last: 2m 31s, count: 9, from: controller,
+    message: "failed to provision volume with StorageClass \"block-copied\": rpc error: code = Internal desc = failed to get connection: connecting failed: rados: ret=-13, Permission denied"}
+add:
+  - path: cluster-scoped-resources/storage.k8s.io/storageclasses/block-copied.yaml
+    objects:
+      - apiVersion: storage.k8s.io/v1
+        kind: StorageClass
+        metadata: {name: block-copied, creationTimestamp: "2024-07-01T07:20:00Z"}
+        provisioner: rook-ceph.rbd.csi.ceph.com
+        parameters: {clusterID: rook-ceph, pool: replicapool, csi.storage.k8s.io/provisioner-secret-name: my-user, csi.storage.k8s.io/provisioner-secret-namespace: rook-ceph, csi.storage.k8s.io/node-stage-secret-name: rook-csi-rbd-node, csi.storage.k8s.io/node-stage-secret-namespace: rook-ceph}
+        volumeBindingMode: Immediate
+  - path: namespaces/apps/core/persistentvolumeclaims.yaml
+    objects:
+      - apiVersion: v1
+        kind: PersistentVolumeClaim
+        metadata: {name: ledger, namespace: apps, creationTimestamp: "2024-07-09T07:19:58Z"}
+        spec: {accessModes: [ReadWriteOnce], storageClassName: block-copied, resources: {requests: {storage: 1Gi}}}
+        status: {phase: Pending}
+expect:
+  finds: [{code: CSI010, says: [Secret rook-ceph/my-user, patch secret my-user --patch-file], never: [rollout restart]}]
+  roots: [CSI010]
