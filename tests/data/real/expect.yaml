@@ -60,3 +60,5 @@ dns-scaled-to-0-after-evictions: {truth: 'CoreDNS is scaled to 0. Evicted pods a
 upgrade-csi-image-missing: {truth: 'Rook 1.17.0 asks for a ceph-csi image that cannot be pulled. The sidecars of the provisioners crash without it.', roots: [NODE010], remedy: between the node and the registry}
 csi-cluster-id-unknown: {truth: 'A StorageClass has the clusterID my-ceph. The CSI operator logged its usual error about WATCH_NAMESPACE at its start.', roots: [CSI009], remedy: recreate the StorageClass}
 csi-attacher-permission: {truth: 'The ClusterRole of the CephFS controller lacks volumeattachments/status.', roots: [CSI011], confidence: high, remedy: add this permission to ClusterRole ceph-csi-cephfs-ctrlplugin-cr}
+mon-port-taken-between-crashes: {truth: 'Another program listens on port 3300 of node2. The mon has just started for the third time.', roots: [MON011], says: [holds its port], never: [another address]}
+node-out-of-service: {truth: 'node4 is dead and marked out of service, so its mon and OSD have new pods that are Pending.', roots: [NODE001], confidence: high, never: [starting]}

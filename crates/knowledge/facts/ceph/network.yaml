@@ -261,14 +261,14 @@ messages:
   seen: 'Processor -- bind unable to bind to v2:10.98.0.34:7300/1 on any port in range 6800-7300: (99) Cannot assign requested address'
   source: https://github.com/rook/rook/issues/3992
 - id: ceph-unable-bind-monitor-v2
-  says: unable to bind monitor to {...}v2:{addr}/
+  says: 'bind unable to bind to v2:{addr}/{...}Cannot assign requested address'
   in: [rook-ceph-mon]
   means: 'the mon is known by {addr}, which its pod does not have any more: spec.network was changed on the running cluster (host network), or the node got another address'
   cure: Revert the change to spec.network.provider in the CephCluster, if there was one, or give the node its former address. If the new one is wanted, let Rook fail over the mons one by one while the others have quorum. If all mons lost their addresses, do not delete them; follow the disaster recovery guide.
   look: ['CephCluster spec.network.provider', 'ConfigMap/rook-ceph-mon-endpoints data.data']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if spec.network.provider was changed, to revert that'}
-  seen: 'unable to bind monitor to [v2:10.0.0.7:3300/0,v1:10.0.0.7:6789/0]'
+  seen: 'Processor -- bind unable to bind to v2:10.0.0.7:3300/0: (99) Cannot assign requested address'
   source: https://github.com/rook/rook/issues/6206
 - id: ceph-unable-find-any-ipv6-address-networks
   says: 'unable to find any IPv6 address in networks'

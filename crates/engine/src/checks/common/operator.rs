@@ -67,10 +67,11 @@ pub fn operator_pod<'s>(facts: &Facts<'s>) -> Result<Option<&'s PodRow>, Gap> {
     Ok(pods.iter().find(|pod| !pod.is_replaced()).or(pods.first()))
 }
 
-/// The operator's log and the pod that writes it.
+/// The operator's log and the pod that writes it. A pod that has never run has no log.
 pub fn operator_log<'s>(facts: &Facts<'s>) -> Result<Option<(&'s PodRow, &'s Log)>, Gap> {
     let ns = &facts.cluster()?.operator_ns;
-    let Some(pod) = operator_pod(facts)? else { return Ok(None) };
+    let has_run = |pod: &&PodRow| pod.restarts > 0 || !(pod.is_pending() || pod.is_starting());
+    let Some(pod) = operator_pod(facts)?.filter(has_run) else { return Ok(None) };
     Ok(Some((pod, facts.log(ns, &pod.name, OPERATOR)?)))
 }
 

@@ -316,7 +316,9 @@ impl ContainerStatus {
         const OFTEN: u32 = 4;
         let started = self.state.running.as_ref().and_then(|running| running.started_at);
         let moments = started.is_some_and(|started| now.duration_since(started) < SignedDuration::from_mins(2));
-        !self.ready && (1..OFTEN).contains(&self.restart_count) && moments
+        let fails_again =
+            self.restart_count > 1 && self.last_state.terminated.as_ref().is_some_and(Terminated::is_failed_start);
+        !self.ready && (1..OFTEN).contains(&self.restart_count) && moments && !fails_again
     }
 
     /// It ended before, and is not on its way back.
@@ -360,4 +362,12 @@ pub struct Terminated {
     pub message: String,
     pub started_at: Option<Timestamp>,
     pub finished_at: Option<Timestamp>,
+}
+
+impl Terminated {
+    /// It exited with an error of its own within a minute. Higher codes are those of a signal or a reboot.
+    fn is_failed_start(&self) -> bool {
+        let ran = self.started_at.zip(self.finished_at).map(|(start, end)| end.duration_since(start));
+        (1..128).contains(&self.exit_code) && ran.is_some_and(|ran| ran < SignedDuration::from_mins(1))
+    }
 }

@@ -1,5 +1,6 @@
 //! Which OSDs are not healthy, as Ceph sees it and as their pods show it.
 
+use crate::checks::common::pods::is_lost;
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::activity::is_blocked;
@@ -17,7 +18,7 @@ pub(crate) struct Lost<'s> {
     pub pods: Option<OsdPods<'s>>,
     /// Its node; the CRUSH host of an OSD that lives elsewhere; empty if unknown.
     pub host: String,
-    /// The Events of its new pod hold an error that waiting does not end.
+    /// Its node is not Ready, or the Events of its new pod hold an error that waiting does not end.
     is_blocked: bool,
 }
 
@@ -70,6 +71,7 @@ pub(crate) fn look<'s>(facts: &Facts<'s>) -> Result<Sight<'s>, Gap> {
     sight.find();
     sight.find_hosts(facts)?;
     for osd in sight.lost.iter_mut().filter(|osd| osd.is_starting()) {
+        osd.is_blocked = optional(facts.nodes())?.is_some_and(|nodes| is_lost(nodes, &osd.host));
         for row in osd.pods.iter().flat_map(|pods| pods.rows.iter()) {
             osd.is_blocked |= is_blocked(facts, row)? || is_cut_off(facts, row)?;
         }
