@@ -63,6 +63,7 @@ fn of_finding(facts: &Facts<'_>, check: &Check, finding: &Finding) -> Result<Act
     if daemons::are_back(facts, state, finding)?
         || optional(daemons::hear_again(facts, state, finding))? == Some(true)
         || optional(upgrade::is_restart(facts, state, finding))? == Some(true)
+        || optional(upgrade::awaits_last_step(facts, finding))? == Some(true)
     {
         return Ok(Activity::Recovering);
     }

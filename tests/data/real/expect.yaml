@@ -62,3 +62,5 @@ csi-cluster-id-unknown: {truth: 'A StorageClass has the clusterID my-ceph. The C
 csi-attacher-permission: {truth: 'The ClusterRole of the CephFS controller lacks volumeattachments/status.', roots: [CSI011], confidence: high, remedy: add this permission to ClusterRole ceph-csi-cephfs-ctrlplugin-cr}
 mon-port-taken-between-crashes: {truth: 'Another program listens on port 3300 of node2. The mon has just started for the third time.', roots: [MON011], says: [holds its port], never: [another address]}
 node-out-of-service: {truth: 'node4 is dead and marked out of service, so its mon and OSD have new pods that are Pending.', roots: [NODE001], confidence: high, never: [starting]}
+upgrade-version-job: {truth: 'The Ceph image was changed 20 seconds ago. The controller of the pool waits for the version job.', roots: [], past: [OPR004]}
+upgrade-last-osd: {truth: 'The last OSD starts on Ceph 20, and the operator has yet to set require_osd_release. Ceph 20 rejects the old keys.', roots: [CEPH014], past: [CEPH001, CEPH004]}

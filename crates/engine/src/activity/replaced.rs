@@ -14,8 +14,13 @@ const STOPS_WITHIN: SignedDuration = SignedDuration::from_secs(45);
 /// An OSD's update is announced after that question, and in every reconcile, also if nothing changes.
 const OSD_STOPS_WITHIN: SignedDuration = SignedDuration::from_secs(5);
 
-/// The names of their Deployments.
-pub(crate) struct Replaced(Vec<String>);
+pub(crate) struct Replaced(Vec<Update>);
+
+struct Update {
+    deployment: String,
+    /// Whether a pod that still looks healthy may have been stopped.
+    may_stop: bool,
+}
 
 impl Replaced {
     /// None is, if the log cannot be read.
@@ -26,16 +31,22 @@ impl Replaced {
         let age = |line: &LogLine| Some(facts.now().duration_since(line.at?));
         let (ns, is_only) = (&facts.cluster()?.ns, facts.as_recorded(Facts::ceph_clusters)?.len() == 1);
         let lines = log.iter().flat_map(|log| &log.lines).filter(|line| is_of(&line.text, ns, is_only));
-        let recent = lines.filter_map(|line| deployment(&line.text, age(line)?));
+        let recent = lines.filter_map(|line| update(&line.text, age(line)?));
         Ok(Self(recent.collect()))
     }
 
     pub fn has(&self, pod: &PodRow) -> bool {
-        self.0.iter().any(|deployment| pod.is_of_deployment(deployment))
+        self.0.iter().any(|update| update.may_stop && pod.is_of_deployment(&update.deployment))
+    }
+
+    /// The Deployments with this prefix whose old pod is gone, and whose new one is not created yet.
+    pub fn between_pods(&self, prefix: &str, pods: &[PodRow]) -> Vec<&str> {
+        let names = self.0.iter().map(|update| update.deployment.as_str()).filter(|name| name.starts_with(prefix));
+        names.filter(|name| !pods.iter().any(|pod| pod.is_of_deployment(name))).collect()
     }
 
     pub fn has_mon(&self) -> bool {
-        self.0.iter().any(|deployment| deployment.starts_with("rook-ceph-mon-"))
+        self.0.iter().any(|update| update.deployment.starts_with("rook-ceph-mon-"))
     }
 }
 
@@ -45,16 +56,16 @@ fn is_of(line: &str, ns: &str, is_only_cluster: bool) -> bool {
     named.map_or(is_only_cluster, |(_, named)| named == ns)
 }
 
-fn deployment(line: &str, age: SignedDuration) -> Option<String> {
+fn update(line: &str, age: SignedDuration) -> Option<Update> {
     if age > STOPS_WITHIN {
         return None;
     }
     if let Some((_, rest)) = line.split_once(" updating OSD ") {
         let id: u32 = rest.split_once(" on ")?.0.parse().ok()?;
-        return (age <= OSD_STOPS_WITHIN).then(|| format!("rook-ceph-osd-{id}"));
+        return Some(Update { deployment: format!("rook-ceph-osd-{id}"), may_stop: age <= OSD_STOPS_WITHIN });
     }
     let (name, _) = line.split_once(" updating deployment \"")?.1.split_once("\" after verifying")?;
-    Some(name.to_owned())
+    Some(Update { deployment: name.to_owned(), may_stop: true })
 }
 
 #[cfg(test)]
@@ -71,7 +82,9 @@ mod tests {
 
     #[test]
     fn an_announced_update_counts_only_until_the_pod_would_show_it() {
-        let at = |line, seconds| deployment(line, SignedDuration::from_secs(seconds));
+        let at = |line, seconds| {
+            update(line, SignedDuration::from_secs(seconds)).filter(|it| it.may_stop).map(|it| it.deployment)
+        };
         let osd = r#"I | op-osd: updating OSD 1 on node "node1""#;
         assert_eq!(at(osd, -2).as_deref(), Some("rook-ceph-osd-1"));
         assert_eq!(at(osd, 20), None);

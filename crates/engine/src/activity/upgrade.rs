@@ -12,6 +12,8 @@ use crate::state::State;
 
 /// The health codes of an MDS that takes over a rank.
 const FAILOVER: &[&str] = &["FS_DEGRADED", "MDS_INSUFFICIENT_STANDBY", "MDS_ALL_DOWN"];
+/// Time for the version job to pull a new image and run. An image that cannot be pulled is a finding of its own.
+const IS_DETECTED: SignedDuration = SignedDuration::from_mins(3);
 /// Time for a new image to be pulled and to reach all monitors.
 const REACHES_MONS: SignedDuration = SignedDuration::from_mins(10);
 
@@ -33,12 +35,12 @@ pub(crate) fn progressing(cluster: &CephCluster) -> Option<&Condition> {
 
 /// Whether a finding is only the trace of new pods that are starting, or have just started.
 pub(super) fn is_restart(facts: &Facts<'_>, state: State, finding: &Finding) -> Result<bool, Gap> {
-    let pods = match state {
+    let (pods, prefix) = match state {
         _ if finding.remedy.is_proved => return Ok(false),
-        State::Replicas | State::OsdHeard => facts.osd_pods()?,
-        State::Data if only_peer(facts)? => facts.osd_pods()?,
-        State::Mds => facts.mds_pods()?,
-        State::Mgr => facts.mgr_pods()?,
+        State::Replicas | State::OsdHeard => (facts.osd_pods()?, "rook-ceph-osd-"),
+        State::Data if only_peer(facts)? => (facts.osd_pods()?, "rook-ceph-osd-"),
+        State::Mds => (facts.mds_pods()?, "rook-ceph-mds-"),
+        State::Mgr => (facts.mgr_pods()?, "rook-ceph-mgr-"),
         _ => return Ok(false),
     };
     let replaced = Replaced::read(facts)?;
@@ -62,12 +64,14 @@ pub(super) fn is_restart(facts: &Facts<'_>, state: State, finding: &Finding) -> 
         let starts = pod.is_starting() || pod.is_initializing();
         is_stopping(pod) || (is_new && pod.restarts == 0 && (pod.status == "Running" || (starts && is_rolling)))
     };
-    if !pods.iter().any(is_fresh) || !pods.iter().all(|pod| pod.is_well() || is_fresh(pod)) {
+    let between_pods = if is_rolling { replaced.between_pods(prefix, pods) } else { Vec::new() };
+    let is_any_replaced = !between_pods.is_empty() || pods.iter().any(is_fresh);
+    if !is_any_replaced || !pods.iter().all(|pod| pod.is_well() || is_fresh(pod)) {
         return Ok(false);
     }
     Ok(match state {
         State::Mgr => is_rolling || facts.ceph_status()?.mgrmap.available,
-        State::OsdHeard if !pods.iter().any(is_stopping) => false,
+        State::OsdHeard if between_pods.is_empty() && !pods.iter().any(is_stopping) => false,
         // Outside a rollout, a filesystem without an MDS is an outage.
         State::Mds if !is_rolling && facts.ceph_health()?.checks.contains_key("MDS_ALL_DOWN") => false,
         State::Mds => {
@@ -78,22 +82,28 @@ pub(super) fn is_restart(facts: &Facts<'_>, state: State, finding: &Finding) -> 
         }
         _ => {
             let is_replaced = |id: i64| {
-                is_rolling
-                    && pods.iter().any(|pod| pod.is_of_deployment(&format!("rook-ceph-osd-{id}")) && is_fresh(pod))
+                let name = format!("{prefix}{id}");
+                between_pods.contains(&name.as_str())
+                    || (is_rolling && pods.iter().any(|pod| pod.is_of_deployment(&name) && is_fresh(pod)))
             };
             facts.osd_tree()?.osds().all(|osd| osd.reweight > 0.0 && (!osd.is_down() || is_replaced(osd.id)))
         }
     })
 }
 
+/// The placement groups of an OSD that has just stopped are stale until their next primary reports.
 fn only_peer(facts: &Facts<'_>) -> Result<bool, Gap> {
-    let is_soon_active = |state: &str| state.split('+').any(|word| ["active", "peering", "activating"].contains(&word));
-    Ok(facts
-        .ceph_status()?
-        .pgmap
-        .pgs_by_state
-        .iter()
-        .all(|it| is_soon_active(&it.state_name) && !it.state_name.contains("stale")))
+    let is_rolling = is_rolling(facts.ceph_cluster()?, facts.now());
+    let is_soon_active = |state: &str| {
+        state.split('+').any(|word| ["active", "peering", "activating"].contains(&word))
+            && (is_rolling || !state.contains("stale"))
+    };
+    Ok(facts.ceph_status()?.pgmap.pgs_by_state.iter().all(|it| is_soon_active(&it.state_name)))
+}
+
+/// Whether Ceph asks for the step with which the operator is about to end an upgrade.
+pub(super) fn awaits_last_step(facts: &Facts<'_>, finding: &Finding) -> Result<bool, Gap> {
+    Ok(finding.detail.as_deref() == Some("OSD_UPGRADE_FINISHED") && is_rolling(facts.ceph_cluster()?, facts.now()))
 }
 
 /// The errors of the controllers that wait for a new Ceph image to be detected, and to reach the monitors.
@@ -104,8 +114,10 @@ pub(super) fn of_error(facts: &Facts<'_>, error: &str) -> Result<Activity, Gap> 
     }
     let Some(cluster) = optional(facts.ceph_cluster())? else { return Ok(Activity::Current) };
     let image = &cluster.spec.ceph_version.image;
+    let chosen = cluster.metadata.written_by(&["f:spec", "f:cephVersion", "f:image"]).and_then(|it| it.time);
+    let is_chosen_within = |time| chosen.is_some_and(|at| facts.now().duration_since(at) < time);
     if cluster.status.version.image != *image {
-        return Ok(Activity::Current);
+        return Ok(if is_chosen_within(IS_DETECTED) { Activity::Recovering } else { Activity::Current });
     }
     if !waits_for_mons {
         return Ok(Activity::Over);
@@ -115,7 +127,9 @@ pub(super) fn of_error(facts: &Facts<'_>, error: &str) -> Result<Activity, Gap> 
     if mons.peek().is_some() && mons.all(|row| row.image_of("mon") == Some(image)) {
         return Ok(Activity::Over);
     }
-    let chosen = cluster.metadata.written_by(&["f:spec", "f:cephVersion", "f:image"]).and_then(|it| it.time);
-    let is_early = chosen.is_some_and(|at| facts.now().duration_since(at) < REACHES_MONS);
-    Ok(if is_early && is_rolling(cluster, facts.now()) { Activity::Recovering } else { Activity::Current })
+    Ok(if is_chosen_within(REACHES_MONS) && is_rolling(cluster, facts.now()) {
+        Activity::Recovering
+    } else {
+        Activity::Current
+    })
 }

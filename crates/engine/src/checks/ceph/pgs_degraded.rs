@@ -2,6 +2,7 @@ use std::collections::BTreeSet;
 
 use super::pool_unplaceable::{resize, room};
 use super::{old_pg_states, pg_of, pg_states, places, pool_names, pools_of};
+use crate::activity::is_rolling;
 use crate::check;
 use crate::check::FixKind;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity, Text};
@@ -11,6 +12,7 @@ use crate::checks::common::health::unless_muted;
 use crate::checks::common::maintenance::in_maintenance;
 use crate::checks::common::operator::restart;
 use crate::checks::common::osds::{crush_name, names};
+use crate::checks::osd::support::lost::{Lost, look};
 use crate::facts::{Facts, Gap, Settled, both, known, optional};
 use crate::objects::ceph::{HealthCheck, OsdTree, PgMap, Pool, Status};
 use crate::say;
@@ -37,7 +39,7 @@ check! {
     /// # References
     /// Ceph: health code PG_DEGRADED, "Monitoring OSDs and PGs".
     "CEPH004" "pgs-degraded" Ceph,
-    needs: [Discovery, CephClusters, CephHealth, CephStatus, Pools, Nodes, OsdTree, CrushRules, Objects],
+    needs: [Discovery, CephClusters, CephHealth, CephStatus, Pools, Nodes, OsdPods, OsdTree, CrushRules, Objects, Logs],
     breaks: Replicas,
 }
 
@@ -74,6 +76,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             );
         }
         Remedy { is_proved: short.is_some(), ..remedy }
+    } else if let Some(ids) = starting(facts)? {
+        summary = say!("{}, because OSDs are still starting: {}", summary, names(ids));
+        Remedy::proved(say!("wait a few minutes; do not take down any other OSD in the meantime"))
     } else {
         Remedy::advice(say!(
             "bring back the OSDs that are down, and do not take down any more until the placement groups are clean"
@@ -91,6 +96,18 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         finding
     };
     Ok(Answered::judged(vec![finding]).blind(gaps))
+}
+
+/// The OSDs that are down, if each has a new pod that is starting on its node. In a rollout that is no fault at all.
+fn starting(facts: &Facts<'_>) -> Result<Option<Vec<i64>>, Gap> {
+    if optional(facts.ceph_cluster())?.is_some_and(|cluster| is_rolling(cluster, facts.now())) {
+        return Ok(None);
+    }
+    let sight = look(facts)?;
+    let is_placed = |osd: &Lost<'_>| osd.pods.as_ref().is_some_and(|pods| pods.node().is_some());
+    let all_start = sight.lost.iter().all(|osd| osd.is_starting() && is_placed(osd));
+    let down: Vec<i64> = sight.lost.iter().filter(|osd| osd.ceph.is_some()).map(|osd| osd.id).collect();
+    Ok((all_start && !down.is_empty()).then_some(down))
 }
 
 /// A pool that its rule cannot place, and how many replicas it can.

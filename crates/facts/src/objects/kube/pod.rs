@@ -314,10 +314,13 @@ impl ContainerStatus {
     /// Started again moments ago, and not time after time: so it is after a boot or one failed probe.
     pub fn is_back(&self, now: Timestamp) -> bool {
         const OFTEN: u32 = 4;
+        const MARGIN: SignedDuration = SignedDuration::from_secs(15);
         let started = self.state.running.as_ref().and_then(|running| running.started_at);
-        let moments = started.is_some_and(|started| now.duration_since(started) < SignedDuration::from_mins(2));
-        let fails_again =
-            self.restart_count > 1 && self.last_state.terminated.as_ref().is_some_and(Terminated::is_failed_start);
+        let Some(runs_for) = started.map(|started| now.duration_since(started)) else { return false };
+        // It has yet to get further than the start that failed.
+        let failed_after = self.last_state.terminated.as_ref().and_then(Terminated::failed_start);
+        let fails_again = self.restart_count > 1 && failed_after.is_some_and(|ran| runs_for < ran + MARGIN);
+        let moments = runs_for < SignedDuration::from_mins(2);
         !self.ready && (1..OFTEN).contains(&self.restart_count) && moments && !fails_again
     }
 
@@ -365,9 +368,9 @@ pub struct Terminated {
 }
 
 impl Terminated {
-    /// It exited with an error of its own within a minute. Higher codes are those of a signal or a reboot.
-    fn is_failed_start(&self) -> bool {
-        let ran = self.started_at.zip(self.finished_at).map(|(start, end)| end.duration_since(start));
-        (1..128).contains(&self.exit_code) && ran.is_some_and(|ran| ran < SignedDuration::from_mins(1))
+    /// How long it ran, if it exited with an error of its own within a minute. Higher codes are those of a signal or a reboot.
+    fn failed_start(&self) -> Option<SignedDuration> {
+        let ran = self.finished_at?.duration_since(self.started_at?);
+        ((1..128).contains(&self.exit_code) && ran < SignedDuration::from_mins(1)).then_some(ran)
     }
 }

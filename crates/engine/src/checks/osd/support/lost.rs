@@ -1,10 +1,10 @@
 //! Which OSDs are not healthy, as Ceph sees it and as their pods show it.
 
-use crate::checks::common::pods::is_lost;
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::activity::is_blocked;
 use crate::checks::common::osds::crush_name;
+use crate::checks::common::pods::is_lost;
 use crate::checks::osd::{OsdPods, by_osd};
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Settled, Unknown, both, known, optional};
