@@ -15,8 +15,8 @@ use crate::cli::{Cli, Source};
 use crate::decode::decoded;
 use crate::diagnosis::{Diagnosis, Scope, diagnose};
 use crate::exit::Failed;
-use crate::facts::Source as FactSource;
 use crate::facts::redacted::Redacted;
+use crate::facts::{Source as FactSource, Why};
 use crate::lang::Lang;
 use crate::lookup;
 use crate::report::{FailOn, Report, Run};
@@ -85,7 +85,13 @@ impl Question {
         let clean = Redacted(opened.source());
         let source: &dyn FactSource = if self.redacted { &clean } else { opened.source() };
         let tell = |round, facts| progress.round(round, facts);
-        let diagnoses = diagnose(source, &self.checks, &scope, &tell).await;
+        let mut diagnoses = diagnose(source, &self.checks, &scope, &tell).await;
+        // In a rollout, pods are deleted between the list and the read. A new list has their successors.
+        let has_time = started.elapsed() < self.scope.timeout / 3;
+        if has_time && source.recorded().is_none() && diagnoses.iter().any(has_missed_a_pod) {
+            scope.timeout = self.scope.timeout.saturating_sub(started.elapsed());
+            diagnoses = diagnose(source, &self.checks, &scope, &tell).await;
+        }
         let run = Run {
             generated_at: Timestamp::now(),
             observed_at: source.now(),
@@ -110,6 +116,10 @@ impl Question {
         let reports = diagnoses.iter().map(report).collect();
         Diagnosed { diagnoses, reports }
     }
+}
+
+fn has_missed_a_pod(diagnosis: &Diagnosis) -> bool {
+    diagnosis.outcomes.iter().flat_map(|outcome| &outcome.blind).any(|unknown| unknown.why == Why::pod_is_gone())
 }
 
 /// The request, as flags.

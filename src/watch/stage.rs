@@ -221,4 +221,13 @@ mod tests {
             assert!(!fails(status), "{status}");
         }
     }
+
+    #[test]
+    fn a_daemon_that_exits_as_it_is_replaced_has_not_failed() {
+        let row =
+            |name: &str, restarts| PodRow { name: name.into(), status: "Error".into(), restarts, ..PodRow::default() };
+        assert!(is_leaving(&row("rook-ceph-mgr-a-76b8cb7d94-fcmpg", 0)));
+        assert!(!is_leaving(&row("rook-ceph-mgr-a-76b8cb7d94-fcmpg", 1)));
+        assert!(!is_leaving(&row("rook-ceph-osd-prepare-node1-8x248", 0)));
+    }
 }

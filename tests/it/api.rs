@@ -258,6 +258,19 @@ fn a_refusal_blinds_only_those_who_need_it() {
 }
 
 #[test]
+fn a_pod_that_is_deleted_after_the_list_causes_one_more_diagnosis() {
+    let unknowns = |times| {
+        let gone = Fault::at("/api/v1/namespaces/rook-ceph/pods/rook-ceph-osd-5-*", Act::Refuse(404)).times(times);
+        let double = Double::serve(support::cluster("OSD006-back-after-a-boot-near-miss"), Faults::some([gone]));
+        let mut command = crate::cli::program();
+        command.args(["--only", "OSD006", "-o", "json", "--timeout", "5m", "--kubeconfig"]).arg(double.kubeconfig());
+        serde_json::from_slice::<Value>(&command.output().unwrap().stdout).unwrap()["unknowns"].to_string()
+    };
+    assert_eq!(unknowns(1), "[]");
+    assert!(unknowns(usize::MAX).contains("the pod is gone"));
+}
+
+#[test]
 fn without_exec_ceph_is_unknown() {
     let exec = "/api/v1/namespaces/*/pods/*/exec";
     let (gaps, cost) = diagnose_with(BASE, Faults::some([Fault::at(exec, Act::Refuse(403))]));

@@ -27,9 +27,9 @@ def share(rows, holds):
 
 
 def tested(rows):
-    """The remedies that healed a fault with a single root cause."""
+    """The remedies that healed a fault with a single root cause, where the cause and all versions are known."""
     is_proof = lambda row: row.get('healed') and 'advice' not in row['applied'] and row['diagnosis'] == 'right' and len(row['roots']) == 1
-    remedies = [row['tested'] for _, row in sorted(rows.items()) if is_proof(row) and row.get('tested', {}).get('reason')]
+    remedies = [row['tested'] for _, row in sorted(rows.items()) if is_proof(row) and 'tested' in row and all(row['tested'].values())]
     return '[\n' + ',\n'.join(sorted({'  ' + json.dumps(remedy) for remedy in remedies})) + '\n]'
 
 

@@ -1,4 +1,4 @@
-about: "Three minutes ago the operator updated osd.5, and it still has no pod."
+about: "Three minutes ago the operator updated osd.5, and a quota still keeps its new pod from being created."
 base: healthy-classic-podnet
 happens:
 - osd_down: [5]
@@ -14,7 +14,15 @@ happens:
     container: rook-ceph-operator
     ends: |
       2024-07-09T07:49:21.182443242Z 2024-07-09 07:49:21.182443 I | op-osd: updating OSD 5 on node "birch-w3"
+- event:
+    about: ReplicaSet/rook-ceph/rook-ceph-osd-5-dx55gg29t6
+    reason: FailedCreate
+    since: 3m
+    message: 'Error creating: pods "rook-ceph-osd-5-dx55gg29t6-x7x2l" is forbidden: exceeded quota: storage, requested: requests.memory=4Gi, used: requests.memory=31Gi, limited: requests.memory=32Gi'
 patch:
+- path: namespaces/rook-ceph/apps/replicasets.yaml
+  name: rook-ceph-osd-5-dx55gg29t6
+  merge: {status: {replicas: 0, readyReplicas: 0, availableReplicas: 0}}
 - path: namespaces/rook-ceph/ceph.rook.io/cephclusters.yaml
   name: rook-ceph
   merge:
@@ -28,3 +36,4 @@ expect:
   finds:
   - {code: OSD007, severity: warning}
   - {code: CEPH003}
+  roots: [NODE013]

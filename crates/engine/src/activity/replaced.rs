@@ -39,10 +39,17 @@ impl Replaced {
         self.0.iter().any(|update| update.may_stop && pod.is_of_deployment(&update.deployment))
     }
 
-    /// The Deployments with this prefix whose old pod is gone, and whose new one is not created yet.
+    /// Whether it is an old pod that has exited, or a new one that is not placed yet. Neither lasts more than seconds.
+    pub fn is_between(&self, pod: &PodRow) -> bool {
+        let has_exited = ["Completed", "Error"].contains(&pod.status.as_str()) && !pod.has_just_restarted();
+        let is_created = pod.is_pending() && pod.is_new() && !pod.age.contains('m');
+        (has_exited || is_created) && self.0.iter().any(|update| pod.is_of_deployment(&update.deployment))
+    }
+
+    /// The Deployments with this prefix whose old pod has stopped, and whose new one has not started.
     pub fn between_pods(&self, prefix: &str, pods: &[PodRow]) -> Vec<&str> {
         let names = self.0.iter().map(|update| update.deployment.as_str()).filter(|name| name.starts_with(prefix));
-        names.filter(|name| !pods.iter().any(|pod| pod.is_of_deployment(name))).collect()
+        names.filter(|name| pods.iter().all(|pod| !pod.is_of_deployment(name) || self.is_between(pod))).collect()
     }
 
     pub fn has_mon(&self) -> bool {

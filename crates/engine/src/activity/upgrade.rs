@@ -62,7 +62,9 @@ pub(super) fn is_restart(facts: &Facts<'_>, state: State, finding: &Finding) -> 
         // Ages below two minutes are printed in seconds. Recovery may take longer than that.
         let is_new = if state == State::Replicas { pod.is_new() } else { pod.is_new() && !pod.age.contains('m') };
         let starts = pod.is_starting() || pod.is_initializing();
-        is_stopping(pod) || (is_new && pod.restarts == 0 && (pod.status == "Running" || (starts && is_rolling)))
+        is_stopping(pod)
+            || (is_rolling && replaced.is_between(pod))
+            || (is_new && pod.restarts == 0 && (pod.status == "Running" || (starts && is_rolling)))
     };
     let between_pods = if is_rolling { replaced.between_pods(prefix, pods) } else { Vec::new() };
     let is_any_replaced = !between_pods.is_empty() || pods.iter().any(is_fresh);

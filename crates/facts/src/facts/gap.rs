@@ -47,6 +47,11 @@ impl Why {
         Self::NotOffered("no commands are run in pods (--no-exec)".into())
     }
 
+    /// Reason when a pod was deleted after it was listed.
+    pub fn pod_is_gone() -> Self {
+        Self::Unreachable("the pod is gone".into())
+    }
+
     /// The word that reports use, stable.
     pub fn word(&self) -> &'static str {
         match self {

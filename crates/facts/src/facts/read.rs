@@ -406,7 +406,7 @@ impl<'s> Facts<'s> {
     /// A pod in full. One that went away between the two reads is unknown, not healthy.
     pub fn pod(&self, ns: &str, name: &str) -> Result<&'s Pod, Gap> {
         let fact = Fact::Object { kind: kinds::POD, ns: ns.to_owned(), name: name.to_owned() };
-        let gone = || Gap::Unknown(super::Unknown { fact, why: super::Why::Unreachable("the pod is gone".into()) });
+        let gone = || Gap::Unknown(super::Unknown { fact, why: super::Why::pod_is_gone() });
         self.object::<Pod>(ns, name)?.ok_or_else(gone)
     }
 

@@ -2,7 +2,7 @@ use std::collections::BTreeSet;
 
 use super::pool_unplaceable::{resize, room};
 use super::{old_pg_states, pg_of, pg_states, places, pool_names, pools_of};
-use crate::activity::is_rolling;
+use crate::activity::{is_blocked, is_rolling};
 use crate::check;
 use crate::check::FixKind;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity, Text};
@@ -11,8 +11,7 @@ use crate::checks::common::commands::ceph_command;
 use crate::checks::common::health::unless_muted;
 use crate::checks::common::maintenance::in_maintenance;
 use crate::checks::common::operator::restart;
-use crate::checks::common::osds::{crush_name, names};
-use crate::checks::osd::support::lost::{Lost, look};
+use crate::checks::common::osds::{crush_name, id_of, names};
 use crate::facts::{Facts, Gap, Settled, both, known, optional};
 use crate::objects::ceph::{HealthCheck, OsdTree, PgMap, Pool, Status};
 use crate::say;
@@ -39,7 +38,7 @@ check! {
     /// # References
     /// Ceph: health code PG_DEGRADED, "Monitoring OSDs and PGs".
     "CEPH004" "pgs-degraded" Ceph,
-    needs: [Discovery, CephClusters, CephHealth, CephStatus, Pools, Nodes, OsdPods, OsdTree, CrushRules, Objects, Logs],
+    needs: [Discovery, CephClusters, CephHealth, CephStatus, Pools, Nodes, OsdPods, OsdTree, CrushRules, Objects],
     breaks: Replicas,
 }
 
@@ -103,11 +102,17 @@ fn starting(facts: &Facts<'_>) -> Result<Option<Vec<i64>>, Gap> {
     if optional(facts.ceph_cluster())?.is_some_and(|cluster| is_rolling(cluster, facts.now())) {
         return Ok(None);
     }
-    let sight = look(facts)?;
-    let is_placed = |osd: &Lost<'_>| osd.pods.as_ref().is_some_and(|pods| pods.node().is_some());
-    let all_start = sight.lost.iter().all(|osd| osd.is_starting() && is_placed(osd));
-    let down: Vec<i64> = sight.lost.iter().filter(|osd| osd.ceph.is_some()).map(|osd| osd.id).collect();
-    Ok((all_start && !down.is_empty()).then_some(down))
+    let (tree, pods) = both(facts.osd_tree().settled(), facts.osd_pods().settled())?;
+    let (Ok(tree), Ok(pods)) = (tree, pods) else { return Ok(None) };
+    let down: Vec<i64> = tree.osds().filter(|osd| osd.is_down()).map(|osd| osd.id).collect();
+    let starting = pods.iter().filter(|pod| pod.is_new() && (pod.is_starting() || pod.is_initializing()));
+    let mut ids = Vec::new();
+    for pod in starting {
+        if !is_blocked(facts, pod)? {
+            ids.extend(id_of(pod));
+        }
+    }
+    Ok((!down.is_empty() && down.iter().all(|id| ids.contains(id))).then_some(down))
 }
 
 /// A pool that its rule cannot place, and how many replicas it can.
