@@ -361,7 +361,7 @@ impl Changed<'_> {
         let messages: Vec<String> = checks.iter().map(|(_, check)| message(check)).collect();
         let directory = format!("ceph/namespaces/{ns}/must_gather_commands");
         let path = format!("{directory}/ceph_health_detail");
-        if self.tree().file(&path).is_some() {
+        if self.text(&path).is_some() {
             let mut text = format!("{status} {}\n", messages.join("; ")).replace(" \n", "\n");
             for (code, check) in &checks {
                 let severity = if check["severity"] == "HEALTH_ERR" { "ERR" } else { "WRN" };
@@ -384,10 +384,6 @@ impl Changed<'_> {
 
     fn json(&self, path: &str) -> Option<Value> {
         serde_json::from_str(&self.text(path)?).ok()
-    }
-
-    fn text(&self, path: &str) -> Option<String> {
-        Some(String::from_utf8_lossy(&self.tree().file(path)?.bytes().ok()?).into_owned())
     }
 }
 

@@ -128,14 +128,12 @@ impl Changed<'_> {
 
     /// The pods of a workload, and their names.
     fn pods_of(&self, ns: &str, kind: &str, name: &str) -> Vec<Value> {
-        let mut pods = self.all(ns, "pods");
-        pods.retain(|pod| match (controller(pod), kind) {
+        self.all_where(ns, "pods", |pod| match (controller(pod), kind) {
             (Some(("ReplicaSet", owner)), "Deployment") => {
                 owner.rsplit_once('-').is_some_and(|(deployment, _)| deployment == name)
             }
             (owner, kind) => owner == Some((kind, name)),
-        });
-        pods
+        })
     }
 
     /// Does what follows from a new specification of a workload.

@@ -1,18 +1,24 @@
 //! Cluster mutation. Every change creates a new state; a reader keeps the one it started with.
 
+use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
 
 use jiff::{SignedDuration, Timestamp};
 use rookdoctor::facts::archive::Tree;
 use rookdoctor::facts::bundle::Bundle;
 use rookdoctor::serve::resources::Resource;
 use rookdoctor::serve::state::State;
-use serde_json::{Value, json};
+use serde_json::Value;
 
 /// A cluster that is being changed. All that is done to it becomes visible at once.
 pub struct Changed<'s> {
     resources: &'s [Resource],
     tree: Tree,
+    /// The objects of the files that were opened: parsing a list for each of its pods would be most of a test's time.
+    parsed: RefCell<BTreeMap<String, Rc<Vec<Value>>>>,
+    /// The files whose `parsed` objects are newer than `tree`.
+    edited: BTreeSet<String>,
     pub(super) version: u64,
     now: Timestamp,
     /// Owners of changed pods: namespace, plural and name. Their status needs updating.
@@ -35,6 +41,8 @@ impl<'s> Changed<'s> {
         Self {
             resources,
             tree: state.bundle.tree().clone(),
+            parsed: RefCell::default(),
+            edited: BTreeSet::new(),
             version: state.version,
             now: state.now,
             owners: BTreeSet::new(),
@@ -43,12 +51,21 @@ impl<'s> Changed<'s> {
 
     pub(super) fn into_state(self) -> State {
         let version = self.version.max(WRITTEN) + 1;
-        State::new(Bundle::from_tree(self.tree).unwrap(), version).at(self.now)
+        State::new(Bundle::from_tree(self.tree()).unwrap(), version).at(self.now)
     }
 
     /// The files as they are now.
-    pub fn tree(&self) -> &Tree {
-        &self.tree
+    pub fn tree(&self) -> Tree {
+        let mut tree = self.tree.clone();
+        for path in &self.edited {
+            tree.write(path, serialized(path, &self.objects(path)));
+        }
+        tree
+    }
+
+    /// The text of a file that holds no objects.
+    pub(super) fn text(&self, path: &str) -> Option<String> {
+        Some(String::from_utf8_lossy(&self.tree.file(path)?.bytes().ok()?).into_owned())
     }
 
     /// The time on the server's clock, as objects write it.
@@ -63,6 +80,7 @@ impl<'s> Changed<'s> {
 
     /// Puts a file of the bundle in, in place of any at this path.
     pub fn write(&mut self, path: &str, bytes: impl Into<Vec<u8>>) {
+        self.forget(|opened| opened == path);
         self.tree.write(path, bytes.into());
     }
 
@@ -70,12 +88,14 @@ impl<'s> Changed<'s> {
     pub fn erase(&mut self, path: &str) {
         // Fails only if the path does not exist.
         if let Ok(tree) = self.tree.overlay(&Tree::default(), &[path.to_owned()]) {
+            self.forget(|path| tree.file(path).is_none());
             self.tree = tree;
         }
     }
 
     /// Restores everything below a path from another tree, such as a healthy one.
     pub fn restore(&mut self, from: &Tree, below: &str) {
+        self.forget(|path| path.starts_with(below));
         let paths: Vec<String> = self.tree.below(below).map(|(path, _)| path.to_owned()).collect();
         self.tree = self.tree.overlay(&Tree::default(), &paths).unwrap();
         for (path, file) in from.below(below) {
@@ -109,21 +129,22 @@ impl<'s> Changed<'s> {
 
     /// Every object of a kind in one namespace.
     pub(super) fn all(&self, ns: &str, plural: &str) -> Vec<Value> {
+        self.all_where(ns, plural, |_| true)
+    }
+
+    pub(super) fn all_where(&self, ns: &str, plural: &str, holds: impl Fn(&Value) -> bool) -> Vec<Value> {
         let spot = self.spot(ns, plural, "");
         let mut found = BTreeMap::new();
-        for path in spot.files(&self.tree) {
-            for object in objects(&self.tree, &path) {
-                let name = name_of(&object).to_owned();
-                found.entry(name).or_insert_with(|| spot.whole(object));
-            }
+        let files: Vec<_> = spot.files(&self.tree).iter().map(|path| self.objects(path)).collect();
+        for object in files.iter().flat_map(|objects| objects.iter()) {
+            found.entry(name_of(object)).or_insert(object);
         }
-        found.into_values().collect()
+        found.into_values().filter(|object| holds(object)).map(|object| spot.whole(object.clone())).collect()
     }
 
     pub(super) fn get(&self, spot: &Spot<'_>) -> Option<Value> {
-        let files = spot.files(&self.tree).into_iter();
-        let mut found = files.flat_map(|path| objects(&self.tree, &path));
-        found.find(|object| name_of(object) == spot.name).map(|object| spot.whole(object))
+        let named = |path: &String| self.objects(path).iter().find(|object| name_of(object) == spot.name).cloned();
+        spot.files(&self.tree).iter().find_map(named).map(|object| spot.whole(object))
     }
 
     /// Writes an object with a new version wherever it is stored, or else with others of its kind.
@@ -133,10 +154,8 @@ impl<'s> Changed<'s> {
         self.touch(spot, &object);
         let mut places = 0;
         for path in spot.files(&self.tree) {
-            let mut there = objects(&self.tree, &path);
-            if let Some(old) = there.iter_mut().find(|old| name_of(old) == spot.name) {
-                *old = object.clone();
-                self.store(&path, there);
+            if let Some(at) = self.objects(&path).iter().position(|old| name_of(old) == spot.name) {
+                self.objects_mut(&path)[at] = object.clone();
                 places += 1;
             }
         }
@@ -146,9 +165,9 @@ impl<'s> Changed<'s> {
             let list = lists.into_iter().find(|path| self.tree.file(path).is_some_and(|file| file.objects().is_ok()));
             let alone = self.tree.below(&format!("{base}/")).next().is_some();
             match list {
-                Some(list) => self.store(&list, [objects(&self.tree, &list), vec![object.clone()]].concat()),
-                None if alone => self.store(&format!("{base}/{}.yaml", spot.name), vec![object.clone()]),
-                None => self.store(&format!("{base}.yaml"), vec![object.clone()]),
+                Some(list) => self.objects_mut(&list).push(object.clone()),
+                None if alone => self.store(&format!("{base}/{}.yaml", spot.name), std::slice::from_ref(&object)),
+                None => self.store(&format!("{base}.yaml"), std::slice::from_ref(&object)),
             }
         }
         object
@@ -160,16 +179,13 @@ impl<'s> Changed<'s> {
             self.touch(spot, &object);
         }
         for path in spot.files(&self.tree) {
-            let mut there = objects(&self.tree, &path);
-            let before = there.len();
-            there.retain(|object| name_of(object) != spot.name);
-            if there.len() == before {
+            if self.objects(&path).iter().all(|object| name_of(object) != spot.name) {
                 continue;
             }
+            let there = self.objects_mut(&path);
+            there.retain(|object| name_of(object) != spot.name);
             if there.is_empty() && !spot.is_list(&path) {
                 self.erase(&path);
-            } else {
-                self.store(&path, there);
             }
         }
         if spot.resource.name() == "pods" {
@@ -177,7 +193,7 @@ impl<'s> Changed<'s> {
         }
         // That there are none left is known, too.
         if spot.files(&self.tree).is_empty() {
-            self.store(&format!("{}.yaml", spot.base()), Vec::new());
+            self.store(&format!("{}.yaml", spot.base()), &[]);
         }
     }
 
@@ -188,14 +204,35 @@ impl<'s> Changed<'s> {
         }
     }
 
-    fn store(&mut self, path: &str, objects: Vec<Value>) {
-        let alone = path.rsplit('/').next().is_some_and(|file| {
-            let name = file.rsplit_once('.').map_or(file, |(name, _)| name);
-            objects.len() == 1 && name == name_of(&objects[0])
-        });
-        let body =
-            if alone { objects[0].clone() } else { json!({"apiVersion": "v1", "kind": "List", "items": objects}) };
-        self.tree.write(path, serde_json::to_vec(&body).unwrap());
+    /// The objects of a file; one that cannot be read stays as it is.
+    fn objects(&self, path: &str) -> Rc<Vec<Value>> {
+        let parse = || Rc::new(self.tree.file(path).and_then(|file| file.objects().ok()).unwrap_or_default());
+        Rc::clone(self.parsed.borrow_mut().entry(path.to_owned()).or_insert_with(parse))
+    }
+
+    fn objects_mut(&mut self, path: &str) -> &mut Vec<Value> {
+        self.objects(path);
+        self.edited.insert(path.to_owned());
+        Rc::make_mut(self.parsed.get_mut().get_mut(path).unwrap())
+    }
+
+    /// Drops the parsed objects of files that are replaced or removed.
+    fn forget(&mut self, is_gone: impl Fn(&str) -> bool) {
+        self.parsed.get_mut().retain(|path, _| !is_gone(path));
+        self.edited.retain(|path| !is_gone(path));
+    }
+
+    fn store(&mut self, path: &str, objects: &[Value]) {
+        self.write(path, serialized(path, objects));
+    }
+}
+
+fn serialized(path: &str, objects: &[Value]) -> Vec<u8> {
+    let file = path.rsplit('/').next().unwrap_or(path);
+    let name = file.rsplit_once('.').map_or(file, |(name, _)| name);
+    match objects {
+        [alone] if name == name_of(alone) => serde_json::to_vec(alone).unwrap(),
+        _ => [br#"{"apiVersion":"v1","kind":"List","items":"#, &*serde_json::to_vec(objects).unwrap(), b"}"].concat(),
     }
 }
 
@@ -244,11 +281,6 @@ impl Spot<'_> {
         }
         object
     }
-}
-
-/// The objects of a file; one that cannot be read stays as it is.
-fn objects(tree: &Tree, path: &str) -> Vec<Value> {
-    tree.file(path).and_then(|file| file.objects().ok()).unwrap_or_default().to_vec()
 }
 
 pub(super) fn name_of(object: &Value) -> &str {

@@ -165,7 +165,8 @@ fn daemons_follow(double: &Double, resource: &str, pointer: &'static str, prefix
 
 /// The pods whose names begin so.
 fn names(cluster: &Changed<'_>, prefix: &str) -> Vec<String> {
-    let files = cluster.tree().below("namespaces/rook-ceph/core/pods");
+    let tree = cluster.tree();
+    let files = tree.below("namespaces/rook-ceph/core/pods");
     let pods = files.flat_map(|(_, file)| file.objects().unwrap_or_default().to_vec());
     let names = pods.filter_map(|pod| Some(pod["metadata"]["name"].as_str()?.to_owned()));
     names.filter(|name| name.starts_with(prefix)).collect()

@@ -105,7 +105,8 @@ fn parsed(text: &Value) -> Option<Value> {
 
 /// Newly created pods that lack an interface.
 fn annotated(cluster: &Changed<'_>) -> Vec<(String, Value)> {
-    let file = cluster.tree().file("namespaces/rook-ceph/core/pods.yaml").unwrap();
+    let tree = cluster.tree();
+    let file = tree.file("namespaces/rook-ceph/core/pods.yaml").unwrap();
     let now = cluster.now();
     let lacks = |pod: &&Value| {
         let is_new = pod["metadata"]["creationTimestamp"] == now.as_str();

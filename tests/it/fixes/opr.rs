@@ -86,8 +86,8 @@ fn the_mirror_is_made(double: &Double) {
     double.on("DELETE /api/v1/namespaces/rook-ceph/pods/rook-ceph-operator-*", |cluster| {
         cluster.edit("rook-ceph", "cephrbdmirrors", "to-site-b", |object| object["status"]["phase"] = "Ready".into());
         // The check reads the log of the new operator, and an empty one proves nothing.
-        let files =
-            cluster.tree().below("namespaces/rook-ceph/pods/rook-ceph-operator-").map(|(path, _)| path.to_owned());
+        let tree = cluster.tree();
+        let files = tree.below("namespaces/rook-ceph/pods/rook-ceph-operator-").map(|(path, _)| path.to_owned());
         for log in files.filter(|path| path.ends_with("current.log")).collect::<Vec<_>>() {
             cluster.write(&log, "2024-07-09 07:52:31.000000 I | rookcmd: starting Rook\n");
         }

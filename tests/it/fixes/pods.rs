@@ -238,7 +238,7 @@ fn nothing_says_what_is_attached(cluster: &mut Changed<'_>) {
     cluster.edit("", "csidrivers.storage.k8s.io", "rook-ceph.rbd.csi.ceph.com", |driver| {
         driver["spec"]["attachRequired"] = false.into();
     });
-    let tree = cluster.tree().clone();
+    let tree = cluster.tree();
     for (path, _) in tree.below("cluster-scoped-resources/storage.k8s.io/volumeattachments") {
         cluster.erase(path);
     }

@@ -170,7 +170,7 @@ fn whole(head: &Value, field: &str, page: Vec<usize>, item: impl Fn(usize) -> Ve
     });
     let parts = std::iter::once(head).chain(items).chain(std::iter::once(b"]}".to_vec()));
     let body = match is_small {
-        true => Body::from(parts.flatten().collect::<Vec<u8>>()),
+        true => Body::from(parts.collect::<Vec<_>>().concat()),
         false => Body::from_stream(stream::iter(parts.map(Ok::<_, std::convert::Infallible>))),
     };
     ([(header::CONTENT_TYPE, JSON), (header::CACHE_CONTROL, "no-cache, private")], body).into_response()
