@@ -1,9 +1,10 @@
-use crate::checks::common::health::refuses_key;
 use jiff::{SignedDuration, Timestamp};
 
+use crate::activity::Replaced;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity, Text};
 use crate::checks::common::age::ago;
+use crate::checks::common::health::refuses_key;
 use crate::checks::mon::{Quorum, existed, quorum};
 use crate::facts::{Cluster, Facts, Gap, Settled, Unknown, Why, optional};
 use crate::lang::cause;
@@ -34,7 +35,7 @@ check! {
     /// # References
     /// Rook: Troubleshooting/ceph-toolbox; Troubleshooting/ceph-common-issues, "Cluster failing to service requests".
     "ACC005" "ceph-command-unavailable" Access,
-    needs: [Discovery, CephClusters, CephStatus, MonPods, MonSockets, Nodes],
+    needs: [Discovery, CephClusters, CephStatus, MonPods, MonSockets, Nodes, OperatorPods, Logs],
     breaks: CephAnswers,
     about_sight: true,
 }
@@ -58,7 +59,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
                 let fix = say!(
                     "run it again. If it still times out, check the load on the node it ran on, and that node's network to the mons"
                 );
-                Answered::judged(vec![finding(cluster, severity(facts)?, &unknown, why, fix)])
+                // A client that has picked the mon that the operator is replacing waits for it.
+                let severity = if Replaced::read(facts)?.has_mon() { Severity::Info } else { severity(facts)? };
+                Answered::judged(vec![finding(cluster, severity, &unknown, why, fix)])
             }
             Some((why, fix)) => Answered::judged(vec![finding(cluster, severity(facts)?, &unknown, why, fix)]),
             None => Answered::passed().blind([unknown]),
