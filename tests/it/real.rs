@@ -28,8 +28,9 @@ struct Truth {
     reason: Option<String>,
     #[serde(default)]
     says: Vec<String>,
-    /// Text from its remedy.
+    /// Text from its remedy, and from its first evidence.
     remedy: Option<String>,
+    evidence: Option<String>,
 }
 
 fn directory() -> PathBuf {
@@ -65,6 +66,8 @@ fn mistakes(name: &str, truth: &Truth) -> Vec<String> {
     mistakes.extend(truth.says.iter().filter(|it| !summary.contains(*it)).map(|it| format!("no {it:?} in {summary}")));
     let remedy = first["remedy"]["summary"].as_str().unwrap_or_default();
     mistakes.extend(truth.remedy.iter().filter(|it| !remedy.contains(*it)).map(|it| format!("no {it:?} in {remedy}")));
+    let quote = first["evidence"][0]["excerpt"].as_str().unwrap_or_default();
+    mistakes.extend(truth.evidence.iter().filter(|it| !quote.contains(*it)).map(|it| format!("no {it:?} in {quote}")));
     let is_past = |code: &&String| findings.iter().any(|it| it["code"] == **code && it["activity"] != "current");
     mistakes.extend(truth.past.iter().filter(|code| !is_past(code)).map(|code| format!("{code} is not past")));
     let warnings = findings.iter().filter(|it| it["severity"] != "info").map(|it| it["summary"].as_str().unwrap());

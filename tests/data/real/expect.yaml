@@ -57,7 +57,7 @@ upgrade-osd-stopped-meanwhile: {truth: 'The operator stopped osd.1 after the pod
 external-user-deleted: {truth: 'The user client.healthchecker was deleted in the external Ceph cluster.', roots: [EXT003], confidence: high}
 node-mtu-inspected: {truth: 'eth1 of node2 has MTU 1400.', roots: [NET027], confidence: high, says: [eth1 on node2 has MTU 1400]}
 dns-scaled-to-0-after-evictions: {truth: 'CoreDNS is scaled to 0. Evicted pods are left, one of them Completed.', roots: [NODE006], remedy: scale it back up}
-upgrade-csi-image-missing: {truth: 'Rook 1.17.0 asks for a ceph-csi image that cannot be pulled. The sidecars of the provisioners crash without it.', roots: [NODE010], remedy: between the node and the registry}
+upgrade-csi-image-missing: {truth: 'Rook 1.17.0 asks for a ceph-csi image that cannot be pulled. The sidecars of the provisioners crash without it.', roots: [NODE010], remedy: between the node and the registry, evidence: failed to pull}
 csi-cluster-id-unknown: {truth: 'A StorageClass has the clusterID my-ceph. The CSI operator logged its usual error about WATCH_NAMESPACE at its start.', roots: [CSI009], remedy: recreate the StorageClass}
 csi-attacher-permission: {truth: 'The ClusterRole of the CephFS controller lacks volumeattachments/status.', roots: [CSI011], confidence: high, remedy: add this permission to ClusterRole ceph-csi-cephfs-ctrlplugin-cr}
 mon-port-taken-between-crashes: {truth: 'Another program listens on port 3300 of node2. The mon has just started for the third time.', roots: [MON011], says: [holds its port], never: [another address]}

@@ -1,18 +1,19 @@
 //! Gathers the candidates of one finding from every mechanism.
 
-use super::node;
 use std::collections::BTreeSet;
 
 use super::candidate::{Candidate, Cause, Proximity};
 use super::faults::{behind_trace, is_fault};
 use super::observations::{self, Observation};
 use super::{
-    Analysis, Depth, Found, crashes, deaths, nearer, of_message, of_release, only_looks, scheduler, silence, state,
+    Analysis, Depth, Found, crashes, deaths, nearer, node, of_message, of_release, only_looks, scheduler, silence,
+    state,
 };
 use crate::check::{Confidence, Evidence, Finding, Source};
 use crate::checks::common::known::running;
 use crate::facts::{Facts, Gap, both};
 use crate::knowledge::{self, Message, Versions};
+use crate::state::State;
 
 pub(super) fn search(facts: &Facts<'_>, found: &Found, depth: Depth) -> Result<Analysis, Gap> {
     let (check, finding) = found;
@@ -38,6 +39,10 @@ pub(super) fn search(facts: &Facts<'_>, found: &Found, depth: Depth) -> Result<A
     analysis.others.extend(silence::candidate(facts, &around)?);
     if !analysis.best().is_specific() {
         analysis.others.extend(of_release::candidate(facts, found, &versions)?);
+    }
+    // A container without its image has never run, and the other containers of its pod only miss it.
+    if state(check, finding) == State::Image {
+        return Ok(analysis);
     }
     let is_open = finding.remedy.is_open || only_looks(&finding.remedy) || own == Confidence::Low;
     analysis.error = first_fault(&around).filter(|_| is_open).or_else(|| last_words(finding, &around));
