@@ -24,6 +24,9 @@ use crate::shell::Aim;
 use crate::suppress::{self, Entry};
 use crate::timeline;
 
+/// How often a diagnosis starts over because a pod was deleted meanwhile.
+const RETRIES: usize = 3;
+
 /// The query, and which results count.
 #[derive(Clone)]
 pub(super) struct Question {
@@ -87,8 +90,11 @@ impl Question {
         let tell = |round, facts| progress.round(round, facts);
         let mut diagnoses = diagnose(source, &self.checks, &scope, &tell).await;
         // In a rollout, pods are deleted between the list and the read. A new list has their successors.
-        let has_time = started.elapsed() < self.scope.timeout / 3;
-        if has_time && source.recorded().is_none() && diagnoses.iter().any(has_missed_a_pod) {
+        for _ in 0..RETRIES {
+            let has_time = started.elapsed() < self.scope.timeout / 3;
+            if !has_time || source.recorded().is_some() || !diagnoses.iter().any(has_missed_a_pod) {
+                break;
+            }
             scope.timeout = self.scope.timeout.saturating_sub(started.elapsed());
             diagnoses = diagnose(source, &self.checks, &scope, &tell).await;
         }

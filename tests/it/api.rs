@@ -258,7 +258,7 @@ fn a_refusal_blinds_only_those_who_need_it() {
 }
 
 #[test]
-fn a_pod_that_is_deleted_after_the_list_causes_one_more_diagnosis() {
+fn a_pod_that_is_deleted_after_the_list_causes_a_new_diagnosis() {
     let unknowns = |times| {
         let gone = Fault::at("/api/v1/namespaces/rook-ceph/pods/rook-ceph-osd-5-*", Act::Refuse(404)).times(times);
         let double = Double::serve(support::cluster("OSD006-back-after-a-boot-near-miss"), Faults::some([gone]));

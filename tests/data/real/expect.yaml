@@ -65,3 +65,4 @@ node-out-of-service: {truth: 'node4 is dead and marked out of service, so its mo
 upgrade-version-job: {truth: 'The Ceph image was changed 20 seconds ago. The controller of the pool waits for the version job.', roots: [], past: [OPR004]}
 upgrade-last-osd: {truth: 'The last OSD starts on Ceph 20, and the operator has yet to set require_osd_release. Ceph 20 rejects the old keys.', roots: [CEPH014], past: [CEPH001, CEPH004]}
 osd-starting-after-uncordon: {truth: 'node1 was uncordoned a second ago, and the pod of osd.1 starts.', roots: [CEPH004], confidence: high, says: [OSDs are still starting]}
+upgrade-mon-stopped-before-probe: {truth: 'The operator replaces the mons. It stopped mon.b after its log was read, and before the network was probed. Ceph 20 rejects the old keys.', roots: [CEPH014]}

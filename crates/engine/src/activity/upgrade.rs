@@ -37,7 +37,7 @@ pub(crate) fn progressing(cluster: &CephCluster) -> Option<&Condition> {
 pub(super) fn is_restart(facts: &Facts<'_>, state: State, finding: &Finding) -> Result<bool, Gap> {
     let (pods, prefix) = match state {
         _ if finding.remedy.is_proved => return Ok(false),
-        State::InQuorum | State::MonSpare => return is_mon_replaced(facts, state, finding),
+        State::InQuorum | State::MonHeard | State::MonSpare => return is_mon_replaced(facts, state, finding),
         State::Replicas | State::OsdHeard => (facts.osd_pods()?, "rook-ceph-osd-"),
         State::Data if only_peer(facts)? => (facts.osd_pods()?, "rook-ceph-osd-"),
         State::Mds => (facts.mds_pods()?, "rook-ceph-mds-"),
@@ -94,7 +94,7 @@ pub(super) fn is_restart(facts: &Facts<'_>, state: State, finding: &Finding) -> 
     })
 }
 
-/// Whether a mon is out of quorum, or has no pod, because the operator is replacing it.
+/// Whether a mon is out of quorum, or has no pod, because the operator is replacing it. The others elect when it returns.
 fn is_mon_replaced(facts: &Facts<'_>, state: State, finding: &Finding) -> Result<bool, Gap> {
     const PREFIX: &str = "rook-ceph-mon-";
     let (replaced, pods) = (Replaced::read(facts)?, facts.mon_pods()?);
@@ -105,8 +105,9 @@ fn is_mon_replaced(facts: &Facts<'_>, state: State, finding: &Finding) -> Result
     let Some(id) = finding.at.iter().find_map(|place| place.as_daemon("mon")) else { return Ok(false) };
     let name = format!("{PREFIX}{id}");
     let is_on_its_way = |pod: &PodRow| pod.status == "Terminating" || pod.is_starting() || pod.is_initializing();
-    Ok(between_pods.contains(&name.as_str())
-        || pods.iter().any(|pod| pod.is_of_deployment(&name) && replaced.has(pod) && is_on_its_way(pod)))
+    let is_affected =
+        |pod: &PodRow| if pod.is_well() { replaced.has_mon() } else { replaced.has(pod) && is_on_its_way(pod) };
+    Ok(between_pods.contains(&name.as_str()) || pods.iter().any(|pod| pod.is_of_deployment(&name) && is_affected(pod)))
 }
 
 /// The placement groups of an OSD that has just stopped are stale until their next primary reports.

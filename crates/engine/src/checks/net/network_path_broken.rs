@@ -14,6 +14,7 @@ use crate::checks::common::node_access::{self, Access};
 use crate::checks::mon;
 use crate::checks::node::daemon_of;
 use crate::facts::inspect::node::{Link, NodeOutput};
+use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Inspection, Why, both, kinds, optional};
 use crate::objects::kube::Node;
 use crate::say;
@@ -91,7 +92,10 @@ fn are_gone(facts: &Facts<'_>, fault: &Fault<'_, '_>) -> Result<bool, Gap> {
     let pods =
         facts.each(&fault.failures, |facts, it| optional(facts.whole(kinds::POD, &it.to.pod.ns, &it.to.pod.name)))?;
     let is_gone = |pod: Option<&Value>| pod.is_none_or(|pod| !pod["metadata"]["deletionTimestamp"].is_null());
-    Ok(pods.seen.iter().all(|(it, read)| read.is_some_and(is_gone) || replaced.has(it.to.pod)))
+    // The mons are replaced one after another, and a capture probes long after it has read the log.
+    let is_replaced =
+        |pod: &PodRow| replaced.has(pod) || (replaced.has_mon() && pod.name.starts_with("rook-ceph-mon-"));
+    Ok(pods.seen.iter().all(|(it, read)| read.is_some_and(is_gone) || is_replaced(it.to.pod)))
 }
 
 /// Adds the measurements, and the nodes and daemons that are affected.
