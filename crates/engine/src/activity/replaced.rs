@@ -13,6 +13,8 @@ use crate::facts::{Facts, Gap, LogLine, optional};
 const STOPS_WITHIN: SignedDuration = SignedDuration::from_secs(45);
 /// An OSD's update is announced after that question, and in every reconcile, also if nothing changes.
 const OSD_STOPS_WITHIN: SignedDuration = SignedDuration::from_secs(5);
+/// A line from further in the future is of a node with a wrong clock, and its age is unknown.
+const CLOCK_SKEW: SignedDuration = SignedDuration::from_mins(2);
 
 pub(crate) struct Replaced(Vec<Update>);
 
@@ -64,7 +66,7 @@ fn is_of(line: &str, ns: &str, is_only_cluster: bool) -> bool {
 }
 
 fn update(line: &str, age: SignedDuration) -> Option<Update> {
-    if age > STOPS_WITHIN {
+    if age > STOPS_WITHIN || age < -CLOCK_SKEW {
         return None;
     }
     if let Some((_, rest)) = line.split_once(" updating OSD ") {
@@ -98,6 +100,7 @@ mod tests {
         let mon = r#"I | op-k8sutil: updating deployment "rook-ceph-mon-b" after verifying it is safe to stop"#;
         assert_eq!(at(mon, 20).as_deref(), Some("rook-ceph-mon-b"));
         assert_eq!(at(mon, 60), None);
+        assert_eq!(at(mon, -3600), None);
         assert_eq!(at(r#"I | op-k8sutil: finished waiting for updated deployment "rook-ceph-mon-b""#, 1), None);
     }
 }

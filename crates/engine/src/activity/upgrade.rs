@@ -105,8 +105,13 @@ fn is_mon_replaced(facts: &Facts<'_>, state: State, finding: &Finding) -> Result
     let Some(id) = finding.at.iter().find_map(|place| place.as_daemon("mon")) else { return Ok(false) };
     let name = format!("{PREFIX}{id}");
     let is_on_its_way = |pod: &PodRow| pod.status == "Terminating" || pod.is_starting() || pod.is_initializing();
-    let is_affected =
-        |pod: &PodRow| if pod.is_well() { replaced.has_mon() } else { replaced.has(pod) && is_on_its_way(pod) };
+    // The operator announces an update before it asks whether the mon may stop. While another is down, it never stops.
+    let has_stopped = |pod: &PodRow| replaced.has(pod) && (pod.is_new() || is_on_its_way(pod));
+    let is_election = !between_pods.is_empty() || pods.iter().any(has_stopped);
+    let is_affected = |pod: &PodRow| match pod.is_well() {
+        true => is_election || replaced.has(pod),
+        false => replaced.has(pod) && is_on_its_way(pod),
+    };
     Ok(between_pods.contains(&name.as_str()) || pods.iter().any(|pod| pod.is_of_deployment(&name) && is_affected(pod)))
 }
 
