@@ -189,7 +189,7 @@ fn is_patchable(target: &Target) -> bool {
     match target.kind {
         kind if kind == kinds::CONFIG_MAP => target.name == "rook-ceph-operator-config",
         kind if kind == kinds::DEPLOYMENT || kind == kinds::DAEMON_SET => has_own_template(target),
-        kind => kind != kinds::POD,
+        kind => ![kinds::POD, kinds::ROLE_BINDING, kinds::CLUSTER_ROLE_BINDING].contains(&kind),
     }
 }
 

@@ -13,6 +13,8 @@ pub(crate) mod known;
 pub(crate) mod log_levels;
 pub(crate) mod maintenance;
 pub(crate) mod multus;
+#[doc(hidden)]
+pub mod namespaces;
 pub(crate) mod networks;
 pub(crate) mod node_access;
 pub mod operator;

@@ -5,8 +5,9 @@ use super::decided::{self, Verdict};
 use super::observations::Observation;
 use super::{Analysis, egress_policy, host_path, names, redundant, scope};
 use crate::check::{Confidence, Finding, ObjectRef, Remedy, RuledOut, Source, Text, named};
+use crate::checks::common::namespaces::system_namespaces;
 use crate::checks::common::refusal::{Refusal, misbound, refusal};
-use crate::facts::{Facts, Gap};
+use crate::facts::{Facts, Gap, optional};
 use crate::knowledge::{self, Meaning, Message, Scope, Subject, Versions};
 use crate::say;
 
@@ -25,6 +26,10 @@ pub(super) fn add(
         Candidate::specific(cause, observation.evidence.clone(), Confidence::High, observation.proximity)
     };
     let denied = refusal(observation.text()).filter(|_| !knowledge::all().is_normal(observation.text()));
+    let denied = match denied {
+        Some(denied) if is_of_system_account(facts, &denied, observation)? => Some(denied),
+        _ => None,
+    };
     if let Some(denied) = &denied {
         let found = permission(facts, denied, known.as_ref())?;
         analysis.others.extend(found.map(|(id, cause, remedy)| rule(id, (cause, remedy))));
@@ -38,6 +43,17 @@ pub(super) fn add(
     analysis.others.extend(known.map(|meaning| of_fact(meaning, observation, versions, denied.is_some())));
     analysis.others.extend(missing(observation, versions));
     Ok(())
+}
+
+/// Whether the denied ServiceAccount belongs to the storage system and, in a log, to the pod that wrote the line.
+fn is_of_system_account(facts: &Facts<'_>, denied: &Refusal<'_>, observation: &Observation) -> Result<bool, Gap> {
+    let (ns, account) = denied.who();
+    let runs_as = observation.pod(facts).filter(|_| observation.is_of_log()).map(|pod| &pod.spec.service_account_name);
+    Ok(match runs_as.filter(|name| !name.is_empty()) {
+        Some(name) if name != account => false,
+        // Without the DaemonSets, as in a paste, the namespaces of the network are not known.
+        _ => optional(facts.daemon_sets())?.is_none() || system_namespaces(facts)?.contains(ns),
+    })
 }
 
 /// The best fact that matches and that the cluster does not refute. Those that it refutes are recorded.

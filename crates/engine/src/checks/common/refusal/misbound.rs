@@ -3,17 +3,20 @@
 
 use super::Refusal;
 use crate::check::{ObjectRef, Remedy, Text};
+use crate::checks::common::namespaces::system_namespaces;
 use crate::facts::{Facts, Gap, Select, Settled};
-use crate::objects::kube::{ClusterRoleBinding, RoleBinding, Subject};
+use crate::objects::kube::{ClusterRoleBinding, RoleBinding, RoleRef, Subject};
 use crate::say;
-use crate::shell::Command;
+use crate::shell::{Command, quoted};
+
+/// Roles for people, which no chart gives to its ServiceAccounts.
+const USER_ROLES: &[&str] = &["cluster-admin", "admin", "edit", "view"];
 
 /// A binding whose subject lives elsewhere.
 #[derive(Clone)]
 pub(crate) struct Binding {
     object: ObjectRef,
-    /// The place of the subject in its list.
-    at: usize,
+    role: RoleRef,
     account: String,
     /// Where the account is, and where the binding looks for it.
     is_in: String,
@@ -22,33 +25,48 @@ pub(crate) struct Binding {
 
 /// The binding that was meant for the account of a refusal; none if there is none, or none may be read.
 pub(crate) fn of(facts: &Facts<'_>, refusal: &Refusal<'_>) -> Result<Option<Binding>, Gap> {
+    // Every namespace has an account named default, so that name links nothing.
+    if refusal.account == "default" || !system_namespaces(facts)?.contains(refusal.ns) {
+        return Ok(None);
+    }
     Ok(match refusal.place {
         Some(ns) => {
             let bindings = facts.list::<RoleBinding>(Some(ns), Select::all()).settled()?.unwrap_or_default();
-            find(refusal, bindings.iter().map(|it| (ObjectRef::of::<RoleBinding>(&it.metadata), &it.subjects[..])))
+            find(
+                refusal,
+                bindings.iter().map(|it| (ObjectRef::of::<RoleBinding>(&it.metadata), &it.role_ref, &it.subjects[..])),
+            )
         }
         None => {
             let bindings = facts.list::<ClusterRoleBinding>(None, Select::all()).settled()?.unwrap_or_default();
-            let each = bindings.iter().map(|it| (ObjectRef::of::<ClusterRoleBinding>(&it.metadata), &it.subjects[..]));
+            let each = bindings
+                .iter()
+                .map(|it| (ObjectRef::of::<ClusterRoleBinding>(&it.metadata), &it.role_ref, &it.subjects[..]));
             find(refusal, each)
         }
     })
 }
 
 /// None where some binding names the account itself: then it lacks this one right.
-fn find<'b>(refusal: &Refusal<'_>, bindings: impl Iterator<Item = (ObjectRef, &'b [Subject])>) -> Option<Binding> {
+fn find<'b>(
+    refusal: &Refusal<'_>,
+    bindings: impl Iterator<Item = (ObjectRef, &'b RoleRef, &'b [Subject])>,
+) -> Option<Binding> {
     let mut found = None;
-    for (object, subjects) in bindings {
-        for (at, subject) in subjects.iter().enumerate() {
+    for (object, role, subjects) in bindings {
+        for subject in subjects {
             if subject.kind != "ServiceAccount" || subject.name != refusal.account {
                 continue;
             }
             if subject.namespace == refusal.ns {
                 return None;
             }
+            if USER_ROLES.contains(&role.name.as_str()) {
+                continue;
+            }
             found.get_or_insert_with(|| Binding {
                 object: object.clone(),
-                at,
+                role: role.clone(),
                 account: subject.name.clone(),
                 is_in: refusal.ns.to_owned(),
                 bound_in: subject.namespace.clone(),
@@ -70,16 +88,17 @@ impl Binding {
         )
     }
 
+    /// Adds a binding. The existing one is never changed: a second cluster has accounts of the same names.
     pub fn remedy(&self) -> Remedy {
-        let Self { object, at, is_in, .. } = self;
+        let Self { object, role, account, is_in, .. } = self;
         let ns = if object.namespace.is_empty() { String::new() } else { format!("-n {} ", object.namespace) };
-        let patch = format!(r#"[{{"op":"replace","path":"/subjects/{at}/namespace","value":"{is_in}"}}]"#);
-        let kind = object.kind.to_lowercase();
+        let (kind, role_kind) = (object.kind.to_lowercase(), role.kind.to_lowercase());
+        let (name, role) = (quoted(&format!("{}-{is_in}", object.name)), quoted(&role.name));
         Remedy::guided(say!(
-            "correct the subject's namespace in this binding, and in others from the same chart. If Helm, kustomize or Argo CD creates them, render the chart with the namespace {}, or they will come back",
+            "add a binding of that role for the ServiceAccount in {}, and likewise for the other roles of the chart. If Helm, kustomize or Argo CD creates them, render the chart with that namespace",
             is_in
         ))
-        .step(Command::changes(format!("kubectl {ns}patch {kind} {} --type=json -p '{patch}'", object.name)))
+        .step(Command::changes(format!("kubectl {ns}create {kind} {name} --{role_kind}={role} --serviceaccount={is_in}:{account}")))
     }
 }
 
@@ -88,18 +107,27 @@ mod tests {
     use super::*;
     use crate::checks::common::refusal::refusal;
 
+    /// The commands for bindings of this role to the account in these namespaces.
+    fn commands(role: &str, namespaces: &[&str]) -> Option<Vec<String>> {
+        let text = r#"leases "x" is forbidden: User "system:serviceaccount:rook-ceph:manager" cannot get resource "leases" in API group "coordination.k8s.io" in the namespace "rook-ceph""#;
+        let subject =
+            |ns: &&str| [Subject { kind: "ServiceAccount".into(), name: "manager".into(), namespace: (*ns).into() }];
+        let subjects: Vec<_> = namespaces.iter().map(subject).collect();
+        let object = ObjectRef::new(crate::facts::kinds::ROLE_BINDING, "rook-ceph", "elect");
+        let role = RoleRef { kind: "Role".into(), name: role.into() };
+        Some(find(&refusal(text)?, subjects.iter().map(|it| (object.clone(), &role, &it[..])))?.remedy().commands)
+    }
+
     #[test]
     fn a_binding_of_another_namespace_is_found_unless_one_fits() {
-        let text = r#"leases "x" is forbidden: User "system:serviceaccount:rook-ceph:manager" cannot get resource "leases" in API group "coordination.k8s.io" in the namespace "rook-ceph""#;
-        let refusal = refusal(text).unwrap();
-        let subject =
-            |ns: &str| vec![Subject { kind: "ServiceAccount".into(), name: "manager".into(), namespace: ns.into() }];
-        let object = || ObjectRef::new(crate::facts::kinds::ROLE_BINDING, "rook-ceph", "elect");
-        let (elsewhere, here) = (subject("argocd"), subject("rook-ceph"));
-        let found = find(&refusal, [(object(), &elsewhere[..])].into_iter()).unwrap();
-        assert_eq!((found.is_in.as_str(), found.bound_in.as_str()), ("rook-ceph", "argocd"));
-        assert!(found.remedy().commands[0].contains(r#""path":"/subjects/0/namespace","value":"rook-ceph""#));
-        assert!(find(&refusal, [(object(), &elsewhere[..]), (object(), &here[..])].into_iter()).is_none());
-        assert!(find(&refusal, std::iter::empty()).is_none());
+        assert_eq!(
+            commands("leader", &["argocd"]).unwrap(),
+            [
+                "kubectl -n rook-ceph create rolebinding elect-rook-ceph --role=leader --serviceaccount=rook-ceph:manager"
+            ]
+        );
+        assert_eq!(commands("leader", &["argocd", "rook-ceph"]), None);
+        assert_eq!(commands("leader", &[]), None);
+        assert_eq!(commands("admin", &["argocd"]), None);
     }
 }
