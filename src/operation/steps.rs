@@ -92,8 +92,10 @@ pub(crate) fn steps(placed: &Placed) -> Vec<RemedyStep> {
     let is_allowed =
         remedy.fix == FixKind::Guided && !remedy.is_open && finding.explanation.confidence > Confidence::Low;
     let step = |(at, command): (usize, &Command)| {
-        let is_safe =
-            command.is_declared() && command.runs_on == RunsOn::Workstation && command.effect < Effect::Destroys;
+        let is_safe = command.is_declared()
+            && !command.is_untrusted()
+            && command.runs_on == RunsOn::Workstation
+            && command.effect < Effect::Destroys;
         let operations = parse(&command.text, &|word| fill(word, |name| Some(example(name).to_owned())));
         let kind = match operations.filter(|all| is_allowed && is_safe && all.iter().all(|it| may_apply(placed, it))) {
             Some(operations) => Kind::Typed { ends_maintenance: operations.iter().any(Operation::ends_maintenance) },

@@ -35,6 +35,7 @@ mod scheduler;
 mod scope;
 mod search;
 mod silence;
+mod trust;
 
 use std::collections::BTreeSet;
 

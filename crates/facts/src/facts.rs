@@ -45,6 +45,7 @@ use serde_json::Value;
 use self::bundle::Bundle;
 use self::gap::merge;
 use crate::lang::Text;
+use crate::objects::kube::Event;
 use crate::say;
 
 pub use gap::{Gap, MALFORMED, NO_VERSION, NOT_CAPTURED, NOT_WHOLE, Settled, Unknown, Why, both, known, optional};
@@ -293,6 +294,12 @@ impl<'s> Facts<'s> {
         let known = self.store.known.iter().filter_map(|(fact, answer)| Some((fact, answer.as_ref().ok()?)));
         let known = known.filter(|(fact, _)| matches!(fact, Fact::Object { kind, .. } if *kind == T::KIND));
         known.filter_map(|(_, objects)| objects.downcast_ref::<Vec<T>>()?.first()).collect()
+    }
+
+    /// Every Event that was read, for any caller.
+    pub fn events_at_hand(&self) -> impl Iterator<Item = &'s Event> + use<'s> {
+        let known = self.store.known.values().filter_map(|answer| answer.as_ref().ok());
+        known.filter_map(|events| events.downcast_ref::<Vec<Event>>()).flatten()
     }
 
     /// Every pod row that was read, for any caller.

@@ -5,10 +5,11 @@ use super::decided::{self, Verdict};
 use super::observations::Observation;
 use super::{Analysis, egress_policy, host_path, names, redundant, scope};
 use crate::check::{Confidence, Finding, ObjectRef, Remedy, RuledOut, Source, Text, named};
+use crate::checks::common::known::whole;
 use crate::checks::common::namespaces::system_namespaces;
 use crate::checks::common::refusal::{Refusal, misbound, refusal};
 use crate::facts::{Facts, Gap, optional};
-use crate::knowledge::{self, Meaning, Message, Scope, Subject, Versions};
+use crate::knowledge::{self, Meaning, Message, Scope, Subject, Versions, Words};
 use crate::say;
 
 pub(super) const PERMISSION_DENIED: &str = "permission-denied";
@@ -41,7 +42,7 @@ pub(super) fn add(
         .others
         .extend(host_path::behind(facts, observation).map(|found| rule("host-path-mounted-elsewhere", found)));
     analysis.others.extend(known.map(|meaning| of_fact(meaning, observation, versions, denied.is_some())));
-    analysis.others.extend(missing(observation, versions));
+    analysis.others.extend(missing(facts, observation, versions)?);
     Ok(())
 }
 
@@ -126,14 +127,24 @@ fn is_confirmed(message: &Message) -> bool {
 }
 
 /// An object that the message misses, if it is known who creates it.
-fn missing(observation: &Observation, versions: &Versions) -> Option<Candidate> {
-    let origin = |object: ObjectRef| {
-        let origin = knowledge::all().origin(&object.kind, &object.name, versions)?;
-        Some(Cause::Missing(object, origin))
-    };
-    let cause =
-        named::objects(observation.text(), "").into_iter().chain(observation.misses.clone()).find_map(origin)?;
-    Some(Candidate::specific(cause, observation.evidence.clone(), Confidence::Medium, observation.proximity))
+fn missing(facts: &Facts<'_>, observation: &Observation, versions: &Versions) -> Result<Option<Candidate>, Gap> {
+    let named = named::objects(observation.text(), "").into_iter().map(|object| (object, true));
+    for (object, is_named) in named.chain(observation.misses.clone().map(|object| (object, false))) {
+        let Some(origin) = knowledge::all().origin(&object.kind, &object.name, versions) else { continue };
+        // A message about a key or a file may be true of an object that exists.
+        if is_named && observation.text().contains(&format!("{}\" not found", object.name)) && exists(facts, &object)? {
+            continue;
+        }
+        let (cause, evidence) = (Cause::Missing(object, origin), observation.evidence.clone());
+        return Ok(Some(Candidate::specific(cause, evidence, Confidence::Medium, observation.proximity)));
+    }
+    Ok(None)
+}
+
+/// Whether it was read, and is there.
+fn exists(facts: &Facts<'_>, object: &ObjectRef) -> Result<bool, Gap> {
+    let subject = Subject::Named { kind: object.kind.clone(), name: object.name.clone() };
+    Ok(optional(whole(facts, &subject, &Words::new()))?.flatten().is_some_and(|(_, object)| !object.is_null()))
 }
 
 /// The missing permission and its subject. `None` if a fact knows more: one about this exact permission knows its purpose,

@@ -211,7 +211,9 @@ fn is_name(text: &str) -> bool {
 
 /// Whether it is safe in a pasted command.
 fn is_plain(word: &str) -> bool {
-    !word.is_empty() && word.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-._:@+/".contains(&byte))
+    !word.is_empty()
+        && !word.starts_with('-')
+        && word.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-._:@+/".contains(&byte))
 }
 
 impl<'de> Deserialize<'de> for Sentence {

@@ -61,6 +61,7 @@ pub struct Command {
     /// The file that it creates on the workstation, which the next step relies on.
     pub backup: Option<String>,
     is_declared: bool,
+    is_from_untrusted_text: bool,
 }
 
 impl Command {
@@ -74,6 +75,7 @@ impl Command {
             note: None,
             backup: None,
             is_declared: true,
+            is_from_untrusted_text: false,
         }
     }
 
@@ -144,6 +146,16 @@ impl Command {
 
     pub fn is_declared(&self) -> bool {
         self.is_declared
+    }
+
+    /// Marks a command that an application's text has chosen, or that takes a name or value from any message.
+    pub fn untrusted(self) -> Self {
+        Self { is_from_untrusted_text: true, ..self }
+    }
+
+    /// Whether only a person may run it, because nothing but a message supports it.
+    pub fn is_untrusted(&self) -> bool {
+        self.is_from_untrusted_text
     }
 
     pub fn only_reads(&self) -> bool {
