@@ -12,5 +12,5 @@ write:
     end
 expect:
   finds:
-  - {code: OSD006, confidence: high, reason: osd-device-wiped, says: [purge-osd 2 --force, wipefs -a /dev/sdb]}
+  - {code: OSD006, confidence: high, reason: osd-device-wiped, says: [osd info 2, purge-osd 2, of=/dev/sdb], never: [--force]}
   roots: [OSD006]

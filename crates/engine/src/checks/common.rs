@@ -18,6 +18,7 @@ pub mod namespaces;
 pub(crate) mod networks;
 pub(crate) mod node_access;
 pub mod operator;
+pub(crate) mod osd_removal;
 pub(crate) mod osds;
 pub mod placement;
 pub(crate) mod pods;

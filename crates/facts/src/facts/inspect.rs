@@ -79,7 +79,7 @@ impl Inspection {
                 &[],
             ),
             Self::Disks => shell(
-                r#"cd /sys/class/block; for d in *; do case $d in rbd*|nbd*) continue;; esac; s=$(cat $d/size); t=unread; if [ "$s" -gt 0 ] && [ -r /dev/$d ]; then t=$(blkid -p -s TYPE -o value /dev/$d); [ $? -le 2 ] && head -c 1 /dev/$d >/dev/null || t=unread; fi; echo disk $d $s ${t:-none}; done"#,
+                r#"cd /sys/class/block; for d in *; do case $d in rbd*|nbd*) continue;; esac; s=$(cat $d/size); t=unread; if [ "$s" -gt 0 ] && [ -r /dev/$d ]; then t=$(blkid -p -s TYPE -o value /dev/$d); [ $? -le 2 ] && head -c 1 /dev/$d >/dev/null || t=unread; fi; echo disk $d $s ${t:-none}; [ -z "$t" ] && [ -n "$(ls $d/holders; ls $d/*/partition; blkid -p -s PTTYPE -o value /dev/$d)" ] && echo used $d; done; blkid -k | grep -qx ceph_bluestore && echo detects bluestore"#,
                 &[],
             ),
             Self::Space(directory) => shell(r#"echo space $(stat -f -c '%S %b %a %c %d' -- "$1")"#, &[directory]),

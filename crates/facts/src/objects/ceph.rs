@@ -406,6 +406,7 @@ pub struct UpmapPrimary {
 #[serde(default)]
 pub struct Osd {
     pub osd: i64,
+    pub uuid: String,
     pub up: i64,
     pub state: Vec<String>,
     /// The epoch of its last start; 0 before the first.

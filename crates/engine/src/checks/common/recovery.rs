@@ -2,8 +2,7 @@
 //! that follow it. `fix` walks a person through them, and never runs one that can lose data.
 
 use super::commands::patch_cluster_json;
-use super::operator;
-use crate::facts::{Cluster, Facts, Gap, optional};
+use crate::facts::{Cluster, Facts, Gap};
 use crate::shell::{Command, quoted};
 
 /// A command of the plugin rook-ceph.
@@ -37,37 +36,8 @@ pub(crate) fn resynchronize_mon(ns: &str, pod: &str, node: &str, store: &str) ->
     ]
 }
 
-/// Whether Ceph shows that the OSDs which are down hold no data that the others lack.
-pub(crate) fn are_down_osds_redundant(facts: &Facts<'_>) -> Result<bool, Gap> {
-    let is_served = |state: &str| {
-        let mut words = state.split('+');
-        words.clone().any(|word| word == "active") && !words.any(|word| word == "stale" || word.ends_with("unfound"))
-    };
-    Ok(optional(facts.ceph_status())?.is_some_and(|status| {
-        let states = &status.pgmap.pgs_by_state;
-        // Without an active mgr the states are old.
-        status.mgrmap.available
-            && !states.is_empty()
-            && states.iter().all(|it| is_served(&it.state_name))
-            && status.health.raised("OBJECT_UNFOUND").is_none()
-    }))
-}
-
-/// Purges an OSD, and has Rook create a new one. `wipe` is the node and the device, if the same disk is used again.
-pub(crate) fn replace_osd(cluster: &Cluster, id: i64, precondition: &str, wipe: Option<(&str, &str)>) -> Vec<Command> {
-    let stop = Command::disrupts(format!("kubectl -n {} scale deployment rook-ceph-osd-{id} --replicas=0", cluster.ns));
-    // wipefs refuses a device that is in use. BlueStore repeats its label at these offsets.
-    let wipe = wipe.map(|(node, device)| {
-        let device = quoted(device);
-        let labels = format!("for gib in 0 1 10 100 1000; do dd if=/dev/zero of={device} bs=1M count=1 seek=$((gib * 1024)) conv=fsync 2>/dev/null || true; done");
-        Command::destroys(format!("wipefs -a {device} && {labels}")).on(node).after_that()
-    });
-    let restart = operator::restart(&cluster.operator_ns).after_that();
-    [stop.when(precondition), purge(cluster, &[id])].into_iter().chain(wipe).chain([restart]).collect()
-}
-
 /// Removes a node and its OSDs. Rook then fails its monitor over.
-pub(crate) fn remove_node(facts: &Facts<'_>, node: &str, host: &str, osds: &[i64]) -> Result<Vec<Command>, Gap> {
+pub(crate) fn remove_node(facts: &Facts<'_>, node: &str, host: &str, purge: Vec<Command>) -> Result<Vec<Command>, Gap> {
     let cluster = facts.cluster()?;
     let listed = facts.ceph_cluster()?.spec.all.pointer("/storage/nodes").and_then(|nodes| nodes.as_array());
     let at = listed.and_then(|nodes| nodes.iter().position(|it| it["name"] == host));
@@ -77,13 +47,7 @@ pub(crate) fn remove_node(facts: &Facts<'_>, node: &str, host: &str, osds: &[i64
         Command::changes(patch_cluster_json(cluster, &patch)).after_that()
     });
     let delete = Command::disrupts(format!("kubectl delete node {node}")).when("only if it is gone for good");
-    Ok([delete].into_iter().chain(unlist).chain((!osds.is_empty()).then(|| purge(cluster, osds))).collect())
-}
-
-/// `--force`, because safe-to-destroy never passes while no other failure domain can take the replicas.
-fn purge(cluster: &Cluster, osds: &[i64]) -> Command {
-    let ids: Vec<String> = osds.iter().map(i64::to_string).collect();
-    Command::destroys(plugin(cluster, &format!("rook purge-osd {} --force", ids.join(",")))).after_that()
+    Ok([delete].into_iter().chain(unlist).chain(purge).collect())
 }
 
 /// Backs up a resource that is being deleted, and creates it again without touching what it owns.

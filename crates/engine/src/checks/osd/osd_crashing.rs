@@ -12,6 +12,7 @@ use crate::checks::common::age::older;
 use crate::checks::common::commands::ceph_command;
 use crate::checks::common::known::remedy_of;
 use crate::checks::common::operator;
+use crate::checks::common::osd_removal::purge_in_ceph;
 use crate::checks::common::osds::{id_of, names};
 use crate::checks::common::probes;
 use crate::facts::tables::PodRow;
@@ -50,7 +51,7 @@ check! {
     /// Rook: "OSD pods are failing to start", "Ceph OSD Management", `pkg/operator/ceph/cluster/osd/spec.go`. Ceph:
     /// "Troubleshooting OSDs".
     "OSD006" "osd-crashing" Osd,
-    needs: [Discovery, Pools, CephStatus, DisruptionBudgets, OsdPods, OsdTree, Objects, Logs, ClusterEvents],
+    needs: [Discovery, Pools, CephStatus, DisruptionBudgets, OsdPods, OsdTree, OsdDump, Objects, Logs, ClusterEvents],
     breaks: OsdRuns,
 }
 
@@ -101,7 +102,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         let destroyed = crashes.iter().map(|crash| crash.id).find(|id| is_destroyed(*id));
         let pod = |crash: &Crash<'_>| pods.seen.iter().find(|(row, _)| *row == crash.row).map(|(_, pod)| *pod);
         findings.push(match (destroyed, crashes.as_slice()) {
-            (Some(id), _) => half_replaced(cluster, id, finding),
+            (Some(id), _) => half_replaced(cluster, id, purge_in_ceph(facts, id)?, finding),
             (None, [Crash { coding: Some(line), row, status, .. }]) => {
                 changed_chunks::explain(facts, Evidence::log(&row.ns, &row.name, &status.name, line), finding)?
             }
@@ -167,7 +168,7 @@ fn probe(
 }
 
 /// It was destroyed to be replaced, and Ceph still has its number and Rook its Deployment, which finds no OSD on the disk.
-fn half_replaced(cluster: &Cluster, id: i64, finding: Finding) -> Finding {
+fn half_replaced(cluster: &Cluster, id: i64, purge: Option<Command>, finding: Finding) -> Finding {
     let ns = &cluster.ns;
     let summary = say!(
         "osd.{} was destroyed but not purged: Ceph still lists it, and its old Deployment starts on a disk with no OSD",
@@ -177,7 +178,7 @@ fn half_replaced(cluster: &Cluster, id: i64, finding: Finding) -> Finding {
         "purge osd.{} once all PGs are active+clean, delete its Deployment, wipe the new or cleaned disk again and restart the operator: it then creates a new OSD there",
         id
     ))
-    .step(Command::destroys(ceph_command(cluster, &format!("osd purge {id} --yes-i-really-mean-it"))).when("once all PGs are active+clean"))
+    .steps(purge.map(|purge| purge.when("once all PGs are active+clean")))
     .step(Command::disrupts(format!("kubectl -n {ns} delete deployment rook-ceph-osd-{id}")).when("when it is purged"))
     .step(operator::restart(&cluster.operator_ns).when("when the disk is empty"));
     let seen = Evidence::ceph("osd tree", format!("osd.{id} destroyed"));

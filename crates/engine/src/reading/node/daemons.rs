@@ -3,7 +3,7 @@
 use super::{Inspected, Node, measured, proved};
 use crate::check::{Confidence, Evidence, ObjectRef, Remedy};
 use crate::checks::common::node_access::Access;
-use crate::checks::common::recovery::{are_down_osds_redundant, replace_osd};
+use crate::checks::common::osd_removal::Removal;
 use crate::checks::node::memory_limit_too_small::more_memory;
 use crate::checks::osd::{by_osd, env_of};
 use crate::facts::inspect::node::{Disk, NodeOutput, Signature, Space};
@@ -27,10 +27,8 @@ pub(super) fn device(node: &Node<'_, '_>) -> Result<Inspected, Gap> {
     if row.status == "Running" && row.is_well() {
         return Ok(Inspected::default());
     }
-    let (pod, is_redundant) = both(node.facts.pod(&row.ns, &row.name), are_down_osds_redundant(node.facts))?;
-    let cluster = node.facts.cluster()?;
-    let replace =
-        |precondition, wipe| if is_redundant { replace_osd(cluster, id, precondition, wipe) } else { Vec::new() };
+    let (pod, removal) = both(node.facts.pod(&row.ns, &row.name), Removal::of(node.facts, &[id]))?;
+    let replace = |precondition, wipe| removal.as_ref().map(|it| it.replace(precondition, wipe)).unwrap_or_default();
     // The device of an OSD on a PVC or on LVM has no name of the node's kernel here.
     let path = env_of(pod, "ROOK_BLOCK_PATH").unwrap_or_default();
     let Some(name) = path.strip_prefix("/dev/").filter(|name| !name.contains('/')) else {
@@ -38,10 +36,15 @@ pub(super) fn device(node: &Node<'_, '_>) -> Result<Inspected, Gap> {
     };
     let judge = |output: &NodeOutput, _| {
         // Device names can change at boot, and Rook then searches all devices.
-        let labelled = output.disks.iter().filter(|disk| disk.signature == Signature::Type(BLUESTORE.into()));
-        if output.disks.is_empty() || labelled.count() >= here.len() {
+        let labelled = output.disks.iter().filter(|disk| disk.signature == Signature::Type(BLUESTORE.into())).count();
+        if output.disks.is_empty() || labelled >= here.len() {
             return None;
         }
+        // The OSDs that run are the control: blkid must recognize theirs.
+        let running = here.values().filter(|osd| osd.is_well()).count();
+        let is_reliable = labelled >= running && (labelled > 0 || output.detects_bluestore);
+        // With more labels than running OSDs, one of them may be this OSD's under another name.
+        let replace = |precondition, wipe| if labelled > running { Vec::new() } else { replace(precondition, wipe) };
         let look = Command::reads("lsblk -f").on(node.name);
         match output.disks.iter().find(|disk| disk.name == name && disk.sectors > 0) {
             None => proved(
@@ -53,7 +56,14 @@ pub(super) fn device(node: &Node<'_, '_>) -> Result<Inspected, Gap> {
                     .steps(replace("if the disk is dead, and a new one is in", None)),
                 node.evidence("/sys/class/block", format!("no {name}")),
             ),
-            Some(Disk { signature: Signature::None, .. }) => proved(
+            Some(Disk { signature: Signature::None, .. }) if output.is_in_use(name) => proved(
+                "osd-device-name-reused",
+                say!("{} on {} is now another disk, which is partitioned or in use", path, node.name),
+                Remedy::proved(say!("do not wipe {}: device names can change at boot. Find the disk of osd.{} by its serial number, and attach it again", path, id))
+                    .step(Command::reads("lsblk -o NAME,SERIAL,SIZE,FSTYPE,MOUNTPOINT").on(node.name)),
+                node.evidence(path, "has partitions, a partition table or a holder"),
+            ),
+            Some(Disk { signature: Signature::None, .. }) if is_reliable => proved(
                 "osd-device-wiped",
                 say!("its device {} on {} has no BlueStore label: it was wiped or replaced", path, node.name),
                 Remedy::proved(say!("the data of osd.{} is gone. Purge it once all PGs are active, and restart the operator, which creates a new OSD on the disk", id))

@@ -2,7 +2,8 @@
 
 use super::{Inspected, Node};
 use crate::check::Severity;
-use crate::checks::common::recovery::{are_down_osds_redundant, remove_node};
+use crate::checks::common::osd_removal::Removal;
+use crate::checks::common::recovery::remove_node;
 use crate::checks::node::drain_blocked::is_out_of_service;
 use crate::facts::Gap;
 use crate::objects::kube;
@@ -14,10 +15,8 @@ pub(super) fn removal(node: &Node<'_, '_>) -> Result<Inspected, Gap> {
     let Some(object) = fenced.filter(|_| finding.severity == Severity::Critical) else {
         return Ok(Inspected::default());
     };
-    if !are_down_osds_redundant(facts)? {
-        return Ok(Inspected::default());
-    }
     let host = object.metadata.labels.get("kubernetes.io/hostname").map_or(*name, String::as_str);
     let osds: Vec<i64> = finding.at.iter().filter_map(|place| place.as_daemon("osd")?.parse().ok()).collect();
-    Ok(Inspected { recovery: remove_node(facts, name, host, &osds)?, ..Inspected::default() })
+    let Some(removal) = Removal::of(facts, &osds)? else { return Ok(Inspected::default()) };
+    Ok(Inspected { recovery: remove_node(facts, name, host, removal.purge())?, ..Inspected::default() })
 }

@@ -24,6 +24,10 @@ pub struct NodeOutput {
     pub kernel: Vec<String>,
     /// Whether the kernel's log could be read; otherwise a missing message proves nothing.
     pub has_kernel_log: bool,
+    /// Whether blkid knows BlueStore's label; otherwise a missing signature proves nothing.
+    pub detects_bluestore: bool,
+    /// Devices without a signature that have a partition table or a holder.
+    used: BTreeSet<String>,
     /// Socket inodes by listening port.
     ports: BTreeMap<u16, u64>,
     /// Processes by socket inode.
@@ -122,6 +126,8 @@ impl NodeOutput {
                 let (inodes, free_inodes) = (number(inodes)?, number(free)?);
                 self.space = Some(Space { total: bytes(total)?, available: bytes(available)?, inodes, free_inodes });
             }
+            ["used", name] => drop(self.used.insert(name.into())),
+            ["detects", "bluestore"] => self.detects_bluestore = true,
             ["dmesg"] => self.has_kernel_log = true,
             ["listed"] => self.cni_configuration = Some(Vec::new()),
             ["conf", name, mentions] => self.cni_configuration.as_mut()?.push((name.into(), number(mentions)? > 0)),
@@ -143,6 +149,14 @@ impl NodeOutput {
         Some(())
     }
 
+    /// Whether a device has partitions, a partition table, or a holder such as LVM or multipath.
+    pub fn is_in_use(&self, name: &str) -> bool {
+        let prefix = if name.ends_with(|c: char| c.is_ascii_digit()) { format!("{name}p") } else { name.to_owned() };
+        let is_partition =
+            |disk: &Disk| disk.name.strip_prefix(&prefix).is_some_and(|number| number.parse::<u32>().is_ok());
+        self.used.contains(name) || self.disks.iter().any(is_partition)
+    }
+
     pub fn listener(&self, port: u16) -> Option<Listener> {
         Some(Listener { process: self.sockets.get(self.ports.get(&port)?).cloned() })
     }
@@ -161,6 +175,17 @@ mod tests {
     fn incomplete_output_is_an_error() {
         assert!(NodeOutput::parse(b"disk sda 100 xfs\n").is_err());
         assert_eq!(NodeOutput::parse(b"disk sda 100 xfs\ndisk sdb x\nend\n").unwrap().disks.len(), 1);
+    }
+
+    #[test]
+    fn a_disk_with_a_partition_or_a_holder_is_in_use() {
+        let disks = ["sda", "sda1", "sdb", "sdba", "nvme0n1", "nvme0n1p1", "loop1", "loop11"]
+            .map(|it| format!("disk {it} 8 none\n"));
+        let output = NodeOutput::parse((disks.concat() + "used sdc\nend\n").as_bytes()).unwrap();
+        assert_eq!(
+            ["sda", "nvme0n1", "sdc", "sdb", "loop1"].map(|it| output.is_in_use(it)),
+            [true, true, true, false, false]
+        );
     }
 
     #[test]

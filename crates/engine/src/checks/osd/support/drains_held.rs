@@ -6,6 +6,7 @@ use crate::check::{Evidence, Finding, FixKind, ObjectRef, Remedy};
 use crate::checks::common::age::older;
 use crate::checks::common::budgets::tight;
 use crate::checks::common::commands::ceph_command;
+use crate::checks::common::osd_removal::purge_in_ceph;
 use crate::facts::{Facts, Gap, Settled};
 use crate::lang::listed;
 use crate::objects::ceph::Status;
@@ -25,13 +26,13 @@ pub(crate) fn explain(facts: &Facts<'_>, finding: Finding) -> Result<Finding, Ga
     if !facts.ceph_status().settled()?.is_ok_and(is_whole) {
         return Ok(finding);
     }
-    let osd = finding.at.iter().find_map(|place| place.as_daemon("osd"));
+    let osd = finding.at.iter().find_map(|place| place.as_daemon("osd")?.parse::<i64>().ok());
     let (budgets, _) = tight(facts)?;
     let closed = |it: &&&DisruptionBudget| {
         it.metadata.name.starts_with("rook-ceph-osd-") && older(facts, it.metadata.creation_timestamp, LONG)
     };
     let closed: Vec<&DisruptionBudget> = budgets.iter().filter(closed).copied().collect();
-    let Some(osd) = osd.filter(|_| !closed.is_empty()).map(str::to_owned) else { return Ok(finding) };
+    let Some(osd) = osd.filter(|_| !closed.is_empty()) else { return Ok(finding) };
     let names = listed(closed.iter().map(|budget| budget.metadata.name.as_str()));
     let summary = say!(
         "{}. No data is missing, but until this OSD is back or removed, no other node can be drained: {} allow no disruptions",
@@ -44,10 +45,9 @@ pub(crate) fn explain(facts: &Facts<'_>, finding: Finding) -> Result<Finding, Ga
     );
     let remedy = Remedy { summary: way, fix: FixKind::Guided, ..finding.remedy };
     let cluster = facts.cluster()?;
-    let remedy = remedy.step(Command::reads(ceph_command(cluster, &format!("osd safe-to-destroy {osd}")))).step(
-        Command::destroys(ceph_command(cluster, &format!("osd purge {osd} --yes-i-really-mean-it")))
-            .when("if it is, and the disk is gone"),
-    );
+    let remedy = remedy
+        .step(Command::reads(ceph_command(cluster, &format!("osd safe-to-destroy {osd}"))))
+        .steps(purge_in_ceph(facts, osd)?.map(|purge| purge.when("if it is, and the disk is gone")));
     let told = closed.iter().take(3).map(|budget| {
         Evidence::field(&ObjectRef::of::<DisruptionBudget>(&budget.metadata), "status.disruptionsAllowed", 0)
     });

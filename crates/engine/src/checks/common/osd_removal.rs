@@ -1,0 +1,126 @@
+//! Commands that destroy an OSD. Each tests the OSD's uuid first: ids and device names are reused.
+
+use std::collections::BTreeSet;
+
+use super::commands::ceph_command;
+use super::operator;
+use super::recovery::plugin;
+use crate::facts::{Cluster, Facts, Gap, both, optional};
+use crate::objects::ceph::{Osd, OsdDump};
+use crate::shell::{Command, quoted};
+
+/// Ceph's default nearfull ratio.
+const NEARFULL: f64 = 0.85;
+
+/// OSDs that are down, and whose removal nothing that was read speaks against.
+pub(crate) struct Removal<'s> {
+    cluster: &'s Cluster,
+    osds: Vec<&'s Osd>,
+    /// Too few hosts are left for the replicas, so that safe-to-destroy can never pass.
+    needs_force: bool,
+}
+
+impl<'s> Removal<'s> {
+    pub fn of(facts: &Facts<'s>, ids: &[i64]) -> Result<Option<Self>, Gap> {
+        let maps = optional(both(both(facts.osd_dump(), facts.osd_tree()), both(facts.pools(), facts.ceph_status())));
+        let (Some(((dump, tree), (pools, status))), true) = both(maps, are_down_osds_redundant(facts))? else {
+            return Ok(None);
+        };
+        let Some(osds) = ids.iter().map(|id| down_osd(dump, *id)).collect() else { return Ok(None) };
+        let up = dump.osds.iter().filter(|osd| osd.up != 0);
+        let hosts: BTreeSet<&str> = up.clone().filter_map(|osd| tree.host_of(osd.osd)).collect();
+        let needs_force = pools.iter().any(|pool| pool.size > hosts.len());
+        // An estimate: the total is that of the OSDs that are in, which are taken to be of one size.
+        let share = (up.count() as f64 / status.osdmap.num_in_osds as f64).min(1.0);
+        let has_space = (status.pgmap.bytes_used as f64) < NEARFULL * share * status.pgmap.bytes_total as f64;
+        Ok((needs_force || has_space).then_some(Self { cluster: facts.cluster()?, osds, needs_force }))
+    }
+
+    pub fn purge(&self) -> Vec<Command> {
+        let purge = |osd: &&Osd| {
+            let force = if self.needs_force { " --force" } else { "" };
+            let purge = plugin(self.cluster, &format!("rook purge-osd {}{force}", osd.osd));
+            let command = if_same_osd(self.cluster, osd, &purge).after_that();
+            if self.needs_force { command } else { command.note("it waits until the OSD is safe to destroy") }
+        };
+        self.osds.iter().map(purge).collect()
+    }
+
+    /// Purges them, and has Rook create new ones. `wipe` is the node and the device, if the same disk is used again.
+    pub fn replace(&self, precondition: &str, wipe: Option<(&str, &str)>) -> Vec<Command> {
+        let mut steps = Vec::new();
+        for Osd { osd, uuid, .. } in &self.osds {
+            let stop = Command::disrupts(format!(
+                "kubectl -n {} scale deployment rook-ceph-osd-{osd} --replicas=0",
+                self.cluster.ns
+            ));
+            steps.push(if steps.is_empty() { stop.when(precondition) } else { stop.after_that() });
+            // Before the purge, after which the operator may prepare the disk at any time.
+            steps
+                .extend(wipe.map(|(node, device)| Command::destroys(erase_labels(device, uuid)).on(node).after_that()));
+        }
+        steps.extend(self.purge());
+        steps.push(operator::restart(&self.cluster.operator_ns).after_that());
+        steps
+    }
+}
+
+/// `ceph osd purge` for an OSD that is down.
+pub(crate) fn purge_in_ceph(facts: &Facts<'_>, id: i64) -> Result<Option<Command>, Gap> {
+    let cluster = facts.cluster()?;
+    let purge = ceph_command(cluster, &format!("osd purge {id} --yes-i-really-mean-it"));
+    Ok(optional(facts.osd_dump())?.and_then(|dump| down_osd(dump, id)).map(|osd| if_same_osd(cluster, osd, &purge)))
+}
+
+fn down_osd(dump: &OsdDump, id: i64) -> Option<&Osd> {
+    let is_uuid = |text: &str| text.len() == 36 && text.chars().all(|c| c.is_ascii_hexdigit() || c == '-');
+    dump.osds.iter().find(|osd| osd.osd == id && osd.up == 0 && is_uuid(&osd.uuid))
+}
+
+fn if_same_osd(cluster: &Cluster, osd: &Osd, command: &str) -> Command {
+    let info = ceph_command(cluster, &format!("osd info {} -f json", osd.osd));
+    Command::destroys(format!("{info} | grep -q {} && {command}", osd.uuid))
+}
+
+/// BlueStore repeats its label at these offsets. A block is erased only if it holds this OSD's uuid.
+fn erase_labels(device: &str, uuid: &str) -> String {
+    let (device, block) = (quoted(device), "$((gib * 262144))");
+    format!(
+        "for gib in 0 1 10 100 1000; do if dd if={device} bs=4k count=1 skip={block} 2>/dev/null | grep -qa {uuid}; then dd if=/dev/zero of={device} bs=4k count=1 seek={block} conv=fsync,notrunc; fi; done"
+    )
+}
+
+/// Whether Ceph shows that the OSDs which are down hold no data that the others lack.
+fn are_down_osds_redundant(facts: &Facts<'_>) -> Result<bool, Gap> {
+    let is_served = |state: &str| {
+        let mut words = state.split('+');
+        words.clone().any(|word| word == "active") && !words.any(|word| word == "stale" || word.ends_with("unfound"))
+    };
+    Ok(optional(facts.ceph_status())?.is_some_and(|status| {
+        let states = &status.pgmap.pgs_by_state;
+        // Without an active mgr the states are old.
+        status.mgrmap.available
+            && !states.is_empty()
+            && states.iter().all(|it| is_served(&it.state_name))
+            && status.health.raised("OBJECT_UNFOUND").is_none()
+    }))
+}
+
+#[cfg(test)]
+mod tests {
+    #[cfg(target_os = "linux")]
+    #[test]
+    fn only_the_label_of_the_named_osd_is_erased() {
+        const UUID: &str = "6a5c1f0e-0f1e-4f0a-9a55-8a4f8c7d2f11";
+        let disk = tempfile::NamedTempFile::new().unwrap();
+        let label = format!("bluestore block device\n{UUID}\n");
+        std::fs::write(&disk, &label).unwrap();
+        let after_erasing = |uuid: &str| {
+            let script = super::erase_labels(disk.path().to_str().unwrap(), uuid);
+            assert!(std::process::Command::new("sh").args(["-c", &script]).output().unwrap().status.success());
+            std::fs::read(&disk).unwrap()
+        };
+        assert_eq!(after_erasing(&UUID.replace('6', "7")), label.as_bytes());
+        assert_eq!(after_erasing(UUID), [0; 4096]);
+    }
+}
