@@ -16,7 +16,10 @@ pub(super) fn removal(node: &Node<'_, '_>) -> Result<Inspected, Gap> {
         return Ok(Inspected::default());
     };
     let host = object.metadata.labels.get("kubernetes.io/hostname").map_or(*name, String::as_str);
-    let osds: Vec<i64> = finding.at.iter().filter_map(|place| place.as_daemon("osd")?.parse().ok()).collect();
+    let mut osds: Vec<i64> = finding.at.iter().filter_map(|place| place.as_daemon("osd")?.parse().ok()).collect();
+    // A portable OSD is intact and starts on another node. A purge would delete its PVCs.
+    let portable = facts.deployments_where("app=rook-ceph-osd,portable=true")?;
+    osds.retain(|id| portable.iter().all(|row| row.name != format!("rook-ceph-osd-{id}")));
     let Some(removal) = Removal::of(facts, &osds)? else { return Ok(Inspected::default()) };
     Ok(Inspected { recovery: remove_node(facts, name, host, removal.purge())?, ..Inspected::default() })
 }
