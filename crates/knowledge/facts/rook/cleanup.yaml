@@ -116,7 +116,5 @@ messages:
   says: '{kind} "{name}" will not be deleted until all dependents are removed'
   means: the {kind} {name} was deleted, but the objects named after the colon still need it
   cure: 'If the deletion is wanted, delete those objects first; it then completes automatically. If it was a mistake, nothing is lost yet: follow "Restoring CRDs After Deletion" of the disaster recovery guide.'
-  run:
-  - {disrupts: 'kubectl rook-ceph --operator-namespace {operator_ns} -n {ns} restore-deleted <kinds> {object}', if: 'if it was a mistake, with the plugin rook-ceph and the kind in lower case and plural'}
   seen: 'CephCluster "rook-ceph/rook-ceph" will not be deleted until all dependents are removed: CephBlockPool: [replicapool], CephFilesystem: [myfs]'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/reporting/reporting.go

@@ -49,15 +49,3 @@ pub(crate) fn remove_node(facts: &Facts<'_>, node: &str, host: &str, purge: Vec<
     let delete = Command::disrupts(format!("kubectl delete node {node}")).when("only if it is gone for good");
     Ok([delete].into_iter().chain(unlist).chain(purge).collect())
 }
-
-/// Backs up a resource that is being deleted, and creates it again without touching what it owns.
-pub(crate) fn restore_deleted(cluster: &Cluster, kind: &str, name: &str, precondition: &str) -> [Command; 2] {
-    let kind = kind.to_lowercase();
-    let file = format!("{kind}-{name}.yaml");
-    [
-        Command::changes(format!("kubectl -n {} get {kind} {name} -o yaml > {file}", cluster.ns))
-            .backs_up_to(file)
-            .when(precondition),
-        Command::disrupts(plugin(cluster, &format!("restore-deleted {kind}s {name}"))).after_that(),
-    ]
-}

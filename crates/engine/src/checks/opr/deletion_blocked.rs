@@ -1,18 +1,17 @@
 use jiff::SignedDuration;
 
+use super::support::restore;
 use super::support::stuck_finalizer::stuck;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Text};
 use crate::checks::common::age::{ago, older};
 use crate::checks::common::failures::{Said, newest, said};
 use crate::checks::common::operator::operator_log;
-use crate::checks::common::recovery::restore_deleted;
 use crate::facts::{Facts, Gap, Settled, both, kinds, known};
 use crate::lang::cause;
 use crate::objects::kube::{Definition, Meta, condition};
 use crate::objects::rook::{BlockPool, CephCluster, Filesystem, ObjectStore};
 use crate::say;
-use crate::shell::Command;
 use crate::state::State;
 
 check! {
@@ -45,7 +44,7 @@ check! {
     /// Rook: Troubleshooting/disaster-recovery, "Restoring CRDs After Deletion"; Storage-Configuration/ceph-teardown;
     /// pkg/operator/ceph/reporting (`ReportDeletionBlockedDueToDependents`).
     "OPR008" "deletion-blocked" Opr,
-    needs: [Discovery, CephClusters, ClusterEvents, OperatorPods, PodTables, Objects, Logs],
+    needs: [Discovery, CephClusters, ClusterEvents, Operators, OperatorPods, PodTables, Objects, Logs],
     breaks: Deletion,
 }
 
@@ -70,11 +69,15 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let others = facts.each(others, |facts, said| leaving(facts, ns, said))?;
     let own = own.into_iter().find(|said| said.name == cluster.metadata.name);
     let mut findings: Vec<Finding> = cluster_finding(facts, cluster, own).into_iter().collect();
-    findings.extend(definition_leaves(facts, cluster)?);
     for (said, meta) in others.seen {
         let Some(meta) = meta.filter(|meta| meta.deletion_timestamp.is_some()) else { continue };
         findings.push(finding(facts, object(&said, meta), meta, dependents(said.words), said.evidence));
     }
+    for finding in &mut findings {
+        let steps = restore::resource(facts, &finding.objects[0])?;
+        finding.remedy = finding.remedy.clone().steps(steps);
+    }
+    findings.extend(definition_leaves(facts, cluster)?);
     let stuck = facts.each([()], |facts, ()| stuck(facts, cluster))?;
     findings.extend(stuck.seen.into_iter().filter_map(|(_, finding)| finding));
     Ok(Answered::judged(findings).blind(others.blind).blind(stuck.blind).blind(gaps))
@@ -131,15 +134,15 @@ fn definition_leaves(facts: &Facts<'_>, cluster: &CephCluster) -> Result<Option<
     let name = kinds::CEPH_CLUSTER.resource();
     let Ok(Some(definition)) = facts.object::<Definition>("", &name).settled()? else { return Ok(None) };
     let Some(since) = definition.metadata.deletion_timestamp else { return Ok(None) };
-    let (ns, age) = (&cluster.metadata.namespace, ago(facts, since));
+    let age = ago(facts, since);
     let summary = say!(
         "Rook's CustomResourceDefinitions have been terminating for {}, and with them the CephCluster and every other Rook resource; data and daemons are still intact",
         age
     );
     let remedy = Remedy::proved(say!(
-        "do not delete anything that the deletion is waiting for: that would destroy the data. Restore the resources with `kubectl rook-ceph restore-deleted` (rook-ceph plugin), or follow Rook's disaster recovery guide, \"Restoring CRDs After Deletion\": stop the operator, back up the resources, remove their finalizers, and reapply the CRDs and the resources. With Helm, first set crds.enabled=true in the operator chart, which deleted the CRDs"
+        "do not delete anything that the deletion is waiting for: that would destroy the data. The rook-ceph plugin cannot restore a resource while its CRD terminates. Follow Rook's disaster recovery guide, \"Restoring CRDs After Deletion\": stop the operator, back up the resources, remove the owner references to them and their finalizers, and reapply the CRDs and the resources. With Helm, first set crds.enabled=true in the operator chart, which deleted the CRDs"
     ))
-    .step(Command::disrupts(format!("kubectl rook-ceph -n {ns} restore-deleted cephclusters")));
+    .steps(restore::with_crds(facts)?);
     let object = ObjectRef::of::<Definition>(&definition.metadata);
     let stamp = Evidence::field(&object, "metadata.deletionTimestamp", since.to_string()).at(Some(since));
     Ok(Some(Finding::critical(object, summary, remedy).since(Some(since)).evidence([stamp]).denies(State::Definitions)))
@@ -154,10 +157,10 @@ fn dependents(message: &str) -> Text {
 fn finding(facts: &Facts<'_>, object: ObjectRef, meta: &Meta, why: Text, evidence: Evidence) -> Finding {
     let since = meta.deletion_timestamp;
     let age = since.map_or_else(String::new, |at| ago(facts, at));
-    let restore = facts.cluster().map(|it| restore_deleted(it, &object.kind, &object.name, "if it was a mistake"));
     let summary = say!("{} {} has been terminating for {}: {}", object.kind, object.name, age, cause(&why));
-    let remedy = Remedy::proved(say!("if the deletion was intended, delete what it is waiting for (volumes and buckets first: this destroys data); if it was a mistake, touch nothing and follow Rook's \"Restoring CRDs After Deletion\""))
-        .steps(restore.into_iter().flatten());
+    let remedy = Remedy::proved(say!(
+        "if the deletion was intended, delete what it is waiting for (volumes and buckets first: this destroys data); if it was a mistake, touch nothing and follow Rook's \"Restoring CRDs After Deletion\""
+    ));
     let stamp =
         Evidence::field(&object, "metadata.deletionTimestamp", since.map_or_else(String::new, |at| at.to_string()));
     Finding::warning(object, summary, remedy).since(since).evidence([stamp.at(since), evidence])

@@ -3,4 +3,5 @@
 pub(crate) mod collector;
 pub(crate) mod failed_modules;
 pub(crate) mod multisite;
+pub(crate) mod restore;
 pub(crate) mod stuck_finalizer;

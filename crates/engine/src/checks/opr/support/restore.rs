@@ -1,0 +1,82 @@
+//! Procedures that bring back Rook resources whose deletion is blocked.
+
+use crate::check::ObjectRef;
+use crate::checks::common::commands::patch_cluster;
+use crate::checks::common::known::rook_tag;
+use crate::checks::common::operator::OPERATOR;
+use crate::checks::common::recovery::plugin;
+use crate::facts::{Cluster, Facts, Gap, Select, kinds, optional};
+use crate::objects::kube::Definition;
+use crate::products::rook::apply_file;
+use crate::shell::Command;
+
+/// Expands to all of Rook's kinds.
+const KINDS: &str = r#""$(kubectl api-resources --api-group=ceph.rook.io -o name | paste -sd, -)""#;
+
+/// Creates a resource again without touching what it owns. No steps unless its CRD is known to stay: the plugin deletes the
+/// object first, and the API server creates none of a terminating kind.
+pub(crate) fn resource(facts: &Facts<'_>, object: &ObjectRef) -> Result<Vec<Command>, Gap> {
+    let (cluster, kind, name) = (facts.cluster()?, object.kind.to_lowercase(), &object.name);
+    let crd = optional(facts.list::<Definition>(None, Select::field(format!("metadata.name={kind}s.ceph.rook.io"))))?;
+    if crd.and_then(|it| it.first()).is_none_or(|it| it.metadata.deletion_timestamp.is_some()) {
+        return Ok(Vec::new());
+    }
+    let keep_data = if object.kind == kinds::CEPH_CLUSTER.kind { cancel_cleanup(facts)? } else { None };
+    let backup = backup(cluster, &format!("{kind} {name}"), &format!("{kind}-{name}.yaml"));
+    let restore = Command::disrupts(plugin(cluster, &format!("restore-deleted {kind}s {name}")));
+    Ok(in_order(keep_data.into_iter().chain([backup, restore])))
+}
+
+/// The same for all resources while their CRDs terminate: the CRDs must be back before the resources are created.
+pub(crate) fn with_crds(facts: &Facts<'_>) -> Result<Vec<Command>, Gap> {
+    const FILE: &str = "rook-resources.yaml";
+    let cluster = facts.cluster()?;
+    let Cluster { ns, operator_ns, .. } = cluster;
+    // Another cluster would keep the CRD terminating after this one is gone.
+    let (Some(version), [_]) = (rook_tag(facts)?, facts.ceph_clusters()?) else { return Ok(Vec::new()) };
+    let scale = |replicas| {
+        Command::disrupts(format!("kubectl -n {operator_ns} scale deployment {OPERATOR} --replicas={replicas}"))
+    };
+    let remove = |field| format!(r#"xargs kubectl -n {ns} patch --type merge -p '{{"metadata":{{"{field}":null}}}}'"#);
+    let owned = format!(
+        r#"kubectl -n {ns} get secrets,configmaps,services,deployments,pvc -o 'custom-columns=:.kind,:.metadata.name,:.metadata.ownerReferences[*].apiVersion' | awk '$3 ~ /ceph.rook.io/ {{print $1 "/" $2}}'"#
+    );
+    let crds = apply_file("crds.yaml", version, ns, operator_ns);
+    let steps = [
+        backup(cluster, KINDS, FILE),
+        Command::changes(format!("{owned} | {}", remove("ownerReferences"))),
+        Command::destroys(format!("kubectl -n {ns} get {KINDS} -o name | {}", remove("finalizers")))
+            .note("only if the step before had no error: whatever still has an owner is deleted"),
+        Command::changes(format!("kubectl wait --for=delete crd/cephclusters.ceph.rook.io --timeout=5m && {crds}")),
+        Command::changes(format!("kubectl create -f {FILE}")).note("AlreadyExists is harmless"),
+        scale(1),
+    ];
+    Ok(in_order([scale(0)].into_iter().chain(cancel_cleanup(facts)?).chain(steps)))
+}
+
+/// With a cleanup policy, Rook wipes the disks after the deletion, and does not reconcile a restored cluster.
+fn cancel_cleanup(facts: &Facts<'_>) -> Result<Option<Command>, Gap> {
+    let confirmation = facts.ceph_cluster()?.spec.all["cleanupPolicy"]["confirmation"].as_str();
+    let patch = Command::changes(patch_cluster(facts.cluster()?, r#""cleanupPolicy":{"confirmation":""}"#));
+    Ok(confirmation
+        .is_some_and(|it| !it.is_empty())
+        .then(|| patch.note("with cleanupPolicy set, Rook wipes the disks")))
+}
+
+fn backup(Cluster { ns, .. }: &Cluster, resources: &str, file: &str) -> Command {
+    let save = |what: &str, file: &str| format!("kubectl -n {ns} get {what} -o yaml > {file}");
+    Command::changes(format!(
+        "(umask 077; {} && {})",
+        save("secrets,configmaps", "rook-secrets.yaml"),
+        save(resources, file)
+    ))
+    .backs_up_to(file)
+    .note("the backup contains all keys")
+}
+
+fn in_order(steps: impl Iterator<Item = Command>) -> Vec<Command> {
+    steps
+        .enumerate()
+        .map(|(at, step)| if at == 0 { step.when("if it was a mistake") } else { step.after_that() })
+        .collect()
+}
