@@ -160,7 +160,7 @@ fn yaml(object: &Value) -> Option<String> {
             metadata.remove(own);
         }
     }
-    serde_saphyr::to_string(&object).ok()
+    serde_saphyr::to_string(&crate::redact::value(object)).ok()
 }
 
 /// The page of a plan.

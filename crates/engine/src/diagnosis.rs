@@ -30,6 +30,7 @@ use crate::knowledge;
 use crate::objects::rook::CephCluster;
 use crate::overview::{Listing, Overview};
 use crate::reading::{self, Analysis};
+use crate::redact;
 use crate::vitals::{Vitals, vitals};
 
 pub use crate::check::outcome::{Outcome, Placed, Status};
@@ -251,6 +252,8 @@ fn conclude(
     if !scope.as_written {
         explain::doubts(facts, &mut findings, &outcomes);
     }
+    // Logs and messages were redacted when they were read. Evidence also quotes fields, such as arguments and settings.
+    findings.iter_mut().flat_map(|it| &mut it.finding.evidence).for_each(|it| redact::string(&mut it.excerpt));
     let roots = rank::rank(&mut findings);
     let object = facts.ceph_clusters().ok().and_then(|all| {
         let cluster = cluster?;

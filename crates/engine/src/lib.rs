@@ -28,5 +28,5 @@ pub mod suppress;
 pub mod timeline;
 pub mod vitals;
 
-use rookdoctor_facts::{clean, facts, json_text, objects, products};
+use rookdoctor_facts::{clean, facts, json_text, objects, products, redact};
 use rookdoctor_knowledge::{knowledge, lang, plural, say, shell, state};

@@ -109,6 +109,27 @@ impl Matches {
     }
 }
 
+/// Redacts a string in place.
+pub fn string(text: &mut String) {
+    let found = look(text.as_bytes());
+    if found.has_secrets() {
+        *text = String::from_utf8_lossy(&found.cut(text.as_bytes())).into_owned();
+    }
+}
+
+/// Redacts the free text in an object: the messages of Events, conditions, containers and health checks.
+pub(crate) fn messages(value: &mut Value) {
+    match value {
+        Value::Array(items) => items.iter_mut().for_each(messages),
+        Value::Object(fields) => fields.iter_mut().for_each(|(name, field)| match (name.as_str(), field) {
+            ("message", Value::String(text)) => string(text),
+            ("spec" | "metadata", _) => {}
+            (_, field) => messages(field),
+        }),
+        _ => {}
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -79,6 +79,7 @@ fn parse<T: View>(objects: Vec<Value>) -> Result<Parsed, String> {
         .into_iter()
         .map(|mut object| {
             strip_nulls(&mut object);
+            crate::redact::messages(&mut object);
             check_names(T::KIND, &object)?;
             let name = object.pointer("/metadata/name").and_then(Value::as_str).unwrap_or("?").to_owned();
             serde_json::from_value(object).map_err(|error| format!("{} {name}: {error}", T::KIND.kind))

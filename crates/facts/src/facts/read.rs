@@ -23,6 +23,7 @@ use crate::objects::ceph;
 use crate::objects::kube::Pod;
 use crate::objects::rook::CephCluster;
 use crate::products::kubernetes::NO_LOG;
+use crate::redact;
 
 type Parsed = Box<dyn Any + Send + Sync>;
 
@@ -177,6 +178,7 @@ impl fmt::Display for CephCommand {
 fn value(answer: &[u8]) -> Result<Value, String> {
     let mut value: Value = serde_json::from_slice(answer).map_err(|error| error.to_string())?;
     strip_nulls(&mut value);
+    redact::messages(&mut value);
     Ok(value)
 }
 
@@ -204,7 +206,9 @@ const CAUSED_BY: &str = "caused by: ";
 impl Log {
     /// Rejects input that is not a log: otherwise a check would find no fault and pass without seeing anything.
     fn parse(bytes: &[u8]) -> Result<Self, String> {
-        let text = decoded(bytes);
+        // Before a check can cut a line: half a secret is no longer recognized.
+        let text = redact::file("a.log", decoded(bytes).as_bytes().to_vec());
+        let text = String::from_utf8_lossy(&text);
         let mut lines: Vec<LogLine> = Vec::new();
         for line in text.lines().filter(|line| !line.trim().is_empty()).map(LogLine::parse) {
             match lines.last_mut().filter(|_| line.text.starts_with(CAUSED_BY)) {
