@@ -4,6 +4,7 @@
 //! A namespaced list is always read in full for its namespace, never by label: anything not in the file does not exist.
 //! Failures are recorded and do not stop the capture.
 
+mod applications;
 mod ceph;
 mod collected;
 pub mod pack;

@@ -1,5 +1,6 @@
 //! Data read so far, as bundle files, and the record of requests.
 
+use super::applications;
 use crate::facts::inspect;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -105,7 +106,8 @@ impl Collected {
         } else {
             by_ns.insert(String::new(), Vec::new());
         }
-        for line in lines {
+        for mut line in lines {
+            applications::strip(&of.plural, &mut line);
             let within = if of.namespaced { line.ns.clone() } else { String::new() };
             by_ns.entry(within).or_default().push(line);
         }
@@ -140,7 +142,8 @@ impl Collected {
         Ok(())
     }
 
-    fn object(&mut self, resource: &str, group: &str, plural: &str, ns: &str, line: Line) -> Result<(), Why> {
+    fn object(&mut self, resource: &str, group: &str, plural: &str, ns: &str, mut line: Line) -> Result<(), Why> {
+        applications::strip(plural, &mut line);
         if resource == kinds::NAMESPACE.plural {
             return self.namespace(&line);
         }
