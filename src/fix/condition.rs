@@ -169,7 +169,7 @@ impl Condition {
                 format!("{{ {}; }} || {{ {}; }}", holds_nothing(ns), quorum(&json("quorum_status", ""), without))
             }
             Self::MonIn { mon } | Self::MonRejoined { mon } => {
-                json("quorum_status", &format!(r#"grep -q '"quorum_names":\[[^]]*"{mon}"'"#))
+                json("quorum_status", &format!("grep -q {}", quoted(&format!(r#""quorum_names":\[[^]]*"{mon}""#))))
             }
             Self::OkToStop { osds } => ceph(&format!("osd ok-to-stop {}", ids(osds))),
             Self::OsdsUp { osds } if osds.is_empty() => json("osd dump", r#"grep -vq '"up":0'"#),
@@ -190,12 +190,15 @@ impl Condition {
                 json(&format!("osd pool application get {}", quoted(pool)), &format!("grep -qxF -e '{{}}' -e {one}"))
             }
             Self::NamespaceGone { namespace } => {
-                format!("kubectl get namespaces -o name | tr '\\n' ' ' | grep -vq -e 'namespace/{namespace} '")
+                format!(
+                    "kubectl get namespaces -o name | tr '\\n' ' ' | grep -vq -e {}",
+                    quoted(&format!("namespace/{namespace} "))
+                )
             }
             Self::PodWell { ns, label, node, .. } => {
                 let node =
                     node.as_ref().map(|node| format!(" --field-selector spec.nodeName={node}")).unwrap_or_default();
-                format!("kubectl -n {ns} wait pod -l '{label}'{node} --for=condition=Ready --timeout=10m")
+                format!("kubectl -n {ns} wait pod -l {}{node} --for=condition=Ready --timeout=10m", quoted(label))
             }
             Self::OvnLasts { ns, node } => {
                 let wait = format!(
@@ -211,7 +214,8 @@ impl Condition {
             Self::PodsWell { ns, label, at_least, .. } => {
                 let ready = r#"{range .items[*]}{.status.conditions[?(@.type=="Ready")].status}{"\n"}{end}"#;
                 format!(
-                    "test $(kubectl -n {ns} get pods -l '{label}' -o jsonpath='{ready}' | grep -c True) -ge {at_least}"
+                    "test $(kubectl -n {ns} get pods -l {} -o jsonpath='{ready}' | grep -c True) -ge {at_least}",
+                    quoted(label)
                 )
             }
             Self::MountsOutlive { ns, pod, driver, .. } => {
@@ -258,7 +262,7 @@ fn no_maintenance(cluster: &Cluster) -> String {
 
 /// Counts the monitors that are in quorum beside these, against those of the map.
 fn quorum(status: &str, without: &[String]) -> String {
-    let without: String = without.iter().map(|mon| format!(" -e '\"{mon}\"'")).collect();
+    let without: String = without.iter().map(|mon| format!(" -e {}", quoted(&format!("\"{mon}\"")))).collect();
     let count = if without.is_empty() { "grep -c .".to_owned() } else { format!("grep -vxc{without}") };
     format!(
         r#"quorum=$({status} | tr -d ' \n') && left=$(echo "$quorum" | sed 's/.*"quorum_names":\[\([^]]*\)\].*/\1/' | tr ',' '\n' | {count}) && all=$(echo "$quorum" | grep -o '"public_addrs"' | wc -l) && test "$left" -gt $((all / 2))"#

@@ -4,6 +4,7 @@ use super::preview::commands;
 use super::{Act, Condition, Plan};
 use crate::clean::{self, clean};
 use crate::facts::Cluster;
+use crate::shell::quoted;
 
 /// Every command in the plan, each after the guards that a shell can check; other guards become comments.
 pub fn script(finding: &str, plan: &Plan, cluster: &Cluster) -> String {
@@ -38,7 +39,10 @@ pub fn script(finding: &str, plan: &Plan, cluster: &Cluster) -> String {
                 Some(command) => lines.push(format!(
                     "SECONDS=0; until {command}; do [ $SECONDS -lt {at_most_seconds} ] || exit 1; sleep 5; done"
                 )),
-                None => lines.push(format!("read -rp {:?}", format!("wait until {until}, then press Enter "))),
+                None => lines.push(format!(
+                    "read -rp {}",
+                    quoted(&format!("wait until {}, then press Enter ", clean::sentence(until)))
+                )),
             },
             _ => lines.extend(commands),
         }
@@ -61,8 +65,10 @@ fn taken_back_later(plan: &Plan, at: usize) -> Option<&Act> {
 fn guarded(lines: &mut Vec<String>, guard: &Condition, cluster: &Cluster) {
     let text = clean(&guard.to_string(), clean::SENTENCE);
     match guard.command(cluster) {
-        Some(command) => lines
-            .push(format!("{command} >/dev/null || {{ echo >&2 {:?}; exit 1; }}", format!("stopped: not so: {text}"))),
+        Some(command) => lines.push(format!(
+            "{command} >/dev/null || {{ echo >&2 {}; exit 1; }}",
+            quoted(&format!("stopped: not so: {text}"))
+        )),
         None => lines.push(format!("# Look yourself: {text}")),
     }
 }
