@@ -296,6 +296,7 @@ pub struct MonStatus {
     pub rank: i32,
     /// `leader`, `peon`, `probing`, `electing`, `synchronizing`
     pub state: String,
+    pub election_epoch: u64,
     pub quorum: Vec<i32>,
     pub monmap: MonMap,
 }

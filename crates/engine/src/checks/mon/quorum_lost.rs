@@ -3,10 +3,11 @@ use std::collections::BTreeSet;
 use super::{Lost, Quorum, assigned_nodes, daemon, list, majority, mons, node_of, own, quorum};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
-use crate::checks::common::recovery::restore_quorum;
-use crate::facts::{Cluster, Facts, Gap};
+use crate::checks::common::recovery::{restore_quorum, survivors};
+use crate::facts::{Facts, Gap};
 use crate::objects::ceph::MonStatus;
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it looks at
@@ -34,7 +35,7 @@ check! {
     /// # References
     /// Rook: Troubleshooting/disaster-recovery, "Restoring Mon Quorum"; Ceph: rados/troubleshooting-mon.
     "MON001" "quorum-lost" Mon,
-    needs: [CephStatus, MonPods, MonSockets, Nodes, Objects],
+    needs: [Discovery, CephClusters, CephStatus, MonPods, MonSockets, Nodes, Objects],
     shows: Quorum,
 }
 
@@ -69,7 +70,8 @@ fn finding(facts: &Facts<'_>, lost: &Lost<'_>) -> Result<Finding, Gap> {
     );
     let sockets = lost.answered.iter().map(|status| Evidence::socket(&format!("mon.{}", status.name), state(status)));
     let unheard = pods.iter().filter(|mon| lost.missing.contains(&mon.id));
-    Ok(Finding::critical(ObjectRef::cluster(cluster), summary, remedy(cluster, lost, &nodes))
+    let restore = restore_quorum(facts, &survivors(&lost.answered), "only if they are powered off for good")?;
+    Ok(Finding::critical(ObjectRef::cluster(cluster), summary, remedy(lost, &nodes, restore))
         .at(lost.map.iter().map(|id| daemon(id)).chain(nodes.iter().map(|(_, node)| Place::node(*node))))
         .evidence(sockets)
         .evidence(unheard.map(|mon| Evidence::pod_row(mon.pod, &cluster.ns)))
@@ -82,7 +84,7 @@ fn state(status: &MonStatus) -> String {
 }
 
 /// A monitor on an unreachable node is not proven dead; report that before any destructive step.
-fn remedy(cluster: &Cluster, lost: &Lost<'_>, nodes: &[(&str, &str)]) -> Remedy {
+fn remedy(lost: &Lost<'_>, nodes: &[(&str, &str)], restore: Vec<Command>) -> Remedy {
     let needed = majority(lost.map.len());
     let far: Vec<&str> = nodes.iter().map(|(_, node)| *node).filter(|node| lost.gone.contains(node)).collect();
     if far.is_empty() {
@@ -102,7 +104,13 @@ fn remedy(cluster: &Cluster, lost: &Lost<'_>, nodes: &[(&str, &str)]) -> Remedy 
     } else {
         say!("unreachable monitors are not confirmed dead")
     };
-    let survivor = lost.answered.first().map_or("", |status| status.name.as_str());
+    let Some(survivor) = survivors(&lost.answered).first().copied().filter(|_| !restore.is_empty()) else {
+        return Remedy::advice(say!(
+            "bring {} back (power, console): the monitors return with their disks and nothing is lost; {}. The rook-ceph plugin cannot restore the quorum of a stretch cluster, or without a running monitor",
+            names,
+            serving
+        ));
+    };
     Remedy::guided(say!(
         "first bring {} back (power, console): the monitors return with their disks and nothing is lost; {}. Only if that is permanently impossible: check that {} is powered off and never let it boot again with its old data directory, back up mon.{}'s data directory, and only then run `kubectl rook-ceph mons restore-quorum {}`, which destroys the other monitors' data. Never do both",
         names,
@@ -111,5 +119,5 @@ fn remedy(cluster: &Cluster, lost: &Lost<'_>, nodes: &[(&str, &str)]) -> Remedy 
         survivor,
         survivor
     ))
-    .steps(restore_quorum(cluster, survivor, "only if they are powered off for good"))
+    .steps(restore)
 }

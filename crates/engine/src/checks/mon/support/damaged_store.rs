@@ -1,10 +1,10 @@
 //! The remedy for a monitor whose store is damaged, which depends on what the other monitors can do.
 
 use crate::check::Remedy;
-use crate::checks::common::recovery::{restore_quorum, resynchronize_mon};
+use crate::checks::common::recovery::{restore_quorum, resynchronize_mon, survivors};
 use crate::checks::mon::support::exits::Failed;
 use crate::checks::mon::{Quorum, majority, mons, quorum};
-use crate::facts::{Cluster, Facts, Gap, Why};
+use crate::facts::{Facts, Gap, Why};
 use crate::say;
 use crate::shell::Command;
 
@@ -23,7 +23,7 @@ pub(crate) fn remedy(facts: &Facts<'_>, Failed { mon, pod }: &Failed<'_>) -> Res
             );
             Some(Remedy::proved(summary).steps(copy.into_iter().flatten()).step(fail_over(&cluster.ns, mon.id)))
         }
-        Quorum::Lost(lost) => lost.answered.first().map(|survivor| from_survivor(cluster, &survivor.name)),
+        Quorum::Lost(lost) => from_survivors(facts, &survivors(&lost.answered))?,
         // Ceph was never asked.
         Quorum::Open(gaps)
             if gaps.iter().all(|gap| matches!(gap.why, Why::Forbidden(_) | Why::NotCaptured | Why::NotOffered(_))) =>
@@ -34,17 +34,20 @@ pub(crate) fn remedy(facts: &Facts<'_>, Failed { mon, pod }: &Failed<'_>) -> Res
         Quorum::Open(_) => {
             let all = mons(facts)?;
             let running: Vec<&str> = all.iter().filter(|mon| mon.pod.is_well()).map(|mon| mon.id).collect();
-            running.first().filter(|_| running.len() < majority(all.len())).map(|id| from_survivor(cluster, id))
+            // Of several, it is not known which has the newest store.
+            if running.len() == 1 && majority(all.len()) > 1 { from_survivors(facts, &running)? } else { None }
         }
     })
 }
 
-fn from_survivor(cluster: &Cluster, survivor: &str) -> Remedy {
+fn from_survivors(facts: &Facts<'_>, survivors: &[&str]) -> Result<Option<Remedy>, Gap> {
+    let steps = restore_quorum(facts, survivors, "if no other monitor can be brought back")?;
+    let Some(survivor) = survivors.first().filter(|_| !steps.is_empty()) else { return Ok(None) };
     let summary = say!(
         "first bring back any monitor whose store is intact. Only if that gives no quorum, back up mon.{} and restore the quorum from it, which discards the other monitors",
         survivor
     );
-    Remedy::proved(summary).steps(restore_quorum(cluster, survivor, "if no other monitor can be brought back"))
+    Ok(Some(Remedy::proved(summary).steps(steps)))
 }
 
 /// Not by shortening `healthCheck.daemonHealth.mon.timeout`: that starts a reconcile, which waits for the dead monitor and
