@@ -32,6 +32,7 @@ mod hostile;
 mod knowledge;
 mod languages;
 mod lease;
+mod library;
 mod live;
 mod logs;
 mod manifests;
