@@ -34,6 +34,7 @@ recreate_on_multus() {
 # needs_volumes: the fault needs CSI and manifests/volumes.yaml
 needs_volumes() { is_possible() { kubectl get deployment writer; }; }
 writer_node() { kubectl get pod -l app=writer -o 'jsonpath={.items[0].spec.nodeName}'; }
+writes() { timeout 8 kubectl exec deploy/writer -- dd if=/dev/zero of=/data/t bs=64k count=1 conv=fsync status=none; }
 restart_writer() { kubectl delete pod -l app=writer --wait=false; }
 
 # run_reader PVC NODE: creates the pod `reader`, which mounts the PVC
@@ -48,6 +49,12 @@ other_node() { if [[ $(writer_node) == "$NODE1" ]]; then echo "$NODE2"; else ech
 restart_cephfs_plugin() {
     k get pods -o name --field-selector "spec.nodeName=$1" | grep -E 'cephfs.*-nodeplugin-|csi-cephfsplugin-.....$' |
         xargs kubectl -n rook-ceph delete
+}
+
+# restart_rbd_controller: without its Lease, the new pod leads at once
+restart_rbd_controller() {
+    k delete pod -l app=rook-ceph.rbd.csi.ceph.com-ctrlplugin --grace-period 1
+    k delete lease rook-ceph-rbd-csi-ceph-com --ignore-not-found
 }
 
 # new_pvc CLASS: creates the PVC `new`

@@ -40,6 +40,8 @@ class Person:
         """None while nothing is asked. Questions that the fault has no answer to get an empty one."""
         if step := STEP.search(screen):
             return '' if self.run(*step.groups()) else 'q'
+        if hazard := re.search(r'Type (\S+) to accept[^\n]*\Z', screen):
+            return hazard[1]
         if re.search(r'Apply\? [^\n]*\Z', screen):
             self.has_acted = True
             return 'y'
