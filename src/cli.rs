@@ -225,6 +225,9 @@ pub fn parse(args: impl IntoIterator<Item = OsString>) -> Result<Cli, clap::Erro
     if matches!(cli.command, Some(Command::Watch(_) | Command::Guard(_))) && is_default {
         cli.source.timeout = NO_LIMIT;
     }
+    if let Some(Command::Fix(fix)) = &mut cli.command {
+        fix.has_timeout = !is_default;
+    }
     if cli.choice.wait && is_default {
         cli.source.timeout = WAIT_TIME;
     }

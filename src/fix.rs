@@ -6,16 +6,21 @@
 
 pub mod apply;
 pub mod condition;
+pub mod consumers;
+pub mod hazard;
 pub mod journal;
 pub mod object;
+mod pause;
 pub mod plans;
 pub mod preview;
 pub mod propose;
 pub mod reach;
 pub mod restart;
+pub(crate) mod review;
 pub mod runbook;
 pub mod running;
 pub mod script;
+pub(crate) mod trust;
 pub mod undo;
 
 use std::collections::BTreeMap;
@@ -68,7 +73,7 @@ pub enum Risk {
     Safe,
     /// Something that works is interrupted for a while.
     Disruptive,
-    /// It cannot be rolled back. Never covered by `--yes`.
+    /// It cannot be rolled back. Never covered by `--yes` alone.
     Irreversible,
 }
 
@@ -98,6 +103,9 @@ pub struct Plan {
     pub steps: Vec<Step>,
     /// Next steps if this does not help.
     pub next: Vec<Text>,
+    /// Effects that the user must accept by name.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub hazards: Vec<hazard::Hazard>,
 }
 
 /// One step: one change, or one wait.
@@ -141,6 +149,7 @@ impl Plan {
             guards: vec![Condition::NoMaintenance],
             steps: Vec::new(),
             next: Vec::new(),
+            hazards: Vec::new(),
         }
     }
     pub fn interrupts(mut self, what: Text) -> Self {

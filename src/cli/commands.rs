@@ -272,12 +272,16 @@ pub struct Fix {
     /// Print the plan as a shell script instead of applying it
     #[arg(long, requires = "check", conflicts_with_all = ["yes", "dry_run"])]
     pub script: bool,
-    /// Answer a question that only you can, such as maintenance=no or choice=2; repeat it for several
+    /// Answer a question that only you can, such as maintenance=no or choice=2; repeat it for several. With several findings,
+    /// write CODE:NAME=VALUE
     #[arg(long, value_name = "NAME=VALUE", value_parser = answer)]
     pub set: Vec<(String, String)>,
     /// Fix one root cause after another, until the cluster is healthy or a person is needed; the default in a terminal
     #[arg(long, conflicts_with = "check")]
     pub all: bool,
+    /// Whether `--timeout` was given, and so also limits the steps and the verification.
+    #[arg(skip)]
+    pub has_timeout: bool,
     #[command(subcommand)]
     pub action: Option<FixAction>,
 }

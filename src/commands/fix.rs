@@ -1,18 +1,23 @@
 //! `fix`: from a finding to a plan, and with the user's word to a changed cluster.
 
 mod all;
+mod answers;
 mod guided;
 mod listing;
 mod past;
 mod running;
+mod walk;
 
+use std::collections::BTreeSet;
 use std::io::{self, IsTerminal};
 use std::sync::{Mutex, PoisonError};
+use std::time::{Duration, Instant};
 
 use futures::future::join_all;
 use serde::Serialize;
 use serde_json::{Value, json};
 
+use self::answers::{Assigned, accepted};
 use self::guided::{Guided, guide};
 pub(super) use self::running::answer;
 use self::running::{Going, apply};
@@ -21,21 +26,23 @@ use super::progress::Progress;
 use crate::check::{Check, FixKind};
 use crate::checks;
 use crate::clean::{self, clean};
-use crate::cli::{Cli, DryRun, Fix, FixAction, Format};
+use crate::cli::{Cli, Command, DryRun, Fix, FixAction, Format};
 use crate::diagnosis::{Diagnosis, Placed, Scope, Status, diagnose};
 use crate::exit::{Exit, Failed};
 use crate::facts::live::Permission;
 use crate::facts::{Cluster, Source};
 use crate::fix::apply::{dry_run, permissions, refusals};
+use crate::fix::hazard::Accept;
 use crate::fix::journal::{ClusterId, Journal, What};
 use crate::fix::plans;
 use crate::fix::preview::{self, PlanKind, Shown, ShownPermission, ShownStep};
 use crate::fix::propose::{begin, comes_first, propose, roots};
 use crate::fix::runbook::{self, runbook};
-use crate::fix::script::script;
-use crate::fix::{Condition, Plan, Proposal, Risk};
+use crate::fix::script::{commented, script};
+use crate::fix::{Condition, Plan, Proposal};
 use crate::lang::{Lang, Text, phrase};
 use crate::lookup;
+use crate::operation::Answers;
 use crate::report::ApiVersion;
 use crate::say;
 use crate::screen::Screen;
@@ -70,11 +77,12 @@ pub(super) struct Session<'s> {
     collected: Mutex<Option<Vec<Value>>>,
     /// Observations may be saved for the next run.
     remembers: bool,
+    started: Instant,
 }
 
 impl<'s> Session<'s> {
     async fn open(cli: &'s Cli, screen: &'s Screen, with_checks: bool) -> Result<Self, Failed> {
-        let progress = Progress::start(screen);
+        let (progress, started) = (Progress::start(screen), Instant::now());
         let session = or_interrupt(async {
             let opened = open(target(cli)?, cli.source.timeout).await?;
             let mut scope = Scope { apart: true, ..scope(&cli.source) };
@@ -97,6 +105,7 @@ impl<'s> Session<'s> {
                 aim,
                 collected: Mutex::default(),
                 remembers: true,
+                started,
             })
         });
         let session = session.await;
@@ -152,6 +161,19 @@ impl<'s> Session<'s> {
 }
 
 impl Session<'_> {
+    /// The rest of `--timeout`, if it was given. The time that a person takes to answer does not count.
+    fn time_left(&self) -> Option<Duration> {
+        let Some(Command::Fix(flags)) = &self.cli.command else { return None };
+        let spent = if flags.yes { self.started.elapsed() } else { Duration::ZERO };
+        flags.has_timeout.then(|| self.cli.source.timeout.saturating_sub(spent))
+    }
+
+    fn assign(&self, flags: &Fix, findings: &[&Placed]) -> Assigned {
+        let assigned = Assigned::new(&flags.set, findings);
+        assigned.ambiguous.iter().for_each(|note| self.complain(note));
+        assigned
+    }
+
     async fn diagnose_again(&mut self) -> Result<(), Failed> {
         self.diagnoses = Self::open(self.cli, self.screen, true).await?.diagnoses;
         Ok(())
@@ -204,6 +226,7 @@ pub(super) async fn planned(cli: &Cli, finding: &str, screen: &Screen) -> Result
         script: false,
         set: Vec::new(),
         all: false,
+        has_timeout: false,
         action: None,
     };
     let session = Session { remembers: false, ..Session::open(cli, screen, true).await? };
@@ -245,10 +268,11 @@ async fn of_check(session: &Session<'_>, flags: &Fix, check: &'static Check) -> 
 /// One after the other: the second is planned when the first is healthy. Where a person must act, the others go on.
 async fn each(session: &Session<'_>, flags: &Fix, wanted: Vec<(&Diagnosis, &Placed)>) -> Result<Exit, Failed> {
     let mut ended = Exit::Healthy;
+    let answers = session.assign(flags, &wanted.iter().map(|(_, placed)| *placed).collect::<Vec<_>>());
     for (diagnosis, placed) in wanted {
-        match one(session, flags, diagnosis, placed).await? {
+        match one(session, flags, diagnosis, placed, answers.of(placed)).await? {
             Went::Fixed => {}
-            Went::ByHand if flags.script || flags.dry_run.is_some() => {}
+            Went::ByHand if flags.dry_run.is_some() => {}
             Went::ByHand => ended = Exit::FixNotApplied,
             Went::Stopped(exit) => return Ok(exit),
         }
@@ -317,11 +341,18 @@ fn nothing_found(session: &Session<'_>, code: &str, object: Option<&str>) -> Res
 }
 
 /// Plans, shows and, if the user wants it so, applies one fix.
-async fn one(session: &Session<'_>, flags: &Fix, diagnosis: &Diagnosis, placed: &Placed) -> Result<Went, Failed> {
+async fn one(
+    session: &Session<'_>,
+    flags: &Fix,
+    diagnosis: &Diagnosis,
+    placed: &Placed,
+    answers: Answers,
+) -> Result<Went, Failed> {
+    let mut accepted = accepted(&answers)?;
     let (mut proposal, mut needs) = (or_interrupt(session.propose(diagnosis, placed)).await?, None);
     let mut has_reason = plans::fix(placed.check).is_some();
     if matches!(proposal, Proposal::Guided(_)) && placed.finding.remedy.fix != FixKind::Auto {
-        match or_interrupt(guide(session, flags, diagnosis, placed)).await? {
+        match or_interrupt(guide(session, flags, diagnosis, placed, answers, &mut accepted)).await? {
             Guided::Proposed(proposed) => (proposal, has_reason) = (proposed, true),
             Guided::Needs(needed) => needs = Some(needed),
             Guided::Runbook => {}
@@ -346,7 +377,10 @@ async fn one(session: &Session<'_>, flags: &Fix, diagnosis: &Diagnosis, placed: 
         runbook.needs = needs;
         runbook.before.splice(..0, first.map(comes_first));
         runbook.steps.iter_mut().for_each(|step| step.aim(&session.aim));
-        session.print(&runbook, |it| runbook::human(it, session.screen.width, session.lang))?;
+        session.print(&runbook, |it| {
+            let page = runbook::human(it, session.screen.width, session.lang);
+            if flags.script { commented(&page) } else { page }
+        })?;
         return Ok(Went::ByHand);
     };
     let Some(cluster) = &diagnosis.cluster else { return Ok(Went::ByHand) };
@@ -354,8 +388,19 @@ async fn one(session: &Session<'_>, flags: &Fix, diagnosis: &Diagnosis, placed: 
         session.screen.write(&session.aim.aimed(&script(&placed.id, &plan, cluster)))?;
         return Ok(Went::Fixed);
     }
-    let shown = or_interrupt(shown(session, flags, cluster, placed, &plan)).await?;
-    let holds = shown.refusals.is_empty();
+    let mut shown = or_interrupt(shown(session, flags, cluster, placed, &plan)).await?;
+    let unaccepted: BTreeSet<Accept> =
+        plan.hazards.iter().map(|it| it.accept).filter(|it| !accepted.contains(it)).collect();
+    let holds = shown.refusals.is_empty() && (unaccepted.is_empty() || !flags.yes);
+    if !unaccepted.is_empty() && !is_interactive(session, flags) {
+        let names: Vec<String> = unaccepted.iter().map(|it| it.name()).collect();
+        let owner = if flags.all { format!("{}:", placed.id) } else { String::new() };
+        shown.refusals.push(say!(
+            "--yes alone does not apply this plan: add --set {}accept={}",
+            owner,
+            names.join(",")
+        ));
+    }
     let format = session.cli.output.output;
     // A program that applies wants one document: how it ended.
     if !(flags.yes && holds && format != Format::Human && flags.dry_run.is_none()) {
@@ -373,7 +418,7 @@ async fn one(session: &Session<'_>, flags: &Fix, diagnosis: &Diagnosis, placed: 
         return Ok(if failed { Went::Stopped(Exit::FixNotApplied) } else { Went::Fixed });
     }
     let Some(live) = session.opened.live() else { return refused(say!("this is a bundle, not a live cluster")) };
-    match confirmed(session, flags.yes, plan.risk, placed).await? {
+    match confirmed(session, flags.yes, &unaccepted, placed).await? {
         true => {}
         false => return refused(say!("add --yes, or confirm in a terminal")),
     }
@@ -439,34 +484,30 @@ async fn shown(
         permissions: needed.iter().zip(allowed).map(rule).collect(),
         refusals,
         next: plan.next.clone(),
+        hazards: plan.hazards.clone(),
     })
 }
 
-/// Asks on a terminal; a script says so with `--yes`, which does not cover what cannot be rolled back.
-async fn confirmed(session: &Session<'_>, yes: bool, risk: Risk, placed: &Placed) -> Result<bool, Failed> {
-    let terminal = io::stdin().is_terminal() && session.cli.output.output == Format::Human;
-    if yes && risk != Risk::Irreversible {
-        return Ok(true);
+/// Asks in a terminal. A script passes `--yes`, which covers no hazard.
+async fn confirmed(
+    session: &Session<'_>,
+    yes: bool,
+    hazards: &BTreeSet<Accept>,
+    placed: &Placed,
+) -> Result<bool, Failed> {
+    if yes || !io::stdin().is_terminal() || session.cli.output.output != Format::Human {
+        return Ok(yes && hazards.is_empty());
     }
-    if !terminal {
-        return Ok(false);
+    for name in hazards.iter().map(|it| it.name()) {
+        if answer(&say!("Type {} to accept that, anything else to abort: ", name).told(session.lang)).await? != name {
+            return Ok(false);
+        }
     }
-    let name = placed.finding.objects.first().map_or("yes", |object| object.name.as_str());
     loop {
-        let question = match risk {
-            Risk::Irreversible => {
-                say!("This cannot be undone. Type {} to continue, anything else to abort: ", name)
-            }
-            Risk::Safe | Risk::Disruptive => say!("Apply? [y]es / [n]o / [e]xplain: "),
-        };
-        let answer = running::answer(&question.told(session.lang)).await?;
-        match (risk, answer.as_str()) {
-            (Risk::Irreversible, answer) => return Ok(answer == name),
-            (_, "y" | "yes") => return Ok(true),
-            (_, "e" | "explain") => {
-                super::explain::run(placed.check.code, Format::Human, session.lang, session.screen)?
-            }
-            (_, "" | "n" | "no") => return Ok(false),
+        match answer(&say!("Apply? [y]es / [n]o / [e]xplain: ").told(session.lang)).await?.as_str() {
+            "y" | "yes" => return Ok(true),
+            "e" | "explain" => super::explain::run(placed.check.code, Format::Human, session.lang, session.screen)?,
+            "" | "n" | "no" => return Ok(false),
             _ => {}
         }
     }

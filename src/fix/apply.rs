@@ -1,11 +1,13 @@
 //! Carries a plan out: the only place that changes anything.
 //!
 //! Before each step, its guards are rechecked with fresh facts; then the step is journaled and executed, and its outcome is
-//! journaled. Finally, the check that found the fault runs again. Interrupts take effect between steps.
+//! journaled. Finally, the check that found the fault runs again. Interrupts take effect between steps. However a plan stops,
+//! it ends its pauses.
 
 mod change;
 mod guards;
 mod lease;
+mod restore;
 
 use std::collections::BTreeSet;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -18,7 +20,7 @@ use self::change::{Change, change};
 use self::guards::refused;
 use super::journal::{Begun, Ended, Journal, Outcome, Trail, What};
 use super::object::Object;
-use super::{Act, Condition, Step};
+use super::{Act, Condition, Step, pause};
 use crate::activity;
 use crate::check::{Activity, Answered, Check, Finding, FixKind};
 use crate::diagnosis::{ask, id};
@@ -153,11 +155,16 @@ impl Applying<'_> {
 
     /// Takes the steps, one after the other, and verifies.
     pub async fn carry_out(&self, lease: &mut Lease) -> std::io::Result<Ended> {
-        let steps = self.begun.plan.steps.len();
+        let steps = &self.begun.plan.steps;
+        // An earlier attempt has ended its pauses when it stopped.
+        let paused_again =
+            pause::around(steps, self.from).into_iter().filter(|it| it.end > self.from).map(|it| it.start);
         let mut ended = None;
-        for step in self.from..steps {
-            if let Some(how) = self.take(step, lease).await? {
-                ended = Some(how);
+        for step in paused_again.chain(self.from..steps.len()) {
+            let taken = self.take(step, lease).await;
+            if !matches!(taken, Ok(None)) {
+                self.restore(step, taken.as_ref().ok().and_then(Option::as_ref), lease).await;
+                ended = taken?;
                 break;
             }
         }
@@ -200,6 +207,9 @@ impl Applying<'_> {
             return match waited {
                 Ok(true) => self.done(at, Outcome::Done).await.map(|()| None),
                 Ok(false) => Ok(Some(Ended::Interrupted { step: at })),
+                Err(why) if matches!(until, Condition::ConsumersWork { .. }) => {
+                    Ok(Some(Ended::NotVerified { left: vec![why] }))
+                }
                 Err(why) => self.failed(at, why).await,
             };
         }

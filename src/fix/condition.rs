@@ -11,10 +11,12 @@ use std::fmt;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use super::consumers::{self, Consumer};
 use crate::check::Text;
 use crate::checks::common::commands::ceph_command;
 use crate::checks::csi::list_processes;
 use crate::facts::{Cluster, Facts, Gap};
+use crate::lang::listed;
 use crate::say;
 use crate::shell::quoted;
 
@@ -91,6 +93,8 @@ pub enum Condition {
     OvnLasts { ns: String, node: String },
     /// As `NoMaintenance`, but daemons may be scaled down.
     NoDeclaredMaintenance,
+    /// These PVCs are Bound, and these pods are Ready.
+    ConsumersWork { consumers: Vec<Consumer> },
 }
 
 /// Whether a condition holds.
@@ -117,6 +121,7 @@ impl Condition {
             Self::MonIn { mon } => ceph::mon_in(facts, mon),
             Self::OkToStop { osds } => ceph::ok_to_stop(facts, osds),
             Self::OsdsUp { osds } => ceph::osds_up(facts, osds),
+            Self::ConsumersWork { consumers } => consumers::work(facts, consumers),
             Self::PgsClean => ceph::pgs_clean(facts),
             Self::MgrActive => ceph::mgr_active(facts),
             Self::StandbyMgr => ceph::standby_mgr(facts),
@@ -211,6 +216,9 @@ impl Condition {
                 let ready = r#"{.status.conditions[?(@.type=="Ready")].status}"#;
                 format!("kubectl -n {ns} get pod {pod} -o jsonpath='{ready}' | grep -qv True")
             }
+            Self::PodsWell { ns, label, at_least: 0, .. } => {
+                format!("kubectl -n {ns} wait pod -l {} --for=delete --timeout=10m", quoted(label))
+            }
             Self::PodsWell { ns, label, at_least, .. } => {
                 let ready = r#"{range .items[*]}{.status.conditions[?(@.type=="Ready")].status}{"\n"}{end}"#;
                 format!(
@@ -242,6 +250,7 @@ impl Condition {
             Self::SameRevision { .. }
             | Self::LeaseStale { .. }
             | Self::Leaked { .. }
+            | Self::ConsumersWork { .. }
             | Self::OvnLeads
             | Self::BootSettled { .. }
             | Self::PortFree { .. }
@@ -346,6 +355,7 @@ impl Condition {
             Self::TakesPods { node } => say!("{} is ready and schedulable", node),
             Self::PodsWell { ns, label, at_least: 1, .. } => say!("a pod of {} in {} is Ready", label, ns),
             Self::PodsWell { ns, label, at_least, .. } => say!("{} pods of {} in {} are Ready", at_least, label, ns),
+            Self::ConsumersWork { consumers } => say!("{}", listed(consumers.iter().map(Consumer::text))),
             Self::MonRejoined { mon } => say!("mon.{} is back in quorum", mon),
             Self::OvnLasts { node, .. } => {
                 say!("ovs-ovn and kube-ovn-cni on {} have been Ready for {} s", node, kube::OVN_LASTS.as_secs())

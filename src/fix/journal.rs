@@ -10,8 +10,8 @@ use futures::future::BoxFuture;
 use jiff::{SignedDuration, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use super::Plan;
 use super::running::{self, Running};
+use super::{Plan, pause};
 use crate::lang::Text;
 use crate::say;
 
@@ -177,8 +177,9 @@ impl Run {
             .any(|(step, stand)| step.act.writes() && matches!(stand, Stand::Done | Stand::Begun));
         let all = self.steps.iter().all(|stand| matches!(stand, Stand::Done | Stand::Already));
         // A fix that made all its changes and then waited in vain has failed, but leaves nothing half done.
-        let only_waits = self.begun.plan.steps[self.next()..].iter().all(|step| !step.act.writes());
-        let is_over = only_waits && matches!(self.ended, Some(Ended::Failed { .. }));
+        let mut rest = self.begun.plan.steps.iter().zip(&self.steps).skip(self.next());
+        let only_waits = rest.all(|(step, stand)| !step.act.writes() || *stand == Stand::Done);
+        let is_over = only_waits && matches!(self.ended, Some(Ended::Failed { .. } | Ended::NotVerified { .. }));
         changed && !all && !is_over && self.undone_by.is_none()
     }
 
@@ -394,7 +395,11 @@ impl History {
 
 impl Run {
     fn mark(&mut self, step: usize, stand: Stand) {
-        if let Some(slot) = self.steps.get_mut(step) {
+        // A fix that is finished begins its pauses again, which must then end again.
+        if let Some(end) = pause::end(&self.begun.plan.steps, step) {
+            self.steps[end] = Stand::Open;
+        }
+        if let Some(slot) = self.steps.get_mut(step).filter(|slot| **slot != Stand::Done) {
             *slot = stand;
         }
     }

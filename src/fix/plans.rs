@@ -10,6 +10,7 @@ pub mod known_cure;
 pub mod nad_routes;
 mod of_ceph_change;
 pub(crate) mod of_operations;
+mod of_restart;
 pub mod raise_memory_limit;
 pub mod reconcile_again;
 pub mod release_addresses;

@@ -5,6 +5,7 @@ use serde::Serialize;
 use serde_json::Value;
 use similar::TextDiff;
 
+use super::hazard::Hazard;
 use super::{Act, Condition, Object, Plan, Risk, Step};
 use crate::check::Text;
 use crate::checks::common::commands::ceph_command;
@@ -44,6 +45,8 @@ pub struct Shown {
     pub refusals: Vec<Text>,
     /// Next steps if this does not help.
     pub next: Vec<Text>,
+    /// Effects that the user must accept by name.
+    pub hazards: Vec<Hazard>,
 }
 
 /// The dry-run result for a change that the server would accept.
@@ -177,6 +180,8 @@ pub fn human(shown: &Shown, width: usize, lang: Lang) -> String {
     }
     section(&mut page, &say!("What it interrupts"), &shown.interrupts, lang);
     section(&mut page, &say!("Before you confirm"), &shown.warnings, lang);
+    let hazards: Vec<Text> = shown.hazards.iter().map(|it| say!("{}: {}", it.accept.name(), it.effect)).collect();
+    section(&mut page, &say!("What you must accept"), &hazards, lang);
     section(&mut page, &say!("Checked before each step"), &shown.guards, lang);
     section(&mut page, &say!("Conditions not met"), &shown.refusals, lang);
     section(&mut page, &say!("If it does not help"), &shown.next, lang);

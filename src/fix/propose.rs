@@ -7,14 +7,15 @@ use std::time::Duration;
 use super::apply::unseen;
 use super::journal::{Begun, ClusterId, History};
 use super::plans::{self, known_cure, of_operations};
-use super::{Case, Fix, Plan, Proposal, preview};
+use super::restart::READY_WITHIN;
+use super::review::review;
+use super::{Case, Condition, Fix, Plan, Proposal, Step, consumers, preview, trust};
 use crate::checks::net::attachment_missing;
 use crate::diagnosis::{Diagnosis, Placed, ask};
-use crate::facts::{Gap, Source};
+use crate::facts::{Facts, Gap, Source, both};
 use crate::lang::Text;
-use crate::operation::Operation;
+use crate::operation::RemedyStep;
 use crate::say;
-use crate::shell::Command;
 
 impl ClusterId {
     /// The cluster that was diagnosed.
@@ -44,12 +45,12 @@ pub async fn propose(
         && placed.finding.remedy.fix == FixKind::Guided
         && placed.finding.explanation.reason.as_ref().is_some_and(|reason| reason.id != placed.check.name);
     let fix = fix.filter(|_| is_known || !is_replaced);
-    let (Some(fix), Some(cluster)) = (fix, &diagnosis.cluster) else {
+    let Some(fix) = fix else {
         return Proposal::Guided(say!("this needs human judgment"));
     };
     let id = ClusterId::of(diagnosis);
     let (flags_left, sighted) = (history.flags_left(&id), history.sighted(&id, source.now()));
-    let proposed = ask(source, cluster, at_most, |facts| {
+    reviewed(source, diagnosis, placed, (&[], Origin::Remedy), at_most, |facts| {
         fix(&Case {
             facts,
             check: placed.check,
@@ -58,35 +59,77 @@ pub async fn propose(
             flags_left: &flags_left,
             sighted: &sighted,
         })
-    });
-    completed(proposed.await, diagnosis, placed)
+    })
+    .await
 }
 
-/// Proposes the operations of a remedy as a plan.
+/// The reason why steps are taken.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Origin {
+    Remedy,
+    /// They complete what a person has just done by hand.
+    Person,
+}
+
+/// Proposes the typed steps of a remedy as a plan.
 pub(crate) async fn propose_operations(
     source: &dyn Source,
     diagnosis: &Diagnosis,
     placed: &Placed,
-    operations: &[(Command, Operation)],
+    (steps, origin): (&[RemedyStep], Origin),
     at_most: Duration,
 ) -> Proposal {
-    let Some(cluster) = &diagnosis.cluster else { return Proposal::Guided(say!("this needs human judgment")) };
-    let proposed = ask(source, cluster, at_most, |facts| of_operations::plan(facts, &placed.finding, operations)).await;
-    completed(proposed, diagnosis, placed)
+    reviewed(source, diagnosis, placed, (steps, origin), at_most, |facts| {
+        of_operations::plan(facts, &placed.finding, steps)
+    })
+    .await
 }
 
-/// Adds the warnings that any plan needs.
-fn completed(proposed: Result<Proposal, Gap>, diagnosis: &Diagnosis, placed: &Placed) -> Proposal {
-    match proposed {
-        Ok(Proposal::Plan(mut plan)) => {
-            let owners = preview::owners(&plan);
-            plan.warnings.extend(owners);
-            plan.warnings.extend(roots(diagnosis, placed).into_iter().map(comes_first));
-            Proposal::Plan(plan)
+/// The one way from a draft to a plan that may be shown and applied.
+async fn reviewed(
+    source: &dyn Source,
+    diagnosis: &Diagnosis,
+    placed: &Placed,
+    (steps, origin): (&[RemedyStep], Origin),
+    at_most: Duration,
+    draft: impl Fn(&Facts<'_>) -> Result<Proposal, Gap>,
+) -> Proposal {
+    let Some(cluster) = &diagnosis.cluster else { return Proposal::Guided(say!("this needs human judgment")) };
+    let unread = |gap| Proposal::Guided(say!("data for the plan cannot be read: {}", unseen(&gap)));
+    let proposed =
+        ask(source, cluster, at_most, |facts| match both(draft(facts), consumers_work(facts, diagnosis, placed))? {
+            (Proposal::Plan(plan), work) => {
+                let wait = work.map(|until| Step::wait(say!("wait until {}", until.text()), until, READY_WITHIN));
+                review(facts, &placed.finding, plan.steps(wait))
+            }
+            (other, _) => Ok(other),
+        });
+    let mut plan = match proposed.await.unwrap_or_else(unread) {
+        Proposal::Plan(plan) => plan,
+        other => return other,
+    };
+    match trust::is_independent(source, cluster, placed, (&plan, steps), at_most).await {
+        Ok(true) => {}
+        _ if origin == Origin::Person => {}
+        Ok(false) => {
+            return Proposal::Guided(trust::refusal());
         }
-        Ok(other) => other,
-        Err(gap) => Proposal::Guided(say!("data for the plan cannot be read: {}", unseen(&gap))),
+        Err(gap) => return unread(gap),
     }
+    let owners = preview::owners(&plan);
+    plan.warnings.extend(owners);
+    plan.warnings.extend(roots(diagnosis, placed).into_iter().map(comes_first));
+    Proposal::Plan(plan)
+}
+
+/// The condition that the pods and PVCs which a finding affects work again; `None` if it affects none.
+pub(crate) fn consumers_work(
+    facts: &Facts<'_>,
+    diagnosis: &Diagnosis,
+    placed: &Placed,
+) -> Result<Option<Condition>, Gap> {
+    let consumers = consumers::of(facts, &[vec![placed], consequences(diagnosis, placed)].concat())?;
+    Ok((!consumers.is_empty()).then_some(Condition::ConsumersWork { consumers }))
 }
 
 /// The ids of the root causes that brought a finding about.
@@ -106,8 +149,8 @@ pub fn comes_first(root: &str) -> Text {
     say!("{} causes this: fix that first, and this may go away", root)
 }
 
-/// A fix's first journal entry: the plan, the finding, the user, and what must be healthy afterwards.
-pub fn begin(diagnosis: &Diagnosis, placed: &Placed, plan: Plan, context: &str, user: String) -> Begun {
+/// The findings that go when this one is fixed.
+fn consequences<'d>(diagnosis: &'d Diagnosis, placed: &Placed) -> Vec<&'d Placed> {
     let below = diagnosis.findings.iter().position(|it| it.id == placed.id).map(|at| diagnosis.below(at));
     // A consequence of two root causes remains until both are fixed.
     let own = roots(diagnosis, placed);
@@ -117,10 +160,14 @@ pub fn begin(diagnosis: &Diagnosis, placed: &Placed, plan: Plan, context: &str, 
     let detached = diagnosis.findings.iter().enumerate().filter(|(_, it)| it.check == &attachment_missing::CHECK);
     let detached = detached.filter(|_| placed.check != &attachment_missing::CHECK);
     let lasting: Vec<usize> = detached.flat_map(|(at, _)| diagnosis.below(at).into_iter().chain([at])).collect();
-    let below = below.filter(|it| it.id == placed.id || lasting.iter().all(|&at| diagnosis.findings[at].id != it.id));
+    below.filter(|it| it.id == placed.id || lasting.iter().all(|&at| diagnosis.findings[at].id != it.id)).collect()
+}
+
+/// A fix's first journal entry: the plan, the finding, the user, and what must be healthy afterwards.
+pub fn begin(diagnosis: &Diagnosis, placed: &Placed, plan: Plan, context: &str, user: String) -> Begun {
     Begun {
         finding: placed.id.clone(),
-        consequences: below.map(|it| it.id.clone()).collect(),
+        consequences: consequences(diagnosis, placed).iter().map(|it| it.id.clone()).collect(),
         context: context.to_owned(),
         cluster: ClusterId::of(diagnosis),
         user,

@@ -49,6 +49,7 @@ pub fn needs_a_person(plan: &Plan) -> Option<&'static str> {
     let (pods, others): (Vec<&Act>, Vec<&Act>) = last.map(|step| &step.act).partition(|act| is_restart(act));
     match (plan.risk, pods.len(), others.len()) {
         (Risk::Irreversible, ..) => Some("it cannot be taken back"),
+        _ if !plan.hazards.is_empty() => Some("a person must accept its effects"),
         (_, _, 1..) => Some("a part of it cannot be taken back"),
         (_, 2.., _) => Some("it recreates more than one pod"),
         (Risk::Disruptive, 0, _) => Some("it interrupts more than the restart of one pod does"),

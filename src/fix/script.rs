@@ -1,7 +1,9 @@
 //! A plan as a shell script that a person can review and run.
 
+use std::ops::Range;
+
 use super::preview::commands;
-use super::{Act, Condition, Plan};
+use super::{Act, Condition, Plan, pause};
 use crate::clean::{self, clean};
 use crate::facts::Cluster;
 use crate::shell::quoted;
@@ -15,7 +17,7 @@ pub fn script(finding: &str, plan: &Plan, cluster: &Cluster) -> String {
         &mut lines,
         "Made by `kubectl rookdoctor fix --script` from the cluster as it was then. Read it before you run it.",
     );
-    for text in plan.interrupts.iter().chain(&plan.warnings) {
+    for text in plan.interrupts.iter().chain(&plan.warnings).chain(plan.hazards.iter().map(|it| &it.effect)) {
         comment(&mut lines, &format!("! {}", text.english()));
     }
     lines.push("set -euo pipefail".into());
@@ -28,10 +30,10 @@ pub fn script(finding: &str, plan: &Plan, cluster: &Cluster) -> String {
             }
         }
         let commands = commands(&step.act, cluster);
-        if let Some(undo) = taken_back_later(plan, at) {
+        let [before, after] = [at, at + 1].map(|at| pause::around(&plan.steps, at));
+        if after.len() > before.len() {
             lines.push("# Whatever stops this script, this is taken back.".into());
-            lines.push(format!("take_back() {{ {}; }}", self::commands(undo, cluster).join("; ")));
-            lines.push("trap take_back EXIT".into());
+            lines.extend(trap(plan, &after, cluster));
         }
         match &step.act {
             Act::Wait { until, at_most_seconds } => match commands.first() {
@@ -46,8 +48,8 @@ pub fn script(finding: &str, plan: &Plan, cluster: &Cluster) -> String {
             },
             _ => lines.extend(commands),
         }
-        if (0..at).any(|earlier| taken_back_later(plan, earlier) == Some(&step.act)) {
-            lines.push("trap - EXIT".into());
+        if after.len() < before.len() {
+            lines.extend(trap(plan, &after, cluster));
         }
     }
     lines.push(String::new());
@@ -56,10 +58,23 @@ pub fn script(finding: &str, plan: &Plan, cluster: &Cluster) -> String {
     lines.join("\n") + "\n"
 }
 
-/// The later step that takes this one back, such as the one that lets go of OSDs which were kept in.
-fn taken_back_later(plan: &Plan, at: usize) -> Option<&Act> {
-    let inverse = plan.steps[at].act.inverse()?;
-    plan.steps[at + 1..].iter().map(|step| &step.act).find(|act| **act == inverse)
+/// Makes the script end these pauses when it exits.
+fn trap(plan: &Plan, pauses: &[Range<usize>], cluster: &Cluster) -> Vec<String> {
+    let ends: Vec<String> =
+        pauses.iter().rev().flat_map(|pause| commands(&plan.steps[pause.end].act, cluster)).collect();
+    if ends.is_empty() {
+        return vec!["trap - EXIT".into()];
+    }
+    vec![format!("take_back() {{ {}; }}", ends.join(" || true; ")), "trap take_back EXIT".into()]
+}
+
+/// A runbook as a script that runs nothing, and fails.
+pub(crate) fn commented(runbook: &str) -> String {
+    let text = anstream::adapter::strip_str(runbook).to_string();
+    let comments: String = text.lines().map(|line| format!("# {line}").trim_end().to_owned() + "\n").collect();
+    format!(
+        "#!/usr/bin/env bash\n{comments}echo >&2 'these steps need a person: read the comments in this file'\nexit 5\n"
+    )
 }
 
 fn guarded(lines: &mut Vec<String>, guard: &Condition, cluster: &Cluster) {

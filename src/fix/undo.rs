@@ -1,7 +1,7 @@
 //! The plan that takes a fix back.
 
 use super::journal::{Run, Stand};
-use super::{Act, Condition, Plan, Risk, Step};
+use super::{Act, Plan, Risk, Step, pause};
 use crate::say;
 
 /// Rolls back a fix's changes in reverse order. Has no steps if there is nothing to undo.
@@ -9,41 +9,19 @@ pub fn plan(run: &Run) -> Plan {
     let mut plan = Plan::new(say!("undo: {}", run.begun.plan.does), Risk::Disruptive);
     // Someone working on the cluster now may want to undo it.
     plan.guards.clear();
-    let taken = run.begun.plan.steps.iter().zip(&run.steps);
-    let taken = taken.filter(|(_, stand)| matches!(stand, Stand::Done | Stand::Begun)).map(|(step, _)| step);
-    for step in standing(taken).into_iter().rev() {
-        if let Some(act) = step.act.inverse() {
-            let guards = let_go(&act).into_iter().collect();
-            plan.steps.push(Step { does: say!("undo: {}", step.does), guards, act });
-        }
+    let steps = &run.begun.plan.steps;
+    for (at, step) in steps.iter().enumerate().rev() {
+        let may_be_done = matches!(run.steps[at], Stand::Done | Stand::Begun);
+        // Recreating an object changes it. Any other pause that has ended leaves nothing to undo.
+        let is_in_effect = match pause::end(steps, at) {
+            _ if matches!(step.act, Act::Delete { .. } | Act::Create { .. }) => may_be_done,
+            Some(end) => run.steps[at] != Stand::Open && !matches!(run.steps[end], Stand::Done | Stand::Already),
+            None => may_be_done && pause::around(steps, at).iter().all(|pause| pause.end != at),
+        };
+        plan.steps
+            .extend(step.act.inverse().filter(|_| is_in_effect).map(|act| Step::new(say!("undo: {}", step.does), act)));
     }
     plan
-}
-
-/// Steps still in effect, excluding those that the plan itself later reverted.
-fn standing<'s>(taken: impl Iterator<Item = &'s Step>) -> Vec<&'s Step> {
-    let mut standing: Vec<&Step> = Vec::new();
-    for step in taken {
-        let inverse = step.act.inverse();
-        match standing.iter().position(|earlier| Some(&earlier.act) == inverse.as_ref()) {
-            Some(at) => drop(standing.remove(at)),
-            None => standing.push(step),
-        }
-    }
-    standing
-}
-
-/// An OSD that is down while noout is taken from it is marked out, and its data moves.
-fn let_go(act: &Act) -> Option<Condition> {
-    let Act::Ceph { words, .. } = act else { return None };
-    match words.iter().map(String::as_str).collect::<Vec<_>>().as_slice() {
-        ["osd", "unset-group", "noout", osds @ ..] => {
-            let osds = osds.iter().filter_map(|osd| osd.strip_prefix("osd.")?.parse().ok()).collect();
-            Some(Condition::OsdsUp { osds })
-        }
-        ["osd", "unset", "noout"] => Some(Condition::OsdsUp { osds: Vec::new() }),
-        _ => None,
-    }
 }
 
 #[cfg(test)]
@@ -93,7 +71,7 @@ mod tests {
         assert_eq!(words(&whole), [] as [&str; 0]);
         let half = plan(&run(vec![(set(), Stand::Done), (unset(), Stand::Open)]));
         assert_eq!(words(&half), ["osd unset-group noout osd.1"]);
-        assert_eq!(half.steps[0].guards, [Condition::OsdsUp { osds: vec![1] }]);
+        assert_eq!(words(&plan(&run(vec![(set(), Stand::Done), (unset(), Stand::Begun)]))), words(&half));
         let perhaps = plan(&run(vec![(set(), Stand::Begun), (unset(), Stand::Open)]));
         assert_eq!(words(&perhaps).len(), 1);
         let refused = plan(&run(vec![(set(), Stand::Failed("x".into()))]));

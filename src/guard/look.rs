@@ -10,8 +10,10 @@ use crate::facts::{Cluster, Source};
 use crate::fix::Proposal;
 use crate::fix::apply::{permissions, refusals};
 use crate::fix::journal::{Begun, ClusterId, History};
+use crate::fix::plans::restart_operator::takes_blank_disks;
 use crate::fix::propose::{begin, propose};
 use crate::fix::reach::needs_a_person;
+use crate::fix::review::starts_reconcile;
 use crate::suppress;
 
 /// The outcome.
@@ -103,6 +105,12 @@ impl Context<'_> {
         };
         if let Some(why) = needs_a_person(&plan) {
             return Answer::Left(format!("{}: {why}", plan.does.english()));
+        }
+        if starts_reconcile(&plan) && diagnosis.object.as_ref().is_none_or(|it| takes_blank_disks(&it.spec.storage)) {
+            return Answer::Left(format!(
+                "{}: Rook would create OSDs on any blank disk that the CephCluster selects",
+                plan.does.english()
+            ));
         }
         let mut refused: Vec<String> =
             refusals(fresh, cluster, &plan.first_guards()).await.iter().map(|why| why.english()).collect();

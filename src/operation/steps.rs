@@ -1,12 +1,12 @@
 //! Which steps of a remedy are taken, and what only the user can answer about them.
 
-use crate::facts::kinds;
 use std::collections::BTreeMap;
 
-use super::{Operation, parse};
-use crate::check::{Confidence, FixKind};
+use super::allowlist::is_allowed;
+use super::{Operation, Procedure, RemedyStep, Resource};
+use crate::check::{Check, Confidence, Finding, FixKind};
 use crate::diagnosis::Placed;
-use crate::shell::{Command, Effect, RunsOn};
+use crate::shell::Command;
 
 /// Checks whose own plan refuses for safety. Their commands are not applied behind its back, unless a more specific cause has
 /// replaced them.
@@ -17,40 +17,6 @@ pub(crate) const OWN_GUARDS: &[&str] = &[
 
 /// The values of `--set`, and those typed at the prompt.
 pub(crate) type Answers = BTreeMap<String, String>;
-
-/// A step of a remedy that changes something.
-#[derive(Clone, Debug)]
-pub(crate) struct RemedyStep {
-    /// Its number in the runbook.
-    pub number: usize,
-    pub command: Command,
-    pub kind: Kind,
-    /// The number of the step that it continues, or its own. Steps with the same one are taken together.
-    pub option: usize,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Kind {
-    /// `fix` can apply it.
-    Typed {
-        ends_maintenance: bool,
-    },
-    Manual,
-}
-
-impl RemedyStep {
-    pub fn is_typed(&self) -> bool {
-        self.kind != Kind::Manual
-    }
-
-    pub fn is_continuation(&self) -> bool {
-        self.option != self.number
-    }
-
-    fn is_optional(&self) -> bool {
-        self.command.precondition.is_some() || self.command.effect == Effect::Destroys
-    }
-}
 
 /// Something that only the user knows.
 #[derive(Clone, Debug)]
@@ -79,93 +45,86 @@ pub(crate) enum Resolved {
     Invalid(Question),
     /// Maintenance is in progress, so nothing is done.
     Maintenance,
-    /// A person takes the first steps; then `fix` applies the operations.
+    /// A person takes the first steps; then `fix` applies the others.
     Ready {
         manual: Vec<RemedyStep>,
-        operations: Vec<(Command, Operation)>,
+        typed: Vec<RemedyStep>,
+        /// Whether the user has picked the steps or their values, and so decided to change what they set.
+        is_chosen: bool,
     },
 }
 
-/// The steps of a finding's remedy that change something. None is typed if the cause is not established.
-pub(crate) fn steps(placed: &Placed) -> Vec<RemedyStep> {
-    let (finding, remedy) = (&placed.finding, &placed.finding.remedy);
-    let is_allowed =
+/// The procedure of a finding's remedy. All steps are manual if the cause is not established.
+pub(crate) fn procedure(check: &Check, finding: &Finding) -> Procedure {
+    let remedy = &finding.remedy;
+    let has_cause =
         remedy.fix == FixKind::Guided && !remedy.is_open && finding.explanation.confidence > Confidence::Low;
-    let step = |(at, command): (usize, &Command)| {
-        let is_safe = command.is_declared()
-            && !command.is_untrusted()
-            && command.runs_on == RunsOn::Workstation
-            && command.effect < Effect::Destroys;
-        let operations = parse(&command.text, &|word| fill(word, |name| Some(example(name).to_owned())));
-        let kind = match operations.filter(|all| is_allowed && is_safe && all.iter().all(|it| may_apply(placed, it))) {
-            Some(operations) => Kind::Typed { ends_maintenance: operations.iter().any(Operation::ends_maintenance) },
-            None => Kind::Manual,
-        };
-        RemedyStep { number: at + 1, command: command.clone(), kind, option: at + 1 }
-    };
-    grouped(remedy.current_steps().iter().enumerate().filter(|(_, command)| !command.only_reads()).map(step).collect())
+    Procedure::new(&remedy.current_steps(), |command| {
+        let answered = command.clone().filled(|name| example(name).map(str::to_owned));
+        has_cause
+            && answered.placeholders().is_empty()
+            && answered.operations().iter().all(|it| may_apply(check, finding, it))
+    })
 }
 
-fn may_apply(placed: &Placed, operation: &Operation) -> bool {
-    let (code, finding) = (placed.check.code, &placed.finding);
+/// A value that shows whether a command is allowed before the user has answered. `--set` takes no name with a space.
+fn example(name: &str) -> Option<&'static str> {
+    (!name.contains(' ')).then_some(if name == "quota-type" { "max_bytes" } else { "3" })
+}
+
+fn may_apply(check: &Check, finding: &Finding, operation: &Operation) -> bool {
     match operation {
-        Operation::RestartClient(pod) => {
-            code == "CSI024" && finding.objects.iter().any(|it| it.namespace == pod.ns && it.name == pod.name)
+        // An application's pod is restarted only if its volume is unusable.
+        Operation::Restart(pod) if check.code == "CSI024" && pod.resource == Resource::Pod => {
+            finding.objects.iter().any(|it| it.namespace == pod.ns && it.name == pod.name)
         }
+        _ if !is_allowed(operation) => false,
         // No plan of a check guards a StorageClass.
         Operation::Recreate(..) => true,
         // The plan of NODE009 is for a container that was killed, and it restarts mgrs too.
-        Operation::Edit(target, _) if code == "NODE009" && finding.detail.as_deref() == Some("mgr") => {
-            target.kind == kinds::CEPH_CLUSTER && finding.objects.iter().all(|it| it.kind != "Pod")
+        Operation::Edit(target, _) if check.code == "NODE009" && finding.detail.as_deref() == Some("mgr") => {
+            target.resource == Resource::CephCluster && finding.objects.iter().all(|it| it.kind != "Pod")
         }
-        _ => !OWN_GUARDS.contains(&code) || finding.has_reason,
+        _ => !OWN_GUARDS.contains(&check.code) || finding.has_reason,
     }
-}
-
-/// Joins each continuation to the option before it.
-fn grouped(mut steps: Vec<RemedyStep>) -> Vec<RemedyStep> {
-    for at in 1..steps.len() {
-        if steps[at].command.is_continuation() {
-            steps[at].option = steps[at - 1].option;
-        }
-    }
-    steps
 }
 
 /// Whether `fix` can apply a remedy, given answers to its questions.
 pub(crate) fn can_apply(placed: &Placed) -> bool {
-    let steps = steps(placed);
-    let mut required = steps.iter().filter(|step| !step.is_optional()).peekable();
+    let procedure = procedure(placed.check, &placed.finding);
+    let is_typed = |chosen: &[usize]| procedure.select(chosen).first().is_some_and(|first| !first.is_manual);
     placed.finding.remedy.fix == FixKind::Auto
-        || if required.peek().is_some() {
-            required.all(RemedyStep::is_typed)
-        } else {
-            steps.iter().any(|first| steps.iter().filter(|it| it.option == first.option).all(RemedyStep::is_typed))
-        }
+        || is_typed(&[])
+        || procedure.options().iter().any(|it| is_typed(&[it.number]))
+}
+
+/// Whether one of the steps that `fix` would apply ends a pause that none of them began.
+fn ends_maintenance(steps: &[RemedyStep]) -> bool {
+    let ends =
+        |step: &&RemedyStep| !step.is_manual && step.command.operations().iter().any(Operation::ends_maintenance);
+    steps.iter().filter(ends).any(|step| !steps.iter().any(|earlier| step.resumes(earlier)))
 }
 
 /// The next question, or what to do. `None` if the remedy changes nothing.
-pub(crate) fn resolve(steps: &[RemedyStep], answers: &Answers) -> Option<Resolved> {
-    let (optional, required): (Vec<RemedyStep>, Vec<RemedyStep>) =
-        steps.iter().filter(|step| !step.is_continuation()).cloned().partition(RemedyStep::is_optional);
-    let asks_maintenance = |step: &RemedyStep| step.kind == Kind::Typed { ends_maintenance: true };
-    let first: Vec<&RemedyStep> = match (answers.get("choice"), &optional[..]) {
+pub(crate) fn resolve(procedure: &Procedure, answers: &Answers) -> Option<Resolved> {
+    let options = procedure.options();
+    let chosen: Vec<usize> = match (answers.get("choice"), &options[..]) {
         (Some(numbers), [_, ..]) => {
-            let find = |number: &str| steps.iter().find(|step| number.trim().parse() == Ok(step.number));
+            let find =
+                |number: &str| number.trim().parse().ok().filter(|it| procedure.steps().any(|step| step.number == *it));
             match numbers.split(',').map(find).collect() {
                 Some(chosen) => chosen,
-                None => return Some(Resolved::Invalid(Question::Choice(optional))),
+                None => return Some(Resolved::Invalid(Question::Choice(options))),
             }
         }
-        _ if !required.is_empty() => Vec::new(),
+        _ if !procedure.select(&[]).is_empty() => Vec::new(),
         (_, []) => return None,
         // Its precondition is the question about maintenance.
-        (_, [only]) if asks_maintenance(only) => steps.iter().collect(),
-        _ => return Some(Resolved::Ask(Question::Choice(optional))),
+        (_, [only]) if ends_maintenance(&options) => vec![only.number],
+        _ => return Some(Resolved::Ask(Question::Choice(options))),
     };
-    let is_chosen = |step: &&RemedyStep| first.iter().copied().chain(&required).any(|it| it.option == step.option);
-    let mut chosen: Vec<&RemedyStep> = steps.iter().filter(is_chosen).collect();
-    if chosen.iter().any(|step| asks_maintenance(step)) {
+    let mut steps = procedure.select(&chosen);
+    if ends_maintenance(&steps) {
         match answers.get("maintenance").map(String::as_str) {
             Some("no" | "n") => {}
             Some("yes" | "y") => return Some(Resolved::Maintenance),
@@ -173,102 +132,50 @@ pub(crate) fn resolve(steps: &[RemedyStep], answers: &Answers) -> Option<Resolve
             None => return Some(Resolved::Ask(Question::Maintenance)),
         }
     }
-    // A plan is verified at its end, so it cannot stop for a person halfway.
-    let manual = chosen.iter().rposition(|step| !step.is_typed()).map_or(0, |last| last + 1);
-    let mut operations = Vec::new();
-    for RemedyStep { command, .. } in chosen.split_off(manual) {
-        let question = |name: String| Question::Value { name, command: command.text.clone() };
-        let names = placeholders(&command.text);
-        for name in &names {
-            match answers.get(name) {
-                None => return Some(Resolved::Ask(question(name.clone()))),
-                Some(value) if !is_plain(value) => return Some(Resolved::Invalid(question(name.clone()))),
-                Some(_) => {}
-            }
+    let is_chosen = !chosen.is_empty() || steps.iter().any(|it| !it.is_manual && !it.command.placeholders().is_empty());
+    for step in &mut steps {
+        let answered = step.command.clone().filled(|name| answers.get(name).cloned());
+        if let Some(open) = unanswered(&step.command, &answered, answers).filter(|_| !step.is_manual) {
+            return Some(open);
         }
-        let filled = |word: &str| fill(word, |name| answers.get(name).cloned());
-        let Some(parsed) = parse(&command.text, &filled) else {
-            return Some(Resolved::Invalid(question(names.last()?.clone())));
-        };
-        let command = command.clone().with_text(filled(&command.text));
-        operations.extend(parsed.into_iter().map(|operation| (command.clone(), operation)));
+        step.command = answered;
     }
-    let answered = |step: &RemedyStep| {
-        let text = fill(&step.command.text, |name| answers.get(name).filter(|value| is_plain(value)).cloned());
-        RemedyStep { command: step.command.clone().with_text(text), ..step.clone() }
-    };
-    Some(Resolved::Ready { manual: chosen.into_iter().map(answered).collect(), operations })
+    let (manual, typed) = steps.into_iter().partition(|step| step.is_manual);
+    Some(Resolved::Ready { manual, typed, is_chosen })
 }
 
-/// An answer becomes part of an argument or of a JSON string, and must not end either.
-fn is_plain(value: &str) -> bool {
-    !value.is_empty()
-        && !value.starts_with('-')
-        && value.chars().all(|c| c.is_ascii_alphanumeric() || "._-:/@".contains(c))
-}
-
-/// A value that shows whether a command is understood before the user has answered.
-fn example(name: &str) -> &'static str {
-    if name == "quota-type" { "max_bytes" } else { "3" }
-}
-
-/// The names of the `<placeholders>` in a command.
-fn placeholders(command: &str) -> Vec<String> {
-    let mut names = Vec::new();
-    fill(command, |name| {
-        names.push(name.to_owned());
-        None
-    });
-    names
-}
-
-fn fill(text: &str, mut value: impl FnMut(&str) -> Option<String>) -> String {
-    let mut parts = text.split('<');
-    let mut filled = parts.next().unwrap_or_default().to_owned();
-    for part in parts {
-        let is_name = |name: &str| !name.is_empty() && name.chars().all(|c| c.is_ascii_lowercase() || "-_".contains(c));
-        match part.split_once('>').filter(|(name, _)| is_name(name)).and_then(|(name, rest)| Some((value(name)?, rest)))
-        {
-            Some((value, rest)) => filled.extend([value.as_str(), rest]),
-            None => filled.extend(["<", part]),
-        }
-    }
-    filled
+/// The question about a placeholder that has no answer, or one that is not allowed.
+fn unanswered(command: &Command, answered: &Command, answers: &Answers) -> Option<Resolved> {
+    let refused = || command.placeholders().pop().filter(|_| !answered.operations().iter().all(is_allowed));
+    let name = answered.placeholders().into_iter().next().or_else(refused)?;
+    let resolved = if answers.contains_key(&name) { Resolved::Invalid } else { Resolved::Ask };
+    Some(resolved(Question::Value { name, command: command.text.clone() }))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    fn resolved(commands: &[(Command, Kind)], answers: &[(&str, &str)]) -> String {
-        let step = |(at, (command, kind)): (usize, &(Command, Kind))| RemedyStep {
-            number: at + 1,
-            command: command.clone(),
-            kind: *kind,
-            option: at + 1,
-        };
-        let steps = grouped(commands.iter().enumerate().map(step).collect());
-        match resolve(&steps, &answers.iter().map(|(name, value)| ((*name).into(), (*value).into())).collect()).unwrap()
-        {
+    fn resolved(commands: &[Command], answers: &[(&str, &str)]) -> String {
+        let answers = answers.iter().map(|(name, value)| ((*name).into(), (*value).into())).collect();
+        match resolve(&Procedure::new(commands, |_| true), &answers).unwrap() {
             Resolved::Ask(question) => format!("ask {}", question.name()),
             Resolved::Invalid(question) => format!("invalid {}", question.name()),
             Resolved::Maintenance => "maintenance".to_owned(),
-            Resolved::Ready { manual, operations } => format!("{} manual, {} typed", manual.len(), operations.len()),
+            Resolved::Ready { manual, typed, .. } => format!("{} manual, {} typed", manual.len(), typed.len()),
         }
     }
 
-    const TYPED: Kind = Kind::Typed { ends_maintenance: false };
-
     #[test]
     fn no_answer_is_guessed() {
-        let uncordon = [(Command::changes("kubectl uncordon w1"), Kind::Typed { ends_maintenance: true })];
+        let uncordon = [Command::changes("kubectl uncordon w1")];
         assert_eq!(resolved(&uncordon, &[]), "ask maintenance");
         assert_eq!(resolved(&uncordon, &[("maintenance", "yes")]), "maintenance");
         assert_eq!(resolved(&uncordon, &[("maintenance", "no")]), "0 manual, 1 typed");
 
         let options = [
-            (Command::changes("kubectl label node <node> a=b").when("if it is meant"), TYPED),
-            (Command::changes("kubectl edit x").when("otherwise"), Kind::Manual),
+            Command::changes("kubectl label node <node> a=b").when("if it is meant"),
+            Command::changes("kubectl edit x").when("otherwise"),
         ];
         assert_eq!(resolved(&options, &[]), "ask choice");
         assert_eq!(resolved(&options, &[("choice", "3")]), "invalid choice");
@@ -279,21 +186,13 @@ mod tests {
     }
 
     #[test]
-    fn an_option_brings_its_continuations_and_no_others() {
-        let steps = [
-            (Command::changes("mv a b").on("w1").when("if the disk is healthy"), Kind::Manual),
-            (Command::changes("kubectl cordon w1").after_that(), TYPED),
-            (Command::changes("kubectl cordon w2").when("otherwise"), TYPED),
-        ];
-        assert_eq!(resolved(&steps, &[("choice", "1")]), "1 manual, 1 typed");
-        assert_eq!(resolved(&steps, &[("choice", "2")]), "1 manual, 1 typed");
-        assert_eq!(resolved(&steps, &[("choice", "3")]), "0 manual, 1 typed");
-    }
-
-    #[test]
-    fn only_steps_after_the_last_manual_one_are_applied() {
-        let (typed, manual) =
-            ((Command::changes("kubectl cordon w1"), TYPED), (Command::disrupts("reboot").on("w1"), Kind::Manual));
-        assert_eq!(resolved(&[typed.clone(), manual, typed], &[]), "2 manual, 1 typed");
+    fn an_answer_cannot_leave_the_allowlist() {
+        let size = [Command::changes(
+            r#"kubectl -n a patch cephblockpool p --type merge -p '{"spec":{"replicated":{"size":<size>}}}'"#,
+        )];
+        assert_eq!(
+            ["3", "1", "x"].map(|it| resolved(&size, &[("size", it)])),
+            ["0 manual, 1 typed", "invalid size", "invalid size"]
+        );
     }
 }

@@ -3,13 +3,17 @@
 //!
 //! A fix is one line in a table of [`Case`]s, in the file of its area. The tests here walk all of them.
 
+mod audit;
 mod core;
 mod csi;
 pub mod heal;
+mod interrupted;
 pub mod net;
 pub mod opr;
 mod ovn;
+mod planted;
 mod pods;
+mod procedures;
 mod remedies;
 mod rough;
 
@@ -103,7 +107,27 @@ pub fn tree(name: &str) -> Tree {
     }
 }
 
+/// Applies a list of a scenario's verbs.
+fn after(mut tree: Tree, verbs: Value) -> Tree {
+    for verb in serde_json::from_value::<Vec<rookdoctor_scenarios::happens::Verb>>(verbs).unwrap() {
+        verb.happen(&mut tree).unwrap();
+    }
+    tree
+}
+
+/// A capture of a real cluster.
+fn capture(name: &str) -> Tree {
+    Tree::from_archive(name, &std::fs::read(support::root().join(format!("../data/real/{name}.tar.gz"))).unwrap()[..])
+        .unwrap()
+}
+
 impl Fixture {
+    /// The plans and runbooks of a dry run.
+    fn proposals(&self, arguments: &str) -> Vec<Value> {
+        let document = self.run(&format!("fix {arguments} --dry-run -o json")).json();
+        document["items"].as_array().cloned().unwrap_or_else(|| vec![document])
+    }
+
     pub fn of(name: &str) -> Self {
         Self::serve(tree(name))
     }

@@ -178,6 +178,7 @@ pub static ALL: &[&Check] = &[
     &csi::snapshot_failing::CHECK,
     &csi::volume_unusable::CHECK,
     &csi::client_refused::CHECK,
+    &csi::provisioner_caps::CHECK,
     &img::ceph_versions_mixed::CHECK,
     &img::rook_versions_mixed::CHECK,
     &img::image_overridden::CHECK,

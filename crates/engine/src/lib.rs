@@ -29,4 +29,4 @@ pub mod timeline;
 pub mod vitals;
 
 use rookdoctor_facts::{clean, facts, json_text, objects, products, redact};
-use rookdoctor_knowledge::{knowledge, lang, plural, say, shell, state};
+use rookdoctor_knowledge::{knowledge, lang, operation, plural, say, shell, state};

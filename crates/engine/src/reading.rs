@@ -35,6 +35,7 @@ mod scheduler;
 mod scope;
 mod search;
 mod silence;
+mod tailor;
 mod trust;
 
 use std::collections::BTreeSet;
@@ -51,6 +52,7 @@ pub use compat::{Read, read_on};
 pub use looks::{has_cure, only_looks, shows_what_is_read};
 pub(crate) use onset::date;
 pub(crate) use redundant::drop_redundant_steps;
+pub(crate) use tailor::tailor;
 
 /// The objects of at most this many findings are searched: the first, as checks order them from the ground up.
 const AT_MOST: usize = 12;

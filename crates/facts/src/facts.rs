@@ -24,6 +24,8 @@ mod peek;
 pub mod pieces;
 mod places;
 pub mod printed;
+#[doc(hidden)]
+pub mod query;
 mod read;
 pub mod recordings;
 pub mod redact;
@@ -106,6 +108,9 @@ impl Fact {
             Self::OkToStop { ns, osds } => {
                 let osds: Vec<String> = osds.iter().map(i64::to_string).collect();
                 within(format!("ceph osd ok-to-stop {}", osds.join(" ")), ns)
+            }
+            Self::Socket { ns, pod, command, .. } if query::command(command).is_some() => {
+                say!("inspection of {} from {}/{}", command, ns, pod)
             }
             Self::Socket { ns, daemon, command, .. } => say!("admin socket of {}: {} in {}", daemon, command, ns),
             Self::Inspect { ns, pod, inspection, .. } => {

@@ -1,10 +1,11 @@
 //! Printed commands in shell syntax: their declarations, argument quoting, and pointing `kubectl` at the right cluster.
 
 mod command;
+pub(crate) mod placeholder;
 
 use std::fmt;
 
-pub(crate) use command::AFTER_THAT;
+pub(crate) use command::{AFTER_THAT, Order};
 pub use command::{Command, Effect, RunsOn, lines};
 
 /// A word as a shell takes it.

@@ -12,7 +12,7 @@ use crate::suppress::{self, Entry};
 
 /// Ends when the cluster is healthy, when a fix fails, or when each root cause that is left needs a person.
 pub(super) async fn fix_all(session: &mut Session<'_>, flags: &Fix) -> Result<Exit, Failed> {
-    let mut tried = BTreeSet::new();
+    let (mut tried, mut answers) = (BTreeSet::new(), None);
     loop {
         let [diagnosis] = &session.diagnoses[..] else {
             return Err(Failed::usage(anyhow::anyhow!("there are several CephClusters: choose one with -n")));
@@ -38,7 +38,8 @@ pub(super) async fn fix_all(session: &mut Session<'_>, flags: &Fix) -> Result<Ex
                 Exit::Unknown
             });
         };
-        match one(session, flags, diagnosis, root).await? {
+        let answers = answers.get_or_insert_with(|| session.assign(flags, &roots)).of(root);
+        match one(session, flags, diagnosis, root, answers).await? {
             Went::Fixed => session.diagnose_again().await?,
             Went::ByHand | Went::Stopped(Exit::FixNotApplied) => {}
             Went::Stopped(exit) => return Ok(exit),

@@ -1,24 +1,21 @@
 //! A remedy without a plan of its own: asks what only the user knows, walks through the manual steps, and plans the rest.
 
 use std::collections::BTreeSet;
-use std::time::Duration;
+use std::path::Path;
 
 use super::running::line_typed;
+use super::walk::{Walk, show, tell};
 use super::{Session, is_interactive};
-use crate::activity;
-use crate::check::{Activity, Answered, Finding, Text};
-use crate::clean::{self, clean};
 use crate::cli::Fix;
-use crate::diagnosis::{Diagnosis, Placed, ask, id};
+use crate::diagnosis::{Diagnosis, Placed, ask};
 use crate::exit::Failed;
 use crate::facts::{Cluster, Facts, Gap};
-use crate::fix::Proposal;
-use crate::fix::propose::propose_operations;
-use crate::fix::runbook::{Needed, heading};
-use crate::operation::{Answers, Question, RemedyStep, Resolved, resolve, steps};
-use crate::report::Step;
+use crate::fix::hazard::Accept;
+use crate::fix::propose::{Origin, propose_operations};
+use crate::fix::runbook::Needed;
+use crate::fix::{Proposal, trust};
+use crate::operation::{Answers, Procedure, Question, RemedyStep, Resolved, procedure, resolve};
 use crate::say;
-use crate::shell::Command;
 
 pub(super) enum Guided {
     Proposed(Proposal),
@@ -35,39 +32,28 @@ pub(super) async fn guide(
     flags: &Fix,
     diagnosis: &Diagnosis,
     placed: &Placed,
+    mut answers: Answers,
+    accepted: &mut BTreeSet<Accept>,
 ) -> Result<Guided, Failed> {
-    let (steps, Some(cluster)) = (steps(placed), &diagnosis.cluster) else { return Ok(Guided::Runbook) };
+    let (procedure, Some(cluster)) = (procedure(placed.check, &placed.finding), &diagnosis.cluster) else {
+        return Ok(Guided::Runbook);
+    };
     let asks = is_interactive(session, flags);
-    let mut answers: Answers = flags.set.iter().cloned().collect();
+    let given = answers.len();
     loop {
-        let question = match resolve(&steps, &answers) {
+        let question = match resolve(&procedure, &answers) {
             None => return Ok(Guided::Runbook),
             Some(Resolved::Maintenance) => {
                 return Ok(Guided::Proposed(Proposal::Guided(say!(
                     "maintenance is in progress: run this again when it is over"
                 ))));
             }
-            Some(Resolved::Ready { mut manual, operations }) => {
+            Some(Resolved::Ready { manual, typed, is_chosen }) => {
+                accepted.extend(is_chosen.then_some(Accept::OverrideSetting));
+                let backups = Path::new(answers.get("backups").map_or(".", String::as_str));
                 let done = answers.get("done").and_then(|number| number.parse().ok()).unwrap_or(0);
-                manual.retain(|step| step.number > done);
-                if !manual.is_empty() && !asks {
-                    return Ok(Guided::Runbook);
-                }
-                let then = operations.first().map(|(command, _)| command);
-                return Ok(match walk(session, cluster, placed, &manual, then).await? {
-                    Some(ended) => ended,
-                    None if operations.is_empty() => Guided::Runbook,
-                    None => Guided::Proposed(
-                        propose_operations(
-                            session.fresh().as_ref(),
-                            diagnosis,
-                            placed,
-                            &operations,
-                            session.cli.source.timeout,
-                        )
-                        .await,
-                    ),
-                });
+                let walk = Walk { session, diagnosis, cluster, placed, backups, done };
+                return take(&walk, &procedure, (&manual, &typed), asks).await;
             }
             Some(Resolved::Invalid(question)) if !asks => {
                 let Needed { name, values, .. } = needed(session, cluster, &question).await;
@@ -81,9 +67,13 @@ pub(super) async fn guide(
         };
         let needed = needed(session, cluster, &question).await;
         if !asks {
-            return Ok(if steps.iter().any(RemedyStep::is_typed) { Guided::Needs(needed) } else { Guided::Runbook });
+            return Ok(if procedure.steps().any(|step| !step.is_manual) {
+                Guided::Needs(needed)
+            } else {
+                Guided::Runbook
+            });
         }
-        if answers.len() == flags.set.len() {
+        if answers.len() == given {
             tell(session, &say!("{}: {}", placed.check.code, placed.finding.summary));
         }
         if let Question::Choice(options) = &question {
@@ -95,6 +85,45 @@ pub(super) async fn guide(
             answer => drop(answers.insert(needed.name, answer)),
         }
     }
+}
+
+/// Walks through the manual steps, and plans the typed ones.
+async fn take(
+    walk: &Walk<'_>,
+    procedure: &Procedure,
+    (manual, typed): (&[RemedyStep], &[RemedyStep]),
+    asks: bool,
+) -> Result<Guided, Failed> {
+    let Walk { session, diagnosis, placed, done, .. } = *walk;
+    if !asks && manual.iter().any(|step| step.number > done) {
+        let is_untrusted =
+            manual.iter().any(|step| step.command.is_untrusted() && !step.command.operations().is_empty());
+        let why = say!("only a message chose these steps or their values: check them against the cluster");
+        return Ok(if is_untrusted { Guided::Proposed(Proposal::Guided(why)) } else { Guided::Runbook });
+    }
+    let mut steps = [manual, typed].concat();
+    if let Some(ended) = walk.through(&steps).await?.or(typed.is_empty().then_some(Guided::Runbook)) {
+        return Ok(ended);
+    }
+    let origin = if asks && !manual.is_empty() { Origin::Person } else { Origin::Remedy };
+    let mut proposal =
+        propose_operations(session.fresh().as_ref(), diagnosis, placed, (typed, origin), session.cli.source.timeout)
+            .await;
+    match &mut proposal {
+        Proposal::Plan(plan) => {
+            let others = procedure.steps().filter(|other| steps.iter().all(|it| it.number != other.number));
+            plan.next.extend(others.map(|it| {
+                say!("step {} is not part of this plan: {}", it.number, session.aim.aimed(&it.command.line()))
+            }));
+        }
+        Proposal::Guided(why) if asks && *why == trust::refusal() => {
+            tell(session, why);
+            steps.iter_mut().for_each(|step| step.is_manual = true);
+            return Ok(walk.through(&steps).await?.unwrap_or(Guided::Runbook));
+        }
+        _ => {}
+    }
+    Ok(Guided::Proposed(proposal))
 }
 
 async fn needed(session: &Session<'_>, cluster: &Cluster, question: &Question) -> Needed {
@@ -126,83 +155,4 @@ fn offered(facts: &Facts<'_>, name: &str) -> Result<Vec<String>, Gap> {
         _ => BTreeSet::new(),
     };
     Ok(values.into_iter().map(str::to_owned).collect())
-}
-
-/// Shows one step at a time. `None` if the finding is still there after the last; `then` is the step that `fix` takes next.
-async fn walk(
-    session: &Session<'_>,
-    cluster: &Cluster,
-    placed: &Placed,
-    manual: &[RemedyStep],
-    then: Option<&Command>,
-) -> Result<Option<Guided>, Failed> {
-    for (at, step) in manual.iter().enumerate() {
-        show(session, step);
-        if !line_typed(&say!("Run it, then press Enter; or type q to stop:").told(session.lang)).await?.is_empty() {
-            let why = say!("stopped before step {}; to resume there, add --set done={}", step.number, step.number - 1);
-            return Ok(Some(Guided::Proposed(Proposal::Guided(why))));
-        }
-        if let Some(file) = step.command.backup.as_deref().filter(|file| !has_content(file)) {
-            let why = say!(
-                "the backup {} is missing or empty in the current directory; if it is elsewhere, resume with --set done={}",
-                file,
-                step.number
-            );
-            return Ok(Some(Guided::Proposed(Proposal::Guided(why))));
-        }
-        let is_gone = match manual.get(at + 1).map(|next| &next.command).or(then) {
-            // A finding can go before its procedure is complete: a purged OSD is not down, but not yet replaced.
-            Some(next) if next.is_continuation() => continue,
-            Some(_) => is_gone(session, cluster, placed).await,
-            None => goes(session, cluster, placed).await,
-        };
-        if is_gone {
-            return Ok(Some(Guided::Fixed));
-        }
-        tell(session, &say!("{} is still found, or cannot be checked yet", placed.check.code));
-    }
-    Ok(None)
-}
-
-/// A redirection creates its file even if the command fails.
-fn has_content(file: &str) -> bool {
-    std::fs::metadata(file).is_ok_and(|it| it.len() > 0)
-}
-
-/// Waits for the cluster to recover after the last step.
-async fn goes(session: &Session<'_>, cluster: &Cluster, placed: &Placed) -> bool {
-    const POLL: Duration = Duration::from_secs(5);
-    const MINUTES: u64 = 3;
-    tell(session, &say!("waiting up to {} minutes for {} to go; Ctrl-C stops waiting", MINUTES, placed.check.code));
-    let poll = async {
-        while !is_gone(session, cluster, placed).await {
-            tokio::time::sleep(POLL).await;
-        }
-    };
-    tokio::time::timeout(Duration::from_secs(MINUTES * 60), poll).await.is_ok()
-}
-
-async fn is_gone(session: &Session<'_>, cluster: &Cluster, placed: &Placed) -> bool {
-    let answer = ask(session.fresh().as_ref(), cluster, session.cli.source.timeout, |facts| {
-        Ok(match activity::run(placed.check, facts)? {
-            Answered::Judged { findings, blind } => {
-                let is_it = |it: &Finding| it.activity == Activity::Current && id(placed.check, it) == placed.id;
-                blind.is_empty() && !findings.iter().any(is_it)
-            }
-            Answered::NotApplicable(_) => false,
-        })
-    })
-    .await;
-    answer == Ok(true)
-}
-
-fn show(session: &Session<'_>, step: &RemedyStep) {
-    let declaration = Step::from(&step.command).declaration;
-    let condition = declaration.precondition.as_ref().map(|it| format!(" ({it})")).unwrap_or_default();
-    tell(session, &say!("{}. {}{}", step.number, heading(&declaration), condition));
-    session.screen.tell(&format!("   {}\n", clean(&session.aim.aimed(&step.command.text), clean::COMMAND)));
-}
-
-fn tell(session: &Session<'_>, text: &Text) {
-    session.screen.tell(&(clean(&text.told(session.lang), clean::SENTENCE) + "\n"));
 }

@@ -15,7 +15,7 @@ use crate::commands::opening::scope;
 use crate::diagnosis::{Diagnosis, diagnose};
 use crate::exit::{Exit, Failed};
 use crate::facts::live::{Options, connect};
-use crate::fix::journal::{Begun, ClusterId, Ended, History, Journal, Run, Stand};
+use crate::fix::journal::{Begun, ClusterId, Ended, History, Journal, Run, Stand, What};
 use crate::fix::{Step, undo};
 use crate::guard::book;
 use crate::lang::{Lang, Text};
@@ -263,6 +263,10 @@ pub(super) async fn undo(cli: &Cli, screen: &Screen, id: &str, yes: bool) -> Res
     }
     let plan = undo::plan(run);
     if plan.steps.is_empty() {
+        // It would otherwise block every other fix.
+        if run.is_unfinished() && history.find(id).is_ok() && !session.journal.is_running(&run.id) {
+            session.journal.write(&run.id, session.opened.source().now(), What::Undone { by: run.id.clone() })?;
+        }
         session.say(&say!("{} changed nothing that can be undone", run.id))?;
         return Ok(Exit::Healthy);
     }

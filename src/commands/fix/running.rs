@@ -3,9 +3,11 @@
 use std::io::{self, Write};
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
+use std::time::Duration;
 
 use schemars::JsonSchema;
 use serde::Serialize;
+use tokio::task::JoinHandle;
 
 use super::Session;
 use crate::clean::{self, clean};
@@ -59,6 +61,7 @@ pub(super) async fn apply(
     let id = id.unwrap_or(&new);
     let stop = Arc::new(AtomicBool::new(false));
     let listening = tokio::spawn(listen(Arc::clone(&stop), *session.screen));
+    let timer = session.time_left().map(|left| tokio::spawn(stop_after(left, Arc::clone(&stop))));
     let screen = session.screen;
     let (quiet, lang) = (session.cli.output.quiet, session.lang);
     let seen = Mutex::new(String::new());
@@ -80,7 +83,17 @@ pub(super) async fn apply(
     };
     let ended = applying.run(&session.journal).await;
     listening.abort();
-    let ended = ended?;
+    let mut ended = ended?;
+    if let (Ended::Interrupted { step }, true) = (&ended, timer.as_ref().is_some_and(JoinHandle::is_finished)) {
+        let last = seen.lock().unwrap_or_else(PoisonError::into_inner).clone();
+        let why = format!("--timeout has expired{}{last}", if last.is_empty() { "" } else { "; last seen: " });
+        ended = match begun.plan.steps[*step..].iter().any(|step| step.act.writes()) {
+            true => Ended::Failed { step: *step, why },
+            false => Ended::NotVerified { left: vec![format!("{} ({why})", begun.finding)] },
+        };
+        session.journal.write(id, live.now(), What::Ended { how: ended.clone() })?;
+    }
+    timer.iter().for_each(JoinHandle::abort);
     if let (Some(undone), Ended::Verified) = (&begun.undoes, &ended) {
         let what = What::Undone { by: id.to_owned() };
         match session.journal.history()?.find(undone) {
@@ -94,9 +107,30 @@ pub(super) async fn apply(
     show(session, begun, id, from, &ended)
 }
 
+async fn stop_after(time: Duration, stop: Arc<AtomicBool>) {
+    tokio::time::sleep(time).await;
+    stop.store(true, Ordering::Relaxed);
+}
+
+/// Ctrl-C, a runbook's `timeout`, or a closed terminal.
+async fn interruption() -> io::Result<()> {
+    #[cfg(unix)]
+    {
+        use tokio::signal::unix::{SignalKind, signal};
+        let (mut terminate, mut hangup) = (signal(SignalKind::terminate())?, signal(SignalKind::hangup())?);
+        tokio::select! {
+            pressed = tokio::signal::ctrl_c() => pressed,
+            _ = terminate.recv() => Ok(()),
+            _ = hangup.recv() => Ok(()),
+        }
+    }
+    #[cfg(not(unix))]
+    tokio::signal::ctrl_c().await
+}
+
 /// The first interruption ends the fix after its step; the second ends the program.
 async fn listen(stop: Arc<AtomicBool>, screen: Screen) {
-    while tokio::signal::ctrl_c().await.is_ok() {
+    while interruption().await.is_ok() {
         if stop.swap(true, Ordering::Relaxed) {
             screen.complain("interrupted: the journal shows what was done; see `kubectl rookdoctor fix history`");
             std::process::exit(Exit::Interrupted.code().into());

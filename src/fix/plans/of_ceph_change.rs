@@ -1,26 +1,32 @@
-//! A change in Ceph as a step, with the command that restores the current value.
+//! A change in Ceph as a step. The current value is read first: it confirms the fault, and gives the command that restores it.
 
-use super::of_operations::Steps;
-use crate::facts::Facts;
-use crate::fix::{Act, Condition, Step};
-use crate::operation::CephChange;
+use serde_json::json;
+
+use super::of_operations::{Steps, edited};
+use crate::checks::ceph::support::pool_users::users;
+use crate::facts::{Facts, Gap, kinds};
+use crate::fix::{Act, Condition, Plan, Step};
+use crate::operation::{CephChange, Edit, Resource, Target};
 use crate::say;
 
-pub(super) fn steps(facts: &Facts<'_>, change: &CephChange) -> Steps {
-    let words = |words: &[&str]| words.iter().map(|word| (*word).to_owned()).collect::<Vec<_>>();
+/// Five years, as for a NetworkFence.
+const BLOCKED_SECONDS: &str = "157680000";
+
+pub(super) fn steps(facts: &Facts<'_>, change: &CephChange, plan: &mut Plan) -> Steps {
+    let words = |words: &[&str]| Some(words.iter().map(|word| (*word).to_owned()).collect::<Vec<_>>());
+    let command = change.words();
+    let with_value = |current: String| Some([&command[..command.len() - 1], &[current]].concat());
     let pool = |name: &str| facts.pools().map(|pools| pools.iter().find(|pool| pool.pool_name == name));
-    let no_pool = |name: &str| Ok(Err(say!("{} {} does not exist", "pool", name)));
+    let missing = |kind: &str, name: &str| Ok(Err(say!("{} {} does not exist", kind, name)));
+    let manual = || Ok(Err(say!("this needs human judgment")));
     let mut guards = Vec::new();
-    let (command, inverse) = match change {
-        CephChange::Unset { flag, of } => {
+    let inverse = match change {
+        CephChange::Flag { set, flag, of } => {
             // Without noout an OSD that is down is marked out, and its data moves.
-            guards.extend((flag == "noout").then(|| Condition::OsdsUp { osds: Vec::new() }));
-            match of {
-                Some(of) => (words(&["osd", "unset-group", flag, of]), Some(words(&["osd", "set-group", flag, of]))),
-                None => (words(&["osd", "unset", flag]), Some(words(&["osd", "set", flag]))),
-            }
+            guards.extend(flag.contains("noout").then(|| Condition::OsdsUp { osds: Vec::new() }));
+            Some(CephChange::Flag { set: !set, flag: flag.clone(), of: of.clone() }.words())
         }
-        CephChange::Ratio { name, value } => {
+        CephChange::Ratio { name, .. } => {
             let dump = facts.osd_dump()?;
             let current = match name.as_str() {
                 "full" => dump.full_ratio,
@@ -28,59 +34,83 @@ pub(super) fn steps(facts: &Facts<'_>, change: &CephChange) -> Steps {
                 "nearfull" => dump.nearfull_ratio,
                 _ => None,
             };
-            let Some(current) = current else { return Ok(Err(say!("this needs human judgment"))) };
-            let set = |value: &str| words(&["osd", &format!("set-{name}-ratio"), value]);
-            (set(value), Some(set(&format!("{current:.4}"))))
+            let Some(current) = current else { return manual() };
+            with_value(format!("{current:.4}"))
         }
         CephChange::Pool { pool: name, field, value } => {
-            let Some(pool) = pool(name)? else { return no_pool(name) };
-            let current = match field.as_str() {
+            let Some(pool) = pool(name)? else { return missing("pool", name) };
+            // With erasure coding, a safe min_size depends on the profile.
+            if field == "min_size" && !pool.erasure_code_profile.is_empty() {
+                return manual();
+            }
+            if let Some((owner, edit)) = in_owner(facts, name, field, value)? {
+                return edited(facts, &owner, &edit, plan);
+            }
+            with_value(match field.as_str() {
                 "size" => pool.size.to_string(),
                 "min_size" => pool.min_size.to_string(),
                 _ => pool.pg_autoscale_mode.clone(),
-            };
-            // With erasure coding, a safe min_size depends on the profile.
-            if field == "min_size" && !pool.erasure_code_profile.is_empty() {
-                return Ok(Err(say!("this needs human judgment")));
-            }
-            let set = |value: &str| words(&["osd", "pool", "set", name, field, value]);
-            (set(value), Some(set(&current)))
+            })
         }
-        CephChange::Quota { pool: name, field, value } => {
-            let Some(pool) = pool(name)? else { return no_pool(name) };
-            let current = if field == "max_bytes" { pool.quota_max_bytes } else { pool.quota_max_objects };
-            let set = |value: &str| words(&["osd", "pool", "set-quota", name, field, value]);
-            (set(value), Some(set(&current.to_string())))
+        CephChange::Quota { pool: name, field, .. } => {
+            let Some(pool) = pool(name)? else { return missing("pool", name) };
+            with_value(if field == "max_bytes" { pool.quota_max_bytes } else { pool.quota_max_objects }.to_string())
         }
         CephChange::Application { pool, name } => {
             guards.push(Condition::PoolApplication { pool: pool.clone(), only: name.clone() });
-            let disable = ["osd", "pool", "application", "disable", pool, name, "--yes-i-really-mean-it"];
-            (words(&["osd", "pool", "application", "enable", pool, name]), Some(words(&disable)))
+            words(&["osd", "pool", "application", "disable", pool, name, "--yes-i-really-mean-it"])
         }
-        CephChange::Config { section, name, value } => {
+        // The value of a masked setting was not read, and could not be restored.
+        CephChange::Config { section, .. } if section.contains([':', '/']) => return manual(),
+        CephChange::Config { section, name, .. } => {
             let current = facts
                 .ceph_options()?
                 .iter()
                 .find(|it| it.section == *section && it.name == *name && it.mask.is_empty());
-            let set = |value: Option<&String>| match value {
-                Some(value) => words(&["config", "set", section, name, value]),
-                None => words(&["config", "rm", section, name]),
-            };
-            // The value of a masked setting was not read, and could not be restored.
-            if section.contains([':', '/']) {
-                return Ok(Err(say!("this needs human judgment")));
-            }
-            (set(value.as_ref()), Some(set(current.map(|it| &it.value))))
+            Some(
+                CephChange::Config {
+                    section: section.clone(),
+                    name: name.clone(),
+                    value: current.map(|it| it.value.clone()),
+                }
+                .words(),
+            )
         }
-        CephChange::MarkIn(osd) => {
-            (words(&["osd", "in", &osd.to_string()]), Some(words(&["osd", "out", &osd.to_string()])))
-        }
+        CephChange::MarkIn(osd) => words(&["osd", "out", osd]),
         // It has no inverse: the group holds volumes as soon as it exists.
-        CephChange::CreateSubvolumeGroup { filesystem, name } => {
+        CephChange::CreateSubvolumeGroup { .. } => {
             guards.push(Condition::MgrActive);
-            (words(&["fs", "subvolumegroup", "create", filesystem, name]), None)
+            None
         }
-        CephChange::FailMgr => (words(&["mgr", "fail"]), None),
+        CephChange::Joinable(name) => {
+            let mut maps = facts.fs_dump()?.filesystems.iter().map(|it| &it.mdsmap);
+            let Some(map) = maps.find(|it| it.fs_name == *name) else { return missing("CephFS", name) };
+            // A damaged filesystem is taken offline for its repair.
+            let Some(current) = map.flags_state.get("joinable").filter(|_| map.damaged.is_empty()) else {
+                return manual();
+            };
+            with_value(current.to_string())
+        }
+        CephChange::Unblock { is_range: true, address } => {
+            if !facts.osd_dump()?.range_blocklist.keys().any(|it| it.replacen(":0/", "/", 1) == *address) {
+                return Ok(Ok(Vec::new()));
+            }
+            words(&["osd", "blocklist", "range", "add", address, BLOCKED_SECONDS])
+        }
+        CephChange::Unblock { is_range: false, address } => {
+            if !facts.osd_dump()?.blocklist.contains_key(address) {
+                return Ok(Ok(Vec::new()));
+            }
+            words(&["osd", "blocklist", "add", address, BLOCKED_SECONDS])
+        }
+        CephChange::Caps { entity, .. } => {
+            let Some(user) = facts.csi_users()?.iter().find(|it| it.entity == *entity) else {
+                return missing("cephx", entity);
+            };
+            let caps = user.caps.iter().flat_map(|(daemon, caps)| [daemon.clone(), caps.clone()]).collect();
+            Some(CephChange::Caps { entity: entity.clone(), caps }.words())
+        }
+        CephChange::ArchiveCrash(_) | CephChange::FailMgr => None,
     };
     if inverse.as_ref() == Some(&command) {
         return Ok(Ok(Vec::new()));
@@ -90,4 +120,25 @@ pub(super) fn steps(facts: &Facts<'_>, change: &CephChange) -> Steps {
         guards,
         act: Act::Ceph { words: command, inverse },
     }]))
+}
+
+/// The same change in the Rook resource, if that sets the field to another value: Rook would write it back.
+fn in_owner(facts: &Facts<'_>, pool: &str, field: &str, value: &str) -> Result<Option<(Target, Edit)>, Gap> {
+    let (ns, mut gaps) = (&facts.cluster()?.ns, Vec::new());
+    let Some(owner) = users(facts, &mut gaps)?.owner(pool) else {
+        return gaps.pop().map_or(Ok(None), |unknown| Err(Gap::Unknown(unknown)));
+    };
+    let (path, value) = match (field, value.parse::<u32>()) {
+        ("size", Ok(size)) => (format!("{}/replicated/size", owner.path), json!(size)),
+        _ => (format!("{}/parameters/{field}", owner.path), json!(value)),
+    };
+    let differs =
+        facts.whole(owner.kind, ns, owner.name)?.and_then(|it| it.pointer(&path)).is_some_and(|it| *it != value);
+    let resource = match owner.kind {
+        kind if kind == kinds::BLOCK_POOL => Resource::CephBlockPool,
+        kind if kind == kinds::FILESYSTEM => Resource::CephFilesystem,
+        _ => Resource::CephObjectStore,
+    };
+    let target = Target { resource, ns: ns.clone(), name: owner.name.to_owned() };
+    Ok(differs.then(|| (target, Edit::JsonPatch(json!([{"op": "replace", "path": path, "value": value}])))))
 }

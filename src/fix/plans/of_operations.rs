@@ -2,15 +2,14 @@
 
 use serde_json::{Value, json};
 
-use super::{of_ceph_change, roll_back_operator};
-use crate::check::{Confidence, Finding, Text};
+use super::{of_ceph_change, of_restart, roll_back_operator};
+use crate::check::{Finding, Text};
+use crate::checks::common::operator::OPERATOR;
 use crate::facts::{Facts, Gap, kinds};
-use crate::fix::restart::{OPERATOR_LABEL, in_order, of_daemon_set, operator_steps, reconcile_warnings, take_away};
+use crate::fix::restart::{OPERATOR_LABEL, READY_WITHIN};
 use crate::fix::{Act, Condition, Object, Plan, Proposal, Risk, Step};
-use crate::objects::kube::Pod;
-use crate::operation::{Edit, Operation, Target};
+use crate::operation::{Edit, Operation, RemedyStep, Target, kind};
 use crate::say;
-use crate::shell::{Command, Effect};
 
 /// Marks an object that a fix has created, so that `fix undo` deletes no other.
 pub(crate) const CREATED: &str = "rookdoctor.dev/created-by-fix";
@@ -18,24 +17,25 @@ pub(crate) const CREATED: &str = "rookdoctor.dev/created-by-fix";
 /// Steps, or why there are none.
 pub(super) type Steps = Result<Result<Vec<Step>, Text>, Gap>;
 
-pub(crate) fn plan(facts: &Facts<'_>, finding: &Finding, operations: &[(Command, Operation)]) -> Result<Proposal, Gap> {
-    let disrupts = operations.iter().any(|(command, _)| command.effect == Effect::Disrupts);
-    let mut plan = Plan::new(finding.remedy.summary.clone(), if disrupts { Risk::Disruptive } else { Risk::Safe });
-    if operations.iter().any(|(_, operation)| operation.ends_maintenance()) {
+pub(crate) fn plan(facts: &Facts<'_>, finding: &Finding, steps: &[RemedyStep]) -> Result<Proposal, Gap> {
+    let operations: Vec<&Operation> = steps.iter().flat_map(|step| step.command.operations()).collect();
+    // The review of the plan derives its risk.
+    let mut plan = Plan::new(finding.remedy.summary.clone(), Risk::Safe);
+    if operations.iter().any(|it| it.ends_maintenance() && !operations.iter().any(|pause| it.resumes(pause))) {
         // The user has said that what is scaled down is not in maintenance.
         plan.guards = vec![Condition::NoDeclaredMaintenance];
     }
-    if finding.explanation.confidence < Confidence::High {
-        plan = plan.warning(say!("the cause is probable, not proven: read the evidence first"));
-    }
-    for (_, operation) in operations {
+    for (at, operation) in operations.iter().enumerate() {
         let steps = match operation {
+            Operation::Edit(target, edit) if operations[..at].iter().any(|pause| operation.resumes(pause)) => {
+                resumed(facts, target, edit, &mut plan)?
+            }
             Operation::Edit(target, edit) => edited(facts, target, edit, &mut plan)?,
-            Operation::Restart(target) | Operation::RestartClient(target) => restarted(facts, target)?,
+            Operation::Restart(target) => of_restart::steps(facts, target, &mut plan)?,
             Operation::RollBack(target) => roll_back_operator::steps(facts, target)?,
             Operation::Create(target, object) => created(facts, target, object)?,
             Operation::Recreate(target, patch) => recreated(facts, target, patch)?,
-            Operation::Ceph(change) => of_ceph_change::steps(facts, change)?,
+            Operation::Ceph(change) => of_ceph_change::steps(facts, change, &mut plan)?,
         };
         match steps {
             Ok(steps) => plan.steps.extend(steps),
@@ -49,12 +49,22 @@ pub(crate) fn plan(facts: &Facts<'_>, finding: &Finding, operations: &[(Command,
 }
 
 pub(super) fn missing(target: &Target) -> Steps {
-    Ok(Err(say!("{} {} does not exist", target.kind.kind, target.name)))
+    Ok(Err(say!("{} {} does not exist", kind(target).kind, target.name)))
 }
 
-fn edited(facts: &Facts<'_>, target: &Target, edit: &Edit, plan: &mut Plan) -> Steps {
-    let Some(read) = facts.whole(target.kind, &target.ns, &target.name)? else { return missing(target) };
-    let object = Object::of(target.kind, read);
+/// Ends a pause by restoring what was read. Whatever was paused before the plan stays so.
+fn resumed(facts: &Facts<'_>, target: &Target, edit: &Edit, plan: &mut Plan) -> Steps {
+    let Some(read) = facts.whole(kind(target), &target.ns, &target.name)? else { return missing(target) };
+    let original = match edit {
+        Edit::Scale(_) => Edit::Scale(read["spec"]["replicas"].as_u64().unwrap_or(1)),
+        _ => Edit::Cordon(read["spec"]["unschedulable"] == true),
+    };
+    edited(facts, target, &original, plan)
+}
+
+pub(super) fn edited(facts: &Facts<'_>, target: &Target, edit: &Edit, plan: &mut Plan) -> Steps {
+    let Some(read) = facts.whole(kind(target), &target.ns, &target.name)? else { return missing(target) };
+    let object = Object::of(kind(target), read);
     let earlier = plan.steps.iter().rev().find_map(|step| match &step.act {
         Act::Patch { object: other, after, .. } if *other == object => Some(after),
         _ => None,
@@ -75,15 +85,31 @@ fn edited(facts: &Facts<'_>, target: &Target, edit: &Edit, plan: &mut Plan) -> S
     };
     let mut guards = Vec::from_iter((*edit == Edit::Scale(0)).then(|| may_stop(&target.name)).flatten());
     // Only the operator applies a change to its resources.
-    guards.extend((target.kind.group == kinds::CEPH_CLUSTER.group).then_some(Condition::OperatorRuns));
-    if target.kind == kinds::CEPH_CLUSTER {
+    let scales_operator =
+        plan.steps.iter().any(|step| matches!(&step.act, Act::Patch { object, .. } if object.name == OPERATOR));
+    guards.extend(
+        (kind(target).group == kinds::CEPH_CLUSTER.group && !scales_operator).then_some(Condition::OperatorRuns),
+    );
+    if kind(target) == kinds::CEPH_CLUSTER {
         guards.push(Condition::Quorum { without: Vec::new() });
-        plan.warnings.extend(reconcile_warnings(facts)?);
+        plan.interrupts.push(say!("the operator checks every daemon and restarts those that differ from the spec, checking with Ceph before each"));
     }
-    if target.kind == kinds::CONFIG_MAP && matches!(edit, Edit::Merge(patch) if patch.to_string().contains("CSI_")) {
+    if kind(target) == kinds::CONFIG_MAP && matches!(edit, Edit::Merge(patch) if patch.to_string().contains("CSI_")) {
         plan.interrupts.push(say!("the CSI driver pods are replaced: volumes mounted with ceph-fuse or rbd-nbd hang until their pods are restarted"));
     }
-    Ok(Ok(vec![Step { does, guards, act: Act::Patch { object, before, after } }]))
+    let stopped = if *edit == Edit::Scale(0) && target.name == OPERATOR {
+        Some(operator_stopped(facts, &target.ns)?)
+    } else {
+        None
+    };
+    Ok(Ok([Step { does, guards, act: Act::Patch { object, before, after } }].into_iter().chain(stopped).collect()))
+}
+
+/// An operator that is still terminating would act on the next steps.
+fn operator_stopped(facts: &Facts<'_>, ns: &str) -> Result<Step, Gap> {
+    let instead_of = facts.pods_where(ns, OPERATOR_LABEL)?.iter().map(|row| row.name.clone()).collect();
+    let until = Condition::PodsWell { ns: ns.to_owned(), label: OPERATOR_LABEL.to_owned(), at_least: 0, instead_of };
+    Ok(Step::wait(say!("wait until the operator has exited"), until, READY_WITHIN))
 }
 
 fn may_stop(deployment: &str) -> Option<Condition> {
@@ -101,7 +127,9 @@ fn applied(mut object: Value, edit: &Edit) -> Option<Value> {
             json_patch::merge(&mut object, &json!({"spec": {"unschedulable": cordon.then_some(true)}}))
         }
         Edit::Merge(patch) => json_patch::merge(&mut object, patch),
-        Edit::JsonPatch(patch) => json_patch::patch(&mut object, patch).ok()?,
+        Edit::JsonPatch(patch) => {
+            json_patch::patch(&mut object, &serde_json::from_value::<json_patch::Patch>(patch.clone()).ok()?).ok()?
+        }
         Edit::Untaint { key, effect } => {
             let taints = object["spec"]["taints"].as_array().into_iter().flatten();
             let kept: Vec<&Value> =
@@ -117,64 +145,18 @@ fn applied(mut object: Value, edit: &Edit) -> Option<Value> {
     Some(object)
 }
 
-fn restarted(facts: &Facts<'_>, target: &Target) -> Steps {
-    if target.name.starts_with("rook-ceph-operator") {
-        return Ok(Ok(operator_steps(facts, &target.ns, OPERATOR_LABEL)?));
-    }
-    let Some(object) = facts.whole(target.kind, &target.ns, &target.name)? else { return missing(target) };
-    let names: Vec<&str> = if target.kind == kinds::POD {
-        vec![&target.name]
-    } else {
-        let labels = object["spec"]["selector"]["matchLabels"].as_object().into_iter().flatten();
-        let selector: Vec<String> =
-            labels.filter_map(|(key, value)| Some(format!("{key}={}", value.as_str()?))).collect();
-        if selector.is_empty() {
-            return Ok(Err(say!("this needs human judgment")));
-        }
-        facts
-            .pods_where(&target.ns, &selector.join(","))?
-            .iter()
-            .filter(|row| !row.is_replaced())
-            .map(|row| row.name.as_str())
-            .collect()
-    };
-    let pods = facts.each(names, |facts, name| facts.pod(&target.ns, name))?;
-    if let Some(unknown) = pods.blind.into_iter().next() {
-        return Err(Gap::Unknown(unknown));
-    }
-    let pods: Vec<&Pod> = pods.seen.into_iter().map(|(_, pod)| pod).collect();
-    if let Some(pod) = pods.iter().find(|pod| {
-        pod.metadata
-            .controller()
-            .is_none_or(|owner| !["ReplicaSet", "DaemonSet", "StatefulSet"].contains(&owner.kind.as_str()))
-    }) {
-        return Ok(Err(say!("nothing would recreate the pod {}", pod.metadata.name)));
-    }
-    if target.name.starts_with("rook-ceph-") {
-        return Ok(Ok(in_order(facts, &pods)?.steps().collect()));
-    }
-    let mut steps = Vec::new();
-    for pod in pods {
-        match of_daemon_set(facts, pod)? {
-            Some(restart) => steps.extend(restart),
-            None => steps.push(take_away(facts, pod)?),
-        }
-    }
-    Ok(Ok(steps))
-}
-
 fn created(facts: &Facts<'_>, target: &Target, object: &Value) -> Steps {
-    if facts.whole(target.kind, &target.ns, &target.name)?.is_some() {
+    if facts.whole(kind(target), &target.ns, &target.name)?.is_some() {
         return Ok(Ok(Vec::new()));
     }
     let mut whole = object.clone();
     whole["metadata"]["annotations"] = json!({CREATED: "true"});
-    let object = Object::new(target.kind, &target.ns, &target.name, "");
+    let object = Object::new(kind(target), &target.ns, &target.name, "");
     Ok(Ok(vec![Step::new(say!("create {}", object), Act::Create { object, whole })]))
 }
 
 fn recreated(facts: &Facts<'_>, target: &Target, patch: &Value) -> Steps {
-    let Some(read) = facts.whole(target.kind, &target.ns, &target.name)? else { return missing(target) };
+    let Some(read) = facts.whole(kind(target), &target.ns, &target.name)? else { return missing(target) };
     let mut whole = read.clone();
     json_patch::merge(&mut whole, patch);
     if whole == *read {
@@ -185,10 +167,10 @@ fn recreated(facts: &Facts<'_>, target: &Target, patch: &Value) -> Steps {
         "uid": null, "resourceVersion": null, "creationTimestamp": null, "managedFields": null,
     });
     json_patch::merge(&mut whole["metadata"], &metadata);
-    let (old, new) = (Object::of(target.kind, read), Object::new(target.kind, &target.ns, &target.name, ""));
+    let (old, new) = (Object::of(kind(target), read), Object::new(kind(target), &target.ns, &target.name, ""));
     Ok(Ok(vec![
         Step::new(
-            say!("delete {} {}", target.kind.kind, target.name),
+            say!("delete {} {}", kind(target).kind, target.name),
             Act::Delete { object: old, saved: Some(read.clone()) },
         ),
         Step::new(say!("create {}", new), Act::Create { object: new, whole }),

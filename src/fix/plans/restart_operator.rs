@@ -47,16 +47,20 @@ pub fn plan(case: &Case<'_>) -> Result<Proposal, Gap> {
     Ok(Proposal::Plan(plan))
 }
 
-/// The disks that a reconcile may turn into OSDs. What is on them then cannot be brought back.
-pub fn disks(facts: &Facts<'_>, storage: &Storage) -> Result<Vec<Text>, Gap> {
+/// Whether Rook takes blank disks that nobody has listed by name.
+pub(crate) fn takes_blank_disks(storage: &Storage) -> bool {
     let by_filter =
         |all: Option<bool>, filter: &str, paths: &str| all == Some(true) || !filter.is_empty() || !paths.is_empty();
-    let takes = by_filter(storage.use_all_devices, &storage.device_filter, &storage.device_path_filter)
+    by_filter(storage.use_all_devices, &storage.device_filter, &storage.device_path_filter)
         || storage
             .nodes
             .iter()
-            .any(|node| by_filter(node.use_all_devices, &node.device_filter, &node.device_path_filter));
-    if !takes {
+            .any(|node| by_filter(node.use_all_devices, &node.device_filter, &node.device_path_filter))
+}
+
+/// The disks that a reconcile may turn into OSDs. What is on them then cannot be brought back.
+pub fn disks(facts: &Facts<'_>, storage: &Storage) -> Result<Vec<Text>, Gap> {
+    if !takes_blank_disks(storage) {
         return Ok(Vec::new());
     }
     let mut warnings = vec![say!(

@@ -7,16 +7,19 @@
 
 use std::collections::BTreeSet;
 
+use super::of_restart;
 use crate::checks::csi::cluster_config_stale::{
     CLASSIC, ENDPOINTS, Layout, addresses, can_be_rewritten, entries, writer,
 };
 use crate::checks::csi::plugins;
 use crate::facts::{Facts, Gap, Select, both};
+use crate::fix::consumers::pending_pvcs;
 use crate::fix::reach::{Reach, Where};
 use crate::fix::restart::{OPERATOR_LABEL, operator_steps, reconcile_warnings};
 use crate::fix::{Case, Condition, Plan, Proposal, Risk, Step};
 use crate::objects::ceph_csi::ClientProfile;
 use crate::objects::kube::ConfigMap;
+use crate::operation::{Resource, Target};
 use crate::say;
 
 /// The pods of the ceph-csi-operator.
@@ -88,6 +91,21 @@ pub fn plan(case: &Case<'_>) -> Result<Proposal, Gap> {
     let mut plan = writing.plan(layout, ns, &object.to_string(), steps);
     if writing.writer == CLASSIC.writer {
         plan.warnings.extend(warnings);
+    }
+    // A controller that is provisioning keeps trying the old addresses for minutes, and holds the lock on the volume.
+    let pending = pending_pvcs(facts, case.finding)?;
+    for plugin in plugins(facts)?.iter().filter(|it| it.is_controller()) {
+        if pending.iter().any(|(_, class)| class.provisioner == plugin.driver()) {
+            let target = Target {
+                resource: Resource::Deployment,
+                ns: plugin.metadata.namespace.clone(),
+                name: plugin.metadata.name.clone(),
+            };
+            match of_restart::steps(facts, &target, &mut plan)? {
+                Ok(steps) => plan.steps.extend(steps),
+                Err(why) => plan.warnings.push(why),
+            }
+        }
     }
     Ok(Proposal::Plan(plan))
 }

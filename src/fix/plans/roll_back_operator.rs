@@ -9,7 +9,7 @@ use crate::facts::{Facts, Select, both};
 use crate::fix::restart::OPERATOR_LABEL;
 use crate::fix::{Act, Object, Step};
 use crate::objects::kube::{Deployment, Meta, ReplicaSet};
-use crate::operation::Target;
+use crate::operation::{Target, kind};
 use crate::say;
 
 const IMAGE: &str = "/spec/containers/0/image";
@@ -17,7 +17,7 @@ const IMAGE: &str = "/spec/containers/0/image";
 pub(super) fn steps(facts: &Facts<'_>, target: &Target) -> Steps {
     let sets = facts.list::<ReplicaSet>(Some(&target.ns), Select::label(OPERATOR_LABEL));
     let mons = facts.list::<Deployment>(Some(&facts.cluster()?.ns), Select::label("app=rook-ceph-mon"));
-    let (read, (sets, mons)) = both(facts.whole(target.kind, &target.ns, &target.name), both(sets, mons))?;
+    let (read, (sets, mons)) = both(facts.whole(kind(target), &target.ns, &target.name), both(sets, mons))?;
     let Some(read) = read else { return missing(target) };
     let mut sets: Vec<&ReplicaSet> = sets.iter().collect();
     sets.sort_by_key(|set| revision(&set.metadata));
@@ -33,7 +33,7 @@ pub(super) fn steps(facts: &Facts<'_>, target: &Target) -> Steps {
     if let Some(value) = after["spec"]["template"].pointer_mut(IMAGE) {
         *value = image.into();
     }
-    let object = Object::of(target.kind, read);
+    let object = Object::of(kind(target), read);
     let does = say!("roll {} back to the image {}", object, image);
     Ok(Ok(vec![Step::new(does, Act::Patch { object, before: read.clone(), after })]))
 }

@@ -132,3 +132,8 @@ pub fn ceph(cluster: &mut Changed<'_>, ns: &str) {
         });
     }
 }
+
+/// The PVC of the scenarios is provisioned.
+pub fn pvc(cluster: &mut Changed<'_>) {
+    cluster.edit("apps", "persistentvolumeclaims", "ledger", |it| it["status"]["phase"] = "Bound".into());
+}

@@ -12,7 +12,13 @@ use crate::double::Double;
 pub const CASES: &[Case] = &[
     Case { name: "CEPH002", on: "story4-clock-and-pool-app", fix: "CEPH002", heals: by_itself, changes: &[] },
     Case { name: "CEPH010", on: "CEPH010-module-ended", fix: "CEPH010", heals: the_standby_is_well, changes: &[] },
-    Case { name: "CEPH013", on: "CEPH013-old-crash", fix: "CEPH013", heals: by_itself, changes: &[] },
+    Case {
+        name: "CEPH013",
+        on: "CEPH013-old-crash",
+        fix: "CEPH013 --set accept=irreversible",
+        heals: by_itself,
+        changes: &[],
+    },
     Case {
         name: "OPR006_osd",
         on: "OPR006-osd-forgotten",
@@ -30,7 +36,7 @@ pub const CASES: &[Case] = &[
     Case {
         name: "known_cure",
         on: "OPR004-keys-that-cannot-rotate",
-        fix: "OPR004",
+        fix: "OPR004 --set accept=unconfirmed-cause,loosen-security",
         heals: the_reconcile_succeeds,
         changes: &[("rook-ceph", "cephclusters", "rook-ceph")],
     },
@@ -285,7 +291,7 @@ fn a_crash_of_the_last_hour_is_read_before_it_is_archived() {
     let fixture = Fixture::serve(ago("2024-07-09T05:30:00.000000Z"));
     assert!(fixture.run("fix CEPH013").says("osd.4 up"), "the plan checks that a daemon that crashed today is healthy");
     fixture.double.on(MEANWHILE, an_osd_goes_down);
-    let ran = fixture.run("fix CEPH013 --yes");
+    let ran = fixture.run("fix CEPH013 --yes --set accept=irreversible");
     assert!(ran.code == Some(5) && ran.says("osd.4 is not up"), "{ran:?}");
     let archived = with_ceph(tree("CEPH013-old-crash"), "crash ls", |crashes| *crashes = json!([]));
     guided(archived, "CEPH013", "all crash reports for osd.4 are archived");

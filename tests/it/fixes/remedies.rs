@@ -73,6 +73,7 @@ fn a_cause_behind_a_finding_replaces_the_plan_of_its_check() {
 #[test]
 fn a_storage_class_is_recreated_and_restored() {
     let fixture = Fixture::of("CSI016-backend-missing");
+    fixture.double.on("POST /apis/storage.k8s.io/v1/storageclasses*", heal::pvc);
     let pool = || fixture.double.object("", "storageclasses", "block-misspelt").unwrap()["parameters"]["pool"].clone();
     let ran = fixture.run("fix CSI016/StorageClass/block-misspelt#replicpool --yes --set choice=1 -o json");
     assert_eq!((&ran.json()["ended"], pool()), (&"verified".into(), "replicapool".into()), "{ran:?}");

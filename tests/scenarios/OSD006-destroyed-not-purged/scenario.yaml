@@ -1,6 +1,7 @@
 about: An OSD was destroyed and not purged, and its old Deployment starts on the wiped disk.
 base: healthy-classic-podnet
 happens:
+- answer: {to: osd dump, set: {/osds/2/up: 0}}
 - crash: {pod: rook-ceph-osd-2-q5chrfdz7-c54r5, container: activate, since: 35m, restarts: 6}
 - answer:
     to: osd tree

@@ -15,6 +15,7 @@ pub mod host_port_conflict;
 pub mod mount_failing;
 pub mod node_plugin_unhealthy;
 pub mod plugin_off_host_network;
+pub mod provisioner_caps;
 pub mod provisioning_failing;
 pub mod secret_reference_broken;
 pub mod sidecar_mismatch;

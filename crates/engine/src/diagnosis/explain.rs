@@ -33,6 +33,7 @@ pub(super) fn roots(facts: &Facts<'_>, findings: &mut [Placed], analyses: &mut A
         let Placed { id, finding, .. } = &mut findings[at];
         tracing::debug_span!("root cause", id).in_scope(|| analysis.explain(facts, finding));
         reading::date(facts, finding);
+        reading::tailor(facts, finding);
         analyses.insert(id.clone(), analysis);
     }
 }

@@ -157,7 +157,7 @@ fn because(mut broken: Text, cause: &Text, confidence: Confidence) -> Text {
 }
 
 impl Remedy {
-    /// Adds changes that are the complete fix, which `fix` can apply.
+    /// Adds changes that are the complete fix, and their commands if it has none.
     pub(super) fn changing(mut self, facts: &Facts<'_>, changes: Vec<Change>) -> Self {
         let Ok(cluster) = facts.cluster() else { return self };
         if changes.is_empty() {
@@ -166,7 +166,7 @@ impl Remedy {
         if self.commands.is_empty() {
             self = self.steps(changes.iter().filter_map(|change| by_hand(cluster, change)));
         }
-        Self { changes, ..self.auto() }
+        Self { changes, ..self }
     }
 
     /// Keeps the final actions of an open remedy, for after the cause is fixed.

@@ -81,6 +81,9 @@ fn candidates(facts: &Facts<'_>, finding: &Finding) -> [(&'static str, Vec<Strin
         all.filter(|it| classes.contains(&it.metadata.name)).filter_map(move |it| it.parameters.get(key).cloned())
     };
     let filesystems = names("CephFilesystem").chain(labels("rook_file_system")).chain(parameters("fsName"));
+    // Rook names an MDS after its filesystem: `shared-a`.
+    let daemons = finding.at.iter().filter_map(|place| place.as_daemon("mds")?.rsplit_once('-'));
+    let filesystems = filesystems.chain(daemons.map(|(filesystem, _)| filesystem.to_owned()));
     [
         ("pv", volumes.map(|row| row.name.clone()).chain(names("PersistentVolume")).collect()),
         ("pool", pools.into_iter().chain(names("CephBlockPool")).chain(parameters("pool")).collect()),

@@ -2,7 +2,7 @@
 
 use super::candidate::{Candidate, Cause};
 use super::names;
-use crate::check::{Evidence, Finding, FixKind, Remedy, Source};
+use crate::check::{Evidence, Finding, Remedy, Source};
 use crate::checks::common::namespaces::system_namespaces;
 use crate::facts::Facts;
 use crate::knowledge::steps;
@@ -26,6 +26,8 @@ impl Candidate {
             {
                 Vec::new()
             }
+            // A field that a stack trace names.
+            Cause::Rule { .. } if !remedy.changes.is_empty() => Vec::new(),
             _ => return remedy,
         };
         remedy.edit_steps(|steps| {
@@ -33,9 +35,6 @@ impl Candidate {
                 *step = step.clone().untrusted();
             }
         });
-        if !remedy.changes.is_empty() && remedy.steps.iter().any(|step| step.is_untrusted()) {
-            (remedy.fix, remedy.changes) = (FixKind::Guided, Vec::new());
-        }
         remedy
     }
 }

@@ -12,6 +12,9 @@ pub fn log_path(ns: &str, pod: &str, container: &str) -> String {
 
 /// Path prefix of the files that hold an admin socket command's output.
 pub fn socket_path(ns: &str, pod: &str, container: &str, daemon: &str, command: &str) -> String {
+    if super::query::command(command).is_some() {
+        return super::inspect::path(ns, pod, container, command);
+    }
     let line = format!("ceph --admin-daemon /run/ceph/ceph-{daemon}.asok {command}");
     format!("rookdoctor/exec/{ns}/{pod}/{container}/{}", file_name(&line))
 }

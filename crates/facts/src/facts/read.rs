@@ -15,6 +15,7 @@ use super::inspect::Inspection;
 use super::inspect::network::Seen;
 use super::inspect::node::NodeOutput;
 use super::kinds::{self, strip_nulls};
+use super::query;
 use super::tables::{self, FromRow};
 use super::{Answer, Fact, Facts, Gap, Kind, PodRowTable, Row, Select, View};
 use crate::decode::{decoded, is_page};
@@ -274,6 +275,9 @@ pub(super) fn parse(fact: &Fact, answer: Answer) -> Result<Parsed, String> {
         (Fact::OkToStop { .. }, Answer::Text(text)) => view::<ceph::OkToStop>(value(&text)?),
         (Fact::Ceph { command, .. }, Answer::Text(text)) => command.parse(&text),
         (Fact::Socket { command: "ops", .. }, Answer::Text(text)) => view::<ceph::MonOps>(value(&text)?),
+        (Fact::Socket { command: query::CSI_USERS, .. }, Answer::Text(text)) => {
+            view::<Vec<query::CephUser>>(value(&text)?)
+        }
         (Fact::Socket { .. }, Answer::Text(text)) => view::<ceph::MonStatus>(value(&text)?),
         (Fact::Inspect { inspection: Inspection::Network { .. }, .. }, Answer::Text(text)) => {
             Ok(Box::new(Seen::parse(&text).map_err(|why| why.to_string())?))

@@ -71,6 +71,10 @@ fn with_path(text: &[u8], name: &Range<usize>) -> Range<usize> {
 
 /// Looks for the value that belongs to a name.
 fn value_of(text: &[u8], name: Range<usize>, class: Class, found: &mut Matches) {
+    // The kubelet's `failed for volume "storage-keys" : secret "x" not found` names no value.
+    if [&b"for volume \""[..], b"for volume \\\""].iter().any(|words| text[..name.start].ends_with(words)) {
+        return;
+    }
     let mut cursor = Cursor { text, at: name.end };
     let is_quoted = cursor.quote().is_some();
     cursor.blanks();

@@ -197,8 +197,8 @@ messages:
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/cephfs/store/volumeoptions.go
 - id: csi-rados-ret-1-operation-not-permitted
   says: 'desc = rados: ret=-1, Operation not permitted'
-  means: the CSI user may log in, but has no caps to write to these pools; for CephFS the caps require a tag that the pools lack
-  cure: 'CephFS: set the tags with "ceph osd pool application set <metadata pool> cephfs metadata <filesystem>" and "... <data pool> cephfs data <filesystem>"; "tag cephfs metadata=" in the caps must name the filesystem, not the pool. RBD: give the user osd "profile rbd" for this pool with "ceph auth caps".'
+  means: the CSI user may log in, but has no caps to write to these pools
+  cure: Make the caps of the CSI user cover the pools, by name or by their tag. Then restart the controller plugin, whose connections keep the old caps.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool application set <metadata pool> cephfs metadata {filesystem}', if: 'for CephFS'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool application set <data pool> cephfs data {filesystem}', if: 'and for each of its data pools'}

@@ -179,7 +179,7 @@ messages:
   - 'PersistentVolume/{pv} spec.csi.volumeAttributes.pool'
   run:
   - {reads: 'xfs_repair -n <device>', on: 'the node that maps it', if: 'for XFS, with the pods stopped, a snapshot taken and the image mapped'}
-  - {reads: 'e2fsck -n <device>', on: 'the node that maps it', if: 'the same for ext4'}
+  - {reads: 'e2fsck -n <device>', on: 'the node that maps it', if: 'for ext4, with the pods stopped, a snapshot taken and the image mapped'}
   seen: 'mount: /var/lib/kubelet/plugins/kubernetes.io/csi/x/globalmount: mount(2) system call failed: Structure needs cleaning.'
   source: https://github.com/util-linux/util-linux/blob/v2.41.5/libmount/src/context_mount.c
 - id: csi-found-but-not-directory-occurred-when-trying

@@ -169,11 +169,11 @@ messages:
   source: https://github.com/csi-addons/kubernetes-csi-addons/blob/v0.14.0/internal/controller/replication.storage/parameters.go
 - id: csi-image-mirroring-not-enabled
   says: 'image mirroring is not enabled'
-  means: a VolumeReplication acts on an image whose pool has no mirroring
-  cure: 'Set spec.mirroring.enabled: true and mode: image in the CephBlockPool, and create a CephRBDMirror.'
+  means: a VolumeReplication acts on an image whose own mirroring is not enabled
+  cure: 'A VolumeReplication with replicationState: primary enables it on the primary site. The pool needs mirroring in mode image for that.'
   look: ['CephBlockPool/{pool} spec.mirroring.enabled']
   run:
-  - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"mirroring":{"enabled":true,"mode":"image"}}}'''}
+  - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"mirroring":{"enabled":true,"mode":"image"}}}''', if: 'if the pool has no mirroring yet'}
   - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/rbdmirror.yaml', if: 'if there is no CephRBDMirror, with Rook in the namespace rook-ceph'}
   seen: 'rpc error: code = InvalidArgument desc = image mirroring is not enabled'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/csi-addons/rbd/replication.go

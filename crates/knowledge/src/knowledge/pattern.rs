@@ -9,6 +9,7 @@ use serde::{Deserialize, Deserializer};
 
 use super::run::Declaration;
 use crate::lang::{Arg, Text};
+use crate::shell::placeholder::is_plain;
 
 /// Values captured by a pattern, by placeholder name.
 pub type Words = BTreeMap<String, String>;
@@ -186,6 +187,21 @@ impl Sentence {
         Text { template: &self.template, args: self.names.iter().map(arg).collect() }
     }
 
+    /// As it is written, with `{name}` in each place.
+    pub(super) fn written(&self) -> String {
+        let mut text = self.template.clone();
+        self.names.iter().zip(&self.places).rev().for_each(|(name, place)| text.insert_str(place + 1, name));
+        text
+    }
+
+    /// Fills the places in a part of the written text, as [`Self::command`] does in the whole.
+    pub(super) fn fill(&self, part: &str, words: &Words) -> String {
+        self.names.iter().fold(part.to_owned(), |part, name| {
+            let word = words.get(name).filter(|word| is_plain(word)).cloned();
+            part.replace(&format!("{{{name}}}"), &word.unwrap_or_else(|| format!("<{name}>")))
+        })
+    }
+
     /// As a command, which is the same in every language, and the first word that is not known for it.
     pub(super) fn command(&self, words: &Words) -> (String, Option<String>) {
         let (mut command, mut open, mut copied) = (String::new(), None, 0);
@@ -207,13 +223,6 @@ impl Sentence {
 /// A placeholder name; braces also appear in JSON and kubectl templates.
 fn is_name(text: &str) -> bool {
     !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_lowercase() || byte == b'_')
-}
-
-/// Whether it is safe in a pasted command.
-fn is_plain(word: &str) -> bool {
-    !word.is_empty()
-        && !word.starts_with('-')
-        && word.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-._:@+/".contains(&byte))
 }
 
 impl<'de> Deserialize<'de> for Sentence {

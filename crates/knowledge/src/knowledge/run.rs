@@ -4,6 +4,7 @@ use serde::de::Error;
 use serde::{Deserialize, Deserializer};
 
 use super::{Sentence, Words};
+use crate::operation::Operation;
 use crate::shell::{AFTER_THAT, Command, Effect, RunsOn, lines};
 
 /// The value of `on` for the external Ceph cluster.
@@ -27,6 +28,8 @@ struct Item {
 #[derive(Debug)]
 pub(super) struct Declaration {
     effect: Effect,
+    /// With the placeholders still in their names and values.
+    operations: Vec<Operation>,
     on: Option<Sentence>,
     precondition: Option<Sentence>,
     note: Option<Sentence>,
@@ -43,7 +46,8 @@ impl Item {
             (None, None, None, Some(command)) => (Effect::Destroys, command),
             _ => return None,
         };
-        command.declaration = Some(Box::new(Declaration { effect, on, precondition, note }));
+        let operations = Command::parse(effect, &command.written());
+        command.declaration = Some(Box::new(Declaration { effect, operations, on, precondition, note }));
         Some(command)
     }
 }
@@ -91,7 +95,9 @@ fn filled(item: &Sentence, words: &Words) -> (Command, Option<String>) {
         missing = missing.take().or(lacks);
         text
     };
-    let mut command = Command::new(declaration.effect, text);
+    let mut operations = declaration.operations.clone();
+    operations.iter_mut().for_each(|operation| operation.fill(&|part| item.fill(part, words)));
+    let mut command = Command::parsed(declaration.effect, operations, text);
     command.runs_on = match &declaration.on {
         None => RunsOn::Workstation,
         Some(on) if on.template() == EXTERNAL_CEPH => RunsOn::ExternalCeph,

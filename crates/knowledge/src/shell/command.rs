@@ -4,6 +4,9 @@
 use schemars::JsonSchema;
 use serde::Serialize;
 
+use super::placeholder;
+use crate::operation::{self, Operation};
+
 /// The effect of a command, from harmless to harmful.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, JsonSchema)]
 #[serde(rename_all = "lowercase")]
@@ -40,6 +43,18 @@ impl RunsOn {
     }
 }
 
+/// The place of a command among the others of its remedy.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Order {
+    Always,
+    /// It begins a branch that the user may choose.
+    Option,
+    /// It follows the command before it.
+    Next,
+    /// It follows the command before it, on a condition that a person must judge.
+    NextWhen,
+}
+
 /// A command and its declaration.
 ///
 /// ```
@@ -62,13 +77,28 @@ pub struct Command {
     pub backup: Option<String>,
     is_declared: bool,
     is_from_untrusted_text: bool,
+    operations: Vec<Operation>,
 }
 
 impl Command {
     /// A command for the workstation, without a precondition.
     pub fn new(effect: Effect, text: impl Into<String>) -> Self {
+        let text = text.into();
+        Self::parsed(effect, Self::parse(effect, &text), text)
+    }
+
+    /// No operations for a command that only reads, can lose data, or is not understood.
+    pub(crate) fn parse(effect: Effect, text: &str) -> Vec<Operation> {
+        matches!(effect, Effect::Changes | Effect::Disrupts)
+            .then(|| operation::parse(text))
+            .flatten()
+            .unwrap_or_default()
+    }
+
+    pub(crate) fn parsed(effect: Effect, operations: Vec<Operation>, text: String) -> Self {
         Self {
-            text: text.into(),
+            text,
+            operations,
             effect,
             runs_on: RunsOn::Workstation,
             precondition: None,
@@ -97,7 +127,7 @@ impl Command {
 
     /// A line that came without a declaration. It counts as changing, whatever it says.
     pub fn undeclared(line: impl Into<String>) -> Self {
-        Self { is_declared: false, ..Self::changes(line) }
+        Self { is_declared: false, ..Self::parsed(Effect::Changes, Vec::new(), line.into()) }
     }
 
     /// Runs on a node or another host.
@@ -126,7 +156,22 @@ impl Command {
 
     /// Whether it continues the command before it, and is taken whenever that one is.
     pub fn is_continuation(&self) -> bool {
-        self.precondition.as_deref() == Some(AFTER_THAT)
+        self.order() == Order::Next
+    }
+
+    /// Whether it belongs to the branch of the command before it, with or without a condition of its own.
+    pub fn follows(&self) -> bool {
+        matches!(self.order(), Order::Next | Order::NextWhen)
+    }
+
+    pub(crate) fn order(&self) -> Order {
+        const SEQUENCE: [&str; 6] = [AFTER_THAT, "and then", "then", "afterwards", "finally", "and"];
+        let Some(precondition) = &self.precondition else { return Order::Always };
+        match SEQUENCE.iter().find_map(|word| precondition.strip_prefix(word)) {
+            Some("") => Order::Next,
+            Some(rest) if rest.starts_with([' ', ',']) => Order::NextWhen,
+            _ => Order::Option,
+        }
     }
 
     /// Sets the precondition, unless it has one already.
@@ -137,7 +182,29 @@ impl Command {
 
     /// The same declaration for another command line.
     pub fn with_text(self, text: String) -> Self {
-        Self { text, ..self }
+        Self { operations: if self.is_declared { Self::parse(self.effect, &text) } else { Vec::new() }, text, ..self }
+    }
+
+    /// Its typed form; empty if only a person can run it.
+    #[doc(hidden)]
+    pub fn operations(&self) -> &[Operation] {
+        &self.operations
+    }
+
+    /// The names of its `<placeholders>`.
+    pub fn placeholders(&self) -> Vec<String> {
+        placeholder::names(&self.text)
+    }
+
+    /// Fills in the `<placeholders>` that have a value which is safe in a command.
+    pub fn filled(mut self, value: impl Fn(&str) -> Option<String>) -> Self {
+        let fill = |text: &str| placeholder::fill(text, |name| value(name).filter(|it| placeholder::is_plain(it)));
+        self.text = fill(&self.text);
+        self.operations.iter_mut().for_each(|operation| operation.fill(&fill));
+        if let RunsOn::Host(host) = &mut self.runs_on {
+            *host = fill(host);
+        }
+        self
     }
 
     pub fn note(self, note: impl Into<String>) -> Self {

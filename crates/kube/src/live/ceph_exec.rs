@@ -10,7 +10,7 @@ use super::exec::{Container, Ran};
 use super::exec_targets::{TIMEOUT, ceph};
 use super::select_target::{Selected, TargetSelection, Way};
 use super::several::{PendingOutput, QueuedCommand, TOGETHER};
-use crate::facts::{CephCommand, Cluster, Why, redact};
+use crate::facts::{CephCommand, Cluster, Why, query, redact};
 
 const CONNECT: u32 = 10;
 const LIMIT: u32 = 20;
@@ -160,6 +160,9 @@ impl Live {
 
     /// The JSON answer of a daemon's admin socket, which needs neither quorum nor network nor key.
     pub(super) async fn socket(&self, at: &Container, daemon: &str, command: &str) -> Result<Vec<u8>, Why> {
+        if let Some(line) = query::command(command) {
+            return self.run_at(at, &line, SOCKET_LIMIT).await?.succeeded();
+        }
         let socket = format!("/run/ceph/ceph-{daemon}.asok");
         let limit = SOCKET_LIMIT.to_string();
         let line = ["env", "-u", "CEPH_ARGS", "timeout", &limit, "ceph", "--admin-daemon", &socket];

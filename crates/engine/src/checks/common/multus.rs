@@ -3,8 +3,8 @@
 use crate::check::Remedy;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap};
-use crate::lang::Words;
 use crate::objects::kube::DaemonSet;
+use crate::objects::kube::Pod;
 use crate::say;
 use crate::shell::Command;
 
@@ -41,20 +41,9 @@ pub(crate) fn multus_pods<'s>(facts: &Facts<'s>) -> Result<Vec<&'s PodRow>, Gap>
     Ok(pods)
 }
 
-/// A remedy that changes a DaemonSet so that its pods are replaced one at a time. The controller moves to the next node
-/// only when the previous node's new pod is Ready.
-pub(crate) fn node_by_node(remedy: Remedy, ns: &str, daemon_set: &str, change: Command) -> Remedy {
-    let strategy =
-        r#"{"spec":{"updateStrategy":{"type":"RollingUpdate","rollingUpdate":{"maxSurge":0,"maxUnavailable":1}}}}"#;
-    remedy
-        .step(Command::changes(format!("kubectl -n {ns} patch daemonset {daemon_set} --type merge -p '{strategy}'")))
-        .step(change)
-        .step(Command::reads(format!("kubectl -n {ns} rollout status daemonset {daemon_set} --timeout=10m")))
+/// A remedy that changes the DaemonSet of a pod, and replaces that pod. The update strategy stays: OnDelete is someone's decision.
+pub(crate) fn change_daemon_set(remedy: Remedy, pod: &Pod, change: Command) -> Remedy {
+    let delete = Command::disrupts(format!("kubectl -n {} delete pod {}", pod.metadata.namespace, pod.metadata.name));
+    let summary = say!("{}; the pods on other nodes follow the DaemonSet's updateStrategy", remedy.summary);
+    Remedy { summary, ..remedy }.step(change).step(delete.note("a rolling update may have replaced it already"))
 }
-
-/// Text for a DaemonSet change made with [`node_by_node`].
-pub(crate) const NODE_BY_NODE: Words = || {
-    say!(
-        "its pods are then replaced node by node, and Kubernetes stops wherever a new pod is not Ready: check there, or revert the change with kubectl rollout undo"
-    )
-};

@@ -31,7 +31,8 @@ impl<'s> Removal<'s> {
         let hosts: BTreeSet<&str> = up.clone().filter_map(|osd| tree.host_of(osd.osd)).collect();
         let needs_force = pools.iter().any(|pool| pool.size > hosts.len());
         // An estimate: the total is that of the OSDs that are in, which are taken to be of one size.
-        let share = (up.count() as f64 / status.osdmap.num_in_osds as f64).min(1.0);
+        let share =
+            (up.count() as f64 / f64::from(status.osdmap.num_in_osds.unwrap_or(status.osdmap.num_osds))).min(1.0);
         let has_space = (status.pgmap.bytes_used as f64) < NEARFULL * share * status.pgmap.bytes_total as f64;
         Ok((needs_force || has_space).then_some(Self { cluster: facts.cluster()?, osds, needs_force }))
     }

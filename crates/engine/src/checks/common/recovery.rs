@@ -59,3 +59,19 @@ pub(crate) fn remove_node(facts: &Facts<'_>, node: &str, host: &str, purge: Vec<
     let delete = Command::disrupts(format!("kubectl delete node {node}")).when("only if it is gone for good");
     Ok([delete].into_iter().chain(unlist).chain(purge).collect())
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_survivor_with_the_newest_store_comes_first() {
+        let [a, b, c] = [("a", 5, 40), ("b", 9, 30), ("c", 9, 31)].map(|(name, monmap, election)| {
+            serde_json::from_value(
+                serde_json::json!({"name": name, "election_epoch": election, "monmap": {"epoch": monmap}}),
+            )
+            .unwrap()
+        });
+        assert_eq!(survivors(&[&a, &b, &c]), ["c", "b", "a"]);
+    }
+}

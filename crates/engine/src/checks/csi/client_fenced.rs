@@ -7,14 +7,14 @@ use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::common::commands::ceph_command;
 use crate::checks::common::findings::grouped;
 use crate::facts::tables::NodeRow;
-use crate::facts::{Cluster, Facts, Gap, Select, both, kinds};
+use crate::facts::{Cluster, Facts, Gap, Select, both, kinds, optional};
 use crate::lang::listed;
 use crate::objects::address::is_masked;
 use crate::objects::ceph::{OsdDump, host};
 use crate::objects::csi_addons::NetworkFence;
-use crate::objects::kube::Event;
+use crate::objects::kube::{Event, Node};
 use crate::say;
-use crate::shell::Command;
+use crate::shell::{Command, quoted};
 
 const FENCES: &str = "networkfences.csiaddons.openshift.io";
 /// Until then an old mount may write what it still holds.
@@ -23,8 +23,8 @@ const REBOOTED: &str = "when the node has rebooted";
 check! {
     /// # What it looks at
     /// NetworkFences in state Fenced whose addresses include those of a Ready node; and FailedMount events from the
-    /// last fifteen minutes, for pods that are still waiting, in which Ceph rejects a node as blocklisted. When this is
-    /// suspected, the blocklist in `ceph osd dump` is searched for the node's address. The blocklist is never empty on
+    /// last fifteen minutes, for pods that are still waiting, in which Ceph rejects a node as blocklisted. The
+    /// blocklist in `ceph osd dump` is searched for the address of every Ready node. The blocklist is never empty on
     /// a healthy cluster: each MDS or mgr failover leaves an entry, with a nonce, for an hour.
     ///
     /// # Why it matters
@@ -63,11 +63,23 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let waiting = pods.seen.into_iter().filter_map(|(event, pod)| {
         Some((pod.filter(|pod| pod.status.phase == "Pending")?.spec.node_name.as_str(), event))
     });
-    for (name, events) in grouped(waiting) {
+    let waiting = grouped(waiting);
+    // Other checks report a Ceph that cannot be queried.
+    let dump = if waiting.is_empty() { optional(facts.osd_dump())? } else { Some(facts.osd_dump()?) };
+    let entries = dump.map(whole_hosts).unwrap_or_default();
+    let objects = if entries.is_empty() { None } else { optional(facts.list::<Node>(None, Select::all()))? };
+    for node in nodes.iter().filter(|node| node.is_ready()) {
+        let object = objects.unwrap_or_default().iter().find(|it| it.metadata.name == node.name);
+        // Traffic from a node to the pod network has a source address in its pod CIDR.
+        let in_pod_cidr =
+            |entry: &Entry| object.is_some_and(|it| it.spec.pod_cidrs.iter().any(|cidr| contains(cidr, &entry.host)));
+        let covers = |entry: &Entry| contains(if entry.is_range { &entry.address } else { &entry.host }, &node.address);
+        let events = waiting.get(node.name.as_str()).map_or(&[][..], Vec::as_slice);
         // One finding for each node: the fence that is seen explains its errors too.
-        let is_reported = findings.iter().any(|finding| finding.at.contains(&Place::node(name)));
-        if let Some(node) = nodes.iter().find(|node| node.name == name && node.is_ready() && !is_reported) {
-            findings.extend(by_error(facts.cluster()?, node, &events, facts.osd_dump()?));
+        let is_reported = findings.iter().any(|finding| finding.at.contains(&Place::node(&node.name)));
+        if !is_reported && (!events.is_empty() || entries.iter().any(covers)) {
+            let own: Vec<&Entry> = entries.iter().filter(|it| covers(it) || in_pod_cidr(it)).collect();
+            findings.push(by_blocklist(facts.cluster()?, &node.name, events, &own));
         }
     }
     Ok(Answered::judged(findings).blind(pods.blind))
@@ -101,37 +113,46 @@ fn by_fence(fence: &NetworkFence, nodes: &[NodeRow]) -> Option<Finding> {
     (!held.is_empty()).then_some(finding)
 }
 
-fn by_error(cluster: &Cluster, node: &NodeRow, events: &[&Event], dump: &OsdDump) -> Option<Finding> {
-    let newest = events.iter().max_by_key(|event| event.last_seen())?;
-    let name = &node.name;
-    let whole = |entry: &str| entry.ends_with(":0/0") && host(entry) == node.address && !is_masked(&node.address);
-    let single = dump.blocklist.keys().find(|entry| whole(entry));
-    // `10.0.0.0:0/24` means `10.0.0.0/24`, which is also what the command takes.
-    let mut ranges = dump.range_blocklist.keys().map(|entry| entry.replacen(":0/", "/", 1));
-    let range = ranges.find(|range| contains(range, &node.address));
+/// A blocklist entry that covers all clients of a host.
+struct Entry {
+    is_range: bool,
+    /// As `ceph osd blocklist` takes it.
+    address: String,
+    host: String,
+}
+
+fn whole_hosts(dump: &OsdDump) -> Vec<Entry> {
+    let singles = dump.blocklist.keys().filter(|entry| entry.ends_with(":0/0"));
+    let singles = singles.map(|it| Entry { is_range: false, address: it.clone(), host: host(it).to_owned() });
+    // `10.0.0.0:0/24` means `10.0.0.0/24`.
+    let range = |it: &String| Entry { is_range: true, address: it.replacen(":0/", "/", 1), host: host(it).to_owned() };
+    dump.range_blocklist.keys().map(range).chain(singles).filter(|it| !is_masked(&it.host)).collect()
+}
+
+fn by_blocklist(cluster: &Cluster, name: &str, events: &[&Event], entries: &[&Entry]) -> Finding {
     let summary = say!("Ceph rejects {} as blocklisted, although the node is Ready", name);
     let remedy = Remedy::proved(say!(
         "find out who fenced {} and why. Remove its blocklist entry only if the node has been rebooted since: an old mount may hold stale data. If no entry covers the whole node, a reboot is enough: its clients get new identities",
         name
     ));
-    let lift = range.as_ref().map(|range| format!("range rm {range}")).or(single.map(|entry| format!("rm {entry}")));
-    let lift = lift.map(|words| ceph_command(cluster, &format!("osd blocklist {words}")));
-    let remedy = remedy.steps(lift.map(|lift| Command::changes(lift).when(REBOOTED)));
-    let entry = range.as_ref().or(single).map(|entry| Evidence::ceph("osd dump", format!("blocklist: {entry}")));
-    Some(
-        Finding::critical(ObjectRef::node(name), summary, remedy)
-            .at([Place::node(name)])
-            .since(events.iter().filter_map(|event| event.first_seen()).min())
-            .evidence([Evidence::event(newest)])
-            .evidence(entry),
-    )
+    let lift = entries.iter().enumerate().map(|(at, entry)| {
+        let range = if entry.is_range { "range " } else { "" };
+        let lift =
+            Command::changes(ceph_command(cluster, &format!("osd blocklist {range}rm {}", quoted(&entry.address))));
+        if at == 0 { lift.when(REBOOTED) } else { lift.after_that() }
+    });
+    Finding::critical(ObjectRef::node(name), summary, remedy.steps(lift))
+        .at([Place::node(name)])
+        .since(events.iter().filter_map(|event| event.first_seen()).min())
+        .evidence(events.iter().max_by_key(|event| event.last_seen()).map(|event| Evidence::event(event)))
+        .evidence(entries.iter().map(|entry| Evidence::ceph("osd dump", format!("blocklist: {}", entry.address))))
 }
 
 /// Whether `10.0.0.0/24` (or a bare address) holds the address.
 fn contains(range: &str, address: &str) -> bool {
     let (base, bits) = range.split_once('/').map_or((range, None), |(base, bits)| (base, bits.parse::<u32>().ok()));
     let bits = |width: u32| width - bits.unwrap_or(width).min(width);
-    match (base.parse(), address.parse()) {
+    match (base.trim_matches(['[', ']']).parse(), address.parse()) {
         (Ok(IpAddr::V4(base)), Ok(IpAddr::V4(address))) => {
             let free = bits(32);
             u64::from(base.to_bits()) >> free == u64::from(address.to_bits()) >> free

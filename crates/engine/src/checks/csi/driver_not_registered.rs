@@ -10,7 +10,7 @@ use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, quote}
 use crate::checks::common::age::is_young;
 use crate::checks::common::csi_plugins::{Plugin, is_ceph_driver, plugins};
 use crate::facts::tables::PodRow;
-use crate::facts::{Facts, Gap, Settled, both, kinds};
+use crate::facts::{Facts, Gap, Select, Settled, both, kinds, optional};
 use crate::lang::listed;
 use crate::objects::kube::{CsiNode, Event, Node};
 use crate::say;
@@ -22,7 +22,7 @@ check! {
     /// registered on a node; then that node's CSINode, which must still lack it, and the node plugin pod there. A pod
     /// that is not Ready is covered by CSI003. If there is no pod, the node's taints and labels are compared with the
     /// DaemonSet's spec; if the kubelet never called the registrar, the directory of the plugin's socket is compared
-    /// with the kubelet's own. CSINodes are read only when this is suspected.
+    /// with the kubelet's own. A Ready node plugin whose CSINode lacks its driver needs no event.
     ///
     /// # Why it matters
     /// No volume of this driver can be mounted on that node, although its node plugin is Ready. The kubelet discovers a
@@ -52,7 +52,13 @@ check! {
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let ((plugins, rows), (mounts, attaches)) =
         both(both(plugins(facts), facts.csi_pods()), both(facts.mount_events(), facts.attach_events()))?;
-    let unknown = newest_by(current(facts, mounts.iter().chain(attaches)), refused);
+    let mut unknown: BTreeMap<_, Option<&Event>> =
+        unregistered(facts, &plugins, rows)?.into_iter().map(|it| (it, None)).collect();
+    unknown.extend(
+        newest_by(current(facts, mounts.iter().chain(attaches)), refused)
+            .into_iter()
+            .map(|(key, event)| (key, Some(event))),
+    );
     let nodes = facts.each(unknown, |facts, ((node, _), _)| {
         both(facts.object::<CsiNode>("", node), facts.object::<Node>("", node).settled())
     })?;
@@ -68,7 +74,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             // It has learnt of the driver since.
             Some(row) => !knows && row.is_well(),
             // A driver registered by a deleted pod stays in the list.
-            None if knows && is_young(facts, event.first_seen()) => false,
+            None if knows && is_young(facts, event.and_then(Event::first_seen)) => false,
             None => !awaited(facts, plugin, rows)?.contains(node),
         };
         if is_lost {
@@ -116,7 +122,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 struct Suspect<'s> {
     node: &'s str,
     driver: &'s str,
-    event: &'s Event,
+    event: Option<&'s Event>,
     csi_node: &'s CsiNode,
     plugin: &'s Plugin<'s>,
     row: Option<&'s PodRow>,
@@ -169,10 +175,10 @@ fn elsewhere(
         .also(drivers.into_iter().map(driver_object))
         .detail("kubelet-directory")
         .at(nodes.into_iter().map(Place::node))
-        .since(group.iter().filter_map(|(suspect, _)| suspect.event.first_seen()).min())
+        .since(group.iter().filter_map(|(suspect, _)| suspect.event.and_then(Event::first_seen)).min())
         .evidence([path])
         .evidence(shown.iter().cloned())
-        .evidence([Evidence::event(first.event)]);
+        .evidence(first.event.map(Evidence::event));
     Ok(Some(finding))
 }
 
@@ -228,9 +234,28 @@ fn finding(suspect: &Suspect<'_>, lives_in_pod: bool, reason: Option<Reason>) ->
         .also([driver_object(driver)])
         .detail(*driver)
         .at([Place::node(*node)])
-        .since(event.first_seen())
+        .since(event.and_then(Event::first_seen))
         .evidence(seen)
-        .evidence([Evidence::field(&object, "spec.drivers", known), Evidence::event(event)])
+        .evidence([Evidence::field(&object, "spec.drivers", known)])
+        .evidence(event.map(Evidence::event))
         .evidence(row.map(|row| Evidence::pod_row(row, ns)))
         .evidence(path.map(|path| Evidence::field(&plugin.object(), "--kubelet-registration-path", path)))
+}
+
+/// Each node and driver whose plugin pod is Ready and not new, while the CSINode lacks the driver.
+fn unregistered<'s, 'f: 's>(
+    facts: &Facts<'f>,
+    plugins: &'s [Plugin<'f>],
+    rows: &'s [PodRow],
+) -> Result<Vec<(&'s str, &'s str)>, Gap> {
+    let csi_nodes = optional(facts.fresh().list::<CsiNode>(None, Select::all()))?.unwrap_or_default();
+    let mut found = Vec::new();
+    for plugin in plugins.iter().filter(|it| it.is_node_plugin() && !it.driver().is_empty()) {
+        let lacking = csi_nodes.iter().filter(|it| it.spec.drivers.iter().all(|known| known.name != plugin.driver()));
+        let runs_on = |node: &&str| {
+            rows.iter().any(|row| row.node == *node && plugin.owns(row) && row.is_well() && !row.is_new())
+        };
+        found.extend(lacking.map(|it| it.metadata.name.as_str()).filter(runs_on).map(|node| (node, plugin.driver())));
+    }
+    Ok(found)
 }

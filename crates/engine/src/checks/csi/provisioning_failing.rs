@@ -2,6 +2,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::support::errors::{Cause, restart_plugin};
 use super::support::events::{is_of, pvcs_named};
+use super::support::pending_pvcs::is_waiting;
 use super::support::{class_missing, copied, old_provisioner, pool_tags, rejected_key, way};
 use super::{ceph_classes, claim_place, driver_object, filesystem};
 use crate::activity::is_definite;
@@ -112,13 +113,6 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 fn is_refused_repeatedly(event: &Event) -> bool {
     let Event { count, message, .. } = event;
     (*count > 1 && message.contains("ret=-13")) || (*count >= 6 && message.contains("subvolume group"))
-}
-
-fn is_waiting(pvc: &Claim, class: &StorageClass) -> bool {
-    let waits_for_pod = class.volume_binding_mode == "WaitForFirstConsumer"
-        && !pvc.metadata.annotations.contains_key("volume.kubernetes.io/selected-node");
-    let gone = pvc.metadata.deletion_timestamp.is_some();
-    pvc.status.phase == "Pending" && !waits_for_pod && !gone
 }
 
 fn failures<'s>(events: &[&'s Event]) -> impl Iterator<Item = &'s Event> {

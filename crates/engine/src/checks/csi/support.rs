@@ -19,6 +19,8 @@ pub(crate) mod mount_options;
 pub(crate) mod old_address;
 pub(crate) mod old_provisioner;
 pub(crate) mod own_config;
+#[doc(hidden)]
+pub mod pending_pvcs;
 pub(crate) mod pool_tags;
 pub mod ports;
 pub(crate) mod refused_driver;

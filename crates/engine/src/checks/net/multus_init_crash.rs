@@ -3,7 +3,7 @@ use crate::check::{Answered, Evidence, Finding, Remedy, Severity};
 use crate::checks::common::agent;
 use crate::checks::common::agent::{down, killed};
 use crate::checks::common::known::remedy_of;
-use crate::checks::common::multus::{NODE_BY_NODE, multus_pods, node_by_node};
+use crate::checks::common::multus::{change_daemon_set, multus_pods};
 use crate::checks::common::pods::{crashing, delete, last_words};
 use crate::facts::{Facts, Gap};
 use crate::knowledge::Step;
@@ -75,8 +75,7 @@ fn remedy(pod: &Pod, text: &str) -> Remedy {
     let (ns, node) = (&pod.metadata.namespace, &pod.spec.node_name);
     let owner = pod.metadata.controller().map_or(DAEMON_SET, |owner| owner.name.as_str());
     let edit = |remedy: Remedy| {
-        let remedy = Remedy { summary: say!("{}; {}", remedy.summary, NODE_BY_NODE()), ..remedy };
-        node_by_node(remedy, ns, owner, Command::disrupts(format!("kubectl -n {ns} edit daemonset {owner}")))
+        change_daemon_set(remedy, pod, Command::disrupts(format!("kubectl -n {ns} edit daemonset {owner}")))
     };
     if let Some(status) = killed(pod) {
         return edit(Remedy::proved(say!("raise the memory limit of init container {}", status.name)));

@@ -6,7 +6,7 @@ use super::{daemon_of, restarted_lately, rook_pods};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::common::changed_options;
-use crate::checks::common::multus::{NODE_BY_NODE, node_by_node};
+use crate::checks::common::multus::change_daemon_set;
 use crate::checks::common::quantity::{MIB, bytes, text};
 use crate::facts::tables::PodRow;
 use crate::facts::{Cluster, Each, Facts, Gap, Kind, both, kinds};
@@ -305,11 +305,11 @@ pub fn raised(container: &str, limit: f64) -> String {
     format!("{}Mi", (2.0 * limit / MIB).max(least).ceil() as u64)
 }
 
-/// Gives a container of a DaemonSet more memory, node by node.
+/// Gives a container of a DaemonSet more memory.
 pub(crate) fn more_memory(pod: &Pod, name: &str) -> Remedy {
     let owner = pod.metadata.controller().map_or(DAEMON_SET, |owner| owner.name.as_str());
-    let remedy = Remedy::proved(say!("give {} more memory; {}", name, NODE_BY_NODE()));
-    node_by_node(remedy, &pod.metadata.namespace, owner, set_memory(pod, "daemonset", owner, name))
+    let remedy = Remedy::proved(say!("give {} more memory", name));
+    change_daemon_set(remedy, pod, set_memory(pod, "daemonset", owner, name))
 }
 
 /// The command that gives a container twice the limit that was too small, and no less than what the issues of

@@ -9,7 +9,6 @@ use super::{meanwhile, of_osds};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Place, Remedy, Severity};
 use crate::checks::common::age::older;
-use crate::checks::common::commands::ceph_command;
 use crate::checks::common::known::remedy_of;
 use crate::checks::common::operator;
 use crate::checks::common::osd_removal::purge_in_ceph;

@@ -13,10 +13,10 @@ use crate::facts::tables::{NodeRow, VolumeRow};
 use crate::facts::{Facts, Gap, LogLine, Select, both, optional};
 use crate::objects::address::is_masked;
 use crate::objects::ceph::host;
-use crate::objects::kube::{Claim, ContainerStatus, Pod, StorageClass};
+use crate::objects::kube::{Claim, ContainerStatus, PersistentVolume, Pod, StorageClass};
 use crate::products::ceph_csi::family;
 use crate::say;
-use crate::shell::Command;
+use crate::shell::{Command, quoted};
 use crate::state::State;
 
 pub(crate) fn reason(facts: &Facts<'_>, fault: Fault, said: &str, at: &Use<'_>) -> Result<Option<Reason>, Gap> {
@@ -52,17 +52,51 @@ fn shut_out(facts: &Facts<'_>, at: &Use<'_>) -> Result<Option<Reason>, Gap> {
     if evidence.is_empty() {
         return Ok(None);
     }
-    let (ns, pod) = (&at.pod.metadata.namespace, &at.pod.metadata.name);
+    let ns = &at.pod.metadata.namespace;
+    let pods = optional(facts.list::<Pod>(Some(ns), Select::all()))?.unwrap_or(std::slice::from_ref(at.pod));
+    let shares_mount = |pod: &&Pod| {
+        pod.spec.node_name == *name
+            && pod.status.phase != "Succeeded"
+            && pod.claims().any(|pvc| pvc == at.claim.metadata.name)
+    };
+    let also: Vec<ObjectRef> = pods.iter().filter(shares_mount).map(ObjectRef::pod).collect();
+    let names: Vec<&str> = also.iter().map(|pod| pod.name.as_str()).collect();
+    let delete = Command::disrupts(format!("kubectl -n {ns} delete pod {}", names.join(" "))).after_that();
     let why = say!("Ceph has blocklisted the client on {}, so all access to the mounted volume fails", name);
-    let remedy = Remedy::proved(say!(
+    let remedy = match at
+        .volume
+        .filter(|it| it.spec.csi.volume_attributes.get("mounter").is_some_and(|mounter| mounter == "fuse"))
+    {
+        Some(volume) => remount_fuse(name, volume, delete),
+        None => remount_kernel(name, delete),
+    };
+    Ok(Some(Reason { lacks: Some(&[State::Client]), also, ..Reason::new(why, remedy, evidence) }))
+}
+
+/// The kubelet cannot unmount a blocklisted ceph-fuse, so its pod would terminate forever.
+fn remount_fuse(node: &str, volume: &PersistentVolume, delete: Command) -> Remedy {
+    // The staging directory is named by the hash of the volume handle.
+    let staged = format!("$(printf %s {} | sha256sum | cut -c -64)", quoted(&volume.spec.csi.volume_handle));
+    let unmount = format!(
+        "grep -F -e /{}/ -e /{staged}/ /proc/mounts | cut -d' ' -f2 | xargs -rn1 umount -l",
+        volume.metadata.name
+    );
+    Remedy::proved(say!("unmount the volume on {}, and delete its pods there: the new ones get a new client. Writes that Ceph had not confirmed are lost", node))
+        .step(Command::disrupts(unmount).on(node))
+        .step(delete)
+}
+
+/// The cordon keeps the new pod away until the old mount is gone. Only the application's error shows that this client is
+/// affected, so a person decides on it.
+fn remount_kernel(name: &str, delete: Command) -> Remedy {
+    Remedy::proved(say!(
         "Move the pods with Ceph volumes off {}, or reboot it. Its volumes share one client, which stays locked out as long as any of them is mounted, even after the entry expires. No data in Ceph is damaged. Then find out why it was blocklisted: usually the node was unresponsive for a few minutes, or another node took over its volume",
         name
     ))
-    .step(Command::changes(format!("kubectl cordon {name}")))
-    .step(Command::disrupts(format!("kubectl -n {ns} delete pod {pod}")))
-    .step(Command::disrupts(format!("kubectl drain {name} --ignore-daemonsets")).when("if other pods there use Ceph volumes"))
-    .step(Command::changes(format!("kubectl uncordon {name}")).when("when no pod there uses a Ceph volume any more"));
-    Ok(Some(Reason { lacks: Some(&[State::Client]), ..Reason::new(why, remedy, evidence) }))
+    .step(Command::changes(format!("kubectl cordon {name}")).untrusted())
+    .step(delete)
+    .step(Command::disrupts(format!("kubectl drain {name} --ignore-daemonsets")).when("then, if other pods there use Ceph volumes"))
+    .step(Command::changes(format!("kubectl uncordon {name}")).when("then, when no pod there uses a Ceph volume any more"))
 }
 
 /// The initiator of any blocklisting of the node's clients since a volume was mounted, as the monitors logged it: blocklist

@@ -2,7 +2,7 @@
 
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::common::agent::ends_by_itself;
-use crate::checks::common::multus::{multus_daemon_sets, multus_pods, node_by_node};
+use crate::checks::common::multus::{change_daemon_set, multus_daemon_sets, multus_pods};
 use crate::checks::common::pods::{crashing, delete, status_evidence};
 use crate::checks::common::rollout::{is_silent, rollout};
 use crate::facts::tables::PodRow;
@@ -37,13 +37,11 @@ pub(crate) fn evicted(pod: &Pod) -> Option<Finding> {
             "free up {} on {}, then delete the evicted pod: its DaemonSet recreates it, and the waiting pods start automatically. It is among the first to be evicted, as it has no priority and may use more than it requests: give it `priorityClassName: system-node-critical`, like other node daemons",
             short,
             node
-        ))
-        .step(delete(pod));
+        ));
         let patch = r#"{"spec":{"template":{"spec":{"priorityClassName":"system-node-critical"}}}}"#;
-        node_by_node(
+        change_daemon_set(
             remedy,
-            ns,
-            owner,
+            pod,
             Command::disrupts(format!("kubectl -n {ns} patch daemonset {owner} --type merge -p '{patch}'")),
         )
     };

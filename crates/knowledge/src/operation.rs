@@ -1,0 +1,191 @@
+//! The commands of remedies as typed operations.
+//!
+//! This is the only place that parses command text: a fact's when it is loaded, a check's when it is built. Names and values are
+//! filled into the parsed operation, so none of them can change what kind of operation it is. Being understood does not make a
+//! command safe: `fix` has an allowlist.
+
+mod ceph;
+mod kubectl;
+
+use serde_json::Value;
+
+pub use self::ceph::CephChange;
+
+/// The kinds of object that an operation can name.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Resource {
+    Node,
+    Namespace,
+    Pod,
+    Deployment,
+    DaemonSet,
+    ConfigMap,
+    ResourceQuota,
+    Service,
+    ServiceAccount,
+    RoleBinding,
+    ClusterRoleBinding,
+    StorageClass,
+    CephCluster,
+    CephBlockPool,
+    CephFilesystem,
+    CephObjectStore,
+}
+
+/// An object by name.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Target {
+    pub resource: Resource,
+    /// Empty for cluster-scoped kinds.
+    pub ns: String,
+    pub name: String,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Operation {
+    Edit(Target, Edit),
+    /// Deletes a pod that its owner recreates, or the pods of a workload.
+    Restart(Target),
+    /// Gives a workload its previous image.
+    RollBack(Target),
+    Create(Target, Value),
+    /// Deletes a StorageClass, whose parameters are immutable, and creates it again with this merge patch.
+    Recreate(Target, Value),
+    Ceph(CephChange),
+}
+
+/// A change to one object.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Edit {
+    Scale(u64),
+    Cordon(bool),
+    /// Removes the taints with this key, and this effect if it is not empty.
+    Untaint {
+        key: String,
+        effect: String,
+    },
+    Merge(Value),
+    JsonPatch(Value),
+    /// A merge patch for one container of the pod template.
+    Container {
+        name: String,
+        patch: Value,
+    },
+}
+
+impl Operation {
+    /// Whether it stops something that must be started again. A mon is scaled to 0 for good, so that Rook replaces it.
+    pub fn pauses(&self) -> bool {
+        match self {
+            Self::Edit(target, Edit::Scale(0)) => !target.name.starts_with("rook-ceph-mon-"),
+            Self::Edit(_, Edit::Cordon(true)) | Self::Ceph(CephChange::Flag { set: true, .. }) => true,
+            _ => false,
+        }
+    }
+
+    /// Whether it starts again what an earlier operation has stopped.
+    pub fn resumes(&self, earlier: &Self) -> bool {
+        match (earlier, self) {
+            (Self::Edit(stopped, Edit::Scale(0)), Self::Edit(target, Edit::Scale(1..)))
+            | (Self::Edit(stopped, Edit::Cordon(true)), Self::Edit(target, Edit::Cordon(false))) => stopped == target,
+            (Self::Ceph(CephChange::Flag { set: true, flag, of }), Self::Ceph(unset)) => {
+                *unset == CephChange::Flag { set: false, flag: flag.clone(), of: of.clone() }
+            }
+            _ => false,
+        }
+    }
+
+    /// Whether it ends something that people set up for maintenance.
+    pub fn ends_maintenance(&self) -> bool {
+        matches!(
+            self,
+            Self::Edit(_, Edit::Scale(1..) | Edit::Cordon(false))
+                | Self::Ceph(CephChange::Flag { set: false, .. } | CephChange::MarkIn(_) | CephChange::Joinable(_))
+        )
+    }
+
+    /// Replaces the placeholders in its names and values.
+    pub(crate) fn fill(&mut self, fill: &dyn Fn(&str) -> String) {
+        let (target, strings, json) = match self {
+            Self::Ceph(change) => (None, change.arguments(), None),
+            Self::Restart(target) | Self::RollBack(target) => (Some(target), vec![], None),
+            Self::Create(target, json) | Self::Recreate(target, json) => (Some(target), vec![], Some(json)),
+            Self::Edit(target, edit) => match edit {
+                Edit::Scale(_) | Edit::Cordon(_) => (Some(target), vec![], None),
+                Edit::Untaint { key, effect } => (Some(target), vec![key, effect], None),
+                Edit::Merge(json) | Edit::JsonPatch(json) => (Some(target), vec![], Some(json)),
+                Edit::Container { name, patch } => (Some(target), vec![name], Some(patch)),
+            },
+        };
+        for string in target.into_iter().flat_map(|it| [&mut it.ns, &mut it.name]).chain(strings) {
+            *string = fill(string);
+        }
+        json.into_iter().for_each(|json| fill_json(json, fill));
+    }
+}
+
+/// The prefix of a JSON string that stands for an unquoted placeholder, as in `{"count":<number>}`.
+const UNQUOTED: &str = "unquoted ";
+
+fn fill_json(json: &mut Value, fill: &dyn Fn(&str) -> String) {
+    match json {
+        Value::String(text) => {
+            let text = fill(text);
+            let number = text.strip_prefix(UNQUOTED).and_then(|it| it.parse().ok());
+            *json = number.map_or(Value::String(text), Value::Number);
+        }
+        Value::Array(items) => items.iter_mut().for_each(|item| fill_json(item, fill)),
+        Value::Object(fields) => {
+            for (key, mut value) in std::mem::take(fields) {
+                fill_json(&mut value, fill);
+                fields.insert(fill(&key), value);
+            }
+        }
+        _ => {}
+    }
+}
+
+/// The operations of a command line, which may join several with `&&`. `None` unless all of it is understood.
+pub(crate) fn parse(line: &str) -> Option<Vec<Operation>> {
+    if line.contains(['$', '`', '\n']) {
+        return None;
+    }
+    let words = shlex::split(line)?;
+    let words: Vec<&str> = words.iter().map(String::as_str).collect();
+    if let Some(operation) = kubectl::pipeline(&words) {
+        return Some(vec![operation]);
+    }
+    if words.iter().any(|word| ["|", "||", ">", ">>", "<", "&"].contains(word) || word.ends_with(';')) {
+        return None;
+    }
+    let mut operations = Vec::new();
+    for command in words.split(|word| *word == "&&") {
+        match command {
+            [
+                "kubectl",
+                "-n",
+                _,
+                "exec",
+                "deploy/rook-ceph-operator" | "deploy/rook-ceph-tools",
+                "--",
+                "ceph",
+                rest @ ..,
+            ]
+            | ["ceph", rest @ ..] => {
+                let rest: Vec<&str> = rest.iter().copied().filter(|word| !word.starts_with("--conf=")).collect();
+                // The plan has this as a guard.
+                if !rest.starts_with(&["osd", "ok-to-stop"]) {
+                    operations.push(Operation::Ceph(CephChange::parse(&rest)?));
+                }
+            }
+            ["kubectl", "-n", ns, "delete", "pod", pods @ ..] => {
+                for pod in pods {
+                    operations.push(kubectl::parse(&["-n", ns, "delete", "pod", pod])?);
+                }
+            }
+            ["kubectl", rest @ ..] => operations.push(kubectl::parse(rest)?),
+            _ => return None,
+        }
+    }
+    Some(operations)
+}

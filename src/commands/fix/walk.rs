@@ -1,0 +1,141 @@
+//! Leads a person through the manual steps of a remedy, one at a time.
+
+use std::path::Path;
+use std::time::Duration;
+
+use super::Session;
+use super::guided::Guided;
+use super::running::line_typed;
+use crate::activity;
+use crate::check::{Activity, Answered, Finding, Text};
+use crate::clean::{self, clean};
+use crate::diagnosis::{Diagnosis, Placed, ask, id};
+use crate::exit::Failed;
+use crate::facts::Cluster;
+use crate::fix::condition::Held;
+use crate::fix::propose::consumers_work;
+use crate::fix::runbook::heading;
+use crate::fix::{Condition, Proposal};
+use crate::operation::RemedyStep;
+use crate::report::Step;
+use crate::say;
+
+pub(super) struct Walk<'w> {
+    pub session: &'w Session<'w>,
+    pub diagnosis: &'w Diagnosis,
+    pub cluster: &'w Cluster,
+    pub placed: &'w Placed,
+    /// The directory of the backups.
+    pub backups: &'w Path,
+    /// The number of the last step that an earlier run has shown.
+    pub done: usize,
+}
+
+impl Walk<'_> {
+    /// Shows the manual steps that are not done. `None` if the finding is still there after the last.
+    pub async fn through(&self, steps: &[RemedyStep]) -> Result<Option<Guided>, Failed> {
+        let Self { session, diagnosis, cluster, placed, done, .. } = *self;
+        if steps.iter().all(|step| !step.is_manual) {
+            return Ok(None);
+        }
+        // Read now: the steps may delete the pods.
+        let consumers = ask(session.fresh().as_ref(), cluster, session.cli.source.timeout, |facts| {
+            consumers_work(facts, diagnosis, placed)
+        })
+        .await;
+        let consumers = consumers.unwrap_or_default();
+        let prompt = say!("Run it, then press Enter; or type q to stop:").told(session.lang);
+        for (at, step) in steps.iter().enumerate().filter(|(_, step)| step.is_manual) {
+            if step.number > done {
+                show(session, step);
+                if !line_typed(&prompt).await?.is_empty() {
+                    let why = say!(
+                        "stopped before step {}; to resume there, add --set done={}",
+                        step.number,
+                        step.number - 1
+                    );
+                    return Ok(Some(stopped(why, steps.split_at(at))));
+                }
+            }
+            if let Some(file) = step.command.backup.as_deref().filter(|file| !has_content(&self.backups.join(file))) {
+                let why = say!(
+                    "the backup {} is missing or empty; if it is in another directory, resume with --set done={} --set backups=DIRECTORY",
+                    file,
+                    step.number
+                );
+                return Ok(Some(stopped(why, steps.split_at(at))));
+            }
+            let is_gone = match &steps[at + 1..] {
+                // A finding can go before its procedure is complete: a purged OSD is not down, but not yet replaced.
+                rest if step.number <= done || rest.iter().any(|it| it.completes) => continue,
+                [] => self.goes(consumers.as_ref()).await,
+                _ => self.is_gone(consumers.as_ref()).await,
+            };
+            if is_gone {
+                return Ok(Some(Guided::Fixed));
+            }
+            tell(session, &say!("{} is still found, or cannot be checked yet", placed.check.code));
+        }
+        Ok(None)
+    }
+
+    /// Waits for the cluster to recover after the last step.
+    async fn goes(&self, consumers: Option<&Condition>) -> bool {
+        const POLL: Duration = Duration::from_secs(5);
+        const MINUTES: u64 = 3;
+        tell(
+            self.session,
+            &say!("waiting up to {} minutes for {} to go; Ctrl-C stops waiting", MINUTES, self.placed.check.code),
+        );
+        let poll = async {
+            while !self.is_gone(consumers).await {
+                tokio::time::sleep(POLL).await;
+            }
+        };
+        tokio::time::timeout(
+            self.session.time_left().unwrap_or(Duration::MAX).min(Duration::from_secs(MINUTES * 60)),
+            poll,
+        )
+        .await
+        .is_ok()
+    }
+
+    async fn is_gone(&self, consumers: Option<&Condition>) -> bool {
+        let Self { session, cluster, placed, .. } = *self;
+        let answer = ask(session.fresh().as_ref(), cluster, session.cli.source.timeout, |facts| {
+            let Answered::Judged { findings, blind: gaps } = activity::run(placed.check, facts)? else {
+                return Ok(false);
+            };
+            let is_it = |it: &Finding| it.activity == Activity::Current && id(placed.check, it) == placed.id;
+            Ok(gaps.is_empty()
+                && !findings.iter().any(is_it)
+                && consumers.map_or(Ok(Held::Yes), |it| it.judge(facts))? == Held::Yes)
+        })
+        .await;
+        answer == Ok(true)
+    }
+}
+
+/// Adds the steps that would end what the person has paused.
+fn stopped(why: Text, (taken, rest): (&[RemedyStep], &[RemedyStep])) -> Guided {
+    let resumes = rest.iter().filter(|step| taken.iter().any(|pause| step.resumes(pause)));
+    let why =
+        resumes.fold(why, |why, step| say!("{}. Something is still paused: step {} resumes it", why, step.number));
+    Guided::Proposed(Proposal::Guided(why))
+}
+
+/// A redirection creates its file even if the command fails.
+fn has_content(file: &Path) -> bool {
+    std::fs::metadata(file).is_ok_and(|it| it.len() > 0)
+}
+
+pub(super) fn show(session: &Session<'_>, step: &RemedyStep) {
+    let declaration = Step::from(&step.command).declaration;
+    let condition = declaration.precondition.as_ref().map(|it| format!(" ({it})")).unwrap_or_default();
+    tell(session, &say!("{}. {}{}", step.number, heading(&declaration), condition));
+    session.screen.tell(&format!("   {}\n", clean(&session.aim.aimed(&step.command.text), clean::COMMAND)));
+}
+
+pub(super) fn tell(session: &Session<'_>, text: &Text) {
+    session.screen.tell(&(clean(&text.told(session.lang), clean::SENTENCE) + "\n"));
+}

@@ -1,0 +1,114 @@
+//! The rules that every plan passes before it is shown, whichever check or fact it comes from.
+
+use super::hazard::{self, Accept};
+use super::pause::{Pause, in_effect};
+use super::plans::restart_operator::takes_blank_disks;
+use super::restart::reconcile_warnings;
+use super::{Act, Condition, Plan, Proposal, Step};
+use crate::check::{Confidence, Finding, Text};
+use crate::checks::common::operator::OPERATOR;
+use crate::facts::{Facts, Gap, kinds, optional};
+use crate::lang::listed;
+use crate::operation::CephChange;
+use crate::overview::devices;
+use crate::say;
+
+/// The plan with its risk, hazards and warnings, or why it must not be applied.
+pub(super) fn review(facts: &Facts<'_>, finding: &Finding, mut plan: Plan) -> Result<Proposal, Gap> {
+    if let Err(why) = can_complete(&plan).and_then(|()| hazard::assess(&mut plan)) {
+        return Ok(Proposal::Guided(why));
+    }
+    if !is_confirmed(finding, &plan) {
+        plan.add_hazard(Accept::UnconfirmedCause, say!("the cause is probable, not proven: read the evidence first"));
+    }
+    if starts_reconcile(&plan) {
+        for warning in reconcile_warnings(facts)? {
+            if !plan.warnings.contains(&warning) {
+                plan.warnings.push(warning);
+            }
+        }
+        if takes_blank_disks(&facts.ceph_cluster()?.spec.storage)
+            && let Some((blank, _)) = optional(devices::blank(facts))?.filter(|(blank, _)| !blank.is_empty())
+        {
+            plan.add_hazard(Accept::NewOsds, say!("Rook may create OSDs on {}", listed(blank)));
+        }
+    }
+    Ok(Proposal::Plan(plan))
+}
+
+/// Whether the state of the cluster shows the cause: in the evidence, or to the plan, which finds the named object absent.
+fn is_confirmed(finding: &Finding, plan: &Plan) -> bool {
+    let quotes_state = finding.evidence.iter().any(|it| !it.source().is_message());
+    let only_creates = plan.steps.iter().all(|step| matches!(step.act, Act::Create { .. } | Act::Wait { .. }));
+    let tests_state = plan.first_guards().iter().any(|it| {
+        matches!(
+            it,
+            Condition::StillDown { .. }
+                | Condition::LeaseStale { .. }
+                | Condition::NamespaceGone { .. }
+                | Condition::Leaked { .. }
+        )
+    });
+    finding.explanation.confidence == Confidence::High && (quotes_state || only_creates || tests_state)
+}
+
+/// An error if a step would break the guard of a later one, or something would stay paused.
+fn can_complete(plan: &Plan) -> Result<(), Text> {
+    for (at, step) in plan.steps.iter().enumerate() {
+        let conditions: Vec<&Condition> = match &step.act {
+            Act::Wait { until, .. } => vec![until],
+            _ => plan.guards.iter().chain(&step.guards).collect(),
+        };
+        for (start, pause) in in_effect(&plan.steps[..at]) {
+            if let Some(broken) = conditions.iter().find(|it| pause.breaks(it)) {
+                return Err(say!(
+                    "the step \"{}\" would break a later condition: {}",
+                    plan.steps[start].does,
+                    broken.text()
+                ));
+            }
+        }
+    }
+    let is_caps = |step: &Step| matches!(&step.act, Act::Ceph { words, .. } if matches!(CephChange::parse(words), Some(CephChange::Caps { .. })));
+    let restarts = |step: &Step| matches!(step.act, Act::Delete { saved: None, .. } | Act::Evict { .. });
+    if plan.steps.iter().rposition(is_caps) > plan.steps.iter().rposition(restarts) {
+        return Err(say!("a client keeps its old caps until it is restarted, and no step restarts it"));
+    }
+    // Rook replaces a mon that is scaled to 0.
+    let is_failover = |pause: &Pause| matches!(pause, Pause::Stopped(name) if name.starts_with("rook-ceph-mon-"));
+    match in_effect(&plan.steps).iter().find(|(_, pause)| !is_failover(pause)) {
+        Some((start, _)) => Err(say!("no later step would revert \"{}\"", plan.steps[*start].does)),
+        None => Ok(()),
+    }
+}
+
+/// Whether Rook reconciles the whole cluster because of it, and so looks for new disks.
+pub(crate) fn starts_reconcile(plan: &Plan) -> bool {
+    plan.steps.iter().any(|step| match &step.act {
+        Act::Patch { object, .. } | Act::Delete { object, .. } | Act::Evict { object } => {
+            object.kind == kinds::CEPH_CLUSTER.kind || object.name.starts_with(OPERATOR)
+        }
+        Act::Create { .. } | Act::Ceph { .. } | Act::Wait { .. } => false,
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+    use crate::fix::{Object, Risk};
+
+    fn scale(from: u32, to: u32) -> Step {
+        let [before, after] = [from, to].map(|replicas| json!({"spec": {"replicas": replicas}}));
+        Step::new(say!("x"), Act::Patch { object: Object::new(kinds::DEPLOYMENT, "a", OPERATOR, "1"), before, after })
+    }
+
+    #[test]
+    fn a_plan_that_cannot_end_its_pause_is_refused() {
+        let completes = |steps: &[Step]| can_complete(&Plan::new(say!("x"), Risk::Safe).steps(steps.to_vec())).is_ok();
+        assert!(completes(&[scale(1, 0), scale(0, 1)]));
+        assert!(!completes(&[scale(1, 0)]));
+        assert!(!completes(&[scale(1, 0), scale(0, 1).guard(Condition::OperatorRuns)]));
+    }
+}

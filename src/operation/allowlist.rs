@@ -1,0 +1,230 @@
+//! The operations that `fix` may apply. Any other is left to a person.
+
+use std::ops::RangeInclusive;
+
+use serde_json::Value;
+
+use super::fields::patched;
+use super::{CephChange, Edit, Operation, Resource, Target, kind};
+use crate::facts::kinds::is_name;
+
+/// Name prefixes of the workloads that may be restarted. CSI node plugins and Open vSwitch are not among them: their restart
+/// can break mounts and networks, and only the plans written for them have the guards for that.
+const RESTARTABLE: &[&str] =
+    &["rook-ceph-", "kube-multus", "multus", "whereabouts", "coredns", "kube-proxy", "ceph-csi-controller-manager"];
+/// Flags that people set for maintenance.
+const FLAGS: &[&str] = &[
+    "noout",
+    "noin",
+    "noup",
+    "nodown",
+    "pause",
+    "nobackfill",
+    "norebalance",
+    "norecover",
+    "noscrub",
+    "nodeep-scrub",
+    "nosnaptrim",
+];
+/// Above this an OSD can run out of space for its own metadata.
+const RATIOS: RangeInclusive<f64> = 0.5..=0.97;
+/// Name prefixes of the Ceph options that guard no data, key or address, and that daemons apply without a restart.
+const OPTIONS: &[&str] = &[
+    "debug_",
+    "mds_beacon_grace",
+    "mds_cache_",
+    "mds_heartbeat_grace",
+    "mds_max_snaps_per_dir",
+    "mgr/balancer/",
+    "mgr/volumes/",
+    "mon_max_pg_per_osd",
+    "mon_data_avail_warn",
+    "mon_clock_drift_allowed",
+    "osd_deep_scrub_interval",
+    "osd_heartbeat_grace",
+    "osd_max_backfills",
+    "osd_max_pg_per_osd_hard_ratio",
+    "osd_max_scrubs",
+    "osd_max_pg_log_entries",
+    "osd_min_pg_log_entries",
+    "osd_mclock_",
+    "osd_memory_target",
+    "osd_recovery_",
+    "osd_scrub_",
+    "osd_snap_trim_sleep",
+    "target_max_misplaced_ratio",
+];
+/// It may be disallowed. CEPH014 offers that only while no client needs it.
+const INSECURE_RECLAIM: &str = "auth_allow_insecure_global_id_reclaim";
+
+pub(super) fn is_allowed(operation: &Operation) -> bool {
+    let (target, is_allowed) = match operation {
+        Operation::Ceph(change) => return !operation.pauses() && is_allowed_in_ceph(change),
+        Operation::Edit(target, edit) => (target, may_edit(target, edit)),
+        Operation::Restart(target) => (target, is_restartable(target) || is_csi_controller(target)),
+        Operation::RollBack(target) => (target, target.name == "rook-ceph-operator"),
+        Operation::Create(target, object) => (target, may_create(object)),
+        Operation::Recreate(target, patch) => (target, may_set(target, &[], patch)),
+    };
+    is_allowed && is_name(&target.name) && (target.ns.is_empty() || is_name(&target.ns))
+}
+
+pub(crate) fn is_allowed_in_ceph(change: &CephChange) -> bool {
+    match change {
+        CephChange::Flag { flag, .. } => flag.split(',').all(|flag| FLAGS.contains(&flag)),
+        CephChange::Ratio { value, .. } => value.parse().is_ok_and(|value| RATIOS.contains(&value)),
+        CephChange::Pool { field, value, .. } => match field.as_str() {
+            "size" | "min_size" => value.parse::<u32>().is_ok_and(|replicas| replicas >= 2),
+            field => field == "pg_autoscale_mode",
+        },
+        CephChange::Quota { field, .. } => field == "max_bytes" || field == "max_objects",
+        CephChange::Config { name, value, .. } if name == INSECURE_RECLAIM => value.as_deref() == Some("false"),
+        CephChange::Config { name, .. } => OPTIONS.iter().any(|prefix| name.starts_with(prefix)),
+        CephChange::MarkIn(osd) => osd.parse::<u32>().is_ok(),
+        CephChange::Caps { entity, .. } => entity.starts_with("client.csi-"),
+        CephChange::Application { .. }
+        | CephChange::CreateSubvolumeGroup { .. }
+        | CephChange::Joinable(_)
+        | CephChange::Unblock { .. }
+        | CephChange::ArchiveCrash(_)
+        | CephChange::FailMgr => true,
+    }
+}
+
+/// Only Rook's own objects are created, and only its roles are granted, to its accounts.
+pub(crate) fn may_create(object: &Value) -> bool {
+    let is_of_rook = |named: &Value| named["name"].as_str().is_some_and(|name| name.starts_with("rook-"));
+    match object["kind"].as_str() {
+        Some("ServiceAccount" | "Service") => is_of_rook(&object["metadata"]),
+        Some("RoleBinding" | "ClusterRoleBinding") => {
+            is_of_rook(&object["roleRef"])
+                && object["subjects"].as_array().is_some_and(|all| all.iter().all(is_of_rook))
+        }
+        _ => false,
+    }
+}
+
+fn is_restartable(target: &Target) -> bool {
+    matches!(target.resource, Resource::Pod | Resource::Deployment | Resource::DaemonSet)
+        && RESTARTABLE.iter().any(|prefix| target.name.starts_with(prefix))
+        && !target.name.contains("csi.ceph.com")
+}
+
+fn is_csi_controller(target: &Target) -> bool {
+    target.resource == Resource::Deployment
+        && ["csi.ceph.com-ctrlplugin", "plugin-provisioner"].iter().any(|suffix| target.name.ends_with(suffix))
+}
+
+/// Rook owns the templates of its daemons, and a change to the operator's image is an upgrade.
+fn has_own_template(target: &Target) -> bool {
+    target.resource != Resource::Pod && is_restartable(target) && !target.name.starts_with("rook-ceph-")
+}
+
+fn may_edit(target: &Target, edit: &Edit) -> bool {
+    match edit {
+        Edit::Scale(_) => target.resource == Resource::Deployment && is_restartable(target),
+        Edit::Cordon(_) => true,
+        // Removing the taint of a lost node unfences it.
+        Edit::Untaint { key, .. } => key != "node.kubernetes.io/out-of-service",
+        Edit::Container { .. } => has_own_template(target),
+        Edit::Merge(patch) => may_set(target, &[], patch),
+        Edit::JsonPatch(patch) => patch.as_array().is_some_and(|all| all.iter().all(|it| may_patch(target, it))),
+    }
+}
+
+fn may_patch(target: &Target, operation: &Value) -> bool {
+    let keys = operation["path"].as_str().unwrap_or_default().split('/').skip(1);
+    let path: Vec<String> = keys.map(|key| key.replace("~1", "/")).collect();
+    match operation["op"].as_str() {
+        Some("test") => true,
+        Some("add" | "replace" | "remove") => may_set(target, &path, &operation["value"]),
+        _ => false,
+    }
+}
+
+fn may_set(target: &Target, path: &[String], value: &Value) -> bool {
+    patched(path, value).iter().all(|field| {
+        let is_metadata = field.path.first().is_some_and(|key| key == "metadata");
+        field.class(kind(target)).is_some()
+            && match target.resource {
+                Resource::ConfigMap => target.name == "rook-ceph-operator-config",
+                Resource::Deployment | Resource::DaemonSet => is_metadata || has_own_template(target),
+                // Cordons and taints have operations of their own.
+                Resource::Node => is_metadata,
+                _ => true,
+            }
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn allows(line: &str) -> bool {
+        let command =
+            crate::shell::Command::changes(line.replace("ceph!", "kubectl -n a exec deploy/rook-ceph-tools -- ceph"));
+        !command.operations().is_empty() && command.operations().iter().all(is_allowed)
+    }
+
+    #[test]
+    fn reversible_commands_are_allowed() {
+        for line in [
+            "kubectl -n a scale deploy rook-ceph-mon-a --replicas=1",
+            "kubectl -n a scale deployment/rook-ceph-operator --replicas 1",
+            "kubectl label namespace a pod-security.kubernetes.io/enforce=privileged --overwrite",
+            "kubectl taint node w1 'dedicated=gpu:NoSchedule-'",
+            "kubectl uncordon w1",
+            r#"kubectl -n a patch cephblockpool p --type json -p '[{"op":"replace","path":"/spec/replicated/size","value":3}]'"#,
+            "kubectl -n kube-system set resources daemonset kube-multus-ds -c kube-multus --limits=memory=256Mi",
+            "kubectl -n a create rolebinding b --role rook-ceph-system --serviceaccount a:rook-ceph-system",
+            "ceph! osd ok-to-stop 1 && kubectl -n a delete pod rook-ceph-osd-1-abc",
+            "kubectl -n a create serviceaccount rook-ceph-osd",
+            r#"kubectl -n a patch resourcequota q --type merge -p '{"spec":{"hard":{"pods":"50"}}}'"#,
+            r#"kubectl patch storageclass c --type merge -p '{"parameters":{"pool":"p"}}' --dry-run=client -o yaml | kubectl replace --force -f -"#,
+            "kubectl -n a rollout undo deployment rook-ceph-operator",
+            "ceph! config set mon auth_allow_insecure_global_id_reclaim false",
+            "ceph! fs subvolumegroup create shared csi",
+            "ceph! osd set-full-ratio 0.95",
+            "ceph! config rm osd osd_max_backfills",
+        ] {
+            assert!(allows(line), "{line}");
+        }
+    }
+
+    #[test]
+    fn anything_else_is_left_to_a_person() {
+        for line in [
+            "kubectl -n a delete pvc data",
+            r#"kubectl patch storageclass c --type merge -p '{"reclaimPolicy":"Delete"}' --dry-run=client -o yaml | kubectl replace --force -f -"#,
+            r#"kubectl patch pv c --type merge -p '{"parameters":{"pool":"p"}}' --dry-run=client -o yaml | kubectl replace --force -f -"#,
+            "kubectl -n a create serviceaccount admin",
+            "kubectl -n a delete pod rook-ceph-osd-1-abc --force",
+            "kubectl -n a delete pod csi-rbdplugin-x7k2p",
+            r#"kubectl patch clusterrolebinding b --type json -p '[{"op":"replace","path":"/subjects/0/namespace","value":"a"}]'"#,
+            r#"kubectl patch node w1 --type merge -p '{"spec":{"taints":[{"key":"a"}]}}'"#,
+            r#"kubectl -n a patch cephcluster c --type merge -p '{"spec":{"aFutureField":1}}'"#,
+            r#"kubectl -n a patch cephcluster c --type json -p '[{"op":"move","from":"/spec/storage","path":"/spec/resources/a"}]'"#,
+            r#"kubectl -n a patch cm rook-ceph-operator-config --type merge -p '{"data":{"CSI_DRIVER_NAME_PREFIX":"x"}}'"#,
+            "kubectl -n kube-system rollout restart daemonset ovs-ovn",
+            "kubectl -n a scale deploy postgres --replicas=0",
+            "kubectl -n a rollout undo deployment rook-ceph-mon-a",
+            "ceph! config set mon auth_allow_insecure_global_id_reclaim true",
+            "kubectl scale deploy rook-ceph-operator --replicas=1",
+            "kubectl taint node w1 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute",
+            r#"kubectl -n a patch cephcluster c --type merge -p '{"metadata":{"finalizers":null}}'"#,
+            r#"kubectl -n a patch cephcluster c --type merge -p '{"spec":{"cleanupPolicy":{"confirmation":"x"}}}'"#,
+            r#"kubectl -n a patch cephcluster c --type merge -p '{"spec":{"storage":{"useAllDevices":true}}}'"#,
+            r#"kubectl -n a patch cephblockpool p --type merge -p '{"spec":{"replicated":{"size":1}}}'"#,
+            r#"kubectl -n a patch configmap rook-ceph-mon-endpoints --type merge -p '{"data":{"data":""}}'"#,
+            "kubectl uncordon w1; reboot",
+            "kubectl uncordon $(hostname)",
+            "kubectl uncordon w1 && reboot",
+            "ceph! osd purge 1 --yes-i-really-mean-it",
+            "ceph! osd pool set p min_size 1",
+            "ceph! osd set-full-ratio 1.0",
+            "ceph! config set mon mon_allow_pool_delete true",
+        ] {
+            assert!(!allows(line), "{line}");
+        }
+    }
+}

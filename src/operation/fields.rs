@@ -1,0 +1,184 @@
+//! The fields that `fix` may change, and what a change of each means. Any other field is left to a person.
+
+use std::collections::BTreeSet;
+
+use serde_json::Value;
+
+use self::Class::*;
+use crate::facts::{Kind, kinds};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Class {
+    /// Nothing that works is interrupted.
+    Routine,
+    /// Pods are replaced.
+    Rollout,
+    /// A value that is set there is someone's decision.
+    Setting,
+    /// A number of replicas or mons.
+    Count,
+    /// It decides what can fail together.
+    Spread,
+    Security,
+    /// Only the image that runs may be restored: any other is an upgrade.
+    CephImage,
+    /// A mark that stops Rook. It may only be removed.
+    Marker,
+}
+
+const WORKLOADS: &[Kind] = &[kinds::DEPLOYMENT, kinds::DAEMON_SET];
+
+/// Each pattern lists the keys down to a field, and covers all below it. A key may have one `*`. The first match counts.
+const FIELDS: &[(&[Kind], Class, &[&str])] = &[
+    (&[kinds::NODE], Routine, &["spec unschedulable"]),
+    (&[kinds::NODE], Setting, &["spec taints", "metadata labels *"]),
+    (&[kinds::NAMESPACE], Security, &["metadata labels pod-security.kubernetes.io/*"]),
+    (&[kinds::RESOURCE_QUOTA], Setting, &["spec hard *"]),
+    (&[kinds::STORAGE_CLASS], Setting, &["parameters *"]),
+    (&[kinds::NETWORK_ATTACHMENT], Routine, &["spec config"]),
+    (&[kinds::IP_POOL], Routine, &["spec allocations"]),
+    (&[kinds::DEPLOYMENT], Routine, &["spec replicas"]),
+    (
+        &[kinds::DEPLOYMENT, kinds::CEPH_CLUSTER],
+        Marker,
+        &["metadata labels *do-not-reconcile", "metadata labels do_not_reconcile"],
+    ),
+    (&[kinds::DAEMON_SET], Rollout, &["spec template spec priorityClassName"]),
+    (
+        WORKLOADS,
+        Rollout,
+        &[
+            "spec template spec containers * image",
+            "spec template spec containers * resources",
+            "spec template spec containers * env * value",
+        ],
+    ),
+    (&[kinds::CONFIG_MAP], Rollout, &["data CSIADDONS_*PORT", "data CSI_*_PORT", "data CSI_*_RESOURCE"]),
+    (
+        &[kinds::CONFIG_MAP],
+        Setting,
+        &[
+            "data ROOK_CSI_ENABLE_*",
+            "data CSI_ENABLE_*",
+            "data ROOK_CSI_KUBELET_DIR_PATH",
+            "data ROOK_CSI_*_IMAGE",
+            "data CSI_*_TOLERATIONS",
+            "data CSI_*_NODE_AFFINITY",
+            "data CSI_PROVISIONER_REPLICAS",
+            "data *_LOG_LEVEL",
+            "data ROOK_CURRENT_NAMESPACE_ONLY",
+            "data *_TIMEOUT_SECONDS",
+        ],
+    ),
+    (&[kinds::CEPH_CLUSTER], CephImage, &["spec cephVersion image"]),
+    (&[kinds::CEPH_CLUSTER], Rollout, &["spec resources *", "spec priorityClassNames *"]),
+    (&[kinds::CEPH_CLUSTER], Count, &["spec mon count", "spec mgr count"]),
+    (&[kinds::CEPH_CLUSTER], Spread, &["spec * allowMultiplePerNode"]),
+    (
+        &[kinds::CEPH_CLUSTER],
+        Security,
+        &["spec dashboard ssl", "spec security keyRotation enabled", "spec healthCheck muteHealthWarning AUTH_*"],
+    ),
+    (
+        &[kinds::CEPH_CLUSTER],
+        Setting,
+        &[
+            "spec monitoring",
+            "spec crashCollector",
+            "spec logCollector",
+            "spec dashboard port",
+            "spec dashboard enabled",
+            "spec placement",
+            "spec healthCheck daemonHealth",
+            "spec healthCheck startupProbe",
+            "spec healthCheck livenessProbe",
+            "spec mgr modules",
+            "spec cephConfig * osd_max_backfills",
+            "spec cephConfig * osd_mclock_*",
+            "spec cephConfig * osd_recovery_*",
+            "spec cephConfig * debug_*",
+            "spec csi readAffinity",
+        ],
+    ),
+    (&[kinds::BLOCK_POOL], Count, &["spec replicated size", "spec parameters min_size"]),
+    (&[kinds::BLOCK_POOL], Spread, &["spec failureDomain"]),
+    (
+        &[kinds::BLOCK_POOL],
+        Setting,
+        &["spec enableCrushUpdates", "spec quotas", "spec application", "spec parameters pg_autoscale_mode"],
+    ),
+    (
+        &[kinds::FILESYSTEM, kinds::OBJECT_STORE],
+        Count,
+        &["spec *Pool replicated size", "spec *Pool parameters min_size"],
+    ),
+    (&[kinds::FILESYSTEM, kinds::OBJECT_STORE], Spread, &["spec *Pool failureDomain"]),
+    (&[kinds::FILESYSTEM, kinds::OBJECT_STORE], Setting, &["spec *Pool enableCrushUpdates", "spec * placement"]),
+    (&[kinds::FILESYSTEM, kinds::OBJECT_STORE], Rollout, &["spec * resources"]),
+    (&[kinds::FILESYSTEM], Setting, &["spec metadataServer *Probe"]),
+    (
+        &[kinds::OBJECT_STORE],
+        Setting,
+        &["spec gateway port", "spec gateway securePort", "spec gateway instances", "spec healthCheck"],
+    ),
+];
+
+/// A field that differs. Null stands for a field that is not set.
+pub(crate) struct Changed<'v> {
+    pub path: Vec<String>,
+    pub before: &'v Value,
+    pub after: &'v Value,
+}
+
+impl Changed<'_> {
+    /// `None` if `fix` must not make this change.
+    pub fn class(&self, kind: Kind) -> Option<Class> {
+        let matches = |pattern: &&str| {
+            pattern.split(' ').enumerate().all(|(at, wanted)| {
+                self.path.get(at).is_some_and(|key| match wanted.split_once('*') {
+                    Some((start, end)) => key.starts_with(start) && key.ends_with(end),
+                    None => key == wanted,
+                })
+            })
+        };
+        let (_, class, _) =
+            FIELDS.iter().find(|(kinds, _, patterns)| kinds.contains(&kind) && patterns.iter().any(matches))?;
+        match class {
+            Count if count(self.after) < Some(2) => None,
+            Marker if !self.after.is_null() => None,
+            class => Some(*class),
+        }
+    }
+}
+
+/// Pool parameters are strings.
+pub(crate) fn count(value: &Value) -> Option<u64> {
+    value.as_u64().or_else(|| value.as_str()?.parse().ok())
+}
+
+/// The fields in which two values differ. A list whose length changes is one field.
+pub(crate) fn changes<'v>(path: &[String], before: &'v Value, after: &'v Value) -> Vec<Changed<'v>> {
+    let below = |key: String, before, after| changes(&[path, &[key]].concat(), before, after);
+    match (before, after) {
+        _ if before == after => Vec::new(),
+        (Value::Object(_) | Value::Null, Value::Object(_) | Value::Null) => {
+            let keys: BTreeSet<&String> =
+                [before, after].into_iter().filter_map(Value::as_object).flat_map(|it| it.keys()).collect();
+            keys.into_iter().flat_map(|key| below(key.clone(), &before[key], &after[key])).collect()
+        }
+        (Value::Array(old), Value::Array(new)) if old.len() == new.len() => {
+            old.iter().zip(new).enumerate().flat_map(|(at, (old, new))| below(at.to_string(), old, new)).collect()
+        }
+        _ => vec![Changed { path: path.to_vec(), before, after }],
+    }
+}
+
+/// The fields that a merge patch sets or removes.
+pub(super) fn patched<'v>(path: &[String], patch: &'v Value) -> Vec<Changed<'v>> {
+    match patch.as_object().filter(|fields| !fields.is_empty()) {
+        Some(fields) => {
+            fields.iter().flat_map(|(key, value)| patched(&[path, std::slice::from_ref(key)].concat(), value)).collect()
+        }
+        None => vec![Changed { path: path.to_vec(), before: &Value::Null, after: patch }],
+    }
+}

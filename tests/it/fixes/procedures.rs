@@ -1,0 +1,69 @@
+//! Rules for the remedies of every fact, and of every finding of every test cluster.
+
+use std::collections::BTreeSet;
+use std::sync::LazyLock;
+
+use regex::Regex;
+use rookdoctor::knowledge::{self, Words};
+use rookdoctor::shell::{Command, Effect};
+use rookdoctor_knowledge::procedure::Procedure;
+
+use crate::scenarios::DIAGNOSES;
+
+static REMEDIES: LazyLock<Vec<Vec<Command>>> = LazyLock::new(|| {
+    let known = knowledge::all().runs().map(|run| {
+        let words: Words = run
+            .iter()
+            .flat_map(|it| &it.names)
+            .zip(3..)
+            .map(|(name, value)| (name.clone(), format!("{value}")))
+            .collect();
+        knowledge::steps(run, &words)
+    });
+    DIAGNOSES.iter().flat_map(|(_, it)| &it.findings).map(|it| it.finding.remedy.steps.clone()).chain(known).collect()
+});
+
+#[track_caller]
+fn assert_no_step(is_wrong: impl Fn(&Command) -> bool) {
+    let wrong: BTreeSet<&str> =
+        REMEDIES.iter().flatten().filter(|it| is_wrong(it)).map(|it| it.text.as_str()).collect();
+    assert!(wrong.is_empty(), "{wrong:#?}");
+}
+
+#[test]
+fn the_printed_command_is_the_operation() {
+    assert_no_step(|it| {
+        !it.operations().is_empty() && Command::new(it.effect, &it.text).operations() != it.operations()
+    });
+}
+
+#[test]
+fn every_choice_is_whole_and_ends_its_pauses() {
+    let mut pauses = 0;
+    for commands in REMEDIES.iter() {
+        let procedure = Procedure::new(commands, |_| true);
+        for choice in 0..=commands.len() {
+            let steps = procedure.select(&[choice]);
+            for step in &steps {
+                let is_continued = commands.get(step.number).is_some_and(|next| next.follows() && !next.only_reads());
+                let resumes = steps.iter().any(|it| step.resumes(it));
+                assert!(!is_continued || resumes || steps.iter().any(|it| it.number == step.number + 1), "{steps:#?}");
+                if step.command.operations().iter().any(|it| it.pauses()) {
+                    pauses += 1;
+                    assert!(step.is_manual || steps.iter().any(|it| it.resumes(step) && !it.is_manual), "{steps:#?}");
+                }
+            }
+        }
+    }
+    assert!(pauses > 0);
+}
+
+#[test]
+fn an_osd_or_its_disk_is_destroyed_only_by_uuid() {
+    let destroys =
+        Regex::new(r"osd (purge|destroy|lost) |purge-osd |wipefs -a|of=/dev/[^n]|blkdiscard|\bzap\b").unwrap();
+    let tests_uuid = Regex::new("grep -qa? [0-9a-f-]{36}").unwrap();
+    assert_no_step(|it| {
+        destroys.is_match(&it.text) && !(it.effect == Effect::Destroys && tests_uuid.is_match(&it.text))
+    });
+}

@@ -1,0 +1,19 @@
+about: The caps of the RBD provisioner cover the pool of a PVC that waits; only those of its earlier user do not.
+base: healthy-classic-podnet
+add:
+- path: namespaces/apps/core/persistentvolumeclaims.yaml
+  objects:
+  - apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata: {name: ledger, namespace: apps, creationTimestamp: "2024-07-09T07:19:58Z"}
+    spec: {accessModes: [ReadWriteOnce], storageClassName: rook-ceph-block}
+    status: {phase: Pending}
+happens:
+- event: {about: PersistentVolumeClaim/apps/ledger, reason: ProvisioningFailed, since: 20m, last: 1m, count: 12, message: "rpc error: code = Internal desc = rados: ret=-1, Operation not permitted"}
+write:
+  rookdoctor/exec/rook-ceph/rook-ceph-mon-a-wt489lnbzf-ql2g7/mon/inspect_csi-users.stdout: |
+    [{"entity": "client.csi-rbd-provisioner", "caps": {"osd": "allow r"}},
+     {"entity": "client.csi-rbd-provisioner.2", "caps": {"mon": "profile rbd", "osd": "profile rbd pool=replicapool"}}]
+expect:
+  silent: [CSI026]
+  finds: [{code: CSI010, says: [auth caps client.csi-rbd-provisioner.2], never: [CephFS, <user>]}]
