@@ -5,6 +5,7 @@ use jiff::{SignedDuration, Timestamp};
 use super::Replaced;
 use crate::check::{Activity, Finding};
 use crate::facts::tables::PodRow;
+use crate::facts::tables::is_new_age;
 use crate::facts::{Facts, Gap, optional};
 use crate::objects::kube::{Condition, condition};
 use crate::objects::rook::CephCluster;
@@ -73,6 +74,7 @@ pub(super) fn is_restart(facts: &Facts<'_>, state: State, finding: &Finding) -> 
         return Ok(false);
     }
     Ok(match state {
+        State::Replicas if pods.iter().all(PodRow::is_well) && is_stuck_since_before(facts)? => false,
         State::Mgr => is_rolling || facts.ceph_status()?.mgrmap.available,
         State::OsdHeard if between_pods.is_empty() && !pods.iter().any(is_stopping) => false,
         // Outside a rollout, a filesystem without an MDS is an outage.
@@ -92,6 +94,15 @@ pub(super) fn is_restart(facts: &Facts<'_>, state: State, finding: &Finding) -> 
             facts.osd_tree()?.osds().all(|osd| osd.reweight > 0.0 && (!osd.is_down() || is_replaced(osd.id)))
         }
     })
+}
+
+/// Whether a PG has been undersized for longer than any new pod exists, and is not recovering.
+fn is_stuck_since_before(facts: &Facts<'_>) -> Result<bool, Gap> {
+    let mut details = facts.ceph_health()?.raised("PG_DEGRADED").into_iter().flat_map(|check| check.details());
+    Ok(details.any(|line| {
+        let stuck = line.split_once("stuck undersized for ").and_then(|(_, rest)| rest.split_once(", current state "));
+        stuck.is_some_and(|(age, state)| !is_new_age(age) && !state.contains("backfill") && !state.contains("recover"))
+    }))
 }
 
 /// Whether a mon is out of quorum, or has no pod, because the operator is replacing it. The others elect when it returns.

@@ -131,10 +131,7 @@ impl PodRow {
 
     /// Created within the last five minutes, judging by the rounded age.
     pub fn is_new(&self) -> bool {
-        match self.age.split_once('m') {
-            Some((minutes, _)) => minutes.parse().is_ok_and(|minutes: u32| minutes < 5),
-            None => self.age.ends_with('s'),
-        }
+        is_new_age(&self.age)
     }
 
     pub fn is_pending(&self) -> bool {
@@ -350,6 +347,15 @@ impl FromRow for AttachmentRow {
             node: row.name("Node")?,
             attached: row.text("Attached")? == "true",
         })
+    }
+}
+
+/// Whether an age as Kubernetes or Ceph prints it is below five minutes.
+#[doc(hidden)]
+pub fn is_new_age(age: &str) -> bool {
+    match age.split_once('m') {
+        Some((minutes, _)) => minutes.parse().is_ok_and(|minutes: u32| minutes < 5),
+        None => age.ends_with('s'),
     }
 }
 
