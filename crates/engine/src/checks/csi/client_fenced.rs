@@ -124,8 +124,11 @@ struct Entry {
 fn whole_hosts(dump: &OsdDump) -> Vec<Entry> {
     let singles = dump.blocklist.keys().filter(|entry| entry.ends_with(":0/0"));
     let singles = singles.map(|it| Entry { is_range: false, address: it.clone(), host: host(it).to_owned() });
-    // `10.0.0.0:0/24` means `10.0.0.0/24`.
-    let range = |it: &String| Entry { is_range: true, address: it.replacen(":0/", "/", 1), host: host(it).to_owned() };
+    // `cidr:10.0.0.0:0/24` means `10.0.0.0/24`.
+    let range = |entry: &String| {
+        let entry = entry.trim_start_matches("cidr:");
+        Entry { is_range: true, address: entry.replacen(":0/", "/", 1), host: host(entry).to_owned() }
+    };
     dump.range_blocklist.keys().map(range).chain(singles).filter(|it| !is_masked(&it.host)).collect()
 }
 
