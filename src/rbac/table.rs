@@ -57,6 +57,7 @@ const CHANGED: &[(Kind, &str, &[&str], Where)] = &[
     (kinds::CEPH_CLUSTER, "", &["get", "patch"], Where::OfCluster),
     (kinds::FILESYSTEM, "", &["get", "patch"], Where::OfCluster),
     (kinds::DEPLOYMENT, "", &["get", "patch"], Where::Own),
+    (kinds::SERVICE, "", &["get", "create", "delete"], Where::OfCluster),
     (kinds::CONFIG_MAP, "", &["get", "patch"], Where::OfOperator),
     (kinds::NETWORK_ATTACHMENT, "", &["get", "patch"], Where::OfCluster),
     (kinds::IP_POOL, "", &["get", "patch"], Where::Ground),

@@ -92,12 +92,7 @@ pub(super) fn steps(facts: &Facts<'_>, change: &CephChange, plan: &mut Plan) -> 
             with_value(current.to_string())
         }
         CephChange::Unblock { is_range: true, address } => {
-            if !facts
-                .osd_dump()?
-                .range_blocklist
-                .keys()
-                .any(|it| it.trim_start_matches("cidr:").replacen(":0/", "/", 1) == *address)
-            {
+            if !facts.osd_dump()?.blocklisted_ranges().any(|it| it == *address) {
                 return Ok(Ok(Vec::new()));
             }
             words(&["osd", "blocklist", "range", "add", address, BLOCKED_SECONDS])

@@ -186,17 +186,16 @@ fn on_a_terminal_a_person_is_asked() {
 
 #[test]
 fn on_a_terminal_what_was_broken_off_is_offered() {
-    let bed = bed();
-    // The flag is set, and nothing more.
-    assert!(bed.killed_after(3, "fix OVN007 --yes"), "{:?}", bed.double.writes());
-    // Taken away while its OSDs are down, the flag would let them be marked out.
-    let undone = on_terminal(&bed, "fix OVN007", "undo\n");
-    assert!(undone.says("an earlier fix is unfinished") && undone.says("osd.1, osd.4 is not up"), "{undone:?}");
-    let finished = on_terminal(&bed, "fix OVN007", "finish\n");
-    assert!(finished.says("fixed and verified"), "{finished:?}");
-    assert_eq!(bed.unfinished(), None);
+    for (answer, result) in [("undo\n", "undone"), ("finish\n", "fixed and verified")] {
+        let bed = bed();
+        // The flag is set, and nothing more.
+        assert!(bed.killed_after(3, "fix OVN007 --yes"), "{:?}", bed.double.writes());
+        let ran = on_terminal(&bed, "fix OVN007", answer);
+        assert!(ran.says("an earlier fix is unfinished") && ran.says(result), "{ran:?}");
+        assert!(bed.changes_made().last().unwrap().contains("unset-group noout"), "{ran:?}");
+        assert_eq!(bed.unfinished(), None);
+    }
 }
-
 #[test]
 fn what_is_asked_for_wrongly_is_said() {
     let bed = bed();

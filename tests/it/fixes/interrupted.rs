@@ -30,6 +30,7 @@ fn with_remedy(commands: &[&str]) -> Prepared {
     let healthy = super::tree("healthy-classic-podnet");
     fixture.double.on("PATCH /apis/apps/v1/namespaces/rook-ceph/deployments/rook-ceph-operator*", move |cluster| {
         cluster.restore(&healthy, "namespaces/rook-ceph/core/pods");
+        cluster.restore(&healthy, "namespaces/rook-ceph/pods/rook-ceph-operator");
         if cluster.object("rook-ceph", "deployments", "rook-ceph-operator").unwrap()["spec"]["replicas"] == 0 {
             heal::names(cluster, "rook-ceph", "rook-ceph-operator")
                 .iter()

@@ -235,7 +235,7 @@ fn every_guard_stops_its_fix() {
     stops("story4-clock-and-pool-app", "CEPH002", the_pool_gets_another_application, "it has cephfs");
     stops("CEPH010-module-ended", "CEPH010", no_mgr_stands_by, "there is no standby mgr");
     stops("CEPH010-module-ended", "CEPH010", the_mgr_is_gone, "no mgr is active");
-    stops("CEPH013-old-crash", "CEPH013", the_mgr_is_gone, "no mgr is active");
+    stops("CEPH013-old-crash", "CEPH013 --set accept=irreversible", the_mgr_is_gone, "no mgr is active");
     stops("OPR005-reconcile-stalled", "OPR005", quorum_is_lost, "only a of 3 would be in quorum, and 2 are needed");
     stops("OPR005-reconcile-stalled", "OPR005", somebody_works_on_an_osd, "scaled Deployment rook-ceph-osd-1 to 0");
     stops("OPR006-osd-forgotten", "OPR006", a_pg_is_degraded, "3 active+undersized+degraded");

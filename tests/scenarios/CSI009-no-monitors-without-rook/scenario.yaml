@@ -34,6 +34,10 @@ add:
 - path: cluster-scoped-resources/storage.k8s.io/storageclasses/cephfs.yaml
   objects:
   - {"apiVersion": "storage.k8s.io/v1", "kind": "StorageClass", "metadata": {"name": "cephfs", "creationTimestamp": "2024-07-09T06:12:31Z"}, "provisioner": "cephfs.csi.ceph.com", "parameters": {"clusterID": "b9127830-b0cc-4e34-aa47-9d1a2e9949a8", "fsName": "cephfs"}}
+patch:
+- {path: cluster-scoped-resources/storage.k8s.io/csinodes/birch-w1.yaml, name: birch-w1, merge: {spec: {drivers: [{name: cephfs.csi.ceph.com, nodeID: birch-w1}]}}}
+- {path: cluster-scoped-resources/storage.k8s.io/csinodes/birch-w2.yaml, name: birch-w2, merge: {spec: {drivers: [{name: cephfs.csi.ceph.com, nodeID: birch-w2}]}}}
+- {path: cluster-scoped-resources/storage.k8s.io/csinodes/birch-w3.yaml, name: birch-w3, merge: {spec: {drivers: [{name: cephfs.csi.ceph.com, nodeID: birch-w3}]}}}
 expect:
   finds: [{code: CSI009, severity: warning, says: ["lists no monitor", "csiConfig in the chart values"]}]
   roots: [CSI009]

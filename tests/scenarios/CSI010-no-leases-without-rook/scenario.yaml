@@ -45,6 +45,10 @@ write:
     2024-07-09T07:50:11.123456789Z E0709 07:50:11.123456       1 leaderelection.go:436] error retrieving resource lock kube-system/rbd-csi-ceph-com: leases.coordination.k8s.io "rbd-csi-ceph-com" is forbidden: User "system:serviceaccount:kube-system:ceph-csi-rbd-provisioner" cannot get resource "leases" in API group "coordination.k8s.io" in the namespace "kube-system"
     2024-07-09T07:51:11.123456789Z E0709 07:51:11.123456       1 leaderelection.go:436] error retrieving resource lock kube-system/rbd-csi-ceph-com: leases.coordination.k8s.io "rbd-csi-ceph-com" is forbidden: User "system:serviceaccount:kube-system:ceph-csi-rbd-provisioner" cannot get resource "leases" in API group "coordination.k8s.io" in the namespace "kube-system"
     2024-07-09T07:52:11.123456789Z E0709 07:52:11.123456       1 leaderelection.go:436] error retrieving resource lock kube-system/rbd-csi-ceph-com: leases.coordination.k8s.io "rbd-csi-ceph-com" is forbidden: User "system:serviceaccount:kube-system:ceph-csi-rbd-provisioner" cannot get resource "leases" in API group "coordination.k8s.io" in the namespace "kube-system"
+patch:
+- {path: cluster-scoped-resources/storage.k8s.io/csinodes/birch-w1.yaml, name: birch-w1, merge: {spec: {drivers: [{name: rbd.csi.ceph.com, nodeID: birch-w1}]}}}
+- {path: cluster-scoped-resources/storage.k8s.io/csinodes/birch-w2.yaml, name: birch-w2, merge: {spec: {drivers: [{name: rbd.csi.ceph.com, nodeID: birch-w2}]}}}
+- {path: cluster-scoped-resources/storage.k8s.io/csinodes/birch-w3.yaml, name: birch-w3, merge: {spec: {drivers: [{name: rbd.csi.ceph.com, nodeID: birch-w3}]}}}
 expect:
   finds: [{code: CSI010, severity: critical, reason: permission-denied, says: ["cannot get leases.coordination.k8s.io in kube-system"]}]
   roots: [CSI010]

@@ -74,7 +74,11 @@ pub(super) fn is_restart(facts: &Facts<'_>, state: State, finding: &Finding) -> 
         return Ok(false);
     }
     Ok(match state {
-        State::Replicas if pods.iter().all(PodRow::is_well) && is_stuck_since_before(facts)? => false,
+        State::Replicas
+            if between_pods.is_empty() && pods.iter().all(PodRow::is_well) && is_stuck_since_before(facts)? =>
+        {
+            false
+        }
         State::Mgr => is_rolling || facts.ceph_status()?.mgrmap.available,
         State::OsdHeard if between_pods.is_empty() && !pods.iter().any(is_stopping) => false,
         // Outside a rollout, a filesystem without an MDS is an outage.

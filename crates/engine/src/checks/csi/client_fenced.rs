@@ -64,8 +64,11 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         Some((pod.filter(|pod| pod.status.phase == "Pending")?.spec.node_name.as_str(), event))
     });
     let waiting = grouped(waiting);
-    // Other checks report a Ceph that cannot be queried.
-    let dump = if waiting.is_empty() { optional(facts.osd_dump())? } else { Some(facts.osd_dump()?) };
+    let (dump, unread) = match facts.osd_dump() {
+        Err(Gap::Unknown(unknown)) if waiting.is_empty() => (None, Some(unknown)),
+        dump if waiting.is_empty() => (optional(dump)?, None),
+        dump => (Some(dump?), None),
+    };
     let entries = dump.map(whole_hosts).unwrap_or_default();
     let objects = if entries.is_empty() { None } else { optional(facts.list::<Node>(None, Select::all()))? };
     for node in nodes.iter().filter(|node| node.is_ready()) {
@@ -82,7 +85,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             findings.push(by_blocklist(facts.cluster()?, &node.name, events, &own));
         }
     }
-    Ok(Answered::judged(findings).blind(pods.blind))
+    Ok(Answered::judged(findings).blind(pods.blind).blind(unread))
 }
 
 /// Nodes that are Ready and whose address the fence holds.
@@ -124,12 +127,8 @@ struct Entry {
 fn whole_hosts(dump: &OsdDump) -> Vec<Entry> {
     let singles = dump.blocklist.keys().filter(|entry| entry.ends_with(":0/0"));
     let singles = singles.map(|it| Entry { is_range: false, address: it.clone(), host: host(it).to_owned() });
-    // `cidr:10.0.0.0:0/24` means `10.0.0.0/24`.
-    let range = |entry: &String| {
-        let entry = entry.trim_start_matches("cidr:");
-        Entry { is_range: true, address: entry.replacen(":0/", "/", 1), host: host(entry).to_owned() }
-    };
-    dump.range_blocklist.keys().map(range).chain(singles).filter(|it| !is_masked(&it.host)).collect()
+    let range = |address: String| Entry { is_range: true, host: address.split('/').take(1).collect(), address };
+    dump.blocklisted_ranges().map(range).chain(singles).filter(|it| !is_masked(&it.host)).collect()
 }
 
 fn by_blocklist(cluster: &Cluster, name: &str, events: &[&Event], entries: &[&Entry]) -> Finding {
