@@ -18,12 +18,15 @@ apiVersion: storage.k8s.io/v1
 kind: StorageClass
 metadata: {name: block}
 provisioner: rook-ceph.rbd.csi.ceph.com
+allowVolumeExpansion: true
 parameters:
   clusterID: rook-ceph
   pool: replicapool
   imageFeatures: layering
   csi.storage.k8s.io/provisioner-secret-name: rook-csi-rbd-provisioner
   csi.storage.k8s.io/provisioner-secret-namespace: rook-ceph
+  csi.storage.k8s.io/controller-expand-secret-name: rook-csi-rbd-provisioner
+  csi.storage.k8s.io/controller-expand-secret-namespace: rook-ceph
   csi.storage.k8s.io/node-stage-secret-name: rook-csi-rbd-node
   csi.storage.k8s.io/node-stage-secret-namespace: rook-ceph
 ---
@@ -31,6 +34,7 @@ apiVersion: storage.k8s.io/v1
 kind: StorageClass
 metadata: {name: files}
 provisioner: rook-ceph.cephfs.csi.ceph.com
+allowVolumeExpansion: true
 parameters:
   clusterID: rook-ceph
   fsName: shared
@@ -38,6 +42,8 @@ parameters:
   mounter: fuse # the lab's kernel has no Ceph client
   csi.storage.k8s.io/provisioner-secret-name: rook-csi-cephfs-provisioner
   csi.storage.k8s.io/provisioner-secret-namespace: rook-ceph
+  csi.storage.k8s.io/controller-expand-secret-name: rook-csi-cephfs-provisioner
+  csi.storage.k8s.io/controller-expand-secret-namespace: rook-ceph
   csi.storage.k8s.io/node-stage-secret-name: rook-csi-cephfs-node
   csi.storage.k8s.io/node-stage-secret-namespace: rook-ceph
 ---

@@ -64,6 +64,18 @@ new_pvc() {
 }
 is_bound() { [[ $(kubectl get pvc new -o 'jsonpath={.status.phase}') == Bound ]]; }
 
+image_of() { kubectl get pv "$(kubectl get pvc "$1" -o 'jsonpath={.spec.volumeName}')" -o 'jsonpath={.spec.csi.volumeAttributes.imageName}'; }
+
+create_pvc() { # NAME [CLASS [SIZE]]
+    kubectl apply -f - <<<"{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: $1},
+        spec: {storageClassName: ${2-block}, accessModes: [ReadWriteOnce], resources: {requests: {storage: ${3-32Mi}}}}}"
+    kubectl wait "pvc/$1" '--for=jsonpath={.status.phase}=Bound' --timeout 90s
+}
+
+# needs_bucket: the fault needs manifests/object.yaml
+needs_bucket() { is_possible() { kubectl get deployment uploader; }; }
+uploads() { [[ $(kubectl logs deploy/uploader --tail 1) == uploaded ]]; }
+
 # wrong_class SED: the fault is a PVC of the StorageClass `new`, which is `block` with a mistake
 wrong_class() {
     mistake=$1
