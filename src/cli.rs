@@ -33,7 +33,7 @@ pub(crate) const ABOUT: &str = "\
 Finds the root cause when a Rook-Ceph cluster breaks, and shows how to fix it.
 
 With no command, runs a read-only diagnosis of the current context's cluster.
-Only fix, guard, publish and probe --create or --clean write to the cluster.";
+Only fix, guard, publish and probe --create, --storage or --clean write to the cluster.";
 
 pub(crate) const EXIT_STATUS: &str = "\
 Exit status:

@@ -15,6 +15,7 @@ mod links;
 mod places;
 pub mod pods;
 mod seen;
+pub(crate) mod storage;
 mod wanted;
 
 use std::net::IpAddr;

@@ -3,6 +3,7 @@
 //! Pure functions of facts, like checks. What they lack they want, and an answer counts once nothing is wanted, so all
 //! that can be read at once is. What is at fault, and why, the diagnosis says: see [`crate::why`].
 
+mod bucket;
 mod chain;
 mod data;
 mod find;
@@ -20,6 +21,7 @@ use crate::clean::{SENTENCE, clean};
 use crate::facts::{Fact, Facts, Gap};
 use crate::lang::Lang;
 use crate::report::Report;
+use crate::say;
 use crate::shell::quoted;
 use crate::why::{Answer, KINDS, Kind, Subject};
 pub use loss::{Effect, Hit, Loss};
@@ -108,6 +110,8 @@ pub enum Part {
     PlacementGroups,
     Osds,
     OsdNodes,
+    Bucket,
+    Gateway,
 }
 
 /// How a link is. The order is that of how bad it is.
@@ -188,6 +192,19 @@ impl Volume {
         self.links.iter().find(|link| link.state == worst && worst != State::Well)
     }
 
+    /// Marks the PVC or the bucket if the diagnosis has a finding about it that no link shows.
+    pub(crate) fn add_findings(&mut self, report: &Report) {
+        let worst = self.state();
+        for link in
+            self.links.iter_mut().filter(|it| worst <= State::Unknown && [Part::Claim, Part::Bucket].contains(&it.part))
+        {
+            let subject = Subject::known(&link.name, link.names.clone(), link.at.clone());
+            if let Some(finding) = Answer::new(report, &subject).about.first() {
+                (link.state, link.said) = (State::NotWell(finding.severity), say!("{} {}", finding.code, finding.name));
+            }
+        }
+    }
+
     /// The diagnosis of the first broken link that has one.
     pub fn answer<'r>(&self, report: &'r Report) -> Option<Answer<'r>> {
         let mut broken: Vec<&Link> = self.links.iter().filter(|link| link.state > State::Unknown).collect();
@@ -220,6 +237,9 @@ pub fn trace(facts: &Facts<'_>, wanted: &Wanted) -> Result<Trace, Gap> {
             let mut told = BTreeSet::new();
             volumes.retain(|volume| told.insert(volume.name.clone()));
             Trace::Volumes(volumes)
+        }
+        find::Target::Buckets(obcs) => {
+            Trace::Volumes(obcs.iter().map(|obc| bucket::chain(facts, &sight, obc, &mut asking)).collect())
         }
         find::Target::Goes(what) => Trace::Loss(loss::loss(facts, &sight, &what, &mut asking)),
         find::Target::Bare(pod) => Trace::Bare(pod),

@@ -1,12 +1,16 @@
 //! `why`: resolves the user's query to an existing object and follows it up to its root cause.
 
+pub(crate) mod consumer;
 pub mod human;
 
 use std::collections::BTreeSet;
 
-use crate::facts::{Facts, Gap, Select, Settled, both};
+use self::consumer::{Conclusion, or_unchecked};
+use crate::checks::common::namespaces::system_namespaces;
+use crate::facts::{Facts, Gap, Select, Settled, both, kinds};
 use crate::lookup;
 use crate::objects::kube::{Claim, Pod};
+use crate::objects::object_bucket::BucketClaim;
 use crate::report::{Finding, Report};
 
 /// Daemons of Ceph, as `osd.3` names them.
@@ -19,6 +23,9 @@ pub(crate) const KINDS: &[(&str, Kind)] = &[
     ("pvc", Kind::Claim),
     ("persistentvolumeclaim", Kind::Claim),
     ("persistentvolumeclaims", Kind::Claim),
+    ("obc", Kind::Bucket),
+    ("objectbucketclaim", Kind::Bucket),
+    ("objectbucketclaims", Kind::Bucket),
     ("no", Kind::Node),
     ("node", Kind::Node),
     ("nodes", Kind::Node),
@@ -32,6 +39,8 @@ pub(crate) enum Kind {
     /// A PersistentVolume.
     Volume,
     Pool,
+    /// An ObjectBucketClaim.
+    Bucket,
 }
 
 /// User input: `osd.3`, `web-0`, `pod/web-0`, `shop/data`, `pvc/shop/data`.
@@ -80,6 +89,8 @@ pub struct Subject {
     at: BTreeSet<String>,
     /// Dependencies: its node and volumes.
     needs: BTreeSet<String>,
+    /// The result of following it, if it is a consumer of storage.
+    pub(crate) conclusion: Option<Conclusion>,
 }
 
 impl Subject {
@@ -92,12 +103,20 @@ impl Subject {
             names: vec![(wanted.ns.clone(), wanted.name.clone())],
             at: daemon.into_iter().collect(),
             needs: BTreeSet::new(),
+            conclusion: None,
         }
     }
 
     /// A subject known to exist: its objects and the locations of its damage.
     pub(crate) fn known(title: &str, names: Vec<(Option<String>, String)>, at: BTreeSet<String>) -> Self {
-        Self { title: title.to_owned(), is_there: Some(true), names, at, needs: BTreeSet::new() }
+        Self { title: title.to_owned(), is_there: Some(true), names, at, needs: BTreeSet::new(), conclusion: None }
+    }
+
+    /// A finding about other volumes does not concern it, even on its node.
+    fn depends_on(&self, finding: &Finding) -> bool {
+        let is_volume = |place: &String| place.starts_with("volume:");
+        let has_volumes = finding.at.iter().any(is_volume);
+        finding.at.iter().any(|place| self.needs.contains(place) && is_volume(place) == has_volumes)
     }
 
     fn is_met_by(&self, finding: &Finding) -> bool {
@@ -121,7 +140,7 @@ fn daemon(name: &str) -> Option<String> {
     is_daemon(kind).then(|| format!("{kind}.{id}"))
 }
 
-/// Looks it up among pods, PVCs and nodes.
+/// Looks it up among pods, PVCs, nodes and OBCs.
 pub fn subject(facts: &Facts<'_>, wanted: &Wanted) -> Result<Subject, Gap> {
     let mut subject = Subject::by_name(wanted);
     if wanted.name.contains('.') && !subject.at.is_empty() {
@@ -131,22 +150,38 @@ pub fn subject(facts: &Facts<'_>, wanted: &Wanted) -> Result<Subject, Gap> {
     let ns = wanted.ns.as_deref();
     let pods = facts.list::<Pod>(ns, named()).settled();
     let (pods, (pvcs, nodes)) = both(pods, both(facts.list::<Claim>(ns, named()).settled(), facts.nodes().settled()))?;
-    let gaps = pods.is_err() || pvcs.is_err() || nodes.is_err();
-    let mut found = false;
+    let mut gaps = pods.is_err() || pvcs.is_err() || nodes.is_err();
+    let (mut found, mut conclusions) = (false, Vec::new());
     for pod in pods.unwrap_or_default().iter().filter(|_| wanted.may_be(Kind::Pod)) {
         found = true;
         let ns = &pod.metadata.namespace;
+        if pod.claims().next().is_some() || !system_namespaces(facts)?.contains(ns.as_str()) {
+            conclusions.push(consumer::of_pod(facts, pod)?);
+        }
         subject.needs.extend(pod.claims().map(|name| format!("volume:{ns}/{name}")));
+        subject
+            .names
+            .extend(consumer::obcs_of(facts, pod)?.iter().map(|it| (Some(ns.clone()), it.metadata.name.clone())));
         subject.needs.insert(format!("node:{}", pod.spec.node_name));
     }
     for pvc in pvcs.unwrap_or_default().iter().filter(|_| wanted.may_be(Kind::Claim)) {
         found = true;
+        conclusions.push(or_unchecked(consumer::of_pvc(facts, pvc), pvc.status.phase == "Bound")?);
         subject.at.insert(format!("volume:{}/{}", pvc.metadata.namespace, pvc.metadata.name));
     }
     if wanted.may_be(Kind::Node) && nodes.unwrap_or_default().iter().any(|node| node.name == wanted.name) {
         found = true;
         subject.at.insert(format!("node:{}", wanted.name));
     }
+    if !found && wanted.may_be(Kind::Bucket) && facts.installed(kinds::BUCKET_CLAIM).settled()?.unwrap_or(false) {
+        let obcs = facts.list::<BucketClaim>(ns, named()).settled()?;
+        gaps |= obcs.is_err() && wanted.kind.is_some();
+        for obc in obcs.unwrap_or_default() {
+            found = true;
+            conclusions.push(or_unchecked(consumer::of_obc(facts, obc), obc.status.phase == "Bound")?);
+        }
+    }
+    subject.conclusion = conclusions.into_iter().max_by_key(|it| it.outcome);
     subject.is_there = (found || !gaps).then_some(found);
     Ok(subject)
 }
@@ -194,7 +229,7 @@ impl<'r> Answer<'r> {
         let all = || report.findings.iter().filter(|finding| finding.counts());
         let mut about: Vec<&Finding> = all().filter(|finding| subject.is_met_by(finding)).collect();
         if about.is_empty() {
-            about = all().filter(|finding| finding.at.iter().any(|place| subject.needs.contains(place))).collect();
+            about = all().filter(|finding| subject.depends_on(finding)).collect();
         }
         about.sort_by_key(|finding| {
             (std::cmp::Reverse(finding.severity), std::cmp::Reverse(above(report, finding).len()))

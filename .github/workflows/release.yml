@@ -44,25 +44,28 @@ jobs:
         if: matrix.os == 'linux'
         run: sudo apt-get update -q && sudo apt-get install -qy musl-tools
       - run: rustup toolchain install stable --profile minimal --target ${{ matrix.target }}
+      - name: The translation is complete
+        if: matrix.target == 'x86_64-unknown-linux-musl'
+        run: cargo +stable test --locked --test it the_catalogue_is_complete -- --ignored
       - run: cargo +stable install --locked cargo-auditable --version 0.7.5
         env:
           RUSTFLAGS: ''
-      - run: cargo +stable auditable build --release --locked --target ${{ matrix.target }} --bin kubectl-rookdoctor
+      - run: cargo +stable auditable build --profile dist --locked --target ${{ matrix.target }} --bin kubectl-rookdoctor
       - name: It depends on no library
         if: matrix.os == 'linux'
         run: |
-          file target/${{ matrix.target }}/release/kubectl-rookdoctor
-          if readelf -d target/${{ matrix.target }}/release/kubectl-rookdoctor | grep NEEDED; then exit 1; fi
+          file target/${{ matrix.target }}/dist/kubectl-rookdoctor
+          if readelf -d target/${{ matrix.target }}/dist/kubectl-rookdoctor | grep NEEDED; then exit 1; fi
       - name: It runs
         # A Mac and a Windows of the other kind are only built for.
         if: matrix.os == 'linux' || matrix.target == 'aarch64-apple-darwin' || matrix.target == 'x86_64-pc-windows-msvc'
-        run: target/${{ matrix.target }}/release/kubectl-rookdoctor version
+        run: target/${{ matrix.target }}/dist/kubectl-rookdoctor version
       - uses: actions/upload-artifact@v4
         with:
           name: ${{ matrix.os }}_${{ matrix.arch }}
           path: |
-            target/${{ matrix.target }}/release/kubectl-rookdoctor
-            target/${{ matrix.target }}/release/kubectl-rookdoctor.exe
+            target/${{ matrix.target }}/dist/kubectl-rookdoctor
+            target/${{ matrix.target }}/dist/kubectl-rookdoctor.exe
           if-no-files-found: error
 
   release:

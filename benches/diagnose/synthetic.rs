@@ -1,4 +1,4 @@
-//! A large cluster grown from a recorded one: 300 nodes, 2,000 OSDs and 6,000 pods on Multus and Kube-OVN, with a
+//! A large cluster grown from a recorded one: 300 nodes, 2,000 OSDs, 20,000 PVCs and 6,000 pods on Multus and Kube-OVN, with a
 //! handful of faults. Objects carry managedFields of a real server's size.
 
 use rookdoctor::examples;
@@ -29,9 +29,29 @@ pub fn cluster(nodes: usize, osds: usize, pods: usize) -> Tree {
         placed.iter().filter(|(_, node)| lost.iter().any(|n| n == node)).map(|(osd, _)| *osd).collect();
     let others = grow_pods(&mut tree, &names, &placed, &down);
     grow_apps(&mut tree, &names, others, pods);
+    grow_volumes(&mut tree, osds * 10);
     grow_workloads(&mut tree, &placed);
     grow_ceph(&mut tree, &names, &placed, &down);
     tree
+}
+
+/// Bound PVCs, with their PersistentVolumes.
+fn grow_volumes(tree: &mut Tree, count: usize) {
+    const PVCS: &str = "namespaces/apps/core/persistentvolumeclaims.yaml";
+    const VOLUMES: &str = "cluster-scoped-resources/core/persistentvolumes";
+    let all = objects(tree, PVCS);
+    let [name, volume] =
+        ["/metadata/name", "/spec/volumeName"].map(|at| all[0].pointer(at).and_then(Value::as_str).expect("bound"));
+    let original = objects(tree, &format!("{VOLUMES}/{volume}.yaml")).remove(0);
+    let (mut pvcs, mut volumes) = (List::of(all.clone()), List::of([]));
+    for at in all.len()..count {
+        let (new_name, new_volume) = (format!("data-{at}"), format!("pvc-{at:036}"));
+        let names = [(name, new_name.as_str()), (volume, new_volume.as_str())];
+        pvcs.add(copy(&all[0], &names));
+        volumes.add(copy(&original, &names));
+    }
+    pvcs.write(tree, PVCS);
+    volumes.write(tree, &format!("{VOLUMES}.yaml"));
 }
 
 /// The addresses of a copy in them.

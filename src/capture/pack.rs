@@ -194,6 +194,8 @@ fn tar<W: Write>(
     for (path, file) in tree.below("") {
         let content = content(file, stop).map_err(failed)?.ok_or(PackError::Stopped)?;
         let mut header = tar::Header::new_gnu();
+        // Without a type, some readers take a long name that is cut after a slash for a directory.
+        header.set_entry_type(tar::EntryType::Regular);
         header.set_size(file.size());
         header.set_mode(0o600);
         header.set_mtime(at.as_second().try_into().unwrap_or_default());

@@ -22,7 +22,7 @@ pub struct Rbac {
     /// Add a role for applying fixes; includes --exec, because fixes query Ceph
     #[arg(long)]
     pub fix: bool,
-    /// Add a role for `probe --create`; includes --exec, because the tests run inside its pods
+    /// Add a role for `probe --create` and `--storage`; includes --exec, because the tests run inside its pods
     #[arg(long)]
     pub probe: bool,
     /// Grant access only to the cluster and operator namespaces, and list the checks that then cannot run
@@ -86,20 +86,29 @@ pub struct Preflight {
 #[command(next_help_heading = "Probe")]
 pub struct Probe {
     /// Test from temporary pods on the storage nodes: before Rook is installed, or where no daemon runs
-    #[arg(long)]
+    #[arg(long, group = "creates")]
     pub create: bool,
+    /// Provision, mount, write, read, expand, snapshot, restore and delete a volume of each StorageClass, or of this one; also buckets
+    #[arg(long, value_name = "CLASS", group = "creates")]
+    pub storage: Option<Option<String>>,
+    /// Use the volume or bucket from every node, one after another
+    #[arg(long, requires = "storage", conflicts_with = "create")]
+    pub every_node: bool,
+    /// Use it from this node, as after a reboot
+    #[arg(long, value_name = "NAME", requires = "storage", conflicts_with_all = ["create", "every_node"])]
+    pub node: Option<String>,
     /// CephCluster manifest that has not been applied yet; may be repeated
-    #[arg(short, long, value_name = "PATH", requires = "create")]
+    #[arg(short, long, value_name = "PATH", requires = "create", conflicts_with = "storage")]
     pub filename: Vec<PathBuf>,
     /// Create nothing: show what would be created (client), or also validate it on the server (server)
     #[arg(long, value_name = "MODE", value_enum, num_args = 0..=1, require_equals = true,
-        default_missing_value = "client", requires = "create")]
+        default_missing_value = "client", requires = "creates")]
     pub dry_run: Option<DryRun>,
     /// Do not prompt before creating or deleting pods
     #[arg(short, long)]
     pub yes: bool,
     /// Delete what a killed probe left behind
-    #[arg(long, conflicts_with = "create")]
+    #[arg(long, conflicts_with = "creates")]
     pub clean: bool,
 }
 

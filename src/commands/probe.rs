@@ -1,6 +1,7 @@
 //! `probe`: tests connectivity from inside the pods.
 
 mod create;
+mod storage;
 
 use std::time::{Duration, Instant};
 
@@ -21,7 +22,7 @@ use crate::say;
 use crate::screen::Screen;
 
 pub(super) fn run(cli: &Cli, flags: &Probe, screen: &Screen) -> Result<Exit, Failed> {
-    if flags.create || flags.clean {
+    if flags.create || flags.clean || flags.storage.is_some() {
         return create::run(cli, flags, screen);
     }
     let (target, scope) = (target(cli)?, scope(&cli.source));

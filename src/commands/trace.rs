@@ -104,8 +104,14 @@ pub(super) fn run(cli: &Cli, typed: &str, screen: &Screen) -> Result<Exit, Faile
         diagnosis.cluster.as_ref()?;
         trace(&diagnosis.facts(), &wanted).ok()
     });
-    let seen: Vec<(Report, Trace)> =
+    let mut seen: Vec<(Report, Trace)> =
         asked.reports.iter().cloned().zip(traces).filter_map(|(report, trace)| Some((report, trace?))).collect();
+    for (report, trace) in &mut seen {
+        if let Trace::Volumes(volumes) = trace {
+            volumes.iter_mut().for_each(|volume| volume.add_findings(report));
+            volumes.sort_by_key(|volume| std::cmp::Reverse(volume.state()));
+        }
+    }
     let look = Look { width: screen.width, verbose: cli.output.verbose, quiet: cli.output.quiet };
     if seen.is_empty() {
         // No CephCluster was seen: the report says why.

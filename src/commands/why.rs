@@ -8,6 +8,7 @@ use super::opening::{Opened, Target, interruptible, open, target};
 use super::progress::Progress;
 use super::question::Question;
 use crate::check::Severity;
+use crate::clean;
 use crate::cli::Cli;
 use crate::diagnosis::{Diagnosis, ask};
 use crate::exit::{Exit, Failed};
@@ -16,6 +17,7 @@ use crate::report::human::Look;
 use crate::report::{ApiVersion, CheckStatus, Report};
 use crate::screen::Screen;
 use crate::shell::Aim;
+use crate::why::consumer::Outcome;
 use crate::why::human::why;
 use crate::why::{Answer, Subject, Wanted, near, subject};
 
@@ -44,6 +46,9 @@ struct Item {
     because: Vec<String>,
     /// Codes of checks that lacked data.
     blind: Vec<String>,
+    /// For a pod, PVC or OBC: the result of following it to its storage, and the reason.
+    outcome: Option<Outcome>,
+    reason: Option<String>,
 }
 
 pub(super) fn run(cli: &Cli, typed: &str, screen: &Screen) -> Result<Exit, Failed> {
@@ -139,9 +144,12 @@ fn of_it(looks: Vec<(Subject, Report)>) -> Vec<(Subject, Report)> {
 }
 
 fn exit(report: &Report, subject: &Subject) -> Exit {
+    let outcome = subject.conclusion.as_ref().map(|it| it.outcome);
     match Answer::new(report, subject).about.first().map(|finding| finding.severity) {
         Some(Severity::Critical) => Exit::Critical,
         Some(_) => Exit::Warning,
+        None if outcome == Some(Outcome::Storage) => Exit::Warning,
+        None if outcome == Some(Outcome::Unknown) => Exit::Unknown,
         None if blind(report).is_empty() && subject.is_there.is_some() => Exit::Healthy,
         None => Exit::Unknown,
     }
@@ -155,6 +163,8 @@ fn item(report: &Report, subject: &Subject) -> Item {
         findings: ids(&answer.about),
         because: ids(&answer.way),
         blind: blind(report),
+        outcome: subject.conclusion.as_ref().map(|it| it.outcome),
+        reason: subject.conclusion.as_ref().map(|it| clean::sentence(it.reason.english())),
     }
 }
 

@@ -81,7 +81,7 @@ fn of_ways(cluster: &Cluster, places: &Places, node: &str, links: &[&Link]) -> O
         State::Silent | State::PortsSilent | State::LargeLost => Severity::Critical,
         State::Lossy | State::Slow | State::Narrow | State::Well => Severity::Warning,
     };
-    let remedy = remedy(check, node).steps(places.by_hand(first));
+    let remedy = remedy(check, node, first).steps(places.by_hand(first));
     let (object, place) = match first.to.split_once('.') {
         // A monitor that runs elsewhere.
         Some(("mon", id)) if node == first.to => (ObjectRef::cluster(cluster), Place::daemon("mon", id)),
@@ -155,12 +155,13 @@ fn summary(first: &Link, links: &[&Link]) -> Text {
     }
 }
 
-fn remedy(check: &Check, node: &str) -> Remedy {
+fn remedy(check: &Check, node: &str, first: &Link) -> Remedy {
     Remedy::guided(match check.code {
         "NET021" => say!(
             "set the same MTU on the host interfaces, the switch ports and the NADs of this network; then restart the pods, one failure domain at a time"
         ),
-        "NET018" => say!(
+        // A host that gets some answers has its interface.
+        "NET018" if first.answers == 0 => say!(
             "give the host an interface (with macvlan, a shim) with an address in the public network and a route to it, both persistent across reboots, and check for a firewall between them"
         ),
         _ => say!(

@@ -3,6 +3,7 @@
 //! The ConfigMap owns the pods. The first probe to create it has the namespace to itself, and once it is gone Kubernetes
 //! removes any remaining pods.
 
+use std::collections::BTreeSet;
 use std::time::Duration;
 
 use futures::future::{join_all, try_join_all};
@@ -20,6 +21,37 @@ const POLL: Duration = Duration::from_secs(1);
 const GOING: Duration = Duration::from_secs(60);
 
 const OURS: [Kind; 2] = [kinds::POD, kinds::CONFIG_MAP];
+
+/// The further kinds of `--storage`.
+pub(crate) const STORAGE: [Kind; 3] = [kinds::VOLUME_SNAPSHOT, kinds::CLAIM, kinds::BUCKET_CLAIM];
+
+/// Permissions of `--storage` on these kinds.
+pub(crate) fn storage_permissions(ns: &str, kinds: impl IntoIterator<Item = Kind>) -> BTreeSet<Permission> {
+    let of = |kind: Kind| {
+        let verbs = ["get", "list", "create", "delete"].into_iter().chain((kind == kinds::CLAIM).then_some("patch"));
+        verbs.map(move |verb| Permission {
+            verb,
+            group: kind.group.to_owned(),
+            plural: kind.plural.to_owned(),
+            part: "",
+            ns: ns.to_owned(),
+        })
+    };
+    kinds.into_iter().flat_map(of).collect()
+}
+
+/// The kinds that a probe may have left. One that is not installed, or that this user may not list, has nothing of theirs.
+async fn created_kinds(live: &Live, ns: &str) -> Vec<Kind> {
+    let mut all = OURS.to_vec();
+    for kind in STORAGE {
+        match there(live, kind, ns, None).await {
+            Err(Why::Forbidden(_)) => {}
+            Err(_) if kind.is_custom() => {}
+            _ => all.push(kind),
+        }
+    }
+    all
+}
 
 /// Permissions needed in addition to exec in these pods.
 pub fn permissions(ns: &str) -> Vec<Permission> {
@@ -108,7 +140,7 @@ async fn there(live: &Live, kind: Kind, ns: &str, mark: Option<&str>) -> Result<
 /// Whatever has the label, as `Kind name`.
 pub async fn left(live: &Live, ns: &str) -> Result<Vec<String>, Why> {
     let mut names = Vec::new();
-    for kind in OURS {
+    for kind in created_kinds(live, ns).await {
         let objects = there(live, kind, ns, None).await?;
         names.extend(
             objects.iter().filter_map(|it| Some(format!("{} {}", kind.kind, it["metadata"]["name"].as_str()?))),
@@ -139,7 +171,7 @@ pub async fn clean(live: &Live, ns: &str, mark: Option<&str>) -> Result<(), Stri
 /// Deletes what is there, and says how much that was.
 async fn sweep(live: &Live, ns: &str, mark: Option<&str>) -> Result<usize, Written> {
     let mut going = Vec::new();
-    for kind in OURS {
+    for kind in created_kinds(live, ns).await {
         let objects = there(live, kind, ns, mark).await.map_err(Written::Refused)?;
         going.extend(objects.into_iter().map(|object| delete(live, kind, ns, object)));
     }

@@ -165,7 +165,10 @@ pub fn guard(places: &Places, reaches: &[Reached], dry_run: bool) -> BTreeSet<Pe
 /// Permissions for what `probe --create` creates and removes, beyond the usual reads.
 pub(super) fn probe(places: &Places) -> BTreeSet<Permission> {
     let read = read(places);
-    let all = pods::permissions(&places.cluster).into_iter();
+    let snapshot_classes =
+        Permission { plural: "volumesnapshotclasses".into(), ..of_kind("list", kinds::VOLUME_SNAPSHOT, "") };
+    let storage = pods::storage_permissions(&places.cluster, pods::STORAGE).into_iter().chain([snapshot_classes]);
+    let all = pods::permissions(&places.cluster).into_iter().chain(storage);
     all.filter(|one| !read.iter().any(|other| super::covers(other, one))).collect()
 }
 

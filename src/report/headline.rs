@@ -2,8 +2,10 @@
 
 use super::words::{ago, blindness, full_name, left, nothing_seen};
 use super::{Finding, Remedy, Report, SourceKind, Verdict};
+use crate::check::Activity;
 use crate::check::{Check, Confidence, FixKind};
 use crate::checks::ALL;
+use crate::checks::csi::operation_pending;
 use crate::lang::{Text, listed};
 use crate::shell::quoted;
 use crate::state::State;
@@ -21,6 +23,9 @@ pub(crate) fn headline(report: &Report) -> String {
     }
     let text = match (report.verdict, &report.cluster) {
         (Verdict::Healthy, Some(_)) if is_partial(report) => say!("no problems were found, but {}", asked(report)),
+        (Verdict::Healthy, Some(cluster)) if awaited(report).next().is_some() => {
+            say!("no fault was found in {}, but not everything is ready yet", full_name(cluster))
+        }
         (Verdict::Healthy, Some(cluster)) if ceph_warns(report) => {
             say!("{} is working: none of Ceph's warnings needs a fix now", full_name(cluster))
         }
@@ -33,6 +38,12 @@ pub(crate) fn headline(report: &Report) -> String {
         },
     };
     text.told(report.lang)
+}
+
+/// The findings that still get time.
+pub(super) fn awaited(report: &Report) -> impl Iterator<Item = &Finding> {
+    let is_awaited = |it: &&Finding| it.activity == Activity::Recovering || it.code == operation_pending::CHECK.code;
+    report.findings.iter().filter(|it| it.suppressed.is_none()).filter(is_awaited)
 }
 
 /// Ceph warns, but no check found a fault: anyone who sees the warning wants to know why.

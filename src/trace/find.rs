@@ -6,10 +6,12 @@ use crate::checks::osd::crush_name;
 use crate::facts::{Facts, Select};
 use crate::lookup;
 use crate::objects::kube::{Claim, PersistentVolume, Pod};
+use crate::objects::object_bucket::BucketClaim;
 use crate::why::{Kind, Wanted};
 
 pub(super) enum Target<'s> {
     Volumes(Vec<Seed<'s>>),
+    Buckets(&'s [BucketClaim]),
     Goes(Goes),
     /// A pod that mounts no PVC.
     Bare(String),
@@ -49,8 +51,20 @@ pub(super) fn target<'s>(facts: &Facts<'s>, sight: &Sight<'s>, wanted: &Wanted, 
         if let Some(bare) = bare {
             return Target::Bare(bare);
         }
+        let named = Select::field(format!("metadata.name={}", wanted.name));
+        let obcs = if wanted.may_be(Kind::Bucket) {
+            asking.ask(facts.list::<BucketClaim>(wanted.ns.as_deref(), named))
+        } else {
+            Ok(&[][..])
+        };
+        if let Ok(obcs @ [_, ..]) = obcs {
+            return Target::Buckets(obcs);
+        }
         if wanted.kind.is_some() || wanted.ns.is_some() {
-            return Target::Nothing { near: near(facts, wanted, asking), blind: gaps };
+            return Target::Nothing {
+                near: near(facts, wanted, asking),
+                blind: gaps.or(obcs.err().filter(|_| is_only(Kind::Bucket))),
+            };
         }
     }
     let nodes: Vec<&str> = sight.nodes.iter().flat_map(|rows| rows.iter()).map(|row| row.name.as_str()).collect();

@@ -23,10 +23,11 @@ pub fn volumes(report: &Report, volumes: &[Volume], look: Look) -> String {
     // Where Ceph says nothing, what is wrong with the cluster is the next thing to know.
     let is_only_unmounted =
         |link: &Link| link.state == State::Unknown && [Part::Image, Part::Subvolume].contains(&link.part);
-    let is_open = first.links.iter().any(|link| link.state != State::Well && !is_only_unmounted(link));
+    let is_open = first.links.iter().any(|link| link.state == State::Unknown && !is_only_unmounted(link));
     let of_cluster = || headline::first_root(report).filter(|_| is_open);
-    let root = answer.and_then(|answer| answer.way.first().copied()).or_else(of_cluster);
-    head(&mut page, report, first, root);
+    let own = answer.and_then(|answer| answer.way.first().copied());
+    let root = own.or_else(of_cluster);
+    head(&mut page, report, first, own);
     if look.quiet {
         return page.finish();
     }
@@ -106,6 +107,8 @@ fn title(part: Part) -> Text {
         Part::PlacementGroups => say!("PGs"),
         Part::Osds => say!("OSDs"),
         Part::OsdNodes => say!("OSD nodes"),
+        Part::Bucket => say!("bucket"),
+        Part::Gateway => say!("gateway"),
     }
 }
 

@@ -1,6 +1,8 @@
 //! The diagnosis of one object for a person: its root cause, the way from there, and what to do.
 
+use super::consumer::{Conclusion, Outcome};
 use super::{Answer, Subject};
+use crate::clean;
 use crate::page::{Ink, Page};
 use crate::report::human::format::severity;
 use crate::report::human::head::signs;
@@ -54,12 +56,19 @@ pub fn why(report: &Report, subject: &Subject, look: Look) -> String {
 /// Only where every check could look is nothing found the same as nothing wrong.
 fn nothing(page: &mut Page, report: &Report, subject: &Subject) {
     let gaps = count(report, CheckStatus::Unknown);
-    let (ink, mark, text) = if gaps == 0 && subject.is_there == Some(true) && !headline::is_partial(report) {
-        (Ink::Good, "✔", say!("no known problems with {}", subject.title))
-    } else {
-        (Ink::Unknown, "?", say!("nothing was found for {}, but not everything could be checked", subject.title))
+    let title = &subject.title;
+    let (ink, mark, text) = match subject.conclusion.as_ref().map(|it| it.outcome) {
+        Some(Outcome::Storage) => (Ink::Warning, "▲", say!("{} has a storage problem", title)),
+        Some(Outcome::NotStorage) => (Ink::Info, "i", say!("{} is not Ready, and nothing points to storage", title)),
+        Some(Outcome::Works) | None if gaps == 0 && subject.is_there == Some(true) && !headline::is_partial(report) => {
+            (Ink::Good, "✔", say!("no known problems with {}", title))
+        }
+        _ => (Ink::Unknown, "?", say!("nothing was found for {}, but not everything could be checked", title)),
     };
     page.hang(&[(ink, mark), (Ink::Plain, " ")], Ink::Bold, &text.told(report.lang));
+    if let Some(Conclusion { reason, .. }) = &subject.conclusion {
+        page.hang(&[(Ink::Plain, "  ")], Ink::Plain, &clean::sentence(reason.told(report.lang)));
+    }
     signs(page, report);
     if let Some(unseen) = unseen::brief(report) {
         page.hang(&[(Ink::Unknown, "? ")], Ink::Plain, &unseen.told(report.lang));

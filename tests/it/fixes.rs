@@ -108,7 +108,7 @@ pub fn tree(name: &str) -> Tree {
 }
 
 /// Applies a list of a scenario's verbs.
-fn after(mut tree: Tree, verbs: Value) -> Tree {
+pub fn after(mut tree: Tree, verbs: Value) -> Tree {
     for verb in serde_json::from_value::<Vec<rookdoctor_scenarios::happens::Verb>>(verbs).unwrap() {
         verb.happen(&mut tree).unwrap();
     }
@@ -116,7 +116,7 @@ fn after(mut tree: Tree, verbs: Value) -> Tree {
 }
 
 /// A capture of a real cluster.
-fn capture(name: &str) -> Tree {
+pub fn capture(name: &str) -> Tree {
     Tree::from_archive(name, &std::fs::read(support::root().join(format!("../data/real/{name}.tar.gz"))).unwrap()[..])
         .unwrap()
 }

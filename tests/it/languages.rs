@@ -97,22 +97,40 @@ fn collect(text: &Text, texts: &mut BTreeSet<String>) {
     text.args.iter().for_each(|arg| within(arg, texts));
 }
 
+/// With `UPDATE_CATALOGUE=1` it first merges: it removes the texts that are gone, and adds the new ones untranslated.
 #[test]
-fn no_text_lacks_its_translation() {
+#[ignore = "required for a release only"]
+fn the_catalogue_is_complete() {
+    let (texts, facts) = (told(), facts());
     // Placeholder-only text needs none.
-    let prose = |text: &String| text.chars().any(|c| c.is_ascii_alphabetic());
-    let facts = facts();
-    let lacks = |text: &String| translation(Lang::Chinese, text).is_none() && !facts.contains(text.as_str());
-    let lacking: Vec<String> = told().into_iter().filter(prose).filter(lacks).collect();
-    assert!(lacking.is_empty(), "{} lack their translation:\n{}", lacking.len(), lacking.join("\n"));
+    let needs = |text: &&String| text.chars().any(|c| c.is_ascii_alphabetic()) && !facts.contains(text.as_str());
+    let missing: Vec<&str> =
+        texts.iter().filter(needs).map(String::as_str).filter(|it| translation(Lang::Chinese, it).is_none()).collect();
+    let obsolete: Vec<&str> =
+        all(Lang::Chinese).into_iter().map(|(text, _)| text).filter(|it| !texts.contains(*it)).collect();
+    if std::env::var_os("UPDATE_CATALOGUE").is_some() {
+        for entry in fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("crates/knowledge/src/lang/zh")).unwrap() {
+            let path = entry.unwrap().path();
+            let added = if path.ends_with("report.po") { &missing[..] } else { &[] };
+            fs::write(&path, merged(&fs::read_to_string(&path).unwrap(), &obsolete, added)).unwrap();
+        }
+    }
+    assert!(missing.is_empty() && obsolete.is_empty(), "missing: {missing:#?}\nobsolete: {obsolete:#?}");
+}
+
+fn merged(file: &str, obsolete: &[&str], added: &[&str]) -> String {
+    const UNTRANSLATED: &str = "msgstr \"\"";
+    let id = |text: &&str| format!("msgid {}\n", serde_json::Value::from(*text));
+    let is_kept = |entry: &&str| !entry.ends_with(UNTRANSLATED) && !obsolete.iter().any(|it| entry.contains(&id(it)));
+    let kept = file.trim_end().split("\n\n").filter(is_kept).map(str::to_owned);
+    kept.chain(added.iter().map(|it| id(it) + UNTRANSLATED)).collect::<Vec<_>>().join("\n\n") + "\n"
 }
 
 #[test]
-fn no_translation_is_left_of_a_text_that_is_gone() {
-    let told = told();
-    let left: Vec<&str> =
-        all(Lang::Chinese).into_iter().map(|(text, _)| text).filter(|text| !told.contains(*text)).collect();
-    assert!(left.is_empty(), "{} are told no more:\n{}", left.len(), left.join("\n"));
+fn merging_keeps_translations_and_adds_a_text_once() {
+    let once = merged("msgid \"a\"\nmsgstr \"甲\"\n\nmsgid \"b\"\nmsgstr \"乙\"\n", &["b"], &["c"]);
+    assert_eq!(once, "msgid \"a\"\nmsgstr \"甲\"\n\nmsgid \"c\"\nmsgstr \"\"\n");
+    assert_eq!(merged(&once, &[], &["c"]), once);
 }
 
 #[test]

@@ -64,6 +64,7 @@ mod timeline;
 mod trace;
 mod waiting;
 mod watch;
+mod why;
 
 /// As the program has it.
 #[global_allocator]

@@ -18,6 +18,7 @@ use crate::support::{self, Scenario};
 mod create;
 #[cfg(target_os = "linux")]
 mod real;
+mod storage;
 
 /// The script's input: the addresses to try and those to measure.
 fn asked(command: &Command) -> Option<Value> {

@@ -356,7 +356,13 @@ fn nobody_gets_secrets_or_everything_and_who_reads_writes_nothing() {
                     "rookdoctor-exec" => assert!(resource == "pods/exec" && !ns.is_empty(), "{verb} {resource}"),
                     "rookdoctor-fix" => assert_ne!(resource, "pods/exec"),
                     "rookdoctor-probe" => {
-                        assert!(["pods", "configmaps"].contains(&resource.as_str()) && !ns.is_empty())
+                        let plural = resource.split('.').next().unwrap();
+                        let created =
+                            ["pods", "configmaps", "persistentvolumeclaims", "volumesnapshots", "objectbucketclaims"];
+                        assert!(
+                            (created.contains(&plural) && !ns.is_empty())
+                                || (verb == "list" && plural == "volumesnapshotclasses")
+                        )
                     }
                     other => panic!("{other}"),
                 }

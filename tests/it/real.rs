@@ -100,3 +100,25 @@ fn errors_that_are_over_are_in_the_timeline_and_not_on_the_screen() {
     let is_it = |entry: &Value| entry["what"].as_str().is_some_and(|it| it.starts_with("over: ") && it.contains(ERROR));
     assert!(status == Some(0) && entries.iter().any(is_it), "{entries:#?}");
 }
+
+/// A node's clock and the API server's differ, and no upgrade takes as long as another.
+#[test]
+fn an_upgrade_is_judged_alike_with_its_clock_moved() {
+    let upgrades = truths().into_iter().filter(|(name, _)| name.starts_with("upgrade-"));
+    let cases: Vec<_> = upgrades
+        .flat_map(|(name, truth)| [-30, 30].map(|seconds| (name.clone(), truth.roots.clone(), seconds)))
+        .collect();
+    let mistakes = support::in_parallel(&cases, |(name, expected, seconds)| {
+        const MANIFEST: &str = "rookdoctor/manifest.yaml";
+        let mut tree = crate::fixes::capture(name);
+        let mut manifest: Value = serde_saphyr::from_slice(&tree.file(MANIFEST).unwrap().bytes().unwrap()).unwrap();
+        let time: jiff::Timestamp = manifest["captureTime"].as_str().unwrap().parse().unwrap();
+        manifest["captureTime"] = (time + jiff::SignedDuration::from_secs(*seconds)).to_string().into();
+        tree.write(MANIFEST, manifest.to_string().into_bytes());
+        let diagnosis = support::run(&support::bundle(tree));
+        let roots = diagnosis.roots.iter().map(|&at| &diagnosis.findings[at]);
+        let new = roots.filter(|it| it.check.code != "CSI019" && !expected.iter().any(|code| code == it.check.code));
+        new.map(|it| format!("{name} {seconds:+} s: {} {}", it.id, it.finding.summary.english())).collect::<Vec<_>>()
+    });
+    assert!(cases.len() > 10 && mistakes.concat().is_empty(), "{:#?}", mistakes.concat());
+}

@@ -196,7 +196,7 @@ fn gaps_are_not_swallowed() {
 #[test]
 fn only_apply_and_publish_write() {
     let writes = ["Write::", "change_ceph("];
-    // The last four write only objects of their own.
+    // The last five write only objects of their own.
     let places = [
         "src/fix/apply",
         "crates/kube/src/live/write.rs",
@@ -204,6 +204,7 @@ fn only_apply_and_publish_write() {
         "src/publish/store.rs",
         "src/guard/book.rs",
         "src/probe/pods.rs",
+        "src/probe/storage/run.rs",
     ];
     let may = |path: &str| places.iter().any(|place| path.starts_with(place));
     let wrong: Vec<String> = ["src", "crates"]

@@ -6,8 +6,16 @@ use std::path::Path;
 #[test]
 fn tests_of_writes_and_secrets_are_neither_ignored_nor_sampled() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/it");
-    let files =
-        ["fixes.rs", "guard.rs", "lease.rs", "probe/create.rs", "publish.rs", "redaction.rs", "fake_api_writes.rs"];
+    let files = [
+        "fixes.rs",
+        "guard.rs",
+        "lease.rs",
+        "probe/create.rs",
+        "probe/storage.rs",
+        "publish.rs",
+        "redaction.rs",
+        "fake_api_writes.rs",
+    ];
     let of_fixes = fs::read_dir(root.join("fixes")).unwrap().map(|entry| entry.unwrap().path());
     for path in files.iter().map(|file| root.join(file)).chain(of_fixes).filter(|path| path.is_file()) {
         let text = fs::read_to_string(&path).unwrap();

@@ -10,6 +10,7 @@ mod events;
 mod onset;
 mod operator_log;
 mod permissions;
+mod progress;
 mod quorum;
 mod replaced;
 mod retries;
@@ -17,7 +18,7 @@ mod upgrade;
 
 use std::collections::BTreeSet;
 
-use jiff::{SignedDuration, Timestamp};
+use jiff::Timestamp;
 
 use crate::check::{Activity, Answered, Check, Evidence, Finding, FixKind, Remedy, Severity, Source};
 use crate::facts::{Facts, Gap, optional};
@@ -25,14 +26,12 @@ use crate::say;
 
 pub(crate) use daemons::of_crashes;
 pub(crate) use definite::{is_blocked, is_definite};
-pub(crate) use events::of_event;
+pub(crate) use events::{is_mount_error_over, of_event};
 pub(crate) use onset::predates;
 pub(crate) use operator_log::{OperatorLog, failed_resource, shape};
+pub(crate) use progress::{operation_progresses, pod_progresses};
 pub(crate) use replaced::Replaced;
 pub(crate) use upgrade::{is_rolling, progressing};
-
-/// The operator checks Ceph every minute, and retries most reconciles within this time.
-const CATCHES_UP: SignedDuration = SignedDuration::from_mins(5);
 
 /// Runs a check, and marks the findings that are not current. These become information: they explain nothing, and count
 /// for neither verdict nor exit status.
@@ -103,6 +102,12 @@ fn of_error(facts: &Facts<'_>, error: &str, at: Timestamp) -> Result<Activity, G
     Ok(quorum::of_error(facts, error, at)?
         .max(permissions::of_error(facts, error, at)?)
         .max(upgrade::of_error(facts, error)?))
+}
+
+/// For a check that sees its finding make progress.
+pub(crate) fn recovering(finding: Finding) -> Finding {
+    let remedy = Remedy::advice(say!("nothing, unless it is still reported in a few minutes"));
+    Finding { activity: Activity::Recovering, remedy, ..finding }
 }
 
 fn marked(finding: Finding, activity: Activity) -> Finding {

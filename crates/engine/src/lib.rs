@@ -6,6 +6,7 @@
 //!
 //! - [`vitals`]: Ceph's health, monitors, OSDs, space and PGs, for the head of a report.
 //! - [`mod@check`]: what a check, a finding and a cause link are.
+//! - `time`: the deadlines and cadences that all checks share.
 //! - `activity`: whether a finding is current, recovering or over.
 //! - [`checks`]: one file a check, below its area, and the list of all.
 //! - [`lookup`]: finds checks by name.
@@ -25,6 +26,7 @@ pub mod lookup;
 pub mod overview;
 pub mod reading;
 pub mod suppress;
+mod time;
 pub mod timeline;
 pub mod vitals;
 

@@ -3,6 +3,8 @@
 //! A [`Fact`] names one thing to read. A [`Source`] reads it. [`Store`] keeps each answer once, parsed.
 //! [`Facts`] is what a check sees: every accessor returns the data or stops the check with a [`Gap`].
 
+#[doc(hidden)]
+pub mod access_log;
 pub mod archive;
 mod body;
 pub mod bundle;
@@ -109,7 +111,7 @@ impl Fact {
                 let osds: Vec<String> = osds.iter().map(i64::to_string).collect();
                 within(format!("ceph osd ok-to-stop {}", osds.join(" ")), ns)
             }
-            Self::Socket { ns, pod, command, .. } if query::command(command).is_some() => {
+            Self::Socket { ns, pod, command, .. } if query::command(command, "").is_some() => {
                 say!("inspection of {} from {}/{}", command, ns, pod)
             }
             Self::Socket { ns, daemon, command, .. } => say!("admin socket of {}: {} in {}", daemon, command, ns),

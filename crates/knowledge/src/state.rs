@@ -185,7 +185,7 @@ states! {
     Deletion: Cluster, "a deletion that completes", [OperatorRuns, OperatorMay, Definitions];
     Reconciles: Cluster, "an operator that can reconcile", [
         Deletion, OperatorRuns, OperatorReachesMons, Quorum, StorageNetwork, Attachment, OperatorMay,
-        VersionKnown, Dns, Ranges, UpgradeAllowed, Service, Replicas, Bucket,
+        VersionKnown, Dns, Ranges, UpgradeAllowed, Service, Replicas, Bucket, Existence,
     ], anywhere [Multus, Admission, Key];
     Progresses: Cluster, "an operator that makes progress", [
         Reconciles, OperatorReachesMons, OperatorRuns, Quorum, StorageNetwork, OperatorMay, VersionKnown,

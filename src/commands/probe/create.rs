@@ -41,6 +41,9 @@ pub(super) fn run(cli: &Cli, flags: &Probe, screen: &Screen) -> Result<Exit, Fai
         }
         let live = opened.live().ok_or_else(|| Failed::unseen(anyhow::anyhow!("a bundle has no network")))?;
         let session = Session { cli, flags, screen, live, lang: cli.output.language(screen) };
+        if let Some(class) = &flags.storage {
+            return session.storage(&opened, class.as_deref()).await;
+        }
         let found = or_interrupt(session.find(&opened, &files)).await;
         if flags.clean {
             // Objects created before a CephCluster existed are in the namespace selected at the time.
@@ -53,12 +56,12 @@ pub(super) fn run(cli: &Cli, flags: &Probe, screen: &Screen) -> Result<Exit, Fai
     ended
 }
 
-struct Session<'s> {
-    cli: &'s Cli,
-    flags: &'s Probe,
-    screen: &'s Screen,
-    live: &'s Live,
-    lang: Lang,
+pub(super) struct Session<'s> {
+    pub cli: &'s Cli,
+    pub flags: &'s Probe,
+    pub screen: &'s Screen,
+    pub live: &'s Live,
+    pub lang: Lang,
 }
 
 impl Session<'_> {
@@ -73,13 +76,13 @@ impl Session<'_> {
         one(ask_each(&Overlay::new(opened.source(), objects), &scope, |facts| wanted(facts, &mark)).await)
     }
 
-    fn refused(&self, why: &Text) -> Result<Exit, Failed> {
+    pub(super) fn refused(&self, why: &Text) -> Result<Exit, Failed> {
         self.screen.complain(&clean(&say!("nothing was changed: {}", why).told(self.lang), SENTENCE));
         Ok(Exit::FixNotApplied)
     }
 
     /// Prompts like `fix`: on a terminal or not at all.
-    async fn confirmed(&self) -> Result<bool, Failed> {
+    pub(super) async fn confirmed(&self) -> Result<bool, Failed> {
         if self.flags.yes {
             return Ok(true);
         }

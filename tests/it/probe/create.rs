@@ -78,7 +78,8 @@ fn pods_stand_for_daemons_and_are_gone_at_the_end() {
     assert_eq!(refused, [] as [&Permission; 0]);
     let idle: Vec<Permission> =
         rights(&[Role::Probe]).into_iter().filter(|it| !asked.iter().any(|one| it.allows(one))).collect();
-    assert_eq!(idle, []);
+    // The other kinds are those of `--storage`.
+    assert!(idle.iter().all(|it| !["pods", "configmaps"].contains(&it.resource.as_str())), "{idle:?}");
 }
 
 #[test]

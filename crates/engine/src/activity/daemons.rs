@@ -10,9 +10,8 @@ use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, optional};
 use crate::objects::kube::{Node, Pod, condition};
 use crate::state::State;
+use crate::time;
 
-/// A pod that is not Ready so long after its daemon or its node came back has a fault of its own.
-const BECOMES_READY: SignedDuration = SignedDuration::from_mins(5);
 /// How long ago the last missed heartbeat was, if it explains a slow average.
 const OUTAGE_ENDED: Range<SignedDuration> = SignedDuration::from_secs(5)..SignedDuration::from_mins(4);
 
@@ -46,7 +45,7 @@ fn is_back(facts: &Facts<'_>, kind: &str, id: &str) -> Result<bool, Gap> {
         return Ok(false);
     };
     let back = starts.into_iter().chain(ready.last_transition_time).max();
-    Ok(back.is_some_and(|back| facts.now().duration_since(back) < BECOMES_READY))
+    Ok(back.is_some_and(|back| facts.now().duration_since(back) < time::RECOVERY))
 }
 
 fn is_up(facts: &Facts<'_>, kind: &str, id: &str) -> Result<bool, Gap> {

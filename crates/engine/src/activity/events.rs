@@ -7,6 +7,19 @@ use crate::check::Activity;
 use crate::facts::{Facts, Gap, Select, optional};
 use crate::objects::kube::{Event, Pod};
 
+/// The pod has run since, or a driver that was not registered has answered for that volume.
+pub(crate) fn is_mount_error_over<'e>(pod: &Pod, event: &Event, mut others: impl Iterator<Item = &'e Event>) -> bool {
+    let is_answer = |it: &Event| {
+        let is_same_call = it.involved_object.name == pod.metadata.name
+            && it.message.split(" : ").next() == event.message.split(" : ").next();
+        is_same_call && it.message.contains("rpc error") && it.last_seen() > event.last_seen()
+    };
+    pod.statuses().any(|it| {
+        it.state.running.as_ref().and_then(|run| run.started_at).max(it.terminated().and_then(|end| end.started_at))
+            > event.last_seen()
+    }) || (event.message.contains("list of registered CSI drivers") && others.any(is_answer))
+}
+
 /// A warning is over when its pod has since become Ready or was replaced, or its resource has been reconciled.
 pub(crate) fn of_event(facts: &Facts<'_>, event: &Event) -> Result<Activity, Gap> {
     let about = &event.involved_object;
@@ -25,6 +38,11 @@ pub(crate) fn of_event(facts: &Facts<'_>, event: &Event) -> Result<Activity, Gap
         "FailedScheduling" => !pod.spec.node_name.is_empty(),
         // The kubelet mounts the volumes before it creates the sandbox. Mounts are repeated, to refresh ConfigMaps.
         "FailedCreatePodSandBox" | "FailedAttachVolume" => pod.has_sandbox(),
+        "FailedMount"
+            if is_mount_error_over(pod, event, optional(facts.fresh().mount_events())?.into_iter().flatten()) =>
+        {
+            true
+        }
         // A probe that kills a container explains its restarts, although it is Ready in between.
         "Unhealthy" => false,
         _ => pod.ready_since().is_some_and(|since| since > at),

@@ -3,20 +3,18 @@
 //! `since` is how far back the evidence goes, and a fault may be older than that. So it dates a consequence, but a cause
 //! only where it is the time of the change itself.
 
-use jiff::{SignedDuration, Timestamp};
+use jiff::Timestamp;
 
 use crate::check::Severity;
 use crate::check::outcome::Placed;
 use crate::facts::Facts;
 use crate::state::State;
-
-/// Kubernetes, Ceph and the operator each take a minute or two to notice a fault; its effects may show sooner.
-const DETECTION: SignedDuration = SignedDuration::from_mins(5);
+use crate::time;
 
 /// Whether `effect` was there before `cause` can have begun.
 pub(crate) fn predates(facts: &Facts<'_>, all: &[Placed], effect: &Placed, cause: &Placed) -> bool {
     let Some(since) = effect.finding.since else { return false };
-    let is_later = |at: Timestamp| at.duration_since(since) > DETECTION;
+    let is_later = |at: Timestamp| at.duration_since(since) > time::RECOVERY;
     // A cause may itself be the late sign of a deeper fault.
     let is_deeper = |it: &&Placed| it.finding.severity > Severity::Info && it.rank_in_tree() < cause.rank_in_tree();
     not_before(facts, cause).is_some_and(is_later)

@@ -2,10 +2,10 @@
 
 use jiff::Timestamp;
 
-use super::CATCHES_UP;
 use crate::check::Activity;
 use crate::facts::{Facts, Gap, Select, optional};
 use crate::objects::kube::{ClusterRoleBinding, Meta, RoleBinding, Subject};
+use crate::time;
 
 /// A denial that precedes a new binding of its account. If that was not the missing one, the next retry is denied again.
 pub(super) fn of_error(facts: &Facts<'_>, error: &str, at: Timestamp) -> Result<Activity, Gap> {
@@ -15,7 +15,7 @@ pub(super) fn of_error(facts: &Facts<'_>, error: &str, at: Timestamp) -> Result<
     let Some((account_ns, account)) = account.and_then(|it| it.split_once(':')) else { return Ok(Activity::Current) };
     let is_new = |meta: &Meta, subjects: &[Subject]| {
         let is_it = |it: &Subject| it.kind == "ServiceAccount" && it.namespace == account_ns && it.name == account;
-        let is_since = |created: Timestamp| created > at && facts.now().duration_since(created) < CATCHES_UP;
+        let is_since = |created: Timestamp| created > at && facts.now().duration_since(created) < time::RECOVERY;
         meta.creation_timestamp.is_some_and(is_since) && subjects.iter().any(is_it)
     };
     let is_bound = match quoted_after("in the namespace ") {

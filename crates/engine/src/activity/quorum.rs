@@ -2,9 +2,9 @@
 
 use jiff::{SignedDuration, Timestamp};
 
-use super::CATCHES_UP;
 use crate::check::Activity;
 use crate::facts::{Facts, Gap, optional};
+use crate::time;
 
 /// How a Ceph command fails while there is no quorum.
 const UNANSWERED: &[&str] = &[
@@ -35,7 +35,7 @@ pub(super) fn of_error(facts: &Facts<'_>, error: &str, at: Timestamp) -> Result<
     let is_complete = status.whole["monmap"]["num_mons"].as_u64() == u64::try_from(status.quorum.len()).ok();
     Ok(if is_older && is_out && is_complete {
         Activity::Over
-    } else if is_older && is_unanswered && age < CATCHES_UP {
+    } else if is_older && is_unanswered && age < time::RECOVERY {
         Activity::Recovering
     } else {
         Activity::Current

@@ -8,11 +8,11 @@ use jiff::SignedDuration;
 use super::operator_log::CONTAINER;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, LogLine, optional};
+use crate::time;
 
-/// After it has announced an update, the operator asks Ceph whether the daemon may stop.
-const STOPS_WITHIN: SignedDuration = SignedDuration::from_secs(45);
-/// An OSD's update is announced after that question, and in every reconcile, also if nothing changes.
-const OSD_STOPS_WITHIN: SignedDuration = SignedDuration::from_secs(5);
+/// The OSDs of one batch are announced within this time, by the operator's clock.
+const BATCH: SignedDuration = SignedDuration::from_secs(5);
+const OSDS_DONE: &str = "finished running OSDs";
 /// A line from further in the future is of a node with a wrong clock, and its age is unknown.
 const CLOCK_SKEW: SignedDuration = SignedDuration::from_mins(2);
 
@@ -33,8 +33,7 @@ impl Replaced {
         let age = |line: &LogLine| Some(facts.now().duration_since(line.at?));
         let (ns, is_only) = (&facts.cluster()?.ns, facts.as_recorded(Facts::ceph_clusters)?.len() == 1);
         let lines = log.iter().flat_map(|log| &log.lines).filter(|line| is_of(&line.text, ns, is_only));
-        let recent = lines.filter_map(|line| update(&line.text, age(line)?));
-        Ok(Self(recent.collect()))
+        Ok(Self(updates(lines.filter_map(|line| Some((line.text.as_str(), age(line)?))).rev())))
     }
 
     pub fn has(&self, pod: &PodRow) -> bool {
@@ -54,6 +53,10 @@ impl Replaced {
         names.filter(|name| pods.iter().all(|pod| !pod.is_of_deployment(name) || self.is_between(pod))).collect()
     }
 
+    pub fn is_under_way(&self) -> bool {
+        self.0.iter().any(|update| update.may_stop)
+    }
+
     pub fn has_mon(&self) -> bool {
         self.0.iter().any(|update| update.deployment.starts_with("rook-ceph-mon-"))
     }
@@ -61,20 +64,28 @@ impl Replaced {
 
 /// Clusters have Deployments of the same names. Only some lines of newer operators name the namespace.
 fn is_of(line: &str, ns: &str, is_only_cluster: bool) -> bool {
-    let named = line.split_once("] updating ").and_then(|(start, _)| start.rsplit_once(" ["));
+    let named = line
+        .split_once("] updating ")
+        .or(line.split_once("] finished "))
+        .and_then(|(start, _)| start.rsplit_once(" ["));
     named.map_or(is_only_cluster, |(_, named)| named == ns)
 }
 
-fn update(line: &str, age: SignedDuration) -> Option<Update> {
-    if age > STOPS_WITHIN || age < -CLOCK_SKEW {
-        return None;
+/// From lines and their ages, the newest first. OSDs are announced in every reconcile, also if nothing changes, and the operator
+/// goes on when they are up: so only the last batch may be stopping.
+fn updates<'l>(lines: impl Iterator<Item = (&'l str, SignedDuration)>) -> Vec<Update> {
+    let (mut updates, mut last_batch, mut is_done) = (Vec::new(), None, false);
+    for (line, age) in lines.filter(|(_, age)| (-CLOCK_SKEW..time::POD_START).contains(age)) {
+        let between = |start, end| Some(line.split_once::<&str>(start)?.1.split_once::<&str>(end)?.0);
+        is_done |= line.contains(OSDS_DONE);
+        if let Some(id) = between(" updating OSD ", " on ") {
+            let may_stop = !is_done && age <= *last_batch.get_or_insert(age) + BATCH;
+            updates.push(Update { deployment: format!("rook-ceph-osd-{id}"), may_stop });
+        } else if let Some(name) = between(" updating deployment \"", "\" after verifying") {
+            updates.push(Update { deployment: name.to_owned(), may_stop: true });
+        }
     }
-    if let Some((_, rest)) = line.split_once(" updating OSD ") {
-        let id: u32 = rest.split_once(" on ")?.0.parse().ok()?;
-        return Some(Update { deployment: format!("rook-ceph-osd-{id}"), may_stop: age <= OSD_STOPS_WITHIN });
-    }
-    let (name, _) = line.split_once(" updating deployment \"")?.1.split_once("\" after verifying")?;
-    Some(Update { deployment: name.to_owned(), may_stop: true })
+    updates
 }
 
 #[cfg(test)]
@@ -90,17 +101,16 @@ mod tests {
     }
 
     #[test]
-    fn an_announced_update_counts_only_until_the_pod_would_show_it() {
-        let at = |line, seconds| {
-            update(line, SignedDuration::from_secs(seconds)).filter(|it| it.may_stop).map(|it| it.deployment)
+    fn an_update_counts_until_the_operator_goes_on_or_its_deadline() {
+        let stopping = |lines: &[(&str, i64)]| -> Vec<String> {
+            let all = updates(lines.iter().map(|(line, age)| (*line, SignedDuration::from_secs(*age))));
+            all.into_iter().filter(|it| it.may_stop).map(|it| it.deployment).collect()
         };
-        let osd = r#"I | op-osd: updating OSD 1 on node "node1""#;
-        assert_eq!(at(osd, -2).as_deref(), Some("rook-ceph-osd-1"));
-        assert_eq!(at(osd, 20), None);
+        let [one, two] = [1, 2].map(|id| format!(r#"I | op-osd: updating OSD {id} on node "node1""#));
+        assert_eq!(stopping(&[(&two, 40), (&one, 70)]), ["rook-ceph-osd-2"]);
+        assert!(stopping(&[(OSDS_DONE, 1), (&one, 2)]).is_empty());
         let mon = r#"I | op-k8sutil: updating deployment "rook-ceph-mon-b" after verifying it is safe to stop"#;
-        assert_eq!(at(mon, 20).as_deref(), Some("rook-ceph-mon-b"));
-        assert_eq!(at(mon, 60), None);
-        assert_eq!(at(mon, -3600), None);
-        assert_eq!(at(r#"I | op-k8sutil: finished waiting for updated deployment "rook-ceph-mon-b""#, 1), None);
+        assert_eq!(stopping(&[(mon, -30)]), ["rook-ceph-mon-b"]);
+        assert!(stopping(&[(mon, -3600), (mon, 121)]).is_empty());
     }
 }

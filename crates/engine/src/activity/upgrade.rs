@@ -10,13 +10,12 @@ use crate::facts::{Facts, Gap, optional};
 use crate::objects::kube::{Condition, condition};
 use crate::objects::rook::CephCluster;
 use crate::state::State;
+use crate::time;
 
 /// The health codes of an MDS that takes over a rank.
 const FAILOVER: &[&str] = &["FS_DEGRADED", "MDS_INSUFFICIENT_STANDBY", "MDS_ALL_DOWN"];
 /// Time for the version job to pull a new image and run. An image that cannot be pulled is a finding of its own.
 const IS_DETECTED: SignedDuration = SignedDuration::from_mins(3);
-/// Time for a new image to be pulled and to reach all monitors.
-const REACHES_MONS: SignedDuration = SignedDuration::from_mins(10);
 
 /// Whether the operator is at work: progressing, and heard of within the hour. Its health check sets the phase to Ready every
 /// minute, also during a reconcile, but leaves the condition.
@@ -37,10 +36,11 @@ pub(crate) fn progressing(cluster: &CephCluster) -> Option<&Condition> {
 /// Whether a finding is only the trace of new pods that are starting, or have just started.
 pub(super) fn is_restart(facts: &Facts<'_>, state: State, finding: &Finding) -> Result<bool, Gap> {
     let (pods, prefix) = match state {
+        // Ceph counts "stuck peering" from a PG's last report, so a new OSD makes idle PGs look stuck.
+        State::Data if only_peer(facts)? => (facts.osd_pods()?, "rook-ceph-osd-"),
         _ if finding.remedy.is_proved => return Ok(false),
         State::InQuorum | State::MonHeard | State::MonSpare => return is_mon_replaced(facts, state, finding),
         State::Replicas | State::OsdHeard => (facts.osd_pods()?, "rook-ceph-osd-"),
-        State::Data if only_peer(facts)? => (facts.osd_pods()?, "rook-ceph-osd-"),
         State::Mds => (facts.mds_pods()?, "rook-ceph-mds-"),
         State::Mgr => (facts.mgr_pods()?, "rook-ceph-mgr-"),
         _ => return Ok(false),
@@ -53,12 +53,12 @@ pub(super) fn is_restart(facts: &Facts<'_>, state: State, finding: &Finding) -> 
     }
     let deleted = pods.iter().filter(|pod| is_rolling && pod.status == "Terminating");
     let deleted = facts.each(deleted, |facts, row| facts.pod(&row.ns, &row.name))?.seen;
-    // The timestamp is the end of the grace period.
+    // The timestamp is the end of the grace period, after which the kubelet kills the pod.
     let is_stopping = |row: &PodRow| {
-        (row.is_well() && replaced.has(row))
+        ((row.is_well() || row.status == "Terminating") && replaced.has(row))
             || deleted
                 .iter()
-                .any(|(it, pod)| it.name == row.name && pod.metadata.deletion_timestamp > Some(facts.now()))
+                .any(|(it, pod)| it.name == row.name && time::is_young(facts, pod.metadata.deletion_timestamp))
     };
     let is_fresh = |pod: &PodRow| {
         // Ages below two minutes are printed in seconds. Recovery may take longer than that.
@@ -145,8 +145,13 @@ pub(super) fn awaits_last_step(facts: &Facts<'_>, finding: &Finding) -> Result<b
     Ok(finding.detail.as_deref() == Some("OSD_UPGRADE_FINISHED") && is_rolling(facts.ceph_cluster()?, facts.now()))
 }
 
-/// The errors of the controllers that wait for a new Ceph image to be detected, and to reach the monitors.
+/// The errors of the controllers that wait for the operator to start, or for a new Ceph image to be detected and to reach the monitors.
 pub(super) fn of_error(facts: &Facts<'_>, error: &str) -> Result<Activity, Gap> {
+    if error.contains("operator is still initializing") {
+        let is_starting = |pod: &PodRow| pod.is_new() && pod.restarts == 0;
+        let is_starting = optional(facts.operator_pods())?.unwrap_or_default().iter().any(is_starting);
+        return Ok(if is_starting { Activity::Recovering } else { Activity::Current });
+    }
     let waits_for_mons = error.contains("waiting for ceph monitors upgrade to finish");
     if !waits_for_mons && !error.contains("determine ceph version for the current cluster image") {
         return Ok(Activity::Current);
@@ -166,7 +171,7 @@ pub(super) fn of_error(facts: &Facts<'_>, error: &str) -> Result<Activity, Gap> 
     if mons.peek().is_some() && mons.all(|row| row.image_of("mon") == Some(image)) {
         return Ok(Activity::Over);
     }
-    Ok(if is_chosen_within(REACHES_MONS) && is_rolling(cluster, facts.now()) {
+    Ok(if is_chosen_within(time::STAGE) && is_rolling(cluster, facts.now()) {
         Activity::Recovering
     } else {
         Activity::Current

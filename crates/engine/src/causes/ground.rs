@@ -5,6 +5,7 @@ use std::collections::{BTreeSet, HashMap};
 use super::because;
 use super::parts::Thing;
 use crate::activity::predates;
+use crate::check::Place;
 use crate::check::outcome::{Outcome, Placed, Status};
 use crate::check::{Evidence, ObjectRef, Severity, Source, named};
 use crate::checks::common::refusal::refusal;
@@ -73,6 +74,8 @@ impl<'g> Ground<'g> {
         }
         let (cause, effect) = (&self.findings[cause], &self.findings[effect]);
         cause.finding.severity > Severity::Info
+            && !is_unrelated_reconcile(cause, effect)
+            && !is_about_another_class(cause, effect)
             && cause.rank_in_tree() < effect.rank_in_tree()
             && !predates(self.facts, self.findings, effect, cause)
     }
@@ -141,6 +144,38 @@ fn names(text: &str, name: &str) -> bool {
 pub(super) struct Meeting {
     nodes: HashMap<usize, Thing>,
     things: HashMap<usize, Thing>,
+}
+
+/// Each resource has its own reconcile. One that no volume or bucket is built on holds up only what names it.
+fn is_unrelated_reconcile(cause: &Placed, effect: &Placed) -> bool {
+    const LEAVES: [&str; 7] = [
+        "CephObjectStoreUser",
+        "CephClient",
+        "CephBucketTopic",
+        "CephBucketNotification",
+        "CephRBDMirror",
+        "CephFilesystemMirror",
+        "CephCOSIDriver",
+    ];
+    let is_unrelated = |it: &ObjectRef| LEAVES.contains(&it.kind.as_str()) && !effect.finding.objects.contains(it);
+    cause.state() == State::Reconciles && cause.finding.objects.iter().all(is_unrelated)
+}
+
+/// The failure of one StorageClass follows neither from another class, nor from an error in the operator's log that names nothing of it.
+fn is_about_another_class(cause: &Placed, effect: &Placed) -> bool {
+    let (objects, is_class) = (&effect.finding.objects, |it: &&ObjectRef| it.kind == "StorageClass");
+    let pools = effect.finding.at.iter().filter_map(|it| if let Place::Pool(name) = it { Some(name) } else { None });
+    let is_named = |name: &String| cause.finding.evidence.iter().any(|it| it.excerpt.contains(name));
+    objects.iter().any(|it| is_class(&it))
+        && match cause.finding.objects.first() {
+            Some(first) if is_class(&first) => {
+                !cause.finding.objects.iter().filter(is_class).any(|it| objects.contains(it))
+            }
+            Some(first) if first.kind == "Deployment" && cause.state() == State::Reconciles => {
+                !objects.iter().map(|it| &it.name).chain(pools).any(is_named)
+            }
+            _ => false,
+        }
 }
 
 impl Meeting {

@@ -2,7 +2,9 @@
 
 pub mod bucket_claim_pending;
 pub mod bucket_claimed_twice;
+pub mod bucket_quota_reached;
 pub mod dashboard_port;
+pub mod endpoint_unreachable;
 pub mod gateway_down;
 pub mod health_code;
 pub mod insecure_auth;
@@ -10,6 +12,7 @@ pub mod mds_down;
 pub mod mgr_down;
 pub mod mgr_module_error;
 pub mod mirroring_unhealthy;
+pub mod object_user_denied;
 pub mod pg_count;
 pub mod pgs_damaged;
 pub mod pgs_degraded;

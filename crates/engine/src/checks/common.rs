@@ -2,6 +2,7 @@
 
 pub(crate) mod age;
 pub(crate) mod agent;
+pub(crate) mod applications;
 pub mod budgets;
 pub(crate) mod changed_options;
 pub mod commands;
@@ -17,6 +18,7 @@ pub(crate) mod multus;
 pub mod namespaces;
 pub(crate) mod networks;
 pub(crate) mod node_access;
+pub(crate) mod node_mounts;
 pub mod operator;
 pub(crate) mod osd_removal;
 pub(crate) mod osds;

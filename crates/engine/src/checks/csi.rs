@@ -13,7 +13,9 @@ pub mod driver_name_mismatch;
 pub mod driver_not_registered;
 pub mod host_port_conflict;
 pub mod mount_failing;
+pub mod mount_hangs;
 pub mod node_plugin_unhealthy;
+pub mod operation_pending;
 pub mod plugin_off_host_network;
 pub mod provisioner_caps;
 pub mod provisioning_failing;
@@ -28,7 +30,7 @@ pub mod volume_operation_failing;
 pub mod volume_stuck_attached;
 pub mod volume_unusable;
 
-use crate::checks::common::age::is_young;
+use crate::activity::pod_progresses;
 #[doc(hidden)]
 pub use crate::checks::common::csi_plugins::Plugin;
 pub use crate::checks::common::csi_plugins::is_ceph_driver;
@@ -104,7 +106,7 @@ pub(crate) fn not_ready_since(pod: &Pod) -> Option<Timestamp> {
 /// Whether a pod that was just unhealthy is now ready or likely to recover by itself.
 pub(crate) fn may_pass(facts: &Facts<'_>, pod: &Pod) -> bool {
     let is_ready = pod.is_ready() && pod.metadata.deletion_timestamp.is_none();
-    is_ready || is_young(facts, not_ready_since(pod))
+    is_ready || pod_progresses(facts, not_ready_since(pod), pod)
 }
 
 /// The deployer of a driver: the Rook operator, or the ceph-csi-operator if present.

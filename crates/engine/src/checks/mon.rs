@@ -18,8 +18,6 @@ pub(crate) mod support;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use jiff::SignedDuration;
-
 use crate::check::{ObjectRef, Place, Severity};
 use crate::checks::common::age::older;
 use crate::checks::common::maintenance::in_maintenance;
@@ -30,6 +28,7 @@ use crate::objects::ceph::{Mon as MapMon, MonStatus};
 use crate::objects::kube::{ConfigMap, ContainerStatus, Deployment, Pod, PodSpec};
 use crate::objects::rook::CephCluster;
 use crate::shell::{Command, quoted};
+use crate::time;
 
 /// Name prefix of all monitor Deployments.
 pub(crate) const PREFIX: &str = "rook-ceph-mon-";
@@ -101,12 +100,9 @@ pub(crate) fn flag<'p>(pod: &'p PodSpec, flag: &str) -> Option<&'p str> {
     pod.containers.iter().find(|container| container.name == "mon")?.flag(flag)
 }
 
-/// Rook waits so long at most for a new monitor to join before it takes it away again.
-const FAILOVER: SignedDuration = SignedDuration::from_mins(20);
-
 /// Whether a monitor was added a moment ago: until it has joined and the old one is gone, lists differ.
 pub(crate) fn failing_over(facts: &Facts<'_>, deployments: &BTreeMap<&str, &Deployment>) -> bool {
-    deployments.values().any(|it| !older(facts, it.metadata.creation_timestamp, FAILOVER))
+    deployments.values().any(|it| !older(facts, it.metadata.creation_timestamp, time::MON_FAILOVER))
 }
 
 /// How bad a monitor is that cannot start: a new cluster stops there, an old one has the others.
@@ -114,16 +110,13 @@ pub(crate) fn severity_of_one(cluster: &CephCluster) -> Severity {
     if existed(cluster) { Severity::Warning } else { Severity::Critical }
 }
 
-/// A monitor that starts is given this long to join.
-const JOINING: SignedDuration = SignedDuration::from_mins(2);
-
 /// Whether a monitor was started moments ago, and not time after time: an upgrade or a new cluster starts them one by
 /// one, and each takes a moment to join.
 pub(crate) fn is_joining(facts: &Facts<'_>, pod: &Pod) -> bool {
     let once = |status: &&ContainerStatus| status.name == "mon" && status.restart_count < 2;
     let running = pod.status.container_statuses.iter().find(once).and_then(|status| status.state.running.as_ref());
     let started = running.and_then(|running| running.started_at);
-    started.is_some() && !older(facts, started, JOINING)
+    started.is_some() && !older(facts, started, time::POD_START)
 }
 
 /// Whether it is expected that this monitor is out: it was started moments ago, or waits for a node that someone works

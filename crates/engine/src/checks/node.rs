@@ -2,6 +2,7 @@
 
 pub mod cluster_dns_failing;
 pub mod cni_not_ready;
+pub mod daemon_unresponsive;
 pub mod daemon_unschedulable;
 pub mod daemon_volume_failing;
 pub mod drain_blocked;

@@ -13,6 +13,7 @@ pub mod operator_down;
 pub mod operator_rights_or_crds_stale;
 pub mod reconcile_failing;
 pub mod reconcile_stalled;
+pub mod reference_dangling;
 pub mod resource_forgotten;
 pub(crate) mod support;
 pub mod two_operators;

@@ -13,8 +13,8 @@ use crate::say;
 
 const BEFORE: SignedDuration = SignedDuration::from_mins(30);
 const SHOWN: usize = 3;
-/// Controllers write as a reaction to a change or to the fault.
-const CONTROLLERS: &[&str] = &["rook", "kube-controller-manager", "kubelet", "k3s"];
+/// Controllers write as a reaction to a change or to the fault. `manager` is the ceph-csi-operator.
+const CONTROLLERS: &[&str] = &["rook", "kube-controller-manager", "kubelet", "k3s", "manager"];
 
 /// The newest first. Without a known start, the changes of the last half hour.
 pub(crate) fn recent_changes(facts: &Facts<'_>, since: Option<Timestamp>) -> Vec<RecentChange> {

@@ -17,6 +17,7 @@ use crate::checks::csi::support::events::is_of;
 use crate::facts::{Facts, Gap, Log, LogLine, Select, Settled, both};
 use crate::objects::kube::{Claim, ContainerStatus, DaemonSet, Deployment, Event, Pod, condition};
 use crate::products::ceph_csi::MANAGER;
+use crate::time;
 
 /// A message, and where it was found.
 pub(super) struct Observation {
@@ -42,8 +43,6 @@ const OBJECTS: usize = 2;
 const AT_MOST: usize = 5;
 /// Pods of one workload that are looked at.
 pub(super) const PODS: usize = 3;
-/// Max age of a retrying operator's current messages.
-const LATELY: SignedDuration = SignedDuration::from_mins(20);
 
 /// A container that restarts so often, and did so within this time, says why also while it is Ready.
 const OFTEN: u32 = 5;
@@ -220,8 +219,7 @@ pub(super) fn of_pod(facts: &Facts<'_>, ns: &str, name: &str) -> Result<Vec<Obse
 
 /// Whether a pod has had time to get ready.
 fn has_had_time(facts: &Facts<'_>, pod: &Pod) -> bool {
-    const PATIENCE: SignedDuration = SignedDuration::from_mins(5);
-    pod.unready_since().is_some_and(|since| facts.now().duration_since(since) >= PATIENCE)
+    pod.unready_since().is_some_and(|since| facts.now().duration_since(since) >= time::RECOVERY)
 }
 
 /// Whether it does not serve for having ended, or does so between two ends.
@@ -274,7 +272,9 @@ fn events_of(facts: &Facts<'_>, object: &ObjectRef) -> Result<Vec<Observation>, 
 /// The lines of the last minutes before its end.
 pub(super) fn lately(log: &Log) -> impl Iterator<Item = &LogLine> {
     let end = log.lines.iter().rev().find_map(|line| line.at);
-    let is_new = move |line: &&LogLine| line.at.zip(end).is_some_and(|(at, end)| end.duration_since(at) <= LATELY);
+    let is_new = move |line: &&LogLine| {
+        line.at.zip(end).is_some_and(|(at, end)| end.duration_since(at) <= time::RECONCILE_REPEAT)
+    };
     log.lines.iter().filter(is_new)
 }
 

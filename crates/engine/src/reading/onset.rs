@@ -1,14 +1,12 @@
 //! When a fault began: the first repetition of its evidence, not the last.
 
-use jiff::{SignedDuration, Timestamp};
+use jiff::Timestamp;
 
 use crate::activity::shape;
 use crate::check::{Evidence, Finding, Source};
 use crate::facts::Facts;
 use crate::objects::kube::{Event, Pod};
-
-/// Longer than any back-off: an error after such a pause is a new fault.
-const PAUSE: SignedDuration = SignedDuration::from_mins(20);
+use crate::time;
 
 /// A moment at which a fault was there.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -49,7 +47,7 @@ fn first_occurrence(facts: &Facts<'_>, evidence: &Evidence) -> Option<Onset> {
         Source::Log { ns, pod, container } => {
             let (log, wanted) = (facts.log(ns, pod, container).ok()?, shape(&evidence.excerpt));
             let same = log.lines.iter().rev().filter(|line| line.at <= Some(at) && shape(&line.text) == wanted);
-            let is_near = |first: Timestamp, earlier| first.duration_since(earlier) <= PAUSE;
+            let is_near = |first: Timestamp, earlier| first.duration_since(earlier) <= time::RECONCILE_REPEAT;
             let first =
                 same.filter_map(|line| line.at).fold(at, |first, at| if is_near(first, at) { at } else { first });
             // An earlier repetition would have been seen in a log that is older than one pause.

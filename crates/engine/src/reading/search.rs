@@ -6,8 +6,8 @@ use super::candidate::{Candidate, Cause, Proximity};
 use super::faults::{behind_trace, is_fault};
 use super::observations::{self, Observation};
 use super::{
-    Analysis, Depth, Found, crashes, deaths, nearer, node, of_message, of_release, only_looks, scheduler, silence,
-    state,
+    Analysis, Depth, Found, crashes, deaths, effective, nearer, node, of_message, of_release, only_looks, revisions,
+    scheduler, silence, state,
 };
 use crate::check::{Confidence, Evidence, Finding, Source};
 use crate::checks::common::known::running;
@@ -32,6 +32,8 @@ pub(super) fn search(facts: &Facts<'_>, found: &Found, depth: Depth) -> Result<A
     let own = analysis.own.rank.confidence;
     let judged: Vec<Candidate> = analysis.others.iter().filter(|it| is_quoted(it)).cloned().collect();
     analysis.others.retain(|candidate| adds_to_check(candidate, own, depth, &judged));
+    let option = effective::ceph_option(facts, finding, analysis.best())?;
+    analysis.others.extend(option.into_iter().chain(effective::admission_default(facts, finding)));
     if depth != Depth::Objects {
         return Ok(analysis);
     }
@@ -39,6 +41,9 @@ pub(super) fn search(facts: &Facts<'_>, found: &Found, depth: Depth) -> Result<A
     analysis.others.extend(silence::candidate(facts, &around)?);
     if !analysis.best().is_specific() {
         analysis.others.extend(of_release::candidate(facts, found, &versions)?);
+    }
+    if analysis.best().rank.confidence == Confidence::Low {
+        analysis.others.extend(revisions::candidate(facts, finding)?);
     }
     // A container without its image has never run, and the other containers of its pod only miss it.
     if state(check, finding) == State::Image {

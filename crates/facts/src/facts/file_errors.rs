@@ -74,7 +74,11 @@ const HARMLESS: &str = "Invalid (old?) table or database name";
 const LAST: usize = 40;
 
 /// The lines that name such an error at the end of a log. After some of them the program went on, and failed at something else.
+/// Of an object gateway, its last requests.
 pub fn of(log: &[u8]) -> Vec<u8> {
+    if let Some(requests) = super::access_log::summarize(log) {
+        return requests;
+    }
     let lines: Vec<&[u8]> = log.split_inclusive(|&byte| byte == b'\n').collect();
     let end = &lines[lines.len().saturating_sub(LAST)..];
     let telling = end.iter().enumerate().filter(|(at, line)| tells(line) && !went_on(&end[at + 1..]));

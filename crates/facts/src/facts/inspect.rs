@@ -11,7 +11,8 @@ use super::places::file_name;
 
 const NETWORK: &str = include_str!("inspect/network.py");
 /// The second to last argument of every such command. The last is the name of the inspection.
-pub(super) const MARK: &str = "rookdoctor-inspect";
+#[doc(hidden)]
+pub const MARK: &str = "rookdoctor-inspect";
 /// Time limit of a command, in seconds.
 pub const SECONDS: u32 = 4;
 const BYTES: usize = 64 << 10;
@@ -95,12 +96,12 @@ impl Inspection {
                 shell(r#"for m in rbd ceph libceph nbd; do [ -d /sys/module/$m ] && echo module $m; done"#, &[])
             }
             Self::Clients => shell(
-                r#"cd /sys/kernel/debug/ceph && for c in *.client*; do [ -d $c ] && echo client ${c##*.} $(grep -c 'blocklisted: true' $c/status || true) $(cat $c/osdc $c/mdsc | grep -cE '^[0-9]+.(osd|mds)'); done"#,
+                r#"cd /sys/kernel/debug/ceph && for c in *.client*; do [ -d $c ] && echo client ${c##*.} $(cat $c/status | grep -c 'blocklisted: true') $(cat $c/osdc $c/mdsc | grep -cE '^[0-9]+.(osd|mds)'); done"#,
                 &[],
             ),
             Self::Clock => shell("echo clock $(date +%s)", &[]),
             Self::Kernel => shell(
-                r#"echo uptime $(cat /proc/uptime); dmesg | grep -q . && echo dmesg; dmesg | grep -E 'ceph|rbd|I/O error|oom-kill|Killed process' | tail -n 100"#,
+                r#"echo uptime $(cat /proc/uptime); dmesg | grep -q . && echo dmesg; dmesg | grep -E 'ceph|rbd|I/O error|oom-kill|Killed process|blocked (for more|in I/O)' | tac | sort -su -t ']' -k 2 | sort -n -t '[' -k 2 | tail -n 100"#,
                 &[],
             ),
         };

@@ -12,8 +12,8 @@ pub fn log_path(ns: &str, pod: &str, container: &str) -> String {
 
 /// Path prefix of the files that hold an admin socket command's output.
 pub fn socket_path(ns: &str, pod: &str, container: &str, daemon: &str, command: &str) -> String {
-    if super::query::command(command).is_some() {
-        return super::inspect::path(ns, pod, container, command);
+    if let Some((_, name)) = super::query::command(command, daemon) {
+        return super::inspect::path(ns, pod, container, &name);
     }
     let line = format!("ceph --admin-daemon /run/ceph/ceph-{daemon}.asok {command}");
     format!("rookdoctor/exec/{ns}/{pod}/{container}/{}", file_name(&line))

@@ -2,24 +2,77 @@
 //!
 //! They travel as [`Fact::Socket`], because programs match on the variants of [`Fact`]. A bundle stores them as it does inspections.
 
+mod daemons;
+mod gateway;
+mod mounts;
+
 use std::collections::BTreeMap;
 
 use serde::Deserialize;
 
+pub use self::daemons::{OsdLatency, Process};
+pub use self::gateway::{BucketStats, BucketUsage, HttpResult, ObjectUser, Quota};
+pub use self::mounts::{Mount, MountState};
+use super::tables::PodRow;
 use super::{Fact, Facts, Gap, inspect};
 
+/// The time limit of a query.
+pub const SECONDS: u32 = 8;
+
 pub(super) const CSI_USERS: &str = "csi-users";
+pub(super) const IMAGE: &str = "image";
+pub(super) const OSD_LATENCIES: &str = "osd-latencies";
+pub(super) const PROCESS: &str = "process";
+pub(super) const MOUNTS: &str = "mounts";
+pub(super) const ADDRESSES: &str = "addresses";
+pub(super) const BUCKET: &str = "bucket";
+pub(super) const OBJECT_USER: &str = "object-user";
+pub(super) const ENDPOINT: &str = "endpoint";
 
-/// The keys never leave the pod. A mon's keyring holds the administrator's key beside its own.
-const LIST_CSI_USERS: &str = r#"unset CEPH_ARGS; ceph auth ls -f json -n client.admin -k /etc/ceph/keyring-store/keyring -m "$ROOK_CEPH_MON_HOST" | python3 -I -S -c 'import json, sys; json.dump([{"entity": it["entity"], "caps": it["caps"]} for it in json.load(sys.stdin)["auth_dump"] if it["entity"].startswith("client.csi-")], sys.stdout)'"#;
+/// Defines `admin`, which runs a Ceph client in a mon pod. A mon's keyring holds the administrator's key beside its own.
+const AS_ADMIN: &str = r#"unset CEPH_ARGS; admin() { "$@" --format json -n client.admin -k /etc/ceph/keyring-store/keyring -m "$ROOK_CEPH_MON_HOST"; }; "#;
+/// The keys never leave the pod.
+const LIST_CSI_USERS: &str = r#"admin ceph auth ls | python3 -I -S -c 'import json, sys; json.dump([{"entity": it["entity"], "caps": it["caps"]} for it in json.load(sys.stdin)["auth_dump"] if it["entity"].startswith("client.csi-")], sys.stdout)'"#;
+const READ_IMAGE: &str =
+    r#"set -e; info=$(admin rbd info "$1"); status=$(admin rbd status "$1"); printf '%s,%s' "${info%?}" "${status#?}""#;
+const LIST_ADDRESSES: &str = r#"echo "[$(grep -B 1 '32 host LOCAL' /proc/net/fib_trie | sed -n 's/.*-- \(.*\)/"\1"/p' | sort -u | paste -sd ,)]""#;
 
-/// The command line of the query with this name; `None` for a command of the admin socket.
-pub fn command(name: &str) -> Option<Vec<String>> {
-    let script = match name {
-        CSI_USERS => LIST_CSI_USERS,
+/// The command line of a query, and its name in a bundle; `None` for a command of the admin socket. `subject` is its argument.
+pub fn command(query: &str, subject: &str) -> Option<(Vec<String>, String)> {
+    let script = match query {
+        CSI_USERS => [AS_ADMIN, LIST_CSI_USERS],
+        IMAGE => [AS_ADMIN, READ_IMAGE],
+        OSD_LATENCIES => [AS_ADMIN, daemons::LIST_LATENCIES],
+        PROCESS => ["", daemons::READ_PROCESS],
+        MOUNTS => [mounts::FIND_STUCK_REQUESTS, mounts::STAT_MOUNTS],
+        BUCKET => [gateway::AS_GATEWAY, gateway::READ_BUCKET],
+        OBJECT_USER => [gateway::AS_GATEWAY, gateway::READ_USER],
+        ADDRESSES => ["", LIST_ADDRESSES],
+        ENDPOINT => ["", gateway::REQUEST],
         _ => return None,
     };
-    Some(["timeout", "5", "sh", "-c", script, inspect::MARK, name].map(str::to_owned).into())
+    let name =
+        if subject.is_empty() { query.to_owned() } else { format!("{query}-{}", subject.replace([':', '/'], "_")) };
+    Some((
+        ["timeout", &SECONDS.to_string(), "sh", "-c", &script.concat(), "sh", subject, inspect::MARK, &name]
+            .map(str::to_owned)
+            .into(),
+        name,
+    ))
+}
+
+/// The answers of `rbd info` and `rbd status`.
+#[derive(Clone, Debug, Deserialize)]
+#[non_exhaustive]
+pub struct RbdImage {
+    pub features: Vec<String>,
+    pub watchers: Vec<Watcher>,
+}
+
+#[derive(Clone, Debug, Deserialize)]
+#[non_exhaustive]
+pub struct Watcher {
+    pub address: String,
 }
 
 /// A cephx user, without its key.
@@ -35,17 +88,73 @@ impl<'s> Facts<'s> {
     /// The Ceph users of the CSI drivers.
     #[doc(hidden)]
     pub fn csi_users(&self) -> Result<&'s [CephUser], Gap> {
+        self.query_mon::<Vec<CephUser>>(CSI_USERS, "").map(Vec::as_slice)
+    }
+
+    /// `spec` is `pool/image` or `pool/namespace/image`.
+    #[doc(hidden)]
+    pub fn rbd_image(&self, spec: &str) -> Result<&'s RbdImage, Gap> {
+        self.query_mon(IMAGE, spec)
+    }
+
+    #[doc(hidden)]
+    pub fn osd_latencies(&self) -> Result<&'s [OsdLatency], Gap> {
+        self.query_mon::<Vec<OsdLatency>>(OSD_LATENCIES, "").map(Vec::as_slice)
+    }
+
+    /// The process of the daemon `kind.id`.
+    #[doc(hidden)]
+    pub fn process(&self, pod: &PodRow, kind: &str, id: &str) -> Result<&'s Process, Gap> {
+        self.query(pod, kind, PROCESS, &format!("{kind}.{id}"))
+    }
+
+    /// The IPv4 addresses of the node of a CSI node plugin.
+    #[doc(hidden)]
+    pub fn addresses(&self, plugin: &PodRow, container: &str) -> Result<&'s [String], Gap> {
+        self.query::<Vec<String>>(plugin, container, ADDRESSES, "").map(Vec::as_slice)
+    }
+
+    /// The mounts of Ceph volumes on the node of a CSI node plugin.
+    #[doc(hidden)]
+    pub fn mounts(&self, plugin: &PodRow, container: &str) -> Result<&'s [Mount], Gap> {
+        self.query::<Vec<Mount>>(plugin, container, MOUNTS, "").map(Vec::as_slice)
+    }
+
+    #[doc(hidden)]
+    pub fn bucket_stats(&self, gateway: &PodRow, bucket: &str) -> Result<&'s BucketStats, Gap> {
+        self.query(gateway, "rgw", BUCKET, bucket)
+    }
+
+    #[doc(hidden)]
+    pub fn object_user(&self, gateway: &PodRow, uid: &str) -> Result<&'s ObjectUser, Gap> {
+        self.query(gateway, "rgw", OBJECT_USER, uid)
+    }
+
+    /// An anonymous request from the operator's pod.
+    #[doc(hidden)]
+    pub fn request(&self, operator: &PodRow, url: &str) -> Result<&'s HttpResult, Gap> {
+        self.query(operator, "rook-ceph-operator", ENDPOINT, url)
+    }
+
+    fn query_mon<T: 'static>(&self, command: &'static str, subject: &str) -> Result<&'s T, Gap> {
         let mon = self.mon_pods()?.iter().find(|row| row.is_well() && !row.name.contains("canary"));
-        let mon = mon.ok_or_else(|| Gap::NotOffered("no mon pod is Ready".into()))?;
-        let (ns, pod) = (mon.ns.clone(), mon.name.clone());
-        self.get::<Vec<CephUser>>(Fact::Socket {
-            ns,
-            pod,
-            container: "mon".into(),
-            daemon: "mon".into(),
-            command: CSI_USERS,
+        self.query(mon.ok_or_else(|| Gap::NotOffered("no mon pod is Ready".into()))?, "mon", command, subject)
+    }
+
+    fn query<T: 'static>(
+        &self,
+        pod: &PodRow,
+        container: &str,
+        command: &'static str,
+        subject: &str,
+    ) -> Result<&'s T, Gap> {
+        self.get(Fact::Socket {
+            ns: pod.ns.clone(),
+            pod: pod.name.clone(),
+            container: container.into(),
+            daemon: subject.into(),
+            command,
         })
-        .map(Vec::as_slice)
     }
 }
 

@@ -278,6 +278,20 @@ pub(super) fn parse(fact: &Fact, answer: Answer) -> Result<Parsed, String> {
         (Fact::Socket { command: query::CSI_USERS, .. }, Answer::Text(text)) => {
             view::<Vec<query::CephUser>>(value(&text)?)
         }
+        (Fact::Socket { command: query::MOUNTS, .. }, Answer::Text(text)) => {
+            Ok(Box::new(query::Mount::parse_all(&text)?))
+        }
+        (Fact::Socket { command: query::BUCKET, .. }, Answer::Text(text)) => view::<query::BucketStats>(value(&text)?),
+        (Fact::Socket { command: query::IMAGE, .. }, Answer::Text(text)) => view::<query::RbdImage>(value(&text)?),
+        (Fact::Socket { command: query::OSD_LATENCIES, .. }, Answer::Text(text)) => {
+            view::<Vec<query::OsdLatency>>(value(&text)?)
+        }
+        (Fact::Socket { command: query::PROCESS, .. }, Answer::Text(text)) => view::<query::Process>(value(&text)?),
+        (Fact::Socket { command: query::OBJECT_USER, .. }, Answer::Text(text)) => {
+            view::<query::ObjectUser>(value(&text)?)
+        }
+        (Fact::Socket { command: query::ENDPOINT, .. }, Answer::Text(text)) => view::<query::HttpResult>(value(&text)?),
+        (Fact::Socket { command: query::ADDRESSES, .. }, Answer::Text(text)) => view::<Vec<String>>(value(&text)?),
         (Fact::Socket { .. }, Answer::Text(text)) => view::<ceph::MonStatus>(value(&text)?),
         (Fact::Inspect { inspection: Inspection::Network { .. }, .. }, Answer::Text(text)) => {
             Ok(Box::new(Seen::parse(&text).map_err(|why| why.to_string())?))

@@ -355,7 +355,8 @@ impl FromRow for AttachmentRow {
 pub fn is_new_age(age: &str) -> bool {
     match age.split_once('m') {
         Some((minutes, _)) => minutes.parse().is_ok_and(|minutes: u32| minutes < 5),
-        None => age.ends_with('s'),
+        // By a clock that is ahead, it was created in the future.
+        None => age.ends_with('s') || age == "<invalid>",
     }
 }
 

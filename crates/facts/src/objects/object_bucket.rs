@@ -22,4 +22,6 @@ pub struct BucketClaimSpec {
     pub bucket_name: String,
     /// `obc-<namespace>-<name>`
     pub object_bucket_name: String,
+    /// Quotas and policies.
+    pub additional_config: std::collections::BTreeMap<String, serde_json::Value>,
 }

@@ -232,6 +232,7 @@ pub struct ClusterStatus {
 pub struct KeyStatus {
     /// 0 for keys older than the counting, 1 for the first ones.
     pub key_generation: u32,
+    pub key_type: String,
 }
 
 /// The Ceph status last seen by the operator; times are UTC strings.
@@ -419,6 +420,8 @@ pub struct StoreStatus {
     pub phase: String,
     /// Result of the gateway check in Rook before 1.12.
     pub bucket_status: BucketStatus,
+    /// `endpoint` and `secureEndpoint` are the URLs that Rook gives to clients.
+    pub info: BTreeMap<String, String>,
 }
 
 #[derive(Clone, Debug, Default, Deserialize)]
@@ -492,6 +495,7 @@ macro_rules! phased {
         #[serde(default)]
         pub struct $name {
             pub metadata: Meta,
+            pub spec: Value,
             pub status: PhaseStatus,
         }
 

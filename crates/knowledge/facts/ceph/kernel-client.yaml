@@ -46,9 +46,19 @@ messages:
   cure: 'Upgrade the nodes to Linux 7.0. Until then set spec.security.cephx.csi of the CephCluster to keyType: aes with keyRotationPolicy: KeyGeneration and a keyGeneration that is one higher. Mounted volumes keep working.'
   look: ['Node status.nodeInfo.kernelVersion', 'CephCluster spec.security.cephx.csi']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to set keyType aes, keyRotationPolicy KeyGeneration, a higher keyGeneration and keepPriorKeyCountMax 1 or more'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to allow aes in allowedCiphers, and set keyType aes, keyRotationPolicy KeyGeneration, a higher keyGeneration and keepPriorKeyCountMax 1 or more'}
   seen: 'libceph: secret too big 32'
   source: https://github.com/torvalds/linux/blob/v6.12/net/ceph/crypto.c
+- id: ceph-mount-adding-secret-key-invalid
+  says: 'adding ceph secret key to kernel failed: Invalid argument'
+  lasts: true
+  means: the kernel of this node does not support the newer key type aes256k, so it cannot mount volumes with such a key
+  cure: 'Upgrade the nodes to Linux 7.0. Until then set spec.security.cephx.csi of the CephCluster to keyType: aes with keyRotationPolicy: KeyGeneration and a keyGeneration that is one higher. Mounted volumes keep working.'
+  look: ['Node status.nodeInfo.kernelVersion', 'CephCluster spec.security.cephx.csi']
+  run:
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to allow aes in allowedCiphers, and set keyType aes, keyRotationPolicy KeyGeneration, a higher keyGeneration and keepPriorKeyCountMax 1 or more'}
+  seen: 'adding ceph secret key to kernel failed: Invalid argument'
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/common/secret.c
 - id: ceph-session-lost-hunting-new-mon
   says: 'session lost, hunting for new mon'
   weak: true

@@ -56,7 +56,7 @@ messages:
   cure: 'For keys of type aes256k use ceph-csi 3.17.1 or later (Rook 1.20.7) and kernel 7.0 on all nodes. Otherwise set spec.security.cephx.csi of the CephCluster to keyType: aes with keyRotationPolicy: KeyGeneration and a keyGeneration that is one higher. A secret of your own needs exactly what "ceph auth get-key" prints.'
   look: ['CephCluster spec.security.cephx.csi', 'ConfigMap/rook-csi-operator-image-set-configmap data.plugin']
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"cephx":{"csi":{"keyType":"aes","keyRotationPolicy":"KeyGeneration","keyGeneration":<generation>,"keepPriorKeyCountMax":<count>}}}}}''', if: 'if ceph-csi or a kernel is too old for aes256k, with a generation that is one higher, and a count of at least 1, which keeps the keys in use'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"cephx":{"allowedCiphers":["aes","aes256k"],"csi":{"keyType":"aes","keyRotationPolicy":"KeyGeneration","keyGeneration":<generation>,"keepPriorKeyCountMax":<count>}}}}}''', if: 'if ceph-csi or a kernel is too old for aes256k, with a generation that is one higher, and a count of at least 1, which keeps the keys in use'}
   - {changes: 'kubectl -n <namespace> patch secret <name> --type merge -p ''{"stringData":{"userKey":"<key>"}}''', if: 'for a secret of your own, with what ceph auth get-key prints'}
   seen: 'rpc error: code = Internal desc = failed to get connection: connecting failed: rados: ret=-22, Invalid argument'
   source: https://github.com/ceph/ceph-csi/issues/6493
@@ -304,7 +304,7 @@ messages:
   cure: 'Upgrade the nodes to Linux 7.0 or a kernel with the backport (Talos 1.14). Until then set spec.security.cephx.csi of the CephCluster to keyType: aes with keyRotationPolicy: KeyGeneration and a keyGeneration that is one higher. Mounted volumes keep working.'
   look: ['Node status.nodeInfo.kernelVersion', 'CephCluster spec.security.cephx.csi']
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"cephx":{"csi":{"keyType":"aes","keyRotationPolicy":"KeyGeneration","keyGeneration":<generation>,"keepPriorKeyCountMax":<count>}}}}}''', if: 'until all nodes have such a kernel, with a generation that is one higher, and a count of at least 1, which keeps the keys in use'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"cephx":{"allowedCiphers":["aes","aes256k"],"csi":{"keyType":"aes","keyRotationPolicy":"KeyGeneration","keyGeneration":<generation>,"keepPriorKeyCountMax":<count>}}}}}''', if: 'until all nodes have such a kernel, with a generation that is one higher, and a count of at least 1, which keeps the keys in use'}
   seen: 'rbd: failed to add secret ''csi-rbd-node.2'' to kernel rbd: map failed: (524) Unknown error 524'
   source: https://github.com/siderolabs/talos/issues/14385
 - id: csi-rbd-map-failed-13-permission-denied

@@ -150,11 +150,12 @@ messages:
   cure: 'Install kernel 7.0 or later on all nodes. Until then set spec.security.cephx.csi of the CephCluster to keyType: aes with keyRotationPolicy: KeyGeneration and a keyGeneration that is one higher.'
   look: ['Node status.nodeInfo.kernelVersion', 'CephCluster spec.security.cephx.csi']
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"cephx":{"csi":{"keyType":"aes","keyRotationPolicy":"KeyGeneration","keyGeneration":<generation>,"keepPriorKeyCountMax":<count>}}}}}''', if: 'until all nodes have kernel 7.0, with a generation that is one higher, and a count of at least 1, which keeps the keys in use'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"cephx":{"allowedCiphers":["aes","aes256k"],"csi":{"keyType":"aes","keyRotationPolicy":"KeyGeneration","keyGeneration":<generation>,"keepPriorKeyCountMax":<count>}}}}}''', if: 'until all nodes have kernel 7.0, with a generation that is one higher, and a count of at least 1, which keeps the keys in use'}
   seen: 'rbd: sysfs write failed rbd: map failed: (12) Cannot allocate memory'
   source: https://github.com/ceph/ceph-csi/pull/6487
 - id: csi-rbd-map-failed-22-invalid-argument
   says: 'rbd: map failed: (22) Invalid argument'
+  unless: 'failed to add secret'
   means: the kernel of the node does not understand a map option, usually ms_mode, which needs kernel 5.11
   cure: 'Install kernel 5.11 or later on the node. If that is not possible, set spec.network.connections.requireMsgr2, encryption and compression of the CephCluster to false, so that clients use port 6789. Read the kernel log of the node: it names the option.'
   look: ['Node status.nodeInfo.kernelVersion', 'CephCluster spec.network.connections']

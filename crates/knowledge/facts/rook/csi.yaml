@@ -437,7 +437,7 @@ messages:
   cure: 'Set spec.security.cephx.csi of the CephCluster to keyType: aes with keyRotationPolicy: KeyGeneration and a keyGeneration that is one higher. Go back to aes256k once all nodes have kernel 7.0 or later. Mounted volumes keep working.'
   look: ['Node status.nodeInfo.kernelVersion', 'CephCluster spec.security.cephx.csi']
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"cephx":{"csi":{"keyType":"aes","keyRotationPolicy":"KeyGeneration","keyGeneration":<number>}}}}}''', if: 'with a keyGeneration that is one higher'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"cephx":{"allowedCiphers":["aes","aes256k"],"csi":{"keyType":"aes","keyRotationPolicy":"KeyGeneration","keyGeneration":<number>}}}}}''', if: 'with a keyGeneration that is one higher'}
   seen: 'rbd: sysfs write failed rbd: map failed: (12) Cannot allocate memory'
   source: https://github.com/ceph/ceph-csi/pull/6487
 - id: rook-read-affinity-disabled-ceph-version-v20-2

@@ -160,8 +160,12 @@ impl Live {
 
     /// The JSON answer of a daemon's admin socket, which needs neither quorum nor network nor key.
     pub(super) async fn socket(&self, at: &Container, daemon: &str, command: &str) -> Result<Vec<u8>, Why> {
-        if let Some(line) = query::command(command) {
-            return self.run_at(at, &line, SOCKET_LIMIT).await?.succeeded();
+        if let Some((line, _)) = query::command(command, daemon) {
+            // As an inspection, it may need exec in a namespace that the roles of `rbac --exec` leave out.
+            return match self.run_at(at, &line, query::SECONDS).await {
+                Err(Why::Forbidden(text)) => Err(Why::NotOffered(text)),
+                ran => ran?.succeeded(),
+            };
         }
         let socket = format!("/run/ceph/ceph-{daemon}.asok");
         let limit = SOCKET_LIMIT.to_string();

@@ -1,4 +1,4 @@
-use jiff::{SignedDuration, Timestamp};
+use jiff::Timestamp;
 
 use crate::activity::Replaced;
 use crate::check;
@@ -10,6 +10,7 @@ use crate::facts::{Cluster, Facts, Gap, Settled, Unknown, Why, optional};
 use crate::lang::cause;
 use crate::say;
 use crate::shell::Command;
+use crate::time;
 
 check! {
     /// # What it looks at
@@ -39,9 +40,6 @@ check! {
     breaks: CephAnswers,
     about_sight: true,
 }
-
-/// A new cluster is given this long to its first quorum.
-const STARTING: SignedDuration = SignedDuration::from_mins(10);
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let cluster = facts.cluster()?;
@@ -94,7 +92,7 @@ fn not_asked(facts: &Facts<'_>) -> Result<Answered, Gap> {
 fn severity(facts: &Facts<'_>) -> Result<Severity, Gap> {
     let Ok(object) = facts.ceph_cluster().settled()? else { return Ok(Severity::Warning) };
     let age = object.metadata.creation_timestamp.map(|made| facts.now().duration_since(made));
-    let starts = !existed(object) && age.is_some_and(|age| age < STARTING);
+    let starts = !existed(object) && age.is_some_and(|age| age < time::STAGE);
     Ok(if starts { Severity::Info } else { Severity::Warning })
 }
 

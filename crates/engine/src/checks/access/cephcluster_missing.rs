@@ -1,11 +1,10 @@
-use jiff::SignedDuration;
-
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
 use crate::facts::{Facts, Gap, Select, both};
 use crate::objects::kube::Deployment;
 use crate::objects::rook::CephCluster;
 use crate::say;
+use crate::time;
 
 check! {
     /// # What it looks at
@@ -32,9 +31,6 @@ check! {
     breaks: Advised,
 }
 
-/// The operator is installed first, and what it shall build a little later.
-const INSTALLING: SignedDuration = SignedDuration::from_mins(15);
-
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     if facts.is_without_rook() {
         return Ok(Answered::NotApplicable("only the ceph-csi drivers are installed, for a Ceph cluster elsewhere"));
@@ -58,7 +54,8 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     };
     let remedy = Remedy::advice(say!("create a CephCluster, or choose the namespace or context that has one"));
     let evidence = Evidence::field(&object, "metadata.name", "an operator, and no CephCluster");
-    let young = operator.metadata.creation_timestamp.is_some_and(|made| facts.now().duration_since(made) < INSTALLING);
+    let young =
+        operator.metadata.creation_timestamp.is_some_and(|made| facts.now().duration_since(made) < time::RECONCILE);
     let severity = if young { Severity::Info } else { Severity::Warning };
     Ok(Answered::judged(vec![Finding::new(severity, object, summary, remedy).evidence([evidence])]))
 }

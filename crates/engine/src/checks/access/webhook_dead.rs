@@ -13,6 +13,7 @@ use crate::facts::{Facts, Gap, Settled, both};
 use crate::objects::kube::{Event, Namespace, Service};
 use crate::say;
 use crate::shell::Command;
+use crate::time;
 
 check! {
     /// # What it looks at
@@ -45,7 +46,6 @@ check! {
     breaks: Admission,
 }
 
-const RECENT: SignedDuration = SignedDuration::from_mins(20);
 /// Of a backend that is Ready now, older failures may be over.
 const FRESH: SignedDuration = SignedDuration::from_mins(5);
 /// Once may be a restart of its backend.
@@ -94,7 +94,7 @@ fn add<'s>(
     evidence: impl Fn() -> Evidence,
 ) {
     let Some(name) = failed_webhook(message) else { return };
-    if at.is_none_or(|at| facts.now().duration_since(at) > RECENT) {
+    if at.is_none_or(|at| facts.now().duration_since(at) > time::RECONCILE_REPEAT) {
         return;
     }
     let known = failures.entry(name).or_insert_with(|| Failure { times: 0, at: None, message, evidence: evidence() });

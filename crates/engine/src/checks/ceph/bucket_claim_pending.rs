@@ -2,7 +2,7 @@ use std::collections::BTreeMap;
 
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Text};
-use crate::checks::common::age::is_young;
+use crate::checks::common::age::{is_young, older};
 use crate::checks::common::failures::innermost;
 use crate::checks::common::findings::{class_objects, name_some};
 use crate::checks::common::operator::{OPERATOR, OPERATOR_CONFIG, operator_log};
@@ -14,6 +14,7 @@ use crate::objects::object_bucket::BucketClaim;
 use crate::objects::rook::ObjectStore;
 use crate::say;
 use crate::shell::{Command, quoted};
+use crate::time;
 
 check! {
     /// # What it looks at
@@ -56,7 +57,7 @@ struct Waiting<'s> {
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let ns = facts.cluster()?.ns.as_str();
     let claims = facts.list::<BucketClaim>(None, Select::all())?;
-    let pending: Vec<&BucketClaim> = claims.iter().filter(|claim| is_waiting(facts, claim)).collect();
+    let pending: Vec<&BucketClaim> = claims.iter().filter(|claim| is_waiting(claim)).collect();
     if pending.is_empty() {
         return Ok(Answered::passed());
     }
@@ -76,6 +77,13 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         }
         let store = class.and_then(|class| class.parameters.get("objectStoreName"));
         let store = store.and_then(|store| stores.iter().find(|it| it.metadata.name == *store));
+        // A store that is applied with the OBC is there within seconds. No other provisioner will come.
+        let is_unserved = class.zip(answers.as_ref()).is_some_and(|(class, served)| class.provisioner != *served);
+        let lacks_store = store.is_none() && class.is_some_and(|it| it.parameters.contains_key("objectStoreName"));
+        let created = claim.metadata.creation_timestamp;
+        if is_young(facts, created) && !is_unserved && !(lacks_store && older(facts, created, time::FIRST_RETRIES)) {
+            continue;
+        }
         let waiting = Waiting { claim, class, store, said: log.and_then(|(pod, log)| said(claim, pod, log)) };
         let (why, cure) = judged(&waiting, answers.as_deref(), stores);
         groups.entry((name, why.english())).or_insert_with(|| (why, cure, Vec::new())).2.push(waiting);
@@ -84,13 +92,25 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     Ok(Answered::judged(findings.collect()))
 }
 
-fn is_waiting(facts: &Facts<'_>, claim: &BucketClaim) -> bool {
-    let meta = &claim.metadata;
-    let waits = ["", "Pending", "Failed"].contains(&claim.status.phase.as_str());
-    waits && meta.deletion_timestamp.is_none() && !is_young(facts, meta.creation_timestamp)
+/// The OBCs of this cluster that are not Bound, and have not had their time.
+pub(crate) fn young(facts: &Facts<'_>) -> Result<Vec<ObjectRef>, Gap> {
+    let (ns, (obcs, classes)) =
+        (&facts.cluster()?.ns, both(facts.list::<BucketClaim>(None, Select::all()), facts.storage_classes())?);
+    let is_ours = |obc: &BucketClaim| {
+        classes.iter().any(|it| it.metadata.name == obc.spec.storage_class_name && is_of_cluster(it, ns))
+    };
+    let young =
+        obcs.iter().filter(|it| is_waiting(it) && is_young(facts, it.metadata.creation_timestamp) && is_ours(it));
+    Ok(young.map(|it| ObjectRef::of::<BucketClaim>(&it.metadata)).collect())
 }
 
-fn is_of_cluster(class: &StorageClass, ns: &str) -> bool {
+fn is_waiting(claim: &BucketClaim) -> bool {
+    let meta = &claim.metadata;
+    let waits = ["", "Pending", "Failed"].contains(&claim.status.phase.as_str());
+    waits && meta.deletion_timestamp.is_none()
+}
+
+pub(crate) fn is_of_cluster(class: &StorageClass, ns: &str) -> bool {
     class.provisioner.ends_with(PROVISIONER) && class.parameters.get("objectStoreNamespace").is_none_or(|of| of == ns)
 }
 

@@ -1,5 +1,3 @@
-use jiff::SignedDuration;
-
 use super::support::serving::{Serving, lettered, serving, without_pod};
 use super::{is_being_made, of_codes};
 use crate::check;
@@ -10,6 +8,7 @@ use crate::facts::{Cluster, Facts, Gap, Select, Settled, both, kinds, known};
 use crate::objects::ceph::HealthCheck;
 use crate::objects::rook::Nfs;
 use crate::say;
+use crate::time;
 
 check! {
     /// # What it looks at
@@ -38,7 +37,6 @@ check! {
     breaks: Service,
 }
 
-const MAKING: SignedDuration = SignedDuration::from_mins(15);
 /// The code that this check reports.
 pub(super) const CODE: &str = "NVMEOF_GATEWAY_DOWN";
 
@@ -75,7 +73,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 /// Whether this server should have pods by now.
 fn is_wanted(facts: &Facts<'_>, server: &Nfs) -> bool {
     let Nfs { metadata, spec } = server;
-    let is_made = older(facts, metadata.creation_timestamp, MAKING);
+    let is_made = older(facts, metadata.creation_timestamp, time::RECONCILE);
     spec.server.active > 0 && is_made && metadata.deletion_timestamp.is_none()
 }
 

@@ -1,4 +1,4 @@
-use jiff::{SignedDuration, Timestamp};
+use jiff::Timestamp;
 
 use super::owner;
 use super::support::trimming;
@@ -14,6 +14,7 @@ use crate::objects::ceph::HealthCheck;
 use crate::say;
 use crate::shell::Command;
 use crate::state::State;
+use crate::time;
 
 check! {
     /// # What it looks at
@@ -69,14 +70,11 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     Ok(Answered::judged(found.collect::<Result<_, Gap>>()?))
 }
 
-/// An operator at work looks every minute.
-const STALE: SignedDuration = SignedDuration::from_mins(15);
-
 /// The operator's last view, used when Ceph is not queried. No other check sees it then, so every code counts.
 fn by_operator(facts: &Facts<'_>, cluster: &Cluster) -> Result<Answered, Gap> {
     let status = &facts.ceph_cluster()?.status.ceph;
     let checked: Option<Timestamp> = status.last_checked.parse().ok();
-    if status.health.is_empty() || checked.is_none() || older(facts, checked, STALE) {
+    if status.health.is_empty() || checked.is_none() || older(facts, checked, time::POLL_REPEAT) {
         let fact = Fact::Ceph { ns: cluster.ns.clone(), command: CephCommand::HealthDetail };
         let why = Why::Unreachable(format!("the operator last saw Ceph at {:?}", status.last_checked));
         return Ok(Answered::passed().blind([Unknown { fact, why }]));

@@ -2,6 +2,7 @@ use std::collections::BTreeSet;
 
 use super::support::crowded::{buckets, crowded};
 use super::support::pool_users::users;
+use super::support::zero_weight;
 use super::{is_being_made, of_codes};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
@@ -9,7 +10,7 @@ use crate::checks::common::commands::ceph_command;
 use crate::checks::common::health::raised;
 use crate::checks::common::osds::crush_name;
 use crate::facts::tables::NodeRow;
-use crate::facts::{CephCommand, Cluster, Fact, Facts, Gap, Settled, Unknown, Why, both, known};
+use crate::facts::{CephCommand, Cluster, Fact, Facts, Gap, Settled, Unknown, Why, both, known, optional};
 use crate::lang::listed;
 use crate::objects::ceph::{CrushRule, Health, OsdTree, Pool, Step, TreeNode, Versions};
 use crate::objects::rook::CephCluster;
@@ -24,6 +25,8 @@ check! {
     /// it is expected back. Also whether the pool's min_size equals its size. No pool is evaluated in a cluster's first
     /// fifteen minutes, as its hosts join one at a time. A rule that takes from several roots, or has other steps that
     /// are not evaluated here, leaves the result unknown.
+    ///
+    /// If PGs stay remapped: whether a rule needs an OSD that has CRUSH weight 0.
     ///
     /// # Why it matters
     /// A pool with three replicas on two hosts stays undersized forever, however healthy every OSD is: waiting does not
@@ -53,7 +56,11 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let (cluster, signs) = (facts.cluster()?, raised(health, SIGNS));
     let mut gaps = Vec::new();
     let upgrades = known(versions, &mut gaps).is_some_and(are_mixed);
-    if signs.is_empty() && !upgrades {
+    // Ceph is HEALTH_OK while PGs stay on an OSD that CRUSH no longer chooses.
+    let status = optional(facts.fresh().ceph_status())?;
+    let is_remapped =
+        status.is_some_and(|it| it.pgmap.pgs_by_state.iter().any(|it| it.state_name.contains("clean+remapped")));
+    if signs.is_empty() && !upgrades && !is_remapped {
         return Ok(Answered::passed().blind(gaps));
     }
     if !cluster.external && is_being_made(facts)? {
@@ -78,7 +85,12 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let stops = upgrades || health.raised("PG_AVAILABILITY").is_some();
     // Muting every sign shows awareness.
     let is_muted = !signs.is_empty() && signs.iter().all(|(_, check)| check.muted);
-    let mut findings = Vec::new();
+    let mut findings = Vec::from_iter(zero_weight::finding(facts, pools, rules, |rule, tree, size| {
+        Some(room(rule, tree, size)?.copies)
+    })?);
+    if signs.is_empty() && !upgrades {
+        return Ok(Answered::judged(findings).blind(gaps));
+    }
     let mut all_fit = true;
     for pool in pools {
         let rule = rules.iter().find(|rule| rule.rule_id == pool.crush_rule);

@@ -1,5 +1,3 @@
-use jiff::SignedDuration;
-
 use super::support::serving::lettered;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
@@ -13,6 +11,7 @@ use crate::objects::kube::Event;
 use crate::objects::rook::ObjectStore;
 use crate::say;
 use crate::shell::Command;
+use crate::time;
 
 check! {
     /// # What it looks at
@@ -45,10 +44,6 @@ check! {
     breaks: Certificate,
 }
 
-/// Kubelet and operator try again within seventeen minutes.
-const CURRENT: SignedDuration = SignedDuration::from_mins(20);
-/// Clients that are refused try again and again.
-const LATELY: SignedDuration = SignedDuration::from_hours(1);
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let ns = facts.cluster()?.ns.as_str();
     let stores = facts.list::<ObjectStore>(Some(ns), Select::all())?;
@@ -64,7 +59,8 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let failures = known(events.1, &mut gaps).unwrap_or_default();
     let rows = known(rows, &mut gaps).unwrap_or_default();
     let log = known(log, &mut gaps).flatten();
-    let is_current = |event: &&Event| event.last_seen().is_some() && !older(facts, event.last_seen(), CURRENT);
+    let is_current =
+        |event: &&Event| event.last_seen().is_some() && !older(facts, event.last_seen(), time::RECONCILE_REPEAT);
     let mounts: Vec<&Event> = mounts.iter().filter(is_current).collect();
     let failures: Vec<&Event> = failures.iter().filter(is_current).collect();
     let mut findings = Vec::new();
@@ -121,7 +117,7 @@ fn untrusted(
     let event = failures.iter().find(|event| is_it(&event.message) || of_store(event));
     let line = log.and_then(|(pod, log)| {
         let line = log.lines.iter().rev().find(|line| is_it(&line.text))?;
-        let is_current = line.at.is_some() && !older(facts, line.at, CURRENT);
+        let is_current = line.at.is_some() && !older(facts, line.at, time::RECONCILE_REPEAT);
         is_current.then(|| Evidence::log(&pod.ns, &pod.name, OPERATOR, line))
     });
     event.map(|event| Evidence::event(event)).or(line)
@@ -132,7 +128,7 @@ fn refused_by_clients(facts: &Facts<'_>, row: &PodRow, log: &Log) -> Option<Evid
     const ALERTS: &[&str] = &["alert bad certificate", "alert certificate expired", "alert certificate unknown"];
     const OFTEN: usize = 3;
     let refuses = |text: &str| text.contains("ssl handshake failed") && ALERTS.iter().any(|alert| text.contains(alert));
-    let mut lines = log.lines.iter().filter(|line| refuses(&line.text) && !older(facts, line.at, LATELY));
+    let mut lines = log.lines.iter().filter(|line| refuses(&line.text) && !older(facts, line.at, time::EVENT_TTL));
     lines.clone().nth(OFTEN - 1)?;
     lines.next_back().map(|line| Evidence::log(&row.ns, &row.name, "rgw", line))
 }

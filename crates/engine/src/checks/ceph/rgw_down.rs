@@ -1,5 +1,3 @@
-use jiff::SignedDuration;
-
 use super::is_being_made;
 use super::support::serving::{Serving, lettered, serving, without_pod};
 use super::support::{gateway_port, pg_limit};
@@ -12,6 +10,7 @@ use crate::facts::{Facts, Gap, Select, Settled, both, kinds};
 use crate::objects::rook::{ObjectStore, ObjectZone};
 use crate::say;
 use crate::shell::Command;
+use crate::time;
 
 check! {
     /// # What it looks at
@@ -44,8 +43,6 @@ check! {
     breaks: Service,
 }
 
-/// The operator creates pools, realm and zone before the first gateway.
-const MAKING: SignedDuration = SignedDuration::from_mins(15);
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let ns = facts.cluster()?.ns.as_str();
     let (stores, rows) = both(facts.list::<ObjectStore>(Some(ns), Select::all()), facts.rgw_pods())?;
@@ -62,7 +59,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let mut findings = Vec::new();
     for store in stores {
         match services.get(store.metadata.name.as_str()) {
-            None if is_made && older(facts, store.metadata.creation_timestamp, MAKING) => {
+            None if is_made && older(facts, store.metadata.creation_timestamp, time::RECONCILE) => {
                 findings.push(absent(facts, store)?);
             }
             Some(gateways) => findings.extend(down(facts, store, gateways)?),

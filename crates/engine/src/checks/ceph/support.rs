@@ -4,6 +4,8 @@ pub(crate) mod bad_replica;
 pub(crate) mod crowded;
 pub(crate) mod dashboard_services;
 pub(crate) mod gateway_port;
+#[doc(hidden)]
+pub mod gateways;
 pub mod held;
 pub(crate) mod mds_absent;
 pub(crate) mod mds_standby;
@@ -20,3 +22,4 @@ pub(crate) mod rule_limit;
 pub(crate) mod serving;
 pub(crate) mod trimming;
 pub(crate) mod unreported;
+pub(crate) mod zero_weight;

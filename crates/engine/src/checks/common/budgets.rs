@@ -1,14 +1,10 @@
 //! Blockers of a node drain.
 
-use jiff::SignedDuration;
-
 use super::age::older;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Select, Unknown};
 use crate::objects::kube::{DisruptionBudget, Pod};
-
-/// Rook changes its budgets within a minute of what happens to OSDs.
-const SETTLED: SignedDuration = SignedDuration::from_mins(10);
+use crate::time;
 
 /// The budgets that allow no eviction, with what could not be read.
 pub fn tight<'s>(facts: &Facts<'s>) -> Result<(Vec<&'s DisruptionBudget>, Vec<Unknown>), Gap> {
@@ -51,7 +47,7 @@ pub(crate) fn closed_on<'b>(
 ) -> Option<&'b DisruptionBudget> {
     let osds = || pods.iter().filter(|pod| pod.metadata.labels.contains_key("ceph-osd-id"));
     let allows_none = |it: &DisruptionBudget| it.spec.max_unavailable.as_u64() == Some(0);
-    let lasts = |it: &DisruptionBudget| older(facts, it.metadata.creation_timestamp, SETTLED);
+    let lasts = |it: &DisruptionBudget| older(facts, it.metadata.creation_timestamp, time::STAGE);
     tight.iter().copied().find(|it| allows_none(it) && lasts(it) && osds().any(|pod| covers(it, pod)))
 }
 

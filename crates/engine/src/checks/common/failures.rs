@@ -6,7 +6,7 @@
 
 use std::collections::BTreeMap;
 
-use jiff::{SignedDuration, Timestamp};
+use jiff::Timestamp;
 
 use super::age::older;
 use super::operator::{OPERATOR, operator_log};
@@ -16,13 +16,11 @@ use crate::facts::kinds;
 use crate::facts::{Facts, Gap, Select, Settled};
 use crate::objects::kube::Event;
 use crate::objects::rook::{ObjectZone, ObjectZoneGroup};
+use crate::time;
 
 /// A write conflict; Rook rereads and continues.
 pub(crate) const CONFLICT: &str = "the object has been modified";
 const FAILED: &str = "failed to reconcile ";
-const RECENT: SignedDuration = SignedDuration::from_mins(60);
-/// The longest time between two tries is under seventeen minutes.
-const RETRIED: SignedDuration = SignedDuration::from_mins(20);
 
 /// The operator's latest message about a resource.
 #[derive(Clone, Debug)]
@@ -87,7 +85,7 @@ pub(crate) fn still_failing<'s>(facts: &Facts<'s>, events: &'s [Event]) -> Resul
         last: event.last_seen(),
         evidence: Evidence::event(event),
     }));
-    failures.retain(|it| !it.words.contains(CONFLICT) && !older(facts, it.last, RECENT));
+    failures.retain(|it| !it.words.contains(CONFLICT) && !older(facts, it.last, time::EVENT_TTL));
     if !failures.is_empty() {
         let ns = facts.cluster()?.ns.as_str();
         let good: &[Event] = facts.list(Some(ns), Select::field("reason=ReconcileSucceeded"))?;
@@ -96,7 +94,7 @@ pub(crate) fn still_failing<'s>(facts: &Facts<'s>, events: &'s [Event]) -> Resul
         });
     }
     // No event reports a later success, so only repeated retries count.
-    let goes_on = |it: &Said<'_>| it.since < it.last && !older(facts, it.last, RETRIED);
+    let goes_on = |it: &Said<'_>| it.since < it.last && !older(facts, it.last, time::RECONCILE_REPEAT);
     let failures = newest(failures).into_iter().filter(|it| it.kind.starts_with("Ceph") || goes_on(it));
     Ok(failures.collect())
 }

@@ -2,13 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use jiff::{SignedDuration, Timestamp};
+use jiff::Timestamp;
 
 use crate::facts::{Facts, Gap, Settled};
 use crate::objects::kube::{Node, Taint};
-
-/// Rook keeps the OSDs of a drained node in for so long (`osdMaintenanceTimeout`, 30 minutes unless set).
-const EXPECTED: SignedDuration = SignedDuration::from_mins(30);
+use crate::time;
 
 /// Time a node was cordoned. Only the taint records it; setting just the field leaves no timestamp.
 pub(crate) fn cordoned_at(node: &Node) -> Option<Timestamp> {
@@ -18,7 +16,7 @@ pub(crate) fn cordoned_at(node: &Node) -> Option<Timestamp> {
 
 /// Whether a node was cordoned a short while ago and is healthy: what its pods miss is someone's intention.
 fn is_going_on(node: &Node, now: Timestamp) -> bool {
-    node.spec.unschedulable && cordoned_at(node).is_some_and(|at| now.duration_since(at) < EXPECTED)
+    node.spec.unschedulable && cordoned_at(node).is_some_and(|at| now.duration_since(at) < time::MAINTENANCE)
 }
 
 /// Ready nodes under maintenance. Excludes nodes whose object cannot be read, so outages there are reported at full

@@ -1,33 +1,28 @@
 //! The state of a pod and its containers.
 
-use jiff::{SignedDuration, Timestamp};
+use jiff::Timestamp;
 
 use crate::check::{Evidence, ObjectRef, Place, quote};
 use crate::facts::tables::NodeRow;
 use crate::facts::{Facts, Gap, Log, Settled, both};
 use crate::objects::kube::{Condition, ContainerStatus, Pod, Terminated, condition};
 use crate::shell::Command;
-
-/// Older exits are no longer reported.
-pub(crate) const RECENT: SignedDuration = SignedDuration::from_mins(60);
+use crate::time;
 
 /// The row of a pod on a node that is lost still says Running.
 pub(crate) fn is_lost(nodes: &[NodeRow], name: &str) -> bool {
     nodes.iter().any(|node| node.name == name && !node.is_ready())
 }
 
-/// A daemon that was restarted a moment ago is not down yet.
-pub(crate) const STARTING: SignedDuration = SignedDuration::from_mins(2);
-
 /// Crashes, or is not Ready for longer than a start takes.
 pub(crate) fn is_down(pod: &Pod, now: Timestamp) -> bool {
-    let long = pod.unready_since().is_some_and(|since| now.duration_since(since) >= STARTING);
+    let long = pod.unready_since().is_some_and(|since| now.duration_since(since) >= time::POD_START);
     !pod.is_ready() && pod.metadata.deletion_timestamp.is_none() && (long || crashing(pod).is_some())
 }
 
 /// Made or restarted a moment ago, and not Ready yet.
 pub(crate) fn is_starting(pod: &Pod, now: Timestamp) -> bool {
-    let lately = pod.unready_since().is_some_and(|since| now.duration_since(since) < STARTING);
+    let lately = pod.unready_since().is_some_and(|since| now.duration_since(since) < time::POD_START);
     !pod.is_ready() && lately && crashing(pod).is_none()
 }
 

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use jiff::{SignedDuration, Timestamp};
+use jiff::Timestamp;
 
 use crate::check::{Evidence, Finding, ObjectRef, Remedy, Text};
 use crate::facts::tables::PodRow;
@@ -11,9 +11,7 @@ use crate::lang::listed;
 use crate::objects::kube::{DaemonSet, Pod};
 use crate::say;
 use crate::shell::Command;
-
-/// Pods of one rollout are created within this time; a younger set has not worked anywhere yet.
-const TOGETHER: SignedDuration = SignedDuration::from_hours(1);
+use crate::time;
 
 /// The change in the failing pods.
 pub(crate) struct Rollout {
@@ -53,7 +51,7 @@ pub(crate) fn rollout(
     let (Some(since), Some(made)) = (since, set.metadata.creation_timestamp) else { return Ok(None) };
     let last = newest.metadata.creation_timestamp.unwrap_or(since);
     let images: Vec<&str> = set.spec.template.spec.containers.iter().map(|it| it.image.as_str()).collect();
-    if since.duration_since(made) < TOGETHER || last.duration_since(since) > TOGETHER || down.len() < 2 {
+    if since.duration_since(made) < time::ROLLOUT || last.duration_since(since) > time::ROLLOUT || down.len() < 2 {
         return Ok(None);
     }
     let object = ObjectRef::of::<DaemonSet>(&set.metadata);

@@ -2,20 +2,19 @@
 
 use std::collections::BTreeMap;
 
-use jiff::{SignedDuration, Timestamp};
+use jiff::Timestamp;
 
 use crate::activity::is_definite;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
-use crate::checks::common::pods::{STARTING, daemon_place};
+use crate::checks::common::pods::daemon_place;
 use crate::facts::{Cluster, Facts, Gap, OPEN_AT_MOST, Settled, Unknown, both, kinds};
 use crate::knowledge::Step;
 use crate::objects::kube::{Event, Pod, condition};
 use crate::objects::multus::{NetworkAttachment, wanted_networks};
 use crate::products::multus::SHIM_TIMEOUT;
 use crate::say;
+use crate::time;
 
-/// The kubelet's events stop once the sandbox is created, and its spam filter delays them for minutes.
-const FRESH: SignedDuration = SignedDuration::from_mins(15);
 /// Multus errors when the API server rejects its token. Other plugins that call the API server use different messages.
 const UNAUTHORIZED: &[&str] = &["error waiting for pod: Unauthorized", "error getting pod: Unauthorized"];
 /// A plugin error is quoted up to here.
@@ -168,7 +167,7 @@ impl<'s> Failures<'s> {
 /// retries automatically.
 pub(crate) fn is_settled(daemon: &Pod, now: Timestamp) -> bool {
     let changed = condition(&daemon.status.conditions, "Ready").and_then(|ready| ready.last_transition_time);
-    changed.is_none_or(|changed| now.duration_since(changed) >= STARTING)
+    changed.is_none_or(|changed| now.duration_since(changed) >= time::POD_START)
 }
 
 /// Sandbox failures of the last minutes, by node and innermost error. An event is old news once the pod has
@@ -196,7 +195,7 @@ pub(crate) fn failures<'s>(facts: &Facts<'s>) -> Result<Failures<'s>, Gap> {
 /// A newer pod with the same name (from a StatefulSet) is a different pod. A failure that a retry fixes does not count.
 fn is_stuck(event: &Event, pod: &Pod, now: Timestamp) -> bool {
     let uid = &event.involved_object.uid;
-    (pod.unready_since().is_none_or(|since| now.duration_since(since) >= STARTING) || is_definite(event))
+    (pod.unready_since().is_none_or(|since| now.duration_since(since) >= time::POD_START) || is_definite(event))
         && (uid.is_empty() || pod.metadata.uid == *uid)
         && pod.metadata.deletion_timestamp.is_none()
         && !pod.is_ready()
@@ -204,7 +203,7 @@ fn is_stuck(event: &Event, pod: &Pod, now: Timestamp) -> bool {
 }
 
 fn group(events: &[Event], now: Timestamp) -> Vec<Failure<'_>> {
-    let fresh = |event: &&Event| event.last_seen().is_some_and(|seen| now.duration_since(seen) <= FRESH);
+    let fresh = |event: &&Event| event.last_seen().is_some_and(|seen| now.duration_since(seen) <= time::POLL_REPEAT);
     let mut events: Vec<&Event> = events.iter().filter(fresh).collect();
     events.sort_by_key(|event| std::cmp::Reverse(event.last_seen()));
     let mut groups: BTreeMap<(String, String), Failure<'_>> = BTreeMap::new();

@@ -1,6 +1,5 @@
 use std::collections::BTreeSet;
 
-use jiff::SignedDuration;
 use serde_json::json;
 
 use super::{ceph_classes, recreate_class};
@@ -12,9 +11,7 @@ use crate::objects::kube::StorageClass;
 use crate::objects::rook::{BlockPool, Filesystem};
 use crate::say;
 use crate::shell::{Command, quoted};
-
-/// A pool or filesystem created together with its class takes a few minutes.
-const PATIENCE: SignedDuration = SignedDuration::from_mins(5);
+use crate::time;
 
 check! {
     /// # What it looks at
@@ -61,7 +58,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         |class: &StorageClass, age| class.metadata.creation_timestamp.is_some_and(|made| facts.now() - age < made);
     // The pools of a filesystem have no resource that would show that they are on their way.
     let is_new = |class: &StorageClass| {
-        is_younger(class, if class.parameters.contains_key("fsName") { PATIENCE } else { APPLIED })
+        is_younger(class, if class.parameters.contains_key("fsName") { time::RECOVERY } else { APPLIED })
     };
     let suspects = classes.values().filter(|class| pending.contains(class.metadata.name.as_str()));
     let suspects: Vec<&StorageClass> = suspects.copied().filter(|class| is_ours(class) && !is_new(class)).collect();
@@ -72,7 +69,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let absent = suspects.iter().flat_map(|class| absent(class, pools, filesystems));
     let read = facts.each(absent, |facts, backend| asked_for(facts, &cluster.ns, backend))?;
     let is_coming =
-        |(backend, asked): &&(Backend<'_>, Option<_>)| asked.is_some() && is_younger(backend.class, PATIENCE);
+        |(backend, asked): &&(Backend<'_>, Option<_>)| asked.is_some() && is_younger(backend.class, time::RECOVERY);
     let findings = read
         .seen
         .iter()

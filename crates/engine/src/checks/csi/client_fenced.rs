@@ -2,6 +2,7 @@ use std::net::IpAddr;
 
 use super::support::errors::Cause;
 use super::support::events::{current, pod_of};
+use super::support::mounts::node_plugin;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::common::commands::ceph_command;
@@ -12,7 +13,7 @@ use crate::lang::listed;
 use crate::objects::address::is_masked;
 use crate::objects::ceph::{OsdDump, host};
 use crate::objects::csi_addons::NetworkFence;
-use crate::objects::kube::{Event, Node};
+use crate::objects::kube::Event;
 use crate::say;
 use crate::shell::{Command, quoted};
 
@@ -60,9 +61,10 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let mut findings: Vec<Finding> = fenced.filter_map(|fence| by_fence(fence, nodes)).collect();
     let refused = current(facts, events).filter(|event| Cause::of(&event.message) == Cause::Fenced);
     let pods = facts.each(refused, |facts, event| pod_of(facts, event))?;
-    let waiting = pods.seen.into_iter().filter_map(|(event, pod)| {
-        Some((pod.filter(|pod| pod.status.phase == "Pending")?.spec.node_name.as_str(), event))
-    });
+    let waiting = pods
+        .seen
+        .into_iter()
+        .filter_map(|(event, pod)| Some((pod.filter(|pod| pod.is_starting())?.spec.node_name.as_str(), event)));
     let waiting = grouped(waiting);
     let (dump, unread) = match facts.osd_dump() {
         Err(Gap::Unknown(unknown)) if waiting.is_empty() => (None, Some(unknown)),
@@ -70,18 +72,25 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         dump => (Some(dump?), None),
     };
     let entries = dump.map(whole_hosts).unwrap_or_default();
-    let objects = if entries.is_empty() { None } else { optional(facts.list::<Node>(None, Select::all()))? };
+    // A client's source address is that of the interface that leads to Ceph: a bridge, a tunnel or a storage network.
+    let mut inspected: Vec<&NodeRow> = nodes.iter().filter(|node| !entries.is_empty() && node.is_ready()).collect();
+    inspected.sort_by_key(|node| {
+        !waiting.contains_key(node.name.as_str()) && !entries.iter().any(|it| it.covers(&node.address))
+    });
+    let addresses = facts
+        .fresh()
+        .each(inspected, |facts, node| {
+            node_plugin(facts, &node.name).and_then(|(row, container)| facts.addresses(row, &container))
+        })?
+        .seen;
     for node in nodes.iter().filter(|node| node.is_ready()) {
-        let object = objects.unwrap_or_default().iter().find(|it| it.metadata.name == node.name);
-        // Traffic from a node to the pod network has a source address in its pod CIDR.
-        let in_pod_cidr =
-            |entry: &Entry| object.is_some_and(|it| it.spec.pod_cidrs.iter().any(|cidr| contains(cidr, &entry.host)));
-        let covers = |entry: &Entry| contains(if entry.is_range { &entry.address } else { &entry.host }, &node.address);
+        let others = addresses.iter().find(|(it, _)| it.name == node.name).map_or(&[][..], |(_, all)| all);
+        let covers = |entry: &Entry| others.iter().chain([&node.address]).any(|address| entry.covers(address));
         let events = waiting.get(node.name.as_str()).map_or(&[][..], Vec::as_slice);
         // One finding for each node: the fence that is seen explains its errors too.
         let is_reported = findings.iter().any(|finding| finding.at.contains(&Place::node(&node.name)));
         if !is_reported && (!events.is_empty() || entries.iter().any(covers)) {
-            let own: Vec<&Entry> = entries.iter().filter(|it| covers(it) || in_pod_cidr(it)).collect();
+            let own: Vec<&Entry> = entries.iter().filter(|it| covers(it)).collect();
             findings.push(by_blocklist(facts.cluster()?, &node.name, events, &own));
         }
     }
@@ -122,6 +131,12 @@ struct Entry {
     /// As `ceph osd blocklist` takes it.
     address: String,
     host: String,
+}
+
+impl Entry {
+    fn covers(&self, address: &str) -> bool {
+        contains(if self.is_range { &self.address } else { &self.host }, address)
+    }
 }
 
 fn whole_hosts(dump: &OsdDump) -> Vec<Entry> {

@@ -1,7 +1,7 @@
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
+use crate::checks::common::age::is_young;
 use crate::checks::common::age::older;
-use crate::checks::common::age::{PATIENCE, is_young};
 use crate::checks::common::pods::status_evidence;
 use crate::checks::common::refusal::newest;
 use crate::facts::tables::PodRow;
@@ -11,6 +11,7 @@ use crate::objects::kube::{Deployment, Pod, condition};
 use crate::products::ceph_csi::MANAGER;
 use crate::say;
 use crate::shell::Command;
+use crate::time;
 
 check! {
     /// # What it looks at
@@ -89,7 +90,7 @@ fn down(facts: &Facts<'_>, manager: &Deployment, rows: &[&PodRow]) -> Result<Opt
     };
     let summary = say!(
         "the ceph-csi-operator has had no Ready pod for more than {} minutes: changes to drivers and monitors do not reach CSI",
-        PATIENCE.as_mins()
+        time::POD_START.as_mins()
     );
     let pods = rows.iter().map(|row| ObjectRef::pod_row(row, ns, format!("{MANAGER}@{}", row.node)));
     let finding = Finding::warning(object.clone(), summary, remedy)
@@ -112,7 +113,7 @@ fn forbidden(facts: &Facts<'_>, manager: &Deployment, rows: &[&PodRow]) -> Resul
     let ns = &manager.metadata.namespace;
     let denied = optional(facts.log(ns, &row.name, "manager"))?.and_then(newest);
     // A line without a time may be old.
-    let current = denied.filter(|(line, _)| line.at.is_some() && !older(facts, line.at, PATIENCE));
+    let current = denied.filter(|(line, _)| line.at.is_some() && !older(facts, line.at, time::POD_START));
     let Some((line, refusal)) = current else { return Ok(None) };
     let summary = say!("the ceph-csi-operator is Ready but creates no CSI pods: {}", refusal.words());
     let finding = Finding::warning(ObjectRef::of::<Deployment>(&manager.metadata), summary, refusal.remedy(facts)?);

@@ -1,7 +1,5 @@
 use std::collections::BTreeMap;
 
-use jiff::SignedDuration;
-
 use super::support::refused_driver::owner;
 use super::{ceph_classes, driver_object, maker};
 use crate::check;
@@ -16,11 +14,7 @@ use crate::objects::kube::{ConfigMap, Event, StorageClass};
 use crate::products::ceph_csi::install_drivers;
 use crate::say;
 use crate::shell::Command;
-
-/// Rook deploys CSI within minutes of the CephCluster's creation.
-const PATIENCE: SignedDuration = SignedDuration::from_mins(10);
-/// Controllers try again forever, at least every quarter of an hour.
-const CURRENT: SignedDuration = SignedDuration::from_mins(20);
+use crate::time;
 
 check! {
     /// # What it looks at
@@ -57,7 +51,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let ((plugins, classes), (drivers, events)) =
         both(both(plugins(facts), ceph_classes(facts)), both(facts.csi_driver_objects(), facts.operator_events()))?;
     let made = facts.ceph_cluster()?.metadata.creation_timestamp;
-    let is_new = made.is_some_and(|made| facts.now().duration_since(made) < PATIENCE);
+    let is_new = made.is_some_and(|made| facts.now().duration_since(made) < time::STAGE);
     let ns = &facts.cluster()?.operator_ns;
     let mut findings: Vec<Finding> =
         plugins.iter().filter_map(|plugin| without_account(facts, plugin, events)).collect();
@@ -164,7 +158,9 @@ fn without_account(facts: &Facts<'_>, plugin: &Plugin<'_>, events: &[Event]) -> 
         // A Deployment's pods are created by a ReplicaSet, whose name adds a hash.
         of == name || of.rsplit_once('-').is_some_and(|(deployment, _)| deployment == name)
     };
-    let is_current = |event: &Event| event.last_seen().is_some_and(|seen| facts.now().duration_since(seen) <= CURRENT);
+    let is_current = |event: &Event| {
+        event.last_seen().is_some_and(|seen| facts.now().duration_since(seen) <= time::RECONCILE_REPEAT)
+    };
     let says = |event: &Event| event.message.contains("serviceaccount") && event.message.contains("not found");
     let refused = events.iter().filter(|event| event.reason == "FailedCreate" && is_about(event) && says(event));
     let event = refused.filter(|event| is_current(event)).max_by_key(|event| event.last_seen())?;

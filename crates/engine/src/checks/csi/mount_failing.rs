@@ -2,16 +2,16 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::support::errors::Cause;
 use super::support::events::{UNMOUNTED, current, is_of, subject, unmounted, volume_of};
-use super::support::{by_hand, kernel_client, mount_options, old_address, used_twice, way};
+use super::support::{by_hand, kernel_client, mount_options, old_address, rbd_image, used_twice, way};
 use super::{ceph_classes, driver_object, filesystem};
-use crate::activity::is_definite;
+use crate::activity::{is_mount_error_over, operation_progresses};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Severity};
-use crate::checks::common::age::is_young;
 use crate::checks::common::csi_plugins::is_ceph_driver;
 use crate::checks::common::findings::{about, class_objects, grouped, name_some};
 use crate::facts::tables::{AttachmentRow, VolumeRow};
 use crate::facts::{Cluster, Facts, Gap, OPEN_AT_MOST, Unknown, both};
+use crate::knowledge::{self, Versions};
 use crate::lang;
 use crate::objects::kube::{Claim, Event, Pod};
 use crate::say;
@@ -59,6 +59,8 @@ pub(crate) struct Failing<'s> {
 /// The pods that wait for volumes of Ceph now, by node and cause; how many could not be looked at, and why.
 pub(crate) struct Mounts<'s> {
     pub groups: BTreeMap<(&'s str, Cause), Vec<Failing<'s>>>,
+    /// Pods that still get time.
+    pub progressing: Vec<&'s Pod>,
     pub blind: Vec<Unknown>,
     unopened: usize,
     /// Drivers of the volumes that no StorageClass describes.
@@ -97,25 +99,32 @@ pub(crate) fn failing_mounts<'s>(facts: &Facts<'s>) -> Result<Mounts<'s>, Gap> {
         Ok((is_ceph && is_free).then_some((pod, rows)))
     })?;
     let mut groups: BTreeMap<(&str, Cause), Vec<Failing<'_>>> = BTreeMap::new();
+    let mut progressing = Vec::new();
     for ((_, events), found) in pods.seen {
         let Some((pod, volumes)) = found else { continue };
-        let events: Vec<&Event> = events.into_iter().filter(|event| is_of(event, &pod.metadata)).collect();
+        let events: Vec<&Event> = events
+            .iter()
+            .copied()
+            .filter(|it| is_of(it, &pod.metadata) && !is_mount_error_over(pod, it, events.iter().copied()))
+            .collect();
         // While the driver's plugin starts, after a boot or in a roll-out, the first tries fail.
         let first = events.iter().filter_map(|event| event.first_seen()).min();
-        if events.is_empty()
-            || is_young(facts, first) && !events.iter().any(|event| is_definite(event) || has_had_time(event))
-        {
+        if events.is_empty() {
+            continue;
+        }
+        if operation_progresses(facts, first, events.iter().copied().filter(|_| !pod.has_sandbox())) {
+            progressing.push(pod);
             continue;
         }
         let cause = events.iter().map(|event| Cause::of(&event.message)).min().unwrap_or(Cause::Other);
         groups.entry((&pod.spec.node_name, cause)).or_default().push(Failing { pod, events, volumes });
     }
     gaps.extend(pods.blind);
-    Ok(Mounts { groups, blind: gaps, unopened, of_hand })
+    Ok(Mounts { groups, progressing, blind: gaps, unopened, of_hand })
 }
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
-    let (Mounts { mut groups, blind: gaps, unopened, of_hand }, classes) =
+    let (Mounts { mut groups, blind: gaps, unopened, of_hand, .. }, classes) =
         both(failing_mounts(facts), ceph_classes(facts))?;
     let ns = &facts.cluster()?.ns;
     let class_of = |row: &&VolumeRow| classes.get(row.storage_class.as_str()).copied();
@@ -123,7 +132,10 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let pools = wanted.flat_map(|class| ["pool", "dataPool"].iter().filter_map(|key| class.parameters.get(*key)));
     let pools = pools.map(String::as_str).collect();
     let mut findings = Vec::from_iter(kernel_client::finding(facts, &mut groups, &pools)?);
-    for (key @ (node, cause), group) in &groups {
+    let groups = grouped(
+        groups.into_iter().flat_map(|(key, group)| group.into_iter().map(move |it| ((key, known_error(&it)), it))),
+    );
+    let explain = |key @ (node, cause): &(&str, Cause), group: &[Failing<'_>]| {
         let rows: Vec<&VolumeRow> = group.iter().flat_map(|failing| failing.volumes.iter().copied()).collect();
         let messages = || group.iter().flat_map(|failing| &failing.events).map(|event| event.message.as_str());
         let of_volumes = || rows.iter().filter_map(class_of);
@@ -133,7 +145,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         drivers.extend(messages().flat_map(words).filter(|it| is_ceph_driver(it)));
         // Of several drivers it is not known whose plugin is at fault.
         let driver = drivers.first().copied().filter(|_| drivers.len() == 1).unwrap_or_default();
-        let Some(finding) = finding(facts.cluster()?, driver, *key, group, unopened) else { continue };
+        let Some(finding) = finding(facts.cluster()?, driver, *key, group, unopened) else { return Ok(None) };
         let finding = finding
             .also(of_volumes().filter_map(|class| filesystem(ns, class)))
             .also(class_objects(of_volumes()))
@@ -150,8 +162,18 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             (Cause::InUse, Some(first)) => used_twice::explain(facts, first.pod, &first.volumes, finding)?,
             _ => finding,
         };
-        findings.push(way::of_mounts(facts, *cause, node, finding)?);
+        let finding = way::of_mounts(facts, *cause, node, finding)?;
+        match rows[..] {
+            [only] if !finding.remedy.is_proved => rbd_image::explain(facts, &only.name, &said, finding).map(Some),
+            _ => Ok(Some(finding)),
+        }
+    };
+    // The reads of all groups are issued together.
+    let mut explained = Ok(());
+    for ((key, _), group) in &groups {
+        explained = both(explained, explain(key, group)).map(|((), finding)| findings.extend(finding));
     }
+    explained?;
     Ok(Answered::judged(findings).blind(gaps))
 }
 
@@ -189,7 +211,8 @@ fn words(message: &str) -> impl Iterator<Item = &str> {
 /// No container has started yet: the kubelet starts them after the volumes.
 fn waits(pod: &Pod) -> bool {
     let started = pod.statuses().any(|status| status.state.running.is_some() || status.state.terminated.is_some());
-    pod.metadata.deletion_timestamp.is_none() && pod.status.phase == "Pending" && !started
+    pod.metadata.deletion_timestamp.is_none()
+        && ((pod.status.phase == "Pending" && !started) || pod.is_restarting_after_boot())
 }
 
 fn finding(
@@ -219,8 +242,11 @@ fn finding(
     Some(finding.evidence(telling().take(4).map(Evidence::event)))
 }
 
-/// The plugin has answered with the same error many times, or Kubernetes has already waited two minutes for the attacher.
-fn has_had_time(event: &Event) -> bool {
-    let is_refusal = ["code = Internal", "code = InvalidArgument"].iter().any(|code| event.message.contains(code));
-    (is_refusal && event.count >= 6) || event.message.contains("timed out waiting for external-attacher")
+/// The fact that explains a pod's errors. Pods share a finding only if they share this.
+fn known_error(failing: &Failing<'_>) -> Option<&'static str> {
+    let meanings = failing
+        .events
+        .iter()
+        .flat_map(|it| knowledge::all().meanings(&it.message, &[&it.reason], &Versions::default()));
+    meanings.map(|it| it.message).filter(|it| !it.weak).map(|it| it.id.as_str()).min()
 }

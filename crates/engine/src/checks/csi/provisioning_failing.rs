@@ -5,13 +5,12 @@ use super::support::events::{is_of, pvcs_named};
 use super::support::pending_pvcs::is_waiting;
 use super::support::{class_missing, copied, old_provisioner, pool_tags, rejected_key, way};
 use super::{ceph_classes, claim_place, driver_object, filesystem};
-use crate::activity::is_definite;
+use crate::activity::operation_progresses;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
-use crate::checks::common::age::is_young;
 use crate::checks::common::findings::{about, class_objects, name_some};
 use crate::checks::common::refusal::refusal;
-use crate::facts::{Cluster, Facts, Gap, OPEN_AT_MOST, Select, both};
+use crate::facts::{Cluster, Facts, Gap, OPEN_AT_MOST, Select, Unknown, both, optional};
 use crate::lang;
 use crate::objects::kube::{Claim, Event, StorageClass};
 use crate::say;
@@ -48,12 +47,19 @@ check! {
 
 /// A PVC that waits, its class, and what its events say.
 pub(crate) struct Waiting<'s> {
-    claim: &'s Claim,
+    pub claim: &'s Claim,
     pub class: &'s StorageClass,
     events: Vec<&'s Event>,
 }
 
-fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
+impl Waiting<'_> {
+    pub(super) fn progresses(&self, facts: &Facts<'_>) -> bool {
+        operation_progresses(facts, self.claim.metadata.creation_timestamp, failures(&self.events))
+    }
+}
+
+/// The Pending PVCs of Ceph, how many more were not read, and the failed reads.
+pub(super) fn pending<'s>(facts: &Facts<'s>) -> Result<(Vec<Waiting<'s>>, usize, Vec<Unknown>), Gap> {
     let (rows, classes) = both(facts.claims(), ceph_classes(facts))?;
     let pending = rows.iter().filter(|row| row.status == "Pending" && classes.contains_key(row.storage_class.as_str()));
 
@@ -67,20 +73,23 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         let about = format!("involvedObject.kind=PersistentVolumeClaim,involvedObject.name={}", pvc.metadata.name);
         facts.list::<Event>(Some(&pvc.metadata.namespace), Select::field(about))
     })?;
+    let all = read.seen.into_iter().map(|((pvc, class), events)| Waiting {
+        claim: pvc,
+        class,
+        events: events.iter().filter(|event| is_of(event, &pvc.metadata)).collect(),
+    });
+    Ok((all.collect(), unopened, [opened.blind, read.blind].concat()))
+}
+
+fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
+    let (rows, (pending, unopened, mut gaps)) = both(facts.claims(), pending(facts))?;
     // Claims of one driver that fail for one reason share a finding.
     let mut groups: BTreeMap<(&str, Option<Cause>), Vec<Waiting<'_>>> = BTreeMap::new();
-    for ((pvc, class), events) in read.seen {
-        let events: Vec<&Event> = events.iter().filter(|event| is_of(event, &pvc.metadata)).collect();
-        if is_young(facts, pvc.metadata.creation_timestamp)
-            && !failures(&events).any(|event| is_definite(event) || is_refused_repeatedly(event))
-        {
-            continue;
-        }
-        let cause = failures(&events).map(|event| Cause::of(&event.message)).min();
-        groups.entry((&class.provisioner, cause)).or_default().push(Waiting { claim: pvc, class, events });
+    for waiting in pending.into_iter().filter(|it| !it.progresses(facts)) {
+        let cause = failures(&waiting.events).map(|event| Cause::of(&event.message)).min();
+        groups.entry((&waiting.class.provisioner, cause)).or_default().push(waiting);
     }
     let ns = &facts.cluster()?.ns;
-    let mut gaps = Vec::new();
     let mut findings = old_provisioner::findings(facts, rows, &mut gaps)?;
     findings.extend(class_missing::findings(facts, rows, &mut gaps)?);
     for ((driver, cause), group) in &groups {
@@ -93,6 +102,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             Some(Cause::Denied) if has("connecting failed: rados: ret=-13") => {
                 rejected_key::explain(facts.cluster()?, group, finding)
             }
+            _ if has("Retries will be delayed") && has("volume not found") => delayed(facts, driver, group, finding)?,
             _ => refused(facts, driver, group, finding)?,
         };
         let classes: Vec<&str> = group.iter().map(|waiting| waiting.class.metadata.name.as_str()).collect();
@@ -106,13 +116,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         };
         findings.push(finding.also(filesystems));
     }
-    Ok(Answered::judged(findings).blind(opened.blind).blind(read.blind).blind(gaps))
-}
-
-/// Ceph has rejected the key more than once, or lacked the subvolume group many times.
-fn is_refused_repeatedly(event: &Event) -> bool {
-    let Event { count, message, .. } = event;
-    (*count > 1 && message.contains("ret=-13")) || (*count >= 6 && message.contains("subvolume group"))
+    Ok(Answered::judged(findings).blind(gaps))
 }
 
 fn failures<'s>(events: &[&'s Event]) -> impl Iterator<Item = &'s Event> {
@@ -153,6 +157,19 @@ fn finding(
         .since(group.iter().filter_map(|waiting| waiting.claim.metadata.creation_timestamp).min())
         .lacks(cause.and_then(Cause::lacks));
     Some(finding.evidence(group.iter().take(4).map(|waiting| evidence(waiting, cause))))
+}
+
+/// The provisioner takes a missing filesystem for final, so its error outlives the fault.
+fn delayed(facts: &Facts<'_>, driver: &str, group: &[Waiting<'_>], mut finding: Finding) -> Result<Finding, Gap> {
+    let all = optional(facts.fs_dump())?.map_or(&[][..], |it| &it.filesystems);
+    let mut names = all.iter().map(|it| &it.mdsmap.fs_name);
+    let name = names.find(|name| group.iter().all(|it| it.class.parameters.get("fsName") == Some(name)));
+    let Some((name, clause)) = name.zip(finding.summary.cause_mut()) else { return Ok(finding) };
+    *clause =
+        say!("filesystem {} exists now, but did not at the first try, and the provisioner delays its retries", name);
+    let remedy =
+        Remedy::proved(say!("restart the controller plugin")).steps(restart_plugin(facts.cluster()?, driver, None));
+    Ok(Finding { remedy, ..finding }.evidence([Evidence::ceph("fs dump", format!("fs_name: {name}"))]))
 }
 
 /// Says which right the provisioner lacks, and how it gets it, if that is the cause.

@@ -70,7 +70,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         let class_of = |event| classes.get(volume_of(event, volumes)?.storage_class.as_str());
         let of_ceph = refused.filter_map(|event| complaint(event, class_of(event)?));
         let pods = facts.each(of_ceph, |facts, complaint| pod_of(facts, complaint.event))?;
-        let waiting = pods.seen.into_iter().filter(|(_, pod)| pod.is_some_and(|pod| pod.status.phase == "Pending"));
+        let waiting = pods.seen.into_iter().filter(|(_, pod)| pod.is_some_and(|pod| pod.is_starting()));
         complaints.extend(waiting.map(|(complaint, _)| complaint));
         gaps = pods.blind;
     }

@@ -1,5 +1,5 @@
 use crate::products::version::image_version;
-use jiff::SignedDuration;
+use crate::time;
 
 use super::claim_place;
 use super::snapshot_failing::snapshots;
@@ -50,8 +50,6 @@ check! {
     breaks: PodLives,
 }
 
-/// A snapshot controller that runs has seen to a VolumeSnapshot by then.
-const UNSEEN: SignedDuration = SignedDuration::from_mins(15);
 const SIDECAR: &str = "csi-snapshotter";
 const CRDS: &str = "client/config/crd";
 const CONTROLLER: &str = "deploy/kubernetes/snapshot-controller";
@@ -164,7 +162,9 @@ fn nobody_looks(facts: &Facts<'_>, remedy: Remedy) -> Result<Option<Finding>, Ga
     let all = snapshots(facts)?;
     let made = |it: &VolumeSnapshot| it.metadata.creation_timestamp;
     let last_served = all.iter().filter(|it| it.status.is_some()).filter_map(made).max();
-    let left = || all.iter().filter(|it| is_untouched(it) && older(facts, made(it), UNSEEN) && made(it) > last_served);
+    let left = || {
+        all.iter().filter(|it| is_untouched(it) && older(facts, made(it), time::RECONCILE) && made(it) > last_served)
+    };
     let mut objects: Vec<ObjectRef> = left().map(|it| ObjectRef::of::<VolumeSnapshot>(&it.metadata)).collect();
     let names = name_some(&objects, 0);
     let summary = say!(

@@ -16,6 +16,8 @@ pub(crate) mod kernel_client;
 pub(crate) mod kubelet_directory;
 pub(crate) mod lingering_pvc;
 pub(crate) mod mount_options;
+#[doc(hidden)]
+pub mod mounts;
 pub(crate) mod old_address;
 pub(crate) mod old_provisioner;
 pub(crate) mod own_config;
@@ -23,6 +25,7 @@ pub(crate) mod own_config;
 pub mod pending_pvcs;
 pub(crate) mod pool_tags;
 pub mod ports;
+pub(crate) mod rbd_image;
 pub(crate) mod refused_driver;
 pub(crate) mod refused_pods;
 pub(crate) mod rejected_key;

@@ -1,7 +1,5 @@
 use std::collections::BTreeMap;
 
-use jiff::SignedDuration;
-
 use super::driver_object;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
@@ -12,9 +10,7 @@ use crate::lang::listed;
 use crate::objects::kube::Meta;
 use crate::say;
 use crate::shell::Command;
-
-/// A migration takes the old workloads away within this time.
-const PATIENCE: SignedDuration = SignedDuration::from_mins(30);
+use crate::time;
 
 check! {
     /// # What it looks at
@@ -50,7 +46,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     }
     let lasts = |metas: &[&Meta]| {
         let newest = metas.iter().filter_map(|meta| meta.creation_timestamp).max();
-        newest.is_none_or(|newest| facts.now().duration_since(newest) >= PATIENCE)
+        newest.is_none_or(|newest| facts.now().duration_since(newest) >= time::MAINTENANCE)
     };
     let mut findings = Vec::new();
     for family in ["rbd", "cephfs"] {

@@ -49,7 +49,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let told = owners.iter().chain(failed.iter().filter(|event| event.message.contains(LABELS)));
     let pods =
         facts.each(newest_by(current(facts, told), |event| Some(subject(event))), |facts, ((ns, name), _)| {
-            let pod = facts.object::<Pod>(ns, name)?.filter(|pod| pod.status.phase == "Pending");
+            let pod = facts.object::<Pod>(ns, name)?.filter(|pod| pod.is_starting());
             for name in pod.into_iter().flat_map(Pod::claims) {
                 let pvc = facts.object::<Claim>(ns, &name)?;
                 if pvc.is_some_and(|pvc| classes.contains_key(pvc.spec.storage_class_name.as_str())) {

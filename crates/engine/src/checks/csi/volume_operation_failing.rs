@@ -1,6 +1,6 @@
 use super::support::errors::Cause;
 use super::support::events::{current, newest_by, subject};
-use super::support::{by_hand, lingering_pvc};
+use super::support::{by_hand, lingering_pvc, rbd_image};
 use super::{ceph_classes, driver_object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Severity};
@@ -75,7 +75,12 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             let pvc = (!row.claim.is_empty()).then(|| row.claim.clone());
             is_left.then_some(Failing { object, driver, class, event, claim: pvc })
         });
-        findings.extend(by_cause(facts.cluster()?, failing, DELETED));
+        for finding in by_cause(facts.cluster()?, failing, DELETED) {
+            findings.push(match finding.evidence.clone().as_slice() {
+                [only] => rbd_image::explain(facts, &finding.objects[0].name.clone(), &only.excerpt, finding)?,
+                _ => finding,
+            });
+        }
     }
     // The node-side step is reported on the pod that uses the volume.
     let rows = if resizes.values().any(|event| of_pod(event)) { facts.volumes()? } else { &[] };

@@ -1,6 +1,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 
-use jiff::{SignedDuration, Timestamp};
+use jiff::Timestamp;
 
 use super::driver_object;
 use super::support::events::{UNMOUNTED, current, pod_of, unmounted};
@@ -15,9 +15,7 @@ use crate::lang::listed;
 use crate::objects::kube::{Claim, Event, Node, Pod, VolumeAttachment, condition};
 use crate::say;
 use crate::shell::Command;
-
-/// Pods of a lost node are evicted after five minutes; before that the node may just be restarting.
-const LOST: SignedDuration = SignedDuration::from_mins(5);
+use crate::time;
 
 check! {
     /// # What it looks at
@@ -76,7 +74,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let away: Vec<&str> = by_node.keys().copied().filter(|node| is_away(node)).collect();
     let lost = facts.each(away, |facts, node| since(facts, node, nodes))?;
     for (node, since) in &lost.seen {
-        let is_old = since.is_none_or(|since| facts.now().duration_since(since) >= LOST);
+        let is_old = since.is_none_or(|since| facts.now().duration_since(since) >= time::RECOVERY);
         let held = by_node.remove(node).unwrap_or_default();
         if is_old || held.iter().any(|held| held.waits.is_some()) {
             let is_gone = nodes.iter().all(|row| row.name != *node);

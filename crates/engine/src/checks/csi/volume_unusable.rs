@@ -2,17 +2,20 @@ use std::collections::BTreeMap;
 
 use jiff::Timestamp;
 
-use super::support::events::subject;
-use super::support::failing_apps::{failing, last_run, troubles, unless_blind};
+use super::support::events::{newest_by, pod_of, subject};
+use super::support::failing_apps::{failing, last_run, unless_blind};
 use super::support::fault::Fault;
 use super::support::settings::fs_group_policy;
 use super::support::volume_fault::{Reason, Use};
-use super::support::{dead_mount, file_limits};
+use super::support::{dead_mount, file_limits, mounts};
 use super::{ceph_classes, claim_place};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Severity};
+use crate::checks::common::age::is_young;
+use crate::checks::common::applications::troubles;
 use crate::checks::common::findings::{about, grouped, name_some};
-use crate::facts::{Facts, Gap, Settled, Unknown, both, optional};
+use crate::facts::query::Mount;
+use crate::facts::{Each, Facts, Gap, Settled, Unknown, both, optional};
 use crate::lang::cause;
 use crate::objects::kube::{Claim, ContainerStatus, CsiDriver, Event, PersistentVolume, Pod, Volume, VolumeMount};
 use crate::say;
@@ -25,6 +28,8 @@ check! {
     /// whether the node is on Ceph's blocklist, and whether the process that served the mount (ceph-fuse) exited with
     /// the CSI plugin pod; this is therefore checked wherever a StorageClass has `mounter: fuse`. If a limit is hit:
     /// the filesystem's limit.
+    ///
+    /// Also the mounts that CSI027 inspects: one that is full or returns an error counts even if its pod is Ready.
     ///
     /// # Why it matters
     /// The volume is created and mounted, and every Rook pod is healthy, so it looks like an application fault. Usually
@@ -41,7 +46,7 @@ check! {
     /// Kubernetes: "Configure a Security Context for a Pod or Container", "Using subPath". Rook:
     /// Troubleshooting/ceph-csi-common-issues.
     "CSI024" "volume-unusable" Csi,
-    needs: [Discovery, Operators, StorageClasses, Objects, Logs, Nodes, OsdDump, FsDump, CephHealth, CephClusters, CsiPods, CsiDeployments, DaemonSets, MonPods, Volumes],
+    needs: [Discovery, Operators, StorageClasses, Objects, Logs, Nodes, OsdDump, FsDump, CephHealth, CephClusters, CsiPods, CsiDeployments, DaemonSets, MonPods, Volumes, Claims, Attachments],
     breaks: Mounted,
 }
 
@@ -65,14 +70,22 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let mut pods: BTreeMap<(&str, &str), Vec<&Event>> = ended.into_iter().map(|pod| (pod, Vec::new())).collect();
     let of_files = failed.into_iter().chain(unhealthy).filter(|event| kubelet_words(&event.message).is_some());
     pods.extend(grouped(of_files.map(|event| (subject(event), event))));
-    let behind = dead_mount::left_behind(facts, &classes)?;
-    if (pods.is_empty() && behind.is_empty()) || classes.is_empty() {
+    let is_ceph = |pvc: &Claim| classes.contains_key(pvc.spec.storage_class_name.as_str());
+    let ((behind, measured), unready) =
+        both(both(dead_mount::left_behind(facts, &classes), measured(facts)), unready(&facts.fresh(), &is_ceph))?;
+    if (pods.is_empty()
+        && unready.is_empty()
+        && behind.is_empty()
+        && measured.seen.is_empty()
+        && measured.blind.is_empty())
+        || classes.is_empty()
+    {
         return Ok(Answered::passed().blind(unseen));
     }
-    let is_ceph = |pvc: &Claim| classes.contains_key(pvc.spec.storage_class_name.as_str());
     let told = facts.each(pods, |facts, ((ns, name), events)| match facts.object::<Pod>(ns, name)? {
-        Some(pod) => told(facts, pod, events, &is_ceph),
-        None => Ok(None),
+        // Its errors are about a mount from before the reboot.
+        Some(pod) if !pod.is_restarting_after_boot() => told(facts, pod, events, &is_ceph),
+        _ => Ok(None),
     })?;
     let unnoticed = facts.each(behind, |facts, (pod, pvc)| {
         let mut containers = pod.containers().map(|(container, _)| container.name.as_str());
@@ -81,18 +94,65 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     })?;
     let told_of = told.seen.into_iter().filter_map(|(_, told)| told);
     let mut groups: BTreeMap<_, Vec<UnusableVolume<'_>>> = BTreeMap::new();
-    for told in told_of.chain(unnoticed.seen.into_iter().filter_map(|(_, told)| told)) {
+    let on_nodes = measured.seen.into_iter().filter_map(|(_, unusable)| unusable);
+    for told in on_nodes.chain(told_of).chain(unready).chain(unnoticed.seen.into_iter().filter_map(|(_, told)| told)) {
         let (pod, pvc) = (told.at.pod, told.at.claim.metadata.name.as_str());
-        // A mount that is dead is so for all that use the PVC.
-        let who = if told.fault == Fault::CutOff { Some(("", pvc)) } else { pod.workload() };
+        // A volume that is dead or full is so for all that use the PVC.
+        let who = if matches!(told.fault, Fault::CutOff | Fault::Full) { Some(("", pvc)) } else { pod.workload() };
         let group = groups.entry((pod.metadata.namespace.as_str(), who, told.fault)).or_default();
         if group.iter().all(|other| other.at.pod.metadata.name != pod.metadata.name) {
             group.push(told);
         }
     }
     let findings = facts.each(groups.into_values(), |facts, group| finding(facts, group))?;
-    let gaps = [told.blind, unseen, findings.blind].into_iter().flatten();
+    let gaps = [told.blind, measured.blind, unseen, findings.blind].into_iter().flatten();
     Ok(Answered::judged(findings.seen.into_iter().filter_map(|(_, finding)| finding).collect()).blind(gaps))
+}
+
+/// The mounts that are full or fail on their node, whether or not the application shows it.
+fn measured<'s>(facts: &Facts<'s>) -> Result<Each<(&'s str, &'s Mount), Option<UnusableVolume<'s>>>, Gap> {
+    // CSI027 reports the nodes that could not be inspected.
+    let nodes = optional(mounts::sample(facts))?.into_iter().flat_map(|it| it.seen);
+    let all = nodes.flat_map(|(node, mounts)| mounts.iter().map(move |mount| (node, mount)));
+    facts.each(all.filter(|(_, mount)| mounts::fault(mount).is_some()), |facts, (node, mount)| {
+        let Some(((pod, pvc), fault)) = mounts::consumer(facts, mount)?.zip(mounts::fault(mount)) else {
+            return Ok(None);
+        };
+        let found = pod
+            .containers()
+            .find_map(|(container, _)| used(facts, pod, &container.name, pvc).transpose())
+            .transpose()?;
+        Ok(found.map(|at| UnusableVolume { fault, said: Some(mounts::evidence(node, mount)), since: None, at }))
+    })
+}
+
+/// Pods that run, fail their probe, and still log an error about a path on a Ceph volume. It reads a sample, as far as it may.
+fn unready<'s>(facts: &Facts<'s>, is_ceph: &dyn Fn(&Claim) -> bool) -> Result<Vec<UnusableVolume<'s>>, Gap> {
+    let mut events: Vec<&Event> =
+        newest_by(troubles(facts, "Unhealthy")?.into_iter(), |it| Some(subject(it))).into_values().collect();
+    events.sort_by_key(|it| std::cmp::Reverse(it.last_seen()));
+    let read = facts.each(events.into_iter().take(mounts::NODES), |facts, event| {
+        let Some(pod) = pod_of(facts, event)?.filter(|it| !it.is_ready()) else { return Ok(None) };
+        let (ns, (pvcs, _)) = (&pod.metadata.namespace, claims(facts, pod, is_ceph)?);
+        let Some(status) = pod.statuses().find(|it| !pvcs.is_empty() && !it.ready && it.state.running.is_some()) else {
+            return Ok(None);
+        };
+        let lines = facts.file_errors(ns, &pod.metadata.name, &status.name, false)?.lines.iter().rev();
+        // Programs get over errors at their start.
+        let found = lines.filter(|line| is_young(facts, line.at) && line.at >= event.first_seen()).find_map(|line| {
+            let fault = Fault::of(&line.text)?;
+            Some((fault, line, named(pod, &status.name, &line.text, fault, &pvcs)?.1))
+        });
+        let Some((fault, line, pvc)) = found else { return Ok(None) };
+        let at = used(facts, pod, &status.name, pvc)?.filter(|at| fault.is_of_volume(at));
+        Ok(at.map(|at| UnusableVolume {
+            fault,
+            said: Some(Evidence::log(ns, &pod.metadata.name, &status.name, line)),
+            since: line.at,
+            at,
+        }))
+    })?;
+    Ok(read.seen.into_iter().filter_map(|(_, unusable)| unusable).collect())
 }
 
 /// The fault in a kubelet or runtime message about a volume mount, or a probe's about a file, if the event is one of those.

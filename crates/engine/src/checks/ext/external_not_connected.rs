@@ -1,5 +1,3 @@
-use jiff::SignedDuration;
-
 use super::external;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, quote};
@@ -9,9 +7,7 @@ use crate::facts::{Facts, Gap, both, kinds};
 use crate::objects::kube::{ConfigMap, condition};
 use crate::objects::rook::CephCluster;
 use crate::say;
-
-/// The operator looks for the connection once a minute.
-const PATIENCE: SignedDuration = SignedDuration::from_mins(5);
+use crate::time;
 
 check! {
     /// # What it looks at
@@ -43,7 +39,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let phase = cluster.status.phase.as_str();
     let connecting = condition(&cluster.status.conditions, "Connecting").and_then(|c| c.last_transition_time);
     let since = connecting.or(cluster.metadata.creation_timestamp);
-    let waits_long = since.is_none_or(|since| facts.now().duration_since(since) >= PATIENCE);
+    let waits_long = since.is_none_or(|since| facts.now().duration_since(since) >= time::RECOVERY);
     let is_leaving = cluster.metadata.deletion_timestamp.is_some();
     if phase == "Connected" || is_leaving || !waits_long {
         return Ok(Answered::passed());

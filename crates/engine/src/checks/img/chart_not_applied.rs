@@ -1,13 +1,12 @@
 use std::collections::BTreeMap;
 
-use jiff::SignedDuration;
-
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
 use crate::facts::{Facts, Gap, Select, both};
 use crate::objects::kube::Event;
 use crate::say;
 use crate::shell::Command;
+use crate::time;
 
 check! {
     /// # What it looks at
@@ -32,15 +31,15 @@ check! {
     breaks: Release,
 }
 
-/// Flux says it again with each try; an event is forgotten after an hour.
-const CURRENT: SignedDuration = SignedDuration::from_mins(60);
 const FAILED: &[&str] = &["UpgradeFailed", "InstallFailed", "RollbackFailed"];
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let (cluster, operator) = both(facts.cluster_events(), facts.operator_events())?;
     let mut newest: BTreeMap<(&str, &str), &Event> = BTreeMap::new();
     let told = cluster.iter().chain(operator).filter(|event| event.involved_object.kind == "HelmRelease");
-    for event in told.filter(|event| event.last_seen().is_some_and(|at| facts.now().duration_since(at) <= CURRENT)) {
+    for event in
+        told.filter(|event| event.last_seen().is_some_and(|at| facts.now().duration_since(at) <= time::EVENT_TTL))
+    {
         let about = &event.involved_object;
         let known = newest.entry((&about.namespace, &about.name)).or_insert(event);
         if event.last_seen() > known.last_seen() {

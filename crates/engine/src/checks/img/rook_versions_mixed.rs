@@ -1,7 +1,6 @@
 use crate::activity::{is_rolling, progressing};
+use crate::time;
 use std::collections::BTreeSet;
-
-use jiff::SignedDuration;
 
 use super::DAEMONS;
 use crate::check;
@@ -43,8 +42,6 @@ check! {
     shows: RolledOut,
 }
 
-/// Time an operator needs to reach every Deployment, unless the cluster is large. A large one reports Progressing.
-const PATIENCE: SignedDuration = SignedDuration::from_mins(60);
 pub const LABEL: &str = "rook-version";
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
@@ -64,7 +61,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         Some(row) => facts.pod(&row.ns, &row.name)?.metadata.creation_timestamp,
         None => None,
     };
-    if started.is_some() && !older(facts, started, PATIENCE) {
+    if started.is_some() && !older(facts, started, time::ROLLOUT) {
         return Ok(Answered::passed());
     }
     let mut behind: Vec<&DeploymentRow> = behind.iter().collect();

@@ -1,6 +1,6 @@
 use std::collections::BTreeSet;
 
-use jiff::{SignedDuration, Timestamp};
+use jiff::Timestamp;
 
 use super::others;
 use super::support::unstoppable;
@@ -19,6 +19,7 @@ use crate::objects::rook::CephCluster;
 use crate::products::ceph::{ENDED_BY_UPGRADE, mute_for_upgrade};
 use crate::say;
 use crate::shell::Command;
+use crate::time;
 
 check! {
     /// # What it looks at
@@ -47,13 +48,6 @@ check! {
     needs: [Discovery, CephClusters, ClusterEvents, DaemonDeployments, OperatorPods, CephStatus, Pools, Logs, Objects],
     breaks: UpgradeAllowed,
 }
-
-/// Retry time before a gate counts as closed.
-const PATIENCE: SignedDuration = SignedDuration::from_mins(15);
-/// A reconcile that fails is tried again within a quarter of an hour; an event that repeats is renewed each half one.
-const RETRY: SignedDuration = SignedDuration::from_mins(35);
-/// Without a single OSD updated.
-const QUIET: SignedDuration = SignedDuration::from_mins(30);
 
 /// Operator messages for an OSD that it cannot stop yet.
 const REFUSALS: &[&str] =
@@ -100,7 +94,7 @@ fn failures<'s>(facts: &Facts<'s>, cluster: &'s CephCluster, events: &'s [Event]
     });
     let told = still_failing(facts, events)?.into_iter().filter(|said| {
         let is_it = said.kind == "CephCluster" && said.name == cluster.metadata.name;
-        is_it && !older(facts, said.last, RETRY) && !has_passed(cluster, progressing, said.last)
+        is_it && !older(facts, said.last, time::EVENT_REPEAT) && !has_passed(cluster, progressing, said.last)
     });
     let told = told.map(|said| Failure { words: said.words, since: said.since, evidence: said.evidence });
     Ok(failed.into_iter().chain(told).collect())
@@ -123,7 +117,7 @@ fn refused<'s>(facts: &Facts<'s>, cluster: &'s CephCluster, events: &'s [Event])
     // Only the first of the gates is one of upgrades alone.
     let is_upgrade =
         gate.name == "health" || is_pending(cluster) || !others(facts.daemon_deployments()?, cluster).is_empty();
-    if !is_upgrade || !older(facts, since, PATIENCE) {
+    if !is_upgrade || !older(facts, since, time::RECONCILE) {
         return Ok(None);
     }
     let object = ObjectRef::of::<CephCluster>(&cluster.metadata);
@@ -177,11 +171,12 @@ fn held(facts: &Facts<'_>, cluster: &CephCluster) -> Result<Option<Finding>, Gap
     let Some(stage) = progressing else { return Ok(None) };
     // The condition is recreated with each OSD that is updated.
     let since = stage.last_transition_time;
-    if !stage.message.contains("OSD") || !older(facts, since, QUIET) {
+    if !stage.message.contains("OSD") || !older(facts, since, time::MAINTENANCE) {
         return Ok(None);
     }
     let Some((pod, log)) = operator_log(facts)? else { return Ok(None) };
-    let moves = log.last_of(STEPS).and_then(|line| line.at).is_some_and(|at| !older(facts, Some(at), QUIET));
+    let moves =
+        log.last_of(STEPS).and_then(|line| line.at).is_some_and(|at| !older(facts, Some(at), time::MAINTENANCE));
     let refusal = refusal(facts, log);
     let Some(refusal) = refusal.filter(|_| !moves) else { return Ok(None) };
     let lines = log.lines.iter().rev().filter(|line| REFUSALS.iter().any(|text| line.text.contains(text)));
@@ -201,7 +196,7 @@ fn held(facts: &Facts<'_>, cluster: &CephCluster) -> Result<Option<Finding>, Gap
 
 /// The newest word of the operator that it waits until OSDs may be stopped, if it still does.
 pub(crate) fn refusal<'l>(facts: &Facts<'_>, log: &'l Log) -> Option<&'l LogLine> {
-    log.last_of(REFUSALS).filter(|line| line.at.is_some() && !older(facts, line.at, PATIENCE))
+    log.last_of(REFUSALS).filter(|line| line.at.is_some() && !older(facts, line.at, time::RECONCILE))
 }
 
 /// `OSD 3 is not ok-to-stop. …`

@@ -1,5 +1,3 @@
-use jiff::SignedDuration;
-
 use super::support::exits::failed_with;
 use super::{Mon, daemon, deployment, flag, mons, own, severity_of_one};
 use crate::check;
@@ -12,6 +10,7 @@ use crate::objects::kube::Pod;
 use crate::objects::rook::CephCluster;
 use crate::say;
 use crate::shell::{Command, quoted};
+use crate::time;
 
 check! {
     /// # What it looks at
@@ -50,8 +49,6 @@ const REFUSED: &str = "unexpected key";
 /// The container that creates a new monitor's store, and its message for an existing one.
 const MAKES_STORE: &str = "init-mon-fs";
 const NOT_EMPTY: &str = "already exists and is not empty";
-/// An operator whose key is taken has come further by then.
-const STARTING: SignedDuration = SignedDuration::from_mins(10);
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     own(facts)?;
@@ -82,7 +79,7 @@ fn refusing<'s>(facts: &Facts<'s>, mon: &Mon<'_>, is_refused: bool) -> Result<(&
     let refuses = |line: &&LogLine| line.text.contains("cephx server client.admin:") && line.text.contains(REFUSED);
     let refusal = log.ok().and_then(|log| Some(Evidence::log(ns, name, "mon", log.lines.iter().rfind(refuses)?)));
     // A store that was there before the first start of a monitor, in a cluster that then does not go on.
-    let is_old = is_refused && *restarts == 0 && older(facts, pod.status.start_time, STARTING);
+    let is_old = is_refused && *restarts == 0 && older(facts, pod.status.start_time, time::STAGE);
     Ok((pod, refusal.or_else(|| quote(ns, name, MAKES_STORE, made.ok().filter(|_| is_old)?, &[NOT_EMPTY]))))
 }
 

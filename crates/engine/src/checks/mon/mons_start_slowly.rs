@@ -7,6 +7,7 @@ use crate::checks::common::age::{ago, older};
 use crate::facts::{Facts, Gap, both};
 use crate::objects::rook::CephCluster;
 use crate::say;
+use crate::time;
 
 check! {
     /// # What it looks at
@@ -35,7 +36,6 @@ check! {
 }
 
 const APART: SignedDuration = SignedDuration::from_mins(5);
-const STANDING: SignedDuration = SignedDuration::from_mins(15);
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     own(facts)?;
@@ -52,12 +52,12 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     }
     let wanted = wanted_count(cluster);
     let Some(&(newest, _)) = mons.last() else {
-        let waits = older(facts, cluster.metadata.creation_timestamp, STANDING);
+        let waits = older(facts, cluster.metadata.creation_timestamp, time::RECONCILE);
         return Ok(Answered::judged(waits.then(|| none_made(facts, cluster, wanted)).into_iter().collect()));
     };
     let gaps = mons.windows(2).map(|pair| pair[1].0.duration_since(pair[0].0));
     let widest = gaps.max().unwrap_or_default();
-    let stands = mons.len() < wanted && older(facts, Some(newest), STANDING);
+    let stands = mons.len() < wanted && older(facts, Some(newest), time::RECONCILE);
     let slow = widest > APART || stands;
     Ok(Answered::judged(slow.then(|| finding(facts, cluster, &mons, wanted, widest)).into_iter().collect()))
 }

@@ -7,7 +7,6 @@ use crate::checks::common::age::older;
 use crate::checks::common::agent;
 use crate::checks::common::agent::{by_its_owner, down, fail_everywhere, fails_again, how, killed, undone, unreached};
 use crate::checks::common::multus::multus_pods;
-use crate::checks::common::pods::STARTING;
 use crate::checks::common::pods::delete;
 use crate::checks::common::quantity;
 use crate::checks::common::sandbox::{Blame, Failure, failures};
@@ -15,6 +14,7 @@ use crate::checks::node::memory_limit_too_small::more_memory;
 use crate::facts::{Facts, Gap, both};
 use crate::objects::kube::Pod;
 use crate::say;
+use crate::time;
 
 check! {
     /// # What it looks at
@@ -79,7 +79,7 @@ fn killed_between_starts(facts: &Facts<'_>, pod: &Pod) -> Option<Finding> {
     let (container, status) = pod.containers().find_map(|(container, status)| {
         let status = status?;
         let ended = status.last_state.terminated.as_ref()?;
-        (ended.exit_code == SIGKILL && !older(facts, ended.finished_at, STARTING)).then_some((container, status))
+        (ended.exit_code == SIGKILL && !older(facts, ended.finished_at, time::POD_START)).then_some((container, status))
     })?;
     let limit = container.resources.limits.get("memory").filter(|_| container.liveness_probe.is_none())?;
     let summary = say!(

@@ -1,4 +1,5 @@
 use crate::activity::Replaced;
+use crate::checks::csi::support::mounts::hanging_nodes;
 use std::net::IpAddr;
 
 use ipnet::IpNet;
@@ -26,6 +27,8 @@ check! {
     /// wait for a peer, slow heartbeats or slow ops. It then connects to the monitors and OSDs from a Ceph pod on each of up
     /// to four nodes, and sends full-size packets.
     ///
+    /// Where a mount hangs, it also connects from the CSI node plugin of that node.
+    ///
     /// # Why it matters
     /// A blocked port, a lost route or a wrong MTU looks like broken daemons. Restarting them does not help.
     ///
@@ -49,8 +52,11 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     if facts.cluster()?.external {
         return Ok(Answered::NotApplicable(mon::EXTERNAL));
     }
-    let Some(suspects) = suspects(facts)? else { return Ok(Answered::passed()) };
-    let (endpoints, results) = probe(facts, &suspects)?;
+    let (suspects, clients) = both(suspects(facts), hanging_nodes(facts))?;
+    if suspects.is_none() && clients.is_empty() {
+        return Ok(Answered::passed());
+    }
+    let (endpoints, results) = probe(facts, &suspects.unwrap_or_default(), &clients)?;
     let origins: Vec<Origin<'_>> = results.seen.into_iter().map(|((), origin)| origin).collect();
     if origins.is_empty() && results.blind.iter().all(|unknown| unknown.why == Why::NotCaptured) {
         return Ok(Answered::NotApplicable("the network was not probed"));

@@ -1,9 +1,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
 
-use super::support::gateway_egress;
 use super::support::policies::{Direction, Leg, blockers};
 use super::support::traffic::{AMONG_DAEMONS, DAEMON_PORTS, MON_PORTS, Party, Pods, TO_MONS, parties, suffers};
+use super::support::{bucket_clients, gateway_egress};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::common::csi_plugins::{Plugin, plugins};
@@ -12,7 +12,7 @@ use crate::checks::common::operator::operator_object;
 use crate::checks::csi::driver_object;
 use crate::checks::mon::EXTERNAL;
 use crate::facts::tables::PodRow;
-use crate::facts::{Facts, Gap, both};
+use crate::facts::{Facts, Gap, both, optional};
 use crate::lang::listed;
 use crate::objects::kube::NetworkPolicy;
 use crate::say;
@@ -26,6 +26,8 @@ check! {
     /// running pods. In all namespaces: rules for traffic to an object store that name its Service port rather than its
     /// pod port. Pods on the host network are not subject to any policy, and other kinds of policy (Calico, Cilium,
     /// admin policies) are not checked.
+    ///
+    /// Also whether the pods that use the Secrets of up to eight OBCs may reach their gateway.
     ///
     /// # Why it matters
     /// A deny-all policy takes a second to apply to a namespace, and Rook ships none that allows its own daemons.
@@ -66,7 +68,10 @@ struct Blocked<'s> {
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let mut unseen = Vec::new();
-    let (answered, outside) = both(among_rook(facts), gateway_egress::findings(facts, &mut unseen))?;
+    let of_gateways =
+        both(gateway_egress::findings(facts, &mut unseen), optional(bucket_clients::findings(&facts.fresh())));
+    let (answered, (mut outside, of_clients)) = both(among_rook(facts), of_gateways)?;
+    outside.extend(of_clients.into_iter().flatten());
     Ok(match answered {
         Answered::Judged { findings, blind: gaps } => {
             Answered::judged(findings.into_iter().chain(outside).collect()).blind(gaps).blind(unseen)

@@ -1,5 +1,6 @@
 //! Code for this area's checks that is not itself a check.
 
+pub(crate) mod bucket_clients;
 pub mod default_route;
 pub(crate) mod gateway_egress;
 pub(crate) mod holders;

@@ -1,7 +1,5 @@
 use std::collections::BTreeMap;
 
-use jiff::SignedDuration;
-
 use super::{daemon_of, rook_pods};
 use crate::activity::is_definite;
 use crate::check;
@@ -14,6 +12,7 @@ use crate::lang::{cause, listed};
 use crate::objects::kube::{Claim, Event, Pod, StorageClass};
 use crate::say;
 use crate::shell::Command;
+use crate::time;
 
 check! {
     /// # What it looks at
@@ -40,9 +39,6 @@ check! {
     ],
     breaks: PodStarts,
 }
-
-/// The kubelet and the attacher try again within minutes.
-const CURRENT: SignedDuration = SignedDuration::from_mins(15);
 
 /// A waiting pod, the PVC it waits for, and the related message.
 struct Waiting<'s> {
@@ -92,7 +88,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 
 /// The volume that could not be used lately: `MapVolume.SetUpDevice failed for volume "pvc-…" : …`.
 fn volume<'e>(facts: &Facts<'_>, event: &'e Event) -> Option<&'e str> {
-    let is_current = event.last_seen().is_some_and(|at| facts.now().duration_since(at) <= CURRENT);
+    let is_current = event.last_seen().is_some_and(|at| facts.now().duration_since(at) <= time::POLL_REPEAT);
     event.message.split_once("failed for volume \"")?.1.split('"').next().filter(|_| is_current)
 }
 

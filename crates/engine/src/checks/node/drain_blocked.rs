@@ -15,6 +15,7 @@ use crate::objects::ceph::Status;
 use crate::objects::kube::{DisruptionBudget, Node, Pod};
 use crate::say;
 use crate::shell::Command;
+use crate::time;
 
 check! {
     /// # What it looks at
@@ -46,12 +47,6 @@ check! {
 }
 
 const OUT_OF_SERVICE: &str = "node.kubernetes.io/out-of-service";
-/// A drain waits for placement groups for minutes; after an hour someone should look.
-const STUCK: SignedDuration = SignedDuration::from_mins(60);
-/// Between two OSDs of a node an orderly drain waits for a few minutes.
-const HANGS: SignedDuration = SignedDuration::from_mins(30);
-/// Where no placement group waits for anything, Rook opens a budget within a minute, or never.
-const SOON: SignedDuration = SignedDuration::from_mins(5);
 /// Scheduler message fragments for a cordoned node.
 const CORDON: &[&str] = &["were unschedulable", "node.kubernetes.io/unschedulable"];
 
@@ -99,10 +94,10 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
                 findings.push(finding);
                 continue;
             }
-            let patience = if status.is_some_and(is_whole) { SOON } else { HANGS };
+            let patience = if status.is_some_and(is_whole) { time::RECOVERY } else { time::MAINTENANCE };
             let found = cordoned(row, object(row), &held, &budgets, &left, facts.now(), patience);
             // A drain that waits for nothing does not finish by itself.
-            let goes_on = patience > SOON || budgets.is_empty() || left.is_empty();
+            let goes_on = patience > time::RECOVERY || budgets.is_empty() || left.is_empty();
             let is_planned = planned.contains(row.name.as_str()) && goes_on;
             let severity = if is_planned { Severity::Info } else { found.severity };
             findings.push(Finding { severity, ..found });
@@ -171,7 +166,7 @@ fn trimming(
     let trims = status.pgmap.pgs_by_state.iter().filter(|state| state.state_name.contains("snaptrim"));
     let trims: Vec<&str> = trims.map(|state| state.state_name.as_str()).collect();
     let since = node.and_then(cordoned_at);
-    let is_settled = since.is_some_and(|since| now.duration_since(since) >= SOON);
+    let is_settled = since.is_some_and(|since| now.duration_since(since) >= time::RECOVERY);
     let name = &budget.metadata.name;
     let is_of_osds = name.starts_with("rook-ceph-osd");
     if !(is_whole(status) && is_up && is_settled && is_of_osds) || trims.is_empty() {
@@ -229,7 +224,7 @@ fn cordoned(
     }));
     if let (true, Some(budget)) = (held.is_empty(), waiting.first()) {
         let name = &budget.metadata.name;
-        let long = since.is_some_and(|since| now.duration_since(since) >= STUCK);
+        let long = since.is_some_and(|since| now.duration_since(since) >= time::ROLLOUT);
         let severity = if long { Severity::Warning } else { Severity::Info };
         let summary = say!("drain of node {} is waiting on PodDisruptionBudget {}", row.name, name);
         let remedy = Remedy::proved(say!("get Ceph healthy and the drain continues automatically: the PDB allows the next eviction once the other monitors are in quorum and all placement groups are active+clean; do not force the drain and do not delete the PDB"))

@@ -1,5 +1,6 @@
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
+use crate::checks::common::findings::{about, name_some};
 use crate::facts::tables::NodeRow;
 use crate::facts::{Facts, Gap, both};
 use crate::objects::rook::CephCluster;
@@ -40,6 +41,7 @@ check! {
     breaks: Advised,
 }
 
+const AES256K: (u32, u32) = (7, 0);
 const MSGR2: (u32, u32) = (5, 11);
 pub const QUOTAS: (u32, u32) = (4, 17);
 const SEVERAL_FILESYSTEMS: (u32, u32) = (4, 7);
@@ -49,7 +51,27 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let asks = msgr2_asked(cluster);
     let is_affected = |node: &NodeRow| minor(&node.kernel).is_some_and(|kernel| kernel < SEVERAL_FILESYSTEMS);
     let several = nodes.iter().any(is_affected) && facts.filesystems()?.len() > 1;
-    Ok(Answered::judged(nodes.iter().filter_map(|node| finding(node, asks, several)).collect()))
+    Ok(Answered::judged(
+        nodes.iter().filter_map(|node| finding(node, asks, several)).chain(key_type(cluster, nodes)).collect(),
+    ))
+}
+
+/// Information only: a kernel may have the backport, and FUSE and rbd-nbd do not need it.
+fn key_type(cluster: &CephCluster, nodes: &[NodeRow]) -> Option<Finding> {
+    let is_only_cipher = cluster.spec.all["security"]["cephx"]["allowedCiphers"] == serde_json::json!(["aes256k"]);
+    let is_used = is_only_cipher || cluster.status.cephx.get("csi").is_some_and(|it| it.key_type == "aes256k");
+    let old: Vec<&NodeRow> =
+        nodes.iter().filter(|it| is_used && minor(&it.kernel).is_some_and(|kernel| kernel < AES256K)).collect();
+    let objects: Vec<ObjectRef> = old.iter().map(|it| ObjectRef::node(&it.name)).collect();
+    let summary = say!(
+        "the kernel of {} is older than 7.0, which kernel clients need for the aes256k keys of CSI",
+        name_some(&objects, 0)
+    );
+    let remedy = Remedy::advice(say!(
+        "upgrade the kernel; or in spec.security.cephx, add aes to allowedCiphers and rotate the CSI keys to keyType aes"
+    ));
+    let evidence = Evidence::field(objects.first()?, "status.nodeInfo.kernelVersion", &old.first()?.kernel);
+    Some(about(Severity::Info, &objects, summary, remedy)?.detail("key-type").evidence([evidence]))
 }
 
 /// The setting that leaves kernel clients only the second protocol.

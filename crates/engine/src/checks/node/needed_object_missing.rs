@@ -1,7 +1,5 @@
 use std::collections::BTreeMap;
 
-use jiff::SignedDuration;
-
 use super::pod_failing::other_pods;
 use super::{daemon_of, is_of_rook, rook_pods};
 use crate::check;
@@ -14,6 +12,7 @@ use crate::lang::listed;
 use crate::objects::kube::{Claim, ConfigMap, Event, Pod};
 use crate::say;
 use crate::shell::{Command, quoted};
+use crate::time;
 
 check! {
     /// # What it looks at
@@ -45,9 +44,6 @@ check! {
     breaks: Existence,
 }
 
-const PATIENCE: SignedDuration = SignedDuration::from_mins(2);
-/// The kubelet tries again within minutes.
-const CURRENT: SignedDuration = SignedDuration::from_mins(15);
 /// Message substrings that other checks report.
 const REPORTED_ELSEWHERE: &[&str] =
     &["rook-ceph-csi-config", "ceph-csi-config", "rook-ceph-osd-encryption-key-", "rook-ceph-rgw-cert"];
@@ -65,8 +61,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     gaps.extend(others.blind);
     let others = others.seen.iter().flat_map(|(_, rows)| rows.iter()).filter(|row| is_of_rook(&row.name));
     let events = known(events, &mut gaps).unwrap_or_default();
-    let events =
-        events.iter().filter(|event| event.last_seen().is_some_and(|at| facts.now().duration_since(at) <= CURRENT));
+    let events = events
+        .iter()
+        .filter(|event| event.last_seen().is_some_and(|at| facts.now().duration_since(at) <= time::POLL_REPEAT));
     let events: Vec<&Event> = events.collect();
     let opened = facts.each(pods.rows.into_iter().chain(others).filter(|row| may_wait(row)), |facts, row| {
         facts.pod(&row.ns, &row.name)
@@ -95,7 +92,7 @@ fn may_wait(row: &PodRow) -> bool {
 }
 
 fn lasts(facts: &Facts<'_>, pod: &Pod) -> bool {
-    pod.unready_since().is_none_or(|since| facts.now().duration_since(since) >= PATIENCE)
+    pod.unready_since().is_none_or(|since| facts.now().duration_since(since) >= time::POD_START)
 }
 
 /// Messages on why a pod is waiting.

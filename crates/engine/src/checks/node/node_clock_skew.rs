@@ -1,6 +1,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::support::clocks::{Wrong, is_off, offsets, raised, said_of, wrong_mons};
+use super::support::unreachable;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::facts::tables::PodRow;
@@ -46,10 +47,13 @@ const LEASE: f64 = 5.0;
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let kube = both(facts.node_leases().settled(), facts.nodes().settled());
     let (told, (leases, nodes)) = both(of_ceph(facts), kube)?;
-    let offsets = match (&leases, &nodes) {
+    let mut offsets = match (&leases, &nodes) {
         (Ok(leases), Ok(nodes)) => offsets(leases, nodes, facts.now()),
         _ => BTreeMap::new(),
     };
+    for lease in unreachable::leases(facts)? {
+        offsets.remove(&lease.metadata.name);
+    }
     let mut findings = of_mons(facts, &told, &offsets);
     let known: BTreeSet<Place> = findings.iter().flat_map(|finding: &Finding| finding.at.clone()).collect();
     let alone =

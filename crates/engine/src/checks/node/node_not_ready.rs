@@ -2,6 +2,7 @@ use std::collections::BTreeSet;
 
 use super::cni_not_ready::is_of_network;
 use super::drain_blocked::is_out_of_service;
+use super::support::unreachable;
 use super::{daemon_of, rook_pods, unplaced};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
@@ -43,8 +44,9 @@ check! {
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let down: Vec<&NodeRow> = facts.nodes()?.iter().filter(|row| !row.is_ready()).collect();
+    let unreachable: Vec<Finding> = unreachable::leases(facts)?.into_iter().map(unreachable::finding).collect();
     if down.is_empty() {
-        return Ok(Answered::passed());
+        return Ok(Answered::judged(unreachable));
     }
     let objects = facts.each(down.iter().copied(), |facts, row| facts.object::<Node>("", &row.name));
     let ((pods, waiting), objects) = both(both(rook_pods(facts), unplaced(facts)), objects)?;
@@ -63,7 +65,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         Ok(if may_need_cgroup_v2(row, facts.nodes()?) { with_cgroups(finding, row) } else { finding })
     });
     let findings = findings.collect::<Result<Vec<Finding>, Gap>>()?;
-    Ok(Answered::judged(findings).blind(waiting.blind).blind(objects.blind))
+    Ok(Answered::judged([findings, unreachable].concat()).blind(waiting.blind).blind(objects.blind))
 }
 
 /// Whether the other kubelets were upgraded past the release that refuses cgroup v1, and this node's, which last reported

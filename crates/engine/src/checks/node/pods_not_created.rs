@@ -1,7 +1,5 @@
 use std::collections::BTreeMap;
 
-use jiff::SignedDuration;
-
 use super::support::other_chart;
 use super::{DAEMONS, is_of_rook};
 use crate::check;
@@ -13,6 +11,7 @@ use crate::knowledge::Step;
 use crate::lang;
 use crate::objects::kube::{DaemonSet, Event, Job, ReplicaSet};
 use crate::say;
+use crate::time;
 
 check! {
     /// # What it looks at
@@ -39,15 +38,12 @@ check! {
     breaks: Made,
 }
 
-/// A controller's pauses between two tries grow to a quarter of an hour.
-const REPEATED: SignedDuration = SignedDuration::from_mins(20);
-
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let (ours, operators) = both(facts.cluster_events(), facts.operator_events())?;
     let mut newest: BTreeMap<(&str, &str, &str), &Event> = BTreeMap::new();
     for event in ours.iter().chain(operators) {
         let about = &event.involved_object;
-        let recent = event.last_seen().is_some_and(|at| facts.now().duration_since(at) <= REPEATED);
+        let recent = event.last_seen().is_some_and(|at| facts.now().duration_since(at) <= time::RECONCILE_REPEAT);
         if event.reason == "FailedCreate" && recent && is_of_rook(&about.name) {
             let known = newest.entry((&about.kind, &about.namespace, &about.name)).or_insert(event);
             if known.last_seen() < event.last_seen() {

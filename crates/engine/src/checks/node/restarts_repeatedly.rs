@@ -8,13 +8,13 @@ use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::common::age::older;
 use crate::checks::common::operator::OPERATOR;
-use crate::checks::common::pods::RECENT;
 use crate::facts::tables::PodRow;
 use crate::facts::{Cluster, Facts, Gap, Select, Settled, both};
 use crate::lang::listed;
 use crate::objects::kube::{ContainerStatus, Event, Pod, Terminated};
 use crate::say;
 use crate::shell::Command;
+use crate::time;
 
 check! {
     /// # What it looks at
@@ -66,7 +66,8 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     for (row, (pod, events)) in opened.seen.iter().filter(|(row, _)| !is_shot(row)) {
         let probe = events.iter().find(|event| event.message.contains(crate::checks::common::probes::LIVENESS));
         // OPR002 reports a recent operator exit.
-        let is_reported = |end: &Terminated| row.name.starts_with(OPERATOR) && !older(facts, end.finished_at, RECENT);
+        let is_reported =
+            |end: &Terminated| row.name.starts_with(OPERATOR) && !older(facts, end.finished_at, time::EVENT_TTL);
         let ends = pod.statuses().filter_map(|status| Some((status, last_run(facts, status)?)));
         for (status, end) in ends.filter(|(_, end)| !is_reported(end)) {
             let restless =

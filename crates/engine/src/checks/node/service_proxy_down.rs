@@ -1,5 +1,3 @@
-use jiff::SignedDuration;
-
 use super::{SERVICE_PROXIES, rook_pods};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
@@ -8,6 +6,7 @@ use crate::facts::{Facts, Gap, both};
 use crate::objects::kube::Pod;
 use crate::say;
 use crate::shell::Command;
+use crate::time;
 
 check! {
     /// # What it looks at
@@ -34,8 +33,6 @@ check! {
     breaks: ServiceAddresses,
 }
 
-const PATIENCE: SignedDuration = SignedDuration::from_mins(2);
-
 /// The command that makes a node's kube-proxy rewrite its rules.
 pub(crate) fn restart_proxy(node: &str) -> Command {
     Command::disrupts(format!(
@@ -55,7 +52,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let (opened, rook) = both(facts.each(down, |facts, row| facts.pod(&row.ns, &row.name)), rook_pods(facts))?;
     let findings = opened.seen.iter().filter(|(_, pod)| {
         let since = pod.unready_since();
-        !pod.is_ready() && since.is_some_and(|since| facts.now().duration_since(since) >= PATIENCE)
+        !pod.is_ready() && since.is_some_and(|since| facts.now().duration_since(since) >= time::POD_START)
     });
     let findings = findings.filter_map(|(row, pod)| {
         let served = rook.rows.iter().filter(|it| it.node == row.node && !it.is_done()).count();

@@ -9,3 +9,4 @@ pub(crate) mod old_pod;
 pub(crate) mod other_chart;
 pub(crate) mod scheduler;
 pub(crate) mod source;
+pub(crate) mod unreachable;

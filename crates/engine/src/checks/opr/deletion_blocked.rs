@@ -13,6 +13,7 @@ use crate::objects::kube::{Definition, Meta, condition};
 use crate::objects::rook::{BlockPool, CephCluster, Filesystem, ObjectStore};
 use crate::say;
 use crate::state::State;
+use crate::time;
 
 check! {
     /// # What it looks at
@@ -48,13 +49,8 @@ check! {
     breaks: Deletion,
 }
 
-/// Time allowed for a normal deletion.
-pub(super) const PATIENCE: SignedDuration = SignedDuration::from_mins(10);
 /// Time allowed for dependents that are deleted along with it.
 const BLOCKED_PATIENCE: SignedDuration = SignedDuration::from_mins(1);
-/// The operator says it again with each try; its pauses grow to a quarter of an hour, and the event is renewed each half
-/// one.
-const REPEATED: SignedDuration = SignedDuration::from_mins(35);
 const BLOCKED: &str = "will not be deleted until all dependents are removed";
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
@@ -64,7 +60,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     known(operator_log(facts).settled()?, &mut gaps);
     let said = newest(said(facts, events, BLOCKED)?);
     let (own, others): (Vec<Said<'_>>, Vec<Said<'_>>) = said.into_iter().partition(|said| said.kind == "CephCluster");
-    let others = others.into_iter().filter(|said| !older(facts, said.last, REPEATED));
+    let others = others.into_iter().filter(|said| !older(facts, said.last, time::EVENT_REPEAT));
     let ns = facts.cluster()?.ns.as_str();
     let others = facts.each(others, |facts, said| leaving(facts, ns, said))?;
     let own = own.into_iter().find(|said| said.name == cluster.metadata.name);
@@ -108,7 +104,7 @@ fn cluster_finding(facts: &Facts<'_>, cluster: &CephCluster, said: Option<Said<'
     let meta = &cluster.metadata;
     let object = ObjectRef::of::<CephCluster>(meta);
     let blocked = condition(&cluster.status.conditions, "DeletionIsBlocked").filter(|it| it.status == "True");
-    if !older(facts, meta.deletion_timestamp, if blocked.is_some() { BLOCKED_PATIENCE } else { PATIENCE }) {
+    if !older(facts, meta.deletion_timestamp, if blocked.is_some() { BLOCKED_PATIENCE } else { time::STAGE }) {
         return None;
     }
     let (why, evidence) = match (blocked, said) {

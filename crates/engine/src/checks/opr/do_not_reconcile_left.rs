@@ -1,5 +1,3 @@
-use jiff::SignedDuration;
-
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::checks::common::age::{ago, older};
@@ -11,6 +9,7 @@ use crate::products::version::parse_version;
 use crate::say;
 use crate::shell::Command;
 use crate::state::State;
+use crate::time;
 
 check! {
     /// # What it looks at
@@ -43,8 +42,6 @@ check! {
     needs: [Discovery, CephClusters, MarkedDeployments],
     breaks: Release,
 }
-
-const FRESH: SignedDuration = SignedDuration::from_mins(60);
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let cluster = facts.ceph_cluster()?;
@@ -202,7 +199,7 @@ fn writer(meta: &Meta) -> Option<&ManagedFields> {
 
 fn severity(facts: &Facts<'_>, meta: &Meta) -> Severity {
     let since = writer(meta).and_then(|writer| writer.time);
-    let fresh = since.is_some() && !older(facts, since, FRESH);
+    let fresh = since.is_some() && !older(facts, since, time::ROLLOUT);
     if fresh { Severity::Info } else { Severity::Warning }
 }
 

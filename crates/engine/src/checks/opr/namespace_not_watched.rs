@@ -1,4 +1,4 @@
-use jiff::{SignedDuration, Timestamp};
+use jiff::Timestamp;
 
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
@@ -9,6 +9,7 @@ use crate::objects::kube::Deployment;
 use crate::objects::rook::CephCluster;
 use crate::say;
 use crate::shell::Command;
+use crate::time;
 
 check! {
     /// # What it looks at
@@ -38,13 +39,10 @@ check! {
     breaks: OperatorMay,
 }
 
-/// An operator at work renews `lastChecked` every minute.
-const STALE: SignedDuration = SignedDuration::from_mins(15);
-
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let cluster = facts.ceph_cluster()?;
     let checked: Option<Timestamp> = cluster.status.ceph.last_checked.parse().ok();
-    if checked.is_some() && !older(facts, checked, STALE) {
+    if checked.is_some() && !older(facts, checked, time::POLL_REPEAT) {
         return Ok(Answered::passed());
     }
     let ns = &cluster.metadata.namespace;

@@ -10,6 +10,7 @@ use crate::facts::{Facts, Gap, Log, LogLine, Settled, both};
 use crate::objects::rook::CephCluster;
 use crate::say;
 use crate::shell::Command;
+use crate::time;
 
 check! {
     /// # What it looks at
@@ -55,8 +56,6 @@ pub(crate) const REFUSED: &str = "RADOS permission denied";
 pub(crate) const TIMEOUT: &str = "exec timeout waiting for process ceph to return";
 const LOOKING: &str = "mons running: [";
 pub(crate) const SUCCESSES: &[&str] = &["Monitors in quorum:", "done reconciling ceph cluster", "is back in quorum"];
-/// One cause of failures lasts at least so long.
-const LASTING: SignedDuration = SignedDuration::from_mins(2);
 const RECENT: SignedDuration = SignedDuration::from_mins(10);
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
@@ -151,7 +150,7 @@ fn failing(log: &Log, now: Timestamp) -> Option<Vec<&LogLine>> {
     let (failures, timeouts, looks) = (with(FAILURES), with(&[TIMEOUT]), with(&[LOOKING]));
     // A monitor that restarts, or the first of a new cluster, costs a question or two within a minute.
     let span = failures.first().and_then(|newest| Some(newest.at?.duration_since(failures.last()?.at?)));
-    if failures.len() >= 2 && span.is_none_or(|span| span >= LASTING) {
+    if failures.len() >= 2 && span.is_none_or(|span| span >= time::POD_START) {
         return Some(failures.into_iter().take(2).collect());
     }
     let waits = timeouts.len() >= 3 && looks.len() >= 3;

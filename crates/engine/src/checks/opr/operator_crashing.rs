@@ -1,5 +1,3 @@
-use crate::checks::common::pods::RECENT;
-
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::common::age::older;
@@ -13,6 +11,7 @@ use crate::objects::kube::{ContainerStatus, Pod, Terminated};
 use crate::say;
 use crate::shell::Command;
 use crate::state::State;
+use crate::time;
 
 check! {
     /// # What it looks at
@@ -55,7 +54,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let Some(status) = pod.status.container_statuses.iter().find(|status| status.name == OPERATOR) else {
         return Ok(Answered::passed());
     };
-    let end = status.terminated().filter(|end| is_crash(end) && !older(facts, end.finished_at, RECENT));
+    let end = status.terminated().filter(|end| is_crash(end) && !older(facts, end.finished_at, time::EVENT_TTL));
     let loops = status.waiting_reason() == "CrashLoopBackOff";
     if !loops && end.is_none() {
         return Ok(Answered::passed());

@@ -1,5 +1,3 @@
-use jiff::SignedDuration;
-
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::common::age::{ago, older};
@@ -10,6 +8,7 @@ use crate::facts::{Facts, Gap, Settled, kinds, optional};
 use crate::objects::kube::condition;
 use crate::say;
 use crate::shell::{Command, quoted};
+use crate::time;
 
 check! {
     /// # What it looks at
@@ -36,9 +35,6 @@ check! {
     breaks: OperatorRuns,
 }
 
-/// A pod that was just replaced is not down.
-const GRACE: SignedDuration = SignedDuration::from_mins(2);
-
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let object = operator_object(facts)?;
     let Some(operator) = operator(facts)? else {
@@ -56,7 +52,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         // Nothing has reconciled this Deployment since it was created.
         None => operator.metadata.creation_timestamp,
     };
-    if operator.status.ready_replicas > 0 || !older(facts, since, GRACE) {
+    if operator.status.ready_replicas > 0 || !older(facts, since, time::POD_START) {
         return Ok(Answered::passed());
     }
     // The finding holds without the pod rows; it just cannot name the node.

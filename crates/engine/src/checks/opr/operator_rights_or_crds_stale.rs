@@ -2,7 +2,7 @@ use crate::checks::common::operator::restart;
 use crate::facts::{Select, optional};
 use crate::lang::listed;
 use crate::objects::kube::RoleBinding;
-use jiff::SignedDuration;
+use crate::time;
 
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Remedy, Text};
@@ -41,9 +41,6 @@ check! {
     needs: [Operators, OperatorPods, Objects, Logs],
     breaks: OperatorMay,
 }
-
-/// A list that is refused is tried again within a minute, a reconcile that fails within a quarter of an hour.
-const RECENT: SignedDuration = SignedDuration::from_mins(20);
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let (log, operator) = both(operator_log(facts), operator(facts))?;
@@ -104,7 +101,8 @@ fn missing_bindings(facts: &Facts<'_>) -> Result<Option<(Text, Remedy)>, Gap> {
 
 /// The newest line that says so, if it is recent.
 fn newest<'l>(facts: &Facts<'_>, log: &'l Log, says: impl Fn(&str) -> Option<Text>) -> Option<(&'l LogLine, Text)> {
-    let mut recent = log.lines.iter().rev().filter(|line| line.at.is_some() && !older(facts, line.at, RECENT));
+    let mut recent =
+        log.lines.iter().rev().filter(|line| line.at.is_some() && !older(facts, line.at, time::RECONCILE_REPEAT));
     recent.find_map(|line| Some((line, says(&line.text)?)))
 }
 

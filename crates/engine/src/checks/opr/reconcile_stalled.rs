@@ -14,6 +14,7 @@ use crate::objects::kube::condition;
 use crate::objects::rook::{CephCluster, HealthTimer};
 use crate::say;
 use crate::shell::Command;
+use crate::time;
 
 check! {
     /// # What it looks at
@@ -42,10 +43,6 @@ check! {
     needs: [Discovery, CephClusters, OperatorPods, Logs, CephStatus, PrepareJobs, PreparePods],
     breaks: Progresses,
 }
-
-const STAGE: SignedDuration = SignedDuration::from_mins(60);
-const QUIET: SignedDuration = SignedDuration::from_mins(30);
-const STALE: SignedDuration = SignedDuration::from_mins(15);
 
 /// Lines that only a moving reconcile writes.
 pub(crate) const STEPS: &[&str] = &[
@@ -104,7 +101,9 @@ fn crowded(facts: &Facts<'_>, cluster: &CephCluster, object: &ObjectRef) -> Resu
 fn stuck(facts: &Facts<'_>, cluster: &CephCluster, object: &ObjectRef) -> Result<Option<Finding>, Gap> {
     let progressing = condition(&cluster.status.conditions, "Progressing").filter(|it| it.status == "True");
     let Some(stage) = progressing.filter(|_| cluster.status.phase == "Progressing") else { return Ok(None) };
-    let Some(since) = stage.last_transition_time.filter(|at| older(facts, Some(*at), STAGE)) else { return Ok(None) };
+    let Some(since) = stage.last_transition_time.filter(|at| older(facts, Some(*at), time::ROLLOUT)) else {
+        return Ok(None);
+    };
     let log = operator_log(facts)?;
     // IMG004 reports waits for OSDs to be safe to stop.
     let waits = |log| stage.message.contains("OSD") && refusal(facts, log).is_some();
@@ -151,7 +150,7 @@ fn have_ended(jobs: &[JobRow]) -> bool {
 }
 
 fn moved(log: &Log, now: Timestamp) -> bool {
-    last_step(log).is_some_and(|at| now.duration_since(at) < QUIET)
+    last_step(log).is_some_and(|at| now.duration_since(at) < time::MAINTENANCE)
 }
 
 /// When the operator last came forward. It repeats some of these lines every minute while it waits, so one counts only
@@ -176,7 +175,7 @@ fn behind(facts: &Facts<'_>, cluster: &CephCluster, object: &ObjectRef) -> Resul
         return Ok(None);
     };
     let changed = cluster.metadata.written_by(&["f:spec"]).and_then(|writer| writer.time);
-    if cluster.status.phase == "Progressing" || !older(facts, changed, QUIET) {
+    if cluster.status.phase == "Progressing" || !older(facts, changed, time::MAINTENANCE) {
         return Ok(None);
     }
     let summary =
@@ -189,7 +188,7 @@ fn behind(facts: &Facts<'_>, cluster: &CephCluster, object: &ObjectRef) -> Resul
 fn unseen(facts: &Facts<'_>, cluster: &CephCluster, object: &ObjectRef) -> Result<Option<Finding>, Gap> {
     let timer = &cluster.spec.health_check.daemon_health.status;
     let text = &cluster.status.ceph.last_checked;
-    let allowed = interval(timer).and_then(|interval| Some(STALE.max(interval.checked_mul(5)?)));
+    let allowed = interval(timer).and_then(|interval| Some(time::POLL_REPEAT.max(interval.checked_mul(5)?)));
     let (Ok(checked), Some(allowed)) = (text.parse::<Timestamp>(), allowed) else { return Ok(None) };
     if timer.disabled || !older(facts, Some(checked), allowed) {
         return Ok(None);

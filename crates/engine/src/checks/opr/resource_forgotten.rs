@@ -1,6 +1,6 @@
 use std::collections::BTreeMap;
 
-use jiff::{SignedDuration, Timestamp};
+use jiff::Timestamp;
 
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
@@ -13,6 +13,7 @@ use crate::objects::rook::{
     CephClient, FilesystemMirror, Phased, RadosNamespace, RbdMirror, StoreUser, SubvolumeGroup,
 };
 use crate::say;
+use crate::time;
 
 check! {
     /// # What it looks at
@@ -37,9 +38,6 @@ check! {
     needs: [Discovery, OperatorPods, Logs, Objects],
     breaks: Reconciles,
 }
-
-/// An operator comes back to a resource within minutes, if it does at all.
-const PATIENCE: SignedDuration = SignedDuration::from_mins(15);
 
 /// Meanings of a controller's last log lines.
 const LAST_WORDS: &[(&str, Words)] = &[
@@ -86,7 +84,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let suspects = CONTROLLERS.iter().filter_map(|(controller, read)| {
         let line = *last.get(controller)?;
         let (_, means) = LAST_WORDS.iter().find(|(words, _)| line.text.contains(words))?;
-        older(facts, line.at, PATIENCE).then_some((read, line, means))
+        older(facts, line.at, time::RECONCILE).then_some((read, line, means))
     });
     let read = facts.each(suspects, |facts, (read, ..)| read(facts, ns))?;
     let findings = read.seen.into_iter().flat_map(|((_, line, means), waiting)| {

@@ -1,7 +1,6 @@
 use crate::checks::common::osds::CAPACITY_CODES;
+use crate::time;
 use std::collections::BTreeSet;
-
-use jiff::SignedDuration;
 
 use super::osd_not_enlarged;
 use super::support::{coarse_pool, low_ratio, wrong_weight};
@@ -46,9 +45,6 @@ check! {
     needs: [Discovery, CephClusters, CephHealth, CephStatus, OsdDf, OsdDump, OsdTree, Pools, Objects, CrushRules],
     breaks: Space,
 }
-
-/// A reconcile stuck on the OSDs this long will not reach new ones by itself.
-const STANDS: SignedDuration = SignedDuration::from_mins(30);
 
 /// So many per cent above the average the fullest OSD is a matter of balance.
 const UNEVEN: f64 = 10.0;
@@ -99,7 +95,8 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 fn is_held(facts: &Facts<'_>) -> Result<bool, Gap> {
     let Ok(cluster) = facts.ceph_cluster().settled()? else { return Ok(false) };
     let stage = condition(&cluster.status.conditions, "Progressing").filter(|it| it.status == "True");
-    let stage = stage.filter(|it| it.message.contains("OSD") && older(facts, it.last_transition_time, STANDS));
+    let stage =
+        stage.filter(|it| it.message.contains("OSD") && older(facts, it.last_transition_time, time::MAINTENANCE));
     Ok(cluster.status.phase == "Progressing" && stage.is_some())
 }
 

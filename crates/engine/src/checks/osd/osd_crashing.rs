@@ -1,7 +1,5 @@
 use std::collections::BTreeMap;
 
-use jiff::SignedDuration;
-
 use super::support::crash_reasons::reason;
 use super::support::memory_target::{Starved, starved};
 use super::support::{changed_chunks, drains_held, lost_encryption, memory_target};
@@ -21,6 +19,7 @@ use crate::lang::cause;
 use crate::objects::kube::{ContainerStatus, Pod};
 use crate::say;
 use crate::shell::Command;
+use crate::time;
 
 check! {
     /// # What it looks at
@@ -125,10 +124,10 @@ pub(super) fn may_crash(row: &PodRow) -> bool {
 /// The container that keeps it from running: the first that ends with an error again and again. One that runs for
 /// some minutes only takes its time, as an OSD does that waits for monitors or replays its log.
 pub(super) fn failed<'p>(facts: &Facts<'_>, pod: &'p Pod) -> Option<&'p ContainerStatus> {
-    const SOON: SignedDuration = SignedDuration::from_mins(2);
     let ended = |status: &&ContainerStatus| status.terminated().is_some_and(|end| end.exit_code != 0);
-    let runs =
-        |status: &ContainerStatus| status.state.running.as_ref().is_some_and(|it| older(facts, it.started_at, SOON));
+    let runs = |status: &ContainerStatus| {
+        status.state.running.as_ref().is_some_and(|it| older(facts, it.started_at, time::POD_START))
+    };
     pod.statuses().filter(|status| status.is_down_again(facts.now()) && !runs(status)).find(ended)
 }
 

@@ -1,4 +1,5 @@
 use crate::activity::is_rolling;
+use crate::activity::recovering;
 use std::collections::BTreeMap;
 
 use super::support::interrupted_prepare;
@@ -77,8 +78,13 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         gone.retain(|osd| !half_made.contains(&Place::daemon("osd", osd.id)));
     }
     let unlisted = if gone.is_empty() { Vec::new() } else { unlisted(facts, &object.spec.storage, prepare, &osds)? };
-    Ok(Answered::judged(few.into_iter().chain(without_deployment(cluster, &gone, unlisted)).collect())
-        .blind(tree.err()))
+    // A prepare job registers an OSD before the operator deploys it.
+    let is_prepared = |osd: &&TreeNode| tree.iter().any(|tree| tree.stray.iter().any(|it| it.id == osd.id));
+    let is_being_added =
+        at_work && unlisted.is_empty() && gone.iter().all(is_prepared) && prepare.iter().any(PodRow::is_new);
+    let undeployed =
+        without_deployment(cluster, &gone, unlisted).map(|it| if is_being_added { recovering(it) } else { it });
+    Ok(Answered::judged(few.into_iter().chain(undeployed).collect()).blind(tree.err()))
 }
 
 /// Number of OSDs expected from the devices listed for a node.

@@ -1,7 +1,5 @@
 use std::collections::BTreeMap;
 
-use jiff::SignedDuration;
-
 use super::support::{ghost_space, wrong_weight};
 use super::{of_osds, one_by_one, restart_osds};
 use crate::check;
@@ -17,6 +15,7 @@ use crate::lang::{cause, listed};
 use crate::objects::ceph::{OsdDf, OsdTree, OsdUsage, Status};
 use crate::objects::kube::{Claim, Event, Pod};
 use crate::say;
+use crate::time;
 
 check! {
     /// # What it looks at
@@ -42,8 +41,6 @@ check! {
     breaks: Space,
 }
 
-/// The resizer tries again every few minutes.
-const CURRENT: SignedDuration = SignedDuration::from_mins(15);
 /// Disk space lost to encryption, labels and rounding.
 const LOST: f64 = 0.05;
 /// A weight of 1 equals 1 TiB.
@@ -84,7 +81,7 @@ fn refused(facts: &Facts<'_>, claims: &[Claim]) -> Result<Option<Finding>, Gap> 
     if small.is_empty() {
         return Ok(None);
     }
-    let events = facts.resize_events()?.iter().filter(|event| !older(facts, event.last_seen(), CURRENT));
+    let events = facts.resize_events()?.iter().filter(|event| !older(facts, event.last_seen(), time::POLL_REPEAT));
     let events: Vec<&Event> = events.collect();
     let told = small.into_iter().filter_map(|pvc| {
         let (ns, name) = (&pvc.metadata.namespace, &pvc.metadata.name);

@@ -1,7 +1,5 @@
 use std::collections::BTreeMap;
 
-use jiff::SignedDuration;
-
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Text};
 use crate::checks::common::age::older;
@@ -13,6 +11,7 @@ use crate::objects::kube::{Claim, Event, Pod, StorageClass};
 use crate::objects::rook::{CephCluster, Storage};
 use crate::say;
 use crate::shell::Command;
+use crate::time;
 
 check! {
     /// # What it looks at
@@ -39,7 +38,6 @@ check! {
     breaks: Claims,
 }
 
-const PATIENCE: SignedDuration = SignedDuration::from_mins(2);
 const NO_PROVISIONER: &str = "kubernetes.io/no-provisioner";
 
 /// Scheduler messages for a pod waiting for its volumes.
@@ -103,7 +101,7 @@ fn is_waiting(facts: &Facts<'_>, pvc: &Claim) -> bool {
     let meta = &pvc.metadata;
     let of_set = meta.labels.contains_key("ceph.rook.io/DeviceSet");
     let gone = meta.deletion_timestamp.is_some();
-    of_set && !gone && pvc.status.phase == "Pending" && older(facts, meta.creation_timestamp, PATIENCE)
+    of_set && !gone && pvc.status.phase == "Pending" && older(facts, meta.creation_timestamp, time::POD_START)
 }
 
 fn look<'s>(pvc: &'s Claim, pods: &[(&PodRow, &'s Pod)], events: &'s [Event]) -> Waiting<'s> {

@@ -1,7 +1,5 @@
 use std::collections::BTreeSet;
 
-use jiff::SignedDuration;
-
 use super::namespace;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
@@ -11,6 +9,7 @@ use crate::objects::kube_ovn::Subnet;
 use crate::objects::multus::NetworkAttachment;
 use crate::say;
 use crate::shell::Command;
+use crate::time;
 
 check! {
     /// # What it looks at
@@ -36,9 +35,6 @@ check! {
     breaks: Attached,
 }
 
-/// The Subnet may be created after the attachment.
-const MAKING: SignedDuration = SignedDuration::from_mins(10);
-
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     namespace(facts)?;
     let (attachments, subnets) = both(facts.network_attachments(), facts.subnets())?;
@@ -50,7 +46,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         ["", "ovn"].contains(&provider) || named.iter().any(|(_, named)| named == provider)
     };
     let free: Vec<&Subnet> = subnets.iter().filter(|subnet| !is_named(subnet)).collect();
-    let is_old = |it: &NetworkAttachment| older(facts, it.metadata.creation_timestamp, MAKING);
+    let is_old = |it: &NetworkAttachment| older(facts, it.metadata.creation_timestamp, time::STAGE);
     let lost = named.iter().filter(|(it, provider)| !providers.contains(provider.as_str()) && is_old(it));
     Ok(Answered::judged(lost.map(|(attachment, provider)| finding(attachment, provider, &free)).collect()))
 }

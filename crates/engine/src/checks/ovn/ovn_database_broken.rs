@@ -1,6 +1,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 
-use jiff::{SignedDuration, Timestamp};
+use jiff::Timestamp;
 
 use super::ovn_central_down::faults;
 use super::{LogOf, central, central_object, leader_log, namespace, proof};
@@ -15,6 +15,7 @@ use crate::knowledge::{Failure, Step};
 use crate::lang::listed;
 use crate::objects::kube::{Event, Pod};
 use crate::say;
+use crate::time;
 
 check! {
     /// # What it looks at
@@ -43,9 +44,6 @@ check! {
     needs: [Discovery, DaemonSets, PodTables, Objects, Logs],
     breaks: OvnCentral,
 }
-
-/// The garbage collection of ports, which says what is lost, runs every six minutes.
-const FRESH: SignedDuration = SignedDuration::from_mins(15);
 
 /// Evidence that a database is broken, and the node, if known.
 struct Broken<'s> {
@@ -101,7 +99,7 @@ fn broken<'s>(facts: &Facts<'s>, ns: &str, suspects: &[&'s Pod]) -> Result<(Vec<
     let of_logs = logs.seen.iter().filter_map(|(pod, shown)| Some((*pod, shown.clone()?)));
     let probed = suspects.iter().filter_map(|pod| {
         let is_it = |event: &&Event| event.is_about("Pod", ns, &pod.metadata.name) && is_sign(&event.message);
-        let event = events.iter().find(|event| is_it(event) && !older(facts, event.last_seen(), FRESH))?;
+        let event = events.iter().find(|event| is_it(event) && !older(facts, event.last_seen(), time::POLL_REPEAT))?;
         Some((*pod, Evidence::event(event)))
     });
     let broken = of_logs.chain(probed).filter_map(|(pod, shown)| Broken::of(shown, &pod.spec.node_name));
@@ -111,11 +109,11 @@ fn broken<'s>(facts: &Facts<'s>, ns: &str, suspects: &[&'s Pod]) -> Result<(Vec<
 /// Time from which a pod's log counts: shortly before it stopped being Ready. A pod that repaired its file at startup and
 /// is Ready has other problems.
 fn said_since(pod: &Pod, now: Timestamp) -> Timestamp {
-    pod.unready_since().filter(|_| !pod.is_ready()).unwrap_or(now).checked_sub(FRESH).unwrap_or(now)
+    pod.unready_since().filter(|_| !pod.is_ready()).unwrap_or(now).checked_sub(time::POLL_REPEAT).unwrap_or(now)
 }
 
 fn recent<'l>(facts: &Facts<'_>, log: &'l Log, text: &str) -> Vec<&'l LogLine> {
-    let lately = |line: &&LogLine| line.at.is_some() && !older(facts, line.at, FRESH);
+    let lately = |line: &&LogLine| line.at.is_some() && !older(facts, line.at, time::POLL_REPEAT);
     log.lines.iter().filter(|line| line.text.contains(text)).filter(lately).collect()
 }
 

@@ -1,5 +1,3 @@
-use jiff::SignedDuration;
-
 use super::namespace;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
@@ -10,6 +8,7 @@ use crate::lang::cause;
 use crate::objects::kube_ovn::{NodeCondition, ProviderNetwork, Subnet};
 use crate::say;
 use crate::shell::Command;
+use crate::time;
 
 check! {
     /// # What it looks at
@@ -35,9 +34,6 @@ check! {
     breaks: ProviderNetwork,
 }
 
-/// Longer than a node takes to create its bridge.
-const SETTLED: SignedDuration = SignedDuration::from_mins(2);
-
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     namespace(facts)?;
     let subnets = facts.subnets()?;
@@ -62,7 +58,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             let mut conditions = provider.status.conditions.iter();
             let condition = conditions.find(|it| it.node == *node && it.kind == "Ready");
             let since = condition.and_then(|it| it.last_transition_time);
-            if since.is_none_or(|since| facts.now().duration_since(since) >= SETTLED) {
+            if since.is_none_or(|since| facts.now().duration_since(since) >= time::POD_START) {
                 findings.push(finding(provider, node, condition, &users, severity));
             }
         }

@@ -1,4 +1,4 @@
-use jiff::{SignedDuration, Timestamp};
+use jiff::Timestamp;
 
 use super::{LogOf, namespace, pods, proof, wait};
 use crate::check;
@@ -10,6 +10,7 @@ use crate::objects::kube::Pod;
 use crate::products::kube_ovn::{CNI, OVS, OVS_FAULTS};
 use crate::say;
 use crate::shell::Command;
+use crate::time;
 
 check! {
     /// # What it looks at
@@ -38,9 +39,6 @@ check! {
     needs: [Discovery, DaemonSets, PodTables, Objects, Logs, RebootEvents, CsiPods],
     breaks: Ovs,
 }
-
-/// Longer than a sound start takes.
-const SETTLED: SignedDuration = SignedDuration::from_mins(5);
 
 /// A node whose network did not come back after its boot.
 struct Suspect<'s> {
@@ -80,8 +78,8 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 
 /// Not Ready from its boot on. One that was Ready in between has another fault.
 fn down_since_boot(cni: &Pod, boot: Timestamp, now: Timestamp) -> bool {
-    let since = cni.unready_since().is_some_and(|since| since.duration_since(boot) <= SETTLED);
-    !cni.is_ready() && since && now.duration_since(boot) >= SETTLED
+    let since = cni.unready_since().is_some_and(|since| since.duration_since(boot) <= time::RECOVERY);
+    !cni.is_ready() && since && now.duration_since(boot) >= time::RECOVERY
 }
 
 /// The last OVS error message since boot.

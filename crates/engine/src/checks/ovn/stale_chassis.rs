@@ -10,6 +10,7 @@ use crate::facts::{Facts, Gap, LogLine, Settled, both};
 use crate::objects::kube::Node;
 use crate::say;
 use crate::shell::Command;
+use crate::time;
 
 check! {
     /// # What it looks at
@@ -40,8 +41,6 @@ check! {
 
 /// The controller tries again ever more seldom, up to a quarter of an hour apart.
 const FRESH: SignedDuration = SignedDuration::from_mins(30);
-/// Longer than a boot or a join takes.
-const LASTING: SignedDuration = SignedDuration::from_mins(5);
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let ns = namespace(facts)?;
@@ -66,7 +65,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 
 fn lasts(lines: &[&LogLine]) -> bool {
     let times = || lines.iter().filter_map(|line| line.at);
-    times().min().zip(times().max()).is_some_and(|(first, last)| last.duration_since(first) >= LASTING)
+    times().min().zip(times().max()).is_some_and(|(first, last)| last.duration_since(first) >= time::RECOVERY)
 }
 
 /// The node whose chassis a controller log line refers to, in each version's wording.

@@ -71,6 +71,30 @@ impl Pod {
             || condition.map_or(!self.status.pod_ip.is_empty(), |condition| condition.status == "True")
     }
 
+    /// After a reboot a pod keeps the phase Running, while the kubelet mounts its volumes again.
+    pub fn is_restarting_after_boot(&self) -> bool {
+        let lacks_sandbox =
+            condition(&self.status.conditions, "PodReadyToStartContainers").map(|it| it.status == "False");
+        let is_lost =
+            || self.statuses().any(|it| it.state.terminated.as_ref().is_some_and(|end| end.reason == "Unknown"));
+        self.status.phase == "Running"
+            && self.statuses().all(|it| it.state.running.is_none())
+            && lacks_sandbox.unwrap_or_else(is_lost)
+    }
+
+    /// Whether the kubelet may still be mounting its volumes.
+    pub fn is_starting(&self) -> bool {
+        self.status.phase == "Pending" || self.is_restarting_after_boot()
+    }
+
+    /// Whether it has the Secret as a volume or in its variables.
+    pub fn uses_secret(&self, name: &str) -> bool {
+        let sources =
+            self.spec.containers.iter().flat_map(|it| it.env.iter().map(|it| &it.value_from).chain(&it.env_from));
+        sources.flat_map(|it| &it.secret_ref).any(|it| it.name == name)
+            || self.spec.volumes.iter().any(|it| it.secret.secret_name == name)
+    }
+
     /// The volume that is mounted at the longest path which a line of the container's log names something in.
     pub fn volume_named(&self, container: &str, line: &str) -> Option<&Volume> {
         let container = self.container(container)?;
@@ -146,6 +170,7 @@ pub struct Container {
     pub args: Vec<String>,
     pub ports: Vec<Port>,
     pub env: Vec<EnvVar>,
+    pub env_from: Vec<SecretUse>,
     pub volume_mounts: Vec<VolumeMount>,
     pub security_context: ContainerSecurity,
     pub resources: Resources,
@@ -186,10 +211,19 @@ pub struct Port {
 }
 
 #[derive(Clone, Debug, Default, Deserialize)]
-#[serde(default)]
+#[serde(default, rename_all = "camelCase")]
 pub struct EnvVar {
     pub name: String,
     pub value: String,
+    pub value_from: SecretUse,
+}
+
+/// The source of variables, if it is a Secret.
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(default, rename_all = "camelCase")]
+pub struct SecretUse {
+    #[serde(alias = "secretKeyRef")]
+    pub secret_ref: Option<Box<NameRef>>,
 }
 
 #[derive(Clone, Debug, Default, Deserialize)]

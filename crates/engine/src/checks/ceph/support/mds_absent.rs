@@ -1,7 +1,5 @@
 //! Requested filesystems that the operator never created.
 
-use jiff::SignedDuration;
-
 use crate::check::{Evidence, Finding, ObjectRef, Remedy};
 use crate::checks::ceph::is_being_made;
 use crate::checks::common::age::older;
@@ -11,9 +9,7 @@ use crate::facts::{Facts, Gap, Settled, Unknown, known};
 use crate::objects::rook::Filesystem;
 use crate::say;
 use crate::state::State;
-
-/// The operator creates a filesystem's pools before its first MDS.
-const MAKING: SignedDuration = SignedDuration::from_mins(15);
+use crate::time;
 
 /// CephFilesystems without any MDS pod, which Ceph does not have either.
 pub(crate) fn findings(
@@ -27,7 +23,8 @@ pub(crate) fn findings(
         pods.iter().any(|row| row.name.starts_with(&prefix))
     };
     let absent = filesystems.iter().filter(|fs| fs.metadata.deletion_timestamp.is_none() && !is_made(fs));
-    let absent: Vec<&Filesystem> = absent.filter(|fs| older(facts, fs.metadata.creation_timestamp, MAKING)).collect();
+    let absent: Vec<&Filesystem> =
+        absent.filter(|fs| older(facts, fs.metadata.creation_timestamp, time::RECONCILE)).collect();
     if absent.is_empty() || is_being_made(facts)? {
         return Ok(Vec::new());
     }

@@ -2,16 +2,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use jiff::SignedDuration;
-
 use crate::checks::common::findings::grouped;
 use crate::checks::csi::ceph_classes;
 use crate::facts::tables::VolumeRow;
 use crate::facts::{Facts, Gap, Select, both};
 use crate::objects::kube::{Claim, Event, Meta, Pod, StorageClass};
-
-/// The kubelet and the sidecars try again every few minutes; an older event says nothing of now.
-const CURRENT: SignedDuration = SignedDuration::from_mins(15);
+use crate::time;
 
 /// `Unable to attach or mount volumes: unmounted volumes=[data], unattached volumes=[]: context deadline exceeded`
 pub(crate) const UNMOUNTED: &str = "unmounted volumes=[";
@@ -21,7 +17,9 @@ pub(crate) fn current<'e>(
     events: impl IntoIterator<Item = &'e Event>,
 ) -> impl Iterator<Item = &'e Event> {
     let now = facts.now();
-    events.into_iter().filter(move |event| event.last_seen().is_some_and(|at| now.duration_since(at) <= CURRENT))
+    events
+        .into_iter()
+        .filter(move |event| event.last_seen().is_some_and(|at| now.duration_since(at) <= time::POLL_REPEAT))
 }
 
 /// The newest event for each key; of equals the first.

@@ -2,21 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use super::events::{current, subject};
+use super::events::subject;
+use crate::checks::common::applications::troubles;
 use crate::facts::{Facts, Gap, Log, Select, Settled, Unknown, Why, both};
 use crate::objects::kube::{ContainerStatus, Event, Pod};
-
-/// Pod problems in one list, excluding those that belong to other checks and may be numerous.
-const TROUBLE: &str = "involvedObject.kind=Pod,type!=Normal,reason!=FailedScheduling,reason!=FailedMount,reason!=FailedAttachVolume,reason!=FailedCreatePodSandBox";
-
-/// Events of this reason that were seen lately, about what does not belong to Rook.
-pub(crate) fn troubles<'s>(facts: &Facts<'s>, reason: &str) -> Result<Vec<&'s Event>, Gap> {
-    let events = facts.list::<Event>(None, Select::field(TROUBLE))?;
-    let cluster = facts.cluster()?;
-    let is_application =
-        |event: &Event| ![&cluster.ns, &cluster.operator_ns].contains(&&event.involved_object.namespace);
-    Ok(current(facts, events).filter(|event| event.reason == reason && is_application(event)).collect())
-}
 
 /// Pods by namespace and name, and what was not seen.
 type Failing<'s> = (BTreeSet<(&'s str, &'s str)>, Vec<Unknown>);

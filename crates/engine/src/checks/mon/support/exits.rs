@@ -1,7 +1,5 @@
 //! A monitor's exit: its status and last log lines.
 
-use jiff::SignedDuration;
-
 use crate::activity::is_blocked;
 use crate::check::Evidence;
 use crate::checks::common::age::older;
@@ -9,8 +7,7 @@ use crate::checks::mon::{Mon, deployment, mons};
 use crate::facts::{Each, Facts, Gap};
 use crate::knowledge::{Failure, Step};
 use crate::objects::kube::{ContainerStatus, Pod, Terminated};
-
-const STARTING: SignedDuration = SignedDuration::from_mins(2);
+use crate::time;
 
 /// A monitor whose pod has a node and does not run.
 pub(crate) struct Failed<'s> {
@@ -82,6 +79,6 @@ fn has_failed(facts: &Facts<'_>, pod: &Pod) -> bool {
     let now = facts.now();
     let crashes = pod.statuses().any(|status| status.is_down_again(now));
     let created = pod.metadata.deletion_timestamp.or(pod.metadata.creation_timestamp);
-    let had_its_time = older(facts, created, STARTING) && !pod.statuses().any(|status| status.is_back(now));
+    let had_its_time = older(facts, created, time::POD_START) && !pod.statuses().any(|status| status.is_back(now));
     (crashes && pod.metadata.deletion_timestamp.is_none()) || had_its_time
 }

@@ -1,7 +1,5 @@
 //! A mon that is scaled to 0. Rook does that itself during a failover, and people do it to bring one about.
 
-use jiff::SignedDuration;
-
 use crate::check::{Evidence, Finding, ObjectRef, Remedy};
 use crate::checks::common::age::older;
 use crate::checks::common::operator::{OPERATOR, operator_log};
@@ -11,11 +9,7 @@ use crate::facts::{Facts, Gap, LogLine, both, optional};
 use crate::objects::kube::{Deployment, Event, Meta};
 use crate::say;
 use crate::shell::Command;
-
-/// A failover that takes longer is stuck.
-const FAILOVER: SignedDuration = SignedDuration::from_mins(10);
-/// Rook's default timeout before a failover, and the failover.
-const REPLACED_WITHIN: SignedDuration = SignedDuration::from_mins(20);
+use crate::time;
 
 pub(crate) fn finding(facts: &Facts<'_>, it: &Deployment, all: &[Deployment]) -> Result<Option<Finding>, Gap> {
     let meta = &it.metadata;
@@ -57,13 +51,14 @@ fn failover(facts: &Facts<'_>, id: &str, all: &[Deployment]) -> Result<Option<Ev
     let newest = all.iter().map(|it| &it.metadata).max_by_key(|meta| meta.creation_timestamp);
     if let Some(meta @ Meta { creation_timestamp: Some(created), .. }) = newest
         && wanted.is_some_and(|wanted| all.len() as u64 > wanted)
-        && !older(facts, Some(*created), FAILOVER)
+        && !older(facts, Some(*created), time::STAGE)
     {
         return Ok(Some(Evidence::field(&ObjectRef::of::<Deployment>(meta), "metadata.creationTimestamp", created)));
     }
     let Some((pod, log)) = optional(operator_log(facts))?.flatten() else { return Ok(None) };
     let begins = format!("Failing over monitor \"{id}\"");
-    let is_it = |line: &&LogLine| line.text.contains(&begins) && line.at.is_some() && !older(facts, line.at, FAILOVER);
+    let is_it =
+        |line: &&LogLine| line.text.contains(&begins) && line.at.is_some() && !older(facts, line.at, time::STAGE);
     Ok(log.lines.iter().rfind(is_it).map(|line| Evidence::log(&pod.ns, &pod.name, OPERATOR, line)))
 }
 
@@ -71,7 +66,7 @@ fn failover(facts: &Facts<'_>, id: &str, all: &[Deployment]) -> Result<Option<Ev
 fn crash<'s>(facts: &Facts<'s>, deployment: &str) -> Result<Option<&'s Event>, Gap> {
     let prefix = format!("{deployment}-");
     let is_it = |event: &&Event| {
-        let is_recent = event.last_seen().is_some() && !older(facts, event.last_seen(), REPLACED_WITHIN);
+        let is_recent = event.last_seen().is_some() && !older(facts, event.last_seen(), time::MON_FAILOVER);
         event.reason == "BackOff" && event.involved_object.name.starts_with(&prefix) && is_recent
     };
     Ok(optional(facts.cluster_events())?.unwrap_or_default().iter().find(is_it))

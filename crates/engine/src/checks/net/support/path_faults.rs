@@ -93,6 +93,8 @@ fn failure<'p, 's>(origins: &[Origin<'s>], from: &'p Origin<'s>, to: &'p Endpoin
         let other_end = local.and_then(|origin| origin.seen.interface(&to.address.ip().to_string()));
         return match interface.zip(other_end) {
             _ if direct.whole == Some(false) && direct.fits > 0 => failed(Mechanism::LargePacketsDropped, direct),
+            // A host and a pod may have different MTUs.
+            _ if from.is_client => None,
             Some((one, other)) if one.mtu == other.mtu && is_narrower(direct, one, origins) => {
                 failed(Mechanism::LargePacketsDropped, direct)
             }

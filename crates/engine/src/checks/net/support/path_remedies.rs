@@ -30,7 +30,11 @@ impl OddLink<'_> {
 pub(crate) fn describe(fault: &Fault<'_, '_>, first: &Failure<'_, '_>, odd: Option<&OddLink<'_>>) -> (Text, Remedy) {
     let node = fault.node;
     let network = first.to.network.map_or_else(|| say!("the pod network"), |role| say!("the {} network", role));
-    let network = if first.from.access.is_on_host_network() { say!("the host network") } else { network };
+    let network = if first.from.access.is_on_host_network() && !first.from.is_client {
+        say!("the host network")
+    } else {
+        network
+    };
     let place = fault.peer.map_or_else(|| say!("on {}", node), |peer| say!("between {} and {}", node, peer));
     let alike = || fault.failures.iter().filter(|it| it.mechanism == first.mechanism);
     let look = |command: &str| Command::reads(command).on(node);
@@ -76,7 +80,8 @@ pub(crate) fn describe(fault: &Fault<'_, '_>, first: &Failure<'_, '_>, odd: Opti
                 "firewall-cmd --permanent --add-service=ceph --add-service=ceph-mon && firewall-cmd --reload",
             );
             let open = open.on(node).when("if the node runs firewalld");
-            let chain = if first.from.access.is_on_host_network() { "INPUT" } else { "FORWARD" };
+            let is_outgoing = first.from.is_client && first.from.node == node;
+ let chain = if is_outgoing { "OUTPUT" } else if first.from.access.is_on_host_network() { "INPUT" } else { "FORWARD" };
             let accept = format!("iptables -I {chain} -p tcp -m multiport --dports 3300,6789,6800:7568 -j ACCEPT");
             let accept = Command::changes(accept).on(node).when("with plain iptables, until the next boot");
             (summary, Remedy::proved(remedy).steps([look("iptables-save"), look("nft list ruleset"), open, accept]))

@@ -8,6 +8,7 @@ use crate::check::Place;
 use crate::checks::common::networks::{StorageNetwork, storage_networks};
 use crate::checks::common::node_access::Access;
 use crate::checks::common::osds::id_of;
+use crate::checks::csi::support::mounts::node_plugin;
 use crate::checks::mon::{ENDPOINTS, mons};
 use crate::facts::inspect::network::{Seen, Way};
 use crate::facts::tables::PodRow;
@@ -40,6 +41,8 @@ pub(crate) struct Origin<'s> {
     pub node: &'s str,
     pub access: Access<'s>,
     pub seen: &'s Seen,
+    /// A CSI node plugin, which has the network of the kernel clients.
+    pub is_client: bool,
 }
 
 impl<'s> Origin<'s> {
@@ -57,6 +60,7 @@ fn key(address: SocketAddr) -> String {
 pub(crate) fn probe<'s>(
     facts: &Facts<'s>,
     suspects: &[&'s str],
+    clients: &BTreeSet<&str>,
 ) -> Result<(Vec<Endpoint<'s>>, Each<(), Origin<'s>>), Gap> {
     let ((nodes, networks), (osds, mons)) =
         both(both(facts.nodes(), storage_networks(facts)), both(facts.osd_pods(), mons(facts)))?;
@@ -83,16 +87,26 @@ pub(crate) fn probe<'s>(
     endpoints.extend(running.filter_map(|(row, pod)| of_mon(row, pod, listed)));
 
     let accesses = origins.seen.iter().filter_map(|(_, pod)| Access::all_of(pod).next());
-    let results = facts.each(accesses, |facts, access| {
-        let is_attached = |role| networks.iter().any(|it| it.role == role && it.interface_of(access.pod).is_some());
+    let plugins = facts.fresh().each(clients.iter().take(SUSPECTS), |facts, node| {
+        let (row, container) = node_plugin(facts, node)?;
+        Ok(Access::all_of(facts.pod(&row.ns, &row.name)?).find(|it| it.container.name == container))
+    })?;
+    let plugins = plugins.seen.into_iter().filter_map(|(_, access)| Some((access?, true)));
+    let results = facts.each(accesses.map(|it| (it, false)).chain(plugins), |facts, (access, is_client)| {
+        let is_attached = |role| {
+            (*is_client && role == "public")
+                || networks.iter().any(|it| it.role == role && it.interface_of(access.pod).is_some())
+        };
         let reachable = || endpoints.iter().filter(|endpoint| endpoint.network.is_none_or(is_attached));
         let others = reachable().flat_map(|it| [Some(SocketAddr::new(it.address.ip(), CLOSED_PORT)), it.service]);
         let connect: BTreeSet<String> = others.flatten().map(key).collect();
         let measure = reachable().map(|endpoint| key(endpoint.address)).collect();
         facts.probe(access.pod, &access.container.name, Vec::from_iter(connect), measure)
     })?;
-    let seen =
-        results.seen.into_iter().map(|(access, seen)| ((), Origin { node: &access.pod.spec.node_name, access, seen }));
+    let seen = results
+        .seen
+        .into_iter()
+        .map(|((access, is_client), seen)| ((), Origin { node: &access.pod.spec.node_name, access, seen, is_client }));
     let origins = Each { seen: seen.collect(), blind: [results.blind, origins.blind, mon_pods.blind].concat() };
     Ok((endpoints, origins))
 }

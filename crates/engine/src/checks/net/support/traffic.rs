@@ -3,8 +3,6 @@
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 
-use jiff::SignedDuration;
-
 use crate::check::Text;
 use crate::checks::common::csi_plugins::plugins;
 use crate::checks::csi::support::errors::Cause;
@@ -15,6 +13,7 @@ use crate::facts::{Facts, Gap, Settled, Unknown, Why, both};
 use crate::objects::ceph::Status;
 use crate::objects::kube::Pod;
 use crate::say;
+use crate::time;
 
 pub(crate) const MON_PORTS: &[RangeInclusive<u16>] = &[3300..=3300, 6789..=6789];
 pub(crate) const DAEMON_PORTS: &[RangeInclusive<u16>] = &[6800..=7568];
@@ -85,9 +84,6 @@ pub(crate) fn parties<'s>(facts: &Facts<'s>) -> Result<(Pods<'s>, Vec<Unknown>),
     Ok((pods, opened.blind))
 }
 
-/// A provisioner tries again at least that often.
-const RECENT: SignedDuration = SignedDuration::from_mins(15);
-
 /// Whether what this party needs the others for is seen not to work, while its pods run.
 pub(crate) fn suffers(facts: &Facts<'_>, party: Party) -> Result<bool, Gap> {
     if party == Party::Operator {
@@ -96,7 +92,7 @@ pub(crate) fn suffers(facts: &Facts<'_>, party: Party) -> Result<bool, Gap> {
         return Ok(status.details.get("error").is_some_and(|error| !starts(&error.message)));
     }
     if party == Party::Controllers {
-        let is_current = |seen| facts.now().duration_since(seen) <= RECENT;
+        let is_current = |seen| facts.now().duration_since(seen) <= time::POLL_REPEAT;
         let hangs = |message: &str| matches!(Cause::of(message), Cause::Unreachable | Cause::Hangs);
         let mut events = facts.provision_events()?.iter();
         return Ok(events.any(|it| it.last_seen().is_some_and(is_current) && hangs(&it.message)));

@@ -3,13 +3,13 @@
 use super::collector::{Standstill, standstill, suspects};
 use crate::check::{Evidence, Finding, ObjectRef, Remedy};
 use crate::checks::common::age::{ago, older};
-use crate::checks::opr::deletion_blocked::PATIENCE;
 use crate::checks::opr::reconcile_failing::error_of_cluster;
 use crate::facts::{Facts, Gap, Kind, View, kinds};
 use crate::objects::kube::{ConfigMap, DaemonSet, Deployment, Job, Meta, Service};
 use crate::objects::rook::CephCluster;
 use crate::say;
 use crate::shell::Command;
+use crate::time;
 
 /// Finalizers that only the garbage collector of kube-controller-manager takes off.
 const COLLECTED: &[&str] = &["foregroundDeletion", "orphan"];
@@ -19,7 +19,7 @@ pub(crate) fn stuck(facts: &Facts<'_>, cluster: &CephCluster) -> Result<Option<F
     let Some(error) = error_of_cluster(facts)? else { return Ok(None) };
     let Some((kind, name)) = deleted(&error.excerpt) else { return Ok(None) };
     let Some(meta) = meta(facts, kind, &cluster.metadata.namespace, name)? else { return Ok(None) };
-    let Some(finalizer) = meta.finalizers.first().filter(|_| older(facts, meta.deletion_timestamp, PATIENCE)) else {
+    let Some(finalizer) = meta.finalizers.first().filter(|_| older(facts, meta.deletion_timestamp, time::STAGE)) else {
         return Ok(None);
     };
     let object = ObjectRef::new(kind, &meta.namespace, &meta.name);

@@ -1,7 +1,5 @@
 //! Drains that a dead OSD holds up: as long as one is down Rook lets no other node be emptied, also when no copy is missing.
 
-use jiff::SignedDuration;
-
 use crate::check::{Evidence, Finding, FixKind, ObjectRef, Remedy};
 use crate::checks::common::age::older;
 use crate::checks::common::budgets::tight;
@@ -13,9 +11,7 @@ use crate::objects::ceph::Status;
 use crate::objects::kube::DisruptionBudget;
 use crate::say;
 use crate::shell::Command;
-
-/// A budget that Rook closes for a drain opens again sooner.
-const LONG: SignedDuration = SignedDuration::from_hours(1);
+use crate::time;
 
 fn is_whole(status: &Status) -> bool {
     let states = &status.pgmap.pgs_by_state;
@@ -29,7 +25,7 @@ pub(crate) fn explain(facts: &Facts<'_>, finding: Finding) -> Result<Finding, Ga
     let osd = finding.at.iter().find_map(|place| place.as_daemon("osd")?.parse::<i64>().ok());
     let (budgets, _) = tight(facts)?;
     let closed = |it: &&&DisruptionBudget| {
-        it.metadata.name.starts_with("rook-ceph-osd-") && older(facts, it.metadata.creation_timestamp, LONG)
+        it.metadata.name.starts_with("rook-ceph-osd-") && older(facts, it.metadata.creation_timestamp, time::ROLLOUT)
     };
     let closed: Vec<&DisruptionBudget> = budgets.iter().filter(closed).copied().collect();
     let Some(osd) = osd.filter(|_| !closed.is_empty()) else { return Ok(finding) };

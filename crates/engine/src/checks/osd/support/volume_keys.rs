@@ -2,8 +2,6 @@
 
 use std::collections::BTreeSet;
 
-use jiff::SignedDuration;
-
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::common::age::older;
 use crate::facts::tables::VolumeRow;
@@ -11,9 +9,8 @@ use crate::facts::{Cluster, Facts, Gap, Settled, Unknown, kinds, known};
 use crate::objects::kube::{Claim, Event, Pod};
 use crate::say;
 use crate::shell::Command;
+use crate::time;
 
-/// Provisioner and kubelet try again every few minutes; an older event says nothing of now.
-const CURRENT: SignedDuration = SignedDuration::from_mins(15);
 /// Ceph CSI about the key of a volume.
 const WORDS: &[&str] = &["encryption kms configuration", "failed connecting to Vault"];
 
@@ -35,7 +32,7 @@ pub(crate) fn look<'s>(
 }
 
 fn is_of_volume(facts: &Facts<'_>, event: &Event) -> bool {
-    WORDS.iter().any(|text| event.message.contains(text)) && !older(facts, event.last_seen(), CURRENT)
+    WORDS.iter().any(|text| event.message.contains(text)) && !older(facts, event.last_seen(), time::POLL_REPEAT)
 }
 
 /// Whether the PVC or pod that an event is about still waits.

@@ -1,7 +1,7 @@
 //! Pods without an address although kube-ovn-controller is running and is leader: its writes fail, it miscounts, or it had
 //! no leader when they were created and never revisits them.
 
-use jiff::{SignedDuration, Timestamp};
+use jiff::Timestamp;
 
 use super::miscounted::miscounted;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
@@ -12,16 +12,13 @@ use crate::facts::{Facts, Gap, Log, LogLine, Settled, kinds};
 use crate::lang::listed;
 use crate::objects::kube::{Meta, Pod};
 use crate::shell::Command;
+use crate::time;
 use crate::{plural, say};
 
 /// Logged by the controller when the northbound database rejects a change.
 const REFUSED: &str = "error occurred in transact with";
-/// A refusal is tried again within minutes.
-const CURRENT: SignedDuration = SignedDuration::from_mins(15);
 /// A single refusal may be a race with another change.
 const OFTEN: usize = 3;
-/// A new leader catches up first.
-const CATCHES_UP: SignedDuration = SignedDuration::from_mins(2);
 
 /// Passes while no pod hangs for want of an address.
 pub(crate) fn unserved(facts: &Facts<'_>, ns: &str) -> Result<Answered, Gap> {
@@ -49,7 +46,7 @@ fn cause(facts: &Facts<'_>, ns: &str, failures: &Failures<'_>) -> Result<Option<
 
 /// All of the leader's database changes fail, so no pod gets an address.
 fn refused(facts: &Facts<'_>, leader: &Pod, log: &Log, hung: &[&Failure<'_>]) -> Option<Finding> {
-    let is_current = |line: &&LogLine| line.at.is_some_and(|at| facts.now().duration_since(at) <= CURRENT);
+    let is_current = |line: &&LogLine| line.at.is_some_and(|at| facts.now().duration_since(at) <= time::POLL_REPEAT);
     let all: Vec<&LogLine> = log.lines.iter().filter(|line| line.text.contains(REFUSED)).collect();
     let newest = all.iter().copied().rfind(is_current).filter(|_| all.len() >= OFTEN)?;
     let (ns, name) = (&leader.metadata.namespace, &leader.metadata.name);
@@ -107,7 +104,7 @@ fn missed(leader: &Pod, log: &Log, before: Option<&Log>, hung: &[&Failure<'_>]) 
     let made = |pod: &&Pod| pod.metadata.creation_timestamp;
     let in_time = |pod: &&Pod| made(pod).is_some_and(|at| at < since);
     let tried = hung.iter().flat_map(|failure| &failure.events).filter_map(|event| event.last_seen()).max()?;
-    if pods.is_empty() || !pods.iter().all(in_time) || tried.duration_since(since) < CATCHES_UP {
+    if pods.is_empty() || !pods.iter().all(in_time) || tried.duration_since(since) < time::POD_START {
         return None;
     }
     let (ns, name) = (&leader.metadata.namespace, &leader.metadata.name);

@@ -1,0 +1,86 @@
+use super::support::gateways::{SAMPLE, ready_gateway, store_of};
+use crate::check;
+use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
+use crate::checks::common::known::is_name;
+use crate::checks::common::quantity::{bytes, text};
+use crate::facts::{Facts, Gap, Select, Why};
+use crate::objects::object_bucket::BucketClaim;
+use crate::say;
+use crate::shell::Command;
+
+check! {
+    /// # What it looks at
+    /// The objects and bytes in the buckets of up to eight ObjectBucketClaims that set a quota in `additionalConfig`, compared with
+    /// that quota. CEPH024 covers other quotas.
+    ///
+    /// # Why it matters
+    /// Every upload gets 403 QuotaExceeded, while Ceph is healthy and has space.
+    ///
+    /// # Confirm by hand
+    /// `radosgw-admin bucket stats --bucket <bucket>` in the zone of the object store.
+    ///
+    /// # Fix
+    /// Raise the quota in the OBC, or delete objects.
+    ///
+    /// # References
+    /// Rook: Storage-Configuration/Object-Storage-RGW/ceph-object-bucket-claim.
+    "CEPH022" "bucket-quota-reached" Ceph,
+    needs: [Discovery, StorageClasses, RgwPods, Objects],
+    breaks: Bucket,
+}
+
+/// An upload that would exceed the size is refused, so the last bytes are never used.
+pub(super) const USABLE: f64 = 0.99;
+const OBJECT_QUOTAS: [&str; 2] = ["maxObjects", "bucketMaxObjects"];
+const SIZE_QUOTAS: [&str; 2] = ["maxSize", "bucketMaxSize"];
+
+fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
+    let mut read = facts.each(sample(facts)?, |facts, obc| of_obc(facts, obc))?;
+    read.blind.retain(|it| it.why != Why::NotCaptured);
+    if read.seen.is_empty() && read.blind.is_empty() {
+        return Ok(Answered::NotApplicable("no OBC has a quota that can be compared"));
+    }
+    Ok(Answered::judged(read.seen.into_iter().filter_map(|(_, finding)| finding).collect()).blind(read.blind))
+}
+
+pub(super) fn sample<'s>(facts: &Facts<'s>) -> Result<impl Iterator<Item = &'s BucketClaim>, Gap> {
+    Ok(facts.list::<BucketClaim>(None, Select::all())?.iter().filter(|it| has_quota(it)).take(SAMPLE))
+}
+
+fn has_quota(obc: &BucketClaim) -> bool {
+    let sets = |key: &&str| obc.spec.additional_config.contains_key(*key);
+    obc.status.phase == "Bound" && is_name(&obc.spec.bucket_name) && OBJECT_QUOTAS.iter().chain(&SIZE_QUOTAS).any(sets)
+}
+
+/// The finding for one OBC, if it has reached a quota.
+#[doc(hidden)]
+pub fn of_obc(facts: &Facts<'_>, obc: &BucketClaim) -> Result<Option<Finding>, Gap> {
+    if !has_quota(obc) {
+        return Ok(None);
+    }
+    let Some(store) = store_of(facts, obc)? else { return Ok(None) };
+    let usage = facts.bucket_stats(ready_gateway(facts, store)?, &obc.spec.bucket_name)?.usage();
+    // An upload that would exceed the size is refused, so the last bytes are never used.
+    let quotas = [
+        OBJECT_QUOTAS.map(|key| (key, usage.num_objects, 1.0)),
+        SIZE_QUOTAS.map(|key| (key, usage.size_actual, USABLE)),
+    ];
+    Ok(quotas.into_iter().flatten().find_map(|(key, used, share)| {
+        let quota = text(obc.spec.additional_config.get(key)?);
+        bytes(&quota)
+            .filter(|limit| *limit > 0.0 && used as f64 >= share * limit)
+            .map(|_| finding(obc, key, &quota, used))
+    }))
+}
+
+fn finding(obc: &BucketClaim, key: &str, quota: &str, used: u64) -> Finding {
+    let object = ObjectRef::of::<BucketClaim>(&obc.metadata);
+    let patch = serde_json::json!({"spec": {"additionalConfig": {key: used.saturating_mul(2).to_string()}}});
+    let raise =
+        format!("kubectl -n {} patch objectbucketclaim {} --type merge -p '{patch}'", object.namespace, object.name);
+    let remedy = Remedy::proved(say!("raise {} in the OBC, or delete objects", key)).step(Command::changes(raise));
+    let evidence =
+        Evidence::field(&object, format!("spec.additionalConfig.{key}"), format!("{quota}; bucket stats: {used}"));
+    let summary = say!("{} has reached its quota ({} {}): uploads get 403", object, key, quota);
+    Finding::critical(object, summary, remedy).evidence([evidence])
+}

@@ -1,0 +1,119 @@
+use super::support::gateways::{SAMPLE, ready_gateway};
+use crate::activity::recovering;
+use crate::check;
+use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Text};
+use crate::checks::common::age::older;
+use crate::checks::common::known::is_name;
+use crate::checks::common::operator::restart;
+use crate::facts::query::HttpResult;
+use crate::facts::{Facts, Gap, Select, Why, both};
+use crate::objects::kube::{Pod, Service};
+use crate::objects::rook::ObjectStore;
+use crate::shell::Command;
+use crate::state::State;
+use crate::{lang, say, time};
+
+check! {
+    /// # What it looks at
+    /// One anonymous HEAD request from the operator's pod to each URL in `status.info` of a CephObjectStore whose gateway is Ready. If
+    /// it fails: the Service, and `spec.hosting.advertiseEndpoint`.
+    ///
+    /// # Why it matters
+    /// Rook gives these URLs to every client. The gateway's probe bypasses DNS and the Service, so it stays Ready.
+    ///
+    /// # Confirm by hand
+    /// `curl -kI <url>` from an application's pod.
+    ///
+    /// # Fix
+    /// Restore the Service or the DNS name, or advertise another endpoint.
+    ///
+    /// # References
+    /// Rook: Storage-Configuration/Object-Storage-RGW/object-storage, "Object Store Endpoint".
+    "CEPH023" "endpoint-unreachable" Ceph,
+    needs: [Discovery, RgwPods, OperatorPods, Objects],
+    breaks: Service,
+}
+
+fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
+    let stores = facts.list::<ObjectStore>(Some(&facts.cluster()?.ns), Select::all())?;
+    let mut read = facts.each(stores.iter().take(SAMPLE), |facts, store| of_store(facts, store))?;
+    // An older bundle lacks the request, and an image may lack curl.
+    read.blind.retain(|it| matches!(it.why, Why::Timeout | Why::Deadline));
+    if read.seen.is_empty() && read.blind.is_empty() {
+        return Ok(Answered::NotApplicable("no S3 endpoint was tried"));
+    }
+    Ok(Answered::judged(read.seen.into_iter().filter_map(|(_, finding)| finding).collect()).blind(read.blind))
+}
+
+/// The finding for the first of its endpoints that fails.
+#[doc(hidden)]
+pub fn of_store(facts: &Facts<'_>, store: &ObjectStore) -> Result<Option<Finding>, Gap> {
+    let (gateway, operators) = both(ready_gateway(facts, &store.metadata.name), facts.operator_pods())?;
+    let urls: Vec<&String> = ["endpoint", "secureEndpoint"]
+        .iter()
+        .filter_map(|key| store.status.info.get(*key))
+        .filter(|it| is_origin(it))
+        .collect();
+    let operator = operators.iter().find(|row| row.is_well() && !urls.is_empty());
+    let operator = operator.ok_or_else(|| Gap::NotOffered("no S3 endpoint was tried".into()))?;
+    for url in urls {
+        if let Some(error) = error(facts.request(operator, url)?) {
+            return finding(facts, store, facts.pod(&gateway.ns, &gateway.name)?, url, &error).map(Some);
+        }
+    }
+    Ok(None)
+}
+
+/// A scheme, a host and a port, and nothing else.
+fn is_origin(url: &str) -> bool {
+    url.strip_prefix("http://").or(url.strip_prefix("https://")).is_some_and(|rest| rest.split(':').all(is_name))
+}
+
+fn error(result: &HttpResult) -> Option<Text> {
+    Some(match (result.curl_exit, result.status) {
+        (0, ..500) => return None,
+        (0, status) => say!("HTTP {}", u32::from(status)),
+        (6, _) => say!("its name does not resolve"),
+        (7, _) => say!("the connection is refused"),
+        (28, _) => say!("no answer in 3 s"),
+        (code, _) => say!("curl exits with code {}", u32::from(code)),
+    })
+}
+
+fn finding(facts: &Facts<'_>, store: &ObjectStore, gateway: &Pod, url: &str, error: &Text) -> Result<Finding, Gap> {
+    let (object, ns) = (ObjectRef::of::<ObjectStore>(&store.metadata), &store.metadata.namespace);
+    let name = format!("rook-ceph-rgw-{}", store.metadata.name);
+    let service = facts.list::<Service>(Some(ns), Select::all())?.iter().find(|it| it.metadata.name == name);
+    let restore = Remedy::proved(say!("restart the operator, which restores the Service"))
+        .step(restart(&facts.cluster()?.operator_ns));
+    let unmatched = service
+        .and_then(|it| it.spec.selector.iter().find(|(key, value)| gateway.metadata.labels.get(*key) != Some(value)));
+    let (cause, remedy) = match (service, unmatched) {
+        (None, _) => (say!("{} {} does not exist", "Service", name), restore),
+        (_, Some((key, value))) => {
+            (say!("Service {} selects {}={}, which the gateway's pod lacks", name, key, value), restore)
+        }
+        _ if !url.contains(&format!("://{name}.{ns}.svc")) => (
+            error.clone(),
+            Remedy::proved(say!("make spec.hosting.advertiseEndpoint lead to the gateway, or remove it"))
+                .step(Command::disrupts(format!("kubectl -n {ns} edit cephobjectstore {}", object.name))),
+        ),
+        _ => {
+            (error.clone(), Remedy::open(say!("check the ports of Service {}, cluster DNS and NetworkPolicies", name)))
+        }
+    };
+    let summary = say!("the S3 endpoint {} fails, although its gateway is Ready: {}", url, lang::cause(&cause));
+    let evidence =
+        Evidence::field(&object, "status.info", format!("HEAD {url} from the operator's pod: {}", error.english()));
+    let lacks = remedy.is_open.then_some(&[State::Dns, State::Paths, State::Quorum, State::Data][..]);
+    let nodes =
+        facts.operator_pods()?.iter().map(|row| &row.node).chain([&gateway.spec.node_name]).filter(|_| remedy.is_open);
+    let finding =
+        Finding::critical(object, summary, remedy.clone()).lacks(lacks).at(nodes.map(Place::node)).evidence([evidence]);
+    // The Service follows a new pod within seconds.
+    Ok(if gateway.is_ready() && older(facts, gateway.ready_since(), time::FIRST_RETRIES) {
+        finding
+    } else {
+        recovering(finding)
+    })
+}

@@ -1,0 +1,164 @@
+use std::collections::BTreeMap;
+
+use super::bucket_quota_reached::{USABLE, of_obc, sample};
+use super::support::gateways::{SAMPLE, ready_gateway, requests};
+use crate::check;
+use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Text};
+use crate::checks::common::age::older;
+use crate::checks::common::known::is_name;
+use crate::facts::query::{BucketUsage, ObjectUser, Quota};
+use crate::facts::tables::PodRow;
+use crate::facts::{Facts, Gap, Select, Why, both, kinds, optional};
+use crate::objects::object_bucket::BucketClaim;
+use crate::objects::rook::StoreUser;
+use crate::shell::Command;
+use crate::{say, time};
+
+check! {
+    /// # What it looks at
+    /// Up to eight S3 users: those whose last request in a gateway's log got 403, then CephObjectStoreUsers with quotas. It reads
+    /// whether each is suspended, and compares its buckets with its own quota and theirs. A 403 alone is not reported.
+    ///
+    /// # Why it matters
+    /// Every upload gets 403 QuotaExceeded, while Ceph is healthy and has space.
+    ///
+    /// # Confirm by hand
+    /// `radosgw-admin user info --uid <user>` in the zone of the object store.
+    ///
+    /// # Fix
+    /// Raise the quota, delete objects, or enable the user.
+    ///
+    /// # References
+    /// Ceph: "Admin Guide" of the Object Gateway, quota management.
+    "CEPH024" "object-user-denied" Ceph,
+    needs: [Discovery, RgwPods, Objects],
+    breaks: Bucket,
+}
+
+fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
+    let declared = optional(facts.fresh().list::<StoreUser>(Some(&facts.cluster()?.ns), Select::all()));
+    let (requests, declared) = both(requests(facts), declared)?;
+    let denied = requests.iter().filter(|it| it.request.status == 403 && !older(facts, it.at, time::POLL_REPEAT));
+    let denied: BTreeMap<&str, &PodRow> =
+        denied.map(|it| (it.request.user, it.gateway)).filter(|(uid, _)| *uid != "anonymous" && is_name(uid)).collect();
+    let limited =
+        || declared.unwrap_or_default().iter().filter(|it| it.status.phase == "Ready" && it.spec["quotas"].is_object());
+    let others = limited()
+        .filter_map(|it| Some((it.metadata.name.as_str(), ready_gateway(facts, it.spec["store"].as_str()?).ok()?)));
+    let users = denied.clone().into_iter().chain(others.filter(|(uid, _)| !denied.contains_key(uid)));
+    let mut read = facts.each(users.take(SAMPLE), |facts, (uid, gateway)| {
+        finding(facts, gateway, uid, limited().find(|it| it.metadata.name == *uid))
+    })?;
+    // A user that was deleted since its request cannot be read.
+    read.blind.retain(|it| matches!(it.why, Why::Timeout | Why::Deadline));
+    if read.seen.is_empty() && read.blind.is_empty() {
+        return Ok(Answered::NotApplicable("no S3 user was inspected"));
+    }
+    Ok(Answered::judged(read.seen.into_iter().filter_map(|(_, finding)| finding).collect()).blind(read.blind))
+}
+
+/// Why the gateway denies a user.
+struct Denial {
+    summary: Text,
+    /// The arguments of `radosgw-admin` that end it.
+    fix: String,
+    evidence: String,
+    is_user_quota: bool,
+}
+
+fn denial(uid: &str, user: &ObjectUser) -> Option<Denial> {
+    if user.suspended != 0 {
+        let summary = say!("S3 user {} is suspended: its requests get 403", uid);
+        return Some(Denial {
+            summary,
+            fix: format!("user enable --uid={uid}"),
+            evidence: "suspended: 1".to_owned(),
+            is_user_quota: false,
+        });
+    }
+    let of_user = reached(say!("S3 user {}", uid), &format!("user --uid={uid}"), user.user_quota, user.usage());
+    of_user.map(|it| Denial { is_user_quota: true, ..it }).or_else(|| {
+        user.buckets.iter().filter(|it| is_name(&it.bucket)).find_map(|it| {
+            let (scope, quota) = if it.bucket_quota.enabled {
+                (format!("bucket --bucket={}", it.bucket), it.bucket_quota)
+            } else {
+                (format!("bucket --uid={uid}"), user.bucket_quota)
+            };
+            reached(say!("bucket {}", it.bucket), &scope, quota, it.usage())
+        })
+    })
+}
+
+fn reached(subject: Text, scope: &str, quota: Quota, usage: BucketUsage) -> Option<Denial> {
+    let limits = [
+        ("max-objects", quota.max_objects, usage.num_objects, 1.0),
+        ("max-size", quota.max_size, usage.size_actual, USABLE),
+    ];
+    let (name, limit, used, _) = limits
+        .into_iter()
+        .find(|(_, limit, used, share)| quota.enabled && *limit >= 0 && *used as f64 >= share * *limit as f64)?;
+    Some(Denial {
+        summary: say!("{} has reached its quota ({} {}): uploads get 403", subject, name, limit),
+        fix: format!(
+            "quota set --quota-scope={scope} --{name}={}",
+            if used > 0 { used.saturating_mul(2).to_string() } else { "<limit>".to_owned() }
+        ),
+        evidence: format!("{name}: {limit}; used: {used}"),
+        is_user_quota: false,
+    })
+}
+
+fn finding(
+    facts: &Facts<'_>,
+    gateway: &PodRow,
+    uid: &str,
+    declared: Option<&StoreUser>,
+) -> Result<Option<Finding>, Gap> {
+    let user = facts.object_user(gateway, uid)?;
+    let Some(Denial { summary, fix, evidence, is_user_quota }) = denial(uid, user) else { return Ok(None) };
+    let (obcs, pod) =
+        both(optional(facts.list::<BucketClaim>(None, Select::all())), facts.pod(&gateway.ns, &gateway.name))?;
+    let obc =
+        obcs.unwrap_or_default().iter().find(|obc| user.buckets.iter().any(|it| it.bucket == obc.spec.bucket_name));
+    let ns = &gateway.ns;
+    // CEPH022 reports it, with the fix in the OBC.
+    if let Some(obc) = obc
+        && user.suspended == 0
+        && sample(facts)?.any(|it| std::ptr::eq(it, obc))
+        && of_obc(&facts.fresh(), obc)?.is_some()
+    {
+        return Ok(None);
+    }
+    let flag = |name| {
+        Some(format!(" --{name}={}", pod.container("rgw")?.flag(&format!("--{name}")).filter(|it| is_name(it))?))
+    };
+    let zone: Option<String> = ["rgw-realm", "rgw-zonegroup", "rgw-zone"].into_iter().map(flag).collect();
+    // Rook would restore a quota that it has set.
+    let command = match declared.filter(|_| is_user_quota) {
+        Some(_) => Some(format!("kubectl -n {ns} edit cephobjectstoreuser {uid}")),
+        None => zone.map(|zone| format!("kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin {fix}{zone}")),
+    };
+    let advice = if user.suspended == 0 {
+        say!("raise the quota, or delete objects")
+    } else {
+        say!("find out who suspended the user and why, then enable it")
+    };
+    let store = ObjectRef::new(
+        kinds::OBJECT_STORE,
+        ns,
+        pod.metadata.labels.get("rook_object_store").map_or("", String::as_str),
+    );
+    let object = declared
+        .map(|it| ObjectRef::of::<StoreUser>(&it.metadata))
+        .or(obc.map(|it| ObjectRef::of::<BucketClaim>(&it.metadata)));
+    let evidence = Evidence::field(&store, format!("user {uid}"), evidence);
+    Ok(Some(
+        Finding::critical(
+            object.unwrap_or(store),
+            summary,
+            Remedy::proved(advice).steps(command.map(Command::changes)),
+        )
+        .detail(uid)
+        .evidence([evidence]),
+    ))
+}

@@ -1,0 +1,74 @@
+//! Confirms an error about an RBD image on the image itself: its features and its watchers.
+
+use crate::activity::recovering;
+use crate::check::{Evidence, Finding, ObjectRef, Remedy, Text};
+use crate::checks::common::known::is_name;
+use crate::facts::query::RbdImage;
+use crate::facts::{Facts, Gap, both, kinds, optional};
+use crate::objects::ceph::host;
+use crate::objects::kube::PersistentVolume;
+use crate::say;
+use crate::shell::Command;
+
+/// No kernel supports it.
+const JOURNALING: &str = "journaling";
+
+pub(crate) fn explain(facts: &Facts<'_>, volume: &str, error: &str, mut finding: Finding) -> Result<Finding, Gap> {
+    let (facts, is_about_features) = (&facts.fresh(), error.to_lowercase().contains("feature"));
+    if !is_about_features && !error.contains("is still being used") {
+        return Ok(finding);
+    }
+    let Some((spec, image)) = optional(read(facts, volume))?.flatten() else { return Ok(finding) };
+    let (cause, remedy, excerpt) = if is_about_features && image.features.iter().any(|it| it == JOURNALING) {
+        let disable = format!(
+            "kubectl -n {} exec deploy/rook-ceph-tools -- rbd feature disable {spec} {JOURNALING}",
+            facts.cluster()?.ns
+        );
+        (
+            say!("image {} has the feature journaling, which no kernel supports", spec),
+            Remedy::proved(say!("disable the feature; journal-based mirroring needs it, and then mounter: rbd-nbd"))
+                .step(Command::changes(disable).when("if the image is not mirrored")),
+            format!("features: {}", image.features.join(", ")),
+        )
+    } else if let Some(watcher) = image.watchers.first().filter(|_| !is_about_features) {
+        (
+            say!("image {} is in use by a watcher on {}", spec, owner(facts, host(&watcher.address))?),
+            Remedy::proved(say!(
+                "stop the program or unmap the device that has the image open there; CSI then retries automatically"
+            )),
+            format!("watcher: {}", watcher.address),
+        )
+    } else {
+        // Without a watcher the next retry succeeds.
+        return Ok(if is_about_features { finding } else { recovering(finding) });
+    };
+    if let Some(clause) = finding.summary.cause_mut() {
+        *clause = cause;
+    }
+    finding.evidence.insert(0, Evidence::field(&ObjectRef::new(kinds::PERSISTENT_VOLUME, "", volume), spec, excerpt));
+    Ok(Finding { remedy, ..finding }.lacks(Some(&[])))
+}
+
+fn read<'s>(facts: &Facts<'s>, volume: &str) -> Result<Option<(String, &'s RbdImage)>, Gap> {
+    let Some(volume) = facts.object::<PersistentVolume>("", volume)? else { return Ok(None) };
+    let attributes = &volume.spec.csi.volume_attributes;
+    let parts: Vec<&str> =
+        ["pool", "radosNamespace", "imageName"].iter().filter_map(|key| Some(attributes.get(*key)?.as_str())).collect();
+    if !attributes.contains_key("imageName") || !parts.iter().all(|it| is_name(it)) {
+        return Ok(None);
+    }
+    let spec = parts.join("/");
+    facts.rbd_image(&spec).map(|image| Some((spec, image)))
+}
+
+/// The node, or the pod in Rook's namespace, that has an address.
+fn owner(facts: &Facts<'_>, address: &str) -> Result<Text, Gap> {
+    let (nodes, pods) = both(optional(facts.nodes()), optional(facts.pods_where(&facts.cluster()?.ns, "")))?;
+    let node = nodes.unwrap_or_default().iter().find(|it| it.address == address).map(|it| ObjectRef::node(&it.name));
+    let pod = pods
+        .unwrap_or_default()
+        .iter()
+        .find(|it| it.ip == address && it.status == "Running")
+        .map(|it| ObjectRef::new(kinds::POD, &it.ns, &it.name));
+    Ok(node.or(pod).map_or_else(|| say!("{}", address), |it| say!("{} ({})", it, address)))
+}

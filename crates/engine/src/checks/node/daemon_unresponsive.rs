@@ -1,0 +1,155 @@
+use crate::check;
+use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
+use crate::checks::common::commands::ceph_command;
+use crate::checks::common::health::daemons;
+use crate::checks::common::node_mounts;
+use crate::facts::query::MountState;
+use crate::facts::tables::PodRow;
+use crate::facts::{Facts, Gap, Settled, Why, both, kinds, optional};
+use crate::say;
+use crate::shell::Command;
+use crate::state::State;
+
+check! {
+    /// # What it looks at
+    /// Only when I/O hangs, ops are slow, or Ceph misses a daemon whose pod runs: whether the admin sockets of up to eight OSDs, mons
+    /// and MDSs each answer within three seconds, and each OSD's commit latency against the median of its device class.
+    ///
+    /// # Why it matters
+    /// A frozen process keeps its ports open and its pod Ready, so it looks like a network fault. One slow OSD slows most volumes.
+    ///
+    /// # Confirm by hand
+    /// `ceph osd perf`, and in the pod `ceph daemon <name> version`.
+    ///
+    /// # Fix
+    /// Delete the pod of a frozen daemon. Check the disk and the CPU limit of a slow OSD.
+    ///
+    /// # References
+    /// Ceph: "Troubleshooting OSDs", OSDs are slow or unresponsive.
+    "NODE020" "daemon-unresponsive" Node,
+    needs: [Nodes, MonPods, OsdPods, MdsPods, CephStatus],
+    breaks: PodLives,
+}
+
+const SAMPLE: usize = 8;
+/// An OSD is slow above this latency, and this multiple of its peers'.
+const SLOW_MS: f64 = 500.0;
+const TIMES_SLOWER: f64 = 10.0;
+
+/// Health codes that a daemon which hangs can cause.
+const CODES: [&str; 4] = ["SLOW_OPS", "PG_AVAILABILITY", "MDS_SLOW_METADATA_IO", "MDS_SLOW_REQUEST"];
+
+/// The daemons that the symptoms name; `None` without a symptom.
+fn suspects(facts: &Facts<'_>) -> Result<Option<Vec<String>>, Gap> {
+    let ((status, nodes), (osds, mons)) = both(
+        both(facts.ceph_status().settled(), optional(node_mounts::sample(&facts.fresh()))),
+        both(facts.osd_pods(), facts.mon_pods()),
+    )?;
+    let status = match status {
+        Err(unknown) if unknown.why == Why::Timeout => return Ok(Some(Vec::new())),
+        status => status.map_err(Gap::Unknown)?,
+    };
+    let hung: Vec<_> =
+        nodes.into_iter().flat_map(|it| it.seen).flat_map(|(_, all)| all).filter(|it| node_mounts::hangs(it)).collect();
+    let raised: Vec<_> = CODES.iter().filter_map(|code| status.health.raised(code)).collect();
+    let ready = |rows: &[PodRow]| rows.iter().filter(|row| row.is_well()).count();
+    let is_missed = ready(osds) > status.osdmap.num_up_osds as usize || ready(mons) > status.quorum.len();
+    let is_laggy = status.pgmap.pgs_by_state.iter().any(|it| it.state_name.contains("laggy"));
+    if hung.is_empty() && raised.is_empty() && !is_missed && !is_laggy {
+        return Ok(None);
+    }
+    let down = optional(facts.fresh().osd_tree())?
+        .into_iter()
+        .flat_map(|it| it.osds())
+        .filter(|it| it.is_down())
+        .map(|it| it.name.clone());
+    let awaited = hung
+        .iter()
+        .filter_map(|it| if let MountState::WaitsForOsd(id) = it.state { Some(format!("osd.{id}")) } else { None });
+    let named = raised.iter().flat_map(|it| daemons(&it.summary.message)).map(|(kind, id)| format!("{kind}.{id}"));
+    Ok(Some(down.chain(awaited).chain(named).collect()))
+}
+
+fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
+    if facts.cluster()?.external {
+        return Ok(Answered::NotApplicable("the daemons were not inspected"));
+    }
+    let Some(suspects) = suspects(facts)? else { return Ok(Answered::passed()) };
+    let nodes = facts.nodes()?;
+    let mut daemons = Vec::new();
+    for (kind, rows) in [("osd", facts.osd_pods()?), ("mon", facts.mon_pods()?), ("mds", facts.mds_pods()?)] {
+        let running =
+            rows.iter().filter(|row| row.is_well() && nodes.iter().any(|it| it.name == row.node && it.is_ready()));
+        let mut all: Vec<_> =
+            running.filter_map(|row| Some((row, kind, row.daemon_id(&format!("rook-ceph-{kind}-"))?))).collect();
+        all.sort_by_cached_key(|(.., id)| !suspects.contains(&format!("{kind}.{id}")));
+        daemons.extend(all.into_iter().take(SAMPLE));
+    }
+    let processes = facts.each(daemons, |facts, (row, kind, id)| facts.process(row, kind, id));
+    let (mut processes, slow) = both(processes, optional(slow_osds(&facts.fresh())))?;
+    // A daemon that stops or starts meanwhile has no socket.
+    processes.blind.retain(|it| matches!(it.why, Why::Timeout | Why::Deadline));
+    if processes.seen.is_empty() && slow.is_none() {
+        return Ok(Answered::NotApplicable("the daemons were not inspected"));
+    }
+    let peers = processes.seen.iter().filter(|(_, it)| it.responds).count();
+    let silent = processes.seen.iter().filter(|(_, it)| !it.responds && peers > 0);
+    let findings = silent.map(|((row, kind, id), _)| frozen(row, kind, id, peers)).chain(slow.into_iter().flatten());
+    Ok(Answered::judged(findings.collect()).blind(processes.blind))
+}
+
+fn frozen(row: &PodRow, kind: &str, id: &str, peers: usize) -> Finding {
+    let name = format!("{kind}.{id}");
+    let remedy = Remedy::proved(say!(
+        "delete its pod; if the pod does not exit, look for a hung disk in the kernel log of {}",
+        row.node
+    ))
+    .step(Command::disrupts(format!("kubectl -n {} delete pod {}", row.ns, row.name)));
+    let summary = say!("{} on {} is frozen: its pod is Ready, but its admin socket does not answer", name, row.node);
+    Finding::critical(ObjectRef::pod_row(row, &row.ns, format!("rook-ceph-{kind}-{id}")), summary, remedy)
+        .at([Place::daemon(kind, id), Place::node(&row.node)])
+        .evidence([
+            Evidence::socket(&name, format!("no answer in 3 s; {peers} other daemons answered")),
+            Evidence::pod_row(row, &row.ns),
+        ])
+}
+
+fn slow_osds(facts: &Facts<'_>) -> Result<Vec<Finding>, Gap> {
+    // Without a mgr the query would wait for its timeout.
+    if !facts.ceph_status()?.mgrmap.available {
+        return Err(Gap::NotOffered("no mgr is active".into()));
+    }
+    let (cluster, (tree, latencies)) = (facts.cluster()?, both(facts.osd_tree(), facts.osd_latencies())?);
+    let up = tree.osds().filter(|it| !it.is_down());
+    let mut all: Vec<_> =
+        up.filter_map(|osd| Some((osd, latencies.iter().find(|it| it.id == osd.id)?.commit_latency_ms))).collect();
+    all.sort_by(|one, other| one.1.total_cmp(&other.1));
+    let slow = all.iter().rev().take(SAMPLE).filter_map(|(osd, ms)| {
+        // An idle OSD reports 0.
+        let peers: Vec<f64> = all
+            .iter()
+            .filter(|(it, ms)| it.id != osd.id && it.device_class == osd.device_class && *ms > 0.0)
+            .map(|it| it.1)
+            .collect();
+        let median = *peers.get(peers.len() / 2).filter(|median| *ms >= SLOW_MS.max(*median * TIMES_SLOWER))?;
+        let summary =
+            say!("{} takes {} ms for a commit, where its peers take {} ms", osd.name, *ms as u64, median as u64);
+        let remedy = Remedy::proved(say!("check its disk and its CPU limit")).step(
+            Command::disrupts(ceph_command(cluster, &format!("osd out {}", osd.name)))
+                .when("if its disk is failing, and the other OSDs have room for its data"),
+        );
+        let finding = Finding::warning(
+            ObjectRef::new(kinds::DEPLOYMENT, &cluster.ns, &format!("rook-ceph-osd-{}", osd.id)),
+            summary,
+            remedy,
+        )
+        .denies(State::Heartbeats)
+        .inferred();
+        Some(
+            finding
+                .at([Place::daemon("osd", osd.id)])
+                .evidence([Evidence::ceph("osd perf", format!("{}: commit_latency {ms} ms", osd.name))]),
+        )
+    });
+    Ok(slow.collect())
+}

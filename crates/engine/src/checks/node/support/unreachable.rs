@@ -1,0 +1,47 @@
+//! Nodes that are down, before Kubernetes marks them NotReady. An old Lease alone may be a wrong clock.
+
+use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy};
+use crate::checks::common::age::older;
+use crate::checks::common::node_mounts;
+use crate::facts::{Facts, Gap, Settled, Why, both, optional};
+use crate::objects::kube::Lease;
+use crate::shell::Command;
+use crate::{say, time};
+
+/// The Leases of Ready nodes that have missed a renewal, and whose kubelet does not answer either.
+pub(crate) fn leases<'s>(facts: &Facts<'s>) -> Result<Vec<&'s Lease>, Gap> {
+    let facts = facts.fresh();
+    let Some((leases, nodes)) = optional(both(facts.node_leases(), facts.nodes()))? else { return Ok(Vec::new()) };
+    let newest = leases.iter().filter_map(|it| it.spec.renew_time).max();
+    let is_late = |lease: &&Lease| {
+        let is_behind = newest
+            .zip(lease.spec.renew_time)
+            .is_some_and(|(newest, own)| newest.duration_since(own) > time::FIRST_RETRIES);
+        is_behind
+            && older(&facts, lease.spec.renew_time, time::FIRST_RETRIES)
+            && nodes.iter().any(|it| it.name == lease.metadata.name && it.is_ready())
+    };
+    let tried = facts.each(leases.iter().filter(is_late).take(node_mounts::NODES), |facts, it| {
+        node_mounts::on_node(facts, &it.metadata.name).settled()
+    })?;
+    let is_unanswered = |why: &Why| *why == Why::Timeout || why.to_string().contains("dial tcp");
+    Ok(tried
+        .seen
+        .into_iter()
+        .filter(|(_, read)| read.as_ref().is_err_and(|it| is_unanswered(&it.why)))
+        .map(|(lease, _)| lease)
+        .collect())
+}
+
+pub(crate) fn finding(lease: &Lease) -> Finding {
+    let (node, renewed) = (&lease.metadata.name, lease.spec.renew_time);
+    let summary = say!("node {} is down or cut off: its kubelet neither renews its Lease nor answers", node);
+    let remedy = Remedy::proved(say!("check its power, network and kubelet; Kubernetes will mark it NotReady shortly"))
+        .step(Command::reads("systemctl status kubelet").on(node));
+    let evidence = renewed.map(|at| Evidence::field(&ObjectRef::of::<Lease>(&lease.metadata), "spec.renewTime", at));
+    Finding::critical(ObjectRef::node(node), summary, remedy)
+        .at([Place::node(node)])
+        .since(renewed)
+        .evidence(evidence)
+        .inferred()
+}

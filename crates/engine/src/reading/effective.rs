@@ -1,0 +1,83 @@
+//! Candidates from the effective value of a limit, and the place that sets it.
+
+use super::candidate::{Candidate, Cause, Proximity};
+use crate::check::{Confidence, Evidence, Finding, ObjectRef, Remedy};
+use crate::checks::common::commands::ceph_command;
+use crate::checks::common::known::is_name;
+use crate::checks::common::quantity::text;
+use crate::facts::{Facts, Gap, optional};
+use crate::objects::kube::Pod;
+use crate::say;
+use crate::shell::Command;
+
+/// Admission lists the defaults that it has set here.
+const LIMIT_RANGER: &str = "kubernetes.io/limit-ranger";
+const KILLED: i32 = 137;
+/// Ceph options with these endings are in bytes, and none works with less than a MiB.
+const SIZES: [&str; 2] = ["_memory_limit", "_memory_target"];
+
+/// The pods that a finding's evidence is from.
+pub(super) fn quoted_pods<'s>(facts: &Facts<'s>, finding: &Finding) -> impl Iterator<Item = &'s Pod> {
+    facts
+        .at_hand::<Pod>()
+        .into_iter()
+        .filter(|pod| finding.evidence.iter().any(|it| it.source().names().contains(&pod.metadata.name.as_str())))
+}
+
+/// A container of the finding was killed under a memory limit that its template lacks.
+pub(super) fn admission_default(facts: &Facts<'_>, finding: &Finding) -> Option<Candidate> {
+    quoted_pods(facts, finding).find_map(|pod| {
+        let defaults = pod.metadata.annotations.get(LIMIT_RANGER)?;
+        let (container, end) = pod.containers().find_map(|(it, status)| {
+            Some((it, status.filter(|it| !it.ready)?.terminated().filter(|end| end.exit_code == KILLED)?))
+        })?;
+        let set = defaults
+            .split("; ")
+            .find(|it| it.contains("memory limit for") && it.ends_with(&format!("container {}", container.name)))?;
+        let (ns, limit) = (&pod.metadata.namespace, text(container.resources.limits.get("memory")?));
+        let remedy = Remedy::proved(say!(
+            "remove the default limit from the LimitRange, or set resources for this daemon; then delete its pod"
+        ))
+        .step(Command::changes(format!("kubectl -n {ns} edit limitranges")))
+        .step(Command::disrupts(format!("kubectl -n {ns} delete pod {}", pod.metadata.name)).after_that());
+        let cause = say!("a LimitRange in {} gives it a memory limit of {}", ns, limit);
+        let confidence = if end.reason == "OOMKilled" { Confidence::High } else { Confidence::Medium };
+        let cause = Cause::Rule { id: "admission-default", cause, remedy: Box::new(remedy) };
+        Some(Candidate::specific(
+            cause,
+            Evidence::field(&ObjectRef::pod(pod), LIMIT_RANGER, set),
+            confidence,
+            Proximity::Backend,
+        ))
+    })
+}
+
+/// An option that the best explanation names is set as if its unit were MiB or GiB.
+pub(super) fn ceph_option(facts: &Facts<'_>, finding: &Finding, best: &Candidate) -> Result<Option<Candidate>, Gap> {
+    let explanation = best.describe(facts, finding).map(|(cause, remedy)| cause.english() + &remedy.summary.english());
+    let Some(explanation) = explanation.filter(|it| SIZES.iter().any(|ending| it.contains(ending))) else {
+        return Ok(None);
+    };
+    let named = optional(facts.ceph_options())?
+        .unwrap_or_default()
+        .iter()
+        .filter(|it| explanation.contains(&it.name) && it.mask.is_empty() && is_name(&it.section));
+    let mut sizes = named.filter(|it| SIZES.iter().any(|ending| it.name.ends_with(ending)));
+    let Some(option) = sizes.find(|it| it.value.parse::<u64>().is_ok_and(|bytes| bytes < 1 << 20)) else {
+        return Ok(None);
+    };
+    let (cluster, section, name) = (facts.cluster()?, &option.section, &option.name);
+    let command = match facts.ceph_cluster()?.spec.all["cephConfig"][section].get(name) {
+        Some(_) => format!("kubectl -n {} edit cephcluster {}", cluster.ns, cluster.name),
+        None => ceph_command(cluster, &format!("config rm {section} {name}")),
+    };
+    let remedy = Remedy::proved(say!("remove {}, or give it a unit", name)).step(Command::changes(command));
+    let cause = say!("{} is set to {} bytes for {}", name, option.value, section);
+    let evidence = Evidence::ceph("config dump", format!("{section} {name} {}", option.value));
+    Ok(Some(Candidate::specific(
+        Cause::Rule { id: "option-unit", cause, remedy: Box::new(remedy) },
+        evidence,
+        Confidence::High,
+        Proximity::Backend,
+    )))
+}

@@ -1,0 +1,56 @@
+//! The requests in the log of an object gateway. Paths and queries hold names and signatures, so they are never kept.
+
+use std::collections::BTreeSet;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Request<'l> {
+    pub address: &'l str,
+    pub user: &'l str,
+    pub method: &'l str,
+    pub status: u16,
+}
+
+const MARK: &str = "beast: ";
+
+impl<'l> Request<'l> {
+    /// `beast: 0x7f: 10.0.0.1 - anna [date] "PUT /photos/1 HTTP/1.1" 403 …`
+    pub fn parse(line: &'l str) -> Option<Self> {
+        let (client, rest) = line.split_once(MARK)?.1.split_once(" [")?;
+        let [_, address, "-", user] = client.split(' ').collect::<Vec<_>>()[..] else { return None };
+        let [method, _, _, status, ..] = rest.split_once("] \"")?.1.splitn(5, ' ').collect::<Vec<_>>()[..] else {
+            return None;
+        };
+        Some(Self { address, user, method, status: status.parse().ok()? })
+    }
+}
+
+/// The last request of each client, user and method, as lines that [`Request::parse`] reads; `None` for another kind of log.
+pub(super) fn summarize(log: &[u8]) -> Option<Vec<u8>> {
+    let (text, mut seen) = (String::from_utf8_lossy(log), BTreeSet::new());
+    let last = text.lines().rev().filter_map(|line| {
+        let (time, Request { address, user, method, status }) = (line.split(' ').next()?, Request::parse(line)?);
+        seen.insert((address, user, method))
+            .then(|| format!("{time} {MARK}- {address} - {user} [-] \"{method} - -\" {status}\n"))
+    });
+    let lines: Vec<String> = last.collect();
+    (!lines.is_empty()).then(|| lines.into_iter().rev().flat_map(String::into_bytes).collect())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_the_last_request_is_kept_and_not_its_path() {
+        let line = |status| {
+            format!(
+                "T debug 1 beast: 0x7f: 10.0.0.1 - anna [27/Dec/2026:16:00:00.1 +0000] \"PUT /canary?X-Amz-Signature=canary HTTP/1.1\" {status} 9 - \"canary\" -\n"
+            )
+        };
+        let kept = String::from_utf8(summarize((line(200) + &line(403)).as_bytes()).unwrap()).unwrap();
+        let requests: Vec<_> = kept.lines().map(Request::parse).collect();
+        assert_eq!(requests, [Some(Request { address: "10.0.0.1", user: "anna", method: "PUT", status: 403 })]);
+        assert!(!kept.contains("canary") && summarize(b"T another log").is_none());
+    }
+}

@@ -1,0 +1,73 @@
+//! Buckets, users and endpoints of an object store.
+
+use std::collections::BTreeMap;
+
+use serde::Deserialize;
+
+/// Defines `admin`. The gateway's own flags give its user and zone; without the zone, radosgw-admin would create a default one.
+pub(super) const AS_GATEWAY: &str = r#"for p in /proc/[0-9]*; do read c <$p/comm; [ "$c" = radosgw ] && flags=$(tr '\0' '\n' <$p/cmdline | grep -E '^--(id|keyring|mon-host|rgw-realm|rgw-zonegroup|rgw-zone)='); done 2>/dev/null; set -ef; case $flags in *--rgw-zone=*) ;; *) exit 1;; esac; admin() { radosgw-admin "$@" $flags; }; "#;
+pub(super) const READ_BUCKET: &str = r#"admin bucket stats --bucket="$1""#;
+/// The keys never leave the pod. The buckets are read because `user stats` lags by minutes.
+pub(super) const READ_USER: &str = r#"{ echo [; admin user info --uid="$1"; echo ,; admin bucket stats --uid="$1"; echo ]; } | python3 -I -S -c 'import json, sys; user, buckets = json.load(sys.stdin); only = lambda it, *keys: {key: it[key] for key in keys}; json.dump(dict(only(user, "suspended", "user_quota", "bucket_quota"), buckets=[only(it, "bucket", "usage", "bucket_quota") for it in buckets]), sys.stdout)'"#;
+/// The certificate is not verified: the clients' CAs are not known here, and nothing is sent.
+pub(super) const REQUEST: &str = r#"status=$(curl -gksI -o /dev/null -m 3 --proto =http,https -w '%{http_code}' --url "$1"); exit=$?; [ $exit -lt 126 ] && echo "{\"curl_exit\": $exit, \"status\": $((status))}""#;
+
+#[derive(Clone, Debug, Deserialize)]
+#[non_exhaustive]
+pub struct HttpResult {
+    pub curl_exit: u8,
+    /// 0 without a response.
+    pub status: u16,
+}
+
+/// The answer of `radosgw-admin bucket stats`.
+#[derive(Clone, Debug, Deserialize)]
+#[non_exhaustive]
+pub struct BucketStats {
+    pub bucket: String,
+    pub bucket_quota: Quota,
+    /// By category.
+    usage: BTreeMap<String, BucketUsage>,
+}
+
+impl BucketStats {
+    pub fn usage(&self) -> BucketUsage {
+        self.usage.get("rgw.main").copied().unwrap_or_default()
+    }
+}
+
+#[derive(Clone, Copy, Debug, Default, Deserialize)]
+#[non_exhaustive]
+pub struct BucketUsage {
+    /// Rounded up to blocks, as quotas count it.
+    pub size_actual: u64,
+    pub num_objects: u64,
+}
+
+/// A negative value is no limit.
+#[derive(Clone, Copy, Debug, Deserialize)]
+#[non_exhaustive]
+pub struct Quota {
+    pub enabled: bool,
+    pub max_size: i64,
+    pub max_objects: i64,
+}
+
+#[derive(Clone, Debug, Deserialize)]
+#[non_exhaustive]
+pub struct ObjectUser {
+    pub suspended: u8,
+    pub user_quota: Quota,
+    /// For each of its buckets that has none of its own.
+    pub bucket_quota: Quota,
+    pub buckets: Vec<BucketStats>,
+}
+
+impl ObjectUser {
+    pub fn usage(&self) -> BucketUsage {
+        self.buckets.iter().map(BucketStats::usage).fold(BucketUsage::default(), |sum, it| BucketUsage {
+            size_actual: sum.size_actual.saturating_add(it.size_actual),
+            num_objects: sum.num_objects.saturating_add(it.num_objects),
+        })
+    }
+}

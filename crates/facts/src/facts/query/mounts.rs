@@ -1,0 +1,92 @@
+//! The mounts of Ceph volumes on a node, and how each answers statfs. No file on a volume is opened.
+
+use crate::facts::inspect::node::Space;
+
+/// Prints the kernel clients that have had the same request open for three seconds. It ends as soon as there is none.
+pub(super) const FIND_STUCK_REQUESTS: &str = r#"(cd /sys/kernel/debug/ceph || exit; open() { grep -HoE '^[0-9]+.osd-?[0-9]+.[0-9].*(read|write)' */osdc | cut -f 1,2; }; stuck=$(open); for pause in .02 .08 .4 1 1.5; do [ "$stuck" ] || exit; sleep $pause; stuck=$(open | grep -Fx "$stuck"); done; [ "$stuck" ] && echo "$stuck" | while read request osd; do client=${request%%/*}; [ -e $client/mdsc ] && client=cephfs; echo stuck ${client##*.} $osd; done | sort -u) 2>/dev/null & "#;
+
+/// Every statfs runs in the background, so a hung mount only lacks its answer. A process that hangs cannot always be killed: the lock on
+/// the directory above the mount keeps that to one for each mount. The time runs once all have started. CephFS has no limit on inodes.
+pub(super) const STAT_MOUNTS: &str = r#"command -v flock >/dev/null || exit 1; { while read device directory type options _; do case $directory in */volumes/kubernetes.io~csi/*/mount) ;; *) continue;; esac; case $type$device in ceph*|fuse.ceph-fuse*) inodes="0 0";; */dev/rbd*|*/dev/nbd*|*/luks-rbd*) inodes="%c %d";; *) continue;; esac; volume=${directory%/mount}; pod=${volume%/volumes/*}; id="${pod##*/} ${volume##*/}"; case ,$options, in *,emergency_ro,*|*,shutdown,*) mode=failed;; *) mode=${options%%,*};; esac; client=-; [ $type = ceph ] && client=cephfs; [ -e /sys/bus/rbd/devices/${device#/dev/rbd}/client_id ] && read client </sys/bus/rbd/devices/${device#/dev/rbd}/client_id; echo mount $id $mode $client; (flock -w 3 9 && echo stat $id $(LC_ALL=C stat -f -c "%S %b %a $inodes" "$directory" 2>&1)) 9<"$volume" & done </proc/mounts 2>/dev/null; echo started; } | { while read -r line && [ "$line" != started ]; do printf '%s\n' "$line"; done; timeout 3 cat; }; wait; echo end"#;
+
+/// A volume as one pod has it mounted.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Mount {
+    pub pod_uid: String,
+    /// The name of the PersistentVolume.
+    pub volume: String,
+    pub is_read_only: bool,
+    pub state: MountState,
+}
+
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub enum MountState {
+    Responds(Space),
+    /// The error, as the C library words it.
+    Fails(String),
+    /// No answer within three seconds.
+    Hangs,
+    /// Its kernel client has waited for this OSD for three seconds.
+    WaitsForOsd(i64),
+}
+
+impl Mount {
+    pub(in crate::facts) fn parse_all(output: &[u8]) -> Result<Vec<Self>, String> {
+        let text = String::from_utf8_lossy(output);
+        if !text.lines().any(|line| line == "end") {
+            return Err("the output is incomplete".to_owned());
+        }
+        let mount = |line: &str| {
+            let ["mount", pod, volume, mode, client] = line.split(' ').collect::<Vec<_>>()[..] else { return None };
+            let prefix = format!("stat {pod} {volume} ");
+            let state = match text.lines().find_map(|line| line.strip_prefix(&prefix)) {
+                _ if mode == "failed" => MountState::Fails("Read-only file system".to_owned()),
+                None => MountState::Hangs,
+                // It was unmounted meanwhile.
+                Some(answer) if answer.ends_with("No such file or directory") => return None,
+                Some(answer) => space(answer)
+                    .map_or(MountState::Fails(answer.rsplit(": ").next()?.to_owned()), MountState::Responds),
+            };
+            let stuck = format!("stuck {client} osd");
+            let state = text
+                .lines()
+                .find_map(|line| line.strip_prefix(&stuck)?.parse().ok())
+                .map_or(state, MountState::WaitsForOsd);
+            Some(Self { pod_uid: pod.to_owned(), volume: volume.to_owned(), is_read_only: mode == "ro", state })
+        };
+        Ok(text.lines().filter_map(mount).collect())
+    }
+}
+
+fn space(answer: &str) -> Option<Space> {
+    let numbers: Vec<u64> = answer.split(' ').map(|word| word.parse().ok()).collect::<Option<_>>()?;
+    let [block, total, available, inodes, free_inodes] = numbers[..] else { return None };
+    let bytes = |blocks: u64| blocks.checked_mul(block);
+    Some(Space { total: bytes(total)?, available: bytes(available)?, inodes, free_inodes })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_stuck_request_belongs_to_the_mount_of_its_client() {
+        let output = b"stuck client12 osd3\nmount p a rw client1\nmount p b rw client12\nstat p a 1 1 1 0 0\nstat p b 1 1 1 0 0\nend";
+        let states: Vec<MountState> = Mount::parse_all(output).unwrap().into_iter().map(|it| it.state).collect();
+        assert!(matches!(states[..], [MountState::Responds(_), MountState::WaitsForOsd(3)]), "{states:?}");
+    }
+
+    #[test]
+    fn each_mount_gets_its_own_answer() {
+        let output = "mount p a rw -\nmount p b rw -\nmount p c rw -\nmount p d rw -\nstat p b stat: cannot read '/x': Permission denied\nstat p a 4096 10 5 0 0\nstat p d stat: '/y': No such file or directory\n";
+        assert!(Mount::parse_all(output.as_bytes()).is_err());
+        let states: Vec<MountState> =
+            Mount::parse_all(format!("{output}end\n").as_bytes()).unwrap().into_iter().map(|it| it.state).collect();
+        assert!(
+            matches!(&states[..], [MountState::Responds(Space { available: 20480, inodes: 0, .. }), MountState::Fails(error), MountState::Hangs] if error == "Permission denied"),
+            "{states:?}"
+        );
+    }
+}

@@ -1,0 +1,25 @@
+//! The line of a healthy screen that says how much of the applications' storage was verified.
+
+use crate::checks::ceph::{bucket_claim_pending, bucket_quota_reached, endpoint_unreachable};
+use crate::checks::csi::support::mounts::NODES;
+use crate::checks::csi::{mount_hangs, provisioning_failing};
+use crate::lang::listed;
+use crate::page::{Ink, Page};
+use crate::report::{CheckStatus, Report};
+use crate::say;
+
+pub(super) fn draw(page: &mut Page, report: &Report) {
+    let passed = |code| report.checks.iter().any(|it| it.code == code && it.status == CheckStatus::Passed);
+    let has_mounts = passed(mount_hangs::CHECK.code);
+    let verified = [
+        Some(say!("daemons")),
+        passed(provisioning_failing::CHECK.code).then(|| say!("PVCs")),
+        passed(bucket_claim_pending::CHECK.code).then(|| say!("OBCs")),
+        has_mounts.then(|| say!("mounts on up to {} nodes", NODES)),
+        passed(endpoint_unreachable::CHECK.code).then(|| say!("S3 endpoints")),
+        passed(bucket_quota_reached::CHECK.code).then(|| say!("a sample of bucket quotas")),
+    ];
+    let unverified = (!has_mounts).then(|| say!("mounts")).into_iter().chain([say!("I/O (probe --storage)")]);
+    let line = say!("verified: {}; not verified: {}", listed(verified.into_iter().flatten()), listed(unverified));
+    page.hang(&[(Ink::Plain, "  ")], Ink::Dim, &line.told(report.lang));
+}
