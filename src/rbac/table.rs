@@ -29,6 +29,7 @@ const OPENED: &[(Kind, Where)] = &[
     (kinds::CSI_NODE, Where::Everywhere),
     (kinds::CONFIG_MAP, Where::All),
     (kinds::LEASE, Where::All),
+    (kinds::SERVICE_ACCOUNT, Where::All),
     (kinds::DEPLOYMENT, Where::All),
     (kinds::DAEMON_SET, Where::Own),
     (kinds::REPLICA_SET, Where::Own),

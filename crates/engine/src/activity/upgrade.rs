@@ -134,7 +134,8 @@ fn is_mon_replaced(facts: &Facts<'_>, state: State, finding: &Finding) -> Result
 fn only_peer(facts: &Facts<'_>) -> Result<bool, Gap> {
     let is_rolling = is_rolling(facts.ceph_cluster()?, facts.now());
     let is_soon_active = |state: &str| {
-        state.split('+').any(|word| ["active", "peering", "activating"].contains(&word))
+        // "remapped" alone lasts until the mons have published the PG's temporary mapping.
+        (state == "remapped" || state.split('+').any(|word| ["active", "peering", "activating"].contains(&word)))
             && (is_rolling || !state.contains("stale"))
     };
     Ok(facts.ceph_status()?.pgmap.pgs_by_state.iter().all(|it| is_soon_active(&it.state_name)))

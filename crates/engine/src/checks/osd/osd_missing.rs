@@ -1,5 +1,6 @@
 use crate::activity::is_rolling;
 use crate::activity::recovering;
+use crate::time::is_young;
 use std::collections::BTreeMap;
 
 use super::support::interrupted_prepare;
@@ -63,7 +64,10 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let object = facts.ceph_cluster()?;
     let osds = by_osd(pods);
     // While the operator is at work the OSDs are still on their way.
-    let at_work = is_new(object, facts.now()) || is_rolling(object, facts.now());
+    let changed = object.metadata.written_by(&["f:spec", "f:storage"]).and_then(|it| it.time);
+    let is_unreconciled =
+        object.status.observed_generation < Some(object.metadata.generation) && is_young(facts, changed);
+    let at_work = is_unreconciled || is_new(object, facts.now()) || is_rolling(object, facts.now());
     let severity = if at_work { Severity::Info } else { Severity::Warning };
     let few = too_few(cluster, &object.spec.storage, deployed.len(), &osds.values().collect::<Vec<_>>(), severity);
     // Where the jobs still fail, the OSDs are missing.
