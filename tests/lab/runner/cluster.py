@@ -107,7 +107,7 @@ def is_healthy(it):
     spec, status = it.get('spec', {}), it.get('status', {})
     if it['kind'] == 'Node':
         is_ready = any(condition['type'] == 'Ready' and condition['status'] == 'True' for condition in status['conditions'])
-        return is_ready and all(taint['key'].startswith('node-role.') for taint in spec.get('taints', []))
+        return is_ready and all(taint['key'].startswith(('node-role.', 'rooklab/')) for taint in spec.get('taints', []))
     if it['kind'] == 'Deployment':
         return 0 < spec['replicas'] == status.get('readyReplicas') == status.get('updatedReplicas') == status.get('replicas')
     if it['kind'] == 'DaemonSet':

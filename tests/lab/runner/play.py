@@ -1,4 +1,5 @@
 """One fault, from its injection until the cluster is healthy and the diagnosis is quiet again."""
+import calendar
 import json
 import subprocess
 import sys
@@ -21,25 +22,32 @@ class Play:
         self.directory, self.log, self.captures = directory, log, captures
         self.applied = {}  # what was done about each root cause
 
-    def run(self, install=None):
+    def run(self, install=None, diagnose_only=False):
         """The row of the table. `install` is the command that installs Rook, for a fault that precedes it."""
         self.say('injecting')
+        began = time.time()
         if not self.fault.run('inject', self.log):
             self.restore()
             return {'skipped': 'it could not be injected'}
         installing = install and self.begin(install)
         if installing and 'no-fault' in self.fault.requires:
             installing.wait()
-        time.sleep(self.fault.wait)
+        is_timed = diagnose_only and 'no-fault' not in self.fault.requires
+        deadline = time.monotonic() + self.fault.wait
+        time.sleep(0 if is_timed else self.fault.wait)
         _, roots, report = self.doctor.diagnose(self.log)
+        while self.fault.judge(roots) != 'right' and time.monotonic() < deadline:
+            time.sleep(3)
+            _, roots, report = self.doctor.diagnose(self.log)
+        times = self.times(began) if is_timed else {}
         self.save('broken', report)
-        row = {**self.fault.row(roots), 'applied': None, 'healed': None}
+        row = {**self.fault.row(roots), **times, 'applied': None, 'healed': None}
         if roots:
             versions = {name: report['cluster'][f'{name}Version'] for name in ('rook', 'ceph', 'kubernetes')}
             row['tested'] = {'code': roots[0]['code'], 'reason': (roots[0]['reason'] or {}).get('id'),
                              'remedy': roots[0]['remedy']['summary'], **versions}
         self.say(f"{row['diagnosis']}: {' '.join(row['roots'])} {row['summary'] or ''}")
-        if roots and 'no-fault' not in self.fault.requires:
+        if roots and 'no-fault' not in self.fault.requires and not diagnose_only:
             self.follow(roots)
         if any(self.applied.values()):
             row['healed'] = self.heals(RECOVERS_WITHIN if installing else self.fault.heals_within)
@@ -56,6 +64,16 @@ class Play:
         if installing:
             installing.wait()
         return row
+
+    def times(self, began):
+        """The seconds since the injection began, and since the first Warning Event about an application after that."""
+        now, start = time.time(), time.strftime('%FT%TZ', time.gmtime(began))
+        events = self.cluster.items('events', '--field-selector', 'type=Warning')
+        stamps = [stamp for it in events for key in ('firstTimestamp', 'lastTimestamp') if (stamp := it.get(key) or '') >= start]
+        first = stamps and calendar.timegm(time.strptime(min(stamps), '%Y-%m-%dT%H:%M:%SZ'))
+        times = {'after_injection': round(now - began), 'after_event': round(now - first) if first else None}
+        self.say(times)
+        return times
 
     def follow(self, roots):
         for root in roots:
