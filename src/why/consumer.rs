@@ -5,8 +5,9 @@ use serde::Serialize;
 use crate::check::Text;
 use crate::checks::ceph::support::gateways::{ready_gateway, store_of};
 use crate::checks::ceph::{bucket_quota_reached, endpoint_unreachable};
+use crate::checks::common::inspections::is_unavailable;
 use crate::checks::csi::support::mounts;
-use crate::facts::{Facts, Gap, Select, Unknown, Why, both, kinds, optional};
+use crate::facts::{Facts, Gap, Select, Unknown, both, kinds, optional};
 use crate::lang::phrase;
 use crate::objects::kube::{Claim, Event, Meta, PersistentVolume, Pod, condition};
 use crate::objects::object_bucket::BucketClaim;
@@ -21,7 +22,7 @@ pub(crate) enum Outcome {
     /// It is Ready or Bound, and nothing that could be checked is wrong.
     Works,
     NotStorage,
-    /// It fails, and a link to its storage could not be checked.
+    /// A read failed, or the object fails and a link to its storage cannot be checked.
     Unknown,
     Storage,
 }
@@ -39,9 +40,7 @@ fn concluded(outcome: Outcome, reason: Text) -> Result<Conclusion, Gap> {
 /// Turns a failed read into the link that could not be checked.
 pub(super) fn or_unchecked(followed: Result<Conclusion, Gap>, is_ready: bool) -> Result<Conclusion, Gap> {
     let (reason, is_optional) = match followed {
-        Err(Gap::Unknown(Unknown { fact, why })) => {
-            (say!("{}: {}", fact.text(), why.text()), !matches!(why, Why::Timeout | Why::Deadline))
-        }
+        Err(Gap::Unknown(Unknown { fact, why })) => (say!("{}: {}", fact.text(), why.text()), is_unavailable(&why)),
         Err(Gap::NotOffered(why)) => (phrase(&why), true),
         other => return other,
     };

@@ -23,6 +23,12 @@ fn why(base: &str, happens: Value, log: &str, object: &str) -> String {
 }
 
 #[test]
+fn a_failed_inspection_of_a_ready_pod_is_unknown() {
+    let answer = why("CSI027-inspection-fails", json!([]), "ready", "pod/postgres-0");
+    assert!(answer.starts_with("3 \"unknown") && answer.contains("cannot fork"), "{answer}");
+}
+
+#[test]
 fn each_consumer_ends_with_a_cause_a_reason_or_an_unchecked_link() {
     let crash = || json!([{"crash": {"pod": "postgres-0", "since": "20m"}}]);
     let waits = json!([{"wait": {"pod": "postgres-0", "since": "5s"}}, {"event": {"about": "Pod/apps/postgres-0", "reason": "FailedAttachVolume",

@@ -250,7 +250,7 @@ fn conclude(
         same_cause::join(&mut findings, &analyses);
     }
     if !scope.as_written {
-        explain::doubts(facts, &mut findings, &outcomes);
+        explain::doubts(&mut findings, &outcomes);
     }
     // Logs and messages were redacted when they were read. Evidence also quotes fields, such as arguments and settings.
     findings.iter_mut().flat_map(|it| &mut it.finding.evidence).for_each(|it| redact::string(&mut it.excerpt));

@@ -11,6 +11,7 @@
 //! - [`checks`]: one file a check, below its area, and the list of all.
 //! - [`lookup`]: finds checks by name.
 //! - [`overview`]: tables of what there is, for `-v`.
+//! - `changes`: what was changed, by whom and when, and the way back.
 //! - [`reading`]: from the status, Events and logs of broken objects to a cause and its confidence.
 //! - [`causes`]: which finding explains which.
 //! - [`diagnosis`]: rounds, ranking, the answer.
@@ -19,6 +20,7 @@
 
 pub mod activity;
 pub mod causes;
+mod changes;
 pub mod check;
 pub mod checks;
 pub mod diagnosis;

@@ -32,7 +32,6 @@ mod onset;
 pub mod pasted;
 mod redundant;
 mod related;
-mod revisions;
 mod scheduler;
 mod scope;
 mod search;
@@ -48,7 +47,7 @@ use crate::shell::Command;
 use crate::state::State;
 
 pub(crate) use candidate::Candidate;
-pub(crate) use changes::recent_changes;
+pub(crate) use changes::Related;
 #[doc(hidden)]
 pub use compat::{Read, read_on};
 pub use looks::{has_cure, only_looks, shows_what_is_read};
@@ -121,6 +120,9 @@ pub fn wants(facts: &Facts<'_>, findings: &[Found], ends: &mut [Option<Depth>]) 
             Err(Gap::Wanted(wanted)) => wants.extend(wanted),
             _ => ends[at] = Some(depth),
         }
+    }
+    if findings.iter().any(|(check, finding)| finding.severity > Severity::Info && !check.about_sight) {
+        wants.extend(crate::changes::read(facts).1);
     }
     wants
 }

@@ -31,7 +31,7 @@ use serde::Serialize;
 use crate::check::{ObjectRef, Place, Text};
 use crate::diagnosis::{Diagnosis, ahead};
 use crate::facts::{Fact, Facts, Row, Unknown};
-use crate::say;
+use crate::{changes, say};
 pub use order::shape;
 use sources::Sources;
 
@@ -148,6 +148,7 @@ pub fn wants(facts: &Facts<'_>) -> BTreeSet<Fact> {
         return BTreeSet::new();
     }
     let mut wanted = Sources::read(facts).wanted;
+    wanted.extend(changes::read(facts).1);
     // With it, all that it will want anyway.
     if !wanted.is_empty() {
         wanted.extend(ahead(facts, NEEDS));
@@ -167,6 +168,10 @@ pub fn story(diagnosis: &Diagnosis) -> Story {
     let sources = Sources::read(&view);
     let (mut moments, undated) = events::moments(&sources);
     moments.extend(things::moments(&sources));
+    moments.extend(changes::read(&facts).0.iter().map(|change| {
+        let moment = Moment::new(change.at, MarkKind::Change, change.text(), change.evidence().from).may_begin();
+        Moment { about: change.object().cloned(), ..moment }
+    }));
     let (lines, unstamped) = logs::moments(&sources);
     moments.extend(lines);
     moments.extend(findings::moments(findings));

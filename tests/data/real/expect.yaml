@@ -73,4 +73,4 @@ node-off-and-still-ready: {truth: 'node4 lost power a minute ago, and is still R
 five-consumer-faults: {truth: 'A bucket at its quota, a full PVC, a user of a missing store, an unserved bucket class, and a watcher on a deleted volume.', roots: [CEPH022, CSI024, OPR017, CEPH018, CSI020]}
 osd-frozen: {truth: 'osd.0 is stopped with SIGSTOP.', roots: [NODE020], confidence: high, never: [firewall]}
 pvc-before-its-filesystem: {truth: 'A PVC was tried once before its filesystem existed.', roots: [CSI010], says: [exists now]}
-osd-just-listed: {truth: 'A disk was added to the CephCluster six seconds ago, and the operator has not reconciled yet.', roots: []}
+osd-just-listed: {truth: 'A disk was added to the CephCluster six seconds ago, and the operator has not reconciled yet.', roots: [], past: [OSD005]}

@@ -23,6 +23,8 @@ patch:
     /spec/template: {spec: {containers: [{name: osd, args: [--foreground, --fast]}]}}
 - path: namespaces/rook-ceph/apps/deployments.yaml
   name: rook-ceph-osd-5
-  set: {/metadata/managedFields: [{manager: kubectl-edit, fieldsV1: {"f:spec": {"f:template": {}}}}]}
+  set:
+    /metadata/annotations: {deployment.kubernetes.io/revision: "2"}
+    /metadata/managedFields: [{manager: kubectl-edit, fieldsV1: {"f:spec": {"f:template": {}}}}]
 expect:
   finds: [{code: OSD006, reason: template-changed, confidence: medium, says: [--fast, kubectl-edit, --to-revision=1]}]

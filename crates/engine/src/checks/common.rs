@@ -10,6 +10,8 @@ pub(crate) mod csi_plugins;
 pub(crate) mod failures;
 pub(crate) mod findings;
 pub(crate) mod health;
+#[doc(hidden)]
+pub mod inspections;
 pub(crate) mod known;
 pub(crate) mod log_levels;
 pub(crate) mod maintenance;

@@ -5,10 +5,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::{Outcome, Placed, Status};
 use crate::check::{Confidence, Finding, RuledOut, Severity};
 use crate::facts::Facts;
-use crate::reading::{self, Analysis};
-use crate::say;
+use crate::reading::{self, Analysis, Related};
 use crate::shell::Command;
 use crate::state::State;
+use crate::{changes, say};
 
 /// Checks that are named as ruled out.
 const NAMED: usize = 5;
@@ -18,6 +18,7 @@ pub(super) type Analyses = BTreeMap<String, Analysis>;
 
 /// Writes the best candidate into each root cause.
 pub(super) fn roots(facts: &Facts<'_>, findings: &mut [Placed], analyses: &mut Analyses) {
+    let (changes, _) = changes::read(facts);
     for at in 0..findings.len() {
         let placed = &findings[at];
         let Some(mut analysis) = analyses.get(&placed.id).cloned() else { continue };
@@ -30,10 +31,13 @@ pub(super) fn roots(facts: &Facts<'_>, findings: &mut [Placed], analyses: &mut A
         for effect in effects.filter_map(|effect| analyses.get(&effect.id)) {
             analysis.inherit(&placed.finding, effect);
         }
+        let related = Related::new(facts, &changes, placed.state(), &placed.finding, &analysis);
+        related.add_candidate(&mut analysis);
         let Placed { id, finding, .. } = &mut findings[at];
         tracing::debug_span!("root cause", id).in_scope(|| analysis.explain(facts, finding));
         reading::date(facts, finding);
         reading::tailor(facts, finding);
+        related.annotate(finding);
         analyses.insert(id.clone(), analysis);
     }
 }
@@ -45,15 +49,14 @@ fn share_an_object(root: &Finding, effect: &Finding) -> bool {
 }
 
 /// Says of each root cause what is missing to be sure, and gives each consequence the confidence and reason of its best root cause.
-pub(super) fn doubts(facts: &Facts<'_>, findings: &mut [Placed], outcomes: &[Outcome]) {
+pub(super) fn doubts(findings: &mut [Placed], outcomes: &[Outcome]) {
     for placed in findings.iter_mut().filter(|it| it.is_root() && it.finding.explanation.confidence < Confidence::High)
     {
         let sound = sound(placed.state(), outcomes);
         if is_unprobed(placed.state(), outcomes) {
             placed.finding.remedy.edit_steps(|steps| steps.push(Command::reads("kubectl rookdoctor probe")));
         }
-        let Finding { summary, explanation, since, .. } = &mut placed.finding;
-        explanation.recent_changes = reading::recent_changes(facts, *since);
+        let Finding { summary, explanation, .. } = &mut placed.finding;
         if explanation.confidence == Confidence::Low {
             explanation.ruled_out.splice(..0, sound);
             *summary = say!("{}; {}", *summary, Confidence::Low.text());

@@ -49,6 +49,10 @@ pub(super) async fn read_all(
             wanted.extend(scope.also.iter().flat_map(|also| also(&facts)));
         }
         wanted.retain(|fact| !reader.under_way.contains(fact));
+        // A log explains Ceph's answer only if it is read after it.
+        if reader.is_ahead_of_commands {
+            wanted.retain(|fact| !matches!(fact, Fact::Log { .. }));
+        }
         let is_last = wanted.is_empty() && reader.under_way.is_empty() && reader.rounds < ROUNDS;
         if is_last && asked.iter_mut().map(Answers::begin_again).filter(|begins| *begins).count() > 0 {
             for (cluster, asked) in views.iter().zip(&mut asked) {
@@ -128,6 +132,8 @@ pub(super) struct Reader<'r> {
     fetches: FuturesUnordered<Fetch<'r>>,
     /// Facts pending in `fetches`.
     under_way: BTreeSet<Fact>,
+    /// The last read returned because the API server has answered, while commands in pods still run.
+    is_ahead_of_commands: bool,
 }
 
 impl<'r> Reader<'r> {
@@ -141,11 +147,13 @@ impl<'r> Reader<'r> {
             bound: Arc::new(Semaphore::new(CONCURRENCY)),
             fetches: FuturesUnordered::new(),
             under_way: BTreeSet::new(),
+            is_ahead_of_commands: false,
         }
     }
 
     /// Reads these beside what is still under way, and returns when all has arrived. A straggler does not hold
-    /// the next round up: after a while of silence what is there is judged, and the straggler read on.
+    /// the next round up: after a while of silence what is there is judged, and the straggler read on. Nor do
+    /// commands, which take far longer than the API server.
     async fn read(&mut self, wanted: BTreeSet<Fact>) {
         // Requests made while others are late are still at the same level of the tree.
         self.rounds += u32::from(self.under_way.is_empty());
@@ -157,13 +165,18 @@ impl<'r> Reader<'r> {
             self.under_way.insert(fact.clone());
             self.fetches.push(self.fetch(fact));
         }
-        let mut heard = false;
+        let mut heard = std::mem::take(&mut self.is_ahead_of_commands);
         while !self.fetches.is_empty() {
             match tokio::time::timeout(PATIENCE, self.fetches.next()).await {
                 Ok(Some((fact, answer))) => {
                     self.under_way.remove(&fact);
+                    self.is_ahead_of_commands =
+                        !is_command(&fact) && !self.under_way.is_empty() && self.under_way.iter().all(is_command);
                     self.store.put(fact, answer);
                     heard = true;
+                    if self.is_ahead_of_commands {
+                        break;
+                    }
                 }
                 Ok(None) => break,
                 Err(_) if heard => break,
@@ -215,11 +228,12 @@ fn is_on_lost_node(facts: &Facts<'_>, fact: &Fact) -> bool {
         && facts.pods_at_hand().iter().any(|row| row.ns == *ns && row.name == *pod && lost.contains(row.node.as_str()))
 }
 
+fn is_command(fact: &Fact) -> bool {
+    matches!(fact, Fact::Ceph { .. } | Fact::OkToStop { .. } | Fact::Socket { .. } | Fact::Inspect { .. })
+}
+
 /// A command needs a path to its pod and several steps; requests queued behind it finish first.
 fn longest_first(wanted: BTreeSet<Fact>) -> impl Iterator<Item = Fact> {
-    let is_command = |fact: &Fact| {
-        matches!(fact, Fact::Ceph { .. } | Fact::OkToStop { .. } | Fact::Socket { .. } | Fact::Inspect { .. })
-    };
     let (commands, rest): (Vec<Fact>, Vec<Fact>) = wanted.into_iter().partition(is_command);
     commands.into_iter().chain(rest)
 }

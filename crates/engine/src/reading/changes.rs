@@ -1,46 +1,189 @@
-//! Changes made shortly before a fault began, from the managed fields of the objects read.
+//! A change shortly before a fault, on its dependency path, as a candidate for its cause. The remedy is the way back.
 
 use std::cmp::Reverse;
+use std::collections::BTreeSet;
 
-use jiff::{SignedDuration, Timestamp};
+use super::candidate::{Candidate, Cause, Proximity};
+use super::{Analysis, date, only_looks};
+use crate::changes::{Change, Field, Subject};
+use crate::check::{Confidence, Finding, ObjectRef, Place, RecentChange, Remedy};
+use crate::facts::Facts;
+use crate::facts::query::SettingKind;
+use crate::state::State;
+use crate::{say, time};
 
-use crate::check::{ObjectRef, RecentChange};
-use crate::facts::{Facts, View};
-use crate::objects::kube::{ConfigMap, DaemonSet, Deployment, Meta, Node};
-use crate::objects::multus::NetworkAttachment;
-use crate::objects::rook::CephCluster;
-use crate::say;
-
-const BEFORE: SignedDuration = SignedDuration::from_mins(30);
 const SHOWN: usize = 3;
-/// Controllers write as a reaction to a change or to the fault. `manager` is the ceph-csi-operator.
-const CONTROLLERS: &[&str] = &["rook", "kube-controller-manager", "kubelet", "k3s", "manager"];
 
-/// The newest first. Without a known start, the changes of the last half hour.
-pub(crate) fn recent_changes(facts: &Facts<'_>, since: Option<Timestamp>) -> Vec<RecentChange> {
-    let facts = facts.fresh();
-    let began = since.unwrap_or(facts.now());
-    let mut all = Vec::from_iter(facts.ceph_cluster().ok().and_then(|it| last_write::<CephCluster>(&it.metadata)));
-    let deployments = facts.at_hand::<Deployment>().into_iter().chain(facts.operators().unwrap_or_default());
-    all.extend(deployments.filter_map(|it| last_write::<Deployment>(&it.metadata)));
-    all.extend(facts.daemon_sets().unwrap_or_default().iter().filter_map(|it| last_write::<DaemonSet>(&it.metadata)));
-    all.extend(facts.at_hand::<ConfigMap>().iter().filter_map(|it| last_write::<ConfigMap>(&it.metadata)));
-    all.extend(facts.at_hand::<Node>().iter().filter_map(|it| last_write::<Node>(&it.metadata)));
-    let attachments = facts.network_attachments().unwrap_or_default();
-    all.extend(attachments.iter().filter_map(|it| last_write::<NetworkAttachment>(&it.metadata)));
-    all.retain(|change| change.at <= began && began.duration_since(change.at) <= BEFORE);
-    all.sort_by_cached_key(|change| (Reverse(change.at), change.what.english()));
-    all.dedup_by(|one, other| one.what == other.what);
-    all.truncate(SHOWN);
+/// How a change is connected to a finding, from loose to close.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Link {
+    /// The finding depends on what was changed, as on much else.
+    Upstream,
+    /// The finding is about the object, daemon or pool that was changed.
+    Subject,
+    /// The finding quotes the changed option, or its new value.
+    Value,
+}
+
+/// The changes that may have caused a finding, the closest first.
+pub(crate) struct Related<'c>(Vec<(Link, &'c Change)>);
+
+impl<'c> Related<'c> {
+    pub fn new(facts: &Facts<'_>, all: &'c [Change], state: State, finding: &Finding, analysis: &Analysis) -> Self {
+        if all.is_empty() {
+            return Self(Vec::new());
+        }
+        let mut finding = finding.clone();
+        finding.evidence.extend(analysis.best().evidence.iter().chain(&analysis.error).cloned());
+        date(facts, &mut finding);
+        let quoted = finding.evidence.iter().flat_map(|it| [it.from.as_str(), &it.excerpt]);
+        let text = format!("{} {}", finding.summary.english(), quoted.collect::<Vec<_>>().join(" "));
+        let upstream = upstream(state);
+        let linked = all.iter().filter_map(|change| {
+            // The clocks of the API server and of a node may differ a little.
+            let delay = finding.since.unwrap_or(facts.now()).duration_since(change.at);
+            let is_before = (-time::FIRST_RETRIES..=time::MAINTENANCE).contains(&delay);
+            let is_on_path = states(change).iter().any(|it| upstream.contains(it));
+            let is_subject = is_subject(change, state, &finding, &text);
+            let link = match (is_subject, is_on_path) {
+                (false, false) => return None,
+                _ if change.fields.iter().any(|it| is_quoted(it, &text)) => Link::Value,
+                // What has worked for a while after a change has probably failed for another reason.
+                (true, _) if delay <= time::RECOVERY => Link::Subject,
+                _ => Link::Upstream,
+            };
+            is_before.then_some((link, change))
+        });
+        let mut linked: Vec<_> = linked.collect();
+        linked.sort_by_key(|(link, change)| (Reverse(*link), change.is_by_controller, Reverse(change.at)));
+        Self(linked)
+    }
+
+    /// The change that is closer than any other.
+    fn closest(&self) -> Option<(Link, &'c Change)> {
+        let mut all = self.0.iter().copied();
+        let (link, change) = all.next().filter(|(link, _)| *link > Link::Upstream)?;
+        let is_rival = |(other, it): (Link, &Change)| other == link && it.is_by_controller == change.is_by_controller;
+        (!all.any(is_rival)).then_some((link, change))
+    }
+
+    /// A coincidence in time is no proof: it never replaces a cause that the cluster has confirmed.
+    pub fn add_candidate(&self, analysis: &mut Analysis) {
+        let Some((link, change)) = self.closest().filter(|_| analysis.best().rank.confidence < Confidence::High) else {
+            return;
+        };
+        let id = if matches!(change.subject, Subject::Template(_)) { "template-changed" } else { "field-changed" };
+        let remedy = match &change.undo {
+            Some(undo) => Remedy::guided(say!("roll back that change")).step(undo.clone()),
+            None if change.object().is_none() => Remedy::advice(say!("roll back that change")),
+            None => Remedy::advice(say!(
+                "roll back that change in the resource or the values from which {} writes the Deployment",
+                change.by
+            )),
+        };
+        // A known message says more than a change that it does not mention.
+        let proximity = if link == Link::Value { Proximity::Backend } else { Proximity::Health };
+        let cause = Cause::Rule { id, cause: change.text(), remedy: Box::new(remedy) };
+        analysis.others.push(Candidate::specific(cause, change.evidence(), Confidence::Medium, proximity));
+    }
+
+    /// Adds the changes to a finding that has been explained. The better that is, the closer they have to be.
+    pub fn annotate(&self, finding: &mut Finding) {
+        let least = match finding.explanation.confidence {
+            Confidence::Low => Link::Upstream,
+            Confidence::Medium | Confidence::High => Link::Subject,
+        };
+        let shown = self.0.iter().filter(|(link, _)| *link >= least).take(SHOWN);
+        finding.explanation.recent_changes = shown.map(|(_, it)| RecentChange { at: it.at, what: it.text() }).collect();
+        let Some((link, change)) = self.closest().filter(|(_, it)| !finding.evidence.contains(&it.evidence())) else {
+            return;
+        };
+        finding.evidence.insert(finding.evidence.len().min(1), change.evidence());
+        if link == Link::Value && only_looks(&finding.remedy) {
+            let undo = change.undo.clone().map(|it| it.when("to roll back the change"));
+            finding.remedy = finding.remedy.clone().steps(undo);
+        }
+    }
+}
+
+/// A state and all that it depends on.
+fn upstream(state: State) -> BTreeSet<State> {
+    let (mut all, mut open) = (BTreeSet::from([state]), vec![state]);
+    while let Some(next) = open.pop() {
+        open.extend(next.rests_on().iter().map(|(lower, _)| *lower).filter(|it| all.insert(*it)));
+    }
     all
 }
 
-/// The last change of the spec or data by a person or a deployment tool. Creating an object is not counted.
-fn last_write<T: View>(meta: &Meta) -> Option<RecentChange> {
-    let writes = meta.managed_fields.iter().filter(|entry| {
-        let has_content = ["f:spec", "f:data"].iter().any(|field| entry.fields_v1.get(field).is_some());
-        has_content && !CONTROLLERS.contains(&entry.manager.as_str()) && entry.time > meta.creation_timestamp
-    });
-    let last = writes.max_by_key(|entry| entry.time)?;
-    Some(RecentChange { at: last.time?, what: say!("{} was changed by {}", ObjectRef::of::<T>(meta), last.manager) })
+/// The states of each component, by a word in the names of its objects, options and users.
+const COMPONENTS: &[(&[&str], &[State])] = &[
+    (&["mon"], &[State::MonRuns, State::MonHeard, State::InQuorum, State::Quorum, State::MonStore]),
+    (&["mgr"], &[State::Mgr, State::Modules]),
+    (&["osd", "bluestore"], &[State::OsdRuns, State::OsdHeard, State::Heartbeats, State::Requests, State::Space]),
+    (&["mds", "cephfilesystem", "filesystem"], &[State::Mds, State::MdsKeepsUp]),
+    (&["rgw", "cephobjectstore"], &[State::Service, State::Bucket]),
+    (
+        &["csi", "driver", "cephconnection"],
+        &[State::CsiConfig, State::Controller, State::NodePlugin, State::Keys, State::Bound, State::Mounted],
+    ),
+    (&["operator"], &[State::OperatorLives, State::OperatorRuns]),
+    (&["pool", "cephblockpool"], &[State::Placeable, State::PoolSpace, State::Data, State::Replicas]),
+    (&["networkattachmentdefinition"], &[State::Attachment, State::StorageNetwork]),
+];
+
+/// The states that a change can break. One that belongs to no component, such as the CephCluster's, can break any daemon.
+fn states(change: &Change) -> &'static [State] {
+    component(change).unwrap_or(&[State::MonRuns, State::OsdRuns, State::Space])
+}
+
+fn component(change: &Change) -> Option<&'static [State]> {
+    let name = match &change.subject {
+        Subject::Object(object) | Subject::Template(object) => {
+            format!("{} {}", object.kind.to_lowercase(), object.name)
+        }
+        Subject::Setting(SettingKind::Config, section) => format!("{section} {}", change.fields.first()?.path),
+        Subject::Setting(SettingKind::Pool | SettingKind::Osd, _) => "pool".to_owned(),
+        Subject::Setting(SettingKind::Filesystem, _) => "filesystem".to_owned(),
+        Subject::Setting(SettingKind::Map | SettingKind::User, name) => name.clone(),
+    };
+    let mut words = name.split(|c: char| !c.is_ascii_alphanumeric());
+    words.find_map(|word| COMPONENTS.iter().find(|(names, _)| names.contains(&word))).map(|(_, states)| *states)
+}
+
+fn is_subject(change: &Change, state: State, finding: &Finding, text: &str) -> bool {
+    let is_of_component = component(change).is_some_and(|states| states.contains(&state));
+    match &change.subject {
+        // Nearly every finding mentions the CephCluster.
+        Subject::Object(object) if object.kind == "CephCluster" => false,
+        Subject::Object(object) | Subject::Template(object) => {
+            let is_its_pod = |name: &str| name.strip_prefix(&object.name).is_some_and(|rest| rest.starts_with('-'));
+            let is_its = |it: &ObjectRef| it == object || (it.kind == "Pod" && is_its_pod(&it.name));
+            let is_its_daemon = |it: &Place| matches!(it, Place::Daemon(name) if object.name == format!("rook-ceph-{}", name.replace('.', "-")));
+            let is_of_one_daemon = ["Deployment", "Service"].contains(&object.kind.as_str())
+                && finding.at.iter().any(|it| matches!(it, Place::Daemon(_)));
+            finding.objects.iter().any(is_its)
+                || finding.at.iter().any(is_its_daemon)
+                || (is_of_component && !is_of_one_daemon)
+        }
+        // Options are many, and most are harmless.
+        Subject::Setting(SettingKind::Config | SettingKind::Map, _) => false,
+        Subject::Setting(SettingKind::Pool, name) if finding.at.iter().any(|it| matches!(it, Place::Pool(_))) => {
+            finding.at.contains(&Place::Pool(name.clone()))
+        }
+        Subject::Setting(_, name) => is_of_component || (name.contains('.') && has_word(text, name)),
+    }
+}
+
+/// Short words and small numbers occur in any message.
+fn is_quoted(field: &Field, text: &str) -> bool {
+    const DISTINCT: usize = 6;
+    let is_option = !field.path.contains('.') && field.path.len() >= DISTINCT;
+    (is_option && has_word(text, &field.path))
+        || (field.new.len() >= DISTINCT && !field.new.starts_with(['<', '(']) && has_word(text, &field.new))
+}
+
+fn has_word(text: &str, word: &str) -> bool {
+    let is_end = |c: Option<char>| c.is_none_or(|c| !c.is_ascii_alphanumeric() && c != '-' && c != '_');
+    text.match_indices(word)
+        .any(|(at, _)| is_end(text[..at].chars().next_back()) && is_end(text[at + word.len()..].chars().next()))
 }

@@ -17,7 +17,7 @@ const KILLED: i32 = 137;
 const SIZES: [&str; 2] = ["_memory_limit", "_memory_target"];
 
 /// The pods that a finding's evidence is from.
-pub(super) fn quoted_pods<'s>(facts: &Facts<'s>, finding: &Finding) -> impl Iterator<Item = &'s Pod> {
+fn quoted_pods<'s>(facts: &Facts<'s>, finding: &Finding) -> impl Iterator<Item = &'s Pod> {
     facts
         .at_hand::<Pod>()
         .into_iter()

@@ -6,8 +6,8 @@ use super::candidate::{Candidate, Cause, Proximity};
 use super::faults::{behind_trace, is_fault};
 use super::observations::{self, Observation};
 use super::{
-    Analysis, Depth, Found, crashes, deaths, effective, nearer, node, of_message, of_release, only_looks, revisions,
-    scheduler, silence, state,
+    Analysis, Depth, Found, crashes, deaths, effective, nearer, node, of_message, of_release, only_looks, scheduler,
+    silence, state,
 };
 use crate::check::{Confidence, Evidence, Finding, Source};
 use crate::checks::common::known::running;
@@ -41,9 +41,6 @@ pub(super) fn search(facts: &Facts<'_>, found: &Found, depth: Depth) -> Result<A
     analysis.others.extend(silence::candidate(facts, &around)?);
     if !analysis.best().is_specific() {
         analysis.others.extend(of_release::candidate(facts, found, &versions)?);
-    }
-    if analysis.best().rank.confidence == Confidence::Low {
-        analysis.others.extend(revisions::candidate(facts, finding)?);
     }
     // A container without its image has never run, and the other containers of its pod only miss it.
     if state(check, finding) == State::Image {

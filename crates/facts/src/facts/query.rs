@@ -4,6 +4,7 @@
 
 mod daemons;
 mod gateway;
+mod history;
 mod mounts;
 
 use std::collections::BTreeMap;
@@ -12,6 +13,7 @@ use serde::Deserialize;
 
 pub use self::daemons::{OsdLatency, Process};
 pub use self::gateway::{BucketStats, BucketUsage, HttpResult, ObjectUser, Quota};
+pub use self::history::{SettingChange, SettingKind};
 pub use self::mounts::{Mount, MountState};
 use super::tables::PodRow;
 use super::{Fact, Facts, Gap, inspect};
@@ -20,6 +22,7 @@ use super::{Fact, Facts, Gap, inspect};
 pub const SECONDS: u32 = 8;
 
 pub(super) const CSI_USERS: &str = "csi-users";
+pub(super) const HISTORY: &str = "history";
 pub(super) const IMAGE: &str = "image";
 pub(super) const OSD_LATENCIES: &str = "osd-latencies";
 pub(super) const PROCESS: &str = "process";
@@ -43,6 +46,7 @@ pub fn command(query: &str, subject: &str) -> Option<(Vec<String>, String)> {
         CSI_USERS => [AS_ADMIN, LIST_CSI_USERS],
         IMAGE => [AS_ADMIN, READ_IMAGE],
         OSD_LATENCIES => [AS_ADMIN, daemons::LIST_LATENCIES],
+        HISTORY => ["", history::READ],
         PROCESS => ["", daemons::READ_PROCESS],
         MOUNTS => [mounts::FIND_STUCK_REQUESTS, mounts::STAT_MOUNTS],
         BUCKET => [gateway::AS_GATEWAY, gateway::READ_BUCKET],
@@ -89,6 +93,12 @@ impl<'s> Facts<'s> {
     #[doc(hidden)]
     pub fn csi_users(&self) -> Result<&'s [CephUser], Gap> {
         self.query_mon::<Vec<CephUser>>(CSI_USERS, "").map(Vec::as_slice)
+    }
+
+    /// The oldest first.
+    #[doc(hidden)]
+    pub fn setting_changes(&self) -> Result<&'s [SettingChange], Gap> {
+        self.query_mon::<Vec<SettingChange>>(HISTORY, "").map(Vec::as_slice)
     }
 
     /// `spec` is `pool/image` or `pool/namespace/image`.

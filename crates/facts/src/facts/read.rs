@@ -286,6 +286,9 @@ pub(super) fn parse(fact: &Fact, answer: Answer) -> Result<Parsed, String> {
         (Fact::Socket { command: query::OSD_LATENCIES, .. }, Answer::Text(text)) => {
             view::<Vec<query::OsdLatency>>(value(&text)?)
         }
+        (Fact::Socket { command: query::HISTORY, .. }, Answer::Text(text)) => {
+            view::<Vec<query::SettingChange>>(value(&text)?)
+        }
         (Fact::Socket { command: query::PROCESS, .. }, Answer::Text(text)) => view::<query::Process>(value(&text)?),
         (Fact::Socket { command: query::OBJECT_USER, .. }, Answer::Text(text)) => {
             view::<query::ObjectUser>(value(&text)?)

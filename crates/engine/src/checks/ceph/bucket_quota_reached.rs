@@ -1,9 +1,10 @@
 use super::support::gateways::{SAMPLE, ready_gateway, store_of};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
+use crate::checks::common::inspections;
 use crate::checks::common::known::is_name;
 use crate::checks::common::quantity::{bytes, text};
-use crate::facts::{Facts, Gap, Select, Why};
+use crate::facts::{Facts, Gap, Select};
 use crate::objects::object_bucket::BucketClaim;
 use crate::say;
 use crate::shell::Command;
@@ -35,12 +36,10 @@ const OBJECT_QUOTAS: [&str; 2] = ["maxObjects", "bucketMaxObjects"];
 const SIZE_QUOTAS: [&str; 2] = ["maxSize", "bucketMaxSize"];
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
-    let mut read = facts.each(sample(facts)?, |facts, obc| of_obc(facts, obc))?;
-    read.blind.retain(|it| it.why != Why::NotCaptured);
-    if read.seen.is_empty() && read.blind.is_empty() {
-        return Ok(Answered::NotApplicable("no OBC has a quota that can be compared"));
-    }
-    Ok(Answered::judged(read.seen.into_iter().filter_map(|(_, finding)| finding).collect()).blind(read.blind))
+    let read = facts.each(sample(facts)?, |facts, obc| of_obc(facts, obc))?;
+    let is_inspected = !read.seen.is_empty();
+    let findings = read.seen.into_iter().filter_map(|(_, finding)| finding).collect();
+    Ok(inspections::result(findings, read.blind, is_inspected, "no OBC has a quota that can be compared"))
 }
 
 pub(super) fn sample<'s>(facts: &Facts<'s>) -> Result<impl Iterator<Item = &'s BucketClaim>, Gap> {

@@ -3,10 +3,11 @@ use crate::activity::recovering;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Text};
 use crate::checks::common::age::older;
+use crate::checks::common::inspections;
 use crate::checks::common::known::is_name;
 use crate::checks::common::operator::restart;
 use crate::facts::query::HttpResult;
-use crate::facts::{Facts, Gap, Select, Why, both};
+use crate::facts::{Facts, Gap, Select, both};
 use crate::objects::kube::{Pod, Service};
 use crate::objects::rook::ObjectStore;
 use crate::shell::Command;
@@ -36,13 +37,11 @@ check! {
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let stores = facts.list::<ObjectStore>(Some(&facts.cluster()?.ns), Select::all())?;
-    let mut read = facts.each(stores.iter().take(SAMPLE), |facts, store| of_store(facts, store))?;
-    // An older bundle lacks the request, and an image may lack curl.
-    read.blind.retain(|it| matches!(it.why, Why::Timeout | Why::Deadline));
-    if read.seen.is_empty() && read.blind.is_empty() {
-        return Ok(Answered::NotApplicable("no S3 endpoint was tried"));
-    }
-    Ok(Answered::judged(read.seen.into_iter().filter_map(|(_, finding)| finding).collect()).blind(read.blind))
+    let read = facts.each(stores.iter().take(SAMPLE), |facts, store| of_store(facts, store))?;
+    let is_complete = !stores.is_empty() && read.seen.len() == stores.len().min(SAMPLE);
+    let findings = read.seen.into_iter().filter_map(|(_, finding)| finding).collect();
+    let skipped = if stores.len() > 1 { "not every S3 endpoint was tried" } else { "no S3 endpoint was tried" };
+    Ok(inspections::result(findings, read.blind, is_complete, skipped))
 }
 
 /// The finding for the first of its endpoints that fails.

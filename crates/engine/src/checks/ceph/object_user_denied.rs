@@ -5,6 +5,7 @@ use super::support::gateways::{SAMPLE, ready_gateway, requests};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Text};
 use crate::checks::common::age::older;
+use crate::checks::common::inspections;
 use crate::checks::common::known::is_name;
 use crate::facts::query::{BucketUsage, ObjectUser, Quota};
 use crate::facts::tables::PodRow;
@@ -35,6 +36,9 @@ check! {
     breaks: Bucket,
 }
 
+/// radosgw-admin's error for a user that was deleted since its request.
+const NO_SUCH_USER: &str = "no user info saved";
+
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let declared = optional(facts.fresh().list::<StoreUser>(Some(&facts.cluster()?.ns), Select::all()));
     let (requests, declared) = both(requests(facts), declared)?;
@@ -49,12 +53,10 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let mut read = facts.each(users.take(SAMPLE), |facts, (uid, gateway)| {
         finding(facts, gateway, uid, limited().find(|it| it.metadata.name == *uid))
     })?;
-    // A user that was deleted since its request cannot be read.
-    read.blind.retain(|it| matches!(it.why, Why::Timeout | Why::Deadline));
-    if read.seen.is_empty() && read.blind.is_empty() {
-        return Ok(Answered::NotApplicable("no S3 user was inspected"));
-    }
-    Ok(Answered::judged(read.seen.into_iter().filter_map(|(_, finding)| finding).collect()).blind(read.blind))
+    read.blind.retain(|it| !matches!(&it.why, Why::Failed { stderr, .. } if stderr.contains(NO_SUCH_USER)));
+    let is_inspected = !read.seen.is_empty();
+    let findings = read.seen.into_iter().filter_map(|(_, finding)| finding).collect();
+    Ok(inspections::result(findings, read.blind, is_inspected, "no S3 user was inspected"))
 }
 
 /// Why the gateway denies a user.

@@ -40,6 +40,12 @@ pub(crate) fn sample<'s>(facts: &Facts<'s>) -> Result<Each<&'s str, &'s [Mount]>
     });
     let failing: BTreeSet<&str> =
         failing.iter().flat_map(|(unready, crashing)| unready.iter().chain(crashing)).map(|it| it.node()).collect();
+    // With drivers that attach their volumes, other nodes have no mounts.
+    let drivers = optional(facts.fresh().csi_driver_objects())?.unwrap_or_default();
+    let attaches =
+        |name: &str| drivers.iter().any(|it| it.metadata.name == name && it.spec.attach_required != Some(false));
+    let mut ceph_drivers = classes.iter().map(|it| it.provisioner.as_str()).filter(|it| is_ceph_driver(it));
+    let are_listed = attachments.is_some_and(|all| !all.is_empty()) && ceph_drivers.all(attaches);
     let attached: BTreeSet<&str> = attachments
         .unwrap_or_default()
         .iter()
@@ -48,6 +54,7 @@ pub(crate) fn sample<'s>(facts: &Facts<'s>) -> Result<Each<&'s str, &'s [Mount]>
         .collect();
     let mut nodes: Vec<&str> =
         nodes.iter().filter(|node| has_volumes && node.is_ready()).map(|node| node.name.as_str()).collect();
+    nodes.retain(|node| !are_listed || attached.contains(node) || failing.contains(node));
     nodes.sort_by_key(|node| (!attached.contains(node), !failing.contains(node)));
     facts.each(nodes.into_iter().take(NODES), |facts, node| on_node(facts, node))
 }

@@ -4,16 +4,18 @@ use crate::activity::{Replaced, recovering};
 use crate::check;
 use crate::check::{Answered, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::common::findings::name_some;
+use crate::checks::common::inspections;
 use crate::facts::query::{Mount, MountState};
-use crate::facts::{Facts, Gap, Why};
+use crate::facts::{Facts, Gap, optional};
 use crate::say;
 use crate::shell::Command;
 
 check! {
     /// # What it looks at
     /// Whether each mounted Ceph volume answers statfs within three seconds, from the CSI node plugin on up to eight nodes. Where
-    /// debugfs is mounted, also whether a kernel client has had the same OSD request open for that long.
-///
+    /// debugfs is mounted, also whether a kernel client has had the same OSD request open for that long. If its pod is
+    /// Ready and that OSD reports slow commits, the disk is busy: that is information, and NODE020 compares it with its peers.
+    ///
     /// # Why it matters
     /// An application whose I/O hangs logs nothing and often stays Ready, and Ceph can be healthy meanwhile.
     ///
@@ -26,15 +28,12 @@ check! {
     /// # References
     /// Ceph: cephfs/troubleshooting.
     "CSI027" "mount-hangs" Csi,
-    needs: [Operators, Nodes, Claims, StorageClasses, Attachments, CsiPods, CsiDeployments, DaemonSets, Objects],
+    needs: [Operators, Nodes, Claims, StorageClasses, Attachments, MonPods, CsiPods, CsiDeployments, DaemonSets, Objects],
     shows: Mounted,
 }
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
-    let mut nodes = mounts::sample(facts)?;
-    // An older bundle lacks the inspection, and an image may lack its programs. The report then lists it as not verified.
-    let is_partial = !nodes.blind.is_empty();
-    nodes.blind.retain(|it| matches!(it.why, Why::Timeout | Why::Deadline));
+    let nodes = mounts::sample(facts)?;
     let mut findings = Vec::new();
     for (node, mounts) in &nodes.seen {
         if let Some(finding) = finding(facts, node, mounts)? {
@@ -42,13 +41,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             findings.push(if Replaced::read(&facts.fresh())?.is_under_way() { recovering(finding) } else { finding });
         }
     }
-    if findings.is_empty()
-        && nodes.blind.is_empty()
-        && (is_partial || nodes.seen.iter().all(|(_, mounts)| mounts.is_empty()))
-    {
-        return Ok(Answered::NotApplicable("no volume is mounted, or a node's mounts cannot be inspected"));
-    }
-    Ok(Answered::judged(findings).blind(nodes.blind))
+    let has_mounts = nodes.seen.iter().any(|(_, mounts)| !mounts.is_empty());
+    let skipped = "no volume is mounted, or a node's mounts cannot be inspected";
+    Ok(inspections::result(findings, nodes.blind, has_mounts, skipped))
 }
 
 fn finding(facts: &Facts<'_>, node: &str, mounts: &[Mount]) -> Result<Option<Finding>, Gap> {
@@ -66,26 +61,31 @@ fn finding(facts: &Facts<'_>, node: &str, mounts: &[Mount]) -> Result<Option<Fin
                 .on(node)
                 .when("if it still hangs although the path works and Ceph is healthy, once the node is drained"),
         );
-    let summary = say!("the Ceph volume of {} does not respond on {}", name_some(&pods, 0), node);
-    // A busy disk can take that long for one request.
-    let may_be_slow =
-        hung.iter().all(|(mount, (pod, _))| pod.is_ready() && matches!(mount.state, MountState::WaitsForOsd(_)));
+    let awaited = |mount: &Mount| if let MountState::WaitsForOsd(id) = mount.state { Some(id) } else { None };
+    let osds: Option<Vec<i64>> =
+        hung.iter().map(|(mount, (pod, _))| awaited(mount).filter(|_| pod.is_ready())).collect();
+    // No pod confirms a hang, and the kernel does not say which CephFS mount a request belongs to.
+    let (severity, summary) = match osds.as_deref() {
+        Some(osds @ [first, ..]) => (
+            if are_busy(facts, osds)? { Severity::Info } else { Severity::Warning },
+            say!("a request from {} has waited for osd.{} for over 3 s", node, *first),
+        ),
+        _ => (Severity::Critical, say!("the Ceph volume of {} does not respond on {}", name_some(&pods, 0), node)),
+    };
     Ok(Some(
-        Finding::new(
-            if may_be_slow { Severity::Warning } else { Severity::Critical },
-            ObjectRef::node(node),
-            summary,
-            remedy,
-        )
-        .also(pods)
-        .at(hung.iter().filter_map(|(mount, _)| match mount.state {
-            MountState::WaitsForOsd(id) => Some(Place::daemon("osd", id)),
-            _ => None,
-        }))
-        .at(hung
-            .iter()
-            .map(|(_, (_, pvc))| claim_place(&pvc.metadata.namespace, &pvc.metadata.name))
-            .chain([Place::node(node)]))
-        .evidence(hung.iter().take(3).map(|(mount, _)| mounts::evidence(node, mount))),
+        Finding::new(severity, ObjectRef::node(node), summary, remedy)
+            .also(pods)
+            .at(hung.iter().filter_map(|(mount, _)| Some(Place::daemon("osd", awaited(mount)?))))
+            .at(hung
+                .iter()
+                .map(|(_, (_, pvc))| claim_place(&pvc.metadata.namespace, &pvc.metadata.name))
+                .chain([Place::node(node)]))
+            .evidence(hung.iter().take(3).map(|(mount, _)| mounts::evidence(node, mount))),
     ))
+}
+
+/// Whether all these OSDs complete requests, slowly. A frozen or unreachable one reports an ordinary latency.
+fn are_busy(facts: &Facts<'_>, osds: &[i64]) -> Result<bool, Gap> {
+    let latencies = optional(facts.osd_latencies())?.unwrap_or_default();
+    Ok(osds.iter().all(|id| latencies.iter().any(|it| it.id == *id && it.is_slow())))
 }

@@ -14,6 +14,7 @@ use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Severity};
 use crate::checks::common::age::is_young;
 use crate::checks::common::applications::troubles;
 use crate::checks::common::findings::{about, grouped, name_some};
+use crate::checks::common::inspections::is_unavailable;
 use crate::facts::query::Mount;
 use crate::facts::{Each, Facts, Gap, Settled, Unknown, both, optional};
 use crate::lang::cause;
@@ -71,7 +72,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let of_files = failed.into_iter().chain(unhealthy).filter(|event| kubelet_words(&event.message).is_some());
     pods.extend(grouped(of_files.map(|event| (subject(event), event))));
     let is_ceph = |pvc: &Claim| classes.contains_key(pvc.spec.storage_class_name.as_str());
-    let ((behind, measured), unready) =
+    let ((behind, measured), (unready, unread)) =
         both(both(dead_mount::left_behind(facts, &classes), measured(facts)), unready(&facts.fresh(), &is_ceph))?;
     if (pods.is_empty()
         && unready.is_empty()
@@ -80,7 +81,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         && measured.blind.is_empty())
         || classes.is_empty()
     {
-        return Ok(Answered::passed().blind(unseen));
+        return Ok(Answered::passed().blind(unseen).blind(unread));
     }
     let told = facts.each(pods, |facts, ((ns, name), events)| match facts.object::<Pod>(ns, name)? {
         // Its errors are about a mount from before the reboot.
@@ -105,7 +106,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         }
     }
     let findings = facts.each(groups.into_values(), |facts, group| finding(facts, group))?;
-    let gaps = [told.blind, measured.blind, unseen, findings.blind].into_iter().flatten();
+    let gaps = [told.blind, measured.blind, unseen, unread, findings.blind].into_iter().flatten();
     Ok(Answered::judged(findings.seen.into_iter().filter_map(|(_, finding)| finding).collect()).blind(gaps))
 }
 
@@ -127,7 +128,10 @@ fn measured<'s>(facts: &Facts<'s>) -> Result<Each<(&'s str, &'s Mount), Option<U
 }
 
 /// Pods that run, fail their probe, and still log an error about a path on a Ceph volume. It reads a sample, as far as it may.
-fn unready<'s>(facts: &Facts<'s>, is_ceph: &dyn Fn(&Claim) -> bool) -> Result<Vec<UnusableVolume<'s>>, Gap> {
+fn unready<'s>(
+    facts: &Facts<'s>,
+    is_ceph: &dyn Fn(&Claim) -> bool,
+) -> Result<(Vec<UnusableVolume<'s>>, Vec<Unknown>), Gap> {
     let mut events: Vec<&Event> =
         newest_by(troubles(facts, "Unhealthy")?.into_iter(), |it| Some(subject(it))).into_values().collect();
     events.sort_by_key(|it| std::cmp::Reverse(it.last_seen()));
@@ -152,7 +156,8 @@ fn unready<'s>(facts: &Facts<'s>, is_ceph: &dyn Fn(&Claim) -> bool) -> Result<Ve
             at,
         }))
     })?;
-    Ok(read.seen.into_iter().filter_map(|(_, unusable)| unusable).collect())
+    let failed = read.blind.into_iter().filter(|it| !is_unavailable(&it.why)).collect();
+    Ok((read.seen.into_iter().filter_map(|(_, unusable)| unusable).collect(), failed))
 }
 
 /// The fault in a kubelet or runtime message about a volume mount, or a probe's about a file, if the event is one of those.

@@ -1,8 +1,9 @@
+use crate::activity::Replaced;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::common::commands::ceph_command;
 use crate::checks::common::health::daemons;
-use crate::checks::common::node_mounts;
+use crate::checks::common::{inspections, node_mounts};
 use crate::facts::query::MountState;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Settled, Why, both, kinds, optional};
@@ -32,8 +33,7 @@ check! {
 }
 
 const SAMPLE: usize = 8;
-/// An OSD is slow above this latency, and this multiple of its peers'.
-const SLOW_MS: f64 = 500.0;
+/// A slow OSD stands out at this multiple of its peers' latency.
 const TIMES_SLOWER: f64 = 10.0;
 
 /// Health codes that a daemon which hangs can cause.
@@ -85,17 +85,19 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         all.sort_by_cached_key(|(.., id)| !suspects.contains(&format!("{kind}.{id}")));
         daemons.extend(all.into_iter().take(SAMPLE));
     }
-    let processes = facts.each(daemons, |facts, (row, kind, id)| facts.process(row, kind, id));
-    let (mut processes, slow) = both(processes, optional(slow_osds(&facts.fresh())))?;
-    // A daemon that stops or starts meanwhile has no socket.
-    processes.blind.retain(|it| matches!(it.why, Why::Timeout | Why::Deadline));
-    if processes.seen.is_empty() && slow.is_none() {
-        return Ok(Answered::NotApplicable("the daemons were not inspected"));
-    }
+    let processes = facts.each(daemons, |facts, (row, kind, id)| match facts.process(row, kind, id) {
+        // A daemon that is being replaced has no socket.
+        Err(Gap::Unknown(_)) if Replaced::read(&facts.fresh())?.has(row) => {
+            Err(Gap::NotOffered("it is being replaced".into()))
+        }
+        read => read,
+    });
+    let (processes, slow) = both(processes, optional(slow_osds(&facts.fresh())))?;
+    let is_inspected = !processes.seen.is_empty() || slow.is_some();
     let peers = processes.seen.iter().filter(|(_, it)| it.responds).count();
     let silent = processes.seen.iter().filter(|(_, it)| !it.responds && peers > 0);
     let findings = silent.map(|((row, kind, id), _)| frozen(row, kind, id, peers)).chain(slow.into_iter().flatten());
-    Ok(Answered::judged(findings.collect()).blind(processes.blind))
+    Ok(inspections::result(findings.collect(), processes.blind, is_inspected, "the daemons were not inspected"))
 }
 
 fn frozen(row: &PodRow, kind: &str, id: &str, peers: usize) -> Finding {
@@ -124,14 +126,16 @@ fn slow_osds(facts: &Facts<'_>) -> Result<Vec<Finding>, Gap> {
     let mut all: Vec<_> =
         up.filter_map(|osd| Some((osd, latencies.iter().find(|it| it.id == osd.id)?.commit_latency_ms))).collect();
     all.sort_by(|one, other| one.1.total_cmp(&other.1));
-    let slow = all.iter().rev().take(SAMPLE).filter_map(|(osd, ms)| {
+    let slow =
+        all.iter().rev().take(SAMPLE).filter(|(osd, _)| latencies.iter().any(|it| it.id == osd.id && it.is_slow()));
+    let slow = slow.filter_map(|(osd, ms)| {
         // An idle OSD reports 0.
         let peers: Vec<f64> = all
             .iter()
             .filter(|(it, ms)| it.id != osd.id && it.device_class == osd.device_class && *ms > 0.0)
             .map(|it| it.1)
             .collect();
-        let median = *peers.get(peers.len() / 2).filter(|median| *ms >= SLOW_MS.max(*median * TIMES_SLOWER))?;
+        let median = *peers.get(peers.len() / 2).filter(|median| *ms >= *median * TIMES_SLOWER)?;
         let summary =
             say!("{} takes {} ms for a commit, where its peers take {} ms", osd.name, *ms as u64, median as u64);
         let remedy = Remedy::proved(say!("check its disk and its CPU limit")).step(

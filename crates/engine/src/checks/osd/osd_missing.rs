@@ -68,11 +68,12 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let is_unreconciled =
         object.status.observed_generation < Some(object.metadata.generation) && is_young(facts, changed);
     let at_work = is_unreconciled || is_new(object, facts.now()) || is_rolling(object, facts.now());
-    let severity = if at_work { Severity::Info } else { Severity::Warning };
+    let is_awaited = at_work && prepare.iter().all(|pod| pod.is_well() || pod.is_starting() || pod.is_initializing());
+    let severity = if at_work && !is_awaited { Severity::Info } else { Severity::Warning };
     let few = too_few(cluster, &object.spec.storage, deployed.len(), &osds.values().collect::<Vec<_>>(), severity);
     // Where the jobs still fail, the OSDs are missing.
     let failing = prepare.iter().filter(|pod| !pod.is_well()).map(|pod| Place::node(&pod.node));
-    let few = few.map(|few| few.at(failing));
+    let few = few.map(|few| if is_awaited { recovering(few) } else { few }.at(failing));
     // A destroyed OSD awaits its new disk, which OSD013 reports. One that never started has no location in the CRUSH map.
     let all = tree.iter().flat_map(|tree| tree.osds().chain(&tree.stray));
     let gone = all.filter(|osd| osd.reweight > 0.0 && osd.status != "destroyed" && !deployed.contains(&osd.id));

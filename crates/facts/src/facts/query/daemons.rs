@@ -32,3 +32,10 @@ pub struct OsdLatency {
     pub id: i64,
     pub commit_latency_ms: f64,
 }
+
+impl OsdLatency {
+    /// Half a second is slow even for a hard disk.
+    pub fn is_slow(&self) -> bool {
+        self.commit_latency_ms >= 500.0
+    }
+}

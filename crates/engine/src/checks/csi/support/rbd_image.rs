@@ -39,14 +39,21 @@ pub(crate) fn explain(facts: &Facts<'_>, volume: &str, error: &str, mut finding:
             format!("watcher: {}", watcher.address),
         )
     } else {
-        // Without a watcher the next retry succeeds.
-        return Ok(if is_about_features { finding } else { recovering(finding) });
+        // Without a watcher, or without the features, the next retry succeeds.
+        return Ok(if is_about_features && !are_disabled(error, image) { finding } else { recovering(finding) });
     };
     if let Some(clause) = finding.summary.cause_mut() {
         *clause = cause;
     }
     finding.evidence.insert(0, Evidence::field(&ObjectRef::new(kinds::PERSISTENT_VOLUME, "", volume), spec, excerpt));
     Ok(Finding { remedy, ..finding }.lacks(Some(&[])))
+}
+
+/// Whether the image no longer has the features that `rbd map` asks to disable.
+fn are_disabled(error: &str, image: &RbdImage) -> bool {
+    let Some((_, advice)) = error.split_once("rbd feature disable ") else { return false };
+    let mut features = advice.split(['"', '\\']).next().unwrap_or_default().split(' ').skip(1).peekable();
+    features.peek().is_some() && features.all(|name| image.features.iter().all(|it| it != name))
 }
 
 fn read<'s>(facts: &Facts<'s>, volume: &str) -> Result<Option<(String, &'s RbdImage)>, Gap> {
@@ -71,4 +78,20 @@ fn owner(facts: &Facts<'_>, address: &str) -> Result<Text, Gap> {
         .find(|it| it.ip == address && it.status == "Running")
         .map(|it| ObjectRef::new(kinds::POD, &it.ns, &it.name));
     Ok(node.or(pod).map_or_else(|| say!("{}", address), |it| say!("{} ({})", it, address)))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_feature_error_ends_when_its_features_are_disabled() {
+        let image = |features: &[&str]| {
+            serde_json::from_value(serde_json::json!({"features": features, "watchers": []})).unwrap()
+        };
+        let error = r#"You can disable features unsupported by the kernel with "rbd feature disable pool/image object-map fast-diff"."#;
+        assert!(are_disabled(error, &image(&["layering"])));
+        assert!(!are_disabled(error, &image(&["layering", "fast-diff"])));
+        assert!(!are_disabled("unsupported krbd Feature", &image(&["layering"])));
+    }
 }

@@ -1,13 +1,15 @@
 //! NetworkPolicies that keep the known clients of a bucket from its gateway.
 
 use super::policies::{Leg, blockers};
-use crate::check::{Evidence, Finding, ObjectRef, Remedy};
+use crate::check::{Evidence, Finding, ObjectRef, Remedy, Severity};
 use crate::checks::ceph::support::gateways::{SAMPLE, clients, ready_gateway, requests, store_of};
 use crate::checks::common::findings::{grouped, name_some};
-use crate::facts::{Facts, Gap, Select, both};
+use crate::checks::common::inspections::is_unavailable;
+use crate::facts::{Facts, Gap, Select, Unknown, both, optional};
 use crate::objects::kube::{NetworkPolicy, Pod};
 use crate::objects::object_bucket::BucketClaim;
 use crate::shell::Command;
+use crate::time::older;
 use crate::{say, time};
 
 /// A client, and the first policy that blocks it.
@@ -16,9 +18,14 @@ struct Blocked<'s> {
     client: &'s Pod,
     policy: &'s NetworkPolicy,
     direction: &'static str,
+    /// Whether something shows that the policy takes effect. Some CNIs ignore policies.
+    is_enforced: bool,
 }
 
-pub(crate) fn findings(facts: &Facts<'_>) -> Result<Vec<Finding>, Gap> {
+/// Parts of the names of DaemonSets that enforce NetworkPolicies.
+const ENFORCERS: [&str; 8] = ["antrea", "calico", "canal", "cilium", "kube-ovn", "kube-router", "ovnkube", "weave"];
+
+pub(crate) fn findings(facts: &Facts<'_>, gaps: &mut Vec<Unknown>) -> Result<Vec<Finding>, Gap> {
     let (ns, obcs) = (&facts.cluster()?.ns, facts.list::<BucketClaim>(None, Select::all())?);
     if obcs.is_empty() {
         return Ok(Vec::new());
@@ -27,9 +34,11 @@ pub(crate) fn findings(facts: &Facts<'_>) -> Result<Vec<Finding>, Gap> {
     let governed = obcs
         .iter()
         .filter(|obc| policies.iter().any(|it| [ns, &obc.metadata.namespace].contains(&&it.metadata.namespace)));
-    let all = facts.each(governed.take(SAMPLE), |facts, obc| blocked(facts, obc, &policies))?.seen;
+    let all = facts.each(governed.take(SAMPLE), |facts, obc| blocked(facts, obc, &policies))?;
+    gaps.extend(all.blind.into_iter().filter(|it| !is_unavailable(&it.why)));
     let by_policy = grouped(
-        all.into_iter()
+        all.seen
+            .into_iter()
             .flat_map(|(_, all)| all)
             .map(|it| ((&it.policy.metadata.namespace, &it.policy.metadata.name), it)),
     );
@@ -45,6 +54,8 @@ fn blocked<'s>(
     let row = ready_gateway(facts, store)?;
     let ((gateway, clients), requests) =
         both(both(facts.pod(&row.ns, &row.name), clients(facts, obc)), requests(facts))?;
+    let daemon_sets = optional(facts.daemon_sets())?.unwrap_or_default();
+    let has_enforcer = daemon_sets.iter().any(|it| ENFORCERS.iter().any(|name| it.metadata.name.contains(name)));
     let blocked = clients.into_iter().filter_map(|client| {
         // `gateway_egress` compares the ports; only a rule for DNS must not count here.
         let (direction, policies) = blockers(policies, Leg { from: client, to: gateway, ports: &[80..=u16::MAX] })?;
@@ -57,12 +68,18 @@ fn blocked<'s>(
             .filter_map(|it| it.time)
             .chain(policy.metadata.creation_timestamp)
             .max()?;
-        let mut later =
-            requests.iter().filter(|it| it.at.is_some_and(|at| at.duration_since(written) > time::FIRST_RETRIES));
-        let is_served = later.any(|it| {
+        let own = requests.iter().filter(|it| {
             it.request.address == client.status.pod_ip || it.request.user.contains(&obc.spec.object_bucket_name)
         });
-        (!is_served).then_some(Blocked { obc, client, policy, direction: direction.word() })
+        // The time from the policy to the client's last request.
+        let last = own.filter_map(|it| it.at).max().map(|at| at.duration_since(written));
+        if last.is_some_and(|it| it > time::FIRST_RETRIES) {
+            return None;
+        }
+        let has_stopped =
+            last.is_some_and(|it| it > -time::FIRST_RETRIES) && older(facts, Some(written), time::FIRST_RETRIES);
+        let is_enforced = has_enforcer || has_stopped || !client.is_ready();
+        Some(Blocked { obc, client, policy, direction: direction.word(), is_enforced })
     });
     Ok(blocked.collect())
 }
@@ -83,9 +100,10 @@ fn finding(group: &[Blocked<'_>]) -> Option<Finding> {
         format!("spec.{direction}"),
         "no rule matches, and no later request was seen in the gateway's log",
     );
+    let severity = if group.iter().any(|it| it.is_enforced) { Severity::Warning } else { Severity::Info };
     let obcs = group.iter().map(|it| ObjectRef::of::<BucketClaim>(&it.obc.metadata));
     Some(
-        Finding::warning(object, summary, remedy)
+        Finding::new(severity, object, summary, remedy)
             .detail("bucket-clients")
             .also(clients)
             .also(obcs)

@@ -1,0 +1,136 @@
+//! Recent changes of Kubernetes objects and of Ceph's settings: the field, its old and new value, the author, and the way back.
+//!
+//! They only explain findings, so what cannot be read is left out.
+
+mod ceph;
+mod fields;
+mod objects;
+mod revisions;
+
+use std::cmp::Reverse;
+use std::collections::BTreeSet;
+
+use jiff::Timestamp;
+
+use crate::check::{Evidence, ObjectRef, Text};
+use crate::clean::clean;
+use crate::facts::query::SettingKind;
+use crate::facts::{Fact, Facts, Gap};
+use crate::lang::listed;
+use crate::redact::{self, REDACTED};
+use crate::say;
+use crate::shell::Command;
+
+/// In a write of more fields, as in an upgrade, none stands out.
+const FIELDS: usize = 3;
+const VALUE_LENGTH: usize = 80;
+
+/// One write.
+#[derive(Clone, Debug)]
+pub(crate) struct Change {
+    pub at: Timestamp,
+    pub by: String,
+    /// A controller has passed on a change of one of its resources.
+    pub is_by_controller: bool,
+    pub subject: Subject,
+    pub fields: Vec<Field>,
+    pub undo: Option<Command>,
+}
+
+#[derive(Clone, Debug)]
+pub(crate) enum Subject {
+    Object(ObjectRef),
+    /// The pod template of this Deployment.
+    Template(ObjectRef),
+    Setting(SettingKind, String),
+}
+
+/// The values are fit to be shown.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Field {
+    pub path: String,
+    /// `None` if nothing has recorded it.
+    pub old: Option<String>,
+    pub new: String,
+}
+
+const UNSET: &str = "(unset)";
+
+impl Field {
+    fn new(path: &str, old: Option<&str>, new: &str) -> Self {
+        let shown = |value: &str| {
+            let text = format!("{path}{value}").to_lowercase();
+            let mut value = value.to_owned();
+            redact::string(&mut value);
+            let may_be_secret = ["pass", "secret", "token", "key", "@"].iter().any(|word| text.contains(word));
+            if may_be_secret && value != UNSET { REDACTED.to_owned() } else { clean(&value, VALUE_LENGTH) }
+        };
+        Self { path: clean(path, 2 * VALUE_LENGTH), old: old.map(shown), new: shown(new) }
+    }
+
+    /// `path: old → new`
+    fn text(&self) -> String {
+        format!("{}: {} → {}", self.path, self.old.as_deref().unwrap_or("?"), self.new)
+    }
+}
+
+impl Change {
+    pub fn object(&self) -> Option<&ObjectRef> {
+        match &self.subject {
+            Subject::Object(object) | Subject::Template(object) => Some(object),
+            Subject::Setting(..) => None,
+        }
+    }
+
+    /// `Service rook-ceph-mon-a was changed by kubectl-edit (spec.selector.mon: a → b)`
+    pub fn text(&self) -> Text {
+        let subject = match &self.subject {
+            Subject::Object(object) | Subject::Template(object) => say!("{} {}", object.kind, object.name),
+            Subject::Setting(SettingKind::Config, section) => say!("the configuration of {}", section),
+            Subject::Setting(SettingKind::Map, _) => say!("the OSD map"),
+            Subject::Setting(SettingKind::Pool, name) => say!("pool {}", name),
+            Subject::Setting(SettingKind::Filesystem, name) => say!("filesystem {}", name),
+            Subject::Setting(SettingKind::Osd | SettingKind::User, name) => say!("{}", name),
+        };
+        say!("{} was changed by {} ({})", subject, self.by, listed(self.fields.iter().map(Field::text)))
+    }
+
+    pub fn evidence(&self) -> Evidence {
+        let fields: Vec<String> = self.fields.iter().map(Field::text).collect();
+        let excerpt = format!("{}, by {} at {}", fields.join("; "), self.by, self.at.strftime("%TZ"));
+        let evidence = match &self.subject {
+            Subject::Object(object) => Evidence::field(object, "metadata.managedFields", excerpt),
+            Subject::Template(object) => Evidence::field(object, "spec.template", excerpt),
+            Subject::Setting(kind, name) => {
+                let command = if *kind == SettingKind::Config { "config log" } else { "log last audit" };
+                Evidence::ceph(command, format!("{name} {excerpt}").trim_start())
+            }
+        };
+        evidence.at(Some(self.at))
+    }
+}
+
+/// The changes that are known so far, the newest first, and the reads that may show more.
+pub(crate) fn read(facts: &Facts<'_>) -> (Vec<Change>, BTreeSet<Fact>) {
+    let (facts, mut reads) = (facts.fresh(), Reads::default());
+    let mut all = objects::changes(&facts, &mut reads);
+    all.extend(reads.take(ceph::changes(&facts)).unwrap_or_default());
+    all.sort_by_key(|it| Reverse(it.at));
+    (all, reads.wanted)
+}
+
+/// Collects the wanted facts of independent reads, so that they are issued together.
+#[derive(Default)]
+struct Reads {
+    wanted: BTreeSet<Fact>,
+}
+
+impl Reads {
+    fn take<T>(&mut self, read: Result<T, Gap>) -> Option<T> {
+        if let Err(Gap::Wanted(wanted)) = read {
+            self.wanted.extend(wanted);
+            return None;
+        }
+        read.ok()
+    }
+}

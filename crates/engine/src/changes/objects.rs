@@ -1,0 +1,132 @@
+//! Changes of the objects that storage depends on. `managedFields` has the author, the time and the fields of an edit or a
+//! patch; the annotation of `kubectl apply` may have the old values.
+
+use std::cmp::Reverse;
+
+use jiff::SignedDuration;
+use serde_json::{Value, json};
+
+use super::{Change, FIELDS, Reads, Subject, VALUE_LENGTH, fields, revisions};
+use crate::check::ObjectRef;
+use crate::clean::clean;
+use crate::facts::{Facts, Gap, Kind, Select, View, kinds};
+use crate::objects::ceph_csi::{CephConnection, Driver};
+use crate::objects::kube::{ConfigMap, DaemonSet, Deployment, ManagedFields, Meta, Pod, Service};
+use crate::objects::multus::NetworkAttachment;
+use crate::objects::rook::{BlockPool, CephCluster, Filesystem, ObjectStore};
+use crate::shell::Command;
+
+/// At most this many objects are opened, the newest writes first.
+const OPENED: usize = 16;
+const OLDEST: SignedDuration = SignedDuration::from_hours(24);
+const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
+
+/// Controllers write as a reaction to a change or to a fault. `manager` is the ceph-csi-operator.
+pub(super) fn is_controller(manager: &str) -> bool {
+    ["rook", "kube-controller-manager", "kubelet", "k3s", "manager"].contains(&manager)
+}
+
+pub(super) fn changes(facts: &Facts<'_>, reads: &mut Reads) -> Vec<Change> {
+    let objects = objects(facts, reads);
+    let mut writes: Vec<_> =
+        objects.iter().flat_map(|&(kind, meta)| edits(facts, meta).map(move |it| (kind, meta, it))).collect();
+    writes.sort_by_key(|(.., write)| Reverse(write.time));
+    writes.truncate(OPENED);
+    let is_template = |kind: Kind, write: &ManagedFields| {
+        kind == kinds::DEPLOYMENT && write.fields_v1["f:spec"].get("f:template").is_some()
+    };
+    let mut templates = failing_deployments(facts, reads);
+    let mut changes = Vec::new();
+    for (kind, meta, write) in writes {
+        match is_template(kind, write) {
+            true => templates.push(meta),
+            false => changes.extend(reads.take(change(facts, kind, meta, write)).flatten()),
+        }
+    }
+    templates.sort_by_key(|it| (&it.namespace, &it.name));
+    templates.dedup_by_key(|it| (it.namespace.clone(), it.name.clone()));
+    changes.extend(templates.into_iter().filter_map(|it| reads.take(revisions::change(facts, it)).flatten()));
+    changes
+}
+
+/// Of the OSDs' Deployments, which may be thousands, only those that a check has opened.
+fn objects<'s>(facts: &Facts<'s>, reads: &mut Reads) -> Vec<(Kind, &'s Meta)> {
+    let Ok(cluster) = facts.cluster() else { return Vec::new() };
+    let mut all: Vec<(Kind, &Meta)> = Vec::new();
+    macro_rules! add {
+        ($view:ty, $read:expr) => {
+            all.extend(reads.take($read).into_iter().flatten().map(|it| (<$view>::KIND, &it.metadata)))
+        };
+    }
+    let (ns, operator_ns) = (Some(cluster.ns.as_str()), Some(cluster.operator_ns.as_str()));
+    add!(CephCluster, facts.ceph_cluster().map(std::slice::from_ref));
+    add!(BlockPool, facts.list::<BlockPool>(ns, Select::all()));
+    add!(Filesystem, facts.filesystems());
+    add!(ObjectStore, facts.list::<ObjectStore>(ns, Select::all()));
+    add!(Service, facts.list::<Service>(ns, Select::all()));
+    add!(ConfigMap, facts.list::<ConfigMap>(ns, Select::all()));
+    add!(ConfigMap, facts.list::<ConfigMap>(operator_ns, Select::all()));
+    add!(Driver, facts.list::<Driver>(operator_ns, Select::all()));
+    add!(CephConnection, facts.list::<CephConnection>(operator_ns, Select::all()));
+    add!(NetworkAttachment, facts.network_attachments());
+    add!(DaemonSet, facts.daemon_sets());
+    add!(Deployment, facts.csi_deployments());
+    add!(
+        Deployment,
+        facts.list::<Deployment>(ns, Select::label("app in (rook-ceph-mon,rook-ceph-mgr,rook-ceph-mds,rook-ceph-rgw)"))
+    );
+    add!(Deployment, Ok(facts.at_hand::<Deployment>()));
+    all.retain(|(_, meta)| [ns, operator_ns].contains(&Some(meta.namespace.as_str())));
+    all.sort_by_key(|(kind, meta)| (*kind, &meta.namespace, &meta.name));
+    all.dedup_by(|one, other| (one.0, &one.1.namespace, &one.1.name) == (other.0, &other.1.namespace, &other.1.name));
+    all
+}
+
+/// The writes of the spec or the data by people and deployment tools. Creating an object is not one.
+fn edits<'m>(facts: &Facts<'_>, meta: &'m Meta) -> impl Iterator<Item = &'m ManagedFields> + use<'m> {
+    let now = facts.now();
+    meta.managed_fields.iter().filter(move |it| {
+        ["f:spec", "f:data"].iter().any(|field| it.fields_v1.get(field).is_some())
+            && !is_controller(&it.manager)
+            && it.time > meta.creation_timestamp
+            && it.time.is_some_and(|at| now.duration_since(at) < OLDEST)
+    })
+}
+
+/// The Deployments of Rook's pods that are not Ready. Their template may have been changed through a resource.
+fn failing_deployments<'s>(facts: &Facts<'s>, reads: &mut Reads) -> Vec<&'s Meta> {
+    let Ok(cluster) = facts.cluster() else { return Vec::new() };
+    let is_failing =
+        |pod: &&Pod| !pod.is_ready() && [&cluster.ns, &cluster.operator_ns].contains(&&pod.metadata.namespace);
+    let owners = facts.at_hand::<Pod>().into_iter().filter(is_failing).take(OPENED).filter_map(|pod| {
+        let (_, name) = pod.workload().filter(|(kind, _)| *kind == kinds::DEPLOYMENT.kind)?;
+        reads.take(facts.object::<Deployment>(&pod.metadata.namespace, name)).flatten()
+    });
+    owners.map(|it| &it.metadata).collect()
+}
+
+fn change(facts: &Facts<'_>, kind: Kind, meta: &Meta, write: &ManagedFields) -> Result<Option<Change>, Gap> {
+    let Meta { namespace: ns, name, annotations, .. } = meta;
+    // The role for reading may list CephClusters, but not get one.
+    let object = match kind == kinds::CEPH_CLUSTER {
+        true => json!({"spec": facts.ceph_cluster()?.spec.all}),
+        false => facts.whole(kind, ns, name)?.cloned().unwrap_or_default(),
+    };
+    let applied = annotations.get(LAST_APPLIED).and_then(|it| serde_json::from_str(it).ok()).unwrap_or(Value::Null);
+    let fields = ["spec", "data"].into_iter().filter_map(|key| {
+        Some(fields::owned(key, write.fields_v1.get(format!("f:{key}"))?, &object[key], &applied[key]))
+    });
+    let fields: Vec<_> = fields.flatten().collect();
+    let undo = match kind == kinds::DAEMON_SET && write.fields_v1["f:spec"].get("f:template").is_some() {
+        true => Command::disrupts(format!("kubectl -n {ns} rollout undo daemonset {name}")),
+        false => Command::changes(format!("kubectl -n {ns} edit {} {name}", kind.resource())),
+    };
+    Ok(write.time.filter(|_| (1..=FIELDS).contains(&fields.len())).map(|at| Change {
+        at,
+        by: clean(&write.manager, VALUE_LENGTH),
+        is_by_controller: false,
+        subject: Subject::Object(ObjectRef::new(kind, ns, name)),
+        fields,
+        undo: Some(undo),
+    }))
+}

@@ -1,0 +1,21 @@
+//! The result of a check that inspects a sample of mounts, buckets or daemons.
+
+use crate::check::{Answered, Finding};
+use crate::facts::{Unknown, Why};
+
+const COMMAND_NOT_FOUND: i32 = 127;
+
+/// Whether the inspection does not exist here: an older bundle lacks it, or the image lacks its program.
+pub fn is_unavailable(why: &Why) -> bool {
+    matches!(why, Why::NotCaptured | Why::NotOffered(_) | Why::Failed { rc: COMMAND_NOT_FOUND, .. })
+}
+
+/// A failed inspection makes the check unknown. It passes only if the sample `is_complete` and every inspection answered;
+/// otherwise it does not apply, for the reason `skipped`, and the report does not list it as verified.
+pub(crate) fn result(findings: Vec<Finding>, gaps: Vec<Unknown>, is_complete: bool, skipped: &'static str) -> Answered {
+    let (unavailable, failed): (Vec<_>, Vec<_>) = gaps.into_iter().partition(|it| is_unavailable(&it.why));
+    if findings.is_empty() && failed.is_empty() && !(is_complete && unavailable.is_empty()) {
+        return Answered::NotApplicable(skipped);
+    }
+    Answered::judged(findings).blind(failed)
+}

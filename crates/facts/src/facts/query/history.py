@@ -1,0 +1,105 @@
+# Prints the settings that people have changed in Ceph, from the audit log, the config log and earlier map epochs.
+# It runs in a mon pod, on Python 3.6, between single quotes. Keys and passwords never leave the pod.
+import calendar
+import json
+import os
+import re
+import sys
+import time
+from typing import TYPE_CHECKING
+
+import rados  # type: ignore[import-not-found]
+
+if TYPE_CHECKING:
+    from collections.abc import Callable
+    from typing import Any
+
+    Key = tuple[str, str, str]
+    Settings = dict[Key, object]
+
+SECONDS, EPOCHS = 5, 100
+POOL = "size min_size crush_rule quota_max_bytes quota_max_objects pg_autoscale_mode"
+POOL_FLAGS = "nodelete nopgchange nosizechange noscrub nodeep-scrub bulk hashpspool"
+FLAGS = "pauserd noup nodown noout noin nobackfill norebalance norecover noscrub nodeep-scrub"
+FILESYSTEM = "max_mds max_file_size max_xattr_size session_timeout session_autoclose standby_count_wanted"
+# The audit log shows no command for "config set". Rook passes a format with every command, and people do not.
+AUDIT = re.compile(r"from=.client\S* (\S*?)(?::0/\d+)?. entity=.client\.admin. (?:cmd=\[?(\{.*\})\]? ?: dispatch)?$")
+
+deadline = time.time() + SECONDS
+ceph = rados.Rados(name="client.admin", conf={"keyring": "/etc/ceph/keyring-store/keyring", "mon_host": os.environ["ROOK_CEPH_MON_HOST"]})
+ceph.connect()
+
+
+def read(prefix: str, **arguments: object) -> "Any":
+    code, out, _ = ceph.mon_command(json.dumps(dict(arguments, prefix=prefix, format="json")), b"")
+    return json.loads(out.decode()) if code == 0 else None
+
+
+def seconds(stamp: str) -> float:
+    offset = int(stamp[-5:-2]) * 3600 + int(stamp[-5] + stamp[-2:]) * 60
+    return calendar.timegm(time.strptime(stamp[:19], "%Y-%m-%dT%H:%M:%S")) + float(stamp[19:-5]) - offset
+
+
+def osd_settings(dump: "Any") -> "Settings":
+    settings = {("map", "", key): round(value, 4) for key, value in dump.items() if key.endswith("_ratio")}
+    settings.update({("map", "", flag): flag in dump["flags_set"] for flag in FLAGS.split()})
+    for pool in dump["pools"]:
+        values = dict({key: pool[key] for key in POOL.split()}, crush_rule=rules.get(pool["crush_rule"], pool["crush_rule"]))
+        values.update({flag: flag in pool["flags_names"].split(",") for flag in POOL_FLAGS.split()})
+        settings.update({("pool", pool["pool_name"], key): value for key, value in values.items()})
+    for osd in read("osd tree", epoch=dump["epoch"])["nodes"]:
+        settings.update({("osd", osd["name"], key): round(osd[key], 4) for key in ("crush_weight", "reweight", "primary_affinity") if key in osd})
+    return settings
+
+
+def filesystem_settings(dump: "Any") -> "Settings":
+    maps = [it["mdsmap"] for it in dump["filesystems"]]
+    return {("filesystem", fs["fs_name"], key): value for fs in maps for key, value in dict(fs.get("flags_state", {}), **{key: fs.get(key) for key in FILESYSTEM.split()}).items()}
+
+
+def add(at: float, key: "Key", old: object, new: object, prefixes: "tuple[str, ...]") -> None:
+    """Keeps a change if the command of a person came just before it."""
+    clients = [client for when, client, command in commands if -1 < at - when < 3 and command.get("prefix", "config set").startswith(prefixes)]
+    if clients and not re.search("pass|secret|token|key$|crt$", key[2], re.IGNORECASE):
+        old, new = (value if value is None or isinstance(value, str) else json.dumps(value) for value in (old, new))
+        changes.append({"at": time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(at)), "by": clients[-1], "kind": key[0], "name": key[1], "field": key[2], "old": old, "new": new})
+
+
+def compare_epochs(kind: str, modified: "Callable[[Any], float]", settings: "Callable[[Any], Settings]") -> None:
+    times = [at for at, _, command in commands if command.get("prefix", "").startswith(kind + " ")]
+    newer = times and read(kind + " dump")
+    for _ in range(EPOCHS):
+        if not newer or modified(newer) < min(times) - 1 or time.time() > deadline:
+            return
+        older = newer["epoch"] > 1 and read(kind + " dump", epoch=newer["epoch"] - 1)
+        if older and any(-1 < modified(newer) - at < 3 for at in times):
+            before, after = settings(older), settings(newer)
+            for key in sorted(key for key in after if before.get(key, after[key]) != after[key]):
+                add(modified(newer), key, before[key], after[key], (kind + " ",))
+        newer = older
+
+
+changes: "list[dict[str, object]]" = []
+matches = [(entry["stamp"], AUDIT.match(entry["message"])) for entry in read("log last", num=2000, level="info", channel="audit")]
+# A mon that forwards a command logs its address, and the leader logs it again without.
+audit = [(stamp, match[1], json.loads(match[2] or "{}")) for stamp, match in matches if match and match[1]]
+operators = {address for _, address, command in audit if "format" in command}
+commands = [(seconds(stamp), "client.admin at " + address, command) for stamp, address, command in audit if address not in operators]
+rules = {rule["rule_id"]: rule["rule_name"] for rule in read("osd crush rule dump")}
+for version in read("config log", num=50)[::-1]:
+    for it in version["changes"] if commands else []:
+        section, name = re.findall(r"([^/]*(?:/[^/]*:[^/]*)*)/(.*)", it["name"])[0]
+        add(seconds(version["timestamp"]), ("config", section, name), it.get("previous_value"), it.get("new_value"), ("config ",))
+caps: "dict[Key, str]" = {}
+for at, _, command in commands:
+    if command.get("prefix") == "auth caps":
+        for daemon, value in zip(command["caps"][::2], command["caps"][1::2]):
+            key = ("user", command["entity"], daemon + " caps")
+            add(at, key, caps.get(key), value, ("auth caps",))
+            caps[key] = value
+first = len(changes)
+compare_epochs("osd", lambda dump: seconds(dump["modified"]), osd_settings)
+compare_epochs("fs", lambda dump: max([seconds(it["mdsmap"]["modified"]) for it in dump["filesystems"]] or [0]), filesystem_settings)
+json.dump(changes[:first] + changes[first:][::-1], sys.stdout)
+sys.stdout.flush()
+os._exit(0)
