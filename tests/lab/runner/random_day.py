@@ -10,7 +10,8 @@ from . import mutations, oracle
 from .cluster import Refused
 from .play import RECOVERS_WITHIN, say
 
-BITES_WITHIN = 30  # seconds: a problem that ends sooner does not count
+SHOWS_WITHIN = 8  # seconds until a mistake has reached a client or Ceph's health
+BITES_WITHIN = 30  # a problem that ends sooner does not count
 HEALS_WITHIN = 150
 USER = types.SimpleNamespace(answers=['maintenance=no'], heals_within=HEALS_WITHIN)
 
@@ -41,9 +42,8 @@ def play(mutation, cluster, doctor, directory, follows):
         return {'verdict': 'rejected'}
     run(cluster, mutation.restart)
     oracle.request_volumes(cluster)
-    # A mistake can take a few seconds to reach a client or Ceph's health.
-    time.sleep(BITES_WITHIN / 2)
-    bite = problem_after(cluster, BITES_WITHIN / 2)
+    time.sleep(SHOWS_WITHIN)
+    bite = problem_after(cluster, BITES_WITHIN - SHOWS_WITHIN)
     with open(directory / 'log', 'w') as log:
         status, roots, report = doctor.diagnose(log)
         (directory / 'broken.json').write_text(json.dumps(report, indent=1))
@@ -62,8 +62,8 @@ def revert(cluster, pending):
     oracle.delete_volumes(cluster)
     if problem_after(cluster, 15):
         run(cluster, json.loads(pending.read_text())[-1]['restart'])
-    if problem := problem_after(cluster, RECOVERS_WITHIN):
-        raise Refused(f'the cluster has not recovered from {pending}: {problem}. Repair it, then run the same command to resume')
+        if problem := problem_after(cluster, RECOVERS_WITHIN):
+            raise Refused(f'the cluster has not recovered from {pending}: {problem}. Repair it, then run the same command to resume')
     pending.unlink()
 
 

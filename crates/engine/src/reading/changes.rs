@@ -34,8 +34,10 @@ impl<'c> Related<'c> {
             return Self(Vec::new());
         }
         let mut finding = finding.clone();
-        finding.evidence.extend(analysis.best().evidence.iter().chain(&analysis.error).cloned());
+        finding.evidence.extend(analysis.best().evidence.iter().cloned());
         date(facts, &mut finding);
+        // It may be only the last line of a log, which dates nothing.
+        finding.evidence.extend(analysis.error.clone());
         let quoted = finding.evidence.iter().flat_map(|it| [it.from.as_str(), &it.excerpt]);
         let text = format!("{} {}", finding.summary.english(), quoted.collect::<Vec<_>>().join(" "));
         let upstream = upstream(state);
