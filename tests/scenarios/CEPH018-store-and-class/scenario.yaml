@@ -45,5 +45,5 @@ expect:
     - {code: CEPH018, says: ['| kubectl replace --force -f -']}
     - {code: CEPH018, id: CEPH018/ObjectBucketClaim/apps/no-class, severity: warning, says: [there is no StorageClass gold-buckets]}
     - {code: CEPH018, id: CEPH018/ObjectBucketClaim/apps/no-store, severity: warning, says: ["references CephObjectStore \"my-store\", which does not exist"]}
-    - {code: CEPH018, id: CEPH018/ObjectBucketClaim/apps/no-provisioner, severity: warning, says: [the operator serves rook-ceph.ceph.rook.io/bucket, specifies ceph.rook.io/bucket]}
+    - {code: CEPH018, id: CEPH018/ObjectBucketClaim/apps/no-provisioner, severity: warning, says: [the operator serves provisioner rook-ceph.ceph.rook.io/bucket, specifies ceph.rook.io/bucket]}
     - {code: CEPH018, id: CEPH018/ObjectBucketClaim/apps/quota, severity: warning, says: ["gets no bucket: connection refused", error syncing 'apps/quota']}

@@ -24,16 +24,21 @@ fn quoted_pods<'s>(facts: &Facts<'s>, finding: &Finding) -> impl Iterator<Item =
         .filter(|pod| finding.evidence.iter().any(|it| it.source().names().contains(&pod.metadata.name.as_str())))
 }
 
-/// A container of the finding was killed under a memory limit that its template lacks.
-pub(super) fn admission_default(facts: &Facts<'_>, finding: &Finding) -> Option<Candidate> {
+/// A container of the finding died under a memory limit that its template lacks. Unless it was killed, the best explanation has
+/// to blame that limit.
+pub(super) fn admission_default(facts: &Facts<'_>, finding: &Finding, best: &Candidate) -> Option<Candidate> {
+    let is_limit_blamed = || best.describe(facts, finding).is_some_and(|(it, _)| it.english().contains("memory limit"));
     quoted_pods(facts, finding).find_map(|pod| {
         let defaults = pod.metadata.annotations.get(LIMIT_RANGER)?;
         let (container, end) = pod.containers().find_map(|(it, status)| {
-            Some((it, status.filter(|it| !it.ready)?.terminated().filter(|end| end.exit_code == KILLED)?))
+            Some((it, status.filter(|it| !it.ready)?.terminated().filter(|end| end.exit_code != 0)?))
         })?;
         let set = defaults
             .split("; ")
             .find(|it| it.contains("memory limit for") && it.ends_with(&format!("container {}", container.name)))?;
+        if end.exit_code != KILLED && !is_limit_blamed() {
+            return None;
+        }
         let (ns, limit) = (&pod.metadata.namespace, text(container.resources.limits.get("memory")?));
         let remedy = Remedy::proved(say!(
             "remove the default limit from the LimitRange, or set resources for this daemon; then delete its pod"
@@ -41,7 +46,9 @@ pub(super) fn admission_default(facts: &Facts<'_>, finding: &Finding) -> Option<
         .step(Command::changes(format!("kubectl -n {ns} edit limitranges")))
         .step(Command::disrupts(format!("kubectl -n {ns} delete pod {}", pod.metadata.name)).after_that());
         let cause = say!("a LimitRange in {} gives it a memory limit of {}", ns, limit);
-        let confidence = if end.reason == "OOMKilled" { Confidence::High } else { Confidence::Medium };
+        // A kill has other causes too. Otherwise the daemon's own error names the limit.
+        let is_confirmed = end.reason == "OOMKilled" || end.exit_code != KILLED;
+        let confidence = if is_confirmed { Confidence::High } else { Confidence::Medium };
         let cause = Cause::Rule { id: "admission-default", cause, remedy: Box::new(remedy) };
         Some(Candidate::specific(
             cause,

@@ -33,7 +33,8 @@ pub(super) fn search(facts: &Facts<'_>, found: &Found, depth: Depth) -> Result<A
     let judged: Vec<Candidate> = analysis.others.iter().filter(|it| is_quoted(it)).cloned().collect();
     analysis.others.retain(|candidate| adds_to_check(candidate, own, depth, &judged));
     let option = effective::ceph_option(facts, finding, analysis.best())?;
-    analysis.others.extend(option.into_iter().chain(effective::admission_default(facts, finding)));
+    let default = effective::admission_default(facts, finding, analysis.best());
+    analysis.others.extend(option.into_iter().chain(default));
     if depth != Depth::Objects {
         return Ok(analysis);
     }

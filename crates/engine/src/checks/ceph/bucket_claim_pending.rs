@@ -177,7 +177,12 @@ fn judged(waiting: &Waiting<'_>, answers: Option<&str>, stores: &[ObjectStore]) 
         ))
         .step(Command::changes(recreate(".provisioner", answers)).when("unless another operator serves this class"));
         return (
-            say!("the operator serves {}, but StorageClass {} specifies {}", answers, name, class.provisioner),
+            say!(
+                "the operator serves provisioner {}, but StorageClass {} specifies {}",
+                answers,
+                name,
+                class.provisioner
+            ),
             remedy,
         );
     }

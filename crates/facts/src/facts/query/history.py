@@ -22,7 +22,7 @@ POOL = "size min_size crush_rule quota_max_bytes quota_max_objects pg_autoscale_
 POOL_FLAGS = "nodelete nopgchange nosizechange noscrub nodeep-scrub bulk hashpspool"
 FLAGS = "pauserd noup nodown noout noin nobackfill norebalance norecover noscrub nodeep-scrub"
 FILESYSTEM = "max_mds max_file_size max_xattr_size session_timeout session_autoclose standby_count_wanted"
-# The audit log shows no command for "config set". Rook passes a format with every command, and people do not.
+# The audit log shows no command for "config set". Rook passes a format with every command, and people only with reads.
 AUDIT = re.compile(r"from=.client\S* (\S*?)(?::0/\d+)?. entity=.client\.admin. (?:cmd=\[?(\{.*\})\]? ?: dispatch)?$")
 
 deadline = time.time() + SECONDS
@@ -83,8 +83,9 @@ changes: "list[dict[str, object]]" = []
 matches = [(entry["stamp"], AUDIT.match(entry["message"])) for entry in read("log last", num=2000, level="info", channel="audit")]
 # A mon that forwards a command logs its address, and the leader logs it again without.
 audit = [(stamp, match[1], json.loads(match[2] or "{}")) for stamp, match in matches if match and match[1]]
-operators = {address for _, address, command in audit if "format" in command}
-commands = [(seconds(stamp), "client.admin at " + address, command) for stamp, address, command in audit if address not in operators]
+operators = {address for _, address, command in audit if "format" in command and command["prefix"] not in ("auth ls", "auth get")}
+manual = [(stamp, address, command) for stamp, address, command in audit if "format" not in command and (command or address not in operators)]
+commands = [(seconds(stamp), "client.admin at " + address, command) for stamp, address, command in manual]
 rules = {rule["rule_id"]: rule["rule_name"] for rule in read("osd crush rule dump")}
 for version in read("config log", num=50)[::-1]:
     for it in version["changes"] if commands else []:
