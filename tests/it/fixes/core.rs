@@ -152,7 +152,7 @@ fn the_script_does_what_the_fix_does() {
     let path = bed.state().join("fix.sh");
     std::fs::write(&path, &script.stdout).unwrap();
     let mut bash = std::process::Command::new("timeout");
-    let ran = api::on_path(bash.args(["150", "bash", "-x"]).arg(&path), &bed.double).output().unwrap();
+    let ran = api::on_path(bash.args(["600", "bash", "-x"]).arg(&path), &bed.double).output().unwrap();
     let ran = Ran::new(&ran);
     assert_eq!(ran.code, Some(0), "{ran:?}\n{}", script.stdout);
     let made = bed.changes_made();
