@@ -89,6 +89,7 @@ fn of_evidence(facts: &Facts<'_>, evidence: &Evidence) -> Result<Activity, Gap> 
         Source::Event { kind, name, .. } if kind.starts_with("Ceph") => {
             events::of_reconcile_error(facts, kind, name, &evidence.excerpt, at)
         }
+        Source::Event { reason: "FailedCreate", .. } => permissions::of_refused_pod(facts, &evidence.excerpt, at),
         // The operator rewrites the status only at its next check or reconcile.
         Source::Object { kind, .. } if kind.starts_with("Ceph") && evidence.field.starts_with("status.") => {
             of_error(facts, &evidence.excerpt, at)

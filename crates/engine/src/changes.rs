@@ -3,6 +3,7 @@
 //! They only explain findings, so what cannot be read is left out.
 
 mod ceph;
+mod classes;
 mod fields;
 mod objects;
 mod revisions;
@@ -13,9 +14,10 @@ use std::collections::BTreeSet;
 use jiff::Timestamp;
 
 use crate::check::{Evidence, ObjectRef, Text};
+use crate::checks::common::known::is_name;
 use crate::clean::clean;
 use crate::facts::query::SettingKind;
-use crate::facts::{Fact, Facts, Gap};
+use crate::facts::{Fact, Facts, Gap, kinds};
 use crate::lang::listed;
 use crate::redact::{self, REDACTED};
 use crate::say;
@@ -37,7 +39,7 @@ pub(crate) struct Change {
     pub undo: Option<Command>,
 }
 
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Subject {
     Object(ObjectRef),
     /// The pod template of this Deployment.
@@ -59,7 +61,10 @@ const UNSET: &str = "(unset)";
 impl Field {
     fn new(path: &str, old: Option<&str>, new: &str) -> Self {
         let shown = |value: &str| {
-            let text = format!("{path}{value}").to_lowercase();
+            // The name of a Secret is no secret.
+            let is_reference = ["secret-name", "secret-namespace", "Secret.name", "Secret.namespace", "secretName"];
+            let is_reference = is_reference.iter().any(|it| path.ends_with(it)) && is_name(value);
+            let text = if is_reference { String::new() } else { format!("{path}{value}").to_lowercase() };
             let mut value = value.to_owned();
             redact::string(&mut value);
             let may_be_secret = ["pass", "secret", "token", "key", "@"].iter().any(|word| text.contains(word));
@@ -99,6 +104,9 @@ impl Change {
         let fields: Vec<String> = self.fields.iter().map(Field::text).collect();
         let excerpt = format!("{}, by {} at {}", fields.join("; "), self.by, self.at.strftime("%TZ"));
         let evidence = match &self.subject {
+            Subject::Object(object) if object.kind == kinds::STORAGE_CLASS.kind => {
+                Evidence::field(object, "compared with an older PV", excerpt)
+            }
             Subject::Object(object) => Evidence::field(object, "metadata.managedFields", excerpt),
             Subject::Template(object) => Evidence::field(object, "spec.template", excerpt),
             Subject::Setting(kind, name) => {
@@ -114,6 +122,7 @@ impl Change {
 pub(crate) fn read(facts: &Facts<'_>) -> (Vec<Change>, BTreeSet<Fact>) {
     let (facts, mut reads) = (facts.fresh(), Reads::default());
     let mut all = objects::changes(&facts, &mut reads);
+    all.extend(classes::changes(&facts, &mut reads));
     all.extend(reads.take(ceph::changes(&facts)).unwrap_or_default());
     all.sort_by_key(|it| Reverse(it.at));
     (all, reads.wanted)

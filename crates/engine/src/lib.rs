@@ -8,6 +8,7 @@
 //! - [`mod@check`]: what a check, a finding and a cause link are.
 //! - `time`: the deadlines and cadences that all checks share.
 //! - `activity`: whether a finding is current, recovering or over.
+//! - `references`: what names what, and the names that resolve to nothing.
 //! - [`checks`]: one file a check, below its area, and the list of all.
 //! - [`lookup`]: finds checks by name.
 //! - [`overview`]: tables of what there is, for `-v`.
@@ -27,6 +28,7 @@ pub mod diagnosis;
 pub mod lookup;
 pub mod overview;
 pub mod reading;
+mod references;
 pub mod suppress;
 mod time;
 pub mod timeline;

@@ -31,6 +31,7 @@ mod of_release;
 mod onset;
 pub mod pasted;
 mod redundant;
+mod references;
 mod related;
 mod scheduler;
 mod scope;

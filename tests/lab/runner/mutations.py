@@ -87,7 +87,16 @@ def portable(it):
 def restart_of(name, cluster):
     """Deletes the pods that have read an object at their start."""
     users = [pod for pod in cluster.items('pods', '-n', NS) if f'"{name}"' in json.dumps(pod['spec']) and 'tools' not in pod['metadata']['name']]
+    if controller := users and re.search(r'\.(\w+)\.csi\.ceph\.com-ctrlplugin', users[0]['metadata']['name']):
+        return restart_controller(controller[1], cluster)
     return [(['-n', NS, 'delete', 'pod', pod['metadata']['name'], '--wait=false'], None) for pod in users[:1]]
+
+
+def restart_controller(driver, cluster):
+    """Also deletes its Leases: otherwise PVCs wait two minutes for a new leader, whatever was changed."""
+    leases = [it['metadata']['name'] for it in cluster.items('leases', '-n', NS) if f'-{driver}-csi-ceph-com' in it['metadata']['name']]
+    return [(['-n', NS, 'delete', 'pod', '-l', f'app={NS}.{driver}.csi.ceph.com-ctrlplugin', '--grace-period=1'], None),
+            (['-n', NS, 'delete', 'lease', '--ignore-not-found', *leases], None)]
 
 
 def of_kubernetes(cluster, rng):
@@ -173,7 +182,7 @@ def of_ceph(cluster, rng):
         revert = ceph('config', 'rm', name, field)
     # A client keeps its caps until it connects again.
     app = re.match(r'client\.csi-(\w+)-provisioner', name)
-    restart = [(['-n', NS, 'delete', 'pod', '-l', f'app={NS}.{app[1]}.csi.ceph.com-ctrlplugin', '--wait=false'], None)] if app else []
+    restart = restart_controller(app[1], cluster) if app else []
     return Mutation(name, field, mistake, ceph(*command, wrong), revert, restart)
 
 

@@ -41,7 +41,7 @@ class Play:
             _, roots, report = self.doctor.diagnose(self.log)
         times = self.times(began) if is_timed else {}
         self.save('broken', report)
-        row = {**self.fault.row(roots), **times, 'applied': None, 'healed': None}
+        row = {**self.fault.row(roots), **times, 'applied': None, 'healed': None, 'diagnose_only': diagnose_only}
         if roots:
             versions = {name: report['cluster'][f'{name}Version'] for name in ('rook', 'ceph', 'kubernetes')}
             row['tested'] = {'code': roots[0]['code'], 'reason': (roots[0]['reason'] or {}).get('id'),

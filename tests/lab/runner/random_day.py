@@ -55,15 +55,18 @@ def play(mutation, cluster, doctor, directory, follows):
     return row
 
 
-def revert(cluster, pending):
-    """Reverts the changes that the file lists, the last first."""
+def revert(cluster, pending, has_bitten=True):
+    """Reverts the changes that the file lists, the last first. After a bite, new volumes have to work again."""
     for change in reversed(json.loads(pending.read_text())):
         run(cluster, change['revert'])
     oracle.delete_volumes(cluster)
-    if problem_after(cluster, 15):
+    if has_bitten:
+        oracle.request_volumes(cluster)
+    if problem_after(cluster, 20):
         run(cluster, json.loads(pending.read_text())[-1]['restart'])
         if problem := problem_after(cluster, RECOVERS_WITHIN):
             raise Refused(f'the cluster has not recovered from {pending}: {problem}. Repair it, then run the same command to resume')
+    oracle.delete_volumes(cluster)
     pending.unlink()
 
 
@@ -94,7 +97,7 @@ def play_all(args, cluster, doctor):
         row = play(mutation, cluster, doctor(f'random-{number}'), directory, not args.diagnose_only)
         (directory / 'result.json').write_text(json.dumps({'mutation': mutation.id, **row}))
         say(f"{number} {mutation.id}: {row['verdict']}; {row.get('bite')}; {row.get('summary')}")
-        revert(cluster, pending)
+        revert(cluster, pending, bool(row.get('bite')))
 
 
 def summary(results, seed):

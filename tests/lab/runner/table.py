@@ -17,7 +17,7 @@ def render(rows, faults):
               f"without those that took `advice`: {share(broken, lambda row: row['healed'] and 'advice' not in row['applied'])}",
               f"- Healed by `fix` alone, of the faults whose cure is a change through the API or Ceph: {share(of_api, by_fix)}",
               f"- Quiet afterwards: {share(played.values(), lambda row: row.get('quiet_after') is not None)}"]
-    if not any(row['applied'] for row in played.values()):
+    if played and all(row.get('diagnose_only') for row in played.values()):
         lines = [line for line in lines if not line.startswith('- Healed')]
     lines += [f"Skipped {name}: {row['skipped']}." for name, row in sorted(rows.items()) if 'skipped' in row]
     return '\n'.join(lines)

@@ -8,4 +8,4 @@ patch:
   name: rook-csi-rbd-provisioner-sa
   set: {/metadata/creationTimestamp: "2024-07-09T07:50:00Z"}
 expect:
-  silent: [CSI001]
+  finds: [{code: CSI001, severity: info, says: ["over: "]}]

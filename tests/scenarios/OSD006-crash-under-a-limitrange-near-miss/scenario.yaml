@@ -1,4 +1,4 @@
-about: Nothing links the crash to the limit.
+about: The limit of the LimitRange is large enough.
 base: healthy-classic-podnet
 happens:
 - crash: {pod: rook-ceph-osd-5-dx55gg29t6-ltrtg, since: 5m, exit: 139}

@@ -11,5 +11,6 @@ patch:
 - path: namespaces/rook-ceph/core/pods.yaml
   name: rook-ceph-osd-5-dx55gg29t6-ltrtg
   merge: {metadata: {annotations: {kubernetes.io/limit-ranger: "LimitRanger plugin set: memory limit for container osd"}}}
+  set: {/spec/containers/0/resources/limits/memory: 48Mi}
 expect:
   finds: [{code: OSD006, reason: admission-default, confidence: high}]

@@ -1,10 +1,10 @@
-//! Errors that say that a ServiceAccount lacks a permission.
+//! Errors that say that a ServiceAccount lacks a permission, or does not exist.
 
 use jiff::Timestamp;
 
 use crate::check::Activity;
 use crate::facts::{Facts, Gap, Select, optional};
-use crate::objects::kube::{ClusterRoleBinding, Meta, RoleBinding, Subject};
+use crate::objects::kube::{ClusterRoleBinding, Meta, RoleBinding, ServiceAccount, Subject};
 use crate::time;
 
 /// A denial that precedes a new binding of its account. If that was not the missing one, the next retry is denied again.
@@ -29,4 +29,15 @@ pub(super) fn of_error(facts: &Facts<'_>, error: &str, at: Timestamp) -> Result<
         }
     };
     Ok(if is_bound { Activity::Recovering } else { Activity::Current })
+}
+
+/// A pod was refused before its ServiceAccount was created. The Event stays for an hour.
+pub(super) fn of_refused_pod(facts: &Facts<'_>, error: &str, at: Timestamp) -> Result<Activity, Gap> {
+    let account = error.split_once("error looking up service account ").and_then(|(_, rest)| rest.split_once(':'));
+    let Some((ns, name)) = account.and_then(|(account, _)| account.split_once('/')) else {
+        return Ok(Activity::Current);
+    };
+    let accounts = optional(facts.list::<ServiceAccount>(Some(ns), Select::all()))?.unwrap_or_default();
+    let is_created = accounts.iter().any(|it| it.metadata.name == name && it.metadata.creation_timestamp >= Some(at));
+    Ok(if is_created { Activity::Over } else { Activity::Current })
 }

@@ -26,7 +26,7 @@ pub(super) fn changes(facts: &Facts<'_>) -> Result<Vec<Change>, Gap> {
             last.insert(key, change);
         }
     }
-    let changes = last.into_values().map(|it| {
+    let changes = last.into_values().filter(|it| it.old != it.new).map(|it| {
         let old = it.old.as_deref().or((it.kind == SettingKind::Config).then_some(UNSET));
         let field = Field::new(&it.field, old, it.new.as_deref().unwrap_or(UNSET));
         let undo = undo(it).filter(|_| field.old.as_deref() == old);
@@ -39,7 +39,17 @@ pub(super) fn changes(facts: &Facts<'_>) -> Result<Vec<Change>, Gap> {
             undo: undo.map(|words| Command::changes(ceph_command(cluster, &words))),
         }
     });
-    Ok(changes.collect())
+    let mut changes: Vec<Change> = changes.collect();
+    // `auth caps` sets the caps for all daemons in one write.
+    changes.dedup_by(|next, first| {
+        let is_one = matches!(first.subject, Subject::Setting(SettingKind::User, _))
+            && (&first.subject, first.at) == (&next.subject, next.at);
+        if is_one {
+            first.fields.append(&mut next.fields);
+        }
+        is_one
+    });
+    Ok(changes)
 }
 
 /// The arguments of `ceph` that restore the old value.

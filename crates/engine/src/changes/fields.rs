@@ -6,7 +6,7 @@ use serde_json::Value;
 
 use super::{Field, UNSET};
 
-/// The fields that differ. Items of a list are matched by name.
+/// The fields that differ. Items of a list are matched by name, or by position if one was renamed.
 pub(super) fn differences(path: &str, before: &Value, after: &Value) -> Vec<Field> {
     let pair = [before, after];
     if before == after {
@@ -20,6 +20,11 @@ pub(super) fn differences(path: &str, before: &Value, after: &Value) -> Vec<Fiel
     let [old, new] = pair.map(|it| it.as_array().map_or(&[][..], Vec::as_slice));
     let names: Option<BTreeSet<&str>> = old.iter().chain(new).map(|it| it["name"].as_str()).collect();
     if let Some(names) = names.filter(|it| !it.is_empty()) {
+        let renamed: Vec<_> =
+            old.iter().zip(new).enumerate().filter(|(_, (old, new))| old["name"] != new["name"]).collect();
+        if let ([(at, (before, after))], true) = (&renamed[..], old.len() == new.len()) {
+            return differences(&format!("{path}.{at}"), before, after);
+        }
         let named =
             |items: &[Value], name: &str| items.iter().find(|it| it["name"] == name).cloned().unwrap_or_default();
         return names
@@ -92,6 +97,13 @@ mod tests {
             texts(differences("c", &before, &after)),
             [r#"c[osd].args: [] → ["-x"]"#, "c[osd].env[VAULT_TOKEN].value: (unset) → <redacted>"]
         );
+    }
+
+    #[test]
+    fn a_renamed_item_is_one_change() {
+        let subjects =
+            |name: &str| json!([{"kind": "ServiceAccount", "name": "a"}, {"kind": "ServiceAccount", "name": name}]);
+        assert_eq!(texts(differences("subjects", &subjects("b"), &subjects("c"))), ["subjects.1.name: b → c"]);
     }
 
     #[test]

@@ -6,19 +6,23 @@ use std::cmp::Reverse;
 use jiff::SignedDuration;
 use serde_json::{Value, json};
 
-use super::{Change, FIELDS, Reads, Subject, VALUE_LENGTH, fields, revisions};
+use super::{Change, FIELDS, Field, Reads, Subject, VALUE_LENGTH, fields, revisions};
 use crate::check::ObjectRef;
+use crate::checks::common::operator::restart;
 use crate::clean::clean;
-use crate::facts::{Facts, Gap, Kind, Select, View, kinds};
+use crate::facts::{Cluster, Facts, Gap, Kind, Select, View, kinds};
 use crate::objects::ceph_csi::{CephConnection, Driver};
-use crate::objects::kube::{ConfigMap, DaemonSet, Deployment, ManagedFields, Meta, Pod, Service};
+use crate::objects::kube::{
+    self, ClusterRoleBinding, ConfigMap, DaemonSet, Deployment, ManagedFields, Meta, Pod, RoleBinding, Service,
+};
 use crate::objects::multus::NetworkAttachment;
 use crate::objects::rook::{BlockPool, CephCluster, Filesystem, ObjectStore};
-use crate::shell::Command;
+use crate::shell::{Command, quoted};
 
 /// At most this many objects are opened, the newest writes first.
-const OPENED: usize = 16;
-const OLDEST: SignedDuration = SignedDuration::from_hours(24);
+pub(super) const OPENED: usize = 16;
+pub(super) const OLDEST: SignedDuration = SignedDuration::from_hours(24);
+const CONTENT: [&str; 3] = ["spec", "data", "subjects"];
 const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
 
 /// Controllers write as a reaction to a change or to a fault. `manager` is the ceph-csi-operator.
@@ -77,16 +81,27 @@ fn objects<'s>(facts: &Facts<'s>, reads: &mut Reads) -> Vec<(Kind, &'s Meta)> {
     );
     add!(Deployment, Ok(facts.at_hand::<Deployment>()));
     all.retain(|(_, meta)| [ns, operator_ns].contains(&Some(meta.namespace.as_str())));
+    all.extend(bindings(facts).into_iter().map(|(kind, meta, _)| (kind, meta)));
     all.sort_by_key(|(kind, meta)| (*kind, &meta.namespace, &meta.name));
     all.dedup_by(|one, other| (one.0, &one.1.namespace, &one.1.name) == (other.0, &other.1.namespace, &other.1.name));
     all
+}
+
+/// The bindings that a denial has led to. Nothing is read for them.
+fn bindings<'s>(facts: &Facts<'s>) -> Vec<(Kind, &'s Meta, &'s [kube::Subject])> {
+    let Ok(cluster) = facts.cluster() else { return Vec::new() };
+    let global = facts.list::<ClusterRoleBinding>(None, Select::all()).unwrap_or_default();
+    let global = global.iter().map(|it| (ClusterRoleBinding::KIND, &it.metadata, &it.subjects[..]));
+    let local = [&cluster.ns, &cluster.operator_ns]
+        .map(|ns| facts.list::<RoleBinding>(Some(ns), Select::all()).unwrap_or_default());
+    global.chain(local.into_iter().flatten().map(|it| (RoleBinding::KIND, &it.metadata, &it.subjects[..]))).collect()
 }
 
 /// The writes of the spec or the data by people and deployment tools. Creating an object is not one.
 fn edits<'m>(facts: &Facts<'_>, meta: &'m Meta) -> impl Iterator<Item = &'m ManagedFields> + use<'m> {
     let now = facts.now();
     meta.managed_fields.iter().filter(move |it| {
-        ["f:spec", "f:data"].iter().any(|field| it.fields_v1.get(field).is_some())
+        CONTENT.iter().any(|key| it.fields_v1.get(format!("f:{key}")).is_some())
             && !is_controller(&it.manager)
             && it.time > meta.creation_timestamp
             && it.time.is_some_and(|at| now.duration_since(at) < OLDEST)
@@ -107,20 +122,18 @@ fn failing_deployments<'s>(facts: &Facts<'s>, reads: &mut Reads) -> Vec<&'s Meta
 
 fn change(facts: &Facts<'_>, kind: Kind, meta: &Meta, write: &ManagedFields) -> Result<Option<Change>, Gap> {
     let Meta { namespace: ns, name, annotations, .. } = meta;
-    // The role for reading may list CephClusters, but not get one.
-    let object = match kind == kinds::CEPH_CLUSTER {
-        true => json!({"spec": facts.ceph_cluster()?.spec.all}),
-        false => facts.whole(kind, ns, name)?.cloned().unwrap_or_default(),
+    // The role for reading may list CephClusters and bindings, but not get one.
+    let object = match bindings(facts).into_iter().find(|(_, it, _)| std::ptr::eq(*it, meta)) {
+        Some((.., subjects)) => json!({"subjects": subjects.iter().map(subject).collect::<Value>()}),
+        None if kind == kinds::CEPH_CLUSTER => json!({"spec": facts.ceph_cluster()?.spec.all}),
+        None => facts.whole(kind, ns, name)?.cloned().unwrap_or_default(),
     };
     let applied = annotations.get(LAST_APPLIED).and_then(|it| serde_json::from_str(it).ok()).unwrap_or(Value::Null);
-    let fields = ["spec", "data"].into_iter().filter_map(|key| {
+    let fields = CONTENT.into_iter().filter_map(|key| {
         Some(fields::owned(key, write.fields_v1.get(format!("f:{key}"))?, &object[key], &applied[key]))
     });
     let fields: Vec<_> = fields.flatten().collect();
-    let undo = match kind == kinds::DAEMON_SET && write.fields_v1["f:spec"].get("f:template").is_some() {
-        true => Command::disrupts(format!("kubectl -n {ns} rollout undo daemonset {name}")),
-        false => Command::changes(format!("kubectl -n {ns} edit {} {name}", kind.resource())),
-    };
+    let undo = undo(facts.cluster()?, kind, meta, write, &fields);
     Ok(write.time.filter(|_| (1..=FIELDS).contains(&fields.len())).map(|at| Change {
         at,
         by: clean(&write.manager, VALUE_LENGTH),
@@ -129,4 +142,28 @@ fn change(facts: &Facts<'_>, kind: Kind, meta: &Meta, write: &ManagedFields) -> 
         fields,
         undo: Some(undo),
     }))
+}
+
+fn subject(it: &kube::Subject) -> Value {
+    let fields = [("kind", &it.kind), ("name", &it.name), ("namespace", &it.namespace)];
+    fields.into_iter().filter(|(_, value)| !value.is_empty()).map(|(key, value)| (key, value.as_str())).collect()
+}
+
+fn undo(cluster: &Cluster, kind: Kind, meta: &Meta, write: &ManagedFields, fields: &[Field]) -> Command {
+    let Meta { namespace: ns, name, owner_references, .. } = meta;
+    let (kubectl, resource) =
+        (if ns.is_empty() { "kubectl".to_owned() } else { format!("kubectl -n {ns}") }, kind.resource());
+    if kind == kinds::DAEMON_SET && write.fields_v1["f:spec"].get("f:template").is_some() {
+        Command::disrupts(format!("{kubectl} rollout undo daemonset {name}"))
+    } else if fields.iter().all(|it| it.old.is_some()) {
+        Command::disrupts(format!(
+            "{kubectl} apply view-last-applied {resource}/{} | {kubectl} apply -f -",
+            quoted(name)
+        ))
+    } else if kind == kinds::SERVICE && owner_references.iter().any(|it| it.kind.starts_with("Ceph")) {
+        // Rook writes its Services in every reconcile.
+        restart(&cluster.operator_ns)
+    } else {
+        Command::changes(format!("{kubectl} edit {resource} {}", quoted(name)))
+    }
 }

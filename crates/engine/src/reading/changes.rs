@@ -19,6 +19,8 @@ const SHOWN: usize = 3;
 enum Link {
     /// The finding depends on what was changed, as on much else.
     Upstream,
+    /// The finding is about the component of what was changed.
+    Component,
     /// The finding is about the object, daemon or pool that was changed.
     Subject,
     /// The finding quotes the changed option, or its new value.
@@ -46,12 +48,11 @@ impl<'c> Related<'c> {
             let delay = finding.since.unwrap_or(facts.now()).duration_since(change.at);
             let is_before = (-time::FIRST_RETRIES..=time::MAINTENANCE).contains(&delay);
             let is_on_path = states(change).iter().any(|it| upstream.contains(it));
-            let is_subject = is_subject(change, state, &finding, &text);
-            let link = match (is_subject, is_on_path) {
-                (false, false) => return None,
+            let link = match (subject(change, state, &finding, &text), is_on_path) {
+                (None, false) => return None,
                 _ if change.fields.iter().any(|it| is_quoted(it, &text)) => Link::Value,
                 // What has worked for a while after a change has probably failed for another reason.
-                (true, _) if delay <= time::RECOVERY => Link::Subject,
+                (Some(link), _) if delay <= time::RECOVERY => link,
                 _ => Link::Upstream,
             };
             is_before.then_some((link, change))
@@ -83,8 +84,12 @@ impl<'c> Related<'c> {
                 change.by
             )),
         };
-        // A known message says more than a change that it does not mention.
-        let proximity = if link == Link::Value { Proximity::Backend } else { Proximity::Health };
+        // A known message says how an object fails, and a person's change of that object says why.
+        let proximity = match link {
+            Link::Value => Proximity::Backend,
+            Link::Subject if !change.is_by_controller => Proximity::Referenced,
+            _ => Proximity::Health,
+        };
         let cause = Cause::Rule { id, cause: change.text(), remedy: Box::new(remedy) };
         analysis.others.push(Candidate::specific(cause, change.evidence(), Confidence::Medium, proximity));
     }
@@ -93,7 +98,7 @@ impl<'c> Related<'c> {
     pub fn annotate(&self, finding: &mut Finding) {
         let least = match finding.explanation.confidence {
             Confidence::Low => Link::Upstream,
-            Confidence::Medium | Confidence::High => Link::Subject,
+            Confidence::Medium | Confidence::High => Link::Component,
         };
         let shown = self.0.iter().filter(|(link, _)| *link >= least).take(SHOWN);
         finding.explanation.recent_changes = shown.map(|(_, it)| RecentChange { at: it.at, what: it.text() }).collect();
@@ -101,7 +106,7 @@ impl<'c> Related<'c> {
             return;
         };
         finding.evidence.insert(finding.evidence.len().min(1), change.evidence());
-        if link == Link::Value && only_looks(&finding.remedy) {
+        if link >= Link::Subject && only_looks(&finding.remedy) {
             let undo = change.undo.clone().map(|it| it.when("to roll back the change"));
             finding.remedy = finding.remedy.clone().steps(undo);
         }
@@ -140,6 +145,7 @@ fn states(change: &Change) -> &'static [State] {
 
 fn component(change: &Change) -> Option<&'static [State]> {
     let name = match &change.subject {
+        Subject::Object(object) if object.kind == "StorageClass" => "csi".to_owned(),
         Subject::Object(object) | Subject::Template(object) => {
             format!("{} {}", object.kind.to_lowercase(), object.name)
         }
@@ -152,28 +158,39 @@ fn component(change: &Change) -> Option<&'static [State]> {
     words.find_map(|word| COMPONENTS.iter().find(|(names, _)| names.contains(&word))).map(|(_, states)| *states)
 }
 
-fn is_subject(change: &Change, state: State, finding: &Finding, text: &str) -> bool {
+/// Whether the finding is about what was changed, or about its component.
+fn subject(change: &Change, state: State, finding: &Finding, text: &str) -> Option<Link> {
     let is_of_component = component(change).is_some_and(|states| states.contains(&state));
-    match &change.subject {
+    let (is_subject, is_of_component) = match &change.subject {
         // Nearly every finding mentions the CephCluster.
-        Subject::Object(object) if object.kind == "CephCluster" => false,
+        Subject::Object(object) if object.kind == "CephCluster" => return None,
+        // A denial quotes the ServiceAccount that the binding had.
+        Subject::Object(object) if object.kind.ends_with("RoleBinding") => {
+            let mut names =
+                change.fields.iter().filter(|it| it.path.ends_with(".name")).filter_map(|it| it.old.as_ref());
+            (names.any(|it| has_word(text, it)), is_of_component)
+        }
         Subject::Object(object) | Subject::Template(object) => {
             let is_its_pod = |name: &str| name.strip_prefix(&object.name).is_some_and(|rest| rest.starts_with('-'));
             let is_its = |it: &ObjectRef| it == object || (it.kind == "Pod" && is_its_pod(&it.name));
             let is_its_daemon = |it: &Place| matches!(it, Place::Daemon(name) if object.name == format!("rook-ceph-{}", name.replace('.', "-")));
             let is_of_one_daemon = ["Deployment", "Service"].contains(&object.kind.as_str())
                 && finding.at.iter().any(|it| matches!(it, Place::Daemon(_)));
-            finding.objects.iter().any(is_its)
-                || finding.at.iter().any(is_its_daemon)
-                || (is_of_component && !is_of_one_daemon)
+            let is_subject = finding.objects.iter().any(is_its) || finding.at.iter().any(is_its_daemon);
+            (is_subject, is_of_component && !is_of_one_daemon && object.kind != "StorageClass")
         }
         // Options are many, and most are harmless.
-        Subject::Setting(SettingKind::Config | SettingKind::Map, _) => false,
+        Subject::Setting(SettingKind::Config | SettingKind::Map, _) => return None,
         Subject::Setting(SettingKind::Pool, name) if finding.at.iter().any(|it| matches!(it, Place::Pool(_))) => {
-            finding.at.contains(&Place::Pool(name.clone()))
+            (finding.at.contains(&Place::Pool(name.clone())), false)
         }
-        Subject::Setting(_, name) => is_of_component || (name.contains('.') && has_word(text, name)),
-    }
+        Subject::Setting(_, name) => {
+            let is_named =
+                finding.at.contains(&Place::Daemon(name.clone())) || (name.contains('.') && has_word(text, name));
+            (is_named, is_of_component)
+        }
+    };
+    is_subject.then_some(Link::Subject).or(is_of_component.then_some(Link::Component))
 }
 
 /// Short words and small numbers occur in any message.
@@ -184,7 +201,7 @@ fn is_quoted(field: &Field, text: &str) -> bool {
         || (field.new.len() >= DISTINCT && !field.new.starts_with(['<', '(']) && has_word(text, &field.new))
 }
 
-fn has_word(text: &str, word: &str) -> bool {
+pub(super) fn has_word(text: &str, word: &str) -> bool {
     let is_end = |c: Option<char>| c.is_none_or(|c| !c.is_ascii_alphanumeric() && c != '-' && c != '_');
     text.match_indices(word)
         .any(|(at, _)| is_end(text[..at].chars().next_back()) && is_end(text[at + word.len()..].chars().next()))

@@ -6,8 +6,8 @@ use super::candidate::{Candidate, Cause, Proximity};
 use super::faults::{behind_trace, is_fault};
 use super::observations::{self, Observation};
 use super::{
-    Analysis, Depth, Found, crashes, deaths, effective, nearer, node, of_message, of_release, only_looks, scheduler,
-    silence, state,
+    Analysis, Depth, Found, crashes, deaths, effective, nearer, node, of_message, of_release, only_looks, references,
+    scheduler, silence, state,
 };
 use crate::check::{Confidence, Evidence, Finding, Source};
 use crate::checks::common::known::running;
@@ -33,10 +33,13 @@ pub(super) fn search(facts: &Facts<'_>, found: &Found, depth: Depth) -> Result<A
     let judged: Vec<Candidate> = analysis.others.iter().filter(|it| is_quoted(it)).cloned().collect();
     analysis.others.retain(|candidate| adds_to_check(candidate, own, depth, &judged));
     let option = effective::ceph_option(facts, finding, analysis.best())?;
-    let default = effective::admission_default(facts, finding, analysis.best());
+    let default = effective::admission_default(facts, finding);
     analysis.others.extend(option.into_iter().chain(default));
     if depth != Depth::Objects {
         return Ok(analysis);
+    }
+    if analysis.best().rank.confidence < Confidence::High {
+        analysis.others.extend(references::candidates(facts, finding, analysis.best())?);
     }
     analysis.others.extend(deaths::candidate(facts, &around)?);
     analysis.others.extend(silence::candidate(facts, &around)?);

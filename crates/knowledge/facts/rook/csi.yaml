@@ -505,6 +505,7 @@ messages:
   source: https://github.com/rook/rook/commit/25265bc9c
 - id: rook-serviceaccount-ctrlplugin-sa-not-found
   says: 'serviceaccount "{account}-ctrlplugin-sa" not found'
+  if: ['ServiceAccount/{account}-nodeplugin-sa no metadata.name']
   releases: 'rook >=1.20'
   means: since Rook 1.20 the drivers and their ServiceAccounts come from a chart of their own, ceph-csi-drivers, and it is not installed
   cure: 'Helm: install the chart ceph-csi-drivers in the namespace of the operator, with the values file that Rook ships for it. Manifests: apply csi-operator.yaml of this Rook version. The pods then appear within minutes; mounted volumes are not affected.'
@@ -529,6 +530,7 @@ messages:
   source: https://github.com/adampetrovic/home-ops/issues/2845
 - id: rook-serviceaccount-nodeplugin-sa-not-found
   says: 'serviceaccount "{account}-nodeplugin-sa" not found'
+  if: ['ServiceAccount/{account}-ctrlplugin-sa no metadata.name']
   releases: 'rook >=1.20'
   means: since Rook 1.20 the drivers and their ServiceAccounts come from a chart of their own, ceph-csi-drivers, and it is not installed
   cure: 'Helm: install the chart ceph-csi-drivers in the namespace of the operator, with the values file that Rook ships for it. Manifests: apply csi-operator.yaml of this Rook version. The pods then appear within minutes.'

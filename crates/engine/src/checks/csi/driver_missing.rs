@@ -8,9 +8,9 @@ use crate::checks::common::csi_plugins::{Plugin, plugins};
 use crate::checks::common::findings::{class_objects, grouped};
 use crate::checks::common::operator::OPERATOR_CONFIG;
 use crate::checks::common::operator::{configure, rook_version};
-use crate::facts::{Facts, Gap, Select, both, kinds, optional};
+use crate::facts::{Facts, Gap, both, kinds};
 use crate::lang::cause;
-use crate::objects::kube::{ConfigMap, Event, ServiceAccount, StorageClass};
+use crate::objects::kube::{ConfigMap, Event, StorageClass};
 use crate::products::ceph_csi::install_drivers;
 use crate::say;
 use crate::shell::Command;
@@ -53,13 +53,8 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let made = facts.ceph_cluster()?.metadata.creation_timestamp;
     let is_new = made.is_some_and(|made| facts.now().duration_since(made) < time::STAGE);
     let ns = &facts.cluster()?.operator_ns;
-    let mut findings: Vec<Finding> = Vec::new();
-    for plugin in &plugins {
-        match without_account(facts, plugin, events) {
-            Some(finding) if !is_account_recreated(facts, plugin, &finding)? => findings.push(finding),
-            _ => {}
-        }
-    }
+    let mut findings: Vec<Finding> =
+        plugins.iter().filter_map(|plugin| without_account(facts, plugin, events)).collect();
     let mut refused: BTreeMap<&str, Vec<&StorageClass>> = BTreeMap::new();
     for (driver, classes) in grouped(classes.values().map(|class| (class.provisioner.as_str(), *class))) {
         let Some(family) = family(ns, driver).filter(|_| !is_new) else { continue };
@@ -183,15 +178,6 @@ fn without_account(facts: &Facts<'_>, plugin: &Plugin<'_>, events: &[Event]) -> 
         .since(event.first_seen())
         .evidence([Evidence::event(event)]);
     Some(finding)
-}
-
-/// Whether the ServiceAccount was created after the last refusal, whose Event stays for an hour.
-fn is_account_recreated(facts: &Facts<'_>, plugin: &Plugin<'_>, finding: &Finding) -> Result<bool, Gap> {
-    let accounts = optional(facts.fresh().list::<ServiceAccount>(Some(&plugin.metadata.namespace), Select::all()))?;
-    let account =
-        accounts.into_iter().flatten().find(|it| it.metadata.name == plugin.template.spec.service_account_name);
-    let created = account.and_then(|it| it.metadata.creation_timestamp);
-    Ok(created.is_some() && finding.evidence.iter().all(|it| it.at <= created))
 }
 
 #[cfg(test)]

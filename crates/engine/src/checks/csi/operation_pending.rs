@@ -1,13 +1,13 @@
-use super::mount_failing::failing_mounts;
-use super::{may_pass, provisioning_failing};
+use super::mount_failing::{Mounts, failing_mounts};
+use super::{ceph_classes, may_pass, provisioning_failing};
 use crate::check;
 use crate::check::{Answered, Evidence, ObjectRef, Remedy, Severity};
 use crate::checks::ceph::bucket_claim_pending;
 use crate::checks::common::csi_plugins::plugins;
 use crate::checks::common::findings::{about, name_some};
-use crate::facts::{Facts, Gap, both, optional};
-use crate::objects::kube::Claim;
-use crate::say;
+use crate::facts::{Facts, Gap, Select, both, optional};
+use crate::objects::kube::{Claim, Pod};
+use crate::{say, time};
 
 check! {
     /// # What it looks at
@@ -32,12 +32,25 @@ check! {
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     // The checks of these objects report what cannot be read.
     let others = &facts.fresh();
-    let (((pvcs, _, gaps), mounts), (obcs, pods)) = both(
+    let (((pvcs, _, gaps), mounts), ((obcs, pods), silent)) = both(
         both(provisioning_failing::pending(facts), optional(failing_mounts(others))),
-        both(optional(bucket_claim_pending::young(others)), optional(starting_plugins(others))),
+        both(
+            both(optional(bucket_claim_pending::young(others)), optional(starting_plugins(others))),
+            optional(unmounted(others)),
+        ),
     )?;
     let pvcs = pvcs.iter().filter(|it| it.progresses(facts)).map(|it| ObjectRef::of::<Claim>(&it.claim.metadata));
-    let mounts = mounts.into_iter().flat_map(|it| it.progressing).map(ObjectRef::pod);
+    let mut mounts: Vec<ObjectRef> = match mounts {
+        Some(Mounts { groups, progressing, .. }) => {
+            let is_failing =
+                |pod: &Pod| groups.values().flatten().any(|it| ObjectRef::pod(it.pod) == ObjectRef::pod(pod));
+            let silent = silent.into_iter().flatten().filter(|it| !is_failing(it));
+            progressing.into_iter().chain(silent).map(ObjectRef::pod).collect()
+        }
+        None => Vec::new(),
+    };
+    mounts.sort_by_key(ObjectRef::to_string);
+    mounts.dedup();
     let objects: Vec<ObjectRef> = pvcs.chain(mounts).chain(obcs.into_iter().chain(pods).flatten()).collect();
     let summary = say!("waiting for {}", name_some(&objects, 0));
     let finding = about(
@@ -49,6 +62,21 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let evidence =
         objects.iter().take(4).map(|it| Evidence::field(it, "status", "not ready for less than two minutes"));
     Ok(Answered::judged(Vec::from_iter(finding.map(|it| it.evidence(evidence)))).blind(gaps))
+}
+
+/// Pods that are on a node and may wait for a Ceph volume. A mount that hangs has no Event for two minutes.
+fn unmounted<'s>(facts: &Facts<'s>) -> Result<Vec<&'s Pod>, Gap> {
+    let pods = facts.list::<Pod>(None, Select::field("status.phase=Pending,spec.nodeName!="));
+    let (pods, (volumes, classes)) = both(pods, both(facts.volumes(), ceph_classes(facts)))?;
+    let waits = |pod: &&Pod| {
+        let since = pod.unready_since();
+        !pod.has_sandbox() && time::older(facts, since, time::FIRST_RETRIES) && time::is_young(facts, since)
+    };
+    let has_volume = |pod: &&Pod| {
+        let pvcs: Vec<String> = pod.claims().map(|it| format!("{}/{it}", pod.metadata.namespace)).collect();
+        volumes.iter().any(|it| pvcs.contains(&it.claim) && classes.contains_key(it.storage_class.as_str()))
+    };
+    Ok(pods.iter().filter(waits).filter(has_volume).collect())
 }
 
 fn starting_plugins(facts: &Facts<'_>) -> Result<Vec<ObjectRef>, Gap> {

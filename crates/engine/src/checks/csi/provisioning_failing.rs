@@ -2,7 +2,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::support::errors::{Cause, restart_plugin};
 use super::support::events::{is_of, pvcs_named};
-use super::support::pending_pvcs::is_waiting;
+use super::support::pending_pvcs::{is_provisioner_denied, is_waiting};
 use super::support::{class_missing, copied, old_provisioner, pool_tags, rejected_key, way};
 use super::{ceph_classes, claim_place, driver_object, filesystem};
 use crate::activity::operation_progresses;
@@ -50,11 +50,14 @@ pub(crate) struct Waiting<'s> {
     pub claim: &'s Claim,
     pub class: &'s StorageClass,
     events: Vec<&'s Event>,
+    /// The API server denies requests of its provisioner, which then may not even create an Event.
+    is_provisioner_denied: bool,
 }
 
 impl Waiting<'_> {
     pub(super) fn progresses(&self, facts: &Facts<'_>) -> bool {
-        operation_progresses(facts, self.claim.metadata.creation_timestamp, failures(&self.events))
+        !self.is_provisioner_denied
+            && operation_progresses(facts, self.claim.metadata.creation_timestamp, failures(&self.events))
     }
 }
 
@@ -69,11 +72,15 @@ pub(super) fn pending<'s>(facts: &Facts<'s>) -> Result<(Vec<Waiting<'s>>, usize,
     let pvcs = opened.seen.iter().flat_map(|(_, pvcs)| pvcs.iter());
     let waiting = pvcs.filter_map(|pvc| Some((pvc, *classes.get(pvc.spec.storage_class_name.as_str())?)));
     let waiting = waiting.filter(|(pvc, class)| is_waiting(pvc, class));
-    let read = facts.each(waiting, |facts, (pvc, _)| {
+    let read = facts.each(waiting, |facts, (pvc, class)| {
         let about = format!("involvedObject.kind=PersistentVolumeClaim,involvedObject.name={}", pvc.metadata.name);
-        facts.list::<Event>(Some(&pvc.metadata.namespace), Select::field(about))
+        both(
+            facts.list::<Event>(Some(&pvc.metadata.namespace), Select::field(about)),
+            is_provisioner_denied(facts, pvc, class),
+        )
     })?;
-    let all = read.seen.into_iter().map(|((pvc, class), events)| Waiting {
+    let all = read.seen.into_iter().map(|((pvc, class), (events, is_provisioner_denied))| Waiting {
+        is_provisioner_denied,
         claim: pvc,
         class,
         events: events.iter().filter(|event| is_of(event, &pvc.metadata)).collect(),

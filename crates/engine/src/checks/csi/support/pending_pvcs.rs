@@ -3,9 +3,12 @@
 use std::collections::BTreeSet;
 
 use super::events::pvcs_named;
+use crate::checks::common::csi_plugins::plugins;
+use crate::checks::common::refusal::refusal;
 use crate::checks::csi::ceph_classes;
-use crate::facts::{Facts, Gap, OPEN_AT_MOST, both};
+use crate::facts::{Facts, Gap, LogLine, OPEN_AT_MOST, both, optional};
 use crate::objects::kube::{Claim, StorageClass};
+use crate::{knowledge, time};
 
 /// Each with its StorageClass; a sample if there are many.
 pub fn unprovisioned<'s>(facts: &Facts<'s>) -> Result<Vec<(&'s Claim, &'s StorageClass)>, Gap> {
@@ -26,4 +29,19 @@ pub(crate) fn is_waiting(pvc: &Claim, class: &StorageClass) -> bool {
         && !pvc.metadata.annotations.contains_key("volume.kubernetes.io/selected-node");
     let gone = pvc.metadata.deletion_timestamp.is_some();
     pvc.status.phase == "Pending" && !waits_for_pod && !gone
+}
+
+/// Whether the provisioner has logged a denial since the PVC was created. Only read for a PVC that would otherwise get more time.
+pub(crate) fn is_provisioner_denied(facts: &Facts<'_>, pvc: &Claim, class: &StorageClass) -> Result<bool, Gap> {
+    let (facts, created) = (facts.fresh(), pvc.metadata.creation_timestamp);
+    if !time::is_young(&facts, created) || !time::older(&facts, created, time::FIRST_RETRIES) {
+        return Ok(false);
+    }
+    let Some((plugins, rows)) = optional(both(plugins(&facts), facts.csi_pods()))? else { return Ok(false) };
+    let controllers = plugins.iter().filter(|it| it.is_controller() && it.driver() == class.provisioner);
+    let pods = controllers.flat_map(|plugin| rows.iter().filter(|row| plugin.owns(row) && !row.is_replaced()));
+    let logs = facts.each(pods, |facts, row| facts.log(&row.ns, &row.name, "csi-provisioner"))?;
+    let is_denial =
+        |line: &LogLine| line.at >= created && refusal(&line.text).is_some() && !knowledge::all().is_normal(&line.text);
+    Ok(logs.seen.iter().any(|(_, log)| log.lines.iter().any(is_denial)))
 }

@@ -1,0 +1,65 @@
+//! A name in an object of the finding that resolves to nothing, as a candidate for its cause.
+
+use serde_json::json;
+
+use super::candidate::{Candidate, Cause, Proximity, Specificity};
+use super::changes::has_word;
+use crate::check::{Confidence, Evidence, Finding, ObjectRef, Remedy};
+use crate::checks::csi::recreate_class;
+use crate::facts::{Facts, Gap, Kind, kinds, optional};
+use crate::references::{self, Dangling};
+use crate::say;
+use crate::shell::{Command, quoted};
+
+const OPENED: usize = 4;
+/// A name that differs by at most this many letters was probably meant.
+const TYPO: usize = 2;
+
+pub(super) fn candidates(facts: &Facts<'_>, finding: &Finding, best: &Candidate) -> Result<Vec<Candidate>, Gap> {
+    let objects = finding.objects.iter().filter_map(|it| Some((references::kind_of(it)?, it))).take(OPENED);
+    let read = facts.each(objects, |facts, (kind, object)| {
+        let Some(whole) = facts.whole(*kind, &object.namespace, &object.name)? else { return Ok(Vec::new()) };
+        Ok(references::dangling(facts, *kind, &object.namespace, whole)?.0)
+    });
+    let read = optional(read)?.into_iter().flat_map(|it| it.seen);
+    let candidates =
+        read.flat_map(|((kind, object), all)| all.into_iter().map(move |it| candidate(finding, kind, object, &it)));
+    // A name that no error quotes may be wrong and yet not be this fault: it explains only what nothing else does.
+    let is_open = best.rank.specificity < Specificity::Check;
+    Ok(candidates.filter(|it| is_open || it.rank.confidence == Confidence::High).collect())
+}
+
+fn candidate(finding: &Finding, kind: Kind, object: &ObjectRef, dangling: &Dangling) -> Candidate {
+    let is_quoted = finding.evidence.iter().any(|it| it.source().is_message() && has_word(&it.excerpt, &dangling.name));
+    let (confidence, proximity) =
+        if is_quoted { (Confidence::High, Proximity::Object) } else { (Confidence::Medium, Proximity::Health) };
+    let remedy = Box::new(remedy(kind, object, dangling));
+    let cause = Cause::Rule { id: "reference-dangling", cause: dangling.text(object), remedy };
+    Candidate::specific(cause, Evidence::field(object, dangling.field(), &dangling.name), confidence, proximity)
+}
+
+fn remedy(kind: Kind, object: &ObjectRef, dangling: &Dangling) -> Remedy {
+    let Dangling { path, target, name, nearest } = dangling;
+    let is_meant = |it: &&String| strsim::damerau_levenshtein(it, name) <= TYPO;
+    let Some(meant) = nearest.as_ref().filter(is_meant) else {
+        return Remedy::advice(match nearest {
+            Some(nearest) => say!(
+                "create {} {}, or correct {}; the nearest name is {}",
+                target.noun(),
+                name,
+                dangling.field(),
+                nearest
+            ),
+            None => say!("create {} {}", target.noun(), name),
+        });
+    };
+    let command = match &path[..] {
+        [section, key] if kind == kinds::STORAGE_CLASS => recreate_class(&object.name, &json!({section: {key: meant}})),
+        _ => {
+            let patch = json!([{"op": "replace", "path": format!("/{}", path.join("/")), "value": meant}]);
+            let (ns, resource, patch) = (&object.namespace, kind.resource(), quoted(&patch.to_string()));
+            Command::disrupts(format!("kubectl -n {ns} patch {resource} {} --type json -p {patch}", object.name))
+        }
+    };
+    Remedy::guided(say!("set {} to {}", dangling.field(), meant)).step(command)
+}

@@ -1,0 +1,163 @@
+//! What names what, across Kubernetes, Rook, CSI and Ceph; and the names that resolve to nothing.
+
+use serde_json::Value;
+
+use crate::check::{ObjectRef, Text};
+use crate::facts::{Each, Facts, Gap, Kind, Select, Unknown, kinds};
+use crate::objects::kube::Namespace;
+use crate::objects::rook::{BlockPool, Filesystem, ObjectStore, ObjectZone};
+use crate::say;
+
+/// What a field names.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Target {
+    Namespace,
+    CephBlockPool,
+    CephFilesystem,
+    CephObjectStore,
+    CephObjectZone,
+    Pool,
+    Filesystem,
+    BucketType,
+    Bucket,
+    DeviceClass,
+}
+
+const POOL_OWNERS: &[Kind] = &[kinds::BLOCK_POOL, kinds::FILESYSTEM, kinds::OBJECT_STORE];
+
+/// The kinds that have a field, the end of the field's path, and what it names.
+const TABLE: &[(&[Kind], &str, Target)] = &[
+    (&[kinds::STORAGE_CLASS], "-secret-namespace", Target::Namespace),
+    (&[kinds::STORAGE_CLASS], "parameters.objectStoreNamespace", Target::Namespace),
+    (&[kinds::STORAGE_CLASS], "parameters.objectStoreName", Target::CephObjectStore),
+    (&[kinds::STORAGE_CLASS], "parameters.pool", Target::Pool),
+    (&[kinds::STORAGE_CLASS], "parameters.dataPool", Target::Pool),
+    (&[kinds::STORAGE_CLASS], "parameters.fsName", Target::Filesystem),
+    (POOL_OWNERS, ".failureDomain", Target::BucketType),
+    (POOL_OWNERS, ".crushRoot", Target::Bucket),
+    (POOL_OWNERS, ".deviceClass", Target::DeviceClass),
+    (&[kinds::OBJECT_STORE], "sharedPools.metadataPoolName", Target::Pool),
+    (&[kinds::OBJECT_STORE], "sharedPools.dataPoolName", Target::Pool),
+    (&[kinds::OBJECT_STORE], "spec.zone.name", Target::CephObjectZone),
+    (&[kinds::STORE_USER], "spec.store", Target::CephObjectStore),
+    (&[kinds::SUBVOLUME_GROUP], "spec.filesystemName", Target::CephFilesystem),
+    (&[kinds::RADOS_NAMESPACE], "spec.blockPoolName", Target::CephBlockPool),
+];
+
+/// The fields with which an object selects its Ceph cluster. Anything but the namespace may mean another cluster.
+const CLUSTER_FIELDS: [&str; 4] =
+    ["/parameters/clusterID", "/parameters/monitors", "/parameters/objectStoreNamespace", "/spec/clusterNamespace"];
+
+/// A field that names something that does not exist.
+#[derive(Clone, Debug)]
+pub(crate) struct Dangling {
+    pub path: Vec<String>,
+    pub target: Target,
+    pub name: String,
+    /// The most similar name that exists.
+    pub nearest: Option<String>,
+}
+
+impl Dangling {
+    pub fn field(&self) -> String {
+        self.path.join(".")
+    }
+
+    pub fn text(&self, from: &ObjectRef) -> Text {
+        say!("{} of {} names {} {}, which does not exist", self.field(), from, self.target.noun(), self.name)
+    }
+}
+
+/// The kind of this object, if it has references.
+pub(crate) fn kind_of(object: &ObjectRef) -> Option<Kind> {
+    TABLE.iter().flat_map(|(kinds, ..)| kinds.iter()).copied().find(|it| it.kind == object.kind)
+}
+
+/// The references of an object in `ns` that resolve to nothing, and the reads that failed.
+pub(crate) fn dangling(
+    facts: &Facts<'_>,
+    kind: Kind,
+    ns: &str,
+    object: &Value,
+) -> Result<(Vec<Dangling>, Vec<Unknown>), Gap> {
+    let cluster = facts.cluster()?;
+    let is_of_cluster = CLUSTER_FIELDS.iter().filter_map(|it| object.pointer(it)).all(|it| *it == cluster.ns);
+    let ns = if ns.is_empty() { &cluster.ns } else { ns };
+    let fields = ["spec", "parameters"].into_iter().flat_map(|key| names(vec![key.to_owned()], &object[key]));
+    let references = fields.filter_map(|(path, name)| {
+        let field = path.join(".");
+        let (.., target) = TABLE.iter().find(|(kinds, end, _)| kinds.contains(&kind) && field.ends_with(end))?;
+        (is_of_cluster || *target == Target::Namespace).then_some((path, *target, name))
+    });
+    let Each { seen, blind: gaps } = facts.each(references, |facts, (_, target, _)| target.existing(facts, ns))?;
+    let missing = seen.into_iter().filter(|((.., name), existing)| !existing.contains(name));
+    let dangling = missing.map(|((path, target, name), existing)| {
+        let nearest = existing.into_iter().filter(|it| is_name(it)).min_by_key(|it| strsim::levenshtein(it, name));
+        Dangling { path, target, name: name.to_owned(), nearest: nearest.map(str::to_owned) }
+    });
+    Ok((dangling.collect(), gaps))
+}
+
+/// Not a template, and fit for a command.
+fn is_name(text: &str) -> bool {
+    !text.is_empty() && !text.starts_with('-') && kinds::is_name(text)
+}
+
+/// The values that can be names, each with its path.
+fn names(path: Vec<String>, value: &Value) -> Vec<(Vec<String>, &str)> {
+    let below = |key: String, child| names([path.clone(), vec![key]].concat(), child);
+    match value {
+        Value::Object(fields) => fields.iter().flat_map(|(key, child)| below(key.clone(), child)).collect(),
+        Value::Array(items) => items.iter().enumerate().flat_map(|(at, child)| below(at.to_string(), child)).collect(),
+        Value::String(name) if is_name(name) => vec![(path, name)],
+        _ => Vec::new(),
+    }
+}
+
+impl Target {
+    /// As Kubernetes and Ceph print it.
+    pub fn noun(self) -> &'static str {
+        match self {
+            Self::Namespace => "Namespace",
+            Self::CephBlockPool => "CephBlockPool",
+            Self::CephFilesystem => "CephFilesystem",
+            Self::CephObjectStore => "CephObjectStore",
+            Self::CephObjectZone => "CephObjectZone",
+            Self::Pool => "pool",
+            Self::Filesystem => "filesystem",
+            Self::BucketType => "CRUSH bucket type",
+            Self::Bucket => "CRUSH bucket",
+            Self::DeviceClass => "device class",
+        }
+    }
+
+    fn existing<'s>(self, facts: &Facts<'s>, ns: &str) -> Result<Vec<&'s str>, Gap> {
+        macro_rules! objects {
+            ($view:ty, $ns:expr) => {
+                facts.list::<$view>($ns, Select::all())?.iter().map(|it| it.metadata.name.as_str()).collect()
+            };
+        }
+        // Without a quorum each command would wait for its timeout.
+        let ceph = || facts.ceph_status().map(|_| facts);
+        Ok(match self {
+            Self::Namespace => objects!(Namespace, None),
+            Self::CephBlockPool => objects!(BlockPool, Some(ns)),
+            Self::CephFilesystem => objects!(Filesystem, Some(ns)),
+            Self::CephObjectStore => objects!(ObjectStore, Some(ns)),
+            Self::CephObjectZone => objects!(ObjectZone, Some(ns)),
+            Self::Pool => ceph()?.pools()?.iter().map(|it| it.pool_name.as_str()).collect(),
+            Self::Filesystem => ceph()?.fs_dump()?.filesystems.iter().map(|it| it.mdsmap.fs_name.as_str()).collect(),
+            Self::BucketType | Self::Bucket | Self::DeviceClass => {
+                let tree = ceph()?.osd_tree()?;
+                // The first OSDs bring their hosts and classes.
+                tree.osds().next().ok_or_else(|| Gap::NotOffered("the CRUSH map has no OSD yet".into()))?;
+                let names = tree.nodes.iter().map(|it| match self {
+                    Self::BucketType => it.kind.as_str(),
+                    Self::Bucket => &it.name,
+                    _ => &it.device_class,
+                });
+                names.collect()
+            }
+        })
+    }
+}
