@@ -35,6 +35,7 @@ messages:
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/apis/core/validation/validation.go
 - id: kubernetes-client-timeout-exceeded-while-awaiting-headers
   says: 'Client.Timeout exceeded while awaiting headers'
+  unless: 'probe failed'
   weak: true
   means: the server that the message names does not respond in time, usually behind a firewall or a proxy that is not set
   cure: Try the address with curl from {node}. Where the internet is reached through a proxy, set it for the container runtime of every node (HTTPS_PROXY, with the networks of the cluster in NO_PROXY), then restart the runtime.
