@@ -12,8 +12,6 @@ use crate::say;
 use crate::shell::{Command, quoted};
 
 const OPENED: usize = 4;
-/// A name that differs by at most this many letters was probably meant.
-const TYPO: usize = 2;
 
 pub(super) fn candidates(facts: &Facts<'_>, finding: &Finding, best: &Candidate) -> Result<Vec<Candidate>, Gap> {
     let objects = finding.objects.iter().filter_map(|it| Some((references::kind_of(it)?, it))).take(OPENED);
@@ -40,8 +38,7 @@ fn candidate(finding: &Finding, kind: Kind, object: &ObjectRef, dangling: &Dangl
 
 fn remedy(kind: Kind, object: &ObjectRef, dangling: &Dangling) -> Remedy {
     let Dangling { path, target, name, nearest } = dangling;
-    let is_meant = |it: &&String| strsim::damerau_levenshtein(it, name) <= TYPO;
-    let Some(meant) = nearest.as_ref().filter(is_meant) else {
+    let Some(meant) = nearest.as_ref().filter(|it| is_typo(name, it)) else {
         return Remedy::advice(match nearest {
             Some(nearest) => say!(
                 "create {} {}, or correct {}; the nearest name is {}",
@@ -62,4 +59,22 @@ fn remedy(kind: Kind, object: &ObjectRef, dangling: &Dangling) -> Remedy {
         }
     };
     Remedy::guided(say!("set {} to {}", dangling.field(), meant)).step(command)
+}
+
+/// One wrong letter in a name of four to seven, or two in a longer one. `root` is a bucket type, but never the one that was meant.
+fn is_typo(name: &str, of: &str) -> bool {
+    of != "root" && strsim::damerau_levenshtein(name, of) <= (of.len() / 4).min(2)
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn another_valid_name_is_no_typo() {
+        for (name, of) in [("hots", "host"), ("replicpol", "replicapool")] {
+            assert!(super::is_typo(name, of), "{name}");
+        }
+        for (name, of) in [("ssd", "hdd"), ("room", "root"), ("rbd", "rgw")] {
+            assert!(!super::is_typo(name, of), "{name}");
+        }
+    }
 }
