@@ -17,8 +17,9 @@ use crate::check::{Evidence, ObjectRef, Text};
 use crate::checks::common::known::is_name;
 use crate::clean::clean;
 use crate::facts::query::SettingKind;
-use crate::facts::{Fact, Facts, Gap, kinds};
+use crate::facts::{Fact, Facts, Gap, View, kinds};
 use crate::lang::listed;
+use crate::objects::ceph_csi::Driver;
 use crate::redact::{self, REDACTED};
 use crate::say;
 use crate::shell::Command;
@@ -36,7 +37,8 @@ pub(crate) struct Change {
     pub is_by_controller: bool,
     pub subject: Subject,
     pub fields: Vec<Field>,
-    pub undo: Option<Command>,
+    /// The way back; empty if it is not known.
+    pub undo: Vec<Command>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -85,6 +87,12 @@ impl Change {
             Subject::Object(object) | Subject::Template(object) => Some(object),
             Subject::Setting(..) => None,
         }
+    }
+
+    /// Whether pods are replaced for it, which takes a while also when all is well.
+    pub fn rolls_out(&self) -> bool {
+        let kinds = [kinds::DEPLOYMENT, kinds::DAEMON_SET, kinds::CEPH_CLUSTER, Driver::KIND];
+        self.object().is_some_and(|object| kinds.iter().any(|it| it.kind == object.kind))
     }
 
     /// `Service rook-ceph-mon-a was changed by kubectl-edit (spec.selector.mon: a → b)`

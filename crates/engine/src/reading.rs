@@ -39,6 +39,7 @@ mod search;
 mod silence;
 mod tailor;
 mod trust;
+pub(crate) mod waits;
 
 use std::collections::BTreeSet;
 

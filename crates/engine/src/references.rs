@@ -64,6 +64,9 @@ impl Dangling {
     }
 
     pub fn text(&self, from: &ObjectRef) -> Text {
+        if self.target == Target::BucketType {
+            return say!("{} of {} is {}, but no CRUSH bucket has that type", self.field(), from, self.name);
+        }
         say!("{} of {} names {} {}, which does not exist", self.field(), from, self.target.noun(), self.name)
     }
 }
@@ -89,7 +92,8 @@ pub(crate) fn dangling(
         let (.., target) = TABLE.iter().find(|(kinds, end, _)| kinds.contains(&kind) && field.ends_with(end))?;
         (is_of_cluster || *target == Target::Namespace).then_some((path, *target, name))
     });
-    let Each { seen, blind: gaps } = facts.each(references, |facts, (_, target, _)| target.existing(facts, ns))?;
+    let Each { seen, blind: gaps } =
+        facts.each(references, |facts, (_, target, name)| target.existing(facts, ns, name))?;
     let missing = seen.into_iter().filter(|((.., name), existing)| !existing.contains(name));
     let dangling = missing.map(|((path, target, name), existing)| {
         let nearest = existing.into_iter().filter(|it| is_name(it)).min_by_key(|it| strsim::levenshtein(it, name));
@@ -131,7 +135,8 @@ impl Target {
         }
     }
 
-    fn existing<'s>(self, facts: &Facts<'s>, ns: &str) -> Result<Vec<&'s str>, Gap> {
+    /// The names that exist. They include `name` if it does.
+    fn existing<'s>(self, facts: &Facts<'s>, ns: &str, name: &str) -> Result<Vec<&'s str>, Gap> {
         macro_rules! objects {
             ($view:ty, $ns:expr) => {
                 facts.list::<$view>($ns, Select::all())?.iter().map(|it| it.metadata.name.as_str()).collect()
@@ -140,7 +145,11 @@ impl Target {
         // Without a quorum each command would wait for its timeout.
         let ceph = || facts.ceph_status().map(|_| facts);
         Ok(match self {
-            Self::Namespace => objects!(Namespace, None),
+            // A must-gather lists only the namespaces that it has inspected.
+            Self::Namespace => match facts.object::<Namespace>("", name)? {
+                Some(it) => vec![it.metadata.name.as_str()],
+                None => objects!(Namespace, None),
+            },
             Self::CephBlockPool => objects!(BlockPool, Some(ns)),
             Self::CephFilesystem => objects!(Filesystem, Some(ns)),
             Self::CephObjectStore => objects!(ObjectStore, Some(ns)),

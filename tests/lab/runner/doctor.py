@@ -41,16 +41,16 @@ class Doctor:
         path.unlink(missing_ok=True)
         subprocess.run([self.binary, 'capture', '--file', path], env=self.env, stdout=log, stderr=log)
 
-    def follow(self, root, fault, log):
+    def follow(self, root, fault, log, patience=None):
         """Runs `fix`, then `fix` in a terminal, then the remedy's commands, until one acts. Returns what was done, or None."""
         sets = [word for answer in fault.answers for it in spelled_out(answer, root) for word in ('--set', it)]
-        status, document = self.run('fix', root['id'], '--yes', *sets, log=log, timeout=FIX_TAKES + fault.heals_within)
+        status, document = self.run('fix', root['id'], '--yes', *sets, log=log, timeout=patience or FIX_TAKES + fault.heals_within)
         print(json.dumps(document, indent=1), file=log, flush=True)
         if status is None:
             return 'fix: did not end'
         if status != FIX_NOT_APPLIED and (document or {}).get('kind') == 'Fix':
             return f"fix: {document['ended']}"
-        if Person(self.env, log).follow([self.binary, 'fix', root['id'], *sets]):
+        if Person(self.env, log, patience).follow([self.binary, 'fix', root['id'], *sets]):
             return 'guided'
         remedy = root['remedy']
         lines = [line for line, step in zip(remedy['commands'], remedy['steps']) if step['effect'] != 'reads']

@@ -34,6 +34,12 @@ class Mutation:
         return all(re.search(rf'(?<![a-z0-9]){re.escape(word)}(?![a-z0-9])', text, re.IGNORECASE) for word in words if word)
 
 
+def field_of(mutation_id):
+    """The kind of the object and the field, without names and indices. For a deletion the object counts."""
+    name, field, _ = mutation_id.split(' ', 2)
+    return re.split('[/.]', name)[0] if field and not field.endswith('caps') else name.rstrip('0123456789'), re.sub(r'\.\d+', '', field)
+
+
 def misspelt(text, rng):
     letters = [at for at, letter in enumerate(text) if letter.isalpha()]
     at = rng.choice(letters)

@@ -13,7 +13,8 @@ CANNOT_BE_TYPED = re.compile(r' edit |<[a-z -]+>')
 
 
 class Person:
-    def __init__(self, env, log):
+    def __init__(self, env, log, patience=None):
+        self.patience = patience or SILENT_FOR
         # The plugin rook-ceph asks for confirmation too.
         self.env = {**env, 'TERM': 'dumb', 'NO_COLOR': '1', 'COLUMNS': '1000', 'LANG': 'C.UTF-8', 'ROOK_PLUGIN_SKIP_PROMPTS': 'true'}
         self.log, self.has_acted = log, False
@@ -25,7 +26,7 @@ class Person:
         fix = subprocess.Popen(command, env=self.env, stdin=other_end, stdout=other_end, stderr=other_end, cwd=self.directory.name)
         os.close(other_end)
         screen = ''
-        while text := read(terminal):
+        while text := read(terminal, self.patience):
             print(text, end='', file=self.log, flush=True)
             screen += re.sub(r'\r|\x1b\[[0-9;?]*[A-Za-z]', '', text)
             if (answer := self.answer(screen, terminal)) is not None:
@@ -59,8 +60,8 @@ class Person:
         return ran.returncode == 0
 
 
-def read(terminal):
+def read(terminal, seconds):
     try:
-        return os.read(terminal, 1 << 16).decode(errors='replace') if select.select([terminal], [], [], SILENT_FOR)[0] else ''
+        return os.read(terminal, 1 << 16).decode(errors='replace') if select.select([terminal], [], [], seconds)[0] else ''
     except OSError:  # the program has exited
         return ''

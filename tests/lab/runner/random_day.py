@@ -12,8 +12,9 @@ from .play import RECOVERS_WITHIN, say
 
 SHOWS_WITHIN = 8  # seconds until a mistake has reached a client or Ceph's health
 BITES_WITHIN = 30  # a problem that ends sooner does not count
-HEALS_WITHIN = 150
-USER = types.SimpleNamespace(answers=['maintenance=no'], heals_within=HEALS_WITHIN)
+ROLLS_OUT_WITHIN = 30  # further seconds, if only a workload is not ready
+FIX_TAKES, HEALS_WITHIN = 60, 30
+TRIES = 2  # of one kind of field, if none bites
 
 
 def run(cluster, commands):
@@ -37,37 +38,65 @@ def verdict(mutation, bite, status, roots):
     return f"wrong ({roots[0]['confidence']})"
 
 
-def play(mutation, cluster, doctor, directory, follows):
+def user(root):
+    """Someone who has no answers but the screen: they take the way back if it is offered, and else the first change."""
+    changes = [(number, step['precondition']) for number, step in enumerate(root['remedy']['steps'], 1) if step['effect'] != 'reads']
+    back = [number for number, precondition in changes if 'roll back' in (precondition or '')]
+    first = [number for number, _ in changes if all(precondition for _, precondition in changes)]
+    return types.SimpleNamespace(answers=['maintenance=no', *(f'choice={number}' for number in (back + first)[:1])])
+
+
+def play(mutation, decoys, cluster, doctor, directory, follows):
     if not run(cluster, mutation.apply):
         return {'verdict': 'rejected'}
-    run(cluster, mutation.restart)
+    run(cluster, [command for decoy in decoys for command in decoy.apply] + mutation.restart)
     oracle.request_volumes(cluster)
     time.sleep(SHOWS_WITHIN)
     bite = problem_after(cluster, BITES_WITHIN - SHOWS_WITHIN)
+    if bite and bite.startswith(('Deployment', 'DaemonSet')):
+        bite = problem_after(cluster, ROLLS_OUT_WITHIN)
     with open(directory / 'log', 'w') as log:
         status, roots, report = doctor.diagnose(log)
         (directory / 'broken.json').write_text(json.dumps(report, indent=1))
+        if bite and not oracle.problem(cluster):
+            return {'verdict': 'ended by itself'}
         row = {'bite': bite, 'verdict': verdict(mutation, bite, status, roots), 'summary': roots[0]['summary'] if roots else None}
         if row['verdict'] != 'harmless':
             doctor.capture(directory / 'broken.tar.gz', log)
         if bite and follows:
-            row['healed'] = bool(roots and doctor.follow(roots[0], USER, log)) and not problem_after(cluster, HEALS_WITHIN)
+            has_acted = row['verdict'] == 'right' and doctor.follow(roots[0], user(roots[0]), log, FIX_TAKES)
+            row['healed'] = bool(has_acted) and not problem_after(cluster, HEALS_WITHIN)
     return row
 
 
-def revert(cluster, pending, has_bitten=True):
+def revert(cluster, pending, row=None):
     """Reverts the changes that the file lists, the last first. After a bite, new volumes have to work again."""
-    for change in reversed(json.loads(pending.read_text())):
-        run(cluster, change['revert'])
-    oracle.delete_volumes(cluster)
-    if has_bitten:
-        oracle.request_volumes(cluster)
-    if problem_after(cluster, 20):
-        run(cluster, json.loads(pending.read_text())[-1]['restart'])
-        if problem := problem_after(cluster, RECOVERS_WITHIN):
-            raise Refused(f'the cluster has not recovered from {pending}: {problem}. Repair it, then run the same command to resume')
-    oracle.delete_volumes(cluster)
+    *decoys, mutation = json.loads(pending.read_text())
+    run(cluster, mutation['revert'])
+    if row is None or row['verdict'] != 'rejected':
+        for decoy in decoys:
+            run(cluster, decoy['revert'])
+        oracle.delete_volumes(cluster)
+        recover(cluster, mutation, row is None or row['verdict'] != 'harmless')
     pending.unlink()
+
+
+def recover(cluster, mutation, has_bitten):
+    if has_bitten:
+        # Otherwise a connection with the wrong caps, or a pod with the wrong setting, would be the next mutation's fault.
+        run(cluster, mutation['restart'])
+        oracle.request_volumes(cluster)
+    if problem_after(cluster, 45):
+        run(cluster, [command for driver in ('rbd', 'cephfs') for command in mutations.restart_controller(driver, cluster)])
+        if problem := problem_after(cluster, RECOVERS_WITHIN):
+            raise Refused(f"the cluster has not recovered from {mutation['object']}: {problem}. Repair it, then run the same command to resume")
+    oracle.delete_volumes(cluster)
+
+
+def is_spent(mutation, played):
+    """Whether it was used, or its kind of field has proved harmless."""
+    alike = [row for row in played if mutations.field_of(row['mutation']) == mutations.field_of(mutation.id)]
+    return any(row['mutation'] == mutation.id for row in alike) or (len(alike) >= TRIES and not any(row.get('bite') for row in alike))
 
 
 def rows(results, seed='*'):
@@ -84,20 +113,18 @@ def play_all(args, cluster, doctor):
     if problem := problem_after(cluster, RECOVERS_WITHIN):
         raise Refused(f'the cluster is not healthy: {problem}')
     while sum(bool(row.get('bite')) for row in rows(args.results, args.random)) < args.bites:
-        number, used = len(rows(args.results, args.random)), {row['mutation'] for row in rows(args.results)}
+        number, played = len(rows(args.results, args.random)), rows(args.results)
         rng = random.Random(f'{args.random}/{number}')
-        while (mutation := mutations.draw(cluster, rng)).id in used:
+        while is_spent(mutation := mutations.draw(cluster, rng), played):
             pass
         directory = args.results / f'random-{args.random}' / f'{number:03}'
         directory.mkdir(parents=True, exist_ok=True)
         decoys = mutations.decoys(cluster, rng)
         pending.write_text(json.dumps([dataclasses.asdict(it) for it in (*decoys, mutation)]))
-        for decoy in decoys:
-            run(cluster, decoy.apply)
-        row = play(mutation, cluster, doctor(f'random-{number}'), directory, not args.diagnose_only)
+        row = play(mutation, decoys, cluster, doctor(f'random-{number}'), directory, not args.diagnose_only)
         (directory / 'result.json').write_text(json.dumps({'mutation': mutation.id, **row}))
         say(f"{number} {mutation.id}: {row['verdict']}; {row.get('bite')}; {row.get('summary')}")
-        revert(cluster, pending, bool(row.get('bite')))
+        revert(cluster, pending, row)
 
 
 def summary(results, seed):

@@ -5,9 +5,11 @@ use std::collections::BTreeMap;
 use super::{Change, Field, Subject, UNSET, VALUE_LENGTH};
 use crate::checks::common::commands::ceph_command;
 use crate::checks::common::known::is_name;
+use crate::checks::common::operator::restart;
+use crate::checks::csi::support::errors::restart_plugin;
 use crate::clean::clean;
 use crate::facts::query::{SettingChange, SettingKind};
-use crate::facts::{Facts, Gap};
+use crate::facts::{Cluster, Facts, Gap};
 use crate::shell::{Command, quoted};
 
 /// The last change of each setting, unless it only reverts the one before.
@@ -36,7 +38,10 @@ pub(super) fn changes(facts: &Facts<'_>) -> Result<Vec<Change>, Gap> {
             is_by_controller: false,
             subject: Subject::Setting(it.kind, clean(&it.name, VALUE_LENGTH)),
             fields: vec![field],
-            undo: undo.map(|words| Command::changes(ceph_command(cluster, &words))),
+            undo: match it.kind {
+                SettingKind::User => restore_caps(cluster, &it.name),
+                _ => Vec::from_iter(undo.map(|words| Command::changes(ceph_command(cluster, &words)))),
+            },
         }
     });
     let mut changes: Vec<Change> = changes.collect();
@@ -52,9 +57,20 @@ pub(super) fn changes(facts: &Facts<'_>) -> Result<Vec<Change>, Gap> {
     Ok(changes)
 }
 
+/// The operator sets the caps of the CSI users in each reconcile. A connection keeps those that it began with.
+fn restore_caps(cluster: &Cluster, user: &str) -> Vec<Command> {
+    let Some((family, role)) = user.strip_prefix("client.csi-").and_then(|it| it.split_once('-')) else {
+        return Vec::new();
+    };
+    let driver = format!("{}.{family}.csi.ceph.com", cluster.operator_ns);
+    let plugin = restart_plugin(cluster, &driver, None).filter(|_| role.starts_with("provisioner"));
+    let plugin = plugin.map(|it| it.when("when `ceph auth get` shows the former caps"));
+    [restart(&cluster.operator_ns)].into_iter().chain(plugin).filter(|_| !cluster.external).collect()
+}
+
 /// The arguments of `ceph` that restore the old value.
 fn undo(SettingChange { kind, name, field, old, .. }: &SettingChange) -> Option<String> {
-    if !is_name(field) || !(name.is_empty() || is_name(name)) {
+    if !is_name(field) || !(name.is_empty() || is_name(name.trim_start_matches('.'))) {
         return None;
     }
     let Some(old) = old.as_deref().map(|it| if is_name(it) { it.to_owned() } else { quoted(it) }) else {

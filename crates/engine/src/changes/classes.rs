@@ -64,7 +64,7 @@ fn change(facts: &Facts<'_>, class: &StorageClass) -> Result<Option<Change>, Gap
         is_by_controller: false,
         subject: Subject::Object(ObjectRef::of::<StorageClass>(&class.metadata)),
         fields,
-        undo: is_shown.then(|| recreate_class(name, &json!({"parameters": former}))),
+        undo: Vec::from_iter(is_shown.then(|| recreate_class(name, &json!({"parameters": former})))),
     }))
 }
 

@@ -11,7 +11,7 @@ use crate::check::ObjectRef;
 use crate::checks::common::operator::restart;
 use crate::clean::clean;
 use crate::facts::{Cluster, Facts, Gap, Kind, Select, View, kinds};
-use crate::objects::ceph_csi::{CephConnection, Driver};
+use crate::objects::ceph_csi::{CephConnection, ClientProfile, Driver};
 use crate::objects::kube::{
     self, ClusterRoleBinding, ConfigMap, DaemonSet, Deployment, ManagedFields, Meta, Pod, RoleBinding, Service,
 };
@@ -72,6 +72,7 @@ fn objects<'s>(facts: &Facts<'s>, reads: &mut Reads) -> Vec<(Kind, &'s Meta)> {
     add!(ConfigMap, facts.list::<ConfigMap>(operator_ns, Select::all()));
     add!(Driver, facts.list::<Driver>(operator_ns, Select::all()));
     add!(CephConnection, facts.list::<CephConnection>(operator_ns, Select::all()));
+    add!(ClientProfile, facts.list::<ClientProfile>(operator_ns, Select::all()));
     add!(NetworkAttachment, facts.network_attachments());
     add!(DaemonSet, facts.daemon_sets());
     add!(Deployment, facts.csi_deployments());
@@ -140,7 +141,7 @@ fn change(facts: &Facts<'_>, kind: Kind, meta: &Meta, write: &ManagedFields) -> 
         is_by_controller: false,
         subject: Subject::Object(ObjectRef::new(kind, ns, name)),
         fields,
-        undo: Some(undo),
+        undo: vec![undo],
     }))
 }
 
@@ -160,6 +161,7 @@ fn undo(cluster: &Cluster, kind: Kind, meta: &Meta, write: &ManagedFields, field
             "{kubectl} apply view-last-applied {resource}/{} | {kubectl} apply -f -",
             quoted(name)
         ))
+        .when("to roll back all changes since the last apply")
     } else if kind == kinds::SERVICE && owner_references.iter().any(|it| it.kind.starts_with("Ceph")) {
         // Rook writes its Services in every reconcile.
         restart(&cluster.operator_ns)

@@ -37,7 +37,7 @@ pub(super) fn change(facts: &Facts<'_>, deployment: &Meta) -> Result<Option<Chan
         is_by_controller: is_controller(manager),
         subject: Subject::Template(ObjectRef::of::<Deployment>(deployment)),
         fields,
-        undo,
+        undo: Vec::from_iter(undo),
     }))
 }
 

@@ -13,6 +13,7 @@ pub(crate) mod health;
 #[doc(hidden)]
 pub mod inspections;
 pub(crate) mod known;
+pub(crate) mod limit_range;
 pub(crate) mod log_levels;
 pub(crate) mod maintenance;
 pub(crate) mod multus;

@@ -50,7 +50,10 @@ impl Answers {
                 ends.push(*end);
             }
         }
-        let wanted = reading::wants(facts, &findings, &mut ends);
+        let (ended, mut wanted) = reading::waits::ended(facts, &findings);
+        findings.extend(ended);
+        ends.resize(findings.len(), None);
+        wanted.extend(reading::wants(facts, &findings, &mut ends));
         let mut ends = ends.into_iter();
         for check in checks {
             let answers = self.answers.get_mut(&id(check)).into_iter().flatten();

@@ -1,8 +1,11 @@
 //! Root causes with the same explanation: the worst represents it, and the others go below. Two monitor stores damaged on
 //! two nodes are still two faults.
 
+use std::collections::BTreeSet;
+
 use super::Placed;
 use super::explain::Analyses;
+use crate::check::{Finding, Source};
 use crate::reading::Candidate;
 use crate::say;
 
@@ -16,7 +19,10 @@ pub(super) fn join(findings: &mut [Placed], analyses: &Analyses) {
     for (at, cause) in found {
         let is_one = |of: usize| {
             let (it, other) = (&findings[at], &findings[of]);
-            let is_elsewhere = it.check == other.check && it.finding.at.is_disjoint(&other.finding.at);
+            let (here, there) = (nodes_read(&it.finding), nodes_read(&other.finding));
+            let is_of_other_nodes = !here.is_empty() && !there.is_empty() && here.is_disjoint(&there);
+            let is_elsewhere =
+                it.check == other.check && (is_of_other_nodes || it.finding.at.is_disjoint(&other.finding.at));
             !is_elsewhere && it.finding.remedy.summary == other.finding.remedy.summary
         };
         match first.iter().find(|(of, other)| cause.has_cause_of(other) && is_one(*of)) {
@@ -27,4 +33,13 @@ pub(super) fn join(findings: &mut [Placed], analyses: &Analyses) {
             None => first.push((at, cause)),
         }
     }
+}
+
+/// The nodes whose state is evidence: such a cause has to be fixed on each.
+fn nodes_read(finding: &Finding) -> BTreeSet<&str> {
+    let nodes = finding.evidence.iter().filter_map(|it| match it.source() {
+        Source::Object { kind: "Node", name, .. } => Some(name),
+        _ => None,
+    });
+    nodes.collect()
 }

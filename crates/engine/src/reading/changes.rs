@@ -7,8 +7,9 @@ use super::candidate::{Candidate, Cause, Proximity};
 use super::{Analysis, date, only_looks};
 use crate::changes::{Change, Field, Subject};
 use crate::check::{Confidence, Finding, ObjectRef, Place, RecentChange, Remedy};
-use crate::facts::Facts;
 use crate::facts::query::SettingKind;
+use crate::facts::{Facts, kinds};
+use crate::products::ceph_csi::family;
 use crate::state::State;
 use crate::{say, time};
 
@@ -17,6 +18,8 @@ const SHOWN: usize = 3;
 /// How a change is connected to a finding, from loose to close.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Link {
+    /// On the dependency path, but long before the fault; or one of Ceph's options, of which most are harmless.
+    Remote,
     /// The finding depends on what was changed, as on much else.
     Upstream,
     /// The finding is about the component of what was changed.
@@ -48,12 +51,14 @@ impl<'c> Related<'c> {
             let delay = finding.since.unwrap_or(facts.now()).duration_since(change.at);
             let is_before = (-time::FIRST_RETRIES..=time::MAINTENANCE).contains(&delay);
             let is_on_path = states(change).iter().any(|it| upstream.contains(it));
+            let is_option = matches!(change.subject, Subject::Setting(SettingKind::Config, _));
             let link = match (subject(change, state, &finding, &text), is_on_path) {
                 (None, false) => return None,
                 _ if change.fields.iter().any(|it| is_quoted(it, &text)) => Link::Value,
+                _ if is_of_other_storage(change, &finding) => return None,
                 // What has worked for a while after a change has probably failed for another reason.
-                (Some(link), _) if delay <= time::RECOVERY => link,
-                _ => Link::Upstream,
+                _ if is_option || delay > time::RECOVERY => Link::Remote,
+                (link, _) => link.unwrap_or(Link::Upstream),
             };
             is_before.then_some((link, change))
         });
@@ -65,21 +70,29 @@ impl<'c> Related<'c> {
     /// The change that is closer than any other.
     fn closest(&self) -> Option<(Link, &'c Change)> {
         let mut all = self.0.iter().copied();
-        let (link, change) = all.next().filter(|(link, _)| *link > Link::Upstream)?;
+        let (link, change) = all.next().filter(|(link, _)| *link > Link::Remote)?;
         let is_rival = |(other, it): (Link, &Change)| other == link && it.is_by_controller == change.is_by_controller;
         (!all.any(is_rival)).then_some((link, change))
     }
 
-    /// A coincidence in time is no proof: it never replaces a cause that the cluster has confirmed.
+    /// Whether a person has made one change that can stop the operation of the finding for good.
+    pub fn has_suspect(&self) -> bool {
+        self.closest().is_some_and(|(_, it)| !it.is_by_controller && !it.rolls_out())
+    }
+
+    /// A coincidence in time is no proof: it never replaces a cause that the cluster has confirmed, and a change that is only
+    /// upstream explains what nothing else does.
     pub fn add_candidate(&self, analysis: &mut Analysis) {
-        let Some((link, change)) = self.closest().filter(|_| analysis.best().rank.confidence < Confidence::High) else {
+        let Some((link, change)) = self.closest() else { return };
+        let outranks = if link == Link::Upstream { Confidence::Low } else { Confidence::Medium };
+        if analysis.best().rank.confidence > outranks || (link == Link::Upstream && change.is_by_controller) {
             return;
-        };
+        }
         let id = if matches!(change.subject, Subject::Template(_)) { "template-changed" } else { "field-changed" };
-        let remedy = match &change.undo {
-            Some(undo) => Remedy::guided(say!("roll back that change")).step(undo.clone()),
-            None if change.object().is_none() => Remedy::advice(say!("roll back that change")),
-            None => Remedy::advice(say!(
+        let remedy = match &change.undo[..] {
+            [_, ..] => Remedy::guided(say!("roll back that change")).steps(change.undo.clone()),
+            [] if change.object().is_none() => Remedy::advice(say!("roll back that change")),
+            [] => Remedy::advice(say!(
                 "roll back that change in the resource or the values from which {} writes the Deployment",
                 change.by
             )),
@@ -97,20 +110,35 @@ impl<'c> Related<'c> {
     /// Adds the changes to a finding that has been explained. The better that is, the closer they have to be.
     pub fn annotate(&self, finding: &mut Finding) {
         let least = match finding.explanation.confidence {
-            Confidence::Low => Link::Upstream,
+            Confidence::Low => Link::Remote,
             Confidence::Medium | Confidence::High => Link::Component,
         };
         let shown = self.0.iter().filter(|(link, _)| *link >= least).take(SHOWN);
         finding.explanation.recent_changes = shown.map(|(_, it)| RecentChange { at: it.at, what: it.text() }).collect();
-        let Some((link, change)) = self.closest().filter(|(_, it)| !finding.evidence.contains(&it.evidence())) else {
-            return;
-        };
+        let is_new =
+            |(link, it): &(Link, &Change)| *link > Link::Upstream && !finding.evidence.contains(&it.evidence());
+        let Some((link, change)) = self.closest().filter(is_new) else { return };
         finding.evidence.insert(finding.evidence.len().min(1), change.evidence());
-        if link >= Link::Subject && only_looks(&finding.remedy) {
-            let undo = change.undo.clone().map(|it| it.when("to roll back the change"));
-            finding.remedy = finding.remedy.clone().steps(undo);
+        if let ([undo], true) = (&change.undo[..], link >= Link::Subject && only_looks(&finding.remedy)) {
+            let undo = if undo.acts_now() { undo.clone().when("to roll back the change") } else { undo.clone() };
+            finding.remedy = finding.remedy.clone().step(undo);
         }
     }
+}
+
+/// Whether the change concerns only CephFS and the finding only RBD, or the other way round.
+fn is_of_other_storage(change: &Change, finding: &Finding) -> bool {
+    let changed = match &change.subject {
+        Subject::Setting(SettingKind::Filesystem, _) => Some("cephfs"),
+        Subject::Setting(_, name)
+        | Subject::Object(ObjectRef { name, .. })
+        | Subject::Template(ObjectRef { name, .. }) => {
+            ["rbd", "cephfs"].into_iter().find(|family| name.contains("csi") && name.contains(family))
+        }
+    };
+    let drivers = finding.objects.iter().filter(|it| it.kind == kinds::CSI_DRIVER.kind);
+    let families: Vec<&str> = drivers.filter_map(|it| family(&it.name)).collect();
+    changed.is_some_and(|it| !families.is_empty() && !families.contains(&it))
 }
 
 /// A state and all that it depends on.
@@ -130,7 +158,7 @@ const COMPONENTS: &[(&[&str], &[State])] = &[
     (&["mds", "cephfilesystem", "filesystem"], &[State::Mds, State::MdsKeepsUp]),
     (&["rgw", "cephobjectstore"], &[State::Service, State::Bucket]),
     (
-        &["csi", "driver", "cephconnection"],
+        &["csi", "driver", "cephconnection", "clientprofile"],
         &[State::CsiConfig, State::Controller, State::NodePlugin, State::Keys, State::Bound, State::Mounted],
     ),
     (&["operator"], &[State::OperatorLives, State::OperatorRuns]),
@@ -179,7 +207,6 @@ fn subject(change: &Change, state: State, finding: &Finding, text: &str) -> Opti
             let is_subject = finding.objects.iter().any(is_its) || finding.at.iter().any(is_its_daemon);
             (is_subject, is_of_component && !is_of_one_daemon && object.kind != "StorageClass")
         }
-        // Options are many, and most are harmless.
         Subject::Setting(SettingKind::Config | SettingKind::Map, _) => return None,
         Subject::Setting(SettingKind::Pool, name) if finding.at.iter().any(|it| matches!(it, Place::Pool(_))) => {
             (finding.at.contains(&Place::Pool(name.clone())), false)

@@ -4,17 +4,13 @@ use super::candidate::{Candidate, Cause, Proximity};
 use crate::check::{Confidence, Evidence, Finding, ObjectRef, Remedy};
 use crate::checks::common::commands::ceph_command;
 use crate::checks::common::known::is_name;
-use crate::checks::common::quantity::{MIB, bytes, text};
+use crate::checks::common::limit_range::{self, DefaultLimit, default_limit, too_small};
 use crate::facts::{Facts, Gap, optional};
 use crate::objects::kube::Pod;
 use crate::say;
 use crate::shell::Command;
 
-/// Admission lists the defaults that it has set here.
-const LIMIT_RANGER: &str = "kubernetes.io/limit-ranger";
 const KILLED: i32 = 137;
-/// The minimum of `osd_memory_target`, which an OSD derives from its limit. Below it the OSD aborts at its start.
-const OSD_MEMORY_TARGET: f64 = 896.0 * MIB;
 /// Ceph options with these endings are in bytes, and none works with less than a MiB.
 const SIZES: [&str; 2] = ["_memory_limit", "_memory_target"];
 
@@ -26,35 +22,30 @@ fn quoted_pods<'s>(facts: &Facts<'s>, finding: &Finding) -> impl Iterator<Item =
         .filter(|pod| finding.evidence.iter().any(|it| it.source().names().contains(&pod.metadata.name.as_str())))
 }
 
-/// A container of the finding died under a memory limit that its template lacks: it was killed, or is an OSD that cannot start with
-/// so little.
+/// A container of the finding was killed under a memory limit that its template lacks, or cannot start with it.
 pub(super) fn admission_default(facts: &Facts<'_>, finding: &Finding) -> Option<Candidate> {
     quoted_pods(facts, finding).find_map(|pod| {
-        let defaults = pod.metadata.annotations.get(LIMIT_RANGER)?;
-        let (container, end) = pod.containers().find_map(|(it, status)| {
-            Some((it, status.filter(|it| !it.ready)?.terminated().filter(|end| end.exit_code != 0)?))
-        })?;
-        let set = defaults
-            .split("; ")
-            .find(|it| it.contains("memory limit for") && it.ends_with(&format!("container {}", container.name)))?;
-        let (ns, limit) = (&pod.metadata.namespace, text(container.resources.limits.get("memory")?));
-        let is_too_small = container.name == "osd" && bytes(&limit).is_some_and(|it| it < OSD_MEMORY_TARGET);
-        if end.exit_code != KILLED && !is_too_small {
-            return None;
-        }
+        let killed = || {
+            pod.containers().find_map(|(container, status)| {
+                let end = status.filter(|it| !it.ready)?.terminated().filter(|end| end.exit_code == KILLED)?;
+                // A kill has other causes too.
+                let confidence = if end.reason == "OOMKilled" { Confidence::High } else { Confidence::Medium };
+                Some((default_limit(pod, container)?, confidence))
+            })
+        };
+        let (DefaultLimit { limit, note, .. }, confidence) =
+            too_small(pod).map(|it| (it, Confidence::High)).or_else(killed)?;
+        let ns = &pod.metadata.namespace;
         let remedy = Remedy::proved(say!(
             "remove the default limit from the LimitRange, or set resources for this daemon; then delete its pod"
         ))
         .step(Command::changes(format!("kubectl -n {ns} edit limitranges")))
         .step(Command::disrupts(format!("kubectl -n {ns} delete pod {}", pod.metadata.name)).after_that());
         let cause = say!("a LimitRange in {} gives it a memory limit of {}", ns, limit);
-        // A kill has other causes too.
-        let is_confirmed = end.reason == "OOMKilled" || is_too_small;
-        let confidence = if is_confirmed { Confidence::High } else { Confidence::Medium };
         let cause = Cause::Rule { id: "admission-default", cause, remedy: Box::new(remedy) };
         Some(Candidate::specific(
             cause,
-            Evidence::field(&ObjectRef::pod(pod), LIMIT_RANGER, set),
+            Evidence::field(&ObjectRef::pod(pod), limit_range::ANNOTATION, note),
             confidence,
             Proximity::Backend,
         ))

@@ -106,7 +106,11 @@ impl Candidate {
         };
         self.quote(facts, finding);
         let keeps_remedy = match &self.cause {
-            Cause::Message { meaning, .. } => meaning.message.restart_cures && !only_looks(&finding.remedy),
+            Cause::Message { meaning, .. } => {
+                let says_less =
+                    !self.is_specific() && remedy.commands.is_empty() && !finding.remedy.commands.is_empty();
+                says_less || (meaning.message.restart_cures && !only_looks(&finding.remedy))
+            }
             // The check already reported this.
             Cause::Missing(..) if remedy.summary == finding.remedy.summary => return,
             _ => false,

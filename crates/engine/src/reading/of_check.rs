@@ -44,7 +44,9 @@ fn confidence(check: &Check, finding: &Finding, cited: Option<&Failure>) -> Conf
         (Support::Observed, None) if !names_cause(check, finding) => Confidence::Low,
         // A message alone proves nothing, unless the check has compared it with the cluster.
         (Support::Observed, None) if has_only_messages(finding) && !finding.remedy.is_proved => Confidence::Medium,
-        (Support::Observed, None) => Confidence::High,
+        (Support::Observed, None) if is_confirmed(finding) => Confidence::High,
+        // The check has seen a fault, but has not tested why it is there.
+        (Support::Observed, None) => Confidence::Medium,
     }
 }
 
@@ -59,6 +61,12 @@ fn names_cause(check: &Check, finding: &Finding) -> bool {
     let is_own_cause = finding.lacks.as_ref().is_some_and(Vec::is_empty);
     let is_symptom = check.is_symptom || finding.remedy.is_open || state.is_outcome();
     is_proved || is_own_cause || finding.has_reason || finding.remedy.fix == FixKind::Auto || !is_symptom
+}
+
+/// Whether the check has compared the cause that it names with the cluster.
+fn is_confirmed(finding: &Finding) -> bool {
+    let is_own_cause = finding.lacks.as_ref().is_some_and(Vec::is_empty);
+    finding.remedy.is_proved || is_own_cause || finding.has_reason || finding.remedy.fix == FixKind::Auto
 }
 
 fn has_only_messages(finding: &Finding) -> bool {

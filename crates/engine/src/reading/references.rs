@@ -28,12 +28,18 @@ pub(super) fn candidates(facts: &Facts<'_>, finding: &Finding, best: &Candidate)
 }
 
 fn candidate(finding: &Finding, kind: Kind, object: &ObjectRef, dangling: &Dangling) -> Candidate {
-    let is_quoted = finding.evidence.iter().any(|it| it.source().is_message() && has_word(&it.excerpt, &dangling.name));
+    let is_quoted = finding.evidence.iter().any(|it| it.source().is_message() && misses(&it.excerpt, &dangling.name));
     let (confidence, proximity) =
         if is_quoted { (Confidence::High, Proximity::Object) } else { (Confidence::Medium, Proximity::Health) };
     let remedy = Box::new(remedy(kind, object, dangling));
     let cause = Cause::Rule { id: "reference-dangling", cause: dangling.text(object), remedy };
     Candidate::specific(cause, Evidence::field(object, dangling.field(), &dangling.name), confidence, proximity)
+}
+
+/// Whether an error says that this name is missing. A name such as `zone` can be in any message by chance.
+fn misses(message: &str, name: &str) -> bool {
+    const MISSING: [&str; 6] = ["not found", "not exist", "no such", "unknown", "enoent", "could not find"];
+    has_word(message, name) && MISSING.iter().any(|it| message.to_lowercase().contains(it))
 }
 
 fn remedy(kind: Kind, object: &ObjectRef, dangling: &Dangling) -> Remedy {
@@ -68,6 +74,12 @@ fn is_typo(name: &str, of: &str) -> bool {
 
 #[cfg(test)]
 mod tests {
+    #[test]
+    fn only_an_error_about_a_missing_name_confirms_it() {
+        assert!(super::misses("Error ENOENT: unknown type zone", "zone"));
+        assert!(!super::misses("failed to commit the period of the zone", "zone"));
+    }
+
     #[test]
     fn another_valid_name_is_no_typo() {
         for (name, of) in [("hots", "host"), ("replicpol", "replicapool")] {

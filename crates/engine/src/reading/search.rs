@@ -103,7 +103,7 @@ fn is_quoted(candidate: &Candidate) -> bool {
 fn adds_to_check(candidate: &Candidate, own: Confidence, depth: Depth, judged: &[Candidate]) -> bool {
     match (depth, candidate.rank.proximity) {
         (Depth::Nearer, _) => candidate.is_lasting() && judged.iter().all(|it| it.reason() != candidate.reason()),
-        _ if own == Confidence::High && only_defines_health_code(candidate) => false,
+        _ if own > Confidence::Low && only_defines_health_code(candidate) => false,
         (Depth::KnownFaults, _) | (_, Proximity::Backend) => candidate.is_lasting(),
         (Depth::Objects, _) => true,
     }

@@ -7,6 +7,8 @@ use super::ceph_exec::WAY;
 use super::exec::Container;
 use crate::facts::{Inspection, Why, inspect};
 
+const PYTHON_START: Duration = Duration::from_secs(5);
+
 impl Live {
     /// Returns its output. The timeout begins when it starts, so time spent in the queue does not count.
     pub async fn look_inside(
@@ -21,7 +23,9 @@ impl Live {
 
     /// Runs an inspection. To a node's clock it adds the API server's, which a bundle could not tell later.
     pub(super) async fn inspect(&self, at: (&str, &str, &str), inspection: &Inspection) -> Result<Vec<u8>, Why> {
-        let limit = Duration::from_secs(inspect::SECONDS.into()) + WAY;
+        // The script counts from its own start, and Python takes seconds to get there on a node that is overloaded.
+        let start = if matches!(inspection, Inspection::Network { .. }) { PYTHON_START } else { Duration::ZERO };
+        let limit = start + Duration::from_secs(inspect::SECONDS.into()) + WAY;
         let mut output = match self.look_inside(at, &inspection.command(), limit).await {
             // Inspections are optional, and may need exec in a namespace that the roles of `rbac --exec` leave out.
             Err(Why::Forbidden(text)) => return Err(Why::NotOffered(text)),

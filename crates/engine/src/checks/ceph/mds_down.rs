@@ -85,6 +85,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             _ => found,
         };
         let only = trouble.codes.iter().all(|(code, ..)| *code == NO_STANDBY) && !trouble.codes.is_empty();
+        // Ceph's default is one standby; someone has asked for more.
+        let only =
+            only && trouble.codes.iter().all(|(.., text)| !text.contains("; want ") || text.contains("; want 1 more"));
         let chosen = alone && only && trouble.pods.is_empty() && trouble.laggy.is_empty();
         Ok(if chosen { by_choice(cluster, found, filesystems) } else { found })
     });

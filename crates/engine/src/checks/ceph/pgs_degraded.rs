@@ -2,7 +2,7 @@ use std::collections::BTreeSet;
 
 use super::pool_unplaceable::{resize, room};
 use super::{old_pg_states, pg_of, pg_states, places, pool_names, pools_of};
-use crate::activity::{is_blocked, is_rolling};
+use crate::activity::is_rolling;
 use crate::check;
 use crate::check::FixKind;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity, Text};
@@ -12,6 +12,7 @@ use crate::checks::common::health::unless_muted;
 use crate::checks::common::maintenance::in_maintenance;
 use crate::checks::common::operator::restart;
 use crate::checks::common::osds::{crush_name, id_of, names};
+use crate::checks::osd::support::lost::cannot_start;
 use crate::facts::{Facts, Gap, Settled, both, known, optional};
 use crate::objects::ceph::{HealthCheck, OsdTree, PgMap, Pool, Status};
 use crate::say;
@@ -108,7 +109,7 @@ fn starting(facts: &Facts<'_>) -> Result<Option<Vec<i64>>, Gap> {
     let starting = pods.iter().filter(|pod| pod.is_new() && (pod.is_starting() || pod.is_initializing()));
     let mut ids = Vec::new();
     for pod in starting {
-        if !is_blocked(facts, pod)? {
+        if !cannot_start(facts, pod)? {
             ids.extend(id_of(pod));
         }
     }

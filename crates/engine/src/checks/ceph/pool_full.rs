@@ -5,8 +5,8 @@ use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severi
 use crate::checks::common::commands::ceph_command;
 use crate::checks::common::health::{osds_of, raised, unless_muted};
 use crate::checks::common::osds::CAPACITY_CODES;
-use crate::facts::{Cluster, Facts, Gap};
-use crate::objects::ceph::{Health, HealthCheck};
+use crate::facts::{Cluster, Facts, Gap, optional};
+use crate::objects::ceph::{Health, HealthCheck, Pool};
 use crate::say;
 use crate::shell::{Command, quoted};
 
@@ -44,7 +44,11 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     // Without details the pools are unknown, but the code still applies.
     let bare =
         codes.iter().filter(|_| quota.is_empty() && space.is_empty()).map(|(code, check)| bare(cluster, code, check));
-    let findings = by_quota(cluster, &quota).into_iter().chain(no_space(cluster, health, &space)).chain(bare);
+    let all = if quota.is_empty() { None } else { optional(facts.fresh().pools())? };
+    let findings = by_quota(cluster, all.map_or(&[], Vec::as_slice), &quota)
+        .into_iter()
+        .chain(no_space(cluster, health, &space))
+        .chain(bare);
     Ok(Answered::judged(findings.collect()))
 }
 
@@ -72,7 +76,14 @@ fn pools<'h>(told: &[HealthDetail<'h>]) -> BTreeSet<&'h str> {
     told.iter().filter_map(|(.., detail)| pool(detail)).collect()
 }
 
-fn by_quota(cluster: &Cluster, told: &[HealthDetail<'_>]) -> Option<Finding> {
+/// The quotas that are set, as `ceph osd pool set-quota` names them.
+fn quotas(all: &[Pool], name: &str) -> Vec<(&'static str, u64)> {
+    let pools = all.iter().filter(|it| it.pool_name == name);
+    let quotas = pools.flat_map(|it| [("max_bytes", it.quota_max_bytes), ("max_objects", it.quota_max_objects)]);
+    quotas.filter(|(_, limit)| *limit > 0).collect()
+}
+
+fn by_quota(cluster: &Cluster, all: &[Pool], told: &[HealthDetail<'_>]) -> Option<Finding> {
     told.first()?;
     let names = pools(told);
     let summary = say!("pool {} is at or near its quota", names.iter().copied().collect::<Vec<_>>().join(", "));
@@ -84,7 +95,11 @@ fn by_quota(cluster: &Cluster, told: &[HealthDetail<'_>]) -> Option<Finding> {
             .step(Command::reads(ceph_command(cluster, &format!("osd pool get-quota {}", quoted(name)))))
             .step(Command::changes(raise).when("if the quota is not set in the pool's resource"))
     });
-    Some(finding(cluster, "quota", summary, remedy, told).lacks(Some(&[])))
+    let limits = names.iter().take(3).flat_map(|name| {
+        let quotas = quotas(all, name).into_iter();
+        quotas.map(move |(quota, limit)| Evidence::ceph("osd pool ls detail", format!("{name}: {quota} {limit}")))
+    });
+    Some(finding(cluster, "quota", summary, remedy, told).evidence(limits).lacks(Some(&[])))
 }
 
 fn no_space(cluster: &Cluster, health: &Health, told: &[HealthDetail<'_>]) -> Option<Finding> {

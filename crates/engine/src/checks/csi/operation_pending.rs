@@ -1,12 +1,12 @@
 use super::mount_failing::{Mounts, failing_mounts};
-use super::{ceph_classes, may_pass, provisioning_failing};
+use super::{ceph_classes, driver_object, may_pass, provisioning_failing};
 use crate::check;
-use crate::check::{Answered, Evidence, ObjectRef, Remedy, Severity};
+use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::ceph::bucket_claim_pending;
 use crate::checks::common::csi_plugins::plugins;
-use crate::checks::common::findings::{about, name_some};
+use crate::checks::common::findings::{about, class_objects, name_some};
 use crate::facts::{Facts, Gap, Select, both, optional};
-use crate::objects::kube::{Claim, Pod};
+use crate::objects::kube::{Claim, Pod, StorageClass};
 use crate::{say, time};
 
 check! {
@@ -14,7 +14,8 @@ check! {
     /// PVCs, OBCs, mounts and CSI pods that are not ready, but have had less than two minutes and show no lasting error.
     ///
     /// # Why it matters
-    /// They are not faults yet, but they do not work yet either. The exit status stays 0.
+    /// They are not faults yet, but they do not work yet either. The exit status stays 0. If someone has just changed what a
+    /// PVC or a mount depends on, CSI010 or CSI011 reports it after 15 seconds.
     ///
     /// # Confirm by hand
     /// `kubectl rookdoctor why <object>` does not wait.
@@ -44,7 +45,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         Some(Mounts { groups, progressing, .. }) => {
             let is_failing =
                 |pod: &Pod| groups.values().flatten().any(|it| ObjectRef::pod(it.pod) == ObjectRef::pod(pod));
-            let silent = silent.into_iter().flatten().filter(|it| !is_failing(it));
+            let silent = silent.into_iter().flatten().map(|(pod, _)| pod).filter(|it| !is_failing(it));
             progressing.into_iter().chain(silent).map(ObjectRef::pod).collect()
         }
         None => Vec::new(),
@@ -64,19 +65,40 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     Ok(Answered::judged(Vec::from_iter(finding.map(|it| it.evidence(evidence)))).blind(gaps))
 }
 
+/// The findings for pods that still get time, but wait longer than a mount takes.
+pub(crate) fn overdue_mounts(facts: &Facts<'_>) -> Result<Vec<Finding>, Gap> {
+    let (pods, Mounts { groups, .. }) = both(unmounted(facts), failing_mounts(facts))?;
+    let failing: Vec<ObjectRef> = groups.values().flatten().map(|it| ObjectRef::pod(it.pod)).collect();
+    let pods = pods.into_iter().filter(|(pod, _)| !failing.contains(&ObjectRef::pod(pod)));
+    let findings = pods.map(|(pod, class)| {
+        let (object, node) = (ObjectRef::pod(pod), &pod.spec.node_name);
+        let evidence = Evidence::field(&object, "status.phase", "Pending");
+        let summary = say!("{} on {} waits for its Ceph volume", object, node);
+        Finding::warning(object, summary, Remedy::open(say!("test the path from {} to Ceph", node)))
+            .also([driver_object(&class.provisioner)])
+            .also(class_objects([class]))
+            .at([Place::node(node)])
+            .since(pod.unready_since())
+            .evidence([evidence])
+            .symptom()
+    });
+    Ok(findings.collect())
+}
+
 /// Pods that are on a node and may wait for a Ceph volume. A mount that hangs has no Event for two minutes.
-fn unmounted<'s>(facts: &Facts<'s>) -> Result<Vec<&'s Pod>, Gap> {
+fn unmounted<'s>(facts: &Facts<'s>) -> Result<Vec<(&'s Pod, &'s StorageClass)>, Gap> {
     let pods = facts.list::<Pod>(None, Select::field("status.phase=Pending,spec.nodeName!="));
     let (pods, (volumes, classes)) = both(pods, both(facts.volumes(), ceph_classes(facts)))?;
     let waits = |pod: &&Pod| {
         let since = pod.unready_since();
         !pod.has_sandbox() && time::older(facts, since, time::FIRST_RETRIES) && time::is_young(facts, since)
     };
-    let has_volume = |pod: &&Pod| {
+    let class_of = |pod: &Pod| {
         let pvcs: Vec<String> = pod.claims().map(|it| format!("{}/{it}", pod.metadata.namespace)).collect();
-        volumes.iter().any(|it| pvcs.contains(&it.claim) && classes.contains_key(it.storage_class.as_str()))
+        let mut bound = volumes.iter().filter(|it| pvcs.contains(&it.claim));
+        bound.find_map(|it| classes.get(it.storage_class.as_str()).copied())
     };
-    Ok(pods.iter().filter(waits).filter(has_volume).collect())
+    Ok(pods.iter().filter(waits).filter_map(|pod| Some((pod, class_of(pod)?))).collect())
 }
 
 fn starting_plugins(facts: &Facts<'_>) -> Result<Vec<ObjectRef>, Gap> {

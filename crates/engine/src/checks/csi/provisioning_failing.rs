@@ -8,19 +8,19 @@ use super::{ceph_classes, claim_place, driver_object, filesystem};
 use crate::activity::operation_progresses;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
-use crate::checks::common::findings::{about, class_objects, name_some};
+use crate::checks::common::findings::{about, class_objects, grouped, name_some};
 use crate::checks::common::refusal::refusal;
 use crate::facts::{Cluster, Facts, Gap, OPEN_AT_MOST, Select, Unknown, both, optional};
 use crate::lang;
 use crate::objects::kube::{Claim, Event, StorageClass};
-use crate::say;
+use crate::{say, time};
 
 check! {
     /// # What it looks at
     /// PersistentVolumeClaims that have been Pending for more than two minutes and whose StorageClass belongs to a Ceph
     /// CSI driver, and their events. A PVC of a class with `WaitForFirstConsumer` counts only once the scheduler has
     /// chosen a node for it. Classes of the FlexVolume driver, which CSI replaced, also count, as do classes that do
-    /// not exist.
+    /// not exist. After a change on its dependency path a PVC gets only 15 seconds.
     ///
     /// # Why it matters
     /// A pod that needs the PVC does not start. The events give the cause in CSI's own message; `operation with the
@@ -124,6 +124,24 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         findings.push(finding.also(filesystems));
     }
     Ok(Answered::judged(findings).blind(gaps))
+}
+
+/// The findings for PVCs that still get time, but wait longer than an empty volume takes.
+pub(crate) fn overdue(facts: &Facts<'_>) -> Result<Vec<Finding>, Gap> {
+    let (cluster, (mut pending, ..)) = (facts.cluster()?, pending(facts)?);
+    pending.retain(|it| {
+        let is_empty = it.claim.spec.data_source.name.is_empty();
+        is_empty
+            && it.progresses(facts)
+            && time::older(facts, it.claim.metadata.creation_timestamp, time::FIRST_RETRIES)
+    });
+    let by_driver = grouped(pending.into_iter().map(|it| (it.class.provisioner.as_str(), it)));
+    let findings = by_driver.iter().filter_map(|(driver, group)| {
+        let found = finding(cluster, driver, None, group, 0)?;
+        let pvcs: Vec<ObjectRef> = group.iter().map(|it| ObjectRef::of::<Claim>(&it.claim.metadata)).collect();
+        Some(Finding { summary: say!("{} stays Pending", name_some(&pvcs, 0)), ..found }.symptom())
+    });
+    Ok(findings.collect())
 }
 
 fn failures<'s>(events: &[&'s Event]) -> impl Iterator<Item = &'s Event> {

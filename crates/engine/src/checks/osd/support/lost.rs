@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::activity::is_blocked;
+use crate::checks::common::limit_range::too_small;
 use crate::checks::common::osds::crush_name;
 use crate::checks::common::pods::is_lost;
 use crate::checks::osd::{OsdPods, by_osd};
@@ -18,7 +19,7 @@ pub(crate) struct Lost<'s> {
     pub pods: Option<OsdPods<'s>>,
     /// Its node; the CRUSH host of an OSD that lives elsewhere; empty if unknown.
     pub host: String,
-    /// Its node is not Ready, or the Events of its new pod hold an error that waiting does not end.
+    /// Its node is not Ready, or its new pod cannot start.
     is_blocked: bool,
 }
 
@@ -73,10 +74,16 @@ pub(crate) fn look<'s>(facts: &Facts<'s>) -> Result<Sight<'s>, Gap> {
     for osd in sight.lost.iter_mut().filter(|osd| osd.is_starting()) {
         osd.is_blocked = optional(facts.nodes())?.is_some_and(|nodes| is_lost(nodes, &osd.host));
         for row in osd.pods.iter().flat_map(|pods| pods.rows.iter()) {
-            osd.is_blocked |= is_blocked(facts, row)? || is_cut_off(facts, row)?;
+            osd.is_blocked |= cannot_start(facts, row)? || is_cut_off(facts, row)?;
         }
     }
     Ok(sight)
+}
+
+/// Whether waiting cannot make this new pod of an OSD Ready.
+pub(crate) fn cannot_start(facts: &Facts<'_>, row: &PodRow) -> Result<bool, Gap> {
+    let (is_blocked, pod) = both(is_blocked(facts, row), optional(facts.fresh().pod(&row.ns, &row.name)))?;
+    Ok(is_blocked || pod.and_then(too_small).is_some())
 }
 
 /// Whether an OSD that runs has joined already, and has since lost its peers.
