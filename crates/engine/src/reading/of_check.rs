@@ -1,7 +1,7 @@
 //! The check as a candidate: whether its own summary names a cause, and on what evidence.
 
 use super::candidate::{Candidate, Cause, Proximity, Rank, Specificity};
-use super::{nearer, only_looks, state};
+use super::{has_cure, nearer, only_looks, state};
 use crate::check::{Check, Confidence, Finding, FixKind, Reason, Severity, Support};
 use crate::knowledge::{self, Failure, Step};
 
@@ -63,10 +63,11 @@ fn names_cause(check: &Check, finding: &Finding) -> bool {
     is_proved || is_own_cause || finding.has_reason || finding.remedy.fix == FixKind::Auto || !is_symptom
 }
 
-/// Whether the check has compared the cause that it names with the cluster.
+/// Whether the check has compared the cause that it names with the cluster, or knows what to change.
 fn is_confirmed(finding: &Finding) -> bool {
     let is_own_cause = finding.lacks.as_ref().is_some_and(Vec::is_empty);
-    finding.remedy.is_proved || is_own_cause || finding.has_reason || finding.remedy.fix == FixKind::Auto
+    let remedy = &finding.remedy;
+    remedy.is_proved || is_own_cause || finding.has_reason || remedy.fix == FixKind::Auto || has_cure(remedy)
 }
 
 fn has_only_messages(finding: &Finding) -> bool {

@@ -2,9 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::activity::is_blocked;
-use crate::checks::common::limit_range::too_small;
-use crate::checks::common::osds::crush_name;
+use crate::checks::common::osds::{cannot_start, crush_name};
 use crate::checks::common::pods::is_lost;
 use crate::checks::osd::{OsdPods, by_osd};
 use crate::facts::tables::PodRow;
@@ -78,12 +76,6 @@ pub(crate) fn look<'s>(facts: &Facts<'s>) -> Result<Sight<'s>, Gap> {
         }
     }
     Ok(sight)
-}
-
-/// Whether waiting cannot make this new pod of an OSD Ready.
-pub(crate) fn cannot_start(facts: &Facts<'_>, row: &PodRow) -> Result<bool, Gap> {
-    let (is_blocked, pod) = both(is_blocked(facts, row), optional(facts.fresh().pod(&row.ns, &row.name)))?;
-    Ok(is_blocked || pod.and_then(too_small).is_some())
 }
 
 /// Whether an OSD that runs has joined already, and has since lost its peers.
