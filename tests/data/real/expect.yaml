@@ -67,6 +67,7 @@ upgrade-last-osd: {truth: 'The last OSD starts on Ceph 20, and the operator has 
 osd-starting-after-uncordon: {truth: 'node1 was uncordoned a second ago, and the pod of osd.1 starts.', roots: [CEPH004], confidence: high, says: [OSDs are still starting]}
 upgrade-mon-stopped-before-probe: {truth: 'The operator replaces the mons. It stopped mon.b after its log was read, and before the network was probed. Ceph 20 rejects the old keys.', roots: [CEPH014]}
 kernel-firewalled: {truth: 'node4 drops what it sends to the OSDs, so its kernel mounts hang. The probe from there timed out.', roots: [CSI027], confidence: low, says: [node4], never: [not registered], remedy: test the path from node4}
+kernel-firewalled-probed: {truth: 'As kernel-firewalled, and the probe from node4 has answered.', roots: [NET027], confidence: high, says: [firewall, node4]}
 kernel-four-mount-errors: {truth: 'Four volumes on node4: journaling, corrupt XFS, corrupt ext4, a stale watcher. Heartbeats were slow before.', roots: [CSI011, CSI011, CSI011, CSI011, OSD009], says: [archive, journaling], never: [fsconfig]}
 kernel-too-old-after-reboot: {truth: 'node4 has booted Linux 6.12, which cannot use aes256k keys. Its pods keep the phase Running.', roots: [CSI011, CSI011], says: [aes256k], never: [ms_mode, not registered, reports errors]}
 node-off-and-still-ready: {truth: 'node4 lost power a minute ago, and is still Ready.', roots: [NODE001], never: [clock]}
