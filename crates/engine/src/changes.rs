@@ -89,7 +89,7 @@ impl Change {
         }
     }
 
-    /// Whether pods are replaced for it, which takes a while also when all is well.
+    /// Whether pods are replaced for it, which takes a while on a healthy cluster too.
     pub fn rolls_out(&self) -> bool {
         let kinds = [kinds::DEPLOYMENT, kinds::DAEMON_SET, kinds::CEPH_CLUSTER, Driver::KIND];
         self.object().is_some_and(|object| kinds.iter().any(|it| it.kind == object.kind))

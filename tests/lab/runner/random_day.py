@@ -87,6 +87,8 @@ def recover(cluster, mutation, has_bitten):
         run(cluster, mutation['restart'])
         oracle.request_volumes(cluster)
     if problem_after(cluster, 45):
+        # A FUSE mount ends with its node plugin.
+        oracle.kubectl(cluster, ['rollout', 'restart', 'deployment', 'writer'])
         run(cluster, [command for driver in ('rbd', 'cephfs') for command in mutations.restart_controller(driver, cluster)])
         if problem := problem_after(cluster, RECOVERS_WITHIN):
             raise Refused(f"the cluster has not recovered from {mutation['object']}: {problem}. Repair it, then run the same command to resume")

@@ -107,9 +107,9 @@ impl Candidate {
         self.quote(facts, finding);
         let keeps_remedy = match &self.cause {
             Cause::Message { meaning, .. } => {
-                let says_less =
+                let drops_steps =
                     !self.is_specific() && remedy.commands.is_empty() && !finding.remedy.commands.is_empty();
-                says_less || (meaning.message.restart_cures && !only_looks(&finding.remedy))
+                drops_steps || (meaning.message.restart_cures && !only_looks(&finding.remedy))
             }
             // The check already reported this.
             Cause::Missing(..) if remedy.summary == finding.remedy.summary => return,

@@ -41,7 +41,7 @@ pub(crate) fn is_provisioner_denied(facts: &Facts<'_>, pvc: &Claim, class: &Stor
     let controllers = plugins.iter().filter(|it| it.is_controller() && it.driver() == class.provisioner);
     let pods = controllers.flat_map(|plugin| rows.iter().filter(|row| plugin.owns(row) && !row.is_replaced()));
     let logs = facts.each(pods, |facts, row| facts.log(&row.ns, &row.name, "csi-provisioner"))?;
-    // It provisions without its Events.
+    // It can provision without the permission to create Events.
     let is_denial = |line: &LogLine| {
         let is_needed = refusal(&line.text).is_some_and(|it| it.resource != "events");
         line.at >= created && is_needed && !knowledge::all().is_normal(&line.text)
