@@ -26,6 +26,7 @@ pub use self::collected::{Budget, Counts};
 pub use self::read::LogBounds;
 use self::read::Read;
 pub(crate) use self::scope::WITHIN;
+use crate::alerts::metrics::{self, Metrics};
 use crate::anonymize::{Anonymized, Replaced, anonymize};
 use crate::checks;
 use crate::diagnosis::{Scope, diagnose};
@@ -54,6 +55,8 @@ pub struct Plan {
     pub anonymize: bool,
     /// When reading ends, whatever is left.
     pub deadline: Duration,
+    /// Instead of the cluster's own.
+    pub prometheus: Option<http::Uri>,
 }
 
 impl Plan {
@@ -63,7 +66,7 @@ impl Plan {
         let many = LogBounds { lines: 10 * LOG_LINES, bytes: 4 << 20, since: Some(since) };
         let deadline = scope.timeout;
         let budget = Budget { all: 2 << 30, logs: 512 << 20 };
-        Self { scope, all, logs: if all { many } else { few }, budget, anonymize: false, deadline }
+        Self { scope, all, logs: if all { many } else { few }, budget, anonymize: false, deadline, prometheus: None }
     }
 }
 
@@ -95,6 +98,7 @@ pub async fn capture(live: &Live, plan: &Plan, progress: Progress<'_>) -> anyhow
     let mut capture = Capture { live, plan, progress, deadline, collected, done: BTreeSet::new() };
     capture.base().await;
     capture.complete().await?;
+    capture.metrics().await?;
     let manifest = capture.manifest();
     let (mut tree, mut replaced) = (capture.collected.tree_with(&manifest)?, Vec::new());
     if plan.anonymize {
@@ -215,6 +219,23 @@ impl Capture<'_> {
             let namespaces = self.namespaces().await;
             let logs = scope::logs(self.collected.tree(), &namespaces);
             self.run(logs.into_iter().map(Read::Fact).collect()).await;
+        }
+        Ok(())
+    }
+
+    /// Prometheus is optional: it counts as missing only if the user has named one.
+    async fn metrics(&mut self) -> anyhow::Result<()> {
+        let read =
+            tokio::time::timeout_at(self.deadline, Metrics::read(Some(self.live), self.plan.prometheus.as_ref())).await;
+        let kept = match read {
+            Ok(Ok(read)) => {
+                let read = if self.plan.anonymize { read.anonymized() } else { read };
+                self.collected.put(metrics::PATH.into(), serde_json::to_vec(&read)?).is_ok()
+            }
+            _ => false,
+        };
+        if !kept && self.plan.prometheus.is_some() {
+            self.collected.note("prometheus".into(), "unreachable");
         }
         Ok(())
     }

@@ -114,9 +114,9 @@ impl Cli {
 pub enum Command {
     /// Diagnose a cluster (the default command)
     Diagnose,
-    /// Explain why a pod, PVC, node or daemon is unhealthy
+    /// Explain why a pod, PVC, node or daemon is unhealthy, or why an alert fires
     Why {
-        /// A pod, PVC, node or daemon: web-0, pvc/data, shop/data, osd.3. -n is the pod or PVC namespace
+        /// A pod, PVC, node or daemon: web-0, pvc/data, shop/data, osd.3; or alert/NAME, alert/all. -n is the pod or PVC namespace
         #[arg(value_name = "POD|PVC|NODE|DAEMON")]
         object: String,
     },
@@ -155,7 +155,7 @@ pub enum Command {
     /// Explain a check, an area, a Ceph health code or an error message, and how to fix it
     #[command(arg = message_flag())]
     Explain {
-        /// A check (NET007, nad-default-route), an area (NET), or a Ceph health code (POOL_APP_NOT_ENABLED)
+        /// A check (NET007, nad-default-route), an area (NET), a Ceph health code (POOL_APP_NOT_ENABLED), or an alert (CephOSDDown)
         #[arg(value_name = "CODE|NAME|AREA", default_value = "", hide_default_value = true)]
         #[arg(required_unless_present = MESSAGE)]
         check: String,

@@ -15,6 +15,7 @@ pub mod plans;
 pub mod preview;
 pub mod propose;
 pub mod reach;
+pub(crate) mod repo;
 pub mod restart;
 pub(crate) mod review;
 pub mod runbook;

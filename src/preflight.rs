@@ -2,7 +2,8 @@
 //!
 //! - `manifests`: what files would bring into a cluster; `files` reads them, `spelling` and `fields` find misspelt names,
 //!   `holes` what is not filled in, `alone` what one object gets wrong by itself.
-//! - `kustomize` builds kustomizations; `releases` finds Helm values, which `cluster_chart` and `operator_chart` judge.
+//! - `kustomize` builds kustomizations; `releases` finds Helm values, which `chart_keys` and the module of each chart judge.
+//! - `references`, `constraints`: whether names resolve and pools fit; `required`, `ceph_settings`, `storage_class`: single values.
 //! - `node`: whether a node may go down.
 //! - `install`: whether a cluster is ready for Rook; `disks` tells which disks are blank.
 //! - `upgrade`: the way between two releases; `aim` is where to, `order` what comes first, and `installation`
@@ -12,8 +13,12 @@
 
 pub mod aim;
 mod alone;
+mod ceph_settings;
+mod chart_keys;
 mod cluster_chart;
+mod constraints;
 mod disks;
+mod drivers_chart;
 pub mod fields;
 pub mod files;
 mod formats;
@@ -28,8 +33,11 @@ pub mod node;
 mod operator_chart;
 mod order;
 mod planned;
+mod references;
 mod releases;
+mod required;
 mod spelling;
+mod storage_class;
 pub mod upgrade;
 mod yaml_lines;
 

@@ -240,7 +240,7 @@ impl<'r> Answer<'r> {
 }
 
 /// From the root cause to the finding by the longest way: at each step to the cause with the most causes of its own.
-fn way<'r>(report: &'r Report, finding: &'r Finding) -> Vec<&'r Finding> {
+pub(crate) fn way<'r>(report: &'r Report, finding: &'r Finding) -> Vec<&'r Finding> {
     let mut way = vec![finding];
     let mut at = finding;
     loop {

@@ -200,7 +200,7 @@ impl Collected {
         let _ = self.put(format!("{base}.stderr"), stderr.as_bytes().to_vec());
     }
 
-    fn put(&mut self, path: String, content: Vec<u8>) -> Result<(), Why> {
+    pub fn put(&mut self, path: String, content: Vec<u8>) -> Result<(), Why> {
         let content = Redacted::new(&path, content);
         self.put_redacted(path, content)
     }

@@ -71,6 +71,9 @@ pub(super) fn contradiction(cli: &Cli, name: Option<&str>) -> Option<String> {
     {
         return Some(format!("--alone asks no cluster, {flag} names one: give one of them"));
     }
+    if choice.prometheus.is_some() && !matches!(cli.command, Some(Command::Why { .. } | Command::Capture(_))) {
+        return Some("--prometheus belongs to `why alert/NAME` and `capture`; this command has no use for it".into());
+    }
     if source.namespace.is_some() && source.all_namespaces {
         return Some("--namespace and --all-namespaces contradict each other".into());
     }

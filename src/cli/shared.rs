@@ -162,6 +162,9 @@ pub struct Choice {
     /// Do not exec into pods: Ceph is not queried, and its health comes from the CephCluster status
     #[arg(long, global = true)]
     pub no_exec: bool,
+    /// The Prometheus for `why alert/NAME` and `capture`; default: the cluster's, through the API server
+    #[arg(long, global = true, value_name = "URL", value_parser = crate::endpoint::parse)]
+    pub prometheus: Option<http::Uri>,
 }
 
 #[derive(Clone, Args)]

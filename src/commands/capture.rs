@@ -104,7 +104,11 @@ fn record(cli: &Cli, flags: &Capture, runtime: &Runtime, progress: &Progress) ->
         return Err(Failed::usage(anyhow::anyhow!("{report} is there already: give --overwrite, or another name")));
     }
     let anonymize = flags.anonymize || flags.for_issue;
-    let plan = Plan { anonymize, ..Plan::new(scope(&cli.source), flags.all, flags.since) };
+    let plan = Plan {
+        anonymize,
+        prometheus: cli.choice.prometheus.clone(),
+        ..Plan::new(scope(&cli.source), flags.all, flags.since)
+    };
     let (told, options) = (progress.clone(), cli.source.options());
     let (captured, context) = runtime.block_on(interruptible(read(options, plan, told)))?;
     let at = captured.manifest.capture_time.unwrap_or_else(Timestamp::now);

@@ -3,9 +3,10 @@
 pub(super) mod message;
 
 use serde::Serialize;
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use super::checks;
+use crate::alerts::{self, rules::Rule};
 use crate::causes::possible;
 use crate::check::Check;
 use crate::checks::ceph::health_code;
@@ -60,6 +61,9 @@ pub(super) fn run(name: &str, format: Format, lang: Lang, screen: &Screen) -> Re
     if let Some(area) = lookup::area(name) {
         return Ok(checks::of_area(area, format, lang, screen)?);
     }
+    if let Some(rule) = Rule::named(name.trim_start_matches("alert/")) {
+        return Ok(super::print(screen, format, &alert(rule), |_| alerts::human::rule(rule, lang, screen.width))?);
+    }
     let (check, explained) = found(name)?;
     super::print(screen, format, &explained, |explained| human(explained, check, lang, screen.width))?;
     Ok(())
@@ -67,6 +71,9 @@ pub(super) fn run(name: &str, format: Format, lang: Lang, screen: &Screen) -> Re
 
 /// The page of a check as programs read it, with what a health code of Ceph means.
 pub(super) fn document(name: &str) -> Result<Value, Failed> {
+    if let Some(rule) = Rule::named(name) {
+        return Ok(alert(rule));
+    }
     let (_, explained) = found(name)?;
     let mut document = serde_json::to_value(&explained)?;
     if let Some(known) = explained.health_code.as_deref().and_then(health_message) {
@@ -74,6 +81,11 @@ pub(super) fn document(name: &str) -> Result<Value, Failed> {
         document["healthCodeRemedy"] = known.cure.text(&usual_names()).english().into();
     }
     Ok(document)
+}
+
+fn alert(rule: Rule) -> Value {
+    let [means, remedy] = rule.explanation("rook-ceph").map(|it| it.english());
+    json!({"alert": rule.name, "means": means, "remedy": remedy, "tuning": rule.tuning().english(), "checks": rule.checks()})
 }
 
 fn found(name: &str) -> Result<(&'static Check, Explained), Failed> {

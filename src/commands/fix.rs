@@ -5,6 +5,7 @@ mod answers;
 mod guided;
 mod listing;
 mod past;
+mod repo;
 mod running;
 mod walk;
 
@@ -189,8 +190,13 @@ impl Session<'_> {
 
 async fn fix(cli: &Cli, flags: &Fix, screen: &Screen) -> Result<Exit, Failed> {
     let check = flags.check.as_deref().map(check_of).transpose()?;
+    if let Some(missing) = flags.repo.as_ref().filter(|it| !it.exists()) {
+        return Err(Failed::usage(anyhow::anyhow!("--repo {}: no such directory or file", missing.display())));
+    }
     let mut session = Session::open(cli, screen, true).await?;
-    if let Some(exit) = past::first(&session, flags).await? {
+    if flags.repo.is_none()
+        && let Some(exit) = past::first(&session, flags).await?
+    {
         return Ok(exit);
     }
     let ended = match check {
@@ -224,6 +230,7 @@ pub(super) async fn planned(cli: &Cli, finding: &str, screen: &Screen) -> Result
         dry_run: Some(DryRun::Client),
         yes: false,
         script: false,
+        repo: None,
         set: Vec::new(),
         all: false,
         has_timeout: false,
@@ -388,9 +395,12 @@ async fn one(
         session.screen.write(&session.aim.aimed(&script(&placed.id, &plan, cluster)))?;
         return Ok(Went::Fixed);
     }
-    let mut shown = or_interrupt(shown(session, flags, cluster, placed, &plan)).await?;
     let unaccepted: BTreeSet<Accept> =
         plan.hazards.iter().map(|it| it.accept).filter(|it| !accepted.contains(it)).collect();
+    if let Some(root) = &flags.repo {
+        return Ok(repo::run(session, (flags, root), (diagnosis, placed), &plan, &unaccepted).await?.into());
+    }
+    let mut shown = or_interrupt(shown(session, flags, cluster, placed, &plan)).await?;
     let holds = shown.refusals.is_empty() && (unaccepted.is_empty() || !flags.yes);
     if !unaccepted.is_empty() && !is_interactive(session, flags) {
         let names: Vec<String> = unaccepted.iter().map(|it| it.name()).collect();

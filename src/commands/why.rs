@@ -1,5 +1,7 @@
 //! `why`: the whole cluster's diagnosis, from one object's point of view.
 
+mod alert;
+
 use std::time::{Duration, Instant};
 
 use serde::Serialize;
@@ -7,6 +9,7 @@ use serde::Serialize;
 use super::opening::{Opened, Target, interruptible, open, target};
 use super::progress::Progress;
 use super::question::Question;
+use crate::alerts::rules::Rule;
 use crate::check::Severity;
 use crate::clean;
 use crate::cli::Cli;
@@ -52,6 +55,11 @@ struct Item {
 }
 
 pub(super) fn run(cli: &Cli, typed: &str, screen: &Screen) -> Result<Exit, Failed> {
+    // Objects have no capitals in their names, so `alert/web-0` is still a pod in the namespace `alert`.
+    let is_alert = |name: &&str| *name == "all" || name.contains(char::is_uppercase) || Rule::named(name).is_some();
+    if let Some(name) = typed.strip_prefix("alert/").filter(is_alert) {
+        return alert::run(cli, name, screen);
+    }
     let mut question = Question::of(cli)?;
     question.lang = cli.output.language(screen);
     let mut target = target(cli)?;

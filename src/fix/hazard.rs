@@ -12,7 +12,9 @@ use crate::clean::clean;
 use crate::facts::{Kind, kinds};
 use crate::operation::CephChange;
 use crate::operation::allowlist::{is_allowed_in_ceph, may_create};
-use crate::operation::fields::{Class, changes, count};
+use crate::operation::fields::{Class, changes, corrects_option, count, renamed};
+use crate::products::charts::split_image;
+use crate::products::version::parse_version;
 use crate::say;
 
 /// The values of `--set accept=`.
@@ -108,12 +110,18 @@ fn unlisted(change: &Text) -> Text {
 }
 
 fn patch(plan: &mut Plan, object: &Object, before: &Value, after: &Value) -> Result<(), Text> {
-    for field in changes(&[], before, after) {
+    let fields = changes(&[], before, after);
+    if let Some([old, new]) = renamed(&fields).filter(|[old, new]| corrects_option(&old.path, &new.path)) {
+        let effect = say!("the value of {} takes effect as {}", old.path.join("."), new.path.join("."));
+        plan.add_hazard(Accept::OverrideSetting, effect);
+        return Ok(());
+    }
+    for field in fields {
         let shown =
             |value: &Value| if value.is_null() { say!("not set") } else { say!("{}", clean(&value.to_string(), 120)) };
         let effect = say!("{} of {}: {} → {}", field.path.join("."), object, shown(field.before), shown(field.after));
         match object.known().and_then(|kind| field.class(kind)).ok_or_else(|| unlisted(&effect))? {
-            Class::CephImage if *field.after != before["status"]["version"]["image"] => {
+            Class::CephImage if !is_running(field.after, before) => {
                 return Err(say!(
                     "another Ceph image is an upgrade, which cannot be rolled back: check it with kubectl rookdoctor preflight"
                 ));
@@ -138,6 +146,18 @@ fn patch(plan: &mut Plan, object: &Object, before: &Value, after: &Value) -> Res
         }
     }
     Ok(())
+}
+
+/// Whether the CephCluster has this image in its status, or a mon runs its version.
+fn is_running(image: &Value, cluster: &Value) -> bool {
+    let status = &cluster["status"];
+    let newest =
+        status["ceph"]["versions"]["mon"].as_object().and_then(|it| it.keys().filter_map(|it| parse_version(it)).max());
+    let [new, old] = [image, &cluster["spec"]["cephVersion"]["image"]].map(|it| split_image(it.as_str()?));
+    let is_of_mons = new
+        .zip(old)
+        .is_some_and(|([new, tag], [old, _])| new == old && newest.is_some() && parse_version(tag) == newest);
+    is_of_mons || *image == status["version"]["image"]
 }
 
 /// `inverse` holds the current value.

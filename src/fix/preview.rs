@@ -10,8 +10,11 @@ use super::{Act, Condition, Object, Plan, Risk, Step};
 use crate::check::Text;
 use crate::checks::common::commands::ceph_command;
 use crate::clean::{self, clean};
+use crate::diagnosis::owners::is_set_by_hand;
 use crate::facts::Cluster;
 use crate::lang::Lang;
+use crate::objects::kube::Meta;
+use crate::operation::fields::changes;
 use crate::page::{Ink, Page};
 use crate::report::ApiVersion;
 use crate::say;
@@ -238,6 +241,7 @@ pub fn owners(plan: &Plan) -> Vec<Text> {
     let mut owners: Vec<Text> = Vec::new();
     for step in &plan.steps {
         let (object, whole) = match &step.act {
+            Act::Patch { before, after, .. } if reverts_manual_change(before, after) => continue,
             Act::Patch { object, before, .. } => (object, before),
             Act::Delete { object, saved: Some(saved) } => (object, saved),
             _ => continue,
@@ -253,4 +257,9 @@ pub fn owners(plan: &Plan) -> Vec<Text> {
         }
     }
     owners
+}
+
+fn reverts_manual_change(before: &Value, after: &Value) -> bool {
+    let meta: Meta = serde_json::from_value(before["metadata"].clone()).unwrap_or_default();
+    changes(&[], before, after).iter().all(|it| is_set_by_hand(&meta, &it.path))
 }

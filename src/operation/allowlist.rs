@@ -4,7 +4,7 @@ use std::ops::RangeInclusive;
 
 use serde_json::Value;
 
-use super::fields::patched;
+use super::fields::{Changed, corrects_option};
 use super::{CephChange, Edit, Operation, Resource, Target, kind};
 use crate::facts::kinds::is_name;
 
@@ -64,7 +64,7 @@ pub(super) fn is_allowed(operation: &Operation) -> bool {
         Operation::Restart(target) => (target, is_restartable(target) || is_csi_controller(target)),
         Operation::RollBack(target) => (target, target.name == "rook-ceph-operator"),
         Operation::Create(target, object) => (target, may_create(object)),
-        Operation::Recreate(target, patch) => (target, may_set(target, &[], patch)),
+        Operation::Recreate(target, patch) => (target, may_set(target, &Edit::Merge(patch.clone()))),
     };
     is_allowed && is_name(&target.name) && (target.ns.is_empty() || is_name(&target.ns))
 }
@@ -79,7 +79,7 @@ pub(crate) fn is_allowed_in_ceph(change: &CephChange) -> bool {
         },
         CephChange::Quota { field, .. } => field == "max_bytes" || field == "max_objects",
         CephChange::Config { name, value, .. } if name == INSECURE_RECLAIM => value.as_deref() == Some("false"),
-        CephChange::Config { name, .. } => OPTIONS.iter().any(|prefix| name.starts_with(prefix)),
+        CephChange::Config { name, .. } => is_listed_option(name),
         CephChange::MarkIn(osd) => osd.parse::<u32>().is_ok(),
         CephChange::Caps { entity, .. } => entity.starts_with("client.csi-"),
         CephChange::Application { .. }
@@ -89,6 +89,10 @@ pub(crate) fn is_allowed_in_ceph(change: &CephChange) -> bool {
         | CephChange::ArchiveCrash(_)
         | CephChange::FailMgr => true,
     }
+}
+
+pub(super) fn is_listed_option(name: &str) -> bool {
+    OPTIONS.iter().any(|prefix| name.starts_with(prefix))
 }
 
 /// Only Rook's own objects are created, and only its roles are granted, to its accounts.
@@ -127,23 +131,20 @@ fn may_edit(target: &Target, edit: &Edit) -> bool {
         // Removing the taint of a lost node unfences it.
         Edit::Untaint { key, .. } => key != "node.kubernetes.io/out-of-service",
         Edit::Container { .. } => has_own_template(target),
-        Edit::Merge(patch) => may_set(target, &[], patch),
-        Edit::JsonPatch(patch) => patch.as_array().is_some_and(|all| all.iter().all(|it| may_patch(target, it))),
+        Edit::Merge(_) => may_set(target, edit),
+        Edit::JsonPatch(patch) => match edit.moved() {
+            Some([from, to]) => target.resource == Resource::CephCluster && corrects_option(&from, &to),
+            None => {
+                let is_plain = |it: &Value| matches!(it["op"].as_str(), Some("test" | "add" | "replace" | "remove"));
+                patch.as_array().is_some_and(|all| all.iter().all(is_plain)) && may_set(target, edit)
+            }
+        },
     }
 }
 
-fn may_patch(target: &Target, operation: &Value) -> bool {
-    let keys = operation["path"].as_str().unwrap_or_default().split('/').skip(1);
-    let path: Vec<String> = keys.map(|key| key.replace("~1", "/")).collect();
-    match operation["op"].as_str() {
-        Some("test") => true,
-        Some("add" | "replace" | "remove") => may_set(target, &path, &operation["value"]),
-        _ => false,
-    }
-}
-
-fn may_set(target: &Target, path: &[String], value: &Value) -> bool {
-    patched(path, value).iter().all(|field| {
+fn may_set(target: &Target, edit: &Edit) -> bool {
+    edit.fields().into_iter().all(|(path, after)| {
+        let field = Changed { path, before: &Value::Null, after };
         let is_metadata = field.path.first().is_some_and(|key| key == "metadata");
         field.class(kind(target)).is_some()
             && match target.resource {

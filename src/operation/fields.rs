@@ -6,6 +6,7 @@ use serde_json::Value;
 
 use self::Class::*;
 use crate::facts::{Kind, kinds};
+use crate::products::ceph_options::{self, Unlisted};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Class {
@@ -93,10 +94,6 @@ const FIELDS: &[(&[Kind], Class, &[&str])] = &[
             "spec healthCheck startupProbe",
             "spec healthCheck livenessProbe",
             "spec mgr modules",
-            "spec cephConfig * osd_max_backfills",
-            "spec cephConfig * osd_mclock_*",
-            "spec cephConfig * osd_recovery_*",
-            "spec cephConfig * debug_*",
             "spec csi readAffinity",
         ],
     ),
@@ -141,6 +138,11 @@ impl Changed<'_> {
                 })
             })
         };
+        if let ([_, config, _, option], true) = (&self.path[..], kind == kinds::CEPH_CLUSTER)
+            && config == "cephConfig"
+        {
+            return super::allowlist::is_listed_option(option).then_some(Setting);
+        }
         let (_, class, _) =
             FIELDS.iter().find(|(kinds, _, patterns)| kinds.contains(&kind) && patterns.iter().any(matches))?;
         match class {
@@ -173,12 +175,17 @@ pub(crate) fn changes<'v>(path: &[String], before: &'v Value, after: &'v Value) 
     }
 }
 
-/// The fields that a merge patch sets or removes.
-pub(super) fn patched<'v>(path: &[String], patch: &'v Value) -> Vec<Changed<'v>> {
-    match patch.as_object().filter(|fields| !fields.is_empty()) {
-        Some(fields) => {
-            fields.iter().flat_map(|(key, value)| patched(&[path, std::slice::from_ref(key)].concat(), value)).collect()
-        }
-        None => vec![Changed { path: path.to_vec(), before: &Value::Null, after: patch }],
-    }
+/// Whether moving a field of a CephCluster only corrects the spelling of a Ceph option.
+pub(crate) fn corrects_option(from: &[String], to: &[String]) -> bool {
+    let ([spec, config, _, old], [.., new]) = (from, to) else { return false };
+    (spec == "spec" && config == "cephConfig" && from[..3] == to[..to.len() - 1])
+        && matches!(ceph_options::unlisted(old, None), Some(Unlisted::TypoOf(meant)) if meant == new)
+}
+
+/// The old and the new field, if the only change is that a value has another key.
+pub(crate) fn renamed<'c, 'v>(changes: &'c [Changed<'v>]) -> Option<[&'c Changed<'v>; 2]> {
+    let [one, other] = changes else { return None };
+    let [old, new] = if one.after.is_null() { [one, other] } else { [other, one] };
+    let are_siblings = old.path.split_last()?.1 == new.path.split_last()?.1;
+    (are_siblings && old.after.is_null() && new.before.is_null() && old.before == new.after).then_some([old, new])
 }

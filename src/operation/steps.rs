@@ -56,14 +56,21 @@ pub(crate) enum Resolved {
 
 /// The procedure of a finding's remedy. All steps are manual if the cause is not established.
 pub(crate) fn procedure(check: &Check, finding: &Finding) -> Procedure {
+    procedure_of(finding, |it| may_apply(check, finding, it))
+}
+
+/// The same for a checkout. NODE009 refuses only to choose the time of a restart, which the user does with the commit.
+pub(crate) fn repo_procedure(check: &Check, finding: &Finding) -> Procedure {
+    procedure_of(finding, |it| if check.code == "NODE009" { is_allowed(it) } else { may_apply(check, finding, it) })
+}
+
+fn procedure_of(finding: &Finding, may_apply: impl Fn(&Operation) -> bool) -> Procedure {
     let remedy = &finding.remedy;
     let has_cause =
         remedy.fix == FixKind::Guided && !remedy.is_open && finding.explanation.confidence > Confidence::Low;
     Procedure::new(&remedy.current_steps(), |command| {
         let answered = command.clone().filled(|name| example(name).map(str::to_owned));
-        has_cause
-            && answered.placeholders().is_empty()
-            && answered.operations().iter().all(|it| may_apply(check, finding, it))
+        has_cause && answered.placeholders().is_empty() && answered.operations().iter().all(&may_apply)
     })
 }
 

@@ -4,30 +4,50 @@
 use serde_json::Value;
 
 use super::Reason;
+use super::fields::is_open;
 use super::files::Manifest;
+use super::spelling::is_typo_of;
 use crate::check::Severity;
-use crate::checks::common::quantity::bytes;
+use crate::checks::common::quantity::{bytes, text};
 use crate::say;
 
+/// The keys of `spec.resources` and `spec.placement`.
+const DAEMONS: &str = "all mon arbiter mgr mgr-sidecar osd prepareosd mds rgw cleanup exporter crashcollector logcollector \
+    cmd-reporter cmdreporter rbdmirror fsmirror keyrotation floating-mon-shutdown";
+
 pub(super) fn faults(manifest: &Manifest) -> Vec<Reason> {
-    let keys =
-        |pointer| manifest.object.pointer(pointer).and_then(Value::as_object).into_iter().flat_map(|it| it.keys());
-    let (pools, resources): (Vec<String>, Vec<String>) = match (manifest.group(), manifest.kind()) {
-        ("ceph.rook.io", "CephBlockPool") => (vec!["/spec".into()], Vec::new()),
-        ("ceph.rook.io", "CephFilesystem") => {
-            let data = (0..manifest.items("/spec/dataPools").len()).map(|at| format!("/spec/dataPools/{at}"));
-            (data.chain(["/spec/metadataPool".into()]).collect(), vec!["/spec/metadataServer/resources".into()])
-        }
-        ("ceph.rook.io", "CephObjectStore") => {
-            (vec!["/spec/metadataPool".into(), "/spec/dataPool".into()], vec!["/spec/gateway/resources".into()])
-        }
-        ("ceph.rook.io", "CephCluster") => {
-            (Vec::new(), keys("/spec/resources").map(|daemon| format!("/spec/resources/{daemon}")).collect())
-        }
+    let pattern = match (manifest.group(), manifest.kind()) {
+        ("ceph.rook.io", "CephCluster") => "/spec/resources/*",
+        ("ceph.rook.io", _) => "/spec/*/resources",
         _ => return Vec::new(),
     };
-    let pools = pools.iter().filter_map(|pointer| pool(manifest, pointer));
-    pools.chain(resources.iter().filter_map(|pointer| memory(manifest, pointer))).collect()
+    let mut reasons: Vec<Reason> = pools(manifest).iter().filter_map(|pointer| pool(manifest, pointer)).collect();
+    reasons.extend(manifest.matching(pattern).iter().filter_map(|pointer| resources(manifest, pointer)));
+    let by_daemon = ["/spec/resources/*", "/spec/placement/*"].into_iter().filter(|_| manifest.kind() == "CephCluster");
+    reasons.extend(by_daemon.flat_map(|it| manifest.matching(it)).filter_map(|pointer| daemon(manifest, &pointer)));
+    reasons
+}
+
+/// The pointers of the pools that an object describes.
+pub(super) fn pools(manifest: &Manifest) -> Vec<String> {
+    match manifest.kind() {
+        "CephBlockPool" => manifest.matching("/spec"),
+        "CephFilesystem" | "CephObjectStore" => {
+            ["/spec/dataPools/*", "/spec/dataPool", "/spec/metadataPool"].map(|it| manifest.matching(it)).concat()
+        }
+        _ => Vec::new(),
+    }
+}
+
+/// The CRD takes any key, and Rook ignores those that name no daemon.
+fn daemon(manifest: &Manifest, pointer: &str) -> Option<Reason> {
+    let key = pointer
+        .rsplit('/')
+        .next()
+        .filter(|key| !key.starts_with("osd-") && DAEMONS.split_whitespace().all(|it| it != *key))?;
+    let near =
+        DAEMONS.split_whitespace().filter(|it| is_typo_of(key, it)).min_by_key(|it| strsim::levenshtein(key, it))?;
+    Some(Reason::at(manifest, pointer, say!("Rook ignores {}: did you mean {}?", pointer[1..].replace('/', "."), near)))
 }
 
 fn pool(manifest: &Manifest, pointer: &str) -> Option<Reason> {
@@ -57,9 +77,27 @@ fn pool(manifest: &Manifest, pointer: &str) -> Option<Reason> {
 }
 
 /// Kubernetes rejects a pod that requests more than its limit. With Helm, one of the two may be the chart's default.
-pub(super) fn memory(manifest: &Manifest, pointer: &str) -> Option<Reason> {
-    let [request, limit] = ["requests", "limits"].map(|part| format!("{pointer}/{part}/memory"));
-    let (requested, allowed) = (manifest.text_at(&request), manifest.text_at(&limit));
-    let summary = say!("the memory request {} is above the limit {}: Kubernetes rejects such pods", requested, allowed);
-    (bytes(requested)? > bytes(allowed).filter(|limit| *limit > 0.0)?).then(|| Reason::at(manifest, &limit, summary))
+pub(super) fn resources(manifest: &Manifest, pointer: &str) -> Option<Reason> {
+    ["memory", "cpu"].into_iter().find_map(|resource| {
+        let pointers = ["requests", "limits"].map(|part| format!("{pointer}/{part}/{resource}"));
+        let values = pointers.each_ref().map(|it| manifest.object.pointer(it).filter(|it| !it.is_null()).map(text));
+        let invalid = pointers.iter().zip(&values).find_map(|(pointer, value)| {
+            let value = value.as_ref().filter(|it| !is_open(it))?;
+            let is_invalid = bytes(value).is_none() || value.ends_with(if resource == "cpu" { 'i' } else { 'm' });
+            is_invalid.then(|| {
+                Reason::at(
+                    manifest,
+                    pointer,
+                    say!("{} is no amount of {}: CPU is written as 500m, memory as 512Mi", value, resource),
+                )
+            })
+        });
+        let [Some(request), Some(limit)] = &values else { return invalid };
+        let summary =
+            say!("the {} request {} is above the limit {}: Kubernetes rejects such pods", resource, request, limit);
+        invalid.or_else(|| {
+            (bytes(request)? > bytes(limit).filter(|it| *it > 0.0)?)
+                .then(|| Reason::at(manifest, &pointers[1], summary))
+        })
+    })
 }

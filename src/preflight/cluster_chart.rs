@@ -2,63 +2,77 @@
 
 use serde_json::{Value, json};
 
+use super::Reason;
 use super::files::{Files, Manifest};
-use super::releases::{Release, misspelt};
+use super::releases::Release;
+use crate::products::charts::{LISTS, has_ceph_image};
+use crate::products::version::parse_version;
 use crate::say;
 
-/// Keys that only this chart has.
-pub(super) const OWN_KEYS: &[&str] =
-    &["cephClusterSpec", "cephBlockPools", "cephFileSystems", "cephObjectStores", "cephECBlockPools", "cephImage"];
-
 /// The top-level keys of versions 1.12 to 1.20.
-const KEYS: &str = "cephBlockPools cephBlockPoolsVolumeSnapshotClass cephClusterMetadata cephClusterSpec \
+pub(super) const KEYS: &str = "cephBlockPools cephBlockPoolsVolumeSnapshotClass cephClusterMetadata cephClusterSpec \
     cephECBlockPools cephECStorageClass cephFileSystemVolumeSnapshotClass cephFileSystems cephImage cephObjectRealms \
-    cephObjectStores cephObjectZoneGroups cephObjectZones clusterName configOverride csiDriverNamePrefix global \
+    cephObjectStores cephObjectStoreUsers cephObjectZoneGroups cephObjectZones clusterName configOverride csiDriverNamePrefix global \
     imagePullSecrets ingress kubeVersion monitoring operatorNamespace pspEnable revisionHistoryLimit route toolbox";
-
-/// Fields of a CephCluster that are ignored outside `cephClusterSpec`.
-const OF_SPEC: [&str; 8] = ["cephVersion", "dashboard", "mgr", "mon", "network", "placement", "resources", "storage"];
 
 /// The chart's defaults for the fields that checks read. The default image depends on the chart's version.
 fn defaults() -> Value {
-    let memory = |request: &str, limit: &str| json!({"requests": {"memory": request}, "limits": {"memory": limit}});
+    let pod = |cpu: &str, request: &str, limit: &str| json!({"requests": {"cpu": cpu, "memory": request}, "limits": {"memory": limit}});
     json!({
         "dataDirHostPath": "/var/lib/rook",
         "mon": {"count": 3},
         "mgr": {"count": 2},
-        "resources": {"mgr": memory("512Mi", "1Gi"), "mon": memory("1Gi", "2Gi"), "osd": memory("4Gi", "4Gi")},
+        "resources": {"mgr": pod("500m", "512Mi", "1Gi"), "mon": pod("1", "1Gi", "2Gi"), "osd": pod("1", "4Gi", "4Gi")},
         "storage": {"useAllNodes": true, "useAllDevices": true},
     })
 }
 
 pub(super) fn objects(release: &Release, files: &mut Files) -> Vec<Manifest> {
     let values = release.values();
-    files.reasons.extend(misspelt(&values, "", &format!("{KEYS} {}", OF_SPEC.join(" "))));
-    for key in OF_SPEC.into_iter().filter(|key| values.object.get(key).is_some()) {
-        let summary = say!("{} belongs under cephClusterSpec; here Helm ignores it", key);
-        files.reasons.push(super::Reason::at(&values, &format!("/{key}"), summary));
-    }
+    files.reasons.extend(misplaced_image(release, &values));
     let mut objects = vec![cluster(release, &values, files)];
-    let lists = [
-        ("cephBlockPools", "CephBlockPool"),
-        ("cephFileSystems", "CephFilesystem"),
-        ("cephObjectStores", "CephObjectStore"),
-    ];
-    for (key, kind) in lists {
+    for (key, kind) in LISTS {
+        if release.layers.iter().all(|it| it.object.get(key).is_none()) {
+            files.chart_defaults.push(default_item(kind, release, &values));
+        }
         for item in values.items(&format!("/{key}")) {
             let mut object = resource(kind, item.text_at("/name"), release, &item, json!({}));
             item.part("/spec").iter().for_each(|spec| object.merge("/spec", spec));
             objects.push(object);
+            objects.extend(storage_class(kind, &item, release, &values));
+            let is_class_named =
+                item.object["storageClass"]["enabled"] != true || item.part("/storageClass/name").is_some();
+            let lacking = ["name", "spec", "storageClass"].into_iter().find(|it| item.object[it].is_null());
+            if let Some(field) = lacking.or((!is_class_named).then_some("storageClass.name")) {
+                let summary = say!(
+                    "this item of {} lacks {}: Helm replaces the chart's list, and keeps none of its defaults",
+                    key,
+                    field
+                );
+                files.reasons.push(Reason::at(&item, "", summary));
+            }
+        }
+    }
+    for item in values.items("/cephECBlockPools") {
+        for (suffix, pointer) in [("", "/spec/dataPool"), ("-metadata", "/spec/metadataPool")] {
+            let mut pool =
+                resource("CephBlockPool", &[item.text_at("/name"), suffix].concat(), release, &item, json!({}));
+            item.part(pointer).iter().for_each(|spec| pool.merge("/spec", spec));
+            objects.push(pool);
         }
     }
     let is_judged = |key: &&String| {
         ["cephClusterSpec", "cephImage", "clusterName"].contains(&key.as_str())
-            || lists.iter().any(|(list, _)| list == key)
+            || LISTS.iter().any(|(list, _)| list == key)
     };
     let others: Vec<String> =
         values.object.as_object().into_iter().flat_map(|it| it.keys()).filter(|key| !is_judged(key)).cloned().collect();
     if !others.is_empty() {
-        files.left.push(say!("{}: these values were not checked: {}", values.spot(""), others.join(", ")));
+        files.left.push(say!(
+            "{}: of these values, only the names were checked: {}",
+            values.spot(""),
+            others.join(", ")
+        ));
     }
     objects
 }
@@ -71,6 +85,10 @@ fn cluster(release: &Release, values: &Manifest, files: &mut Files) -> Manifest 
         let image = format!("{}:{}", repository.unwrap_or("quay.io/ceph/ceph"), tag.text_at(""));
         cluster.merge("/spec/cephVersion/image", &Manifest::generated(image.into(), tag.spot("")));
     }
+    values
+        .part("/cephImage/allowUnsupported")
+        .iter()
+        .for_each(|it| cluster.merge("/spec/cephVersion/allowUnsupported", it));
     // Layer by layer, as null removes a default.
     for spec in release.layers.iter().filter_map(|layer| layer.part("/cephClusterSpec")) {
         cluster.merge("/spec", &spec);
@@ -79,6 +97,60 @@ fn cluster(release: &Release, values: &Manifest, files: &mut Files) -> Manifest 
         files.left.push(say!("{}: the chart's default Ceph image was not checked", values.spot("")));
     }
     cluster
+}
+
+/// The chart's version decides where the image belongs.
+fn misplaced_image(release: &Release, values: &Manifest) -> Option<Reason> {
+    let (pointer, summary) = match has_ceph_image(parse_version(&release.version)?) {
+        true => (
+            "/cephClusterSpec/cephVersion",
+            say!(
+                "this chart writes cephVersion from cephImage, so the key appears twice, which Flux rejects: move it to cephImage"
+            ),
+        ),
+        false => {
+            ("/cephImage", say!("before 1.19 this chart ignores cephImage: set cephClusterSpec.cephVersion.image"))
+        }
+    };
+    values.part(pointer).map(|_| Reason::at(values, pointer, summary))
+}
+
+/// The item that the chart has in a list that the values do not replace.
+fn default_item(kind: &str, release: &Release, values: &Manifest) -> Manifest {
+    let replicated = json!({"replicated": {"size": 3}});
+    let (name, spec) = match kind {
+        "CephBlockPool" => ("ceph-blockpool", replicated),
+        "CephFilesystem" => ("ceph-filesystem", json!({"metadataPool": replicated, "dataPools": [{"name": "data0"}]})),
+        _ => ("ceph-objectstore", json!({"metadataPool": replicated})),
+    };
+    resource(kind, name, release, values, spec)
+}
+
+fn storage_class(kind: &str, item: &Manifest, release: &Release, values: &Manifest) -> Option<Manifest> {
+    let written =
+        item.part("/storageClass").filter(|it| it.object["enabled"] == true && it.object["name"].is_string())?;
+    let (name, ns) = (item.text_at("/name"), &release.namespace);
+    let prefix = ["csiDriverNamePrefix", "operatorNamespace"]
+        .iter()
+        .find_map(|it| values.object[it].as_str().filter(|it| !it.is_empty()));
+    let driver = |family| format!("{}.{family}.csi.ceph.com", prefix.unwrap_or("rook-ceph"));
+    let (provisioner, parameters) = match kind {
+        "CephBlockPool" => (driver("rbd"), json!({"clusterID": ns, "pool": name})),
+        "CephFilesystem" => {
+            let pool = format!("{name}-{}", written.object["pool"].as_str().unwrap_or("data0"));
+            (driver("cephfs"), json!({"clusterID": ns, "fsName": name, "pool": pool}))
+        }
+        _ => (format!("{ns}.ceph.rook.io/bucket"), json!({"objectStoreName": name, "objectStoreNamespace": ns})),
+    };
+    let object = json!({
+        "apiVersion": "storage.k8s.io/v1", "kind": "StorageClass", "metadata": {"name": written.object["name"]},
+        "provisioner": provisioner, "parameters": parameters,
+    });
+    let mut class = Manifest::generated(object, written.spot(""));
+    for pointer in ["/parameters", "/reclaimPolicy", "/volumeBindingMode", "/mountOptions"] {
+        written.part(pointer).iter().for_each(|it| class.merge(pointer, it));
+    }
+    Some(class)
 }
 
 fn resource(kind: &str, name: &str, release: &Release, from: &Manifest, spec: Value) -> Manifest {

@@ -32,6 +32,10 @@ pub struct Files {
     pub(super) rook: Option<String>,
     /// Whether the values of one of Rook's charts were read.
     pub(super) has_values: bool,
+    /// The pool, filesystem and store that the cluster chart adds unless the values replace them.
+    pub(super) chart_defaults: Vec<Manifest>,
+    /// The names of the drivers that the charts create, if that is known.
+    pub(super) drivers: Option<Vec<String>>,
 }
 
 /// Reads files, the files of directories, and `-` for standard input. Objects without a namespace get this one.
@@ -84,7 +88,7 @@ pub fn read_with(paths: &[PathBuf], kustomized: &[PathBuf], recursive: bool, nam
 }
 
 /// The YAML and JSON files below a directory. Hidden directories and links to directories are not entered.
-fn within(directory: &Path) -> anyhow::Result<Vec<PathBuf>> {
+pub(crate) fn within(directory: &Path) -> anyhow::Result<Vec<PathBuf>> {
     let unreadable = |error: io::Error| anyhow::anyhow!("cannot read the directory {}: {error}", directory.display());
     let mut files = Vec::new();
     for entry in directory.read_dir().map_err(unreadable)? {

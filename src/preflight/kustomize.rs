@@ -1,6 +1,7 @@
-//! Builds a kustomization from local files, keeping the line of every field, which `kubectl kustomize` would lose. It
-//! covers what Rook clusters use: resources, components, the namespace, patches, generated ConfigMaps and Helm charts.
-//! Anything else that changes objects is reported as not read.
+//! Builds a kustomization. The objects come from `kubectl kustomize`; this module follows the local files for the line of each
+//! field. Where kubectl would need the network or a plugin, its objects are checked instead, and a patch makes the answer unknown.
+
+mod kubectl;
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -8,7 +9,9 @@ use std::path::{Path, PathBuf};
 use regex::Regex;
 use serde_json::{Value, json};
 
+use super::Reason;
 use super::files::{self, Files, Manifest, Spot};
+use crate::lang::Text;
 use crate::say;
 
 const NAMES: [&str; 3] = ["kustomization.yaml", "kustomization.yml", "Kustomization"];
@@ -34,15 +37,16 @@ pub(super) fn build_all<'p>(
     let build = |path: &PathBuf| {
         let (mut build, mut objects) = (Build::default(), Vec::new());
         build.kustomization(path, &mut objects);
-        (path.canonicalize().unwrap_or_default(), build, objects)
+        (path.clone(), build, objects)
     };
     let mut builds: Vec<_> = paths.map(build).collect();
     // One that includes another uses more files.
     builds.sort_by_key(|(_, build, _)| std::cmp::Reverse(build.used.len()));
     let (mut all, mut used) = (Vec::new(), BTreeSet::new());
-    for (path, build, objects) in builds {
-        if !used.contains(&path) {
-            all.extend(objects);
+    for (path, mut build, objects) in builds {
+        if !used.contains(&path.canonicalize().unwrap_or_default()) {
+            all.extend(build.exact(&path, objects));
+            files.reasons.extend(build.files.reasons);
             files.left.extend(build.files.left);
             files.unread.extend(build.files.unread);
             used.extend(build.used);
@@ -57,9 +61,27 @@ struct Build {
     used: BTreeSet<PathBuf>,
     /// The kustomizations being built, to stop at a cycle.
     open: Vec<PathBuf>,
+    /// What only kubectl applies exactly.
+    approximated: Vec<Text>,
+    /// kubectl cannot build it from local files alone.
+    is_external: bool,
 }
 
 impl Build {
+    /// The objects of kubectl, if it can build them.
+    fn exact(&mut self, path: &Path, own: Vec<Manifest>) -> Vec<Manifest> {
+        let spot = Spot { file: path.display().to_string(), line: 1 };
+        match (!self.is_external && self.files.unread.is_empty()).then(|| kubectl::build(path)).flatten() {
+            Some(Ok(objects)) => return objects.into_iter().map(|it| kubectl::located(it, &own, &spot)).collect(),
+            Some(Err(error)) => {
+                let kustomization = Manifest::generated(Value::Null, spot);
+                self.files.reasons.push(Reason::at(&kustomization, "", say!("kubectl kustomize fails: {}", error)));
+            }
+            None => self.files.unread.append(&mut self.approximated),
+        }
+        own
+    }
+
     fn load(&mut self, path: &Path) -> Vec<Manifest> {
         self.used.extend(path.canonicalize());
         self.files.load(path).unwrap_or_else(|error| {
@@ -77,6 +99,7 @@ impl Build {
         let documents = self.load(path);
         // Flux has a kind of the same name.
         let (own, others): (Vec<_>, Vec<_>) = documents.into_iter().partition(|it| !it.group().contains("fluxcd"));
+        self.is_external |= !others.is_empty() || own.iter().any(|it| kubectl::is_external(&it.object));
         objects.extend(others);
         let (Some(own), Some(directory)) = (own.first(), path.parent()) else { return };
         self.open.push(canonical);
@@ -98,7 +121,7 @@ impl Build {
         let fields = own.object.as_object().into_iter().flat_map(|fields| fields.keys());
         for field in fields.filter(|field| !COVERED.split(' ').any(|covered| covered == *field)) {
             let spot = own.spot(&format!("/{field}"));
-            self.files.unread.push(say!(
+            self.approximated.push(say!(
                 "{}: {} was not applied; pipe `kubectl kustomize` into -f - instead",
                 spot,
                 field
@@ -113,6 +136,14 @@ impl Build {
         match file_in(&path) {
             Some(file) => self.kustomization(&file, objects),
             None if path.is_file() => objects.extend(self.load(&path)),
+            None if is_own_file(name) => {
+                self.is_external = true;
+                self.files.reasons.push(Reason::at(
+                    entry,
+                    "",
+                    say!("{} does not exist, so the kustomization cannot be built", name),
+                ));
+            }
             None => self.files.unread.push(say!(
                 "{}: {} is not a local file or kustomization, and was not read",
                 entry.spot(""),
@@ -170,11 +201,17 @@ impl Build {
             inline if inline.contains('\n') => entry.embedded(path),
             file => Some(self.load(&directory.join(file.trim_start_matches("./")))),
         };
-        let is_applied = patches.is_some_and(|patches| patches.iter().all(|patch| apply(patch, entry, objects)));
-        if !is_applied {
-            self.files.unread.push(say!("{}: the patch does not apply to the objects that were read", entry.spot("")));
-        }
+        let spot = entry.spot("");
+        self.approximated.push(match patches.is_some_and(|patches| patches.iter().all(|patch| apply(patch, entry, objects))) {
+    true => say!("{}: the patch was applied without kubectl, and perhaps not exactly; pipe `kubectl kustomize` into -f - instead", spot),
+    false => say!("{}: the patch does not apply to the objects that were read", spot),
+});
     }
+}
+
+/// Neither a remote resource, nor one outside the directory, which a partial checkout may lack.
+fn is_own_file(name: &str) -> bool {
+    !name.contains("..") && (name.starts_with("./") || !name.contains(['/', ':']))
 }
 
 /// Applies a merge patch or a JSON patch to its targets. False if it fails, or if nothing has the name that it gives.
@@ -186,7 +223,9 @@ fn apply(patch: &Manifest, entry: &Manifest, objects: &mut Vec<Manifest>) -> boo
     };
     let Ok(pattern) = Regex::new(&format!("^(?:{name})$")) else { return false };
     let is_target = |it: &Manifest| {
-        (kind.is_empty() || it.kind() == kind) && (name.is_empty() || it.name() == name || pattern.is_match(it.name()))
+        ["", it.namespace()].contains(&entry.text_at("/target/namespace"))
+            && (kind.is_empty() || it.kind() == kind)
+            && (name.is_empty() || it.name() == name || pattern.is_match(it.name()))
     };
     if !objects.iter().any(is_target) {
         return name.is_empty();

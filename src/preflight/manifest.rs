@@ -117,6 +117,23 @@ impl Manifest {
         Some(Self { object, spots, file: self.file.clone(), text: Arc::clone(&self.text) })
     }
 
+    /// The pointers of the fields that match a pointer in which `*` is any key or index.
+    pub(super) fn matching(&self, pattern: &str) -> Vec<String> {
+        pattern.split('/').skip(1).fold(vec![String::new()], |found, wanted| {
+            let below = found.iter().flat_map(|pointer| {
+                let keys: Vec<String> = match self.object.pointer(pointer) {
+                    Some(Value::Object(fields)) => {
+                        fields.keys().map(|it| it.replace('~', "~0").replace('/', "~1")).collect()
+                    }
+                    Some(Value::Array(items)) => (0..items.len()).map(|it| it.to_string()).collect(),
+                    _ => Vec::new(),
+                };
+                keys.into_iter().filter(|key| wanted == "*" || key == wanted).map(move |key| format!("{pointer}/{key}"))
+            });
+            below.collect()
+        })
+    }
+
     /// The items of a list.
     pub(super) fn items(&self, pointer: &str) -> Vec<Self> {
         let count = self.object.pointer(pointer).and_then(Value::as_array).map_or(0, Vec::len);

@@ -7,7 +7,7 @@ use serde_json::json;
 use super::files::{Files, Manifest};
 use super::holes::{Hole, filled, unjudged};
 use super::spelling::{is_of_storage, spelling};
-use super::{About, Answer, Reason, alone, planned};
+use super::{About, Answer, Reason, alone, ceph_settings, constraints, planned, references, storage_class};
 use crate::check::{Check, Finding, Severity};
 use crate::checks::common::operator::OPERATOR;
 use crate::checks::{csi, img, mon, net, node, opr, osd};
@@ -85,6 +85,12 @@ pub async fn ask(files: &Files, source: Option<&dyn Source>, scope: &Scope) -> A
     let rook = with.iter().find_map(|diagnosis| diagnosis.operator_version.as_deref());
     let rook = files.rook.as_deref().or(rook);
     answer.reasons.extend(files.manifests.iter().flat_map(alone::faults));
+    answer.reasons.extend(storage_class::faults(files));
+    ceph_settings::check(files, rook, &mut answer);
+    let clusters: Vec<_> =
+        before.iter().filter_map(|it| it.cluster.as_ref()).map(|it| (&kept as &dyn Source, it)).collect();
+    references::check(files, &clusters, scope.timeout, &mut answer).await;
+    answer.reasons.extend(constraints::faults(files, &clusters, scope.timeout).await);
     for nad in unused_networks(files, &with) {
         answer.reasons.extend(network_alone(nad, files, &holes, scope).await);
     }

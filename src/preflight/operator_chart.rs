@@ -6,19 +6,15 @@ use serde_json::Value;
 
 use super::Reason;
 use super::files::{Files, Manifest};
-use super::releases::{Release, misspelt};
+use super::releases::Release;
 use crate::check::{Check, Severity};
 use crate::checks::csi::csi_addons_port_conflict;
 use crate::checks::opr::operator_down;
 use crate::products::version::{Version, parse_version};
 use crate::say;
 
-/// Keys that tell its values from those of other charts.
-pub(super) const OWN_KEYS: &[&str] =
-    &["csi", "enableDiscoveryDaemon", "enforceHostNetwork", "currentNamespaceOnly", "allowLoopDevices", "rbacEnable"];
-
 /// The top-level keys of versions 1.12 to 1.20.
-const KEYS: &str = "admissionController allowLoopDevices annotations ceph-csi-operator cephCommandsTimeoutSeconds \
+pub(super) const KEYS: &str = "admissionController allowLoopDevices annotations ceph-csi-operator cephCommandsTimeoutSeconds \
     containerSecurityContext crds csi currentNamespaceOnly customHostnameLabel deleteUnusedCrushRules \
     disableAdmissionController disableDeviceHotplug discover discoverDaemonUdev discoveryDaemonInterval \
     enableDiscoveryDaemon enableOBCWatchOperatorNamespace enforceHostNetwork global hostpathRequiresPrivileged image \
@@ -28,11 +24,11 @@ const KEYS: &str = "admissionController allowLoopDevices annotations ceph-csi-op
     unreachableNodeTolerationSeconds useOperatorHostNetwork";
 
 /// The keys under `csi` that 1.20 still has.
-const CSI_KEYS: &str =
+pub(super) const CSI_KEYS: &str =
     "attacher cephcsi csiAddons installCsiOperator provisioner registrar resizer serviceMonitor snapshotter";
 
 /// The keys under `csi` that only versions 1.12 to 1.19 have.
-const OLD_CSI_KEYS: &str = "\
+pub(super) const OLD_CSI_KEYS: &str = "\
     allowUnsupportedVersion cephFSAttachRequired cephFSFSGroupPolicy cephFSKernelMountOptions \
     cephFSPluginNodeAffinity cephFSPluginTolerations cephFSPluginUpdateStrategy \
     cephFSPluginUpdateStrategyMaxUnavailable cephFSProvisionerNodeAffinity cephFSProvisionerTolerations \
@@ -56,11 +52,9 @@ const OLD_CSI_KEYS: &str = "\
 pub(super) fn check(release: &Release, files: &mut Files) {
     let values = release.values();
     let version = parse_version(values.text_at("/image/tag")).or_else(|| parse_version(&release.version));
-    files.reasons.extend(misspelt(&values, "", KEYS));
-    files.reasons.extend(misspelt(&values, "/csi", &format!("{CSI_KEYS} {OLD_CSI_KEYS}")));
     files.reasons.extend(ignored_csi_keys(&values, version));
     files.reasons.extend(csi_addons_ports(&values, version));
-    files.reasons.extend(super::alone::memory(&values, "/resources"));
+    files.reasons.extend(super::alone::resources(&values, "/resources"));
     if is_on(&values, "/scaleDownOperator") {
         let summary = say!("scaleDownOperator is true: the operator will not run, and nothing is reconciled");
         files.reasons.push(of(&operator_down::CHECK, Reason::at(&values, "/scaleDownOperator", summary)));

@@ -6,18 +6,16 @@ use std::path::Path;
 use serde_json::{Value, json};
 
 use super::files::{Files, Manifest};
-use super::spelling::is_typo_of;
-use super::{Reason, cluster_chart, operator_chart};
-use crate::check::Severity;
+
+use super::{chart_keys, cluster_chart, drivers_chart, operator_chart};
+use crate::operation::fields::changes;
+use crate::products::charts::Chart;
 use crate::products::version::parse_version;
 use crate::say;
 
-const CLUSTER: &str = "rook-ceph-cluster";
-const OPERATOR: &str = "rook-ceph";
-
 /// One installation of a chart.
 pub(super) struct Release {
-    chart: String,
+    pub chart: Chart,
     pub version: String,
     pub namespace: String,
     /// Later layers override earlier ones.
@@ -51,24 +49,33 @@ pub(super) fn expand(documents: Vec<Manifest>, namespace: &str, files: &mut File
         used.extend((!found.is_empty()).then_some(at));
         releases.extend(found);
     }
-    let mut objects = Vec::new();
+    let (mut objects, mut of_files) = (Vec::new(), Vec::new());
     for (_, document) in documents.into_iter().enumerate().filter(|(at, _)| !used.contains(at)) {
         match of_values_file(&document) {
             found if found.is_empty() => objects.push(document),
-            found => releases.extend(found),
+            found => found.into_iter().for_each(|it| add_layer(&mut of_files, it)),
         }
     }
+    releases.append(&mut of_files);
+    // The operator's version decides what the resources may hold.
+    releases.sort_by_key(|it| it.chart != Chart::Operator);
+    files.unread.extend(drivers_chart::missing(&releases, &objects));
     for mut release in releases {
         files.has_values = true;
+        files.reasons.extend(chart_keys::faults(&release));
+        if let Some(names) = drivers_chart::names(&release) {
+            files.drivers.get_or_insert_default().extend(names);
+        }
         if release.namespace.is_empty() {
             release.namespace = if namespace == "default" { "rook-ceph" } else { namespace }.to_owned();
         }
-        if parse_version(&release.version).is_some() {
+        if release.chart != Chart::Drivers && parse_version(&release.version).is_some() {
             files.rook.get_or_insert_with(|| release.version.clone());
         }
-        match release.chart == CLUSTER {
-            true => objects.extend(cluster_chart::objects(&release, files)),
-            false => operator_chart::check(&release, files),
+        match release.chart {
+            Chart::Cluster => objects.extend(cluster_chart::objects(&release, files)),
+            Chart::Operator => operator_chart::check(&release, files),
+            Chart::Drivers => {}
         }
     }
     objects
@@ -84,44 +91,31 @@ fn of_values_file(document: &Manifest) -> Vec<Release> {
         return Vec::new();
     }
     let nested = document.object.as_object().into_iter().flat_map(|fields| fields.keys());
-    let nested = nested.filter(|key| key.contains("rook") || key.contains("ceph-cluster"));
+    let nested = nested.filter(|key| key.contains("rook") || key.contains("ceph-cluster") || key.contains("ceph-csi"));
     let all = nested.filter_map(|key| document.part(&format!("/{key}"))).chain([document.clone()]);
     let release = |values: Manifest| {
-        let (chart, version, namespace) = (chart_by_keys(&values)?.to_owned(), String::new(), String::new());
+        let (chart, version, namespace) = (chart_by_keys(&values)?, String::new(), String::new());
         Some(Release { chart, version, namespace, origin: values.clone(), layers: vec![values] })
     };
     all.filter_map(release).collect()
 }
 
-fn chart_by_keys(values: &Manifest) -> Option<&'static str> {
-    let has = |keys: &[&str]| keys.iter().any(|key| values.object.get(key).is_some());
-    let is_operator = || has(operator_chart::OWN_KEYS) || values.text_at("/image/repository").ends_with("rook/ceph");
-    if has(cluster_chart::OWN_KEYS) { Some(CLUSTER) } else { is_operator().then_some(OPERATOR) }
+fn chart_by_keys(values: &Manifest) -> Option<Chart> {
+    Chart::of_values(&values.object)
 }
 
-/// `rook-ceph-cluster` of `oci://ghcr.io/rook/rook-ceph-cluster`
-fn chart_by_name(name: &str) -> Option<&'static str> {
-    [CLUSTER, OPERATOR].into_iter().find(|chart| name.trim_end_matches('/').rsplit('/').next() == Some(chart))
-}
-
-/// Helm ignores a key that the chart does not have. One that is close to a key of the chart is a typo.
-pub(super) fn misspelt(values: &Manifest, pointer: &str, known: &str) -> Vec<Reason> {
-    let keys = values.object.pointer(pointer).and_then(Value::as_object).into_iter().flat_map(|fields| fields.keys());
-    let typo = |key: &String| {
-        let pointer = format!("{pointer}/{key}");
-        match known.split_whitespace().find(|known| is_typo_of(key, known)) {
-            Some(near) => Reason::at(
-                values,
-                &pointer,
-                say!("the chart has no value {}, so Helm ignores it: did you mean {}?", key, near),
-            ),
-            None => Reason {
-                severity: Severity::Info,
-                ..Reason::at(values, &pointer, say!("no known version of the chart has the value {}", key))
-            },
-        }
+/// Values files in one directory are layers of one release, unless they contradict each other, as those of two clusters do.
+fn add_layer(releases: &mut Vec<Release>, new: Release) {
+    let directory = |it: &Release| Path::new(&it.origin.spot("").file).parent().map(Path::to_owned);
+    let fits = |it: &&mut Release| {
+        let [old, added] = [it.values().object, new.values().object];
+        let agrees = changes(&[], &old, &added).iter().all(|it| it.before.is_null() || it.after.is_null());
+        it.chart == new.chart && directory(it) == directory(&new) && agrees
     };
-    keys.filter(|key| !known.split_whitespace().any(|it| it == *key)).map(typo).collect()
+    match releases.iter_mut().find(fits) {
+        Some(release) => release.layers.extend(new.layers),
+        None => releases.push(new),
+    }
 }
 
 struct Reader<'r> {
@@ -139,7 +133,7 @@ impl Reader<'_> {
         layers: Vec<Manifest>,
     ) -> Vec<Release> {
         let Some(chart) =
-            chart_by_name(chart).or_else(|| layers.iter().find_map(chart_by_keys).filter(|_| is_of_rook(origin)))
+            Chart::named(chart).or_else(|| layers.iter().find_map(chart_by_keys).filter(|_| is_of_rook(origin)))
         else {
             if is_of_rook(origin) {
                 self.files.unread.push(say!(
@@ -150,7 +144,7 @@ impl Reader<'_> {
             }
             return Vec::new();
         };
-        let [chart, version, namespace] = [chart, version, namespace].map(str::to_owned);
+        let [version, namespace] = [version, namespace].map(str::to_owned);
         vec![Release { chart, version, namespace, layers, origin: origin.clone() }]
     }
 
@@ -173,7 +167,7 @@ impl Reader<'_> {
             None if !source.is_empty() => (source, ""),
             None => (release.text_at("/spec/chart/spec/chart"), release.text_at("/spec/chart/spec/version")),
         };
-        if chart_by_name(chart).is_none() && !is_of_rook(release) {
+        if Chart::named(chart).is_none() && !is_of_rook(release) {
             return Vec::new();
         }
         let mut layers = Vec::new();
@@ -200,7 +194,7 @@ impl Reader<'_> {
         let mut releases = Vec::new();
         for source in spec.part("/source").into_iter().chain(spec.items("/sources")) {
             let chart = first([source.text_at("/chart"), source.text_at("/repoURL")]);
-            if chart_by_name(chart).is_none() && !is_of_rook(application) {
+            if Chart::named(chart).is_none() && !is_of_rook(application) {
                 continue;
             }
             if source.object.get("chart").is_none() && !chart.starts_with("oci://") {

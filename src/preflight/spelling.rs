@@ -54,6 +54,13 @@ pub(super) async fn spelling(files: &Files, cluster: Option<&dyn Source>, rook: 
                 continue;
             }
         };
+        // A misspelt field is also a missing one.
+        if let Some(schema) = told
+            .or(known.as_ref().filter(|_| is_known))
+            .filter(|_| !faults.iter().any(|it| matches!(it.fault, Fault::Unknown(Some(_)))))
+        {
+            answer.reasons.extend(super::required::faults(manifest, schema));
+        }
         for stray in faults {
             if let (Fault::Releases(releases), None, None) = (&stray.fault, told, rook) {
                 later.insert(format!("{} ({})", full(manifest.kind(), &stray.pointer), releases.replace(' ', ", ")));
@@ -69,7 +76,8 @@ pub(super) async fn spelling(files: &Files, cluster: Option<&dyn Source>, rook: 
         answer.notes.push(say!("not checked, as they are not part of Rook: {}", listed(others)));
     }
     if !unchecked.is_empty() {
-        answer.notes.push(say!(
+        let list = if is_known { &mut answer.notes } else { &mut answer.blind };
+        list.push(say!(
             "field names were not fully checked: add the CRD with its schema (Rook's crds.yaml, with -f): {}",
             listed(unchecked)
         ));
@@ -119,7 +127,10 @@ fn by_crd(strays: Vec<Stray>, known: Option<&Value>) -> Vec<Stray> {
 
 /// A kind that Rook does not have, and one that is like it.
 fn misspelt_kind(manifest: &Manifest) -> Option<Text> {
-    let near = lookup::near(manifest.kind(), rook_fields::kinds(manifest.group())).into_iter().next()?;
+    let Some(near) = lookup::near(manifest.kind(), rook_fields::kinds(manifest.group())).into_iter().next() else {
+        return (manifest.group() == kinds::CEPH_CLUSTER.group)
+            .then(|| say!("{} has no kind {}", manifest.group(), manifest.kind()));
+    };
     Some(say!("{} has no kind {}: did you mean {}?", manifest.group(), manifest.kind(), near))
 }
 

@@ -4,19 +4,14 @@ use std::str::FromStr;
 use std::time::Duration;
 
 use http::{Request, Uri, header};
-use http_body_util::{BodyExt, Limited};
 use kube::client::Body;
-use kube::{Client, Config};
 
-use crate::clean::clean;
-use crate::facts::live::chain;
+use crate::endpoint;
 
 /// For all of it, from the connection to the end of the answer.
 const AT_MOST: Duration = Duration::from_secs(10);
 /// More of an answer is not read.
 const ANSWER_AT_MOST: usize = 64 << 10;
-/// Maximum length of a response shown.
-const SAID_AT_MOST: usize = 200;
 const CONTENT: &str = "text/plain; version=0.0.4; charset=utf-8";
 
 /// Where to push.
@@ -27,18 +22,7 @@ impl FromStr for Gateway {
     type Err = String;
 
     fn from_str(text: &str) -> Result<Self, String> {
-        let uri: Uri = text.parse().map_err(|error| format!("{text:?} is not a valid URL: {error}"))?;
-        let scheme = uri.scheme_str().unwrap_or_default();
-        if !["http", "https"].contains(&scheme) || uri.host().is_none_or(str::is_empty) {
-            return Err(format!("{text:?} is not http://HOST[:PORT] or https://HOST[:PORT]"));
-        }
-        if uri.authority().is_some_and(|authority| authority.as_str().contains('@')) {
-            return Err("an address on the command line must not hold a password".into());
-        }
-        if uri.query().is_some() {
-            return Err(format!("{text:?} has a query; a Pushgateway takes none"));
-        }
-        Ok(Self(uri))
+        endpoint::parse(text).map(Self)
     }
 }
 
@@ -70,36 +54,9 @@ impl Gateway {
     }
 
     async fn exchange(&self, job: &str, namespace: Option<&str>, metrics: String) -> Result<(), String> {
-        let told = |error: &dyn std::fmt::Display| clean(&error.to_string(), SAID_AT_MOST);
-        let client = Client::try_from(self.config()).map_err(|error| told(&error))?;
         let request = Request::put(self.path(job, namespace)).header(header::CONTENT_TYPE, CONTENT);
-        let request = request.body(Body::from(metrics.into_bytes())).map_err(|error| told(&error))?;
-        let response = client.send(request).await.map_err(|error| match error {
-            kube::Error::Service(error) => clean(&chain(error.as_ref()), SAID_AT_MOST),
-            error => clean(&chain(&error), SAID_AT_MOST),
-        })?;
-        let status = response.status();
-        if status.is_success() {
-            return Ok(());
-        }
-        let body = Limited::new(response.into_body(), ANSWER_AT_MOST).collect().await;
-        let said = body.map(|body| String::from_utf8_lossy(&body.to_bytes()).into_owned()).unwrap_or_default();
-        Err(clean(&format!("{status}: {said}"), SAID_AT_MOST))
-    }
-
-    fn config(&self) -> Config {
-        let mut parts = self.0.clone().into_parts();
-        parts.path_and_query = Some(http::uri::PathAndQuery::from_static("/"));
-        let mut config = Config::new(Uri::from_parts(parts).unwrap_or_else(|_| self.0.clone()));
-        // An image without certificates of its own can still push without TLS.
-        if self.0.scheme_str() == Some("http") {
-            config.root_cert = Some(Vec::new());
-        }
-        config.default_retry = false;
-        // The one limit is that of the whole push: another of the same length might end first, and say less.
-        config.connect_timeout = None;
-        config.read_timeout = None;
-        config
+        let request = request.body(Body::from(metrics.into_bytes())).map_err(|error| error.to_string())?;
+        endpoint::send(&self.0, request, ANSWER_AT_MOST).await.map(drop)
     }
 }
 

@@ -36,8 +36,8 @@ pub(crate) fn of_check(code: &str) -> impl Iterator<Item = &'static Healed> {
 /// A remedy counts as tested if it has the same cause and the same wording, apart from names. Rewording it removes the mark.
 pub(super) fn of(placed: &Placed) -> Option<Tested> {
     let reason = placed.finding.explanation.reason.as_ref()?;
-    let is_it =
-        |healed: &&Healed| healed.reason == reason.id && fits(placed.finding.remedy.summary.template, &healed.remedy);
+    let own = crate::diagnosis::owners::without_note(&placed.finding.remedy.summary);
+    let is_it = |healed: &&Healed| healed.reason == reason.id && fits(own.template, &healed.remedy);
     of_check(placed.check.code).find(is_it).map(|healed| healed.versions.clone())
 }
 

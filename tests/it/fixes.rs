@@ -15,6 +15,7 @@ mod planted;
 mod pods;
 mod procedures;
 mod remedies;
+mod repo;
 mod rough;
 
 use std::collections::BTreeSet;

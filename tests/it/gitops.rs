@@ -2,7 +2,8 @@
 
 use std::fs;
 
-use crate::cli::{run, stderr, stdout};
+use crate::cli::{program, stderr, stdout};
+use crate::support::kubectl_minor;
 
 const RELEASE: &str = "\
 apiVersion: helm.toolkit.fluxcd.io/v2
@@ -38,7 +39,9 @@ fn check(flags: &str, files: &[(&str, &str)], status: i32, says: &[&str]) -> Str
         fs::write(path, text).unwrap();
     }
     let root = directory.path().to_str().unwrap();
-    let output = run(&[&["preflight", "--alone"], &flags.split(' ').collect::<Vec<_>>()[..], &[root]].concat());
+    let mut preflight = program();
+    preflight.env("PATH", std::env::var_os("PATH").unwrap()).args(["preflight", "--alone"]);
+    let output = preflight.args(flags.split(' ')).arg(root).output().unwrap();
     let screen = (stdout(&output) + &stderr(&output)).split_whitespace().collect::<Vec<_>>().join(" ");
     assert_eq!(output.status.code(), Some(status), "{screen}");
     says.iter().for_each(|text| assert!(screen.contains(text), "{text}: {screen}"));
@@ -89,8 +92,7 @@ fn values_of_an_argo_application_are_judged() {
 fn values_from_a_config_map_are_read_or_reported() {
     let release = format!("{RELEASE}  valuesFrom: [{{kind: ConfigMap, name: values}}]\n");
     check("-f", &[("hr.yaml", &release)], UNKNOWN, &["ConfigMap values is not among the files"]);
-    let kustomization =
-        "resources: [hr.yaml]\nconfigMapGenerator:\n- {name: values, files: [values.yaml=./own.yaml]}\n";
+    let kustomization = "resources: [hr.yaml]\nconfigMapGenerator:\n- {name: values, files: [values.yaml=./own.yaml], options: {disableNameSuffixHash: true}}\n";
     let files = [("hr.yaml", release.as_str()), ("kustomization.yaml", kustomization), ("own.yaml", SMALL_OSDS)];
     check("-k", &files, NO, &["own.yaml:2 NODE009"]);
 }
@@ -141,7 +143,7 @@ fn patches_are_applied_and_keep_their_lines() {
 
 #[test]
 fn what_kustomize_would_add_is_never_approved() {
-    for more in ["- https://example.com/crds.yaml\n", "- .\n", "replacements: []\n", "patches: [{path: none.yaml}]\n"] {
+    for more in ["- https://example.com/crds.yaml\n", "- .\n", "transformers: []\n", "patches: [{path: none.yaml}]\n"] {
         check(
             "-k",
             &[("kustomization.yaml", &format!("resources:\n- c.yaml\n{more}")), ("c.yaml", CLUSTER)],
@@ -180,4 +182,83 @@ fn one_object_is_judged_without_a_ceph_cluster() {
     check("-f", &[("nad.yaml", &nad.replace("rook-ceph", "home").replace("ceph-", "iot-"))], YES, &["NET007"]);
     let quoted = check("-f", &[("c.yaml", &CLUSTER.replace("count: 3", "count: '3'"))], NO, &["unquoted integer"]);
     assert!(!quoted.contains("no CephCluster"), "{quoted}");
+}
+
+#[test]
+fn objects_come_from_kubectl_kustomize() {
+    if kubectl_minor() < 21 {
+        return;
+    }
+    let pool =
+        |ns| POOL.replace("fast", &format!("fast, namespace: {ns}")).replace("3", "1, requireSafeReplicaSize: true");
+    let pools = format!("{}---\n{}", pool("prod"), pool("stage"));
+    let built = |target: &str, path: &str, status, says| {
+        let patch = format!(
+            "resources: [pools.yaml]\npatches:\n- target: {{{target}}}\n  patch: '- {{op: replace, path: {path}, value: 3}}'\n"
+        );
+        check("-k", &[("kustomization.yaml", &patch), ("pools.yaml", &pools)], status, says);
+    };
+    built("namespace: prod", "/spec/replicated/size", NO, &["pools.yaml:11"]);
+    built("namespace: 'prod|stage'", "/spec/replicated/size", YES, &[]);
+    built("name: fast", "/spec/absent/size", NO, &["kubectl kustomize fails"]);
+    check(
+        "-k",
+        &[("kustomization.yaml", "resources: [a.yaml, b.yaml]"), ("a.yaml", POOL)],
+        NO,
+        &["b.yaml does not exist"],
+    );
+}
+
+#[test]
+fn values_files_of_one_release_are_merged() {
+    let storage = "cephClusterSpec: {storage: {useAllNodes: false, nodes: [{name: a}, {name: b}, {name: c}]}}";
+    check("-f", &[("a.yaml", storage), ("b.yaml", "cephBlockPools: []")], YES, &[]);
+    check(
+        "-f",
+        &[("a.yaml", storage), ("b.yaml", &storage.replace("name: c", "name: d"))],
+        UNKNOWN,
+        &["defined differently"],
+    );
+}
+
+#[test]
+fn each_mistake_in_a_valid_installation_is_found() {
+    const VALID: &str = include_str!("../data/preflight/releases.yaml");
+    check("-f", &[("all.yaml", VALID)], YES, &[]);
+    for (right, wrong, status, says) in [
+        ("osd_max_backfills", "osd_max_backfils", NO, "did you mean osd_max_backfills"),
+        ("osd_max_backfills", "osd_of_the_future", UNKNOWN, "ceph config help"),
+        ("v20.2.4", "v21.2.0", NO, "does not support Ceph 21"),
+        ("v20.2.4", "v20.1.1", NO, "release candidate"),
+        ("version: v1.20.6", "version: v1.18.9", NO, "ignores cephImage"),
+        ("      mgr:", "    mgr:", NO, "mgr belongs under cephClusterSpec"),
+        ("createPrometheusRules", "createPrometheusRule", NO, "did you mean createPrometheusRules"),
+        ("logLevel: INFO", "toolbox: {}", NO, "a value of the chart rook-ceph-cluster"),
+        ("node-stage-secret-name:", "node-expand-secret-name:", NO, "lacks parameters"),
+        ("rook-csi-cephfs-node", "rook-csi-rbd-node", NO, "no caps for cephfs"),
+        ("pool: fast", "pool: data0", NO, "the nearest name is shared-fast"),
+        ("name: rook-ceph.cephfs", "name: cephfs", NO, "needs the driver rook-ceph.cephfs"),
+        ("failureDomain: host", "failureDomain: hosts", NO, "the nearest name is host"),
+        (", {name: c}", "", NO, "needs 3 failure domains"),
+        ("activeCount: 1", "activeStandby: true", NO, "requires activeCount"),
+        ("provider: host", "provider: hostNetwork", NO, "only host and multus"),
+        ("memory: 6Gi", "memory: 6GB", NO, "no amount of memory"),
+        ("{osd: {limits", "{osds: {limits", NO, "Rook ignores spec.resources.osds"),
+    ] {
+        check("-f", &[("all.yaml", &VALID.replace(right, wrong))], status, &[says]);
+    }
+    check("-f", &[("all.yaml", VALID.rsplit_once("---").unwrap().0)], UNKNOWN, &["ceph-csi-drivers is not among"]);
+}
+
+#[test]
+fn pools_are_compared_with_the_crush_map() {
+    let file = tempfile::NamedTempFile::new().unwrap();
+    for (spec, says) in
+        [("3}", "yes"), ("4}", "needs 4 failure domains"), ("3}\n  deviceClass: tape", "device class tape")]
+    {
+        fs::write(&file, POOL.replace("3}", spec)).unwrap();
+        let flags = ["preflight", "--example", "healthy-classic-podnet", "-n", "rook-ceph", "-f"];
+        let screen = stdout(&program().env("COLUMNS", "200").args(flags).arg(file.path()).output().unwrap());
+        assert!(screen.contains(says), "{screen}");
+    }
 }

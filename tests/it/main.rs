@@ -65,6 +65,7 @@ mod trace;
 mod waiting;
 mod watch;
 mod why;
+mod why_alert;
 
 /// As the program has it.
 #[global_allocator]

@@ -73,6 +73,7 @@ const ENDS: &[(&str, &[i32])] = &[
     ("kubectl rookdoctor trace data-ledger-0", &[2]),
     ("kubectl rookdoctor trace osd.3", &[0]),
     ("kubectl rookdoctor version", &[0]),
+    ("kubectl rookdoctor why alert/", &[1]),
     // It watches a cluster that does not fix itself.
     ("kubectl rookdoctor watch", &[2, 3]),
 ];

@@ -17,9 +17,10 @@ use crate::check::{Evidence, ObjectRef, Text};
 use crate::checks::common::known::is_name;
 use crate::clean::clean;
 use crate::facts::query::SettingKind;
-use crate::facts::{Fact, Facts, Gap, View, kinds};
+use crate::facts::{Fact, Facts, Gap, Kind, View, kinds};
 use crate::lang::listed;
 use crate::objects::ceph_csi::Driver;
+use crate::objects::kube::Meta;
 use crate::redact::{self, REDACTED};
 use crate::say;
 use crate::shell::Command;
@@ -134,6 +135,11 @@ pub(crate) fn read(facts: &Facts<'_>) -> (Vec<Change>, BTreeSet<Fact>) {
     all.extend(reads.take(ceph::changes(&facts)).unwrap_or_default());
     all.sort_by_key(|it| Reverse(it.at));
     (all, reads.wanted)
+}
+
+/// The metadata of the objects that are searched for changes, as far as they have been read.
+pub(crate) fn metadata<'s>(facts: &Facts<'s>) -> Vec<(Kind, &'s Meta)> {
+    objects::objects(&facts.fresh(), &mut Reads::default())
 }
 
 /// Collects the wanted facts of independent reads, so that they are issued together.

@@ -7,7 +7,10 @@ mod ceph_shell;
 mod clusters;
 pub mod decisions;
 mod explain;
+mod hosts;
 mod known_faults;
+#[doc(hidden)]
+pub mod owners;
 mod rank;
 mod rounds;
 mod same_cause;
@@ -23,12 +26,13 @@ use futures::future::{join, join_all};
 use jiff::Timestamp;
 
 use crate::causes;
-use crate::check::{Check, Evidence, Finding, FixKind, Place};
+use crate::check::{Check, Evidence, Finding, FixKind, Place, Severity};
 use crate::facts::pieces::Pieces;
 use crate::facts::{Cluster, Fact, Facts, Gap, Source, Store, Unknown, Why};
 use crate::knowledge;
 use crate::objects::rook::CephCluster;
 use crate::overview::{Listing, Overview};
+use crate::products::version::parse_version;
 use crate::reading::{self, Analysis};
 use crate::redact;
 use crate::vitals::{Vitals, vitals};
@@ -258,6 +262,12 @@ fn conclude(
     if !scope.as_written {
         explain::doubts(&mut findings, &outcomes);
     }
+    let operator_version = operator_version(facts, cluster);
+    let owners = owners::Owners::new(facts, operator_version.as_deref().and_then(parse_version));
+    for Placed { finding, .. } in findings.iter_mut().filter(|it| it.finding.severity > Severity::Info) {
+        hosts::adapt(facts, finding);
+        owners.annotate(&mut finding.remedy);
+    }
     // Logs and messages were redacted when they were read. Evidence also quotes fields, such as arguments and settings.
     findings.iter_mut().flat_map(|it| &mut it.finding.evidence).for_each(|it| redact::string(&mut it.excerpt));
     let roots = rank::rank(&mut findings);
@@ -265,7 +275,6 @@ fn conclude(
         let cluster = cluster?;
         all.iter().find(|object| object.metadata.namespace == cluster.ns && object.metadata.name == cluster.name)
     });
-    let operator_version = operator_version(facts, cluster);
     let seen = facts.ceph_clusters().unwrap_or_default().iter().filter(|_| cluster.is_none());
     Diagnosis {
         cluster: cluster.cloned(),

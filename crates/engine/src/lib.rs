@@ -28,7 +28,7 @@ pub mod diagnosis;
 pub mod lookup;
 pub mod overview;
 pub mod reading;
-mod references;
+pub mod references;
 pub mod suppress;
 mod time;
 pub mod timeline;

@@ -10,7 +10,7 @@ use crate::say;
 
 /// What a field names.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Target {
+pub enum Target {
     Namespace,
     CephBlockPool,
     CephFilesystem,
@@ -50,7 +50,7 @@ const CLUSTER_FIELDS: [&str; 4] =
 
 /// A field that names something that does not exist.
 #[derive(Clone, Debug)]
-pub(crate) struct Dangling {
+pub struct Dangling {
     pub path: Vec<String>,
     pub target: Target,
     pub name: String,
@@ -76,6 +76,22 @@ pub(crate) fn kind_of(object: &ObjectRef) -> Option<Kind> {
     TABLE.iter().flat_map(|(kinds, ..)| kinds.iter()).copied().find(|it| it.kind == object.kind)
 }
 
+/// The references of an object: the field, what it names, and the name.
+pub fn of(kind: Kind, object: &Value) -> Vec<(Vec<String>, Target, &str)> {
+    let fields = ["spec", "parameters"].into_iter().flat_map(|key| names(vec![key.to_owned()], &object[key]));
+    let references = fields.filter_map(|(path, name)| {
+        let field = path.join(".");
+        let (.., target) = TABLE.iter().find(|(kinds, end, _)| kinds.contains(&kind) && field.ends_with(end))?;
+        Some((path, *target, name))
+    });
+    references.collect()
+}
+
+/// The namespace of the CephCluster that an object selects, if it has such a field.
+pub fn cluster_of(object: &Value) -> Option<&str> {
+    CLUSTER_FIELDS.iter().find_map(|it| object.pointer(it)?.as_str())
+}
+
 /// The references of an object in `ns` that resolve to nothing, and the reads that failed.
 pub(crate) fn dangling(
     facts: &Facts<'_>,
@@ -86,12 +102,8 @@ pub(crate) fn dangling(
     let cluster = facts.cluster()?;
     let is_of_cluster = CLUSTER_FIELDS.iter().filter_map(|it| object.pointer(it)).all(|it| *it == cluster.ns);
     let ns = if ns.is_empty() { &cluster.ns } else { ns };
-    let fields = ["spec", "parameters"].into_iter().flat_map(|key| names(vec![key.to_owned()], &object[key]));
-    let references = fields.filter_map(|(path, name)| {
-        let field = path.join(".");
-        let (.., target) = TABLE.iter().find(|(kinds, end, _)| kinds.contains(&kind) && field.ends_with(end))?;
-        (is_of_cluster || *target == Target::Namespace).then_some((path, *target, name))
-    });
+    let references =
+        of(kind, object).into_iter().filter(|(_, target, _)| is_of_cluster || *target == Target::Namespace);
     let Each { seen, blind: gaps } =
         facts.each(references, |facts, (_, target, name)| target.existing(facts, ns, name))?;
     let missing = seen.into_iter().filter(|((.., name), existing)| !existing.contains(name));
@@ -136,7 +148,7 @@ impl Target {
     }
 
     /// The names that exist. They include `name` if it does.
-    fn existing<'s>(self, facts: &Facts<'s>, ns: &str, name: &str) -> Result<Vec<&'s str>, Gap> {
+    pub fn existing<'s>(self, facts: &Facts<'s>, ns: &str, name: &str) -> Result<Vec<&'s str>, Gap> {
         macro_rules! objects {
             ($view:ty, $ns:expr) => {
                 facts.list::<$view>($ns, Select::all())?.iter().map(|it| it.metadata.name.as_str()).collect()

@@ -26,4 +26,4 @@ pub mod products;
 pub mod redact;
 pub mod yaml;
 
-use rookdoctor_knowledge::{knowledge, lang, say, shell};
+use rookdoctor_knowledge::{knowledge, lang, operation, say, shell};

@@ -3,6 +3,8 @@
 
 pub mod ceph;
 pub mod ceph_csi;
+pub mod ceph_options;
+pub mod charts;
 pub mod gitops;
 pub mod kube_ovn;
 pub mod kubernetes;

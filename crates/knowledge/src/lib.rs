@@ -4,6 +4,7 @@
 //!
 //! # Code map
 //!
+//! - `embedded`: the compressed facts and translations.
 //! - [`lang`]: messages with their arguments, and the catalogue of each language.
 //! - [`operation`]: the commands of remedies as typed operations.
 //! - [`shell`]: printed commands: what each declares (effect, host, precondition), and how a shell takes them.
@@ -11,6 +12,7 @@
 //! - [`state`]: what is true of a healthy cluster, and the dependencies between those states.
 //! - [`knowledge`]: what messages of the products mean, which controller creates an object, where a field is set; in YAML files.
 
+mod embedded;
 pub mod knowledge;
 pub mod lang;
 pub mod operation;

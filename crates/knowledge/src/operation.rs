@@ -124,8 +124,61 @@ impl Operation {
     }
 }
 
+impl Edit {
+    /// The fields that a patch sets, each with its value; null removes one.
+    pub fn fields(&self) -> Vec<(Vec<String>, &Value)> {
+        match self {
+            Self::Merge(patch) => leaves(Vec::new(), patch),
+            Self::Container { name, patch } => {
+                leaves(["spec", "template", "spec", "containers", name].map(str::to_owned).into(), patch)
+            }
+            Self::JsonPatch(patch) => {
+                let writes = patch.as_array().into_iter().flatten().filter(|it| it["op"] != "test");
+                writes.flat_map(|it| leaves(keys(&it["path"]), &it["value"])).collect()
+            }
+            Self::Scale(_) | Self::Cordon(_) | Self::Untaint { .. } => Vec::new(),
+        }
+    }
+
+    /// The old and the new path, if all that it does is to move a field.
+    pub fn moved(&self) -> Option<[Vec<String>; 2]> {
+        let Self::JsonPatch(Value::Array(patch)) = self else { return None };
+        let [only] = &patch[..] else { return None };
+        (only["op"] == "move").then(|| [keys(&only["from"]), keys(&only["path"])])
+    }
+}
+
+fn keys(pointer: &Value) -> Vec<String> {
+    pointer
+        .as_str()
+        .unwrap_or_default()
+        .split('/')
+        .skip(1)
+        .map(|key| key.replace("~1", "/").replace("~0", "~"))
+        .collect()
+}
+
+fn leaves(path: Vec<String>, patch: &Value) -> Vec<(Vec<String>, &Value)> {
+    match patch.as_object().filter(|fields| !fields.is_empty()) {
+        Some(fields) => {
+            fields.iter().flat_map(|(key, it)| leaves([&path[..], std::slice::from_ref(key)].concat(), it)).collect()
+        }
+        None => vec![(path, patch)],
+    }
+}
+
+/// The object of a `kubectl edit`, which is no operation: only a person can run it.
+pub fn opened_in_editor(line: &str) -> Option<Target> {
+    kubectl::edited(&line.strip_prefix("kubectl ")?.split(' ').collect::<Vec<_>>())
+}
+
 /// The prefix of a JSON string that stands for an unquoted placeholder, as in `{"count":<number>}`.
 const UNQUOTED: &str = "unquoted ";
+
+/// A value of a patch as it is written in YAML or JSON.
+pub fn displayed(value: &Value) -> String {
+    value.as_str().and_then(|it| it.strip_prefix(UNQUOTED)).map_or_else(|| value.to_string(), str::to_owned)
+}
 
 fn fill_json(json: &mut Value, fill: &dyn Fn(&str) -> String) {
     match json {

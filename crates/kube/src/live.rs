@@ -19,6 +19,7 @@ mod paths;
 mod proxy;
 mod record;
 mod select_target;
+mod service;
 pub mod several;
 mod write;
 

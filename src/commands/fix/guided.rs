@@ -14,7 +14,7 @@ use crate::fix::hazard::Accept;
 use crate::fix::propose::{Origin, propose_operations};
 use crate::fix::runbook::Needed;
 use crate::fix::{Proposal, trust};
-use crate::operation::{Answers, Procedure, Question, RemedyStep, Resolved, procedure, resolve};
+use crate::operation::{Answers, Procedure, Question, RemedyStep, Resolved, procedure, repo_procedure, resolve};
 use crate::say;
 
 pub(super) enum Guided {
@@ -35,6 +35,7 @@ pub(super) async fn guide(
     mut answers: Answers,
     accepted: &mut BTreeSet<Accept>,
 ) -> Result<Guided, Failed> {
+    let procedure = if flags.repo.is_some() { repo_procedure } else { procedure };
     let (procedure, Some(cluster)) = (procedure(placed.check, &placed.finding), &diagnosis.cluster) else {
         return Ok(Guided::Runbook);
     };

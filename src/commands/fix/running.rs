@@ -16,6 +16,7 @@ use crate::facts::live::Live;
 use crate::facts::{Cluster, Source};
 use crate::fix::apply::{Applying, News, Pace};
 use crate::fix::journal::{Begun, Ended, Trail, What};
+use crate::fix::preview::owners;
 use crate::fix::undo;
 use crate::guard::book::Book;
 use crate::lang::{Lang, Text};
@@ -44,6 +45,8 @@ struct Document<'d> {
     why: Option<String>,
     /// Whether there is a change that `fix undo` can revert.
     can_be_undone: bool,
+    /// Whether the owner of a changed object will revert the change.
+    temporary: bool,
     exit_code: u8,
 }
 
@@ -191,6 +194,7 @@ fn show(session: &Session<'_>, begun: &Begun, id: &str, from: usize, ended: &End
         ended: word,
         why: why.as_ref().map(|why| clean(&why.english(), clean::SENTENCE)),
         can_be_undone: begun.undoes.is_none() && run.is_some_and(|run| !undo::plan(run).steps.is_empty()),
+        temporary: begun.undoes.is_none() && exit != Exit::FixNotApplied && !owners(&begun.plan).is_empty(),
         exit_code: exit.code(),
     };
     let why = why.map(|why| clean(&why.told(session.lang), clean::SENTENCE)).unwrap_or_default();
@@ -219,6 +223,9 @@ fn human(document: &Document<'_>, begun: &Begun, exit: Exit, why: &str, lang: La
             lines.extend([say!("not finished: {} ({})", why, id), finish]);
             lines.extend(undo.into_iter().chain(next));
         }
+    }
+    if document.temporary {
+        lines.extend(owners(&begun.plan).iter().map(|it| say!("temporary: {}", clean::sentence(it.told(lang)))));
     }
     lines.iter().map(|line| line.told(lang) + "\n").collect()
 }

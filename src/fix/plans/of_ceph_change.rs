@@ -4,6 +4,7 @@ use serde_json::json;
 
 use super::of_operations::{Steps, edited};
 use crate::checks::ceph::support::pool_users::users;
+use crate::diagnosis::owners::in_ceph_config;
 use crate::facts::{Facts, Gap, kinds};
 use crate::fix::{Act, Condition, Plan, Step};
 use crate::operation::{CephChange, Edit, Resource, Target};
@@ -62,7 +63,16 @@ pub(super) fn steps(facts: &Facts<'_>, change: &CephChange, plan: &mut Plan) -> 
         }
         // The value of a masked setting was not read, and could not be restored.
         CephChange::Config { section, .. } if section.contains([':', '/']) => return manual(),
-        CephChange::Config { section, name, .. } => {
+        CephChange::Config { section, name, value } => {
+            facts.ceph_cluster()?;
+            // Rook does not remove an option from Ceph when it is removed from the CephCluster.
+            if let Some((cluster, edit)) = in_ceph_config(facts, change) {
+                return if value.is_some() {
+                    edited(facts, &cluster, &edit, plan)
+                } else {
+                    Ok(Err(say!("first remove {} from spec.cephConfig: Rook would set it again", name)))
+                };
+            }
             let current = facts
                 .ceph_options()?
                 .iter()

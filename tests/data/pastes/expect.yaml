@@ -30,3 +30,11 @@ pod-just-created: {codes: []}
 question-about-health: {codes: []}
 none-failed: {codes: []}
 plugin-pod-pending: {codes: [NODE019], says: [rook-ceph-osd-3]}
+helm-key-twice: {codes: [NODE019], says: ['probable cause: the Ceph image is set twice'], never: [cause not established]}
+wrapped-message: {codes: [NODE019], says: [Delete the StorageClass shared-fs]}
+image-older-than-mons: {codes: [NODE019], says: [older than the 20.2.4]}
+pgs-on-one-osd: {codes: [CEPH006, OPR004], exit: 2, says: [only on osd.0], never: [Bring the OSDs]}
+rook-status: {codes: [CEPH001], exit: 2, says: [all OSDs of one host are down], never: [lastChanged]}
+process-in-state-d: {codes: [NODE019], says: [lvs hangs]}
+one-host-down: {codes: [CEPH001], says: [one host and a monitor], never: ['CEPH001 OSD_DOWN', 'CEPH001 MON_DOWN']}
+cr-line-ends: {codes: [NODE019], says: [csi-plugin logs an error, holder pod]}

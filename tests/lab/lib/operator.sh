@@ -18,3 +18,19 @@ install_operator() { # BINARIES EXAMPLES
         in_rook delete drivers.csi.ceph.io --all >/dev/null # nobody would deploy them
     fi
 }
+
+nodes_and_disks() { # the items of spec.storage.nodes
+    local node disk
+    for node in "${NODES[@]}"; do
+        read -r disk _ < <(data_disks "$node")
+        echo "{name: $node, devices: [{name: /dev/$disk}]}"
+    done | paste -sd ,
+}
+
+is_healthy() { [[ $(in_rook exec deploy/rook-ceph-tools -- ceph --connect-timeout 20 health) == HEALTH_OK* ]]; }
+
+wait_for_ceph() {
+    wait_for 1800 "the cluster" in_rook wait --for=jsonpath='{.status.phase}'=Ready cephcluster/rook-ceph cephblockpool/replicapool
+    wait_for 600 HEALTH_OK is_healthy
+    say "Ceph is healthy: $KIT/run kubectl -n rook-ceph exec deploy/rook-ceph-tools -- ceph status"
+}

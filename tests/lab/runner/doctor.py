@@ -44,6 +44,10 @@ class Doctor:
     def follow(self, root, fault, log, patience=None):
         """Runs `fix`, then `fix` in a terminal, then the remedy's commands, until one acts. Returns what was done, or None."""
         sets = [word for answer in fault.answers for it in spelled_out(answer, root) for word in ('--set', it)]
+        if getattr(fault, 'cure', None) == 'repo':
+            _, document = self.run('fix', root['id'], '--yes', '--repo', self.env['ROOKLAB_CHECKOUT'], *sets, log=log)
+            print(json.dumps(document, indent=1), file=log, flush=True)
+            return 'fix --repo' if (document or {}).get('ended') == 'written' and fault.run('deploy', log) else None
         status, document = self.run('fix', root['id'], '--yes', *sets, log=log, timeout=patience or FIX_TAKES + fault.heals_within)
         print(json.dumps(document, indent=1), file=log, flush=True)
         if status is None:

@@ -51,6 +51,8 @@ class Play:
             self.follow(roots)
         if any(self.applied.values()):
             row['healed'] = self.heals(RECOVERS_WITHIN if installing else self.fault.heals_within)
+            if row['healed'] and self.fault.cure == 'repo':  # it has to outlast the next reconcile
+                row['healed'] = self.fault.run('deploy', self.log) and not self.problem_after(15)
             row['applied'] = ', '.join(dict.fromkeys(filter(None, self.applied.values())))
             self.say(f"{row['applied']}; healed: {row['healed']}")
         if not row['healed'] and 'no-fault' not in self.fault.requires:

@@ -42,3 +42,4 @@ add:
         status: {phase: Progressing}
 expect:
   silent: [CEPH012, CEPH017, CEPH018]
+  finds: [{code: CSI028, says: [rook-ceph-rgw-objects-a]}]

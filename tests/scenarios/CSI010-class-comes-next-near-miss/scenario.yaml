@@ -10,3 +10,4 @@ add:
         status: {phase: Pending}
 expect:
   silent: [CSI010]
+  finds: [{code: CSI028, says: [apps/cache]}]

@@ -6,7 +6,8 @@ use jiff::Timestamp;
 
 use super::{events, of_error, retries};
 use crate::check::Activity;
-use crate::facts::{Facts, Gap, Log, LogLine};
+use crate::facts::{Facts, Gap, Log, LogLine, Select, optional};
+use crate::objects::object_bucket::BucketClaim;
 
 pub(super) const CONTAINER: &str = "rook-ceph-operator";
 
@@ -72,9 +73,22 @@ impl OperatorLog {
             // Silence proves nothing here: the next reconcile may hang. One that succeeds leaves an Event.
             Some((kind, name)) => events::of_reconcile_error(facts, kind, name, message, last),
             None if self.alive.is_some_and(|alive| retries::have_stopped(times, alive)) => Ok(Activity::Over),
+            None if optional(is_bound_since(facts, message, last))? == Some(true) => Ok(Activity::Over),
             None => of_error(facts, message, last),
         }
     }
+}
+
+/// Whether the OBC in `error syncing 'shop/photos'` was bound after that. Its provisioner backs off for minutes, and logs no Event.
+fn is_bound_since(facts: &Facts<'_>, message: &str, at: Timestamp) -> Result<bool, Gap> {
+    let key = message.split_once("error syncing '").and_then(|(_, rest)| rest.split_once('\'')?.0.split_once('/'));
+    let Some((ns, name)) = key.filter(|_| message.contains("bucket")) else { return Ok(false) };
+    let obc = facts
+        .list::<BucketClaim>(None, Select::all())?
+        .iter()
+        .find(|it| it.metadata.namespace == ns && it.metadata.name == name);
+    let bound = obc.filter(|it| it.status.phase == "Bound").and_then(|it| it.metadata.written_by(&["f:status"])?.time);
+    Ok(bound > Some(at))
 }
 
 /// The message of a warning or an error, in Rook's format or in that of Kubernetes' libraries.

@@ -54,7 +54,7 @@ pub(super) fn changes(facts: &Facts<'_>, reads: &mut Reads) -> Vec<Change> {
 }
 
 /// Of the OSDs' Deployments, which may be thousands, only those that a check has opened.
-fn objects<'s>(facts: &Facts<'s>, reads: &mut Reads) -> Vec<(Kind, &'s Meta)> {
+pub(super) fn objects<'s>(facts: &Facts<'s>, reads: &mut Reads) -> Vec<(Kind, &'s Meta)> {
     let Ok(cluster) = facts.cluster() else { return Vec::new() };
     let mut all: Vec<(Kind, &Meta)> = Vec::new();
     macro_rules! add {

@@ -1,5 +1,6 @@
 //! Images and versions.
 
+pub mod ceph_downgraded;
 pub mod ceph_versions_mixed;
 pub mod chart_not_applied;
 pub mod image_overridden;

@@ -1,5 +1,6 @@
 //! The Rook operator.
 
+pub mod ceph_option_unknown;
 pub mod deletion_blocked;
 pub mod detect_version_failing;
 pub mod do_not_reconcile_left;

@@ -54,6 +54,7 @@ impl Answers {
         findings.extend(ended);
         ends.resize(findings.len(), None);
         wanted.extend(reading::wants(facts, &findings, &mut ends));
+        wanted.extend(super::hosts::wants(facts, findings.iter().map(|(_, it)| it)));
         let mut ends = ends.into_iter();
         for check in checks {
             let answers = self.answers.get_mut(&id(check)).into_iter().flatten();

@@ -1,6 +1,8 @@
 //! Faults that a fragment states outright. A check needs more than one output to judge, and says nothing when it lacks
 //! data; the health code, down OSD, failing pod or error that it would have explained is reported here instead.
 
+mod common_cause;
+
 use super::{Outcome, Status};
 use crate::check::{Check, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::ceph::{health_code, owner};
@@ -19,6 +21,7 @@ type Found = (&'static Check, Finding);
 /// Adds what the findings do not yet report. Checks that were not selected add nothing.
 pub(super) fn add(facts: &Facts<'_>, pieces: &Pieces, outcomes: &mut [Outcome], findings: &mut Vec<Found>) {
     let judged = findings.len();
+    findings.extend(common_cause::find(facts, findings));
     health_codes(facts, findings);
     down_osds(facts, findings);
     for object in pieces.not_ready.iter().cloned().chain(cluster_phase(facts, outcomes)) {

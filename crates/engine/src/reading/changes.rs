@@ -14,6 +14,7 @@ use crate::state::State;
 use crate::{say, time};
 
 const SHOWN: usize = 3;
+pub(super) const TEMPLATE_CHANGED: &str = "template-changed";
 
 /// How a change is connected to a finding, from loose to close.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -77,7 +78,7 @@ impl<'c> Related<'c> {
 
     /// Whether a person has made one change that can stop the operation of the finding for good.
     pub fn has_suspect(&self) -> bool {
-        self.closest().is_some_and(|(_, it)| !it.is_by_controller && !it.rolls_out())
+        self.closest().is_some_and(|(link, it)| link > Link::Upstream && !it.is_by_controller && !it.rolls_out())
     }
 
     /// A coincidence in time is no proof: it never replaces a cause that the cluster has confirmed, and a change that is only
@@ -88,7 +89,7 @@ impl<'c> Related<'c> {
         if analysis.best().rank.confidence > outranks || (link == Link::Upstream && change.is_by_controller) {
             return;
         }
-        let id = if matches!(change.subject, Subject::Template(_)) { "template-changed" } else { "field-changed" };
+        let id = if matches!(change.subject, Subject::Template(_)) { TEMPLATE_CHANGED } else { "field-changed" };
         let remedy = match &change.undo[..] {
             [_, ..] => Remedy::guided(say!("roll back that change")).steps(change.undo.clone()),
             [] if change.object().is_none() => Remedy::advice(say!("roll back that change")),

@@ -14,6 +14,9 @@ use crate::say;
 
 pub(super) const PERMISSION_DENIED: &str = "permission-denied";
 
+/// Characters of fixed text that only one program writes.
+const DISTINCT: usize = 40;
+
 pub(super) fn add(
     facts: &Facts<'_>,
     finding: &Finding,
@@ -93,16 +96,18 @@ fn known(
 fn of_fact(meaning: Meaning, observation: &Observation, versions: &Versions, is_denied: bool) -> Candidate {
     let message = meaning.message;
     let is_version_unknown = message.releases.hold(versions).is_none();
-    // A pasted line is no evidence of the program that wrote it, or of its version.
+    // A pasted line is no evidence of its version, nor of the program that wrote it, unless it is too long to be by chance.
     let source = observation.evidence.source();
-    let is_guess = source.is_anonymous() || (is_version_unknown && matches!(source, Source::PastedLog { .. }));
+    let needs_program = !message.said_in.is_empty() && message.says.length() < DISTINCT;
+    let is_pasted = matches!(source, Source::PastedLog { .. } | Source::PastedText);
+    let is_guess = (source.is_anonymous() && needs_program) || (is_pasted && is_version_unknown);
     let is_generic = message.weak || observation.is_aside || is_guess;
     // When the API server refuses a request or a pod, its message is the decision itself.
     let is_decision =
         is_denied || matches!(observation.evidence.source(), Source::Event { reason: "FailedCreate", .. });
     let confidence = if is_generic {
         Confidence::Low
-    } else if !is_version_unknown && (is_decision || is_confirmed(message)) {
+    } else if !is_version_unknown && !source.is_anonymous() && (is_decision || is_confirmed(message)) {
         Confidence::High
     } else {
         Confidence::Medium

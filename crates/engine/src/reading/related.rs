@@ -20,7 +20,8 @@ fn is_operators_work(check: &Check, finding: &Finding) -> bool {
     let state = state(check, finding);
     matches!(check.area, Area::Opr | Area::Img | Area::Ext)
         || matches!(state, State::Disks | State::OsdThere | State::Selection)
-        || state.rests_on().iter().any(needs_operator)
+        // Once a daemon has its pod, the operator has done its part.
+|| (state.rests_on().iter().any(needs_operator) && finding.objects.iter().all(|it| it.kind != "Pod"))
 }
 
 /// How the operator writes the name of a daemon or a pool.

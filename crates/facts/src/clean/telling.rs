@@ -2,12 +2,23 @@
 
 use std::sync::LazyLock;
 
-use regex::Regex;
+use regex::{Captures, Regex};
+use serde_json::Value;
 
 /// Data dumped next to an error: runs of `Name:"value"` arguments, and JSON.
 static DUMPS: LazyLock<Option<Regex>> = LazyLock::new(|| {
     Regex::new(r#"(?:(?-u:\b\w+):"[^"]*"(?-u:[\s,]*)){3,}|\{"(?:[^{}]|\{(?:[^{}]|\{[^{}]*\})*\})*\}"#).ok()
 });
+
+/// The replacement of a dump. Some programs report their error inside the JSON.
+fn error_in(dump: &str) -> String {
+    let dump: Value = serde_json::from_str(dump).unwrap_or_default();
+    let error = ["stderr", "error", "err", "msg"].iter().find_map(|key| dump[key].as_str().filter(|it| !it.is_empty()));
+    format!(
+        "… {}",
+        error.unwrap_or_default().split_whitespace().collect::<Vec<_>>().join(" ").replace(char::is_control, "")
+    )
+}
 
 /// Limits a message to this many characters. A longer one loses its dumped data, then its start: errors are wrapped from
 /// the outside in, so the reason is at the end.
@@ -15,7 +26,9 @@ pub fn telling(message: &str, at_most: usize) -> String {
     if message.chars().count() <= at_most {
         return message.to_owned();
     }
-    let bare = DUMPS.as_ref().map_or(message.into(), |dumps| dumps.replace_all(message, "… "));
+    let bare = DUMPS
+        .as_ref()
+        .map_or(message.into(), |dumps| dumps.replace_all(message, |dump: &Captures<'_>| error_in(&dump[0])));
     // A line that is JSON as a whole is no dump.
     let bare = if bare.trim_matches(['…', ' ']).is_empty() { message.into() } else { bare };
     let left = bare.chars().count();

@@ -9,6 +9,7 @@ use serde_json::Value;
 use crate::objects::{
     ceph_csi, cilium, csi_addons, kube, kube_ovn, local_storage, multus, object_bucket, rook, snapshot, whereabouts,
 };
+use crate::operation::{Resource, Target};
 
 type Parsed = Box<dyn Any + Send + Sync>;
 
@@ -196,4 +197,27 @@ kinds! {
     SUBNET: kube_ovn::Subnet = "kubeovn.io" "v1" "subnets" "Subnet" false;
     VPC: kube_ovn::Vpc = "kubeovn.io" "v1" "vpcs" "Vpc" false;
     PROVIDER_NETWORK: kube_ovn::ProviderNetwork = "kubeovn.io" "v1" "provider-networks" "ProviderNetwork" false;
+}
+
+/// The kind of the object that an operation names.
+#[doc(hidden)]
+pub fn of_target(target: &Target) -> Kind {
+    match target.resource {
+        Resource::Node => NODE,
+        Resource::Namespace => NAMESPACE,
+        Resource::Pod => POD,
+        Resource::Deployment => DEPLOYMENT,
+        Resource::DaemonSet => DAEMON_SET,
+        Resource::ConfigMap => CONFIG_MAP,
+        Resource::ResourceQuota => RESOURCE_QUOTA,
+        Resource::Service => SERVICE,
+        Resource::ServiceAccount => SERVICE_ACCOUNT,
+        Resource::RoleBinding => ROLE_BINDING,
+        Resource::ClusterRoleBinding => CLUSTER_ROLE_BINDING,
+        Resource::StorageClass => STORAGE_CLASS,
+        Resource::CephCluster => CEPH_CLUSTER,
+        Resource::CephBlockPool => BLOCK_POOL,
+        Resource::CephFilesystem => FILESYSTEM,
+        Resource::CephObjectStore => OBJECT_STORE,
+    }
 }

@@ -20,6 +20,7 @@ mod objects;
 mod printed_rows;
 mod said;
 mod table;
+mod wrapped;
 
 use std::collections::BTreeSet;
 
@@ -56,7 +57,9 @@ pub(super) fn first_line(text: &[u8]) -> String {
 
 /// A text without colours.
 fn plain_text(bytes: &[u8]) -> String {
-    anstream::adapter::strip_str(&decoded(bytes)).to_string()
+    let text = decoded(bytes);
+    let text = if text.trim_end().contains('\n') { text } else { text.replace('\r', "\n").into() };
+    anstream::adapter::strip_str(&text).to_string()
 }
 
 /// Builds the cluster from these texts, each with its file name; `None` if no output is recognised. Unreadable parts are
@@ -65,7 +68,7 @@ pub(super) fn arrange(files: &[(String, Vec<u8>)], refused: &[String]) -> Option
     let mut pieces: Vec<(String, Piece)> = Vec::new();
     let mut told = Pieces { left: refused.to_vec(), ..Pieces::default() };
     for (file, bytes) in files {
-        let text = markup::remove(&plain_text(bytes));
+        let text = wrapped::join(markup::remove(&plain_text(bytes)));
         let cut = cut::cut(&text);
         told.left.extend(cut.left.iter().map(|left| place(file, left.lines) + &because(left)));
         pieces.extend(cut.pieces.into_iter().map(|piece| (file.clone(), piece)));

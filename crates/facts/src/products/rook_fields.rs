@@ -15,6 +15,8 @@ static TABLE: LazyLock<Map<String, Value>> = LazyLock::new(|| {
 /// The schema key that lists the versions that have a field, in the table's notation.
 pub const RELEASES: &str = "releases";
 
+const REQUIRED: &str = "(required)";
+
 /// Whether the table covers this release of Rook.
 pub fn covers(release: &str) -> bool {
     let bound = |at: usize| TABLE.get(RELEASES)?.get(at)?.as_str().and_then(minor);
@@ -50,18 +52,25 @@ fn schema_of(tree: &Value) -> Value {
     match tree {
         Value::Array(items) => json!({"type": "array", "items": items.first().map(schema_of)}),
         Value::Object(fields) => {
-            let (free, named): (Vec<_>, Vec<_>) = fields.iter().partition(|(key, _)| *key == "*");
+            let (free, named): (Vec<_>, Vec<_>) =
+                fields.iter().filter(|(key, _)| *key != REQUIRED).partition(|(key, _)| *key == "*");
             let named = named.into_iter().map(|(key, below)| {
                 let (name, releases) = split(key);
                 (name.to_owned(), marked(schema_of(below), releases))
             });
             let mut schema = json!({"type": "object", "properties": named.collect::<Map<_, _>>()});
+            if let Some(Value::String(names)) = fields.get(REQUIRED) {
+                schema["required"] = names.split(' ').collect();
+            }
             if let Some((_, any)) = free.first() {
                 schema["additionalProperties"] = schema_of(any);
             }
             schema
         }
-        Value::String(kind) if kind != "any" && kind != "quantity" => json!({"type": kind}),
+        Value::String(kind) if kind != "any" && kind != "quantity" => match kind.strip_prefix("one of ") {
+            Some(values) => json!({"type": "string", "enum": values.split('|').collect::<Value>()}),
+            None => json!({"type": kind}),
+        },
         _ => json!({}),
     }
 }

@@ -159,6 +159,8 @@ messages:
   - https://github.com/rook/rook/blob/v1.5.12/pkg/operator/ceph/cluster/osd/deviceSet.go
 - id: rook-timed-out-waiting-pvc-size-updated
   says: 'timed out waiting for PVC size to be updated'
+  # With the cluster chart's defaults, Rook logs this in every reconcile.
+  refuted_by: ['CephCluster no spec.storage.storageClassDeviceSets']
   means: 'the volume of an OSD did not grow to its new size in time, so the OSD still works with the old one'
   cure: Wait until the PVC shows the new size in status.capacity; its events show what is blocking it. Then delete the pod of its OSD, one at a time while all PGs are active+clean; it grows on startup.
   run:

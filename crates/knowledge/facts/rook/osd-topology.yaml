@@ -204,14 +204,14 @@ messages:
   seen: 'PGs are not healthy to update OSDs, will try updating it again later. PGs status: "cluster is not fully clean. PGs: [{StateName:active+undersized Count:12}]"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/update.go
 - id: rook-task-lvs-blocked-more
-  says: 'task lvs:{pid} blocked for more than'
+  says: ['task lvs:{pid} blocked for more than', 'process lvs is in state D']
   lasts: true
-  means: 'lvs reads a Ceph volume that is mapped on this node, and that volume waits for an OSD whose start waits for lvs'
+  means: 'lvs hangs on an RBD volume that is mapped on this node, and that volume waits for an OSD whose start waits for lvs'
   cure: 'Start the other OSDs of the cluster first; the volume may then answer. If it does not, reboot the node, since such a process cannot be killed. Rook 1.16.4 and later keep lvs away from such volumes, but only for OSDs on logical volumes.'
   look: ['Pods {ns} app=rook-ceph-osd']
   run:
   - {disrupts: 'systemctl reboot', on: '{node}', if: 'only if the other OSDs run and the volume still does not answer'}
-  seen: 'kernel: INFO: task lvs:12345 blocked for more than 120 seconds.'
+  seen: ['kernel: INFO: task lvs:12345 blocked for more than 120 seconds.', 'process lvs is in state D (PID 215)']
   source: https://github.com/rook/rook/pull/15377
 - id: rook-try-increasing-proc-sys-fs-aio-max
   says:

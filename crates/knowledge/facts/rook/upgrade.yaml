@@ -78,6 +78,15 @@ messages:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:<release>"}}}''', if: 'at once, with the running version, which is {running}'}
   seen: 'image spec version 18.2.4-0 reef is lower than the running cluster version 19.2.1-0 squid, downgrading is not supported'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/version.go
+- id: rook-ceph-image-older-than-monitors
+  says: 'waiting for ceph monitors upgrade to finish. current version: {running>specified} {...} expected version: {specified}'
+  overrides: [rook-waiting-ceph-monitors-upgrade-finish]
+  lasts: true
+  means: the CephCluster specifies Ceph {specified}, which is older than the {running} that the monitors run, as after a Helm rollback
+  cure: Restore the image of Ceph {running} in spec.cephVersion.image of the CephCluster, or in the chart values. Rook does not support a downgrade.
+  look: ['CephCluster spec.cephVersion.image']
+  seen: 'waiting for ceph monitors upgrade to finish. current version: 19.2.3-0 squid. expected version: 19.2.1-0 squid. will reconcile again in 1m0s'
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/version.go
 - id: rook-mapping-key-cephversion-already-defined
   says: 'mapping key "cephVersion" already defined'
   lasts: true

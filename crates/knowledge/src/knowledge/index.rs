@@ -1,13 +1,13 @@
 //! The facts as JSON, one record each. Messages are parsed on first use: thousands are known, and a run meets few.
 
-use std::sync::OnceLock;
+use std::sync::{LazyLock, OnceLock};
 
 use serde::de::DeserializeOwned;
 
 use super::Message;
 
 /// Written by `build.rs`.
-const BUILT_IN: &str = include_str!(concat!(env!("OUT_DIR"), "/knowledge.tsv"));
+static BUILT_IN: LazyLock<String> = LazyLock::new(crate::embedded::knowledge);
 
 /// A fact that is not parsed yet. The fields are those of [`super::files::Entry`].
 #[derive(Clone, Copy)]

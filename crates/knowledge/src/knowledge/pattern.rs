@@ -14,7 +14,8 @@ use crate::shell::placeholder::is_plain;
 /// Values captured by a pattern, by placeholder name.
 pub type Words = BTreeMap<String, String>;
 
-/// Message text in which `{name}` matches a word, `{name>5000}` a number above that, and `{...}` any text in the line.
+/// Message text in which `{name}` matches a word, `{name>5000}` a number above that, `{name>other}` a version above that of `{other}`,
+/// and `{...}` any text in the line.
 #[derive(Debug)]
 pub struct Pattern {
     text: String,
@@ -47,11 +48,11 @@ impl Pattern {
         self.places().map(|(name, _)| name)
     }
 
-    /// The same, with the number that each must be above.
-    fn places(&self) -> impl Iterator<Item = (&str, Option<f64>)> {
+    /// The same, with the number or place that each must be above.
+    fn places(&self) -> impl Iterator<Item = (&str, Option<&str>)> {
         let places = self.text.split(['{', '}']).skip(1).step_by(2).filter(|name| *name != "...");
         places.map(|place| match place.split_once('>') {
-            Some((name, bound)) => (name, bound.parse().ok()),
+            Some((name, bound)) => (name, Some(bound)),
             None => (place, None),
         })
     }
@@ -76,7 +77,16 @@ impl Pattern {
         let is_above = |found: &Captures<'_>| {
             let mut places = self.places().enumerate();
             places.all(|(at, (_, bound))| {
-                bound.is_none_or(|bound| word(found, at).parse().is_ok_and(|it: f64| it > bound))
+                bound.is_none_or(|bound| match self.names().position(|name| name == bound) {
+                    Some(other) => version(&word(found, at))
+                        .zip(version(&word(found, other)))
+                        .is_some_and(|(it, other)| it > other),
+                    None => word(found, at)
+                        .parse::<f64>()
+                        .ok()
+                        .zip(bound.parse().ok())
+                        .is_some_and(|(it, bound)| it > bound),
+                })
             })
         };
         let found = regex.captures_iter(line.as_bytes()).filter(is_above).last()?;
@@ -118,6 +128,11 @@ impl Pattern {
         }
         RegexBuilder::new(&regex).case_insensitive(true).unicode(false).build().ok()
     }
+}
+
+/// The numbers of `v20.2.4-0`.
+fn version(word: &str) -> Option<Vec<u64>> {
+    word.trim_start_matches('v').split(['.', '-']).map(|it| it.parse().ok()).collect()
 }
 
 /// Literal words, separated by any whitespace.

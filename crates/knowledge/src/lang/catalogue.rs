@@ -8,37 +8,8 @@ use polib::po_file::parse_from_reader;
 
 use super::Lang;
 
-/// One file per area, so a check and its text are changed in two easy-to-find places.
-const CHINESE: &[&str] = &[
-    include_str!("zh/access.po"),
-    include_str!("zh/ceph.po"),
-    include_str!("zh/csi.po"),
-    include_str!("zh/explain.po"),
-    include_str!("zh/ext.po"),
-    include_str!("zh/fix.po"),
-    include_str!("zh/img.po"),
-    include_str!("zh/knowledge-ceph.po"),
-    include_str!("zh/knowledge-csi.po"),
-    include_str!("zh/knowledge-kube-ovn.po"),
-    include_str!("zh/knowledge-kubernetes.po"),
-    include_str!("zh/knowledge-multus.po"),
-    include_str!("zh/knowledge-rook.po"),
-    include_str!("zh/mon.po"),
-    include_str!("zh/net.po"),
-    include_str!("zh/node.po"),
-    include_str!("zh/opr.po"),
-    include_str!("zh/osd.po"),
-    include_str!("zh/ovn.po"),
-    include_str!("zh/preflight.po"),
-    include_str!("zh/probe.po"),
-    include_str!("zh/report.po"),
-    include_str!("zh/state.po"),
-    include_str!("zh/trace.po"),
-    include_str!("zh/watch.po"),
-];
-
 static CATALOGUE: LazyLock<HashMap<String, String>> =
-    LazyLock::new(|| CHINESE.iter().flat_map(|file| read(file)).collect());
+    LazyLock::new(|| crate::embedded::chinese().split('\0').flat_map(read).collect());
 
 /// The text in this language; nothing if the text is English there, too.
 pub fn translation(lang: Lang, text: &str) -> Option<&'static str> {
@@ -71,7 +42,7 @@ mod tests {
 
     #[test]
     fn every_file_can_be_read() {
-        for file in CHINESE {
+        for file in crate::embedded::chinese().split('\0') {
             let catalogue =
                 parse_from_reader(file.as_bytes()).unwrap_or_else(|error| panic!("{error}\n{}", &file[..80]));
             assert!(!catalogue.is_empty());

@@ -101,6 +101,11 @@ pub(super) fn parse(words: &[&str]) -> Option<Operation> {
     (arguments.words.is_empty() && arguments.flags.is_empty()).then_some(operation)
 }
 
+pub(super) fn edited(words: &[&str]) -> Option<Target> {
+    let mut arguments = Arguments::new(words)?;
+    arguments.next().filter(|verb| *verb == "edit").and_then(|_| arguments.target())
+}
+
 /// Creating an object from JSON, and giving a StorageClass other parameters.
 pub(super) fn pipeline(words: &[&str]) -> Option<Operation> {
     const REPLACE: [&str; 9] = ["--dry-run=client", "-o", "yaml", "|", "kubectl", "replace", "--force", "-f", "-"];

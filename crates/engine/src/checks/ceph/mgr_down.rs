@@ -4,8 +4,8 @@ use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severi
 use crate::facts::tables::PodRow;
 use crate::facts::{Cluster, Facts, Gap, Settled, both, kinds, known, optional};
 use crate::objects::ceph::Status;
-use crate::say;
 use crate::shell::Command;
+use crate::{plural, say};
 
 check! {
     /// # What it looks at
@@ -97,11 +97,15 @@ fn summary(status: Option<&Status>, rows: &[PodRow], none_healthy: bool) -> Text
             say!("no mgr pod is Ready, though Ceph still reports an active mgr")
         }
         Some(_) if none_healthy && !rows.is_empty() => {
-            say!("no mgr is active: none of its {} pods is Ready", rows.len())
+            plural!(
+                rows.len(),
+                "no mgr is active: its pod is not Ready",
+                "no mgr is active: none of its {} pods is Ready"
+            )
         }
         _ if none_healthy && rows.is_empty() => say!("there is no mgr pod"),
         Some(_) => say!("no mgr is active, though a mgr pod is Ready"),
-        None => say!("none of the {} mgr pods is Ready", rows.len()),
+        None => plural!(rows.len(), "the mgr pod is not Ready", "none of the {} mgr pods is Ready"),
     }
 }
 

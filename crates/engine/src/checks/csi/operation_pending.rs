@@ -1,17 +1,21 @@
 use super::mount_failing::{Mounts, failing_mounts};
+use super::support::class_missing;
 use super::{ceph_classes, driver_object, may_pass, provisioning_failing};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::ceph::bucket_claim_pending;
 use crate::checks::common::csi_plugins::plugins;
 use crate::checks::common::findings::{about, class_objects, name_some};
-use crate::facts::{Facts, Gap, Select, both, optional};
+use crate::checks::common::inspections::is_unavailable;
+use crate::checks::common::pods::is_starting;
+use crate::checks::node::rook_pods;
+use crate::facts::{Facts, Gap, Select, Settled, both, optional};
 use crate::objects::kube::{Claim, Pod, StorageClass};
 use crate::{say, time};
 
 check! {
     /// # What it looks at
-    /// PVCs, OBCs, mounts and CSI pods that are not ready, but have had less than two minutes and show no lasting error.
+    /// PVCs, OBCs, mounts, Ceph daemons and CSI pods that are not ready, but have had less than two minutes and show no lasting error.
     ///
     /// # Why it matters
     /// They are not faults yet, but they do not work yet either. The exit status stays 0. If someone has just changed what a
@@ -33,13 +37,14 @@ check! {
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     // The checks of these objects report what cannot be read.
     let others = &facts.fresh();
-    let (((pvcs, _, gaps), mounts), ((obcs, pods), silent)) = both(
+    let young = both(optional(bucket_claim_pending::young(others)), optional(class_missing::young(others)));
+    let starting = both(optional(starting_plugins(others)), optional(starting_daemons(others)));
+    let (((pvcs, _, mut gaps), mounts), (((obcs, classless), (plugins, daemons)), silent)) = both(
         both(provisioning_failing::pending(facts), optional(failing_mounts(others))),
-        both(
-            both(optional(bucket_claim_pending::young(others)), optional(starting_plugins(others))),
-            optional(unmounted(others)),
-        ),
+        both(both(young, starting), unmounted(others).settled()),
     )?;
+    // No other check lists the pending pods.
+    let silent = silent.map_err(|it| gaps.extend((!is_unavailable(&it.why)).then_some(it)));
     let pvcs = pvcs.iter().filter(|it| it.progresses(facts)).map(|it| ObjectRef::of::<Claim>(&it.claim.metadata));
     let mut mounts: Vec<ObjectRef> = match mounts {
         Some(Mounts { groups, progressing, .. }) => {
@@ -52,7 +57,8 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     };
     mounts.sort_by_key(ObjectRef::to_string);
     mounts.dedup();
-    let objects: Vec<ObjectRef> = pvcs.chain(mounts).chain(obcs.into_iter().chain(pods).flatten()).collect();
+    let objects: Vec<ObjectRef> =
+        pvcs.chain(mounts).chain([classless, obcs, daemons, plugins].into_iter().flatten().flatten()).collect();
     let summary = say!("waiting for {}", name_some(&objects, 0));
     let finding = about(
         Severity::Info,
@@ -110,4 +116,12 @@ fn starting_plugins(facts: &Facts<'_>) -> Result<Vec<ObjectRef>, Gap> {
         .filter(|(_, pod)| !pod.is_ready() && may_pass(facts, pod))
         .map(|(_, pod)| ObjectRef::pod(pod))
         .collect())
+}
+
+/// Ceph's health does not show a gateway that is starting, although its clients fail.
+fn starting_daemons(facts: &Facts<'_>) -> Result<Vec<ObjectRef>, Gap> {
+    let rows = rook_pods(facts)?.rows.into_iter().filter(|row| !row.is_well() && !row.is_replaced());
+    let rows = rows.filter(|row| row.name.starts_with("rook-ceph-") && !row.name.starts_with("rook-ceph-osd-prepare-"));
+    let pods = facts.each(rows, |facts, row| facts.pod(&row.ns, &row.name))?.seen;
+    Ok(pods.iter().filter(|(_, pod)| is_starting(pod, facts.now())).map(|(_, pod)| ObjectRef::pod(pod)).collect())
 }

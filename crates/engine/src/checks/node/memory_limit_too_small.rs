@@ -71,7 +71,19 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         _ => Ok(found),
     });
     let mut findings = found.collect::<Result<Vec<_>, Gap>>()?;
-    findings.extend(cluster.seen.iter().flat_map(|(_, cluster)| too_small(cluster)));
+    // The runtime does not report every kill by the cgroup as OOMKilled.
+    let sigkilled = |name: &str| {
+        let is_it = |it: &ContainerStatus| {
+            it.name == name && it.terminated().is_some_and(|end| end.exit_code == 137 && end.reason != "OOMKilled")
+        };
+        Vec::from_iter(
+            killed.seen.iter().filter(|(_, pod)| pod.statuses().any(is_it)).filter_map(|(row, _)| daemon_of(row)),
+        )
+    };
+    for finding in cluster.seen.iter().flat_map(|(_, cluster)| too_small(cluster)) {
+        let daemons = finding.detail.as_deref().map(sigkilled).unwrap_or_default();
+        findings.push(finding.at(daemons));
+    }
     let sets = multus.seen.iter().filter(|(set, _)| set.metadata.name.contains("multus"));
     findings.extend(sets.filter_map(|(set, _)| small_default(set)));
     let gaps = [pods.blind, multus.blind, exporters.blind, killed.blind, cluster.blind];

@@ -1,7 +1,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Source};
+use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Source, Text};
 use crate::checks::common::log_levels::{is_fault, is_routine};
 use crate::checks::common::operator::OPERATOR;
 use crate::facts::pieces::{Said, has_error_word};
@@ -16,7 +16,7 @@ check! {
     ///
     /// # Why it matters
     /// A paste rarely holds enough for the check that owns a fault. Its error is still the best lead, and is looked up
-    /// in the knowledge. If the text does not show which program wrote it, a match has `low` confidence.
+    /// in the knowledge. A match that depends on a program or a version that the text does not show has `low` confidence.
     ///
     /// # Confirm by hand
     /// Run the commands under `ask for`, or `kubectl rookdoctor diagnose` on the cluster: the error may be over.
@@ -61,6 +61,11 @@ pub(crate) fn errors(said: &[Said]) -> Vec<Vec<Evidence>> {
     sources.into_values().map(quoted).collect()
 }
 
+/// The summary of an error from an unknown program. A cause replaces it.
+pub(crate) fn unattributed() -> Text {
+    say!("the pasted text contains an error")
+}
+
 pub(crate) fn finding(cluster: &ObjectRef, errors: Vec<Evidence>) -> Option<Finding> {
     let first = errors.first()?;
     let summary = match first.source() {
@@ -69,7 +74,7 @@ pub(crate) fn finding(cluster: &ObjectRef, errors: Vec<Evidence>) -> Option<Find
         Source::Event { reason, kind, name } => say!("{} {} has a {} Event", kind, name, reason),
         Source::PastedEvent { reason } => say!("a Warning Event reports {}", reason),
         Source::Ceph { .. } => say!("Ceph reports: {}", first.excerpt),
-        _ => say!("the pasted text contains an error"),
+        _ => unattributed(),
     };
     let object = match first.source() {
         Source::Log { ns, pod, .. } => ObjectRef::new(kinds::POD, ns, pod),

@@ -4,6 +4,7 @@ use jiff::SignedDuration;
 
 use super::support::failed_modules;
 use crate::activity::OperatorLog;
+use crate::activity::shape;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Remedy};
 use crate::checks::common::age::older;
@@ -102,12 +103,6 @@ fn error(line: &str) -> Option<&str> {
     let is_library = line.starts_with('E') && line[1..].starts_with(|c: char| c.is_ascii_digit());
     let of_library = || is_library.then(|| line.split_once("] ")).flatten();
     line.split_once(" E | ").or_else(of_library).map(|(_, error)| error)
-}
-
-/// The message minus what varies between retries.
-fn shape(error: &str) -> String {
-    const TELLING: usize = 240;
-    error.chars().filter(|c| !c.is_ascii_digit()).take(TELLING).collect()
 }
 
 #[cfg(test)]

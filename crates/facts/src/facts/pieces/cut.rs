@@ -132,10 +132,8 @@ pub(super) fn cut(text: &str) -> Cut {
 impl Cut {
     /// Keeps a line if it states a fault, together with those just before it.
     fn keep_fault(&mut self, line: &str, number: usize, is_prose: bool) -> bool {
-        if !loose::states_fault(line, is_prose) {
-            return false;
-        }
-        let line = line.trim().to_owned();
+        let stated = || loose::states_fault(line, is_prose).then(|| line.trim().to_owned());
+        let Some(line) = loose::blocked_process(line).or_else(stated) else { return false };
         match self.pieces.last_mut() {
             Some(Piece { found: Recognized::Messages(messages), lines, .. }) if lines.1 + 1 == number => {
                 messages.push(line);
@@ -174,7 +172,7 @@ fn output(lines: &[&str], command: Option<&Command>) -> Option<(Recognized, usiz
     if let Some(PastedCommand::Logs { .. }) = asked.filter(|_| !begins_block(first) || logs::is_stamped(first)) {
         return Some((Recognized::Log(text(lines)), lines.len()));
     }
-    if let Some((answer, length)) = ceph::read(lines) {
+    if let Some((answer, length)) = health::of_status(lines).or_else(|| ceph::read(lines)) {
         return Some((Recognized::Answer(answer), length));
     }
     if let Some((map, length)) = ceph::mon_map(lines) {

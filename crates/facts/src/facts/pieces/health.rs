@@ -102,6 +102,14 @@ pub(super) fn merge(health: &mut Value, other: &Value) {
     }
 }
 
+/// The status of a CephCluster without the object, as `kubectl rook-ceph rook status` prints it.
+pub(super) fn of_status(lines: &[&str]) -> Option<(Answer, usize)> {
+    let first = lines.first().filter(|it| it.trim() == "ceph:")?;
+    let length = 1 + lines[1..].iter().take_while(|it| indent(it) > indent(first)).count();
+    let status = crate::yaml::documents(lines[..length].join("\n").as_bytes()).ok()?.pop()?;
+    Some((of_cluster(&json!({"status": status}))?, length))
+}
+
 /// The health that the operator wrote to a CephCluster, if it is not HEALTH_OK.
 pub(super) fn of_cluster(cluster: &Value) -> Option<Answer> {
     let seen = cluster.pointer("/status/ceph")?;

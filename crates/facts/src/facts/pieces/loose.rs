@@ -38,6 +38,15 @@ pub(super) fn states_fault(line: &str, is_prose: bool) -> bool {
         || meanings().iter().any(|meaning| !meaning.message.weak)
 }
 
+/// A row of `ps aux` for a process in uninterruptible sleep, as a message.
+pub(super) fn blocked_process(line: &str) -> Option<String> {
+    let words: Vec<&str> = line.split_whitespace().filter(|it| !["\\_", "|"].contains(it)).take(11).collect();
+    let [_, pid, cpu, _, _, _, _, state, _, time, program] = words[..] else { return None };
+    let is_row = pid.parse::<u32>().is_ok() && cpu.parse::<f32>().is_ok() && time.contains(':');
+    let program = program.rsplit('/').next()?;
+    (is_row && state.starts_with('D')).then(|| format!("process {program} is in state D (PID {pid})"))
+}
+
 /// A row of `kubectl rook-ceph health`: name, phase, namespace and node.
 fn is_failing_pod(line: &str) -> bool {
     let words: Vec<&str> = line.split_whitespace().take(5).collect();

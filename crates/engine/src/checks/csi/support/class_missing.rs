@@ -11,37 +11,59 @@ use crate::facts::tables::ClaimRow;
 use crate::facts::{Facts, Gap, Unknown, both};
 use crate::lang::listed;
 use crate::objects::kube::Claim;
-use crate::say;
 use crate::shell::Command;
+use crate::{say, time};
 
 pub(crate) fn findings(facts: &Facts<'_>, rows: &[ClaimRow], gaps: &mut Vec<Unknown>) -> Result<Vec<Finding>, Gap> {
+    let (missing, ceph) = both(missing(facts, rows, gaps), ceph_classes(facts))?;
+    let ceph: Vec<&str> = ceph.into_keys().collect();
+    let found = missing.iter().filter_map(|it| {
+        let count = rows.iter().filter(|row| row.status == "Pending" && row.storage_class == it.class).count();
+        finding(&it.class, &it.overdue, count, &ceph)
+    });
+    Ok(found.collect())
+}
+
+/// The PVCs whose StorageClass may still be applied.
+pub(crate) fn young(facts: &Facts<'_>) -> Result<Vec<ObjectRef>, Gap> {
+    let missing = missing(facts, facts.claims()?, &mut Vec::new())?;
+    Ok(missing.iter().flat_map(|it| &it.young).map(|pvc| ObjectRef::of::<Claim>(&pvc.metadata)).collect())
+}
+
+struct Missing<'s> {
+    class: String,
+    young: Vec<&'s Claim>,
+    overdue: Vec<&'s Claim>,
+}
+
+fn missing<'s>(facts: &Facts<'s>, rows: &[ClaimRow], gaps: &mut Vec<Unknown>) -> Result<Vec<Missing<'s>>, Gap> {
     let (classes, volumes) = both(facts.storage_classes(), facts.volumes())?;
-    // Manually created volumes may name a class that need not exist.
-    let is_there = |name: &str| {
-        classes.iter().any(|class| class.metadata.name == name) || volumes.iter().any(|row| row.storage_class == name)
-    };
     let mut missing: BTreeMap<&str, &ClaimRow> = BTreeMap::new();
     for row in rows.iter().filter(|row| row.status == "Pending" && !row.storage_class.is_empty()) {
-        if !is_there(&row.storage_class) {
-            missing.entry(&row.storage_class).or_insert(row);
-        }
+        missing.entry(&row.storage_class).or_insert(row);
     }
+    // Manually created volumes may name a class that need not exist.
+    missing.retain(|class, _| {
+        let is_manual = volumes.iter().any(|it| it.storage_class == *class && !it.name.starts_with("pvc-"));
+        !is_manual && classes.iter().all(|it| it.metadata.name != *class)
+    });
     // The first PVC of each class shows whether it waits for a manually created volume.
     let read = facts.each(missing, |facts, (_, row)| pvcs_named(facts, &row.name))?;
     gaps.extend(read.blind);
     // The operator's requests have their own check.
     let ns = &facts.cluster()?.ns;
     let waits = |pvc: &&Claim| {
-        pvc.status.phase == "Pending"
-            && pvc.metadata.namespace != *ns
-            && pvc.spec.volume_name.is_empty()
-            && !is_young(facts, pvc.metadata.creation_timestamp)
+        pvc.status.phase == "Pending" && pvc.metadata.namespace != *ns && pvc.spec.volume_name.is_empty()
     };
-    let ceph: Vec<&str> = ceph_classes(facts)?.into_keys().collect();
-    let found = read.seen.iter().filter_map(|((class, _), pvcs)| {
-        let pvcs: Vec<&Claim> = pvcs.iter().filter(waits).collect();
-        let others = rows.iter().filter(|row| row.status == "Pending" && row.storage_class == *class).count();
-        finding(class, &pvcs, others, &ceph)
+    let found = read.seen.into_iter().map(|((class, _), pvcs)| {
+        // A class that has provisioned volumes was deleted: it is not about to be installed.
+        let was_deleted = volumes.iter().any(|it| it.storage_class == class);
+        let (young, overdue) =
+            pvcs.iter().filter(waits).filter(|it| it.spec.storage_class_name == class).partition(|pvc| {
+                let created = pvc.metadata.creation_timestamp;
+                is_young(facts, created) && !(was_deleted && time::older(facts, created, time::FIRST_RETRIES))
+            });
+        Missing { class: class.to_owned(), young, overdue }
     });
     Ok(found.collect())
 }

@@ -1,0 +1,68 @@
+use serde_json::json;
+
+use super::{dotted, image_of};
+use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
+use crate::facts::{Facts, Gap};
+use crate::objects::rook::CephCluster;
+use crate::products::charts::split_image;
+use crate::products::version::{image_version, parse_version};
+use crate::shell::{Command, quoted};
+use crate::{check, say};
+
+check! {
+    /// # What it looks at
+    /// The version in the tag of `spec.cephVersion.image`, compared with the newest version that a monitor runs according to the
+    /// CephCluster's status. A monitor whose image was set by hand is reported by IMG003 instead.
+    ///
+    /// # Why it matters
+    /// A Helm rollback after a timeout restores the old image while the upgrade is under way. Rook only warns, and starts the
+    /// older Ceph on the stores of the newer one. Filesystems and object stores wait until the monitors match the image.
+    ///
+    /// # Confirm by hand
+    /// `ceph versions`, and `helm -n <ns> history <release>`.
+    ///
+    /// # Fix
+    /// Restore the newer image. Give the release a timeout that covers the whole upgrade, or turn its automatic rollback off.
+    ///
+    /// # References
+    /// Rook: pkg/operator/ceph/cluster/version.go. Flux: HelmRelease, "Upgrade remediation".
+    "IMG010" "ceph-downgraded" Img,
+    needs: [Discovery, CephClusters, MonDeployments],
+    breaks: VersionKnown,
+}
+
+fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
+    let cluster = facts.ceph_cluster()?;
+    let image = &cluster.spec.ceph_version.image;
+    let mons = cluster.status.ceph.versions.get("mon").into_iter().flatten().filter_map(|(it, _)| parse_version(it));
+    let (Some(wanted), Some(running), Some([repository, _])) = (image_version(image), mons.max(), split_image(image))
+    else {
+        return Ok(Answered::NotApplicable("the image or the status has no Ceph version"));
+    };
+    if wanted >= running || cluster.spec.external.enable || has_mon_set_by_hand(facts)? {
+        return Ok(Answered::passed());
+    }
+    let (object, newer) =
+        (ObjectRef::of::<CephCluster>(&cluster.metadata), format!("{repository}:v{}", dotted(running)));
+    let patch = quoted(&json!({"spec": {"cephVersion": {"image": newer}}}).to_string());
+    let remedy =
+        Remedy::proved(say!("restore the newer image: Rook does not support a downgrade")).step(Command::disrupts(
+            format!("kubectl -n {} patch cephcluster {} --type merge -p {patch}", object.namespace, object.name),
+        ));
+    let summary = say!(
+        "the CephCluster specifies Ceph {}, which is older than the {} that monitors run",
+        dotted(wanted),
+        dotted(running)
+    );
+    let evidence = [image_of(cluster), Evidence::field(&object, "status.ceph.versions.mon", dotted(running))];
+    let severity = if wanted.0 < running.0 { Severity::Critical } else { Severity::Warning };
+    Ok(Answered::judged(vec![Finding::new(severity, object, summary, remedy).lacks(Some(&[])).evidence(evidence)]))
+}
+
+fn has_mon_set_by_hand(facts: &Facts<'_>) -> Result<bool, Gap> {
+    let writers = facts
+        .mon_deployments()?
+        .iter()
+        .map(|it| it.metadata.written_by(&["f:spec", "f:template", "f:spec", "f:containers"]));
+    Ok(writers.flatten().any(|it| it.manager.starts_with("kubectl")))
+}

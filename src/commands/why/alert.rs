@@ -1,0 +1,126 @@
+//! `why alert/NAME` and `why alert/all`.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+use std::time::Instant;
+
+use serde::Serialize;
+
+use crate::alerts::metrics::{Metrics, Sample};
+use crate::alerts::rules::Rule;
+use crate::alerts::trends::Trend;
+use crate::alerts::{Answer, Observed, State, Verdict, human};
+use crate::clean::sentence;
+use crate::cli::Cli;
+use crate::commands::opening::{interruptible, open, target};
+use crate::commands::progress::Progress;
+use crate::commands::question::{Diagnosed, Question};
+use crate::exit::{Exit, Failed};
+use crate::lang::Text;
+use crate::lookup;
+use crate::report::{ApiVersion, Finding};
+use crate::screen::Screen;
+
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+struct Document<'d> {
+    api_version: ApiVersion,
+    kind: &'static str,
+    exit_code: u8,
+    /// One for each CephCluster.
+    items: Vec<Item<'d>>,
+}
+
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+struct Item<'d> {
+    cluster: Option<String>,
+    alerts: Vec<Alert<'d>>,
+    trends: Option<&'d BTreeMap<Trend, Vec<Sample>>>,
+    prometheus_error: Option<String>,
+}
+
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+struct Alert<'d> {
+    name: &'static str,
+    state: State,
+    verdict: Verdict,
+    series: Vec<&'d Sample>,
+    causes: Vec<&'d Finding>,
+}
+
+pub(super) fn run(cli: &Cli, name: &str, screen: &Screen) -> Result<Exit, Failed> {
+    let rule = (name != "all").then(|| Rule::named(name).ok_or_else(|| no_such_alert(name))).transpose()?;
+    let (Diagnosed { diagnoses, reports }, metrics) = read(cli, screen)?;
+    let namespaces = Vec::from_iter(diagnoses.iter().filter_map(|it| Some(it.cluster.as_ref()?.ns.as_str())));
+    let chosen = cli.source.namespace.as_deref().filter(|it| namespaces.contains(it));
+    let observed = Vec::from_iter(diagnoses.iter().zip(&reports).filter_map(|(diagnosis, report)| {
+        let ns = diagnosis.cluster.as_ref().map(|it| it.ns.as_str());
+        let others = Vec::from_iter(namespaces.iter().copied().filter(|it| Some(*it) != ns));
+        let (health, metrics) = (diagnosis.facts().ceph_health().ok(), metrics.clone().map(|it| it.outside(&others)));
+        (chosen.is_none() || chosen == ns).then_some(Observed { report, health, metrics })
+    }));
+    let (mut exit, mut pages, mut items) = (Exit::Healthy, Vec::new(), Vec::new());
+    for observed in &observed {
+        let answers = rule.map_or_else(|| active(observed), |rule| vec![Answer::new(rule, observed)]);
+        let unread = (rule.is_none() && human::unread(observed).is_some()).then_some(Exit::Unknown);
+        exit = answers.iter().map(Answer::exit).chain(unread).fold(exit, Exit::worse);
+        pages.push(match rule {
+            Some(_) => human::one(&answers[0], observed, screen.width),
+            None => human::all(&answers, observed, screen.width),
+        });
+        items.push(item(observed, answers));
+    }
+    let document = Document { api_version: ApiVersion::V1, kind: "Alerts", exit_code: exit.code(), items };
+    crate::commands::print(screen, cli.output.output, &document, |_| pages.join("\n"))?;
+    Ok(exit)
+}
+
+fn read(cli: &Cli, screen: &Screen) -> Result<(Diagnosed, Result<Metrics, Text>), Failed> {
+    let (mut question, target, url) = (Question::of(cli)?, target(cli)?, cli.choice.prometheus.clone());
+    question.lang = cli.output.language(screen);
+    // With this the diagnosis keeps its facts, and so Ceph's health.
+    question.scope.also.push(Arc::new(|_| BTreeSet::new()));
+    let progress = Progress::start(screen);
+    let shown = progress.clone();
+    let work = async move {
+        let (started, opened) = (Instant::now(), open(target, question.scope.timeout).await?);
+        if let Some(why) = opened.unconnected() {
+            return Err(Failed::unseen(anyhow::anyhow!("{why}")));
+        }
+        // First, so that a diagnosis that keeps the thread busy does not use up the time of the queries.
+        let metrics = match opened.source().recorded().filter(|_| url.is_none()) {
+            Some(bundle) => Metrics::recorded(bundle),
+            None => Metrics::read(opened.live(), url.as_ref()).await,
+        };
+        Ok((question.ask(&opened, started, &shown).await?, metrics))
+    };
+    let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build()?;
+    let read = runtime.block_on(interruptible(work));
+    runtime.shutdown_background();
+    progress.clear();
+    read
+}
+
+/// The alerts that Prometheus has; without it, those whose condition Ceph reports.
+fn active<'r>(observed: &'r Observed<'r>) -> Vec<Answer<'r>> {
+    let all = Rule::all().map(|rule| Answer::new(rule, observed));
+    all.filter(|it| !it.series.is_empty() || (it.state == State::Unknown && it.verdict == Verdict::Real)).collect()
+}
+
+fn item<'d>(observed: &'d Observed<'d>, answers: Vec<Answer<'d>>) -> Item<'d> {
+    let alert =
+        |Answer { rule, state, verdict, series, causes, .. }| Alert { name: rule.name, state, verdict, series, causes };
+    Item {
+        cluster: observed.report.cluster.as_ref().map(|it| format!("{}/{}", it.namespace, it.name)),
+        alerts: answers.into_iter().map(alert).collect(),
+        trends: observed.metrics.as_ref().ok().map(|it| &it.trends),
+        prometheus_error: human::unread(observed).map(|it| sentence(it.english())),
+    }
+}
+
+fn no_such_alert(name: &str) -> Failed {
+    let hint = lookup::hint(&lookup::near(name, Rule::all().map(|it| it.name)));
+    Failed::usage(anyhow::anyhow!("Rook's rules have no alert {name:?} (alert/all lists those that fire){hint}"))
+}

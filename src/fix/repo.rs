@@ -1,0 +1,169 @@
+//! `fix --repo`: the changes of a plan, made in the files from which the objects are deployed.
+
+mod checkout;
+mod layout;
+mod places;
+mod yaml_edit;
+
+use serde_json::Value;
+
+pub(crate) use self::checkout::Checkout;
+use self::places::{Form, Place};
+use self::yaml_edit::{Edit, at};
+use super::{Act, Object, Plan, pause};
+use crate::checks::common::quantity::text;
+use crate::lang::Text;
+use crate::operation::fields::{Changed, changes, renamed};
+use crate::products::charts::values_for;
+use crate::products::gitops::{Owner, Tool};
+use crate::products::version::Version;
+use crate::say;
+
+/// The reason why nothing is changed.
+#[derive(Debug)]
+pub(crate) struct Refusal {
+    pub why: Text,
+    /// `file:line` of each place that may be meant.
+    pub candidates: Vec<String>,
+}
+
+impl From<Text> for Refusal {
+    fn from(why: Text) -> Self {
+        Self { why, candidates: Vec::new() }
+    }
+}
+
+/// Edits the checkout in memory. Returns the steps that are still to be taken in the cluster.
+pub(crate) fn edit(checkout: &mut Checkout, plan: &Plan, rook: Option<Version>) -> Result<Vec<Text>, Refusal> {
+    let (mut left, mut has_field) = (Vec::new(), false);
+    for (at, step) in plan.steps.iter().enumerate().filter(|(_, it)| it.act.writes()) {
+        let end = pause::end(&plan.steps, at).map(|end| &plan.steps[end].act);
+        let (object, before, after) = match (&step.act, end) {
+            // Its parameters are immutable, so the owner can only create it again.
+            (Act::Delete { object, saved: Some(before) }, Some(Act::Create { whole, .. })) => {
+                left.push(step.does.clone());
+                (object, before, whole)
+            }
+            (_, Some(_)) => {
+                return Err(say!("a commit cannot keep the order of these steps: run fix without --repo").into());
+            }
+            (Act::Patch { object, before, after }, _) => (object, before, after),
+            _ => {
+                left.extend(pause::around(&plan.steps, at).is_empty().then(|| step.does.clone()));
+                continue;
+            }
+        };
+        let subject = Subject { object, owner: Owner::of_whole(before), rook };
+        let mut fields = changes(&[], before, after);
+        fields.retain(|it| it.path.first().is_some_and(|key| key != "metadata"));
+        has_field |= !fields.is_empty();
+        match renamed(&fields) {
+            Some([old, new]) => subject.change(checkout, old, new.path.last())?,
+            None => fields.iter().try_for_each(|field| subject.change(checkout, field, None))?,
+        }
+    }
+    if has_field { Ok(left) } else { Err(say!("this fix changes no manifest: run it without --repo").into()) }
+}
+
+struct Subject<'p> {
+    object: &'p Object,
+    owner: Option<Owner>,
+    rook: Option<Version>,
+}
+
+/// A value as one place writes it.
+struct Setting {
+    path: Vec<String>,
+    live: Value,
+    wanted: Value,
+}
+
+impl Subject<'_> {
+    fn change(&self, checkout: &mut Checkout, field: &Changed<'_>, new_key: Option<&String>) -> Result<(), Refusal> {
+        let (place, settings) = self.locate(checkout, field, new_key)?;
+        let mut yaml = checkout.text(&place.file)[place.range.clone()].to_owned();
+        for Setting { path, live, wanted } in settings {
+            let (written, name) = (at(&place.value, &path), path.join("."));
+            let edit = match (written.map(text), new_key) {
+                (Some(written), _) if written == text(&wanted) => continue,
+                (None, Some(key)) if place.has_sibling(&path, key) => continue,
+                (Some(written), _) if written != text(&live) => {
+                    return Err(say!("{} in {} is not what the cluster has: a variable or a patch may set it, or the checkout is not deployed", name, place.name).into());
+                }
+                (None, _) if wanted.is_null() => return Err(say!("{} does not set {}", place.name, name).into()),
+                (_, Some(key)) => Edit::Rename(key),
+                _ if wanted.is_null() => Edit::Remove,
+                _ => Edit::Set(&wanted),
+            };
+            yaml = yaml_edit::apply(&yaml, &[place.base.clone(), path].concat(), edit).ok_or_else(|| {
+                say!("change {} in {} by hand: an edit would also change other values or comments, as through a YAML anchor", name, place.name)
+            })?;
+        }
+        checkout.replace(&place.file, place.range, &yaml);
+        Ok(())
+    }
+
+    /// The only place that sets the field, or else the only one that could.
+    fn locate(
+        &self,
+        checkout: &Checkout,
+        field: &Changed<'_>,
+        new_key: Option<&String>,
+    ) -> Result<(Place, Vec<Setting>), Refusal> {
+        if let Some(owner) = self.owner.as_ref().filter(|it| matches!(it.tool, Tool::Odf | Tool::Olm)) {
+            return Err(say!("{} generates {}, so no file has it", owner.to_string(), self.object).into());
+        }
+        let places = places::find(checkout, self.object, self.owner.as_ref()).into_iter();
+        let mut found: Vec<_> =
+            places.filter_map(|it| self.settings(&it, field).map(|settings| (it, settings))).collect();
+        let sets = |(place, settings): &(Place, Vec<Setting>)| {
+            settings.iter().any(|it| {
+                at(&place.value, &it.path).is_some() || new_key.is_some_and(|key| place.has_sibling(&it.path, key))
+            })
+        };
+        if found.iter().any(sets) {
+            found.retain(sets);
+        }
+        let (name, candidates): (_, Vec<_>) =
+            (field.path.join("."), found.iter().map(|(it, _)| it.name.clone()).collect());
+        match (found.pop(), found.is_empty()) {
+            (Some(only), true) => Ok(only),
+            (Some(_), false) => {
+                let why = say!(
+                    "several places may set {} of {}: pass the right directory or file to --repo",
+                    name,
+                    self.object
+                );
+                Err(Refusal { why, candidates })
+            }
+            (None, _) => {
+                Err(say!("no manifest or Helm values in the checkout have a place for {} of {}", name, self.object)
+                    .into())
+            }
+        }
+    }
+
+    fn settings(&self, place: &Place, field: &Changed<'_>) -> Option<Vec<Setting>> {
+        let Form::Values(chart) = place.form else {
+            return Some(vec![Setting {
+                path: field.path.clone(),
+                live: field.before.clone(),
+                wanted: field.after.clone(),
+            }]);
+        };
+        // With Helm itself, the older place of the image still wins over `cephImage`.
+        let rook = if place.value.pointer("/cephClusterSpec/cephVersion/image").is_some() {
+            Some((1, 18, 0))
+        } else {
+            self.rook
+        };
+        let [live, wanted] = [field.before, field.after]
+            .map(|it| values_for(&self.object.kind, &self.object.name, &field.path, it, rook));
+        let changed = wanted.into_iter().filter(|it| it.0.chart == chart && !live.contains(it));
+        let settings = changed.map(|(path, wanted)| {
+            let live = live.iter().find(|(it, _)| *it == path).map_or(Value::Null, |(_, value)| value.clone());
+            Some(Setting { path: path.resolve(&place.value)?, live, wanted })
+        });
+        settings.collect::<Option<Vec<_>>>().filter(|it| !it.is_empty())
+    }
+}

@@ -1,0 +1,73 @@
+//! The Ceph version and the Ceph options of a CephCluster.
+
+use super::fields::is_open;
+use super::files::{Files, Manifest};
+use super::{Answer, Reason};
+use crate::checks::opr::{ceph_option_unknown, version_unsupported};
+use crate::products::ceph_options::{Unlisted, unlisted};
+use crate::products::version::{Version, image_version, parse_version};
+use crate::say;
+
+const IMAGE: &str = "/spec/cephVersion/image";
+
+pub(super) fn check(files: &Files, rook: Option<&str>, answer: &mut Answer) {
+    for cluster in files.manifests.iter().filter(|it| it.kind() == "CephCluster") {
+        let ceph = image_version(cluster.text_at(IMAGE));
+        if answer.reasons.iter().all(|it| it.spot != Some(cluster.spot(IMAGE))) {
+            answer.reasons.extend(ceph.and_then(|ceph| unsupported(cluster, ceph, rook?)));
+        }
+        for pointer in cluster.matching("/spec/cephConfig/*/*") {
+            let name = pointer.rsplit('/').next().unwrap_or_default().replace("~1", "/");
+            let summary = match unlisted(&name, ceph).filter(|_| !is_open(&name)) {
+                Some(Unlisted::TypoOf(meant)) => {
+                    say!("Ceph has no option {}, so the reconcile fails: did you mean {}?", name, meant)
+                }
+                Some(Unlisted::Removed) => {
+                    say!("this version of Ceph no longer has the option {}, so the reconcile fails", name)
+                }
+                Some(Unlisted::Unknown) => {
+                    answer.blind.push(say!(
+                        "{}: Ceph 18 and 20 have no option {}: check it with `ceph config help`",
+                        cluster.spot(&pointer),
+                        name
+                    ));
+                    continue;
+                }
+                None => continue,
+            };
+            let check = Some((ceph_option_unknown::CHECK.code, ceph_option_unknown::CHECK.name));
+            answer.reasons.push(Reason { check, ..Reason::at(cluster, &pointer, summary) });
+        }
+    }
+}
+
+/// `supportedVersions` in Rook's `pkg/operator/ceph/version/version.go`.
+fn unsupported(cluster: &Manifest, (major, minor, _): Version, rook: &str) -> Option<Reason> {
+    let (_, (oldest, _)) = version_unsupported::needs(rook)?;
+    let newest = match parse_version(rook)? {
+        rook if rook >= (1, 18, 8) => 20,
+        rook if rook >= (1, 15, 0) => 19,
+        _ => 18,
+    };
+    let (image, is_allowed) =
+        (cluster.text_at(IMAGE), cluster.object["spec"]["cephVersion"]["allowUnsupported"] == true);
+    let summary = if major < oldest {
+        say!("Rook {} rejects Ceph older than {}, and the CephCluster specifies {}", rook, oldest, image)
+    } else if is_allowed {
+        return None;
+    } else if major > newest {
+        say!(
+            "Rook {} does not support Ceph {}, and rejects it without allowUnsupported: upgrade Rook first",
+            rook,
+            major
+        )
+    } else {
+        (minor != 2).then(|| {
+            say!("{} is a development version or a release candidate: stable versions are {}.2.x", image, major)
+        })?
+    };
+    Some(Reason {
+        check: Some((version_unsupported::CHECK.code, version_unsupported::CHECK.name)),
+        ..Reason::at(cluster, IMAGE, summary)
+    })
+}

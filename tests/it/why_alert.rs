@@ -1,0 +1,84 @@
+//! `why alert/NAME` with Prometheus, without it, and on a capture.
+
+use axum::Router;
+use axum::http::Uri;
+use serde_json::{Value, json};
+use tokio::net::TcpListener;
+use tokio::runtime::Runtime;
+
+use crate::cli::{run, stderr, stdout};
+use crate::fixes::Fixture;
+
+const HEALTHY: &str = "healthy-classic-podnet";
+
+/// A server below `/prometheus` on which these alerts fire, and its URL.
+fn prometheus(firing: &'static [&str]) -> (Runtime, String) {
+    let answer = move |uri: Uri| async move {
+        let labels = match uri.query().unwrap() {
+            query if query.contains("ALERTS") => firing
+                .iter()
+                .map(|it| json!({"alertname": it, "alertstate": "firing", "hostname": "h\u{1b}[2Jidden"}))
+                .collect(),
+            query if query.contains("ceph_health_status") => vec![json!({})],
+            query if query.contains("ceph_pool_stored") => vec![json!({"name": "replicapool"})],
+            _ => Vec::new(),
+        };
+        json!({"data": {"result": Vec::from_iter(labels.iter().map(|it| json!({"metric": it, "value": [0, "4"]})))}})
+            .to_string()
+    };
+    let runtime = Runtime::new().unwrap();
+    let listener = runtime.block_on(TcpListener::bind("127.0.0.1:0")).unwrap();
+    let url = format!("http://{}/prometheus", listener.local_addr().unwrap());
+    runtime.spawn(
+        axum::serve(listener, Router::new().route("/prometheus/api/v1/query", axum::routing::get(answer)))
+            .into_future(),
+    );
+    (runtime, url)
+}
+
+/// The exit status, the verdict and the code of the first cause.
+fn why(arguments: &str) -> String {
+    let output = run(&Vec::from_iter(format!("why -o json alert/{arguments}").split(' ')));
+    let document: Value = serde_json::from_str(&stdout(&output)).unwrap_or_else(|_| panic!("{}", stderr(&output)));
+    let alert = &document["items"][0]["alerts"][0];
+    format!("{} {} {}", output.status.code().unwrap(), alert["verdict"], alert["causes"][0]["code"]).replace('"', "")
+}
+
+#[test]
+fn without_prometheus_ceph_decides_or_the_answer_is_unknown() {
+    assert_eq!(why("CephMonDown --example mon-down-one"), "1 real NODE011");
+    assert_eq!(why("CephOSDDown --example mon-down-one"), "0 clear null");
+    assert_eq!(why("CephPGImbalance --example mon-down-one"), "3 unknown null");
+    assert_eq!(why("CephOSDDown --example quorum-lost"), "3 unknown NODE001");
+}
+
+#[test]
+fn firing_alerts_are_compared_with_ceph() {
+    let (_server, url) = prometheus(&["CephOSDDown", "CephPGImbalance"]);
+    let healthy = |name, url: &str| why(&format!("{name} --example {HEALTHY} --prometheus {url}"));
+    assert_eq!(healthy("CephOSDDown", &url), "1 stale null");
+    assert_eq!(healthy("CephPGImbalance", &url), "1 unconfirmed null");
+    assert_eq!(healthy("CephOSDFlapping", &url), "0 clear null");
+    assert_eq!(healthy("all", &format!("{url}/wrong")), "3 null null");
+}
+
+#[test]
+fn capture_records_alerts_and_trends() {
+    let ((_server, url), fixture, directory) =
+        (prometheus(&["CephPGImbalance"]), Fixture::of(HEALTHY), tempfile::tempdir().unwrap());
+    for (flag, says) in
+        [("", ["firing for hidden", "replicapool is full in 4.0 days"]), ("--anonymize", ["firing for ?", "4.0 days"])]
+    {
+        let file = format!("{}/case{flag}.tgz", directory.path().display());
+        fixture.run(&format!("capture {flag} -f {file} --prometheus {url}"));
+        let screen = stdout(&run(&["why", "alert/CephPGImbalance", "--bundle", &file]));
+        assert!(says.iter().all(|it| screen.contains(it)), "{screen}");
+    }
+}
+
+#[test]
+fn names_are_explained_or_corrected() {
+    assert!(stdout(&run(&["explain", "CephPGImbalance"])).contains("prometheusRuleOverrides.CephPGImbalance"));
+    let typo = run(&["why", "alert/CephOSDDwn"]);
+    assert!(typo.status.code() == Some(64) && stderr(&typo).contains("CephOSDDown"), "{typo:?}");
+}
