@@ -76,8 +76,10 @@ impl<'r> Answer<'r> {
             (_, true) if !raised.is_empty() => Verdict::Real,
             (State::Firing | State::Pending, true) => Verdict::Stale,
             (State::Firing | State::Pending, false) => Verdict::Unconfirmed,
-            (_, true) | (State::Inactive, _) => Verdict::Clear,
-            (State::Unknown, false) => Verdict::Unknown,
+            (_, true) => Verdict::Clear,
+            (State::Inactive, false) if matches!(rule.signal, Signal::Metric { .. }) => Verdict::Clear,
+            // The rule may not be loaded, or the mgr may export old health.
+            (State::Inactive | State::Unknown, false) => Verdict::Unknown,
         };
         let mut answer = Self { rule, state, verdict, series, raised, causes: Vec::new() };
         if !matches!(verdict, Verdict::Clear | Verdict::Stale) {

@@ -68,6 +68,11 @@ pub(crate) fn all(answers: &[Answer<'_>], observed: &Observed<'_>, width: usize)
     answers.iter().for_each(|it| headline(&mut page, it, report));
     match unread(observed) {
         Some(why) => page.hang(&[(Ink::Unknown, "? ")], Ink::Plain, &sentence(why.told(report.lang))),
+        None if observed.health.is_none() => page.hang(
+            &[(Ink::Unknown, "? ")],
+            Ink::Plain,
+            &say!("the health of Ceph could not be read").told(report.lang),
+        ),
         None if answers.is_empty() => {
             page.hang(&[(Ink::Good, "✔ ")], Ink::Bold, &say!("none of Rook's alerts is firing").told(report.lang))
         }

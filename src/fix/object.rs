@@ -61,7 +61,7 @@ impl Object {
 
     /// The object's external owner, which will revert changes: GitOps or Helm.
     pub fn owner_outside(whole: &Value) -> Option<String> {
-        gitops::Owner::of_whole(whole).map(|it| it.to_string())
+        gitops::owner(whole)
     }
 }
 

@@ -175,11 +175,13 @@ pub(crate) fn changes<'v>(path: &[String], before: &'v Value, after: &'v Value) 
     }
 }
 
-/// Whether moving a field of a CephCluster only corrects the spelling of a Ceph option.
+/// Whether moving a field of a CephCluster only corrects the spelling of a Ceph option. Its value then takes effect, so the
+/// allowlist applies.
 pub(crate) fn corrects_option(from: &[String], to: &[String]) -> bool {
     let ([spec, config, _, old], [.., new]) = (from, to) else { return false };
     (spec == "spec" && config == "cephConfig" && from[..3] == to[..to.len() - 1])
         && matches!(ceph_options::unlisted(old, None), Some(Unlisted::TypoOf(meant)) if meant == new)
+        && super::allowlist::is_listed_option(new)
 }
 
 /// The old and the new field, if the only change is that a value has another key.

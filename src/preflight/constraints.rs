@@ -5,16 +5,16 @@ use std::time::Duration;
 
 use serde_json::Value;
 
-use super::Reason;
 use super::alone::pools;
 use super::files::{Files, Manifest};
+use super::install::unread;
+use super::{Answer, Reason};
 use crate::checks::ceph::pool_unplaceable::CHECK;
 use crate::diagnosis::ask;
 use crate::facts::{Cluster, Facts, Gap, Source};
 use crate::say;
 
-pub(super) async fn faults(files: &Files, clusters: &[(&dyn Source, &Cluster)], timeout: Duration) -> Vec<Reason> {
-    let mut reasons = Vec::new();
+pub(super) async fn check(files: &Files, clusters: &[(&dyn Source, &Cluster)], timeout: Duration, answer: &mut Answer) {
     // Values that were not read may replace the chart's defaults.
     for manifest in files.manifests.iter().chain(files.chart_defaults.iter().filter(|_| files.unread.is_empty())) {
         let planned =
@@ -24,11 +24,15 @@ pub(super) async fn faults(files: &Files, clusters: &[(&dyn Source, &Cluster)], 
             let domain = pool["failureDomain"].as_str().unwrap_or("host");
             let listed = planned.and_then(listed_hosts).filter(|_| domain == "host");
             let count = match live {
-                Some((source, cluster)) => ask(*source, cluster, timeout, |facts| in_crush_map(facts, pool, domain))
-                    .await
-                    .ok()
-                    .flatten()
-                    .max(listed),
+                Some((source, cluster)) => {
+                    match ask(*source, cluster, timeout, |facts| in_crush_map(facts, pool, domain)).await {
+                        Ok(count) => count.max(listed),
+                        Err(gap) => {
+                            answer.blind.extend(unread(gap).filter(|it| !answer.blind.contains(it)));
+                            None
+                        }
+                    }
+                }
                 None => listed,
             };
             if let Some((needed, count)) = needed(pool).zip(count).filter(|(needed, count)| needed > count) {
@@ -40,12 +44,12 @@ pub(super) async fn faults(files: &Files, clusters: &[(&dyn Source, &Cluster)], 
                     domain,
                     count
                 );
-                reasons
+                answer
+                    .reasons
                     .push(Reason { check: Some((CHECK.code, CHECK.name)), ..Reason::at(manifest, pointer, summary) });
             }
         }
     }
-    reasons
 }
 
 fn needed(pool: &Value) -> Option<usize> {

@@ -38,7 +38,7 @@ static GROUND: &[&Check] = &[
 const MONS: usize = 3;
 
 /// What could not be read, and why.
-fn unread(gap: Gap) -> Option<Text> {
+pub(super) fn unread(gap: Gap) -> Option<Text> {
     match gap {
         Gap::Unknown(unknown) => Some(say!("{}: {}", unknown.fact.text(), unknown.why.text())),
         gap => Asking::default().ask::<()>(Err(gap)).err(),

@@ -44,7 +44,7 @@ fn manager(meta: &Meta) -> Manager<'_> {
     let mut annotations = meta.annotations.clone();
     annotations.remove(RELEASE_NAME);
     let without_helm: Value = json!({"metadata": {"labels": meta.labels, "annotations": annotations}});
-    match (gitops::Owner::of_whole(&without_helm).map(|it| it.to_string()), meta.annotations.get(RELEASE_NAME)) {
+    match (gitops::owner(&without_helm), meta.annotations.get(RELEASE_NAME)) {
         (Some(tool), _) => Manager::GitOps(tool),
         (None, Some(release)) => {
             Manager::Helm { release, ns: meta.annotations.get(RELEASE_NAMESPACE).unwrap_or(&meta.namespace) }

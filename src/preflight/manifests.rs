@@ -90,7 +90,7 @@ pub async fn ask(files: &Files, source: Option<&dyn Source>, scope: &Scope) -> A
     let clusters: Vec<_> =
         before.iter().filter_map(|it| it.cluster.as_ref()).map(|it| (&kept as &dyn Source, it)).collect();
     references::check(files, &clusters, scope.timeout, &mut answer).await;
-    answer.reasons.extend(constraints::faults(files, &clusters, scope.timeout).await);
+    constraints::check(files, &clusters, scope.timeout, &mut answer).await;
     for nad in unused_networks(files, &with) {
         answer.reasons.extend(network_alone(nad, files, &holes, scope).await);
     }

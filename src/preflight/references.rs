@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use super::fields::is_open;
 use super::files::{Files, Manifest};
+use super::install::unread;
 use super::spelling::is_typo_of;
 use super::{Answer, Reason};
 use crate::diagnosis::ask;
@@ -29,6 +30,7 @@ pub(super) async fn check(files: &Files, clusters: &[(&dyn Source, &Cluster)], t
                     Ok(Vec::from_iter(target.existing(facts, ns, name)?.into_iter().map(str::to_owned)))
                 })
                 .await
+                .map_err(|gap| answer.blind.extend(unread(gap).filter(|it| !answer.blind.contains(it))))
                 .ok(),
                 None => None,
             };

@@ -39,7 +39,7 @@ const READS: &[&str] = &[
     r"chronyc (tracking|sources)|crictl ps|crio status|sysctl [a-z][\w. -]*$|systemctl (list-\S+|show)",
     r"ip (-\S+ )*(addr|address|link|route)($| show| get)|ethtool -i|devlink dev eswitch show",
     r"ovn-appctl \S*status|ovn-sbctl (--\S+ )*(show|list)|ovs-vsctl list-br|calicoctl ipam (check|show)",
-    r"aws .* s3api (list|get)-\S+|openstack \S+ (show|list)|talosctl get|vault (read|secrets list)|openssl x509 -noout",
+    r"aws .* s3api (list|get)-\S+|openstack \S+ (show|list)|talosctl (-n \S+ )?(get|logs)|vault (read|secrets list)|openssl x509 -noout",
     r"etcdctl (member list|snapshot save)|pvecm status|corosync-cfgtool -s",
 ];
 

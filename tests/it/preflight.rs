@@ -102,8 +102,11 @@ fn host_ports_devices_and_images_are_held_against_the_cluster() {
     let base = || Some(support::base("healthy-classic-podnet"));
     let pod_network = good_cluster()
         .replace("    provider: multus\n    selectors:\n      public: rook-ceph/ceph-public\n", "    ipFamily: IPv4\n");
+    // The Rook of this cluster predates Ceph 19.
+    assert_eq!(against(&ask(&[&pod_network], base())), ["OPR009@8"]);
+    let pod_network = pod_network.replace("v19.2.3", "v18.2.4");
     assert_eq!(against(&ask(&[&pod_network], base())), Vec::<String>::new());
-    let old = pod_network.replace("v19.2.3", "v14.2.0");
+    let old = pod_network.replace("v18.2.4", "v14.2.0");
     assert_eq!(against(&ask(&[&old], base())), ["OPR009@8"]);
     let filter = |filter: &str| pod_network.replace("useAllDevices: true", &format!("deviceFilter: {filter}"));
     assert_eq!(against(&ask(&[&filter("^nothing$")], base())), ["OSD004@20"]);
@@ -635,4 +638,16 @@ fn a_network_keeps_off_that_of_pods() {
     let nad = good_nad().replace("10.12.0.0/24", "10.16.0.0/16").replace("10.12.0.11", "10.16.0.11");
     assert!(against(&ask(&[&nad, &good_cluster()], base())).iter().any(|found| found.starts_with("NET010@")));
     assert_eq!(against(&ask(&[&good_nad(), &good_cluster()], base())), Vec::<String>::new());
+}
+
+#[test]
+fn pool_is_unknown_while_the_crush_map_cannot_be_read() {
+    let directory = tempfile::tempdir().unwrap();
+    let file = directory.path().join("pool.yaml");
+    let pool = "apiVersion: ceph.rook.io/v1\nkind: CephBlockPool\nmetadata: {name: wide, namespace: rook-ceph}\nspec: {replicated: {size: 9}}\n";
+    fs::write(&file, pool).unwrap();
+    let on = |example| stdout(&run(&["preflight", "-f", file.to_str().unwrap(), "--example", example]));
+    assert!(on("healthy-classic-podnet").contains("needs 9 failure domains"));
+    let screen = on("quorum-lost");
+    assert!(screen.starts_with("? unknown") && screen.contains("osd tree"), "{screen}");
 }

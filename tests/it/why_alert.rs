@@ -82,3 +82,13 @@ fn names_are_explained_or_corrected() {
     let typo = run(&["why", "alert/CephOSDDwn"]);
     assert!(typo.status.code() == Some(64) && stderr(&typo).contains("CephOSDDown"), "{typo:?}");
 }
+
+#[test]
+fn prometheus_without_the_rules_hides_no_fault() {
+    let (_server, url) = prometheus(&[]);
+    let ask = |name, example| why(&format!("{name} --example {example} --prometheus {url}"));
+    assert_eq!(ask("all", "mon-down-one"), "1 real NODE011");
+    assert_eq!(ask("all", "quorum-lost"), "3 null null");
+    assert_eq!(ask("CephOSDDown", "quorum-lost"), "3 unknown NODE001");
+    assert_eq!(ask("all", HEALTHY), "0 null null");
+}

@@ -64,7 +64,8 @@ pub(super) fn run(cli: &Cli, name: &str, screen: &Screen) -> Result<Exit, Failed
     let (mut exit, mut pages, mut items) = (Exit::Healthy, Vec::new(), Vec::new());
     for observed in &observed {
         let answers = rule.map_or_else(|| active(observed), |rule| vec![Answer::new(rule, observed)]);
-        let unread = (rule.is_none() && human::unread(observed).is_some()).then_some(Exit::Unknown);
+        let unread = (rule.is_none() && (human::unread(observed).is_some() || observed.health.is_none()))
+            .then_some(Exit::Unknown);
         exit = answers.iter().map(Answer::exit).chain(unread).fold(exit, Exit::worse);
         pages.push(match rule {
             Some(_) => human::one(&answers[0], observed, screen.width),
@@ -103,10 +104,10 @@ fn read(cli: &Cli, screen: &Screen) -> Result<(Diagnosed, Result<Metrics, Text>)
     read
 }
 
-/// The alerts that Prometheus has; without it, those whose condition Ceph reports.
+/// The alerts that Prometheus has, and those whose condition Ceph reports: their rules may not be loaded.
 fn active<'r>(observed: &'r Observed<'r>) -> Vec<Answer<'r>> {
     let all = Rule::all().map(|rule| Answer::new(rule, observed));
-    all.filter(|it| !it.series.is_empty() || (it.state == State::Unknown && it.verdict == Verdict::Real)).collect()
+    all.filter(|it| !it.series.is_empty() || it.verdict == Verdict::Real).collect()
 }
 
 fn item<'d>(observed: &'d Observed<'d>, answers: Vec<Answer<'d>>) -> Item<'d> {

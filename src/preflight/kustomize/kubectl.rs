@@ -27,7 +27,7 @@ pub(super) fn build(file: &Path) -> Option<Result<Vec<Value>, String>> {
     let stderr = String::from_utf8_lossy(&redact::text(ran.stderr)).into_owned();
     match ran.status.success() {
         true => yaml::documents(&ran.stdout).ok().map(Ok),
-        false if stderr.contains("unknown flag") => None,
+        false if ran.status.code() != Some(1) || stderr.contains("unknown flag") => None,
         false => Some(Err(clean::quote(stderr.split_once("error: ").map_or(&stderr, |(_, error)| error)))),
     }
 }

@@ -75,3 +75,7 @@ five-consumer-faults: {truth: 'A bucket at its quota, a full PVC, a user of a mi
 osd-frozen: {truth: 'osd.0 is stopped with SIGSTOP.', roots: [NODE020], confidence: high, never: [firewall]}
 pvc-before-its-filesystem: {truth: 'A PVC was tried once before its filesystem existed.', roots: [CSI010], says: [exists now]}
 osd-just-listed: {truth: 'A disk was added to the CephCluster six seconds ago, and the operator has not reconciled yet.', roots: [], past: [OSD005]}
+# Installed with Helm and Flux.
+helm-rollback: {truth: 'The release was rolled back to an image that reports an older Ceph.', roots: [IMG010], confidence: high, remedy: cephImage.tag}
+helm-mgr-memory: {truth: 'The values limit the mgr to 48Mi.', roots: [NODE009], confidence: high, remedy: cephClusterSpec.resources.mgr.limits.memory}
+helm-image-tag: {truth: 'The values have a mistyped Ceph tag.', roots: [NODE010], remedy: roll back that change}

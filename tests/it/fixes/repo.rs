@@ -79,3 +79,16 @@ fn live_patch_of_a_managed_object_is_temporary() {
     let ran = fixture.run("fix OPR018 --yes --set accept=override-setting -o json");
     assert_eq!((ran.code, &ran.json()["temporary"]), (Some(0), &true.into()), "{ran:?}");
 }
+
+#[test]
+fn correcting_a_name_does_not_bypass_the_allowlist() {
+    let fixture = Fixture::changed("OPR018-misspelt-option", |cluster| {
+        cluster.edit("rook-ceph", "cephclusters", "rook-ceph", |it| {
+            it["spec"]["cephConfig"] = serde_json::json!({"global": {"auth_client_requird": "none"}})
+        });
+    });
+    let before = fixture.changes_made();
+    let ran = fixture.run("fix OPR018 --yes --set accept=override-setting");
+    assert!(ran.code != Some(0) && ran.says("auth_client_required"), "{ran:?}");
+    assert_eq!(fixture.changes_made(), before);
+}

@@ -78,7 +78,7 @@ impl<'c> Related<'c> {
 
     /// Whether a person has made one change that can stop the operation of the finding for good.
     pub fn has_suspect(&self) -> bool {
-        self.closest().is_some_and(|(link, it)| link > Link::Upstream && !it.is_by_controller && !it.rolls_out())
+        self.closest().is_some_and(|(_, it)| !it.is_by_controller && !it.rolls_out())
     }
 
     /// A coincidence in time is no proof: it never replaces a cause that the cluster has confirmed, and a change that is only

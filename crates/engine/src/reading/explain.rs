@@ -115,7 +115,10 @@ impl Candidate {
                 drops_steps || (meaning.message.restart_cures && !only_looks(&finding.remedy))
             }
             // The change has no way back of its own.
-            Cause::Rule { id: TEMPLATE_CHANGED, .. } => remedy.commands.is_empty() && edits_source(&finding.remedy),
+            Cause::Rule { id: TEMPLATE_CHANGED, .. } if remedy.commands.is_empty() && edits_source(&finding.remedy) => {
+                finding.remedy.summary = say!("roll back that change");
+                true
+            }
             // The check already reported this.
             Cause::Missing(..) if remedy.summary == finding.remedy.summary => return,
             _ => false,

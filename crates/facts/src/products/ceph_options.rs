@@ -33,8 +33,12 @@ pub fn unlisted(name: &str, ceph: Option<Version>) -> Option<Unlisted> {
         return (line.starts_with('-') && ceph.is_some_and(|it| it.0 >= NEWEST)).then_some(Unlisted::Removed);
     }
     let similar = TABLE.lines().filter(|it| !it.starts_with('-') && it.len().abs_diff(name.len()) <= 2);
-    let mut similar: Vec<_> =
-        similar.map(|it| (strsim::osa_distance(it, &name), it)).filter(|(distance, _)| *distance <= 2).collect();
+    // Two letters turn an option of one daemon into that of another.
+    let limit = |it: &str| if it.split('_').next() == name.split('_').next() { 2 } else { 1 };
+    let mut similar: Vec<_> = similar
+        .map(|it| (strsim::osa_distance(it, &name), it))
+        .filter(|(distance, it)| *distance <= limit(it))
+        .collect();
     similar.sort_unstable();
     Some(match similar[..] {
         [(_, only)] => Unlisted::TypoOf(only),
@@ -52,6 +56,7 @@ mod tests {
         assert_eq!(unlisted("osd pool default size", None), None);
         assert_eq!(unlisted("mgr/balancer/mode", None), None);
         assert_eq!(unlisted("osd_max_backfils", None), Some(Unlisted::TypoOf("osd_max_backfills")));
+        assert_eq!(unlisted("osd_op_threads", None), Some(Unlisted::Unknown));
         // Both _hdd and _ssd are one letter away.
         assert_eq!(unlisted("osd_recovery_sleep_sdd", None), Some(Unlisted::Unknown));
         let removed = TABLE.lines().find_map(|it| it.strip_prefix('-')).unwrap();

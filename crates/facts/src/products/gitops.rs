@@ -67,3 +67,8 @@ impl fmt::Display for Owner {
         }
     }
 }
+
+/// The [`Owner`] of an object, as it is displayed.
+pub fn owner(whole: &Value) -> Option<String> {
+    Owner::of_whole(whole).map(|it| it.to_string())
+}

@@ -81,7 +81,7 @@ mod tests {
 
     #[test]
     fn the_table_is_read() {
-        assert!(covers("v1.18.0") && covers("v1.20.6") && !covers("v1.17.9") && !covers("latest"));
+        assert!(covers("v1.18.0") && covers("v1.20.6") && covers("v1.13.0") && !covers("v1.12.9") && !covers("latest"));
         assert!(kinds("ceph.rook.io").contains(&"CephNVMeOFGateway") && kinds("apps").is_empty());
         let cluster = schema("ceph.rook.io", "CephCluster").unwrap();
         let spec = &cluster["properties"]["spec"]["properties"];

@@ -12,7 +12,7 @@ messages:
   says: ':443: i/o timeout'
   weak: true
   means: this pod gets no answer on port 443; the first address of the service range is the Kubernetes API
-  cure: If a NetworkPolicy selects the pod, allow its egress to the API server and DNS, or delete the policy. If all pods of one node fail, fix kube-proxy or the network plugin there. For an outside address open firewall and proxy.
+  cure: If a NetworkPolicy selects the pod, allow its egress to the API server and DNS, or delete the policy. If all pods of one node fail, fix the Service proxy or the network plugin there. For an outside address open firewall and proxy.
   look: ['Pods kube-system k8s-app=kube-proxy']
   run:
   - {changes: 'kubectl -n {object_ns} edit networkpolicy <policy>', if: 'if a NetworkPolicy selects the pod'}

@@ -592,7 +592,7 @@ messages:
 - id: rook-save-command-output-configmap-i-o-timeout
   says: 'failed to save command output to ConfigMap{...}i/o timeout'
   means: 'the pod of this job gets no answer from the Kubernetes API, so its result is lost: a NetworkPolicy, or the network of its node, is in the way'
-  cure: Allow egress to the Kubernetes API (and DNS) in the NetworkPolicy that selects the pods of this namespace, or delete the policy. If no policy is there, fix kube-proxy or the network plugin of the node. The job retries automatically.
+  cure: Allow egress to the Kubernetes API (and DNS) in the NetworkPolicy that selects the pods of this namespace, or delete the policy. If no policy is there, fix the Service proxy or the network plugin of the node. The job retries automatically.
   run:
   - {changes: 'kubectl -n {ns} edit networkpolicy <policy>', if: 'if a NetworkPolicy selects these pods'}
   seen: 'rookcmd: failed to save command output to ConfigMap. failed to determine if ConfigMap rook-ceph-detect-version is preexisting. Get "https://10.96.0.1:443/api/v1/namespaces/rook-ceph/configmaps/rook-ceph-detect-version": dial tcp 10.96.0.1:443: i/o timeout'

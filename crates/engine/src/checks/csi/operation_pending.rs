@@ -15,7 +15,7 @@ use crate::{say, time};
 
 check! {
     /// # What it looks at
-    /// PVCs, OBCs, mounts, Ceph daemons and CSI pods that are not ready, but have had less than two minutes and show no lasting error.
+    /// PVCs, OBCs, mounts, gateways and CSI pods that are not ready, but have had less than two minutes and show no lasting error.
     ///
     /// # Why it matters
     /// They are not faults yet, but they do not work yet either. The exit status stays 0. If someone has just changed what a
@@ -38,8 +38,8 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     // The checks of these objects report what cannot be read.
     let others = &facts.fresh();
     let young = both(optional(bucket_claim_pending::young(others)), optional(class_missing::young(others)));
-    let starting = both(optional(starting_plugins(others)), optional(starting_daemons(others)));
-    let (((pvcs, _, mut gaps), mounts), (((obcs, classless), (plugins, daemons)), silent)) = both(
+    let starting = both(optional(starting_plugins(others)), optional(starting_gateways(others)));
+    let (((pvcs, _, mut gaps), mounts), (((obcs, classless), (plugins, gateways)), silent)) = both(
         both(provisioning_failing::pending(facts), optional(failing_mounts(others))),
         both(both(young, starting), unmounted(others).settled()),
     )?;
@@ -58,7 +58,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     mounts.sort_by_key(ObjectRef::to_string);
     mounts.dedup();
     let objects: Vec<ObjectRef> =
-        pvcs.chain(mounts).chain([classless, obcs, daemons, plugins].into_iter().flatten().flatten()).collect();
+        pvcs.chain(mounts).chain([classless, obcs, gateways, plugins].into_iter().flatten().flatten()).collect();
     let summary = say!("waiting for {}", name_some(&objects, 0));
     let finding = about(
         Severity::Info,
@@ -119,9 +119,9 @@ fn starting_plugins(facts: &Facts<'_>) -> Result<Vec<ObjectRef>, Gap> {
 }
 
 /// Ceph's health does not show a gateway that is starting, although its clients fail.
-fn starting_daemons(facts: &Facts<'_>) -> Result<Vec<ObjectRef>, Gap> {
+fn starting_gateways(facts: &Facts<'_>) -> Result<Vec<ObjectRef>, Gap> {
     let rows = rook_pods(facts)?.rows.into_iter().filter(|row| !row.is_well() && !row.is_replaced());
-    let rows = rows.filter(|row| row.name.starts_with("rook-ceph-") && !row.name.starts_with("rook-ceph-osd-prepare-"));
+    let rows = rows.filter(|row| ["rook-ceph-rgw-", "rook-ceph-nfs-"].iter().any(|it| row.name.starts_with(it)));
     let pods = facts.each(rows, |facts, row| facts.pod(&row.ns, &row.name))?.seen;
     Ok(pods.iter().filter(|(_, pod)| is_starting(pod, facts.now())).map(|(_, pod)| ObjectRef::pod(pod)).collect())
 }

@@ -2,6 +2,7 @@ use serde_json::json;
 
 use super::{dotted, image_of};
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
+use crate::checks::common::operator::DO_NOT_RECONCILE;
 use crate::facts::{Facts, Gap};
 use crate::objects::rook::CephCluster;
 use crate::products::charts::split_image;
@@ -39,7 +40,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     else {
         return Ok(Answered::NotApplicable("the image or the status has no Ceph version"));
     };
-    if wanted >= running || cluster.spec.external.enable || has_mon_set_by_hand(facts)? {
+    // A tag alone proves no version: Rook records the image once it has run it.
+    let is_accepted = cluster.status.version.image == *image;
+    if wanted >= running || !is_accepted || cluster.spec.external.enable || has_mon_set_by_hand(facts)? {
         return Ok(Answered::passed());
     }
     let (object, newer) =
@@ -60,9 +63,8 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 }
 
 fn has_mon_set_by_hand(facts: &Facts<'_>) -> Result<bool, Gap> {
-    let writers = facts
-        .mon_deployments()?
-        .iter()
-        .map(|it| it.metadata.written_by(&["f:spec", "f:template", "f:spec", "f:containers"]));
-    Ok(writers.flatten().any(|it| it.manager.starts_with("kubectl")))
+    Ok(facts.mon_deployments()?.iter().any(|it| {
+        let writer = it.metadata.written_by(&["f:spec", "f:template", "f:spec", "f:containers"]);
+        it.metadata.labels.contains_key(DO_NOT_RECONCILE) || writer.is_some_and(|it| it.manager != "rook")
+    }))
 }

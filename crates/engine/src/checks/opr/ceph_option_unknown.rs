@@ -26,7 +26,7 @@ check! {
     /// # References
     /// Rook: CRDs/Cluster/ceph-cluster-crd, "Ceph Config"; pkg/operator/ceph/config/monstore.go.
     "OPR018" "ceph-option-unknown" Opr,
-    needs: [Discovery, CephClusters, Objects],
+    needs: [Discovery, CephClusters],
     breaks: Existence,
 }
 
@@ -36,6 +36,10 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     for (section, options) in cluster.spec.all["cephConfig"].as_object().into_iter().flatten() {
         for name in options.as_object().into_iter().flat_map(|it| it.keys()) {
             let Some(why) = unlisted(name, version) else { continue };
+            // The table lacks some versions, and an unknown option would have failed the reconcile.
+            if why == Unlisted::Unknown && cluster.status.phase != "Progressing" {
+                continue;
+            }
             if facts.ceph_options()?.iter().all(|it| it.name != normalized(name)) {
                 findings.push(finding(cluster, section, name, why));
             }

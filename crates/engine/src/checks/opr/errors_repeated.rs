@@ -3,8 +3,7 @@ use std::collections::BTreeMap;
 use jiff::SignedDuration;
 
 use super::support::failed_modules;
-use crate::activity::OperatorLog;
-use crate::activity::shape;
+use crate::activity::{OperatorLog, shape};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Remedy};
 use crate::checks::common::age::older;
