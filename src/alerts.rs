@@ -24,6 +24,8 @@ pub(crate) enum State {
     Firing,
     Pending,
     Inactive,
+    /// Prometheus has other rules, but not this one.
+    NotLoaded,
     Unknown,
 }
 
@@ -66,7 +68,13 @@ impl<'r> Answer<'r> {
         let state = match metrics {
             _ if series.iter().any(|it| it.label("alertstate") == "firing") => State::Firing,
             _ if !series.is_empty() => State::Pending,
-            Some(metrics) if metrics.scrapes_ceph => State::Inactive,
+            Some(Metrics { scrapes_ceph: true, rules: Some(loaded), .. }) => {
+                if loaded.contains(rule.name) {
+                    State::Inactive
+                } else {
+                    State::NotLoaded
+                }
+            }
             _ => State::Unknown,
         };
         let checks = observed.health.iter().flat_map(|it| &it.checks);
@@ -78,8 +86,8 @@ impl<'r> Answer<'r> {
             (State::Firing | State::Pending, false) => Verdict::Unconfirmed,
             (_, true) => Verdict::Clear,
             (State::Inactive, false) if matches!(rule.signal, Signal::Metric { .. }) => Verdict::Clear,
-            // The rule may not be loaded, or the mgr may export old health.
-            (State::Inactive | State::Unknown, false) => Verdict::Unknown,
+            // The mgr may export old health.
+            (State::Inactive | State::NotLoaded | State::Unknown, false) => Verdict::Unknown,
         };
         let mut answer = Self { rule, state, verdict, series, raised, causes: Vec::new() };
         if !matches!(verdict, Verdict::Clear | Verdict::Stale) {

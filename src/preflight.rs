@@ -3,7 +3,9 @@
 //! - `manifests`: what files would bring into a cluster; `files` reads them, `spelling` and `fields` find misspelt names,
 //!   `holes` what is not filled in, `alone` what one object gets wrong by itself.
 //! - `kustomize` builds kustomizations; `releases` finds Helm values, which `chart_keys` and the module of each chart judge.
-//! - `references`, `constraints`: whether names resolve and pools fit; `required`, `ceph_settings`, `storage_class`: single values.
+//!   `chart_pair` compares two releases, and `flux` checks the resources that deploy them.
+//! - `references`, `constraints`, `crush_roots`: whether names resolve and pools fit.
+//! - `required`, `ceph_settings`, `storage_class`, `device_selection`: single values.
 //! - `node`: whether a node may go down.
 //! - `install`: whether a cluster is ready for Rook; `disks` tells which disks are blank.
 //! - `upgrade`: the way between two releases; `aim` is where to, `order` what comes first, and `installation`
@@ -15,12 +17,16 @@ pub mod aim;
 mod alone;
 mod ceph_settings;
 mod chart_keys;
+mod chart_pair;
 mod cluster_chart;
 mod constraints;
+mod crush_roots;
+mod device_selection;
 mod disks;
 mod drivers_chart;
 pub mod fields;
 pub mod files;
+mod flux;
 mod formats;
 mod holes;
 mod human;

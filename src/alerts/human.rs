@@ -113,7 +113,9 @@ fn state(answer: &Answer<'_>, observed: &Observed<'_>) -> Text {
     let state = match answer.state {
         State::Firing => say!("Prometheus: firing"),
         State::Pending => say!("Prometheus: pending"),
-        State::Inactive | State::Unknown => return unread(observed).unwrap_or(say!("Prometheus: not firing")),
+        State::Inactive => say!("Prometheus: not firing"),
+        State::NotLoaded => say!("Prometheus has not loaded this rule: set monitoring.createPrometheusRules"),
+        State::Unknown => unread(observed).unwrap_or(say!("Prometheus: not firing, but it lists no rules")),
     };
     let mut subjects: Vec<String> = answer.series.iter().map(|it| it.subject()).filter(|it| !it.is_empty()).collect();
     subjects.sort();

@@ -1,15 +1,16 @@
 //! Reads alerts and trends from Prometheus, or from a capture.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
-use futures::future::{join, join_all, join3};
+use futures::future::{join, join_all, join4};
 use http::{Request, Uri};
 use kube::client::Body;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use tokio::time::{Instant, timeout_at};
 
+use super::rules::Rule;
 use super::trends::Trend;
 use crate::clean::clean;
 use crate::facts::bundle::Bundle;
@@ -41,6 +42,9 @@ pub(crate) struct Metrics {
     /// Without Ceph's metrics, a missing alert says nothing.
     pub scrapes_ceph: bool,
     pub alerts: Vec<Sample>,
+    /// Those of Rook's rules that are loaded. `None` if the server does not list its rules.
+    #[serde(default)]
+    pub rules: Option<BTreeSet<String>>,
     /// A trend whose query failed is absent.
     pub trends: BTreeMap<Trend, Vec<Sample>>,
 }
@@ -146,25 +150,41 @@ impl Server<'_> {
         let query =
             |query: String| async move { timeout_at(deadline, self.query(&query)).await.unwrap_or(Err(Why::Timeout)) };
         let trends = join_all(Trend::ALL.map(|it| query(it.query())));
-        let (ceph, alerts, trends) =
-            join3(query("count(ceph_health_status)".into()), query(ALERTS.into()), trends).await;
+        let (ceph, alerts) = (query("count(ceph_health_status)".into()), query(ALERTS.into()));
+        let (ceph, alerts, trends, rules) = join4(ceph, alerts, trends, timeout_at(deadline, self.rules())).await;
         let trends = Trend::ALL.into_iter().zip(trends).filter_map(|(trend, samples)| Some((trend, samples.ok()?)));
-        Ok(Metrics { scrapes_ceph: !ceph?.is_empty(), alerts: alerts?, trends: trends.collect() })
+        Ok(Metrics {
+            scrapes_ceph: !ceph?.is_empty(),
+            alerts: alerts?,
+            rules: rules.ok().flatten(),
+            trends: trends.collect(),
+        })
     }
 
     async fn query(&self, query: &str) -> Result<Vec<Sample>, Why> {
         let query: String = form_urlencoded::byte_serialize(query.as_bytes()).collect();
-        let path = format!("/api/v1/query?timeout={}s&query={query}", TIME.as_secs());
+        let answer = self.get(&format!("/api/v1/query?timeout={}s&query={query}", TIME.as_secs())).await?;
+        let samples = answer["data"]["result"].as_array().and_then(|all| all.iter().map(Sample::parse).collect());
+        samples.ok_or_else(|| Why::Malformed("the response is not from Prometheus' query API".into()))
+    }
+
+    /// VictoriaMetrics lists no group, as another program evaluates its rules.
+    async fn rules(&self) -> Option<BTreeSet<String>> {
+        let answer = self.get("/api/v1/rules?type=alert&exclude_alerts=true").await.ok()?;
+        let groups = answer["data"]["groups"].as_array().filter(|it| !it.is_empty())?;
+        let rules = groups.iter().filter_map(|it| it["rules"].as_array()).flatten();
+        Some(rules.filter_map(|it| Some(Rule::named(it["name"].as_str()?)?.name.to_owned())).collect())
+    }
+
+    async fn get(&self, path: &str) -> Result<Value, Why> {
         let body = match self {
-            Self::Service { live, ns, name, port } => live.get_from_service(ns, name, *port, &path).await?,
+            Self::Service { live, ns, name, port } => live.get_from_service(ns, name, *port, path).await?,
             Self::Url(url) => {
-                let request = Request::get([url.path().trim_end_matches('/'), &path].concat()).body(Body::empty());
+                let request = Request::get([url.path().trim_end_matches('/'), path].concat()).body(Body::empty());
                 let request = request.map_err(|error| Why::Unreachable(error.to_string()))?;
                 endpoint::send(url, request, BYTES).await.map_err(Why::Unreachable)?
             }
         };
-        let answer: Value = serde_json::from_slice(&body).unwrap_or_default();
-        let samples = answer["data"]["result"].as_array().and_then(|all| all.iter().map(Sample::parse).collect());
-        samples.ok_or_else(|| Why::Malformed("the response is not from Prometheus' query API".into()))
+        Ok(serde_json::from_slice(&body).unwrap_or_default())
     }
 }

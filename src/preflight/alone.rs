@@ -25,6 +25,7 @@ pub(super) fn faults(manifest: &Manifest) -> Vec<Reason> {
     reasons.extend(manifest.matching(pattern).iter().filter_map(|pointer| resources(manifest, pointer)));
     let by_daemon = ["/spec/resources/*", "/spec/placement/*"].into_iter().filter(|_| manifest.kind() == "CephCluster");
     reasons.extend(by_daemon.flat_map(|it| manifest.matching(it)).filter_map(|pointer| daemon(manifest, &pointer)));
+    reasons.extend(network(manifest));
     reasons
 }
 
@@ -37,6 +38,19 @@ pub(super) fn pools(manifest: &Manifest) -> Vec<String> {
         }
         _ => Vec::new(),
     }
+}
+
+/// A validation rule of the CephCluster's CRD.
+fn network(cluster: &Manifest) -> Option<Reason> {
+    let is_mixed = cluster.object["spec"]["network"]["hostNetwork"] == true
+        && !cluster.text_at("/spec/network/provider").is_empty();
+    is_mixed.then(|| {
+        Reason::at(
+            cluster,
+            "/spec/network/hostNetwork",
+            say!("the API server rejects hostNetwork beside a provider: remove it"),
+        )
+    })
 }
 
 /// The CRD takes any key, and Rook ignores those that name no daemon.

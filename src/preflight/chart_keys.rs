@@ -89,6 +89,11 @@ fn words(lists: &'static [&'static str]) -> impl Iterator<Item = &'static str> {
     lists.iter().flat_map(|it| it.split_whitespace())
 }
 
+/// Whether one of the charts has this key at the top of its values.
+pub(super) fn is_top_level(key: &str) -> bool {
+    [CLUSTER, OPERATOR, DRIVERS].concat().iter().any(|(of, known)| of.is_empty() && words(known).any(|it| it == key))
+}
+
 pub(super) fn faults(release: &Release) -> Vec<Reason> {
     let (values, mut reasons) = (release.values(), Vec::new());
     for (patterns, known) in sections(release.chart) {

@@ -5,6 +5,7 @@ use serde_json::{Value, json};
 use super::Reason;
 use super::files::{Files, Manifest};
 use super::releases::Release;
+use crate::lang::listed;
 use crate::products::charts::{LISTS, has_ceph_image};
 use crate::products::version::parse_version;
 use crate::say;
@@ -42,12 +43,13 @@ pub(super) fn objects(release: &Release, files: &mut Files) -> Vec<Manifest> {
             objects.extend(storage_class(kind, &item, release, &values));
             let is_class_named =
                 item.object["storageClass"]["enabled"] != true || item.part("/storageClass/name").is_some();
-            let lacking = ["name", "spec", "storageClass"].into_iter().find(|it| item.object[it].is_null());
-            if let Some(field) = lacking.or((!is_class_named).then_some("storageClass.name")) {
+            let lacking = ["name", "spec", "storageClass"].into_iter().filter(|it| item.object[it].is_null());
+            let lacking: Vec<&str> = lacking.chain((!is_class_named).then_some("storageClass.name")).collect();
+            if !lacking.is_empty() {
                 let summary = say!(
                     "this item of {} lacks {}: Helm replaces the chart's list, and keeps none of its defaults",
                     key,
-                    field
+                    listed(lacking)
                 );
                 files.reasons.push(Reason::at(&item, "", summary));
             }
@@ -60,6 +62,10 @@ pub(super) fn objects(release: &Release, files: &mut Files) -> Vec<Manifest> {
             item.part(pointer).iter().for_each(|spec| pool.merge("/spec", spec));
             objects.push(pool);
         }
+    }
+    for (key, family) in [("cephBlockPoolsVolumeSnapshotClass", "rbd"), ("cephFileSystemVolumeSnapshotClass", "cephfs")]
+    {
+        objects.extend(snapshot_class(&values, key, &driver(&values, family)));
     }
     let is_judged = |key: &&String| {
         ["cephClusterSpec", "cephImage", "clusterName"].contains(&key.as_str())
@@ -130,15 +136,11 @@ fn storage_class(kind: &str, item: &Manifest, release: &Release, values: &Manife
     let written =
         item.part("/storageClass").filter(|it| it.object["enabled"] == true && it.object["name"].is_string())?;
     let (name, ns) = (item.text_at("/name"), &release.namespace);
-    let prefix = ["csiDriverNamePrefix", "operatorNamespace"]
-        .iter()
-        .find_map(|it| values.object[it].as_str().filter(|it| !it.is_empty()));
-    let driver = |family| format!("{}.{family}.csi.ceph.com", prefix.unwrap_or("rook-ceph"));
     let (provisioner, parameters) = match kind {
-        "CephBlockPool" => (driver("rbd"), json!({"clusterID": ns, "pool": name})),
+        "CephBlockPool" => (driver(values, "rbd"), json!({"clusterID": ns, "pool": name})),
         "CephFilesystem" => {
             let pool = format!("{name}-{}", written.object["pool"].as_str().unwrap_or("data0"));
-            (driver("cephfs"), json!({"clusterID": ns, "fsName": name, "pool": pool}))
+            (driver(values, "cephfs"), json!({"clusterID": ns, "fsName": name, "pool": pool}))
         }
         _ => (format!("{ns}.ceph.rook.io/bucket"), json!({"objectStoreName": name, "objectStoreNamespace": ns})),
     };
@@ -151,6 +153,22 @@ fn storage_class(kind: &str, item: &Manifest, release: &Release, values: &Manife
         written.part(pointer).iter().for_each(|it| class.merge(pointer, it));
     }
     Some(class)
+}
+
+fn snapshot_class(values: &Manifest, key: &str, driver: &str) -> Option<Manifest> {
+    let written = values.part(&format!("/{key}")).filter(|it| it.object["enabled"] == true)?;
+    let object = json!({
+        "apiVersion": "snapshot.storage.k8s.io/v1", "kind": "VolumeSnapshotClass", "driver": driver,
+        "metadata": {"name": written.object["name"].as_str().unwrap_or(key)},
+    });
+    Some(Manifest::generated(object, written.spot("")))
+}
+
+fn driver(values: &Manifest, family: &str) -> String {
+    let prefix = ["csiDriverNamePrefix", "operatorNamespace"]
+        .iter()
+        .find_map(|it| values.object[it].as_str().filter(|it| !it.is_empty()));
+    format!("{}.{family}.csi.ceph.com", prefix.unwrap_or("rook-ceph"))
 }
 
 fn resource(kind: &str, name: &str, release: &Release, from: &Manifest, spec: Value) -> Manifest {

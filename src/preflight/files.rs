@@ -8,8 +8,9 @@ use std::sync::Arc;
 
 use serde_json::Value;
 
+use super::drivers_chart::Driver;
 pub use super::manifest::{Manifest, Spot};
-use super::{Reason, kustomize, releases, yaml_lines};
+use super::{Reason, flux, kustomize, releases, yaml_lines};
 use crate::check::Text;
 use crate::decode::decoded;
 use crate::lang::listed;
@@ -34,8 +35,8 @@ pub struct Files {
     pub(super) has_values: bool,
     /// The pool, filesystem and store that the cluster chart adds unless the values replace them.
     pub(super) chart_defaults: Vec<Manifest>,
-    /// The names of the drivers that the charts create, if that is known.
-    pub(super) drivers: Option<Vec<String>>,
+    /// The drivers that the charts create, if that is known.
+    pub(super) drivers: Option<Vec<Driver>>,
 }
 
 /// Reads files, the files of directories, and `-` for standard input. Objects without a namespace get this one.
@@ -151,6 +152,7 @@ impl Files {
     }
 
     fn finish(&mut self, documents: Vec<Manifest>, namespace: &str) {
+        flux::check(&documents, self);
         for manifest in releases::expand(documents, namespace, self) {
             self.put(manifest, namespace);
         }

@@ -7,7 +7,10 @@ use serde_json::json;
 use super::files::{Files, Manifest};
 use super::holes::{Hole, filled, unjudged};
 use super::spelling::{is_of_storage, spelling};
-use super::{About, Answer, Reason, alone, ceph_settings, constraints, planned, references, storage_class};
+use super::{
+    About, Answer, Reason, alone, ceph_settings, constraints, crush_roots, device_selection, drivers_chart, planned,
+    references, storage_class,
+};
 use crate::check::{Check, Finding, Severity};
 use crate::checks::common::operator::OPERATOR;
 use crate::checks::{csi, img, mon, net, node, opr, osd};
@@ -86,6 +89,9 @@ pub async fn ask(files: &Files, source: Option<&dyn Source>, scope: &Scope) -> A
     let rook = files.rook.as_deref().or(rook);
     answer.reasons.extend(files.manifests.iter().flat_map(alone::faults));
     answer.reasons.extend(storage_class::faults(files));
+    answer.reasons.extend(drivers_chart::unserved(files));
+    answer.reasons.extend(crush_roots::overlap(files));
+    device_selection::check(files, &mut answer);
     ceph_settings::check(files, rook, &mut answer);
     let clusters: Vec<_> =
         before.iter().filter_map(|it| it.cluster.as_ref()).map(|it| (&kept as &dyn Source, it)).collect();

@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 
 use super::files::{Files, Manifest};
 
-use super::{chart_keys, cluster_chart, drivers_chart, operator_chart};
+use super::{chart_keys, chart_pair, cluster_chart, drivers_chart, operator_chart};
 use crate::operation::fields::changes;
 use crate::products::charts::Chart;
 use crate::products::version::parse_version;
@@ -20,6 +20,8 @@ pub(super) struct Release {
     pub namespace: String,
     /// Later layers override earlier ones.
     pub layers: Vec<Manifest>,
+    /// All of its values were read.
+    pub is_complete: bool,
     /// The object or file that declares it.
     pub origin: Manifest,
 }
@@ -37,7 +39,7 @@ impl Release {
 pub(super) fn expand(documents: Vec<Manifest>, namespace: &str, files: &mut Files) -> Vec<Manifest> {
     let (mut releases, mut used) = (Vec::new(), BTreeSet::new());
     for (at, document) in documents.iter().enumerate() {
-        let mut reader = Reader { documents: &documents, files, used: &mut used };
+        let mut reader = Reader { documents: &documents, unread_before: files.unread.len(), files, used: &mut used };
         let found = match (document.kind(), document.group()) {
             ("HelmRelease", _) => reader.flux(document),
             ("Application", "argoproj.io") => reader.argo(document, "/spec"),
@@ -56,16 +58,17 @@ pub(super) fn expand(documents: Vec<Manifest>, namespace: &str, files: &mut File
             found => found.into_iter().for_each(|it| add_layer(&mut of_files, it)),
         }
     }
+    // Nothing declares which files belong to such a release.
+    of_files.iter_mut().for_each(|it| it.is_complete = files.unread.is_empty());
     releases.append(&mut of_files);
     // The operator's version decides what the resources may hold.
     releases.sort_by_key(|it| it.chart != Chart::Operator);
     files.unread.extend(drivers_chart::missing(&releases, &objects));
+    files.drivers = drivers_chart::drivers(&releases);
+    files.reasons.extend(chart_pair::faults(&releases));
     for mut release in releases {
         files.has_values = true;
         files.reasons.extend(chart_keys::faults(&release));
-        if let Some(names) = drivers_chart::names(&release) {
-            files.drivers.get_or_insert_default().extend(names);
-        }
         if release.namespace.is_empty() {
             release.namespace = if namespace == "default" { "rook-ceph" } else { namespace }.to_owned();
         }
@@ -95,7 +98,7 @@ fn of_values_file(document: &Manifest) -> Vec<Release> {
     let all = nested.filter_map(|key| document.part(&format!("/{key}"))).chain([document.clone()]);
     let release = |values: Manifest| {
         let (chart, version, namespace) = (chart_by_keys(&values)?, String::new(), String::new());
-        Some(Release { chart, version, namespace, origin: values.clone(), layers: vec![values] })
+        Some(Release { chart, version, namespace, is_complete: true, origin: values.clone(), layers: vec![values] })
     };
     all.filter_map(release).collect()
 }
@@ -121,6 +124,8 @@ fn add_layer(releases: &mut Vec<Release>, new: Release) {
 struct Reader<'r> {
     documents: &'r [Manifest],
     files: &'r mut Files,
+    /// The length of `files.unread` before this document.
+    unread_before: usize,
     /// The documents that are part of a release.
     used: &'r mut BTreeSet<usize>,
 }
@@ -145,7 +150,8 @@ impl Reader<'_> {
             return Vec::new();
         };
         let [version, namespace] = [version, namespace].map(str::to_owned);
-        vec![Release { chart, version, namespace, layers, origin: origin.clone() }]
+        let is_complete = self.files.unread.len() == self.unread_before;
+        vec![Release { chart, version, namespace, layers, is_complete, origin: origin.clone() }]
     }
 
     fn unread(&mut self, field: &Manifest, what: &str) {
@@ -284,7 +290,7 @@ impl Reader<'_> {
     }
 }
 
-fn is_of_rook(object: &Manifest) -> bool {
+pub(super) fn is_of_rook(object: &Manifest) -> bool {
     ["rook", "ceph"].iter().any(|word| object.name().contains(word))
 }
 

@@ -142,7 +142,7 @@ fn full(kind: &str, pointer: &str) -> String {
     }
 }
 
-fn summary(kind: &str, stray: &Stray, rook: Option<&str>) -> Text {
+pub(super) fn summary(kind: &str, stray: &Stray, rook: Option<&str>) -> Text {
     let name = &stray.name;
     let path = stray.pointer.trim_start_matches('/').replace('/', ".");
     match &stray.fault {

@@ -33,7 +33,8 @@ pub(super) fn faults(files: &Files) -> Vec<Reason> {
         };
         let parameters = class.object["parameters"].as_object().into_iter().flatten();
         reasons.extend(parameters.filter_map(|(key, value)| parameter(class, family, key, value)));
-        reasons.extend([missing(class, family), policy(class), driver(class, files)].into_iter().flatten());
+        let faults = [missing(class, family), policy(class), image_features(class), erasure_coded(class, files)];
+        reasons.extend(faults.into_iter().flatten());
     }
     reasons
 }
@@ -94,17 +95,20 @@ fn policy(class: &Manifest) -> Option<Reason> {
     })
 }
 
-fn driver(class: &Manifest, files: &Files) -> Option<Reason> {
-    let resources = files.manifests.iter().filter(|it| it.kind() == "Driver").map(Manifest::name);
-    let drivers: Vec<&str> = files.drivers.as_ref()?.iter().map(String::as_str).chain(resources).collect();
-    let provisioner = class.text_at("/provisioner");
-    let is_missing =
-        files.unread.is_empty() && !is_open(provisioner) && drivers.iter().all(|it| *it != provisioner && !is_open(it));
-    let summary = say!(
-        "StorageClass {} needs the driver {}, but the values create {}",
-        class.name(),
-        provisioner,
-        listed(drivers)
-    );
-    is_missing.then(|| Reason::at(class, "/provisioner", summary))
+/// ceph-csi refuses a feature without the one that it builds on.
+fn image_features(class: &Manifest) -> Option<Reason> {
+    const POINTER: &str = "/parameters/imageFeatures";
+    let has = |feature: &str| class.text_at(POINTER).split(',').any(|it| it == feature);
+    let pairs = [("object-map", "exclusive-lock"), ("journaling", "exclusive-lock"), ("fast-diff", "object-map")];
+    let (feature, needed) = pairs.into_iter().find(|(feature, needed)| has(feature) && !has(needed))?;
+    Some(Reason::at(class, POINTER, say!("the image feature {} needs {}", feature, needed)))
+}
+
+/// An erasure coded pool has no omap, where RBD keeps an image's metadata.
+fn erasure_coded(class: &Manifest, files: &Files) -> Option<Reason> {
+    let name = class.text_at("/parameters/pool");
+    let is_it = |it: &&Manifest| it.kind() == "CephBlockPool" && it.name() == name;
+    let chunks = files.manifests.iter().find(is_it)?.object["spec"]["erasureCoded"]["dataChunks"].as_u64()?;
+    let summary = say!("pool {} is erasure coded: make it the dataPool, and name a replicated pool here", name);
+    (chunks > 0).then(|| Reason::at(class, "/parameters/pool", summary))
 }

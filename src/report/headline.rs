@@ -1,13 +1,13 @@
 //! The start of every rendering: the cause, Ceph's health, and the command to run next.
 
 use super::words::{ago, blindness, full_name, left, nothing_seen};
-use super::{Finding, Remedy, Report, SourceKind, Verdict};
+use super::{Declaration, Finding, Remedy, Report, SourceKind, Step, Verdict};
 use crate::check::Activity;
 use crate::check::{Check, Confidence, FixKind};
 use crate::checks::ALL;
 use crate::checks::csi::operation_pending;
 use crate::lang::{Text, listed};
-use crate::shell::quoted;
+use crate::shell::{Effect, quoted};
 use crate::state::State;
 use crate::vitals::{Vitals, Witness};
 use crate::{plural, say};
@@ -89,18 +89,32 @@ pub(super) fn shows_commands(remedy: &Remedy) -> bool {
     remedy.fix != FixKind::Auto && remedy.commands.len() <= COMMANDS
 }
 
-/// The one command to run next. It leads to something not yet shown on screen.
+/// The one command to run next: the fix if the cause is known, or else the check that decides.
 pub(super) fn next(report: &Report, finding: &Finding) -> String {
     let is_live = report.cluster.as_ref().is_some_and(|cluster| cluster.source == SourceKind::Live);
-    match finding.confidence {
-        _ if finding.area == "ACC" || !shows_commands(&finding.remedy) => fix_command(report, finding),
-        _ if is_live && finding.remedy.can_apply => fix_command(report, finding),
+    let (remedy, is_known) = (&finding.remedy, finding.confidence > Confidence::Low);
+    let has_change = remedy.steps.iter().any(|it| it.declaration.effect != Effect::Reads);
+    match deciding_check(remedy) {
+        _ if finding.area == "ACC" || !shows_commands(remedy) => fix_command(report, finding),
+        _ if is_live && remedy.can_apply => fix_command(report, finding),
         _ if is_live && needs_probe(finding) => PROBE.to_owned(),
-        Confidence::Low if report.timeline.is_none() => "kubectl rookdoctor -v --timeline".to_owned(),
+        _ if is_known && has_change => fix_command(report, finding),
+        Some(check) => check.to_owned(),
+        None if !is_known && report.timeline.is_none() => "kubectl rookdoctor -v --timeline".to_owned(),
         // After the remedy: it ends when the cluster is healthy.
-        Confidence::Medium | Confidence::High if is_live => "kubectl rookdoctor --wait --timeout 10m".to_owned(),
-        _ => format!("kubectl rookdoctor explain {}", finding.code),
+        None if is_known && is_live => "kubectl rookdoctor --wait --timeout 10m".to_owned(),
+        None => format!("kubectl rookdoctor explain {}", finding.code),
     }
+}
+
+/// The first step that only reads, and can be pasted here as it is.
+fn deciding_check(remedy: &Remedy) -> Option<&str> {
+    let is_ready = |step: &&Step| {
+        let Declaration { effect, host, precondition, .. } = &step.declaration;
+        let is_complete = !step.command.contains('<') && !step.command.starts_with("kubectl rookdoctor");
+        *effect == Effect::Reads && host.is_none() && precondition.is_none() && is_complete
+    };
+    remedy.steps.iter().find(is_ready).map(|it| it.command.as_str())
 }
 
 /// Whether only a network test can reveal more.

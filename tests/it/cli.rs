@@ -278,9 +278,9 @@ fn every_finding_is_told_at_length() {
 fn the_first_screen_has_room_for_cause_and_cure() {
     for (example, cause, next) in [
         ("story5-kubeovn-after-reboot", "ash-w2", "fix OVN007"),
-        ("story7-mon-down-one", "agate-3 is cordoned", "explain NODE011"),
-        ("story4c-quorum-lost", "marl-1 is not Ready", "explain NODE001"),
-        ("story2-csiaddons-9070-pending", "port 9070", "explain CSI004"),
+        ("story7-mon-down-one", "agate-3 is cordoned", "fix NODE011"),
+        ("story4c-quorum-lost", "marl-1 is not Ready", "fix NODE001"),
+        ("story2-csiaddons-9070-pending", "port 9070", "fix CSI004"),
         ("story4b-cold-start", "cold start", "explain NODE003"),
     ] {
         let page = stdout(&run(&["--example", example]));

@@ -244,10 +244,60 @@ fn each_mistake_in_a_valid_installation_is_found() {
         ("provider: host", "provider: hostNetwork", NO, "only host and multus"),
         ("memory: 6Gi", "memory: 6GB", NO, "no amount of memory"),
         ("{osd: {limits", "{osds: {limits", NO, "Rook ignores spec.resources.osds"),
+        ("dependsOn:", "dependOn:", NO, "did you mean dependsOn"),
+        ("{remediation: {retries: 3}}", "{retries: 3}", NO, "no field spec.upgrade.retries"),
+        ("{retries: 3}", "{strategy: retry}", NO, "only rollback and uninstall"),
+        ("upgrade:", "ofTheFuture:", UNKNOWN, "in Flux 2.9"),
+        (
+            "    logLevel: INFO\n    monitoring: {enabled: true}\n",
+            "  logLevel: INFO\n",
+            NO,
+            "belongs under spec.values",
+        ),
+        ("[{name: rook-ceph}", "[{name: rook-cpeh}", NO, "did you mean rook-ceph"),
+        ("[{name: rook-ceph}", "[{name: rook-ceph-cluster}", NO, "waits for itself"),
+        ("    monitoring: {enabled: true}\n", "", NO, "in the values of rook-ceph too"),
+        (
+            "{name: rook-ceph, namespace: rook-ceph}",
+            "{name: rook-ceph, namespace: storage}",
+            NO,
+            "installed in storage",
+        ),
+        (", snapshotPolicy: volumeSnapshot", "", NO, "will take no snapshots"),
+        ("failureDomain: host", "deviceClass: ssd", NO, "CRUSH roots overlap"),
+        ("deviceFilter: ^sd", "deviceFilter: ^/dev/sd", NO, "use devicePathFilter"),
+        ("deviceFilter: ^sd", "devicePathFilter: ^sd", NO, "begin with /dev/"),
+        ("deviceFilter: ^sd", "devicePathFilter: '*'", NO, "not a valid regular expression"),
+        ("{name: c}", "{name: c, devices: [{name: wwn-0x50}]}", NO, "/dev/disk/by-id/wwn-0x50"),
+        ("{name: c}", "{name: c, devices: [{name: 'sd[bc]'}]}", NO, "not a pattern"),
+        ("provider: host", "provider: host, hostNetwork: true", NO, "rejects hostNetwork"),
     ] {
         check("-f", &[("all.yaml", &VALID.replace(right, wrong))], status, &[says]);
     }
     check("-f", &[("all.yaml", VALID.rsplit_once("---").unwrap().0)], UNKNOWN, &["ceph-csi-drivers is not among"]);
+}
+
+#[test]
+fn drivers_are_compared_unless_their_own_values_are_unread() {
+    let renamed = include_str!("../data/preflight/releases.yaml").replace("name: rook-ceph.cephfs", "name: cephfs");
+    check("-f", &[("all.yaml", &renamed), ("other.yaml", "a: 1")], NO, &["needs the driver"]);
+    check("-f", &[("all.yaml", &format!("{renamed}  valuesFrom: [{{kind: Secret, name: more}}]\n"))], UNKNOWN, &[]);
+}
+
+#[test]
+fn rbd_classes_are_compared_with_their_pool_and_features() {
+    let secrets = ["provisioner", "node-stage"].map(|it| {
+        format!("  csi.storage.k8s.io/{it}-secret-name: s\n  csi.storage.k8s.io/{it}-secret-namespace: default\n")
+    });
+    let valid = format!(
+        "{POOL}---\napiVersion: storage.k8s.io/v1\nkind: StorageClass\nmetadata: {{name: block}}\nprovisioner: rook-ceph.rbd.csi.ceph.com\n\
+         parameters:\n  clusterID: default\n  pool: fast\n  imageFeatures: exclusive-lock,object-map\n{}",
+        secrets.concat()
+    );
+    check("-f", &[("all.yaml", &valid)], YES, &[]);
+    check("-f", &[("all.yaml", &valid.replace("exclusive-lock,", ""))], NO, &["needs exclusive-lock"]);
+    let coded = valid.replace("replicated: {size: 3}", "erasureCoded: {dataChunks: 2, codingChunks: 1}");
+    check("-f", &[("all.yaml", &coded)], NO, &["make it the dataPool"]);
 }
 
 #[test]

@@ -17,7 +17,7 @@ fn tests_of_writes_and_secrets_are_neither_ignored_nor_sampled() {
         "fake_api_writes.rs",
     ];
     let of_fixes = fs::read_dir(root.join("fixes")).unwrap().map(|entry| entry.unwrap().path());
-    for path in files.iter().map(|file| root.join(file)).chain(of_fixes).filter(|path| path.is_file()) {
+    for path in files.iter().map(|file| root.join(file)).chain(of_fixes.filter(|path| path.is_file())) {
         let text = fs::read_to_string(&path).unwrap();
         for skips in ["#[ignore", "ignore = ", "one_in(", "support::IS_NIGHTLY"] {
             assert!(!text.contains(skips), "{} has {skips}", path.display());

@@ -36,10 +36,14 @@ pub fn in_parallel<T: Sync, R: Send>(work: &[T], one: impl Fn(&T) -> R + Sync) -
 /// Whether sampled tests run in full.
 pub const IS_NIGHTLY: bool = cfg!(feature = "nightly");
 
-/// Of so many alike one is tried, or all of them: see [`IS_NIGHTLY`]. Tests that walk the same list begin at different places.
+/// Of so many alike one is tried, or all of them: see [`IS_NIGHTLY`]. Tests that walk the same list begin at different places,
+/// and `ROOKDOCTOR_TEST_SAMPLE` moves them all.
 pub fn one_in<T>(count: usize, from: usize, all: impl IntoIterator<Item = T>) -> Vec<T> {
     let step = if IS_NIGHTLY { 1 } else { count };
-    all.into_iter().skip(from % step).step_by(step).collect()
+    let shift: usize = std::env::var("ROOKDOCTOR_TEST_SAMPLE").map_or(0, |it| it.parse().expect("a number"));
+    let all: Vec<T> = all.into_iter().collect();
+    let first = (from + shift) % step.min(all.len()).max(1);
+    all.into_iter().skip(first).step_by(step).collect()
 }
 
 /// The names of the objects in the files whose path begins so.

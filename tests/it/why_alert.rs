@@ -2,6 +2,7 @@
 
 use axum::Router;
 use axum::http::Uri;
+use axum::routing::get;
 use serde_json::{Value, json};
 use tokio::net::TcpListener;
 use tokio::runtime::Runtime;
@@ -11,7 +12,7 @@ use crate::fixes::Fixture;
 
 const HEALTHY: &str = "healthy-classic-podnet";
 
-/// A server below `/prometheus` on which these alerts fire, and its URL.
+/// A server below `/prometheus` on which these alerts fire and CephOSDFlapping is loaded, and its URL.
 fn prometheus(firing: &'static [&str]) -> (Runtime, String) {
     let answer = move |uri: Uri| async move {
         let labels = match uri.query().unwrap() {
@@ -29,10 +30,10 @@ fn prometheus(firing: &'static [&str]) -> (Runtime, String) {
     let runtime = Runtime::new().unwrap();
     let listener = runtime.block_on(TcpListener::bind("127.0.0.1:0")).unwrap();
     let url = format!("http://{}/prometheus", listener.local_addr().unwrap());
-    runtime.spawn(
-        axum::serve(listener, Router::new().route("/prometheus/api/v1/query", axum::routing::get(answer)))
-            .into_future(),
-    );
+    let rules = async || json!({"data": {"groups": [{"rules": [{"name": "CephOSDFlapping"}]}]}}).to_string();
+    let router =
+        Router::new().route("/prometheus/api/v1/query", get(answer)).route("/prometheus/api/v1/rules", get(rules));
+    runtime.spawn(axum::serve(listener, router).into_future());
     (runtime, url)
 }
 
@@ -90,5 +91,6 @@ fn prometheus_without_the_rules_hides_no_fault() {
     assert_eq!(ask("all", "mon-down-one"), "1 real NODE011");
     assert_eq!(ask("all", "quorum-lost"), "3 null null");
     assert_eq!(ask("CephOSDDown", "quorum-lost"), "3 unknown NODE001");
+    assert_eq!(ask("CephPGImbalance", HEALTHY), "3 unknown null");
     assert_eq!(ask("all", HEALTHY), "0 null null");
 }

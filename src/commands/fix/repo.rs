@@ -80,11 +80,20 @@ pub(super) async fn run(
     if document.files.is_empty() {
         return finish(session, &Document { ended: Ended::Unchanged, ..document });
     }
-    document.warnings = warnings(session, diagnosis, plan, left).await;
+    let unmet = match &diagnosis.cluster {
+        Some(cluster) => refusals(session.fresh().as_ref(), cluster, &plan.first_guards()).await,
+        None => Vec::new(),
+    };
+    document.warnings = warnings(plan, &unmet, &left);
     if session.cli.output.output == Format::Human {
         session.screen.show(&preview(session, placed, &document))?;
     }
     if flags.dry_run.is_none() {
+        // A person can wait with the commit. A script would deploy it.
+        if flags.yes && !unmet.is_empty() {
+            let why = say!("a guard fails, so --yes does not apply: try again later, or confirm in a terminal");
+            return refuse(session, document, why.into());
+        }
         if !confirmed(session, flags.yes, unaccepted, placed).await? {
             let why = match &unaccepted.iter().map(|it| it.name()).collect::<Vec<_>>()[..] {
                 [] => say!("add --yes, or confirm in a terminal"),
@@ -98,15 +107,11 @@ pub(super) async fn run(
     finish(session, &document)
 }
 
-/// Nothing can guard a later deployment, so a guard that fails now is a warning.
-async fn warnings(session: &Session<'_>, diagnosis: &Diagnosis, plan: &Plan, left: Vec<Text>) -> Vec<Text> {
+fn warnings(plan: &Plan, unmet: &[Text], left: &[Text]) -> Vec<Text> {
     let of_live_patch = owners(plan);
     let mut all: Vec<Text> =
         plan.interrupts.iter().chain(&plan.warnings).filter(|it| !of_live_patch.contains(it)).cloned().collect();
-    if let Some(cluster) = &diagnosis.cluster {
-        let unmet = refusals(session.fresh().as_ref(), cluster, &plan.first_guards()).await;
-        all.extend(unmet.iter().map(|it| say!("do not deploy it yet: {}", it)));
-    }
+    all.extend(unmet.iter().map(|it| say!("do not deploy it yet: {}", it)));
     all.extend(left.iter().map(|it| say!("also needed in the cluster: {}", it)));
     all
 }

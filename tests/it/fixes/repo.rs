@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use super::{Fixture, Ran, capture};
+use super::{Fixture, Ran, capture, heal};
 
 const OF_HELM: &str = "NODE009-limit-of-helm";
 const VALUES: &str =
@@ -60,6 +60,17 @@ fn manifest_of_the_right_namespace_is_edited_once_the_hazard_is_accepted() {
     let (ran, after) = fix(&fixture, "OPR018 --yes --set accept=override-setting -o json", &files);
     assert_eq!(ran.json()["ended"], "written");
     assert_eq!(after, [&cluster.replace("fils", "fills"), files[1]]);
+}
+
+#[test]
+fn yes_does_not_override_a_guard() {
+    let fixture = Fixture::changed(OF_HELM, |cluster| {
+        for name in heal::names(cluster, "rook-ceph", "rook-ceph-operator-") {
+            cluster.remove("rook-ceph", "pods", &name);
+        }
+    });
+    let (ran, after) = fix(&fixture, "NODE009 --yes", &[VALUES]);
+    assert!(ran.code == Some(5) && ran.says("a guard fails") && after == [VALUES], "{ran:?}");
 }
 
 #[test]

@@ -24,6 +24,6 @@ expect:
     severity: warning
     says:
     - host birch-w3
-    - although the pod is running
+    - although the pod on birch-w3 is running
   below:
     CEPH004: OSD007

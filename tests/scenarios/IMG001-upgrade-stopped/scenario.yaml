@@ -43,4 +43,4 @@ expect:
   - code: IMG001
     severity: warning
     reason: reconcile-stalled
-    says: ["18.2.2 (7), 18.2.4 (7)"]
+    says: ["7 × 18.2.2, 7 × 18.2.4"]

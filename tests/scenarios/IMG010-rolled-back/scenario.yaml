@@ -5,4 +5,4 @@ patch:
   name: rook-ceph
   merge: {spec: {cephVersion: {image: "quay.io/ceph/ceph:v18.2.1"}}, status: {version: {image: "quay.io/ceph/ceph:v18.2.1"}}}
 expect:
-  finds: [{code: IMG010, says: ["ceph:v18.2.2"]}]
+  finds: [{code: IMG010, confidence: high, says: ["ceph:v18.2.2"]}]

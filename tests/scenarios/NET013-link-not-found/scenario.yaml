@@ -18,5 +18,5 @@ expect:
     - code: NET013
       id: NET013/Node/elm-02#ens224
       severity: critical
-      says: ['altname', "elm-02 has no interface ens224, which the NAD rook-ceph/public-net specifies", "1 pod (1 from Rook)", "edit net-attach-def public-net"]
+      says: ['altname', "elm-02 has no interface ens224, which the NAD rook-ceph/public-net specifies", "1 Rook pod", "edit net-attach-def public-net"]
   silent: [NET003, NET009, NET014, NET016, NET023, OVN003]

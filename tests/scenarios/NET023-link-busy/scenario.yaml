@@ -19,5 +19,5 @@ expect:
       id: NET023/Node/elm-02#link-busy
       severity: critical
       reason: multus-failed-create-macvlan-device-resource-busy
-      says: ['cannot get a network: failed to create macvlan: device or resource busy', "1 pod (1 from Rook)"]
+      says: ['cannot get a network: failed to create macvlan: device or resource busy', "1 Rook pod"]
   silent: [NET003, NET009, NET013, NET014, OVN003]

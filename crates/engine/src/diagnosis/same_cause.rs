@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use super::Placed;
 use super::explain::Analyses;
 use crate::check::{Finding, Source};
-use crate::reading::Candidate;
+use crate::reading::{Candidate, has_cure};
 use crate::say;
 
 /// Findings are linked and explained, and what is alike is one finding already.
@@ -25,7 +25,10 @@ pub(super) fn join(findings: &mut [Placed], analyses: &Analyses) {
                 it.check == other.check && (is_of_other_nodes || it.finding.at.is_disjoint(&other.finding.at));
             !is_elsewhere && it.finding.remedy.summary == other.finding.remedy.summary
         };
-        match first.iter().find(|(of, other)| cause.has_cause_of(other) && is_one(*of)) {
+        let is_same = |(of, other): &&(usize, &Candidate)| {
+            (cause.has_cause_of(other) && is_one(*of)) || has_same_fix(&findings[at], &findings[*of])
+        };
+        match first.iter().find(is_same) {
             Some(&(of, _)) => {
                 findings[at].causes.push((of, say!("it has the same cause")));
                 findings[of].consequences.push(at);
@@ -33,6 +36,16 @@ pub(super) fn join(findings: &mut [Placed], analyses: &Analyses) {
             None => first.push((at, cause)),
         }
     }
+}
+
+/// Whether one check reports the same about two objects in the same place, and the same commands fix both.
+fn has_same_fix(one: &Placed, other: &Placed) -> bool {
+    let (is_of_one_check, one, other) = (one.check == other.check, &one.finding, &other.finding);
+    is_of_one_check
+        && (one.summary.template, &one.at) == (other.summary.template, &other.at)
+        && (&one.remedy.summary, &one.remedy.commands) == (&other.remedy.summary, &other.remedy.commands)
+        && has_cure(&one.remedy)
+        && one.remedy.commands.iter().all(|it| !it.contains(" edit ") && !it.contains('<'))
 }
 
 /// The nodes whose state is evidence: such a cause has to be fixed on each.

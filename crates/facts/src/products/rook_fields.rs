@@ -48,7 +48,9 @@ fn marked(mut schema: Value, releases: &str) -> Value {
     schema
 }
 
-fn schema_of(tree: &Value) -> Value {
+/// The schema of a tree in the table's notation.
+#[doc(hidden)]
+pub fn schema_of(tree: &Value) -> Value {
     match tree {
         Value::Array(items) => json!({"type": "array", "items": items.first().map(schema_of)}),
         Value::Object(fields) => {

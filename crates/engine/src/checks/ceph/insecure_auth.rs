@@ -75,10 +75,10 @@ fn ciphers(facts: &Facts<'_>, cluster: &Cluster, health: &Health) -> Result<Opti
     let remedy = match *next {
         "AUTH_INSECURE_SERVICE_KEY_TYPE" => rotate(facts, cluster, &codes)?,
         "AUTH_INSECURE_ROTATING_SERVICE_KEY_TYPE" | "AUTH_INSECURE_SERVICE_TICKETS" => Remedy::proved(say!(
-            "now: wait for it to clear, up to three hours after the daemon keys were rotated; then rotate the client keys"
+            "wait for it to clear, up to three hours after the daemon keys were rotated; then rotate the client keys"
         )),
         "AUTH_INSECURE_CLIENT_KEY_TYPE" => renew_clients(facts, cluster, &codes)?,
-        _ => Remedy::proved(say!("now: restrict the allowed ciphers, as no keys of the old type remain")),
+        _ => Remedy::proved(say!("restrict the allowed ciphers, as no keys of the old type remain")),
     };
     let summary = say!("keys or tickets use the old aes cipher, with no outage: {}", told(&codes));
     Ok(Some(of_codes(cluster, Severity::Warning, &codes, summary, remedy).detail("aes")))
@@ -87,12 +87,12 @@ fn ciphers(facts: &Facts<'_>, cluster: &Cluster, health: &Health) -> Result<Opti
 /// The daemons' keys come first. Rook does it, if it is new enough.
 fn rotate(facts: &Facts<'_>, cluster: &Cluster, codes: &[(&str, &HealthCheck)]) -> Result<Remedy, Gap> {
     if cluster.external {
-        return Ok(Remedy::proved(say!("now: rotate the daemon keys wherever this Ceph cluster is managed")));
+        return Ok(Remedy::proved(say!("rotate the daemon keys wherever this Ceph cluster is managed")));
     }
     let object = facts.ceph_cluster()?;
     if let Some((major, minor, patch)) = running(object).into_iter().find(|release| !knows_aes256k(*release)) {
         let remedy = Remedy::proved(say!(
-            "now: mute these codes for a week, as HEALTH_ERR blocks the Ceph upgrade, and let Rook finish it. Rotate the daemon keys only once no daemon runs {}: that version cannot read the new keys",
+            "mute these codes for a week, as HEALTH_ERR blocks the Ceph upgrade, and let Rook finish it. Rotate the daemon keys only once no daemon runs {}: that version cannot read the new keys",
             format!("{major}.{minor}.{patch}")
         ));
         let held = codes.iter().filter(|(code, _)| ENDED_BY_UPGRADE.contains(code));
@@ -102,13 +102,13 @@ fn rotate(facts: &Facts<'_>, cluster: &Cluster, codes: &[(&str, &HealthCheck)]) 
     }
     if let Some((major, minor, patch)) = rook_version(facts)?.filter(|version| !knows_the_cipher(*version)) {
         return Ok(Remedy::proved(say!(
-            "now: upgrade Rook {} to 1.19.10, 1.20.6 or later, which can rotate the daemon keys to the new cipher",
+            "upgrade Rook {} to 1.19.10, 1.20.6 or later, which can rotate the daemon keys to the new cipher",
             format!("{major}.{minor}.{patch}")
         )));
     }
     let next = next_generation(object);
     let summary = say!(
-        "now: rotate the daemon keys, which restarts the daemons one at a time. Then wait three hours, rotate the client keys, and disallow the old cipher last"
+        "rotate the daemon keys, which restarts the daemons one at a time. Then wait three hours, rotate the client keys, and disallow the old cipher last"
     );
     let keys = format!(
         r#""security":{{"cephx":{{"daemon":{{"keyRotationPolicy":"KeyGeneration","keyGeneration":{next}}}}}}}"#
@@ -123,11 +123,11 @@ fn renew_clients(facts: &Facts<'_>, cluster: &Cluster, codes: &[(&str, &HealthCh
     let old = nodes.iter().find(|node| minor(&node.kernel).is_some_and(|kernel| kernel < KERNEL));
     let Some(node) = old else {
         return Ok(Remedy::proved(say!(
-            "now: issue new keys to the listed clients (kernel clients only on kernel 7.0 or later); disallow the old cipher once none are listed"
+            "issue new keys to the listed clients (kernel clients only on kernel 7.0 or later); disallow the old cipher once none are listed"
         )));
     };
     let summary = say!(
-        "now: issue new keys to the listed clients, but not to CSI (spec.security.cephx.csi.keyType: aes): kernel {} on {} is older than 7.0 and could not mount with them. Mute the rest until that kernel is upgraded",
+        "issue new keys to the listed clients, but not to CSI (spec.security.cephx.csi.keyType: aes): kernel {} on {} is older than 7.0 and could not mount with them. Mute the rest until that kernel is upgraded",
         node.kernel.split(' ').next().unwrap_or_default(),
         node.name
     );

@@ -76,7 +76,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             let old = crashes.iter().all(|crash| crash.at.is_some_and(|at| facts.now().duration_since(at) > FRESH));
             let severity = unless_muted(check, if old { Severity::Info } else { Severity::Warning });
             let of_module = crashes.first().is_some_and(|crash| crash.module.is_some());
-            let who = if of_module { say!("{} (modules)", daemon) } else { say!("{}", daemon) };
+            let who = if of_module { say!("a module of {}", daemon) } else { say!("{}", daemon) };
             let summary = if crashes.len() == 1 {
                 say!("{} crashed, and the report has not been reviewed", who)
             } else {

@@ -12,8 +12,8 @@ use crate::knowledge::Step;
 use crate::objects::kube::{Event, Pod, condition};
 use crate::objects::multus::{NetworkAttachment, wanted_networks};
 use crate::products::multus::SHIM_TIMEOUT;
-use crate::say;
 use crate::time;
+use crate::{plural, say};
 
 /// Multus errors when the API server rejects its token. Other plugins that call the API server use different messages.
 const UNAUTHORIZED: &[&str] = &["error waiting for pod: Unauthorized", "error getting pod: Unauthorized"];
@@ -64,10 +64,14 @@ impl Failure<'_> {
         self.events.iter().filter(|event| ours(&event.involved_object.namespace)).count()
     }
 
-    /// `3 pods (1 of Rook)`
+    /// `3 pods (1 from Rook)`
     pub fn victims(&self, cluster: &Cluster) -> Text {
         let (pods, rooks) = (self.events.len(), self.of_rook(cluster));
-        if pods == 1 { say!("1 pod ({} from Rook)", rooks) } else { say!("{} pods ({} from Rook)", pods, rooks) }
+        match rooks {
+            0 => plural!(pods, "1 pod", "{} pods"),
+            _ if rooks == pods => plural!(pods, "1 Rook pod", "{} Rook pods"),
+            _ => say!("{} pods ({} from Rook)", pods, rooks),
+        }
     }
 
     /// The newest events.

@@ -60,9 +60,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let named = named(old);
     let who = who(&behind, &named);
     let summary = if rolls {
-        say!("daemons run {} while the operator upgrades them", counts(versions))
+        say!("daemons run different versions ({}) while the operator upgrades them", counts(versions))
     } else {
-        say!("daemons run {} and no upgrade is in progress", counts(versions))
+        say!("daemons run different versions ({}), and no upgrade is in progress", counts(versions))
     };
     let summary = say!("{}", clauses([summary].into_iter().chain(who)));
     let deployment = |other: &Other<'_>| ObjectRef::new(kinds::DEPLOYMENT, &cluster.ns, other.deployment);
@@ -103,7 +103,7 @@ fn by_kind(versions: &Versions) -> impl Iterator<Item = String> {
 
 /// `19.2.1 (1), 19.2.3 (28)`
 fn counts(versions: &Versions) -> String {
-    list(numbers(versions).into_iter().map(|(version, count)| format!("{version} ({count})")))
+    list(numbers(versions).into_iter().map(|(version, count)| format!("{count} × {version}")))
 }
 
 /// The daemons that Ceph names: `osd.7 osd.9 are running an older version of ceph: 19.2.1`.

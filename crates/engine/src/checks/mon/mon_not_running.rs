@@ -63,6 +63,7 @@ fn finding(facts: &Facts<'_>, ns: &str, failed: &Failed<'_>) -> Result<Finding, 
     let reason = match (meaning, event) {
         (Some(meaning), _) => say!("{}, {}", mon.pod.status, cause(&meaning.why())),
         (None, Some(event)) if event.reason != "BackOff" => say!("{}, {}", mon.pod.status, event.reason),
+        (None, _) if mon.pod.status == "Running" => say!("its pod is not Ready"),
         (None, _) => say!("{}", mon.pod.status),
     };
     let summary = match mon.pod.node.as_str() {

@@ -91,7 +91,8 @@ fn with_cgroups(finding: Finding, row: &NodeRow) -> Finding {
 
 /// The unit of systemd that runs the kubelet. k3s and RKE2 run the container runtime in it, too.
 fn unit(row: &NodeRow) -> &'static str {
-    match (row.version.contains("+k3s"), row.version.contains("+rke2"), row.roles.contains("control-plane")) {
+    let is_server = row.roles.contains("control-plane") || row.roles.contains("etcd");
+    match (row.version.contains("+k3s"), row.version.contains("+rke2"), is_server) {
         (true, _, true) => "k3s",
         (true, _, false) => "k3s-agent",
         (_, true, true) => "rke2-server",

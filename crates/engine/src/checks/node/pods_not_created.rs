@@ -10,8 +10,8 @@ use crate::facts::{Facts, Gap, both, kinds};
 use crate::knowledge::Step;
 use crate::lang;
 use crate::objects::kube::{DaemonSet, Event, Job, ReplicaSet};
-use crate::say;
 use crate::time;
+use crate::{plural, say};
 
 check! {
     /// # What it looks at
@@ -113,24 +113,9 @@ fn finding(facts: &Facts<'_>, refused: &[Refused<'_>]) -> Option<Finding> {
     let why = failure.map_or_else(|| say!("the API server rejects its pods"), |failure| failure.why());
     let summary = match others.len() {
         0 => say!("{} {} has {} of {} pods: {}", owner.kind, owner.name, have, want, lang::cause(&why)),
-        1 => say!(
-            "{} {} has {} of {} pods, and 1 more is missing pods: {}",
-            owner.kind,
-            owner.name,
-            have,
-            want,
-            lang::cause(&why)
-        ),
         more => {
-            say!(
-                "{} {} has {} of {} pods, and {} more are missing pods: {}",
-                owner.kind,
-                owner.name,
-                have,
-                want,
-                more,
-                lang::cause(&why)
-            )
+            let others = plural!(more, "1 other workload", "{} other workloads");
+            say!("{} {} and {} cannot create pods: {}", owner.kind, owner.name, others, lang::cause(&why))
         }
     };
     let remedy = failure.map_or_else(

@@ -65,7 +65,9 @@ fn finding(object: ObjectRef, dangling: &Dangling) -> Finding {
     let (kind, name, key) = (dangling.target.noun(), &dangling.name, dangling.path[1..].join("."));
     let ObjectRef { namespace: ns, name: own, .. } = &object;
     let remedy = match &dangling.nearest {
-        Some(nearest) => Remedy::proved(say!("recreate it with {}: {}, or create {} {}", key, nearest, kind, name)),
+        Some(nearest) => {
+            Remedy::proved(say!("recreate it with {} set to {}, or create {} {}", key, nearest, kind, name))
+        }
         None => Remedy::proved(say!("create {} {}", kind, name)),
     };
     let remedy = remedy

@@ -45,6 +45,12 @@ impl System {
             Self::OpenShift => step
                 .with_text(format!("oc debug node/{} -- chroot /host sh -c {}", host.name, quoted(&text)))
                 .on("a workstation with oc"),
+            Self::MicroK8s if text.contains("crictl") && step.note.is_none() => {
+                step.with_text(text).note("install crictl first: MicroK8s has none")
+            }
+            Self::Rke2 { .. } if text.starts_with("journalctl -u rke2") && step.note.is_none() => {
+                step.with_text(text).note("the kubelet logs to /var/lib/rancher/rke2/agent/logs/kubelet.log")
+            }
             _ => step.with_text(text),
         }
     }
@@ -87,6 +93,7 @@ impl System {
             ],
             Self::MicroK8s => &[
                 ("crictl", "crictl -r unix:///var/snap/microk8s/common/run/containerd.sock"),
+                ("/var/lib/containerd", "/var/snap/microk8s/common/var/lib/containerd"),
                 ("/var/lib/kubelet", "/var/snap/microk8s/common/var/lib/kubelet"),
                 ("/etc/cni/net.d", "/var/snap/microk8s/current/args/cni-network"),
                 ("/opt/cni/bin", "/var/snap/microk8s/current/opt/cni/bin"),

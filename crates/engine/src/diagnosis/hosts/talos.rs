@@ -35,7 +35,7 @@ fn call(words: &[&str]) -> Option<String> {
         _ => None,
     };
     Some(match words {
-        ["systemctl", verb @ ("restart" | "start" | "stop"), "kubelet"] => format!("service kubelet {verb}"),
+        ["systemctl", verb @ ("restart" | "start"), "kubelet"] => format!("service kubelet {verb}"),
         ["systemctl", "status", unit] => format!("service {} status", service(unit)?),
         ["journalctl", "-u", unit, ..] => format!("logs {} --tail 50", service(unit)?),
         ["ls", path] | ["ls", "-l", path] => format!("list -l {path}"),
@@ -61,10 +61,16 @@ fn call(words: &[&str]) -> Option<String> {
 /// The part of the machine configuration that replaces a command.
 fn section(words: &[&str]) -> Option<&'static str> {
     Some(match words {
-        ["modprobe", module, ..] if !module.starts_with('-') => "machine.kernel.modules",
-        ["sysctl", ..] => "machine.sysctls",
-        ["chronyc", ..] | ["systemctl", _, "chronyd" | "systemd-timesyncd"] => "machine.time.servers",
-        ["ip", "link", "set", ..] | ["ip", "route", "add", ..] => "machine.network.interfaces",
+        ["modprobe", module, ..] if !module.starts_with('-') => {
+            "machine.kernel.modules, or KernelModuleConfig as of Talos 1.14"
+        }
+        ["sysctl", ..] => "machine.sysctls, or SysctlConfig as of Talos 1.14",
+        ["chronyc", ..] | ["systemctl", _, "chronyd" | "systemd-timesyncd"] => {
+            "machine.time.servers, or TimeSyncConfig as of Talos 1.12"
+        }
+        ["ip", "link", "set", ..] | ["ip", "route", "add", ..] => {
+            "machine.network.interfaces, or LinkConfig as of Talos 1.12"
+        }
         ["firewall-cmd", ..] => "a NetworkRuleConfig document",
         _ => return None,
     })

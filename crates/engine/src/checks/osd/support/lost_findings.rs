@@ -23,7 +23,7 @@ pub(crate) fn while_cordoned(finding: Finding, host: &str) -> Finding {
 
 /// The pods of a node that is not Ready keep their last status, so `Running` says nothing there.
 pub(crate) fn on_lost_node(finding: Finding, osds: &[&Lost<'_>], host: &str) -> Finding {
-    Finding { summary: say!("down on {}: {}", host, names(osds.iter().map(|osd| osd.id))), ..finding }
+    Finding { summary: say!("{} down on {}", names(osds.iter().map(|osd| osd.id)), host), ..finding }
 }
 
 pub(crate) fn summary(sight: &Sight<'_>, osds: &[&Lost<'_>], host: &str) -> Text {
@@ -33,17 +33,17 @@ pub(crate) fn summary(sight: &Sight<'_>, osds: &[&Lost<'_>], host: &str) -> Text
     let states = states.into_iter().collect::<Vec<_>>().join(", ");
     let down = osds.iter().any(|osd| osd.ceph.is_some());
     if osds.iter().all(|osd| osd.is_starting()) {
-        say!("starting on {}: {} (pod {})", host, names, states)
+        say!("{} starting on {} (pod {})", names, host, states)
     } else if osds.iter().any(|osd| osd.is_unheard()) {
-        say!("marked down in Ceph on {}, although the pod is running: {}", host, names)
+        say!("Ceph has marked {} down, although the pod on {} is running", names, host)
     } else if down && states.is_empty() {
-        say!("down on {}: {}", host, names)
+        say!("{} down on {}", names, host)
     } else if down {
-        say!("down on {}: {} (pod {})", host, names, states)
+        say!("{} down on {} (pod {})", names, host, states)
     } else if sight.status.is_some() {
-        say!("pod not Ready on {}, though Ceph reports the OSD as up: {} ({})", host, names, states)
+        say!("{} up in Ceph, but not Ready on {} (pod {})", names, host, states)
     } else {
-        say!("pod not Ready on {}: {} ({})", host, names, states)
+        say!("{} not Ready on {} (pod {})", names, host, states)
     }
 }
 

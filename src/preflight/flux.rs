@@ -1,0 +1,84 @@
+//! Mistakes in the Flux resources that deploy Rook: their own fields, and the names by which they refer to each other.
+
+use std::sync::LazyLock;
+
+use serde_json::{Value, json};
+
+use super::fields::{Fault, Stray, is_open, strays};
+use super::files::{Files, Manifest};
+use super::releases::is_of_rook;
+use super::spelling::{is_typo_of, summary};
+use super::{Reason, chart_keys, required};
+use crate::products::rook_fields::schema_of;
+use crate::{say, yaml};
+
+static FIELDS: LazyLock<Value> = LazyLock::new(|| {
+    yaml::documents(include_bytes!("flux-fields.yaml")).unwrap_or_default().into_iter().next().unwrap_or_default()
+});
+
+/// Objects with a `name`, and usually a `kind`. Without one, they refer to the kind that has them.
+const REFERENCES: [&str; 4] =
+    ["/spec/chartRef", "/spec/chart/spec/sourceRef", "/spec/dependsOn/*", "/spec/healthChecks/*"];
+
+pub(super) fn check(documents: &[Manifest], files: &mut Files) {
+    for resource in documents.iter().filter(|it| it.group().ends_with(".toolkit.fluxcd.io") && is_of_rook(it)) {
+        let Some(fields) = FIELDS.get(resource.kind()) else { continue };
+        let schema = json!({"properties": {"spec": schema_of(fields), "status": {}}});
+        for stray in strays(&resource.object, &schema, None) {
+            field(resource, stray, fields, files);
+        }
+        files.reasons.extend(required::faults(resource, &schema));
+        let references = REFERENCES.iter().flat_map(|it| resource.matching(it));
+        files.reasons.extend(references.filter_map(|pointer| reference(resource, &pointer, documents)));
+        if resource.part("/spec/chart").and(resource.part("/spec/chartRef")).is_some() {
+            let summary = say!("a HelmRelease has either chart or chartRef, not both");
+            files.reasons.push(Reason::at(resource, "/spec/chartRef", summary));
+        }
+    }
+}
+
+/// A name that is neither a typo nor known in another place may be of another version of Flux.
+fn field(resource: &Manifest, mut stray: Stray, fields: &Value, files: &mut Files) {
+    let (kind, path) = (resource.kind(), stray.pointer[1..].replace('/', "."));
+    if let Fault::Unknown(near) = &mut stray.fault {
+        near.take_if(|near| !is_typo_of(&stray.name, near));
+    }
+    let text = match stray.fault {
+        Fault::Unknown(None) if kind == "HelmRelease" && chart_keys::is_top_level(&stray.name) => {
+            say!("{} has no field {}: a value of the chart belongs under spec.values", kind, path)
+        }
+        Fault::Unknown(None) if !has_field(fields, &stray.name) => {
+            let text = say!("{}: {} has no field {} in Flux 2.9", resource.spot(&stray.pointer), kind, path);
+            return files.unread.push(text);
+        }
+        _ => summary(kind, &stray, None),
+    };
+    files.reasons.push(Reason::at(resource, &stray.pointer, text));
+}
+
+fn has_field(fields: &Value, name: &str) -> bool {
+    match fields {
+        Value::Object(all) => all.iter().any(|(key, below)| key == name || has_field(below, name)),
+        Value::Array(items) => items.iter().any(|it| has_field(it, name)),
+        _ => false,
+    }
+}
+
+/// The object may be in a directory that was not passed, so only a typo of one that was is a mistake.
+fn reference(resource: &Manifest, pointer: &str, documents: &[Manifest]) -> Option<Reason> {
+    let to = resource.part(pointer)?;
+    let (kind, name) = (to.object["kind"].as_str().unwrap_or(resource.kind()), to.text_at("/name"));
+    let at = |summary| Reason::at(resource, &format!("{pointer}/name"), summary);
+    if (kind, name) == (resource.kind(), resource.name())
+        && ["", resource.namespace()].contains(&to.text_at("/namespace"))
+    {
+        return Some(at(say!("{} {} waits for itself", kind, name)));
+    }
+    let names = || documents.iter().filter(|it| it.kind() == kind).map(Manifest::name);
+    // `ceph-a` and `ceph-b` are two clusters.
+    let is_numbered =
+        |other: &str| other.rsplit_once('-').is_some_and(|(stem, end)| end.len() <= 2 && name.starts_with(stem));
+    let near = names().find(|it| is_typo_of(name, it) && !is_numbered(it))?;
+    (!is_open(name) && names().all(|it| it != name))
+        .then(|| at(say!("{} {} is not among the files: did you mean {}?", kind, name, near)))
+}
