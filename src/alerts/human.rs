@@ -1,6 +1,6 @@
 //! Alerts for a person.
 
-use super::rules::Rule;
+use super::rules::{Rule, Signal};
 use super::trends::Trend;
 use super::{Answer, Observed, State, Verdict};
 use crate::clean::sentence;
@@ -85,7 +85,7 @@ pub(crate) fn all(answers: &[Answer<'_>], observed: &Observed<'_>, width: usize)
 
 fn headline(page: &mut Page, answer: &Answer<'_>, report: &Report) {
     let name = answer.rule.name;
-    let root = answer.causes.first().map(|it| (severity(it.severity), brief::gist(&it.summary, page.room(2))));
+    let root = answer.causes.first().map(|it| (severity(it.severity), brief::brief(&it.summary, 2 * page.room(2))));
     let ((ink, mark), text) = match (answer.verdict, root) {
         (Verdict::Real, Some((mark, cause))) => (mark, say!("{} is real: {}", name, cause)),
         (Verdict::Real, None) => ((Ink::Warning, "▲"), say!("{} is real; cause not established", name)),
@@ -117,7 +117,11 @@ fn state(answer: &Answer<'_>, observed: &Observed<'_>) -> Text {
         State::NotLoaded => say!("Prometheus has not loaded this rule: set monitoring.createPrometheusRules"),
         State::Unknown => unread(observed).unwrap_or(say!("Prometheus: not firing, but it lists no rules")),
     };
-    let mut subjects: Vec<String> = answer.series.iter().map(|it| it.subject()).filter(|it| !it.is_empty()).collect();
+    // The `name` of a health check's metric is its code.
+    let is_subject = |it: &String| {
+        !it.is_empty() && !matches!(answer.rule.signal, Signal::Codes(codes) if codes.contains(&it.as_str()))
+    };
+    let mut subjects: Vec<String> = answer.series.iter().map(|it| it.subject()).filter(is_subject).collect();
     subjects.sort();
     match subjects.len() {
         0 => state,

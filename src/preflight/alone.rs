@@ -25,7 +25,7 @@ pub(super) fn faults(manifest: &Manifest) -> Vec<Reason> {
     reasons.extend(manifest.matching(pattern).iter().filter_map(|pointer| resources(manifest, pointer)));
     let by_daemon = ["/spec/resources/*", "/spec/placement/*"].into_iter().filter(|_| manifest.kind() == "CephCluster");
     reasons.extend(by_daemon.flat_map(|it| manifest.matching(it)).filter_map(|pointer| daemon(manifest, &pointer)));
-    reasons.extend(network(manifest));
+    reasons.extend([network(manifest), gateway(manifest)].into_iter().flatten());
     reasons
 }
 
@@ -49,6 +49,20 @@ fn network(cluster: &Manifest) -> Option<Reason> {
             cluster,
             "/spec/network/hostNetwork",
             say!("the API server rejects hostNetwork beside a provider: remove it"),
+        )
+    })
+}
+
+/// Rook opens the secure port only with a certificate: from a Secret, or from OpenShift through an annotation of the Service.
+fn gateway(store: &Manifest) -> Option<Reason> {
+    let gateway =
+        store.part("/spec/gateway").filter(|it| it.object["securePort"].as_u64().is_some_and(|port| port > 0))?;
+    let others = ["/service/annotations", "/externalRgwEndpoints"].iter().any(|it| gateway.part(it).is_some());
+    (gateway.text_at("/sslCertificateRef").is_empty() && !others).then(|| {
+        Reason::at(
+            store,
+            "/spec/gateway/securePort",
+            say!("without sslCertificateRef the gateway does not listen on its securePort"),
         )
     })
 }

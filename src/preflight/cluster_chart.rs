@@ -35,6 +35,7 @@ pub(super) fn objects(release: &Release, files: &mut Files) -> Vec<Manifest> {
     for (key, kind) in LISTS {
         if release.layers.iter().all(|it| it.object.get(key).is_none()) {
             files.chart_defaults.push(default_item(kind, release, &values));
+            files.chart_defaults.extend(default_class(kind, &values).filter(|_| release.is_complete));
         }
         for item in values.items(&format!("/{key}")) {
             let mut object = resource(kind, item.text_at("/name"), release, &item, json!({}));
@@ -130,6 +131,17 @@ fn default_item(kind: &str, release: &Release, values: &Manifest) -> Manifest {
         _ => ("ceph-objectstore", json!({"metadataPool": replicated})),
     };
     resource(kind, name, release, values, spec)
+}
+
+/// The StorageClass of such an item, as far as its driver is concerned.
+fn default_class(kind: &str, values: &Manifest) -> Option<Manifest> {
+    let (name, family) = match kind {
+        "CephBlockPool" => ("ceph-block", "rbd"),
+        "CephFilesystem" => ("ceph-filesystem", "cephfs"),
+        _ => return None,
+    };
+    let object = json!({"kind": "StorageClass", "metadata": {"name": name}, "provisioner": driver(values, family)});
+    Some(Manifest::generated(object, values.spot("")))
 }
 
 fn storage_class(kind: &str, item: &Manifest, release: &Release, values: &Manifest) -> Option<Manifest> {

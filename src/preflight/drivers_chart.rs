@@ -77,7 +77,7 @@ pub(super) fn unserved(files: &Files) -> Vec<Reason> {
         };
         Some(Reason::at(class, pointer, summary))
     };
-    files.manifests.iter().filter_map(fault).collect()
+    files.manifests.iter().chain(&files.chart_defaults).filter_map(fault).collect()
 }
 
 /// For a whole installation without drivers. They may be in files that were not passed.

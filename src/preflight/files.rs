@@ -82,7 +82,9 @@ pub fn read_with(paths: &[PathBuf], kustomized: &[PathBuf], recursive: bool, nam
     if !skipped.is_empty() {
         files.unread.push(say!("subdirectories were not read (add -R): {}", listed(skipped)));
     }
-    let is_any = documents.iter().any(|it| it.is_object() || releases::is_values(it)) || !files.unread.is_empty();
+    let is_any = documents.iter().any(|it| it.is_object() || releases::is_values(it))
+        || !files.unread.is_empty()
+        || !files.reasons.is_empty();
     anyhow::ensure!(is_any, "the files given with -f hold no Kubernetes object and no values for Rook's Helm charts");
     files.finish(documents, namespace);
     Ok(files)

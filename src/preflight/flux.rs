@@ -7,8 +7,9 @@ use serde_json::{Value, json};
 use super::fields::{Fault, Stray, is_open, strays};
 use super::files::{Files, Manifest};
 use super::releases::is_of_rook;
-use super::spelling::{is_typo_of, summary};
+use super::spelling::{is_typo_of, meant, summary};
 use super::{Reason, chart_keys, required};
+use crate::lang::Text;
 use crate::products::rook_fields::schema_of;
 use crate::{say, yaml};
 
@@ -28,8 +29,10 @@ pub(super) fn check(documents: &[Manifest], files: &mut Files) {
             field(resource, stray, fields, files);
         }
         files.reasons.extend(required::faults(resource, &schema));
-        let references = REFERENCES.iter().flat_map(|it| resource.matching(it));
-        files.reasons.extend(references.filter_map(|pointer| reference(resource, &pointer, documents)));
+        for pointer in REFERENCES.iter().flat_map(|it| resource.matching(it)) {
+            files.reasons.extend(reference(resource, &pointer, documents));
+            files.unread.extend(in_other_namespace(resource, &pointer, documents));
+        }
         if resource.part("/spec/chart").and(resource.part("/spec/chartRef")).is_some() {
             let summary = say!("a HelmRelease has either chart or chartRef, not both");
             files.reasons.push(Reason::at(resource, "/spec/chartRef", summary));
@@ -74,11 +77,17 @@ fn reference(resource: &Manifest, pointer: &str, documents: &[Manifest]) -> Opti
     {
         return Some(at(say!("{} {} waits for itself", kind, name)));
     }
-    let names = || documents.iter().filter(|it| it.kind() == kind).map(Manifest::name);
-    // `ceph-a` and `ceph-b` are two clusters.
-    let is_numbered =
-        |other: &str| other.rsplit_once('-').is_some_and(|(stem, end)| end.len() <= 2 && name.starts_with(stem));
-    let near = names().find(|it| is_typo_of(name, it) && !is_numbered(it))?;
-    (!is_open(name) && names().all(|it| it != name))
-        .then(|| at(say!("{} {} is not among the files: did you mean {}?", kind, name, near)))
+    let names = documents.iter().filter(|it| it.kind() == kind).map(Manifest::name);
+    Some(at(say!("{} {} is not among the files: did you mean {}?", kind, name, meant(name, names)?)))
+}
+
+/// A parent Kustomization may still move the object, so this is only a doubt.
+fn in_other_namespace(resource: &Manifest, pointer: &str, documents: &[Manifest]) -> Option<Text> {
+    let to = resource.part(pointer)?;
+    let (kind, name, ns) =
+        (to.object["kind"].as_str().unwrap_or(resource.kind()), to.text_at("/name"), to.text_at("/namespace"));
+    let named = || documents.iter().filter(|it| it.kind() == kind && it.name() == name).map(Manifest::namespace);
+    let may_match = |other: &str| other == ns || [other, ns].iter().any(|it| it.is_empty() || is_open(it));
+    let other = named().next().filter(|_| !named().any(may_match))?;
+    Some(say!("{}: the files have {} {} in namespace {}, not in {}", to.spot("/namespace"), kind, name, other, ns))
 }

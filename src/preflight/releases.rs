@@ -269,7 +269,7 @@ impl Reader<'_> {
         Vec::new()
     }
 
-    /// A path in a repository counts as read if objects from a directory of that name were.
+    /// A path in a repository counts as read if objects from a directory of that name were, unless the checkout lacks the path.
     fn follow(&mut self, of: &Manifest, pointer: &str) {
         let Some(path) = of.part(pointer) else { return };
         let name = Path::new(path.text_at("")).file_name();
@@ -278,7 +278,10 @@ impl Reader<'_> {
             let directory = Path::new(&file).canonicalize().ok();
             file != path.spot("").file && directory.is_some_and(|it| it.iter().any(|part| Some(part) == name))
         };
-        if !self.documents.iter().any(is_inside) {
+        let file = Path::new(&path.spot("").file).canonicalize().unwrap_or_default();
+        let checkout = file.ancestors().find(|it| it.join(".git").exists());
+        let is_absent = checkout.is_some_and(|it| !it.join(path.text_at("").trim_start_matches('/')).exists());
+        if is_absent || !self.documents.iter().any(is_inside) {
             self.unread(&path, path.text_at(""));
         }
     }

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
 
-use super::fields::{Fault, Stray, at, schema, strays};
+use super::fields::{Fault, Stray, at, is_open, schema, strays};
 use super::files::{Files, Manifest};
 use super::{Answer, Reason};
 use crate::check::Text;
@@ -94,6 +94,19 @@ pub(super) fn is_of_storage(manifest: &Manifest) -> bool {
 /// Whether two names differ in no more than their case and two letters.
 pub(super) fn is_typo_of(name: &str, known: &str) -> bool {
     strsim::damerau_levenshtein(&name.to_lowercase(), &known.to_lowercase()) <= 2
+}
+
+/// The existing name that an unknown one misspells. Short words and numbers distinguish objects: `local-hdd`, `gp3`, `ceph-b`.
+pub(super) fn meant<'n>(name: &str, mut names: impl Iterator<Item = &'n str> + Clone) -> Option<&'n str> {
+    const WORD: usize = 4;
+    if is_open(name) || names.clone().any(|it| it == name) {
+        return None;
+    }
+    names.find(|it| {
+        let mut differing = it.split('-').zip(name.split('-')).filter(|(one, other)| one != other);
+        let is_word = |word: &str| word.len() >= WORD && !word.contains(|c: char| c.is_ascii_digit());
+        is_typo_of(name, it) && differing.next().is_some_and(|(known, _)| is_word(known))
+    })
 }
 
 type Definitions = BTreeMap<(String, String), Option<Value>>;

@@ -5,7 +5,7 @@ use serde_json::Value;
 use super::Reason;
 use super::fields::is_open;
 use super::files::{Files, Manifest};
-use super::spelling::is_typo_of;
+use super::spelling::{is_typo_of, meant};
 use crate::lang::listed;
 use crate::products::ceph_csi::family;
 use crate::say;
@@ -36,7 +36,24 @@ pub(super) fn faults(files: &Files) -> Vec<Reason> {
         let faults = [missing(class, family), policy(class), image_features(class), erasure_coded(class, files)];
         reasons.extend(faults.into_iter().flatten());
     }
+    reasons.extend(
+        files.manifests.iter().filter(|it| it.kind() == "CephCluster").flat_map(|it| misspelled_classes(it, files)),
+    );
     reasons
+}
+
+/// The PVCs of mons and OSDs. Their class may be defined elsewhere, so only a typo of one among the files is a mistake.
+fn misspelled_classes(cluster: &Manifest, files: &Files) -> Vec<Reason> {
+    let names = || files.manifests.iter().filter(|it| it.kind() == "StorageClass").map(Manifest::name);
+    let templates = ["/spec/mon/volumeClaimTemplate", "/spec/storage/storageClassDeviceSets/*/volumeClaimTemplates/*"];
+    let pointers = templates.iter().flat_map(|it| cluster.matching(&format!("{it}/spec/storageClassName")));
+    let reason = |pointer: String| {
+        let name = cluster.text_at(&pointer);
+        let summary =
+            say!("{} {} is not among the files: did you mean {}?", "StorageClass", name, meant(name, names())?);
+        Some(Reason::at(cluster, &pointer, summary))
+    };
+    pointers.filter_map(reason).collect()
 }
 
 fn secret_keys(operation: &str) -> [String; 2] {

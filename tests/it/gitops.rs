@@ -270,11 +270,47 @@ fn each_mistake_in_a_valid_installation_is_found() {
         ("deviceFilter: ^sd", "devicePathFilter: '*'", NO, "not a valid regular expression"),
         ("{name: c}", "{name: c, devices: [{name: wwn-0x50}]}", NO, "/dev/disk/by-id/wwn-0x50"),
         ("{name: c}", "{name: c, devices: [{name: 'sd[bc]'}]}", NO, "not a pattern"),
+        ("[{name: rook-ceph}", "[{name: rook-ceph, namespace: other}", UNKNOWN, "not in other"),
+        ("[{name: rook-ceph}", "[{name: rook-ceph-b}", YES, "yes"),
+        ("mgr: {count: 2}", "cleanupPolicy: {confirmation: none}", NO, "only yes-really-destroy-data"),
+        ("mgr: {count: 2}", "mon: {volumeClaimTemplate: {spec: {storageClassName: fiels}}}", NO, "did you mean files"),
+        ("mgr: {count: 2}", "mon: {volumeClaimTemplate: {spec: {storageClassName: local}}}", YES, "yes"),
+        ("rbd: {name", "rbd: {enabled: false, name", NO, "StorageClass ceph-block needs the driver"),
         ("provider: host", "provider: host, hostNetwork: true", NO, "rejects hostNetwork"),
     ] {
         check("-f", &[("all.yaml", &VALID.replace(right, wrong))], status, &[says]);
     }
     check("-f", &[("all.yaml", VALID.rsplit_once("---").unwrap().0)], UNKNOWN, &["ceph-csi-drivers is not among"]);
+}
+
+#[test]
+fn invalid_yaml_in_a_kustomization_is_a_mistake() {
+    let built = |text, status, says| {
+        check("-k", &[("kustomization.yaml", "resources: [a.yaml]"), ("a.yaml", text)], status, &[says])
+    };
+    built("a: [1\nb: }", NO, "not valid YAML");
+    built("a: {{ if .x }}\nb: }", UNKNOWN, "helm template");
+}
+
+#[test]
+fn path_of_a_flux_kustomization_must_be_in_the_checkout() {
+    for (path, status) in [("./apps/rook", YES), ("./old/rook", UNKNOWN)] {
+        let flux = format!(
+            "{{apiVersion: kustomize.toolkit.fluxcd.io/v1, kind: Kustomization, metadata: {{name: rook}}, spec: {{path: {path}}}}}"
+        );
+        check("-R -f", &[(".git/HEAD", ""), ("ks.yaml", &flux), ("apps/rook/pool.yaml", POOL)], status, &[]);
+    }
+}
+
+#[test]
+fn secure_port_needs_a_certificate() {
+    let store = |more| {
+        format!(
+            "apiVersion: ceph.rook.io/v1\nkind: CephObjectStore\nmetadata: {{name: s3}}\nspec: {{gateway: {{securePort: 443{more}}}}}"
+        )
+    };
+    check("-f", &[("store.yaml", &store(""))], NO, &["without sslCertificateRef"]);
+    check("-f", &[("store.yaml", &store(", sslCertificateRef: tls"))], YES, &[]);
 }
 
 #[test]

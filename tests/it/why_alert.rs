@@ -94,3 +94,17 @@ fn prometheus_without_the_rules_hides_no_fault() {
     assert_eq!(ask("CephPGImbalance", HEALTHY), "3 unknown null");
     assert_eq!(ask("all", HEALTHY), "0 null null");
 }
+
+#[test]
+fn alerts_that_fired_together_on_the_lab_lead_to_their_own_causes() {
+    for (name, answer) in [
+        ("CephPoolFull", "2 real CEPH007"),
+        ("CephFilesystemOffline", "2 real CEPH011"),
+        ("CephOSDBackfillFull", "2 real OSD008"),
+        ("CephOSDDownHigh", "1 unconfirmed OSD007"),
+        ("CephMonDown", "1 real MON006"),
+        ("CephOSDFlapping", "0 clear null"),
+    ] {
+        assert_eq!(why(&format!("{name} --bundle tests/data/real/five-alerts.tar.gz")), answer, "{name}");
+    }
+}

@@ -158,7 +158,7 @@ CephCluster.ceph.rook.io:
     imagePullPolicy: "one of |Always|IfNotPresent|Never"
   cleanupPolicy:
     allowUninstallWithVolumes: boolean
-    confirmation: string
+    confirmation: "one of |yes-really-destroy-data"
     sanitizeDisks: {dataSource: "one of random|zero", iteration: integer, method: "one of complete|quick"}
     wipeDevicesFromOtherClusters 1.17.5: boolean
   continueUpgradeAfterChecksEvenIfNotHealthy: boolean
@@ -211,7 +211,10 @@ CephCluster.ceph.rook.io:
     muteHealthWarning 1.19.10 1.20.2: {"*": {policy: "one of mute|unmute", (required): policy}}
     startupProbe: *livenessProbe
   labels: {"*": {"*": string}}
-  logCollector: {enabled: boolean, maxLogSize: quantity, periodicity: string}
+  logCollector:
+    enabled: boolean
+    maxLogSize: quantity
+    periodicity: "one of |1d|1h|24h|daily|hourly|monthly|weekly"
   mgr:
     allowMultiplePerNode: boolean
     count: integer
@@ -333,7 +336,7 @@ CephCluster.ceph.rook.io:
     devices: &devices [{config: {"*": string}, fullpath: string, name: string}]
     flappingRestartIntervalHours: integer
     fullRatio 1.14.5: number
-    migration 1.16.0: {confirmation: string}
+    migration 1.16.0: {confirmation: "one of |yes-really-migrate-osds"}
     nearFullRatio 1.14.5: number
     nodes:
       - config: {"*": string}
@@ -362,7 +365,7 @@ CephCluster.ceph.rook.io:
         tuneFastDeviceClass: boolean
         volumeClaimTemplates: *volumeClaimTemplates
         (required): count name volumeClaimTemplates
-    store: {type: "one of bluestore|bluestore-rdr", updateStore: string}
+    store: {type: "one of bluestore|bluestore-rdr", updateStore: "one of |yes-really-update-store"}
     useAllDevices: boolean
     useAllNodes: boolean
     volumeClaimTemplates: *volumeClaimTemplates

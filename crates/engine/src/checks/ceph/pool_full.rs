@@ -86,7 +86,11 @@ fn quotas(all: &[Pool], name: &str) -> Vec<(&'static str, u64)> {
 fn by_quota(cluster: &Cluster, all: &[Pool], told: &[HealthDetail<'_>]) -> Option<Finding> {
     told.first()?;
     let names = pools(told);
-    let summary = say!("pool {} is at or near its quota", names.iter().copied().collect::<Vec<_>>().join(", "));
+    let shown = names.iter().copied().collect::<Vec<_>>().join(", ");
+    let summary = match told.iter().all(|(code, ..)| *code == "POOL_FULL") {
+        true => say!("pool {} has reached its quota: writes to it fail or hang", shown),
+        false => say!("pool {} is at or near its quota", shown),
+    };
     let remedy = Remedy::proved(say!("delete data or raise the quota: in the CephBlockPool or CephFilesystem if it is set there, otherwise with ceph osd pool set-quota"))
         .step(Command::reads(ceph_command(cluster, "df detail")));
     let remedy = names.iter().take(3).fold(remedy, |remedy, name| {
