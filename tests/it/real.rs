@@ -122,3 +122,19 @@ fn an_upgrade_is_judged_alike_with_its_clock_moved() {
     });
     assert!(cases.len() > 10 && mistakes.concat().is_empty(), "{:#?}", mistakes.concat());
 }
+
+#[test]
+fn every_file_of_a_capture_is_opened() {
+    let names: Vec<String> = truths().into_keys().collect();
+    let dropped = support::in_parallel(&names, |name| {
+        let (tree, file) =
+            (crate::fixes::capture(name), fs::File::open(directory().join(format!("{name}.tar.gz"))).unwrap());
+        let mut archive = tar::Archive::new(flate2::read::GzDecoder::new(file));
+        let files = archive.entries().unwrap().flatten().filter(|it| it.header().entry_type().is_file());
+        let paths = files.map(|it| it.path().unwrap().to_str().unwrap().to_owned());
+        let is_dropped =
+            |path: &String| path.split_once('/').is_some_and(|(_, it)| it.contains('/') && tree.file(it).is_none());
+        paths.filter(is_dropped).collect::<Vec<_>>()
+    });
+    assert_eq!(dropped.concat(), [""; 0]);
+}

@@ -9,6 +9,6 @@ expect:
   finds:
   - {code: OSD008, id: OSD008/CephCluster/rook-ceph/rook-ceph, severity: critical, says: [writes to pools on them hang]}
   - {code: CEPH007, id: CEPH007/CephCluster/rook-ceph/rook-ceph#space}
-  - {code: CEPH004, reason: osd-capacity, says: ["fewer replicas than desired: Degraded"]}
+  - {code: CEPH004, reason: osd-capacity, says: ["replicas are missing in"]}
   roots: [OSD008]
   silent: [OSD007, CEPH003]

@@ -9,6 +9,7 @@ pub mod commands;
 pub(crate) mod csi_plugins;
 pub(crate) mod failures;
 pub(crate) mod findings;
+pub(crate) mod gateway_logs;
 pub(crate) mod health;
 #[doc(hidden)]
 pub mod inspections;

@@ -13,6 +13,10 @@ pub struct Request<'l> {
 
 const MARK: &str = "beast: ";
 
+/// Follows the time at which a request began that has not ended.
+pub const OPEN: &str = "a request is still open";
+const OPEN_KEPT: usize = 32;
+
 impl<'l> Request<'l> {
     /// `beast: 0x7f: 10.0.0.1 - anna [date] "PUT /photos/1 HTTP/1.1" 403 …`
     pub fn parse(line: &'l str) -> Option<Self> {
@@ -25,7 +29,8 @@ impl<'l> Request<'l> {
     }
 }
 
-/// The last request of each client, user and method, as lines that [`Request::parse`] reads; `None` for another kind of log.
+/// The last request of each client, user and method, as lines that [`Request::parse`] reads, and the requests that are
+/// [`OPEN`]; `None` for another kind of log.
 pub(super) fn summarize(log: &[u8]) -> Option<Vec<u8>> {
     let (text, mut seen) = (String::from_utf8_lossy(log), BTreeSet::new());
     let last = text.lines().rev().filter_map(|line| {
@@ -34,12 +39,34 @@ pub(super) fn summarize(log: &[u8]) -> Option<Vec<u8>> {
             .then(|| format!("{time} {MARK}- {address} - {user} [-] \"{method} - -\" {status}\n"))
     });
     let lines: Vec<String> = last.collect();
-    (!lines.is_empty()).then(|| lines.into_iter().rev().flat_map(String::into_bytes).collect())
+    let open = open_since(&text).take(OPEN_KEPT).map(|time| format!("{time} {OPEN}\n"));
+    (!lines.is_empty())
+        .then(|| open.chain(lines).collect::<Vec<_>>().into_iter().rev().flat_map(String::into_bytes).collect())
+}
+
+/// The times of the requests without a `req done`, the newest first. `req` is an address, which later requests reuse.
+fn open_since(log: &str) -> impl Iterator<Item = &str> {
+    let mut later = BTreeSet::new();
+    let open = log.lines().rev().filter(move |line| {
+        let Some((event, rest)) = line.split_once(" req=") else { return line.ends_with(OPEN) };
+        later.insert(rest.split(' ').next()) && event.ends_with("starting new request")
+    });
+    open.filter_map(|line| line.split(' ').next())
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_request_is_open_until_it_is_done() {
+        let log = "T1 1 ====== starting new request req=0xa =====\nT2 1 ====== starting new request req=0xb =====\n\
+            T3 1 ====== req done req=0xa op=put_obj\nT3 1 beast: 0xa: 10.0.0.1 - anna [-] \"PUT /a HTTP/1.1\" 200 0\n\
+            T4 1 ====== starting new request req=0xa =====\n";
+        let kept = summarize(log.as_bytes()).unwrap();
+        assert_eq!(open_since(str::from_utf8(&kept).unwrap()).collect::<Vec<_>>(), ["T4", "T2"]);
+        assert_eq!(summarize(&kept), Some(kept));
+    }
 
     #[test]
     fn only_the_last_request_is_kept_and_not_its_path() {

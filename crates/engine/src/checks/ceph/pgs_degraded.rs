@@ -54,9 +54,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let which = pool_names(&pools);
     let recovers = status.pgmap.pgs_by_state.iter().any(|state| is_recovering(&state.state_name));
     let mut summary = if recovers {
-        say!("data in {} has fewer replicas than desired and is recovering: {}", which, code.summary.message)
+        say!("replicas are being restored in {}: {}", which, code.summary.message)
     } else {
-        say!("data in {} has fewer replicas than desired: {}", which, code.summary.message)
+        say!("replicas are missing in {}: {}", which, code.summary.message)
     };
     let remedy = if recovers {
         Remedy::advice(say!(

@@ -3,7 +3,7 @@ use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::common::commands::ceph_command;
 use crate::checks::common::health::daemons;
-use crate::checks::common::{inspections, node_mounts};
+use crate::checks::common::{gateway_logs, inspections, node_mounts};
 use crate::facts::query::MountState;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Settled, Why, both, kinds, optional};
@@ -13,7 +13,7 @@ use crate::state::State;
 
 check! {
     /// # What it looks at
-    /// Only when I/O hangs, ops are slow, or Ceph misses a daemon whose pod runs: whether the admin sockets of up to eight OSDs, mons
+    /// Only when I/O or an S3 request hangs, ops are slow, or Ceph misses a daemon whose pod runs: whether the admin sockets of up to eight OSDs, mons
     /// and MDSs each answer within three seconds, and each OSD's commit latency against the median of its device class.
     ///
     /// # Why it matters
@@ -28,7 +28,7 @@ check! {
     /// # References
     /// Ceph: "Troubleshooting OSDs", OSDs are slow or unresponsive.
     "NODE020" "daemon-unresponsive" Node,
-    needs: [Nodes, MonPods, OsdPods, MdsPods, CephStatus],
+    needs: [Nodes, MonPods, OsdPods, MdsPods, RgwPods, CephStatus],
     breaks: PodLives,
 }
 
@@ -41,10 +41,10 @@ const CODES: [&str; 4] = ["SLOW_OPS", "PG_AVAILABILITY", "MDS_SLOW_METADATA_IO",
 
 /// The daemons that the symptoms name; `None` without a symptom.
 fn suspects(facts: &Facts<'_>) -> Result<Option<Vec<String>>, Gap> {
-    let ((status, nodes), (osds, mons)) = both(
-        both(facts.ceph_status().settled(), optional(node_mounts::sample(&facts.fresh()))),
-        both(facts.osd_pods(), facts.mon_pods()),
-    )?;
+    let clients =
+        both(optional(node_mounts::sample(&facts.fresh())), optional(gateway_logs::has_slow_request(&facts.fresh())));
+    let ((status, (nodes, is_s3_slow)), (osds, mons)) =
+        both(both(facts.ceph_status().settled(), clients), both(facts.osd_pods(), facts.mon_pods()))?;
     let status = match status {
         Err(unknown) if unknown.why == Why::Timeout => return Ok(Some(Vec::new())),
         status => status.map_err(Gap::Unknown)?,
@@ -55,7 +55,7 @@ fn suspects(facts: &Facts<'_>) -> Result<Option<Vec<String>>, Gap> {
     let ready = |rows: &[PodRow]| rows.iter().filter(|row| row.is_well()).count();
     let is_missed = ready(osds) > status.osdmap.num_up_osds as usize || ready(mons) > status.quorum.len();
     let is_laggy = status.pgmap.pgs_by_state.iter().any(|it| it.state_name.contains("laggy"));
-    if hung.is_empty() && raised.is_empty() && !is_missed && !is_laggy {
+    if hung.is_empty() && raised.is_empty() && !is_missed && !is_laggy && is_s3_slow != Some(true) {
         return Ok(None);
     }
     let down = optional(facts.fresh().osd_tree())?
@@ -96,7 +96,14 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let is_inspected = !processes.seen.is_empty() || slow.is_some();
     let peers = processes.seen.iter().filter(|(_, it)| it.responds).count();
     let silent = processes.seen.iter().filter(|(_, it)| !it.responds && peers > 0);
-    let findings = silent.map(|((row, kind, id), _)| frozen(row, kind, id, peers)).chain(slow.into_iter().flatten());
+    let tree = optional(facts.fresh().osd_tree())?;
+    let is_up = |name: String| tree.iter().flat_map(|it| it.osds()).any(|it| it.name == name && !it.is_down());
+    let findings = silent.map(|((row, kind, id), _)| match frozen(row, kind, id, peers) {
+        // Until Ceph marks it down, its peers wait for it, and report the slow ops.
+        finding if is_up(format!("{kind}.{id}")) => finding.denies(State::OsdHeard).lacks(Some(&[])),
+        finding => finding,
+    });
+    let findings = findings.chain(slow.into_iter().flatten());
     Ok(inspections::result(findings.collect(), processes.blind, is_inspected, "the daemons were not inspected"))
 }
 

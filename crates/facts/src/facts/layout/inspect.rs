@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde_json::Value;
 
 use super::{BundleRoot, Notes, PARTIAL, Place, Tree, WHOLE, ancestors, directory_of, is_object_file, list_of};
-use crate::facts::kinds;
+use crate::facts::{file_errors, kinds};
 
 const JSON: &str = "_--format_json-pretty";
 
@@ -36,6 +36,7 @@ pub(super) fn place(path: &str) -> Option<Place> {
         ["namespaces", _, "pods", _, file] => is_object_file(file).then(stays)?,
         ["namespaces", _, "pods", _, _, _, "logs", file] => match file {
             "current.log" | "previous.log" | "previous.insecure.log" => stays(),
+            _ if [false, true].map(file_errors::name).contains(&file) => stays(),
             "current.insecure.log" => Some(Place::Inside),
             _ => None,
         },

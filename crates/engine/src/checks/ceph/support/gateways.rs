@@ -3,14 +3,13 @@
 use jiff::Timestamp;
 
 use crate::checks::ceph::bucket_claim_pending::is_of_cluster;
+use crate::checks::common::gateway_logs;
+pub(crate) use crate::checks::common::gateway_logs::SAMPLE;
 use crate::facts::access_log::Request;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Select};
 use crate::objects::kube::Pod;
 use crate::objects::object_bucket::BucketClaim;
-
-/// A diagnosis inspects at most this many gateways, buckets or users.
-pub(crate) const SAMPLE: usize = 8;
 
 /// The name of its CephObjectStore, if that belongs to this cluster.
 pub fn store_of<'s>(facts: &Facts<'s>, obc: &BucketClaim) -> Result<Option<&'s str>, Gap> {
@@ -42,10 +41,7 @@ pub(crate) struct Logged<'s> {
 
 /// The last requests in the gateways' logs, as far as those can be read.
 pub(crate) fn requests<'s>(facts: &Facts<'s>) -> Result<Vec<Logged<'s>>, Gap> {
-    let gateways = facts.rgw_pods()?.iter().filter(|row| row.is_well()).take(SAMPLE);
-    let logs = facts.fresh().each(gateways, |facts, row| facts.file_errors(&row.ns, &row.name, "rgw", false))?.seen;
-    let lines = logs.into_iter().flat_map(|(gateway, log)| log.lines.iter().map(move |line| (gateway, line)));
-    Ok(lines
+    Ok(gateway_logs::lines(facts)?
         .filter_map(|(gateway, line)| Some(Logged { gateway, at: line.at, request: Request::parse(&line.text)? }))
         .collect())
 }
