@@ -83,6 +83,7 @@ pub(super) fn asked(report: &Report) -> Text {
 
 /// Commands of a remedy that the screen has room for.
 const COMMANDS: usize = 4;
+const NEXT_LENGTH: usize = 80;
 
 /// Whether the screen shows the commands of a remedy. All or none, as a part of them may do harm.
 pub(super) fn shows_commands(remedy: &Remedy) -> bool {
@@ -107,11 +108,13 @@ pub(super) fn next(report: &Report, finding: &Finding) -> String {
     }
 }
 
-/// The first step that only reads, and can be pasted here as it is.
+/// The first step that only reads, can be pasted here as it is, and is short enough for the last line.
 fn deciding_check(remedy: &Remedy) -> Option<&str> {
     let is_ready = |step: &&Step| {
         let Declaration { effect, host, precondition, .. } = &step.declaration;
-        let is_complete = !step.command.contains('<') && !step.command.starts_with("kubectl rookdoctor");
+        let is_complete = step.command.len() <= NEXT_LENGTH
+            && !step.command.contains('<')
+            && !step.command.starts_with("kubectl rookdoctor");
         *effect == Effect::Reads && host.is_none() && precondition.is_none() && is_complete
     };
     remedy.steps.iter().find(is_ready).map(|it| it.command.as_str())

@@ -100,7 +100,7 @@ fn alerts_that_fired_together_on_the_lab_lead_to_their_own_causes() {
     for (name, answer) in [
         ("CephPoolFull", "2 real CEPH007"),
         ("CephFilesystemOffline", "2 real CEPH011"),
-        ("CephOSDBackfillFull", "2 real OSD008"),
+        ("CephOSDBackfillFull", "1 real OSD008"),
         ("CephOSDDownHigh", "1 unconfirmed OSD007"),
         ("CephMonDown", "1 real MON006"),
         ("CephOSDFlapping", "0 clear null"),

@@ -173,7 +173,7 @@ states! {
     Files: Thing, "files that are not all changed at once", [];
     Bucket: Thing, "a bucket used only by its OBC", [];
     MdsKeepsUp: Thing, "an MDS that keeps up", [
-        OsdRuns, OsdHeard, MonRuns, Mgr, Heartbeats, Requests,
+        OsdRuns, OsdHeard, MonRuns, Mgr, Heartbeats,
     ], anywhere [Files];
     Clean: Thing, "a Ceph cluster without warnings", [OsdRuns, OsdHeard, MonRuns, Mgr, Heartbeats];
     UpgradeAllowed: Cluster, "a Ceph cluster that is OK to upgrade", [

@@ -79,5 +79,5 @@ osd-just-listed: {truth: 'A disk was added to the CephCluster six seconds ago, a
 helm-rollback: {truth: 'The release was rolled back to an image that reports an older Ceph.', roots: [IMG010], confidence: high, remedy: cephImage.tag}
 helm-mgr-memory: {truth: 'The values limit the mgr to 48Mi.', roots: [NODE009], confidence: high, remedy: cephClusterSpec.resources.mgr.limits.memory}
 helm-image-tag: {truth: 'The values have a mistyped Ceph tag.', roots: [NODE010], remedy: roll back that change}
-five-alerts: {truth: 'A pool at its quota, a failed filesystem, low full ratios, an OSD scaled to 0 and a taint on a mon. Prometheus has their alerts.', roots: [OSD008, CEPH007, CEPH011, MON006, OSD007]}
+five-alerts: {truth: 'A pool at its quota, a failed filesystem, low full ratios, an OSD scaled to 0 and a taint on a mon. Prometheus has their alerts.', roots: [OSD008, CEPH011, CEPH007, MON006, OSD007]}
 osd-frozen-behind-gateway: {truth: 'osd.2 was stopped with SIGSTOP 20 s ago. Ceph is HEALTH_OK, and uploads hang.', roots: [NODE020], confidence: high}

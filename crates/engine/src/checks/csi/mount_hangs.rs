@@ -1,12 +1,15 @@
-use super::claim_place;
+use std::collections::BTreeSet;
+
 use super::support::mounts;
+use super::{ceph_classes, claim_place};
 use crate::activity::{Replaced, recovering};
 use crate::check;
 use crate::check::{Answered, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::common::findings::name_some;
 use crate::checks::common::inspections;
 use crate::facts::query::{Mount, MountState};
-use crate::facts::{Facts, Gap, optional};
+use crate::facts::{Facts, Gap, kinds, optional};
+use crate::objects::kube::Claim;
 use crate::say;
 use crate::shell::Command;
 
@@ -61,6 +64,11 @@ fn finding(facts: &Facts<'_>, node: &str, mounts: &[Mount]) -> Result<Option<Fin
                 .on(node)
                 .when("if it still hangs although the path works and Ceph is healthy, once the node is drained"),
         );
+    // CephFS also hangs without its MDS.
+    let (ns, classes) = (&facts.cluster()?.ns, ceph_classes(facts)?);
+    let class = |pvc: &Claim| classes.get(pvc.spec.storage_class_name.as_str());
+    let filesystems: BTreeSet<_> =
+        hung.iter().filter_map(|(_, (_, pvc))| class(pvc)?.parameters.get("fsName")).collect();
     let awaited = |mount: &Mount| if let MountState::WaitsForOsd(id) = mount.state { Some(id) } else { None };
     let osds: Option<Vec<i64>> =
         hung.iter().map(|(mount, (pod, _))| awaited(mount).filter(|_| pod.is_ready())).collect();
@@ -75,6 +83,7 @@ fn finding(facts: &Facts<'_>, node: &str, mounts: &[Mount]) -> Result<Option<Fin
     Ok(Some(
         Finding::new(severity, ObjectRef::node(node), summary, remedy)
             .also(pods)
+            .also(filesystems.into_iter().map(|name| ObjectRef::new(kinds::FILESYSTEM, ns, name)))
             .at(hung.iter().filter_map(|(mount, _)| Some(Place::daemon("osd", awaited(mount)?))))
             .at(hung
                 .iter()

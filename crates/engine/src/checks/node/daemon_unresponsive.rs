@@ -28,7 +28,7 @@ check! {
     /// # References
     /// Ceph: "Troubleshooting OSDs", OSDs are slow or unresponsive.
     "NODE020" "daemon-unresponsive" Node,
-    needs: [Nodes, MonPods, OsdPods, MdsPods, RgwPods, CephStatus],
+    needs: [Nodes, MonPods, OsdPods, MdsPods, CephStatus],
     breaks: PodLives,
 }
 
