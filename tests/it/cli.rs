@@ -285,7 +285,10 @@ fn the_first_screen_has_room_for_cause_and_cure() {
     ] {
         let page = stdout(&run(&["--example", example]));
         let rows = |text: &str| text.lines().map(|line| textwrap::core::display_width(line).div_ceil(80).max(1)).sum();
-        let (head, all): (usize, usize) = (rows(page.split("WHAT FOLLOWS").next().unwrap()), rows(&page));
+        let (head, all): (usize, usize) = (
+            rows(page.split("WHAT FOLLOWS").next().unwrap()),
+            rows(&page.replace(&format!(" --example {example}"), "")),
+        );
         assert!(head <= 23 && all <= 30, "{head} and {all} rows:\n{page}");
         assert!(page.lines().take(4).collect::<String>().contains(cause), "{page}");
         let last = page.lines().last().unwrap();

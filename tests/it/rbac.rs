@@ -321,6 +321,7 @@ fn the_roles_to_fix_allow_what_fixes_do_and_nothing_else() {
     fixes::opr::writes_are_let_through(&webhook.double);
     requests.extend(fixed(&webhook, "ACC006"));
     requests.extend(tried(&Fixture::serve(covered_agents()), "OVN007"));
+    requests.extend(fixed(&Fixture::of("MON007-service-gone"), "MON007 --timeout 5s"));
     requests.extend(finished_by_another("CEPH002", "story4-clock-and-pool-app"));
     let places = Places::new("rook-ceph", "rook-ceph", &[]);
     let passed = passed_to_fix(&requests, &places);

@@ -9,8 +9,9 @@ use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, quote};
 use crate::checks::common::age::is_young;
 use crate::checks::common::csi_plugins::{Plugin, is_ceph_driver, plugins};
+use crate::checks::common::inspections::is_unavailable;
 use crate::facts::tables::PodRow;
-use crate::facts::{Facts, Gap, Select, Settled, both, kinds, optional};
+use crate::facts::{Facts, Gap, Select, Settled, Unknown, both, kinds};
 use crate::lang::listed;
 use crate::objects::kube::{CsiNode, Event, Node};
 use crate::say;
@@ -52,8 +53,9 @@ check! {
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let ((plugins, rows), (mounts, attaches)) =
         both(both(plugins(facts), facts.csi_pods()), both(facts.mount_events(), facts.attach_events()))?;
+    let mut gaps = Vec::new();
     let mut unknown: BTreeMap<_, Option<&Event>> =
-        unregistered(facts, &plugins, rows)?.into_iter().map(|it| (it, None)).collect();
+        unregistered(facts, &plugins, rows, &mut gaps)?.into_iter().map(|it| (it, None)).collect();
     unknown.extend(
         newest_by(current(facts, mounts.iter().chain(attaches)), refused)
             .into_iter()
@@ -116,7 +118,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     for (directory, group) in moved {
         findings.extend(elsewhere(facts, &directory, &group)?);
     }
-    Ok(Answered::judged(findings).blind(nodes.blind))
+    Ok(Answered::judged(findings).blind(nodes.blind).blind(gaps))
 }
 
 struct Suspect<'s> {
@@ -247,8 +249,11 @@ fn unregistered<'s, 'f: 's>(
     facts: &Facts<'f>,
     plugins: &'s [Plugin<'f>],
     rows: &'s [PodRow],
+    gaps: &mut Vec<Unknown>,
 ) -> Result<Vec<(&'s str, &'s str)>, Gap> {
-    let csi_nodes = optional(facts.fresh().list::<CsiNode>(None, Select::all()))?.unwrap_or_default();
+    let csi_nodes = facts.fresh().list::<CsiNode>(None, Select::all()).settled()?;
+    // An older bundle has only the CSINodes that an Event named.
+    let csi_nodes = csi_nodes.map_err(|it| gaps.extend((!is_unavailable(&it.why)).then_some(it))).unwrap_or_default();
     let mut found = Vec::new();
     for plugin in plugins.iter().filter(|it| it.is_node_plugin() && !it.driver().is_empty()) {
         let lacking = csi_nodes.iter().filter(|it| it.spec.drivers.iter().all(|known| known.name != plugin.driver()));
