@@ -52,7 +52,7 @@ const BEGINNINGS: &[(&str, &str, &str)] = &[
     ("story3b-needless-osd-restarts", "2025-08-25T13:42:49Z", "9 OSDs were restarted without a new image"),
     ("story4-clock-and-pool-app", "2026-10-05T20:44:51Z", "from HEALTH_OK to HEALTH_WARN"),
     ("story4b-cold-start", "2025-12-29T07:08:34Z", "node schist-cp1 booted"),
-    ("story4c-quorum-lost", "2025-10-14T17:50:45Z", "node marl-1 became unready"),
+    ("story4c-quorum-lost", "2025-10-14T17:50:45Z", "node marl-1 became NotReady"),
     ("story5-kubeovn-after-reboot", "2025-06-30T10:34:43Z", "node ash-w2 booted"),
     ("story5b-multus-text-file-busy", "2025-07-08T06:50:58Z", "node yew-w2 booted"),
     ("story6-osd-devices-skipped", "2025-05-20T11:48:57Z", "skipping device \"sdc\" because it contains"),

@@ -64,7 +64,11 @@ fn crash_loop(facts: &Facts<'_>, evidence: &Evidence) -> Option<Onset> {
     let status = pod.statuses().find(|status| status.is_down_again(facts.now()))?;
     let back_off = events(facts).filter(|event| event.reason == "BackOff" && event.is_about("Pod", "", name));
     match back_off.filter_map(Event::first_seen).min() {
-        Some(at) => Some(Onset { at, is_lower_bound: false }),
+        Some(at) => {
+            // An Event that has expired is created again, and counts anew.
+            let earlier = pod.unready_since().filter(|since| at.duration_since(*since) > time::EVENT_TTL);
+            Some(Onset { at: earlier.unwrap_or(at), is_lower_bound: false })
+        }
         None => Some(Onset { at: status.terminated()?.finished_at?, is_lower_bound: status.restart_count > 1 }),
     }
 }
