@@ -74,7 +74,7 @@ const CHANGED: &[(Kind, &str, &[&str], Where)] = &[
 pub(super) fn read(places: &Places) -> BTreeSet<Permission> {
     let mut all: BTreeSet<Permission> = Row::ALL.iter().flat_map(|row| of_row(*row, places, Reach::Cluster)).collect();
     all.retain(|permission| permission.part.is_empty());
-    for &kind in kinds::ALL {
+    for &kind in kinds::ALL.iter().chain(kinds::ON_DEMAND) {
         all.extend(wherever(kind, places).into_iter().map(|ns| of_kind("list", kind, ns)));
     }
     for (kind, place) in OPENED.iter().copied().chain(of_faults()) {
@@ -187,7 +187,8 @@ fn namespaces(place: Where, places: &Places) -> Vec<&str> {
 
 /// Where a kind is read: most of the objects of some belong to strangers.
 fn wherever(kind: Kind, places: &Places) -> Vec<&str> {
-    if WITHIN.contains(&kind) { places.all() } else { vec![""] }
+    let is_within = WITHIN.contains(&kind) || (kind.namespaced && kinds::ON_DEMAND.contains(&kind));
+    if is_within { places.all() } else { vec![""] }
 }
 
 /// Permissions for a row of the table of reads; none for rows read on demand.
@@ -230,7 +231,11 @@ fn of_pod(verb: &'static str, part: &'static str, ns: &str) -> Permission {
 
 /// The kind that a permission is about, if checks know it.
 pub fn kind(permission: &Permission) -> Option<Kind> {
-    kinds::ALL.iter().find(|kind| kind.group == permission.group && kind.plural == permission.plural).copied()
+    kinds::ALL
+        .iter()
+        .chain(kinds::ON_DEMAND)
+        .find(|kind| kind.group == permission.group && kind.plural == permission.plural)
+        .copied()
 }
 
 pub(super) fn is_namespaced(permission: &Permission) -> bool {

@@ -25,6 +25,8 @@ use crate::redact::{self, REDACTED};
 use crate::say;
 use crate::shell::Command;
 
+pub(crate) use objects::{removed_fields, restore_last_applied};
+
 /// In a write of more fields, as in an upgrade, none stands out.
 const FIELDS: usize = 3;
 const VALUE_LENGTH: usize = 80;
@@ -36,6 +38,8 @@ pub(crate) struct Change {
     pub by: String,
     /// A controller has passed on a change of one of its resources.
     pub is_by_controller: bool,
+    /// A number was set to zero, or changed at least tenfold.
+    pub is_drastic: bool,
     pub subject: Subject,
     pub fields: Vec<Field>,
     /// The way back; empty if it is not known.
@@ -45,7 +49,7 @@ pub(crate) struct Change {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Subject {
     Object(ObjectRef),
-    /// The pod template of this Deployment.
+    /// The pod template of this Deployment or DaemonSet.
     Template(ObjectRef),
     Setting(SettingKind, String),
 }
@@ -77,7 +81,7 @@ impl Field {
     }
 
     /// `path: old → new`
-    fn text(&self) -> String {
+    pub fn text(&self) -> String {
         format!("{}: {} → {}", self.path, self.old.as_deref().unwrap_or("?"), self.new)
     }
 }

@@ -209,12 +209,13 @@ fn judge(
         outcomes.push(outcome);
         findings.extend(found.into_iter().map(|finding| (*check, finding)));
     }
-    for (check, finding) in reading::waits::ended(facts, &findings).0 {
+    for (check, finding) in reading::waits::ended(facts, checks, &findings).0 {
         if let Some(outcome) = outcomes.iter_mut().find(|it| it.check == check) {
             (outcome.status, outcome.reason) = (Status::Found, None);
             findings.push((check, finding));
         }
     }
+    reading::waits::drop_ended(&mut outcomes, &mut findings);
     if let Some(pieces) = fragment {
         stated::add(facts, pieces, &mut outcomes, &mut findings);
     }

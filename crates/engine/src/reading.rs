@@ -33,6 +33,7 @@ pub mod pasted;
 mod redundant;
 mod references;
 mod related;
+mod removed;
 mod scheduler;
 mod scope;
 mod search;

@@ -11,5 +11,7 @@ pub mod kubernetes;
 pub mod multus;
 pub mod rook;
 pub mod rook_fields;
+#[doc(hidden)]
+pub mod rook_users;
 pub mod version;
 pub mod whereabouts;

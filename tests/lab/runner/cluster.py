@@ -83,14 +83,14 @@ class Cluster:
         if mon := re.search(r'mon\.(\w+) has slow ops', json.dumps(self.status())):
             self.kubectl('-n', 'rook-ceph', 'delete', 'pod', '-l', f'mon={mon[1]}', '--wait=false')
 
-    def problem(self):
-        """The first thing that is not healthy, or None."""
+    def problem(self, may_reconcile=False):
+        """The first thing that is not healthy, or None. With `may_reconcile`, a reconcile counts only if it fails."""
         kinds = 'nodes,deployments,daemonsets,cephclusters,cephblockpools,cephfilesystems'
         objects = self.items(kinds, '--all-namespaces')
         if not any(it['kind'] == 'CephCluster' for it in objects):
             return 'no CephCluster is seen'
         for it in objects:
-            if not is_healthy(it):
+            if not is_healthy(it) and not (may_reconcile and is_reconciling(it)):
                 return f"{it['kind']} {it['metadata']['name']} is not ready"
         status = self.status()
         if status is None:
@@ -98,9 +98,14 @@ class Cluster:
         if checks := set(status['health']['checks']) - HISTORY:
             return 'Ceph reports ' + ', '.join(sorted(checks))
         states = [it['state_name'] for it in status['pgmap'].get('pgs_by_state', [])]
-        if not states or not all(state.startswith('active+clean') for state in states):
+        if not states or not all(state.startswith('active+clean') and 'remapped' not in state for state in states):
             return 'PGs are not active+clean'
         return None
+
+
+def is_reconciling(it: dict) -> bool:
+    status = it.get('status', {})
+    return status.get('phase') == 'Progressing' and 'failed' not in status.get('message', '')
 
 
 def is_healthy(it):

@@ -1,14 +1,19 @@
 """Mistakes that nobody picked: each is drawn from the live cluster's objects, fields and Ceph settings."""
 import copy
 import dataclasses
+import functools
 import json
+import random
 import re
+
+from .cluster import Cluster
 
 NS = 'rook-ceph'
 TOOLBOX = ['-n', NS, 'exec', 'deploy/rook-ceph-tools', '--', 'ceph', '--connect-timeout', '20']
 KINDS = ['deployments', 'daemonsets', 'services', 'configmaps', 'serviceaccounts', 'rolebindings', 'clusterrolebindings',
          'storageclasses', 'cephblockpools', 'cephfilesystems', 'cephobjectstores', 'cephconnections', 'clientprofiles',
          'drivers.csi.ceph.io']
+GROUPS = ['pool', 'quota', 'filesystem', 'map', 'crush', 'caps', 'config']
 NOT_CONTENT = ('apiVersion', 'kind', 'metadata', 'status')
 QUANTITY = re.compile(r'(\d+)[KMGT]i?')
 
@@ -105,8 +110,7 @@ def restart_controller(driver, cluster):
             (['-n', NS, 'delete', 'lease', '--ignore-not-found', *leases], None)]
 
 
-def of_kubernetes(cluster, rng):
-    kind = rng.choice(KINDS)
+def of_kubernetes(kind, cluster, rng):
     objects = [it for it in cluster.items(kind, '-n', NS, '--show-managed-fields') if NS in json.dumps(it)]
     objects = [it for it in objects if it['metadata']['name'] not in ('rook-ceph-tools', 'kube-root-ca.crt')]
     if not objects:
@@ -139,12 +143,11 @@ def ceph(*words):
     return [([*TOOLBOX, *(word if isinstance(word, str) else json.dumps(word) for word in words)], None)]
 
 
-def settings(cluster, rng):
+def settings(group, cluster, rng):
     """One group of Ceph's settings: for each its object, field and value, and the command that sets it."""
     def read(*words):
         return cluster.kubectl(*TOOLBOX, *words, '--format', 'json')
 
-    group = rng.choice(['pool', 'quota', 'filesystem', 'map', 'crush', 'caps', 'config'])
     if group in ('pool', 'quota'):
         pool = rng.choice(read('osd', 'pool', 'ls'))
         if group == 'quota':
@@ -174,8 +177,8 @@ def settings(cluster, rng):
     return [(section, name, read('config', 'get', daemon, name), ['config', 'set', section, name])]
 
 
-def of_ceph(cluster, rng):
-    found = [it for it in settings(cluster, rng) if isinstance(it[2], (str, int, float))]
+def of_ceph(group, cluster, rng):
+    found = [it for it in settings(group, cluster, rng) if isinstance(it[2], (str, int, float))]
     if not found:
         return None
     name, field, value, command = rng.choice(found)
@@ -189,13 +192,22 @@ def of_ceph(cluster, rng):
     # A client keeps its caps until it connects again.
     app = re.match(r'client\.csi-(\w+)-provisioner', name)
     restart = restart_controller(app[1], cluster) if app else []
+    if group == 'caps' and (daemon := re.match(r'(osd|mgr|mds)\.(.+)|client\.(rgw)\.([^.]+)', name)):
+        kind, which = filter(None, daemon.groups())
+        restart = [(['-n', NS, 'delete', 'pod', '-l', f'app=rook-ceph-{kind},{kind}={which}', '--grace-period=1'], None)]
     return Mutation(name, field, mistake, ceph(*command, wrong), revert, restart)
 
 
-def draw(cluster, rng):
-    while True:
-        if mutation := rng.choice([of_kubernetes, of_ceph])(cluster, rng):
-            return mutation
+class Snapshot:
+    """The cluster, where each read is made once: many draws are discarded."""
+
+    def __init__(self, cluster: Cluster) -> None:
+        self.items, self.kubectl = functools.cache(cluster.items), functools.cache(cluster.kubectl)
+
+
+def draw(source: str, cluster: Snapshot, rng: random.Random) -> Mutation | None:
+    """`source` is one of KINDS or GROUPS."""
+    return (of_kubernetes if source in KINDS else of_ceph)(source, cluster, rng)
 
 
 def decoys(cluster, rng):

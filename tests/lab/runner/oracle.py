@@ -1,6 +1,10 @@
 """Whether a mutation bites, judged without kubectl-rookdoctor. It needs manifests/volumes.yaml and object.yaml."""
+import concurrent.futures
 import json
+import secrets
 import subprocess
+
+from .cluster import Cluster
 
 LABEL = 'rookdoctor.dev/oracle'
 CLASSES = ('block', 'files')
@@ -16,32 +20,40 @@ def kubectl(cluster, words, stdin=None, timeout=60):
 
 
 def request_volumes(cluster):
-    """Creates a PVC of each class, and a pod that mounts the CephFS one."""
-    def metadata(name):
-        return {'generateName': f'new-{name}-', 'labels': {LABEL: 'true'}}
+    """Creates a PVC of each class, a pod that mounts the CephFS one, and an OBC."""
+    suffix = secrets.token_hex(3)
 
-    for name in CLASSES:
-        spec = {'storageClassName': name, 'accessModes': ['ReadWriteOnce'], 'resources': {'requests': {'storage': '8Mi'}}}
-        pvc = {'apiVersion': 'v1', 'kind': 'PersistentVolumeClaim', 'metadata': metadata(name), 'spec': spec}
-        created = kubectl(cluster, ['create', '-f', '-', '-o', 'jsonpath={.metadata.name}'], json.dumps(pvc))
+    def new(version: str, kind: str, name: str, spec: dict) -> dict:
+        return {'apiVersion': version, 'kind': kind, 'metadata': {'name': f'new-{name}-{suffix}', 'labels': {LABEL: 'true'}}, 'spec': spec}
+
+    size = {'accessModes': ['ReadWriteOnce'], 'resources': {'requests': {'storage': '8Mi'}}}
     container = {'name': 'app', 'image': 'rooklab/shell', 'imagePullPolicy': 'Never', 'command': ['sleep', '900'],
                  'volumeMounts': [{'name': 'data', 'mountPath': '/data'}]}
-    spec = {'terminationGracePeriodSeconds': 1, 'containers': [container], 'volumes': [{'name': 'data', 'persistentVolumeClaim': {'claimName': created}}]}
-    kubectl(cluster, ['create', '-f', '-'], json.dumps({'apiVersion': 'v1', 'kind': 'Pod', 'metadata': metadata('reader'), 'spec': spec}))
+    volume = {'name': 'data', 'persistentVolumeClaim': {'claimName': f'new-files-{suffix}'}}
+    items = [*(new('v1', 'PersistentVolumeClaim', name, {'storageClassName': name, **size}) for name in CLASSES),
+             new('v1', 'Pod', 'reader', {'terminationGracePeriodSeconds': 1, 'containers': [container], 'volumes': [volume]}),
+             new('objectbucket.io/v1alpha1', 'ObjectBucketClaim', 'bucket', {'storageClassName': 'bucket', 'generateBucketName': 'new'})]
+    kubectl(cluster, ['create', '--validate=false', '-f', '-'], json.dumps({'apiVersion': 'v1', 'kind': 'List', 'items': items}))
 
 
 def delete_volumes(cluster):
-    kubectl(cluster, ['delete', 'pods,pvc', '-l', LABEL, '--wait=false'])
+    kubectl(cluster, ['delete', 'pods,pvc,obc', '-l', LABEL, '--wait=false'])
 
 
 def problem(cluster):
     """The first thing that a user would notice, or None."""
-    for it in cluster.items('pvc,pods', '-l', LABEL):
-        if it['status']['phase'] == 'Pending' and 'deletionTimestamp' not in it['metadata']:
+    with concurrent.futures.ThreadPoolExecutor() as pool:
+        of_cluster = pool.submit(cluster.problem, may_reconcile=True)
+        return of_clients(cluster) or of_cluster.result()
+
+
+def of_clients(cluster: Cluster) -> str | None:
+    for it in cluster.items('pvc,pods,obc', '-l', LABEL):
+        if it.get('status', {}).get('phase', 'Pending') == 'Pending' and 'deletionTimestamp' not in it['metadata']:
             return f"{it['kind']} {it['metadata']['name']} is Pending"
     write = ['exec', 'deploy/writer', '--', 'dd', 'if=/dev/zero', 'of=/data/t', 'bs=64k', 'count=1', 'conv=fsync', 'status=none']
     if kubectl(cluster, write, timeout=10) is None:
         return 'the writer cannot write'
     if 'uploaded' not in (kubectl(cluster, ['logs', 'deploy/uploader', '--since', '15s']) or '').split():
         return 'the uploader cannot upload'
-    return cluster.problem()
+    return None

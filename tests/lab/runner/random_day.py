@@ -13,8 +13,9 @@ from .play import RECOVERS_WITHIN, say
 SHOWS_WITHIN = 8  # seconds until a mistake has reached a client or Ceph's health
 BITES_WITHIN = 30  # a problem that ends sooner does not count
 ROLLS_OUT_WITHIN = 30  # further seconds, if only a workload is not ready
-FIX_TAKES, HEALS_WITHIN = 60, 30
+FIX_TAKES, HEALS_WITHIN = 45, 45
 TRIES = 2  # of one kind of field, if none bites
+BITES = 3  # of one kind of field, in one seed
 
 
 def run(cluster, commands):
@@ -24,7 +25,7 @@ def run(cluster, commands):
 def problem_after(cluster, seconds):
     deadline = time.monotonic() + seconds
     while (problem := oracle.problem(cluster)) and time.monotonic() < deadline:
-        time.sleep(3)
+        time.sleep(2)
     return problem
 
 
@@ -49,10 +50,12 @@ def user(root):
 def play(mutation, decoys, cluster, doctor, directory, follows):
     if not run(cluster, mutation.apply):
         return {'verdict': 'rejected'}
-    run(cluster, [command for decoy in decoys for command in decoy.apply] + mutation.restart)
+    run(cluster, mutation.restart)
     oracle.request_volumes(cluster)
-    time.sleep(SHOWS_WITHIN)
-    bite = problem_after(cluster, BITES_WITHIN - SHOWS_WITHIN)
+    requested = time.monotonic()
+    run(cluster, [command for decoy in decoys for command in decoy.apply])
+    time.sleep(max(0, requested + SHOWS_WITHIN - time.monotonic()))
+    bite = problem_after(cluster, requested + BITES_WITHIN - time.monotonic())
     if bite and bite.startswith(('Deployment', 'DaemonSet')):
         bite = problem_after(cluster, ROLLS_OUT_WITHIN)
     with open(directory / 'log', 'w') as log:
@@ -77,7 +80,10 @@ def revert(cluster, pending, row=None):
         for decoy in decoys:
             run(cluster, decoy['revert'])
         oracle.delete_volumes(cluster)
-        recover(cluster, mutation, row is None or row['verdict'] != 'harmless')
+        has_bitten = row is None or row['verdict'] != 'harmless'
+        # Reverting a harmless setting of Ceph replaces no pod.
+        if has_bitten or mutation['restart'] or row['source'] in mutations.KINDS:
+            recover(cluster, mutation, has_bitten)
     pending.unlink()
 
 
@@ -101,6 +107,19 @@ def is_spent(mutation, played):
     return any(row['mutation'] == mutation.id for row in alike) or (len(alike) >= TRIES and not any(row.get('bite') for row in alike))
 
 
+def next_mutation(snapshot: mutations.Snapshot, rng: random.Random, of_seed: list[dict], played: list[dict]) -> tuple[str, mutations.Mutation]:
+    """A new mutation and its source. Sources are drawn by the share of their mutations that have bitten."""
+    sources = mutations.KINDS + mutations.GROUPS
+    tried = collections.Counter(row['source'] for row in played)
+    bitten = collections.Counter(row['source'] for row in played if row.get('bite'))
+    fields = collections.Counter(mutations.field_of(row['mutation']) for row in of_seed if row.get('bite'))
+    while True:
+        [source] = rng.choices(sources, [(bitten[it] + 0.5) / (tried[it] + 1) for it in sources])
+        mutation = mutations.draw(source, snapshot, rng)
+        if mutation and not is_spent(mutation, played) and fields[mutations.field_of(mutation.id)] < BITES:
+            return source, mutation
+
+
 def rows(results, seed='*'):
     return [json.loads(path.read_text()) for path in sorted(results.glob(f'random-{seed}/*/result.json'))]
 
@@ -117,13 +136,13 @@ def play_all(args, cluster, doctor):
     while sum(bool(row.get('bite')) for row in rows(args.results, args.random)) < args.bites:
         number, played = len(rows(args.results, args.random)), rows(args.results)
         rng = random.Random(f'{args.random}/{number}')
-        while is_spent(mutation := mutations.draw(cluster, rng), played):
-            pass
+        snapshot = mutations.Snapshot(cluster)
+        source, mutation = next_mutation(snapshot, rng, rows(args.results, args.random), played)
         directory = args.results / f'random-{args.random}' / f'{number:03}'
         directory.mkdir(parents=True, exist_ok=True)
-        decoys = mutations.decoys(cluster, rng)
+        decoys = mutations.decoys(snapshot, rng)
         pending.write_text(json.dumps([dataclasses.asdict(it) for it in (*decoys, mutation)]))
-        row = play(mutation, decoys, cluster, doctor(f'random-{number}'), directory, not args.diagnose_only)
+        row = {'source': source, **play(mutation, decoys, cluster, doctor(f'random-{number}'), directory, not args.diagnose_only)}
         (directory / 'result.json').write_text(json.dumps({'mutation': mutation.id, **row}))
         say(f"{number} {mutation.id}: {row['verdict']}; {row.get('bite')}; {row.get('summary')}")
         revert(cluster, pending, row)

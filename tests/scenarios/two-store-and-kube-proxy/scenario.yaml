@@ -9,4 +9,4 @@ write: {namespaces/rook-ceph/pods/rook-ceph-mon-b-qq6px74qmw-4kdnj/mon/mon/logs/
 
     '}
 expect:
-  roots: [NODE014, MON004]
+  roots: [MON004, NODE014]

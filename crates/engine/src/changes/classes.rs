@@ -62,6 +62,7 @@ fn change(facts: &Facts<'_>, class: &StorageClass) -> Result<Option<Change>, Gap
         at,
         by: clean(class.metadata.written_by(&["f:parameters"]).map_or("?", |it| it.manager.as_str()), VALUE_LENGTH),
         is_by_controller: false,
+        is_drastic: false,
         subject: Subject::Object(ObjectRef::of::<StorageClass>(&class.metadata)),
         fields,
         undo: Vec::from_iter(is_shown.then(|| recreate_class(name, &json!({"parameters": former})))),

@@ -6,8 +6,9 @@ use std::cmp::Reverse;
 use jiff::SignedDuration;
 use serde_json::{Value, json};
 
-use super::{Change, FIELDS, Field, Reads, Subject, VALUE_LENGTH, fields, revisions};
+use super::{Change, FIELDS, Field, Reads, Subject, UNSET, VALUE_LENGTH, fields, revisions};
 use crate::check::ObjectRef;
+use crate::checks::common::namespaces::system_namespaces;
 use crate::checks::common::operator::restart;
 use crate::clean::clean;
 use crate::facts::{Cluster, Facts, Gap, Kind, Select, View, kinds};
@@ -37,19 +38,21 @@ pub(super) fn changes(facts: &Facts<'_>, reads: &mut Reads) -> Vec<Change> {
     writes.sort_by_key(|(.., write)| Reverse(write.time));
     writes.truncate(OPENED);
     let is_template = |kind: Kind, write: &ManagedFields| {
-        kind == kinds::DEPLOYMENT && write.fields_v1["f:spec"].get("f:template").is_some()
+        [kinds::DEPLOYMENT, kinds::DAEMON_SET].contains(&kind) && write.fields_v1["f:spec"].get("f:template").is_some()
     };
-    let mut templates = failing_deployments(facts, reads);
+    let mut templates = failing_workloads(facts, reads);
     let mut changes = Vec::new();
     for (kind, meta, write) in writes {
         match is_template(kind, write) {
-            true => templates.push(meta),
+            true => templates.push((kind, meta)),
             false => changes.extend(reads.take(change(facts, kind, meta, write)).flatten()),
         }
     }
-    templates.sort_by_key(|it| (&it.namespace, &it.name));
-    templates.dedup_by_key(|it| (it.namespace.clone(), it.name.clone()));
-    changes.extend(templates.into_iter().filter_map(|it| reads.take(revisions::change(facts, it)).flatten()));
+    templates.sort_by_key(|(kind, it)| (*kind, &it.namespace, &it.name));
+    templates.dedup_by_key(|(kind, it)| (*kind, it.namespace.clone(), it.name.clone()));
+    changes.extend(
+        templates.into_iter().filter_map(|(kind, it)| reads.take(revisions::change(facts, kind, it)).flatten()),
+    );
     changes
 }
 
@@ -109,16 +112,27 @@ fn edits<'m>(facts: &Facts<'_>, meta: &'m Meta) -> impl Iterator<Item = &'m Mana
     })
 }
 
-/// The Deployments of Rook's pods that are not Ready. Their template may have been changed through a resource.
-fn failing_deployments<'s>(facts: &Facts<'s>, reads: &mut Reads) -> Vec<&'s Meta> {
-    let Ok(cluster) = facts.cluster() else { return Vec::new() };
-    let is_failing =
-        |pod: &&Pod| !pod.is_ready() && [&cluster.ns, &cluster.operator_ns].contains(&&pod.metadata.namespace);
+/// The Deployments of Rook's pods that are not Ready, and the DaemonSets of such pods of CSI and the network. Their template may
+/// have been changed through a resource.
+fn failing_workloads<'s>(facts: &Facts<'s>, reads: &mut Reads) -> Vec<(Kind, &'s Meta)> {
+    let (Ok(cluster), Some(system)) = (facts.cluster(), reads.take(system_namespaces(facts))) else {
+        return Vec::new();
+    };
+    let is_failing = |pod: &&Pod| !pod.is_ready() && system.contains(pod.metadata.namespace.as_str());
     let owners = facts.at_hand::<Pod>().into_iter().filter(is_failing).take(OPENED).filter_map(|pod| {
-        let (_, name) = pod.workload().filter(|(kind, _)| *kind == kinds::DEPLOYMENT.kind)?;
-        reads.take(facts.object::<Deployment>(&pod.metadata.namespace, name)).flatten()
+        let ns = &pod.metadata.namespace;
+        match pod.workload()? {
+            ("Deployment", name) if [&cluster.ns, &cluster.operator_ns].contains(&ns) => {
+                Some((kinds::DEPLOYMENT, &reads.take(facts.object::<Deployment>(ns, name))??.metadata))
+            }
+            ("DaemonSet", name) => {
+                let mut all = facts.daemon_sets().ok()?.iter().map(|it| &it.metadata);
+                Some((kinds::DAEMON_SET, all.find(|it| it.namespace == *ns && it.name == name)?))
+            }
+            _ => None,
+        }
     });
-    owners.map(|it| &it.metadata).collect()
+    owners.collect()
 }
 
 fn change(facts: &Facts<'_>, kind: Kind, meta: &Meta, write: &ManagedFields) -> Result<Option<Change>, Gap> {
@@ -134,11 +148,12 @@ fn change(facts: &Facts<'_>, kind: Kind, meta: &Meta, write: &ManagedFields) -> 
         Some(fields::owned(key, write.fields_v1.get(format!("f:{key}"))?, &object[key], &applied[key]))
     });
     let fields: Vec<_> = fields.flatten().collect();
-    let undo = undo(facts.cluster()?, kind, meta, write, &fields);
+    let undo = undo(facts.cluster()?, kind, meta, &fields);
     Ok(write.time.filter(|_| (1..=FIELDS).contains(&fields.len())).map(|at| Change {
         at,
         by: clean(&write.manager, VALUE_LENGTH),
         is_by_controller: false,
+        is_drastic: false,
         subject: Subject::Object(ObjectRef::new(kind, ns, name)),
         fields,
         undo: vec![undo],
@@ -150,22 +165,35 @@ fn subject(it: &kube::Subject) -> Value {
     fields.into_iter().filter(|(_, value)| !value.is_empty()).map(|(key, value)| (key, value.as_str())).collect()
 }
 
-fn undo(cluster: &Cluster, kind: Kind, meta: &Meta, write: &ManagedFields, fields: &[Field]) -> Command {
+fn undo(cluster: &Cluster, kind: Kind, meta: &Meta, fields: &[Field]) -> Command {
     let Meta { namespace: ns, name, owner_references, .. } = meta;
-    let (kubectl, resource) =
-        (if ns.is_empty() { "kubectl".to_owned() } else { format!("kubectl -n {ns}") }, kind.resource());
-    if kind == kinds::DAEMON_SET && write.fields_v1["f:spec"].get("f:template").is_some() {
-        Command::disrupts(format!("{kubectl} rollout undo daemonset {name}"))
-    } else if fields.iter().all(|it| it.old.is_some()) {
-        Command::disrupts(format!(
-            "{kubectl} apply view-last-applied {resource}/{} | {kubectl} apply -f -",
-            quoted(name)
-        ))
-        .when("to roll back all changes since the last apply")
+    if fields.iter().all(|it| it.old.is_some()) {
+        restore_last_applied(kind, ns, name)
     } else if kind == kinds::SERVICE && owner_references.iter().any(|it| it.kind.starts_with("Ceph")) {
         // Rook writes its Services in every reconcile.
         restart(&cluster.operator_ns)
     } else {
-        Command::changes(format!("{kubectl} edit {resource} {}", quoted(name)))
+        Command::changes(format!("{} edit {} {}", kubectl(ns), kind.resource(), quoted(name)))
     }
+}
+
+pub(crate) fn restore_last_applied(kind: Kind, ns: &str, name: &str) -> Command {
+    let (kubectl, resource) = (kubectl(ns), kind.resource());
+    Command::disrupts(format!("{kubectl} apply view-last-applied {resource}/{} | {kubectl} apply -f -", quoted(name)))
+        .when("to roll back all changes since the last apply")
+}
+
+fn kubectl(ns: &str) -> String {
+    if ns.is_empty() { "kubectl".to_owned() } else { format!("kubectl -n {ns}") }
+}
+
+/// The fields of the last apply that the spec lacks. A removal leaves no author and no time in `managedFields`.
+pub(crate) fn removed_fields(object: &Value) -> Vec<Field> {
+    /// Rook drops these when it updates a resource.
+    const EMPTY: [&str; 4] = ["false", "0", "\"\"", "[]"];
+    let applied = object["metadata"]["annotations"][LAST_APPLIED].as_str().and_then(|it| serde_json::from_str(it).ok());
+    let applied: Value = applied.unwrap_or_default();
+    let mut fields = fields::differences("spec", &applied["spec"], &object["spec"]);
+    fields.retain(|it| it.new == UNSET && it.old.as_deref().is_some_and(|old| !EMPTY.contains(&old)));
+    if fields.len() > FIELDS { Vec::new() } else { fields }
 }

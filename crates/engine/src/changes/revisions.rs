@@ -1,44 +1,92 @@
-//! The change of a Deployment's pod template, from its last two ReplicaSets.
+//! The change of a pod template: from a Deployment's last two ReplicaSets, or a DaemonSet's last two ControllerRevisions.
+
+use serde_json::Value;
 
 use super::objects::is_controller;
 use super::{Change, FIELDS, Subject, VALUE_LENGTH, fields};
 use crate::check::ObjectRef;
 use crate::clean::clean;
-use crate::facts::{Facts, Gap, Select, both, kinds};
-use crate::objects::kube::{Deployment, Meta, ReplicaSet};
+use crate::facts::{Facts, Gap, Kind, Select, both, kinds};
+use crate::objects::kube::{ControllerRevision, Meta, ReplicaSet};
 use crate::shell::Command;
 
-pub(super) fn change(facts: &Facts<'_>, deployment: &Meta) -> Result<Option<Change>, Gap> {
-    let Meta { namespace: ns, name, labels, .. } = deployment;
+struct Revision<'s> {
+    number: Option<u64>,
+    metadata: &'s Meta,
+    template: &'s Value,
+}
+
+pub(super) fn change(facts: &Facts<'_>, kind: Kind, workload: &Meta) -> Result<Option<Change>, Gap> {
+    let last =
+        if kind == kinds::DEPLOYMENT { of_deployment(facts, workload)? } else { of_daemon_set(facts, workload)? };
+    let Some([old, new]) = last else { return Ok(None) };
+    let labels = |it: &Revision<'_>| {
+        let mut labels = it.template["metadata"]["labels"].as_object().cloned().unwrap_or_default();
+        labels.remove("pod-template-hash");
+        Value::Object(labels)
+    };
+    let mut fields = fields::differences("spec", &old.template["spec"], &new.template["spec"]);
+    fields.extend(fields::differences("metadata.labels", &labels(&old), &labels(&new)));
+    // A rollback reuses an older revision.
+    let is_rollback = new.metadata.creation_timestamp < old.metadata.creation_timestamp;
+    let Some(at) = new.metadata.creation_timestamp.filter(|_| !is_rollback && (1..=FIELDS).contains(&fields.len()))
+    else {
+        return Ok(None);
+    };
+    let Meta { namespace: ns, name, .. } = workload;
+    let manager = workload.written_by(&["f:spec", "f:template"]).map_or("?", |it| it.manager.as_str());
+    let undo = old.number.filter(|_| manager.starts_with("kubectl")).map(|number| {
+        let kind = kind.kind.to_lowercase();
+        Command::disrupts(format!("kubectl -n {ns} rollout undo {kind} {name} --to-revision={number}"))
+    });
+    Ok(Some(Change {
+        at,
+        by: clean(manager, VALUE_LENGTH),
+        is_by_controller: is_controller(manager),
+        is_drastic: false,
+        subject: Subject::Template(ObjectRef::new(kind, ns, name)),
+        fields,
+        undo: Vec::from_iter(undo),
+    }))
+}
+
+fn of_deployment<'s>(facts: &Facts<'s>, deployment: &Meta) -> Result<Option<[Revision<'s>; 2]>, Gap> {
+    let Meta { namespace: ns, labels, .. } = deployment;
     if revision(deployment) == Some(1) {
         return Ok(None);
     }
     // Every OSD has its own revisions.
     let select = labels.get("ceph_daemon_id").map_or("!ceph_daemon_id".to_owned(), |id| format!("ceph_daemon_id={id}"));
     let sets = facts.list::<ReplicaSet>(Some(ns), Select::label(select))?.iter().map(|it| &it.metadata);
-    let mut sets: Vec<&Meta> = sets.filter(|it| it.owner_references.iter().any(|owner| owner.name == *name)).collect();
+    let mut sets: Vec<&Meta> = sets.filter(|it| is_owned(it, deployment)).collect();
     sets.sort_by_key(|it| revision(it));
     let [.., old, new] = sets[..] else { return Ok(None) };
     let whole = |set: &Meta| facts.whole(kinds::REPLICA_SET, ns, &set.name);
     let (Some(before), Some(after)) = both(whole(old), whole(new))? else { return Ok(None) };
-    let fields = fields::differences("spec", &before["spec"]["template"]["spec"], &after["spec"]["template"]["spec"]);
-    // A rollback reuses an older ReplicaSet.
-    let is_rollback = new.creation_timestamp < old.creation_timestamp;
-    let Some(at) = new.creation_timestamp.filter(|_| !is_rollback && (1..=FIELDS).contains(&fields.len())) else {
+    Ok(Some([(old, before), (new, after)].map(|(metadata, set)| Revision {
+        number: revision(metadata),
+        metadata,
+        template: &set["spec"]["template"],
+    })))
+}
+
+fn of_daemon_set<'s>(facts: &Facts<'s>, set: &Meta) -> Result<Option<[Revision<'s>; 2]>, Gap> {
+    if set.generation == 1 {
         return Ok(None);
-    };
-    let manager = deployment.written_by(&["f:spec", "f:template"]).map_or("?", |it| it.manager.as_str());
-    let undo = revision(old).filter(|_| manager.starts_with("kubectl")).map(|revision| {
-        Command::disrupts(format!("kubectl -n {ns} rollout undo deployment {name} --to-revision={revision}"))
-    });
-    Ok(Some(Change {
-        at,
-        by: clean(manager, VALUE_LENGTH),
-        is_by_controller: is_controller(manager),
-        subject: Subject::Template(ObjectRef::of::<Deployment>(deployment)),
-        fields,
-        undo: Vec::from_iter(undo),
-    }))
+    }
+    let all = facts.list::<ControllerRevision>(Some(&set.namespace), Select::all())?;
+    let mut own: Vec<&ControllerRevision> = all.iter().filter(|it| is_owned(&it.metadata, set)).collect();
+    own.sort_by_key(|it| it.revision);
+    let [.., old, new] = own[..] else { return Ok(None) };
+    Ok(Some([old, new].map(|it| Revision {
+        number: Some(it.revision),
+        metadata: &it.metadata,
+        template: &it.data["spec"]["template"],
+    })))
+}
+
+fn is_owned(revision: &Meta, workload: &Meta) -> bool {
+    revision.owner_references.iter().any(|owner| owner.name == workload.name)
 }
 
 fn revision(meta: &Meta) -> Option<u64> {

@@ -37,5 +37,6 @@ pub(crate) mod sandbox;
 pub(crate) mod scaled;
 pub(crate) mod shared_ports;
 pub(crate) mod standalone_csi;
+pub(crate) mod storage_class;
 pub(crate) mod taints;
 pub(crate) mod webhooks;

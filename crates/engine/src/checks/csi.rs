@@ -49,12 +49,13 @@ use serde::de::DeserializeOwned;
 use crate::check::{ObjectRef, Place, Remedy};
 use crate::checks::common::operator::restart;
 use crate::checks::common::standalone_csi::is_ours;
+pub(crate) use crate::checks::common::storage_class::{class_with, recreate_class};
 use crate::facts::{Facts, Gap, kinds};
 use crate::knowledge::{Failure, Step};
 use crate::objects::kube::{Container, ContainerStatus, Pod, StorageClass, condition};
 use crate::products::ceph_csi::{MANAGER, family};
 use crate::say;
-use crate::shell::{Command, quoted};
+use crate::shell::Command;
 
 /// The driver as an object, which is what a broken controller and a PVC that waits for it share.
 pub(crate) fn driver_object(driver: &str) -> ObjectRef {
@@ -122,17 +123,6 @@ fn maker(facts: &Facts<'_>) -> Result<Remedy, Gap> {
         ));
     }
     Ok(Remedy::open(say!("restart the Rook operator: it then redeploys the drivers")).step(restart(ns)))
-}
-
-/// The command that recreates a StorageClass with this change, as none of its fields can be changed. Its volumes stay.
-pub(crate) fn recreate_class(class: &str, change: &serde_json::Value) -> Command {
-    Command::changes(format!("{} | kubectl replace --force -f -", class_with(class, change)))
-}
-
-/// The command that prints a StorageClass with this change.
-fn class_with(class: &str, change: &serde_json::Value) -> String {
-    let change = quoted(&change.to_string());
-    format!("kubectl patch storageclass {class} --type merge -p {change} --dry-run=client -o yaml")
 }
 
 /// The command that merges these fields into the specification of a Driver of the ceph-csi-operator.

@@ -50,7 +50,7 @@ impl Answers {
                 ends.push(*end);
             }
         }
-        let (ended, mut wanted) = reading::waits::ended(facts, &findings);
+        let (ended, mut wanted) = reading::waits::ended(facts, checks, &findings);
         findings.extend(ended);
         ends.resize(findings.len(), None);
         wanted.extend(reading::wants(facts, &findings, &mut ends));

@@ -1,5 +1,6 @@
 //! A possible cause of a finding, and the one ranking that chooses among them.
 
+use super::changes::{FIELD_CHANGED, TEMPLATE_CHANGED};
 use super::{looked, names};
 use crate::check::{Confidence, Evidence, Finding, ObjectRef, Reason, Remedy, Text};
 use crate::facts::{Facts, Gap};
@@ -107,11 +108,14 @@ impl Candidate {
         }
     }
 
-    /// Whether both are the same specific fact about the same things.
+    /// Whether both are the same specific fact about the same things, or the same change.
     pub fn has_cause_of(&self, other: &Self) -> bool {
         match (&self.cause, &other.cause) {
             (Cause::Message { meaning: one, .. }, Cause::Message { meaning: other, .. }) => {
                 self.is_specific() && one.message.id == other.message.id && one.words == other.words
+            }
+            (Cause::Rule { id: FIELD_CHANGED | TEMPLATE_CHANGED, .. }, Cause::Rule { .. }) => {
+                self.evidence == other.evidence
             }
             _ => false,
         }

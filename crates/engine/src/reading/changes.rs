@@ -3,6 +3,8 @@
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
+use jiff::SignedDuration;
+
 use super::candidate::{Candidate, Cause, Proximity};
 use super::{Analysis, date, only_looks};
 use crate::changes::{Change, Field, Subject};
@@ -10,16 +12,18 @@ use crate::check::{Confidence, Finding, ObjectRef, Place, RecentChange, Remedy};
 use crate::facts::query::SettingKind;
 use crate::facts::{Facts, kinds};
 use crate::products::ceph_csi::family;
+use crate::products::rook_users;
 use crate::state::State;
 use crate::{say, time};
 
 const SHOWN: usize = 3;
+pub(super) const FIELD_CHANGED: &str = "field-changed";
 pub(super) const TEMPLATE_CHANGED: &str = "template-changed";
 
 /// How a change is connected to a finding, from loose to close.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Link {
-    /// On the dependency path, but long before the fault; or one of Ceph's options, of which most are harmless.
+    /// On the dependency path, but long before the fault; or an option of Ceph that was only tuned.
     Remote,
     /// The finding depends on what was changed, as on much else.
     Upstream,
@@ -52,18 +56,19 @@ impl<'c> Related<'c> {
             let delay = finding.since.unwrap_or(facts.now()).duration_since(change.at);
             let is_before = (-time::FIRST_RETRIES..=time::MAINTENANCE).contains(&delay);
             let is_on_path = states(change).iter().any(|it| upstream.contains(it));
-            let is_option = matches!(change.subject, Subject::Setting(SettingKind::Config, _));
+            let is_tuning = matches!(change.subject, Subject::Setting(SettingKind::Config, _)) && !change.is_drastic;
             let link = match (subject(change, state, &finding, &text), is_on_path) {
                 (None, false) => return None,
                 _ if change.fields.iter().any(|it| is_quoted(it, &text)) => Link::Value,
                 _ if is_of_other_storage(change, &finding) => return None,
                 // What has worked for a while after a change has probably failed for another reason.
-                _ if is_option || delay > time::RECOVERY => Link::Remote,
+                _ if is_tuning || delay > time::RECOVERY => Link::Remote,
                 (link, _) => link.unwrap_or(Link::Upstream),
             };
             is_before.then_some((link, change))
         });
         let mut linked: Vec<_> = linked.collect();
+        follow_owners(&mut linked);
         linked.sort_by_key(|(link, change)| (Reverse(*link), change.is_by_controller, Reverse(change.at)));
         Self(linked)
     }
@@ -81,6 +86,11 @@ impl<'c> Related<'c> {
         self.closest().is_some_and(|(_, it)| !it.is_by_controller && !it.rolls_out())
     }
 
+    /// Whether a person has changed the very object or daemon of the finding.
+    pub fn has_changed_subject(&self) -> bool {
+        self.closest().is_some_and(|(link, it)| link >= Link::Subject && !it.is_by_controller)
+    }
+
     /// A coincidence in time is no proof: it never replaces a cause that the cluster has confirmed, and a change that is only
     /// upstream explains what nothing else does.
     pub fn add_candidate(&self, analysis: &mut Analysis) {
@@ -89,7 +99,7 @@ impl<'c> Related<'c> {
         if analysis.best().rank.confidence > outranks || (link == Link::Upstream && change.is_by_controller) {
             return;
         }
-        let id = if matches!(change.subject, Subject::Template(_)) { TEMPLATE_CHANGED } else { "field-changed" };
+        let id = if matches!(change.subject, Subject::Template(_)) { TEMPLATE_CHANGED } else { FIELD_CHANGED };
         let remedy = match &change.undo[..] {
             [_, ..] => Remedy::guided(say!("roll back that change")).steps(change.undo.clone()),
             [] if change.object().is_none() => Remedy::advice(say!("roll back that change")),
@@ -127,19 +137,41 @@ impl<'c> Related<'c> {
     }
 }
 
-/// Whether the change concerns only CephFS and the finding only RBD, or the other way round.
-fn is_of_other_storage(change: &Change, finding: &Finding) -> bool {
-    let changed = match &change.subject {
-        Subject::Setting(SettingKind::Filesystem, _) => Some("cephfs"),
-        Subject::Setting(_, name)
-        | Subject::Object(ObjectRef { name, .. })
-        | Subject::Template(ObjectRef { name, .. }) => {
-            ["rbd", "cephfs"].into_iter().find(|family| name.contains("csi") && name.contains(family))
+/// A controller's change of a pod template passes on a person's change of its resource, which is then as close to the finding.
+fn follow_owners(linked: &mut [(Link, &Change)]) {
+    let passed_on = linked.iter().filter(|(_, it)| it.is_by_controller).max_by_key(|(link, _)| *link);
+    let Some(&(closest, template)) = passed_on else { return };
+    for (link, change) in
+        linked.iter_mut().filter(|(_, it)| it.object().is_some_and(|it| it.api_version.contains("ceph")))
+    {
+        let is_owner = component(change).is_none_or(|states| Some(states) == component(template));
+        if is_owner && (SignedDuration::ZERO..=time::RECOVERY).contains(&template.at.duration_since(change.at)) {
+            *link = closest.max(*link);
         }
+    }
+}
+
+/// Whether the change concerns only other kinds of storage than the finding: RBD, CephFS or buckets.
+fn is_of_other_storage(change: &Change, finding: &Finding) -> bool {
+    let name = component_name(change).unwrap_or_default();
+    let has = |words: &[&str]| name.split(|c: char| !c.is_ascii_alphanumeric()).any(|it| words.contains(&it));
+    let changed: &[&str] = match &change.subject {
+        Subject::Object(object) if object.kind == kinds::STORAGE_CLASS.kind => {
+            return !finding.objects.contains(object);
+        }
+        _ if has(&["csi"]) && has(&["rbd"]) => &["rbd"],
+        _ if (has(&["csi"]) && has(&["cephfs"])) || has(&["mds", "filesystem", "cephfilesystem"]) => &["cephfs"],
+        _ if has(&["csi", "cephconnection", "clientprofile"]) => &["rbd", "cephfs", "nfs"],
+        _ if has(&["rgw", "cephobjectstore"]) => &["rgw"],
+        _ => return false,
     };
-    let drivers = finding.objects.iter().filter(|it| it.kind == kinds::CSI_DRIVER.kind);
-    let families: Vec<&str> = drivers.filter_map(|it| family(&it.name)).collect();
-    changed.is_some_and(|it| !families.is_empty() && !families.contains(&it))
+    let used = finding.objects.iter().filter_map(|it| match it.kind.as_str() {
+        "CSIDriver" => family(&it.name),
+        "ObjectBucketClaim" => Some("rgw"),
+        _ => None,
+    });
+    let used: Vec<&str> = used.collect();
+    !used.is_empty() && !used.iter().any(|it| changed.contains(it))
 }
 
 /// A state and all that it depends on.
@@ -164,16 +196,26 @@ const COMPONENTS: &[(&[&str], &[State])] = &[
     ),
     (&["operator"], &[State::OperatorLives, State::OperatorRuns]),
     (&["pool", "cephblockpool"], &[State::Placeable, State::PoolSpace, State::Data, State::Replicas]),
+    (&["multus", "whereabouts"], &[State::MultusInstalled, State::Multus, State::CniPlugins]),
+    (&["ovs", "ovn"], &[State::Ovs, State::KubeOvnCni]),
     (&["networkattachmentdefinition"], &[State::Attachment, State::StorageNetwork]),
 ];
 
 /// The states that a change can break. One that belongs to no component, such as the CephCluster's, can break any daemon.
 fn states(change: &Change) -> &'static [State] {
-    component(change).unwrap_or(&[State::MonRuns, State::OsdRuns, State::Space])
+    let is_daemon_set = change.object().is_some_and(|it| it.kind == kinds::DAEMON_SET.kind);
+    component(change).unwrap_or(if is_daemon_set { &[] } else { &[State::MonRuns, State::OsdRuns, State::Space] })
 }
 
 fn component(change: &Change) -> Option<&'static [State]> {
-    let name = match &change.subject {
+    let name = component_name(change)?;
+    let mut words = name.split(|c: char| !c.is_ascii_alphanumeric());
+    words.find_map(|word| COMPONENTS.iter().find(|(names, _)| names.contains(&word))).map(|(_, states)| *states)
+}
+
+/// The words that show the component of a change.
+fn component_name(change: &Change) -> Option<String> {
+    Some(match &change.subject {
         Subject::Object(object) if object.kind == "StorageClass" => "csi".to_owned(),
         Subject::Object(object) | Subject::Template(object) => {
             format!("{} {}", object.kind.to_lowercase(), object.name)
@@ -182,9 +224,7 @@ fn component(change: &Change) -> Option<&'static [State]> {
         Subject::Setting(SettingKind::Pool | SettingKind::Osd, _) => "pool".to_owned(),
         Subject::Setting(SettingKind::Filesystem, _) => "filesystem".to_owned(),
         Subject::Setting(SettingKind::Map | SettingKind::User, name) => name.clone(),
-    };
-    let mut words = name.split(|c: char| !c.is_ascii_alphanumeric());
-    words.find_map(|word| COMPONENTS.iter().find(|(names, _)| names.contains(&word))).map(|(_, states)| *states)
+    })
 }
 
 /// Whether the finding is about what was changed, or about its component.
@@ -208,13 +248,18 @@ fn subject(change: &Change, state: State, finding: &Finding, text: &str) -> Opti
             let is_subject = finding.objects.iter().any(is_its) || finding.at.iter().any(is_its_daemon);
             (is_subject, is_of_component && !is_of_one_daemon && object.kind != "StorageClass")
         }
-        Subject::Setting(SettingKind::Config | SettingKind::Map, _) => return None,
+        // Ceph's health warnings compare with the options of any daemon.
+        Subject::Setting(SettingKind::Config, _) => {
+            (false, change.is_drastic && (is_of_component || state == State::Clean))
+        }
+        Subject::Setting(SettingKind::Map, _) => return None,
         Subject::Setting(SettingKind::Pool, name) if finding.at.iter().any(|it| matches!(it, Place::Pool(_))) => {
             (finding.at.contains(&Place::Pool(name.clone())), false)
         }
         Subject::Setting(_, name) => {
+            let daemon = rook_users::daemon(name).map(|(kind, id)| Place::daemon(kind, id));
             let is_named =
-                finding.at.contains(&Place::Daemon(name.clone())) || (name.contains('.') && has_word(text, name));
+                daemon.is_some_and(|it| finding.at.contains(&it)) || (name.contains('.') && has_word(text, name));
             (is_named, is_of_component)
         }
     };

@@ -7,7 +7,7 @@ use super::{Analysis, egress_policy, host_path, names, redundant, scope};
 use crate::check::{Confidence, Finding, ObjectRef, Remedy, RuledOut, Source, Text, named};
 use crate::checks::common::known::whole;
 use crate::checks::common::namespaces::system_namespaces;
-use crate::checks::common::refusal::{Refusal, misbound, refusal};
+use crate::checks::common::refusal::{Refusal, misbound, refusal, unbound};
 use crate::facts::{Facts, Gap, optional};
 use crate::knowledge::{self, Meaning, Message, Scope, Subject, Versions, Words};
 use crate::say;
@@ -160,6 +160,9 @@ fn permission(
     known: Option<&Meaning>,
 ) -> Result<Option<(&'static str, Text, Remedy)>, Gap> {
     let (specific, lasting) = known.map(Meaning::weight).unwrap_or_default();
+    if let Some((cause, remedy)) = unbound::of(facts, refusal)? {
+        return Ok(Some((PERMISSION_DENIED, cause, remedy)));
+    }
     // They name the roles and manifests of the drivers that Rook deploys itself.
     if refusal.is_of_csi_operator(facts)? {
         return Ok(Some((PERMISSION_DENIED, refusal.words(), refusal.remedy(facts)?)));

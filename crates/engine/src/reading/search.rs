@@ -7,7 +7,7 @@ use super::faults::{behind_trace, is_fault};
 use super::observations::{self, Observation};
 use super::{
     Analysis, Depth, Found, crashes, deaths, effective, nearer, node, of_message, of_release, only_looks, references,
-    scheduler, silence, state,
+    removed, scheduler, silence, state,
 };
 use crate::check::{Confidence, Evidence, Finding, Source};
 use crate::checks::common::known::running;
@@ -40,6 +40,7 @@ pub(super) fn search(facts: &Facts<'_>, found: &Found, depth: Depth) -> Result<A
     }
     if analysis.best().rank.confidence < Confidence::High {
         analysis.others.extend(references::candidates(facts, finding, analysis.best())?);
+        analysis.others.extend(removed::candidates(facts, finding, analysis.best())?);
     }
     analysis.others.extend(deaths::candidate(facts, &around)?);
     analysis.others.extend(silence::candidate(facts, &around)?);

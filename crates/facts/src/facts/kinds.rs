@@ -117,7 +117,10 @@ pub fn strip_nulls(value: &mut Value) {
 }
 
 macro_rules! kinds {
-    ($($name:ident: $view:ty = $group:literal $version:literal $plural:literal $kind:literal $namespaced:literal;)*) => {
+    (
+        $(#[$doc:meta])* $list:ident:
+        $($name:ident: $view:ty = $group:literal $version:literal $plural:literal $kind:literal $namespaced:literal;)*
+    ) => {
         $(
             pub const $name: Kind = Kind {
                 group: $group, version: $version, plural: $plural, kind: $kind,
@@ -133,12 +136,22 @@ macro_rules! kinds {
             };
             impl View for $view { const KIND: Kind = $name; }
         )*
-        /// Every kind that is read.
-        pub const ALL: &[Kind] = &[$($name),*];
+        $(#[$doc])*
+        pub const $list: &[Kind] = &[$($name),*];
     };
 }
 
 kinds! {
+    /// The kinds that only explain a finding. A capture has them only then.
+    ON_DEMAND:
+    CONTROLLER_REVISION: kube::ControllerRevision = "apps" "v1" "controllerrevisions" "ControllerRevision" true;
+    ROLE: kube::Role = "rbac.authorization.k8s.io" "v1" "roles" "Role" true;
+    CLUSTER_ROLE: kube::ClusterRole = "rbac.authorization.k8s.io" "v1" "clusterroles" "ClusterRole" false;
+}
+
+kinds! {
+    /// Every other kind that is read.
+    ALL:
     POD: kube::Pod = "" "v1" "pods" "Pod" true;
     NODE: kube::Node = "" "v1" "nodes" "Node" false;
     NAMESPACE: kube::Namespace = "" "v1" "namespaces" "Namespace" false;

@@ -15,7 +15,7 @@ use jiff::Timestamp;
 use serde::Deserialize;
 use serde_json::Value;
 
-pub use access::{ClusterRoleBinding, RoleBinding, RoleRef, Subject};
+pub use access::{ClusterRole, ClusterRoleBinding, Role, RoleBinding, RoleRef, RoleRule, Subject};
 pub use event::{Event, EventSource, Involved, Series};
 pub use extension::{
     Definition, DefinitionNames, DefinitionSpec, MutatingWebhooks, ValidatingWebhooks, Webhook, WebhookClient,
@@ -36,9 +36,9 @@ pub use storage::{
     PersistentVolumeSpec, StorageClass, VolumeAttachment, VolumeAttachmentSpec, VolumeAttachmentStatus,
 };
 pub use workload::{
-    DaemonSet, DaemonSetSpec, DaemonSetStatus, Deployment, DeploymentSpec, DeploymentStatus, Job, JobSpec, JobStatus,
-    LabelSelector, ReplicaSet, ReplicaSetSpec, ReplicaSetStatus, Requirement, RollingUpdate, Strategy, Template,
-    UpdateStrategy,
+    ControllerRevision, DaemonSet, DaemonSetSpec, DaemonSetStatus, Deployment, DeploymentSpec, DeploymentStatus, Job,
+    JobSpec, JobStatus, LabelSelector, ReplicaSet, ReplicaSetSpec, ReplicaSetStatus, Requirement, RollingUpdate,
+    Strategy, Template, UpdateStrategy,
 };
 
 /// `metadata` of every object.

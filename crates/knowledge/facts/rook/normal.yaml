@@ -8,6 +8,7 @@ normal:
 - 'this typically happens during the first cluster initialization'
 - 'this likely means there is no cluster yet'
 - 'this likely means there are no osds yet'
+- 'invalid changes to OBC. only additionalConfig can be updated'
 - 'clusterInfo not yet found, must be a new cluster'
 - 'deployment "{deployment}" did not change, nothing to update'
 - 'the object has been modified; please apply your changes to the latest version and try again'

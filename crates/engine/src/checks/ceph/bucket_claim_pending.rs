@@ -1,15 +1,19 @@
 use std::collections::BTreeMap;
 
+use jiff::SignedDuration;
+
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Text};
 use crate::checks::common::age::{is_young, older};
 use crate::checks::common::failures::innermost;
 use crate::checks::common::findings::{class_objects, name_some};
+use crate::checks::common::known::is_name;
 use crate::checks::common::operator::{OPERATOR, OPERATOR_CONFIG, operator_log};
+use crate::checks::common::storage_class::recreate_class;
 use crate::facts::tables::PodRow;
-use crate::facts::{Facts, Gap, Log, LogLine, Select, Settled, both};
+use crate::facts::{Facts, Gap, Log, LogLine, Select, Settled, both, optional};
 use crate::lang::cause;
-use crate::objects::kube::{ConfigMap, StorageClass};
+use crate::objects::kube::{ConfigMap, Namespace, StorageClass};
 use crate::objects::object_bucket::BucketClaim;
 use crate::objects::rook::ObjectStore;
 use crate::say;
@@ -21,7 +25,8 @@ check! {
     /// ObjectBucketClaims that have no bucket two minutes after they were created: whether their StorageClass exists,
     /// whether the operator handles its provisioner (`ROOK_OBC_PROVISIONER_NAME_PREFIX`,
     /// `ROOK_OBC_WATCH_OPERATOR_NAMESPACE`), whether the CephObjectStore that it names exists, and the operator's last
-    /// `error syncing` for the OBC. OBCs of other provisioners and other clusters are ignored.
+    /// `error syncing` for the OBC. OBCs of other provisioners and other clusters are ignored. After a change on its
+    /// dependency path an OBC gets only 15 seconds.
     ///
     /// # Why it matters
     /// A pending OBC produces neither a Secret nor a ConfigMap, and the application that mounts them does not start.
@@ -55,11 +60,21 @@ struct Waiting<'s> {
 }
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
+    findings(facts, time::POD_START).map(Answered::judged)
+}
+
+/// The findings for OBCs that still get time, but wait longer than a bucket takes.
+pub(crate) fn overdue(facts: &Facts<'_>) -> Result<Vec<Finding>, Gap> {
+    findings(facts, time::FIRST_RETRIES)
+}
+
+/// `deadline` is for an OBC whose objects show no cause.
+fn findings(facts: &Facts<'_>, deadline: SignedDuration) -> Result<Vec<Finding>, Gap> {
     let ns = facts.cluster()?.ns.as_str();
     let claims = facts.list::<BucketClaim>(None, Select::all())?;
     let pending: Vec<&BucketClaim> = claims.iter().filter(|claim| is_waiting(claim)).collect();
     if pending.is_empty() {
-        return Ok(Answered::passed());
+        return Ok(Vec::new());
     }
     let home = &facts.cluster()?.operator_ns;
     let (classes, stores) = both(facts.storage_classes(), facts.list::<ObjectStore>(Some(ns), Select::all()))?;
@@ -72,24 +87,25 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     for claim in pending {
         let name = claim.spec.storage_class_name.as_str();
         let class = classes.iter().find(|class| class.metadata.name == name);
-        if class.is_some_and(|class| !is_of_cluster(class, ns)) {
+        let lost = class.map(|it| missing_namespace(facts, it)).transpose()?.flatten();
+        if lost.is_none() && class.is_some_and(|class| !is_of_cluster(class, ns)) {
             continue;
         }
         let store = class.and_then(|class| class.parameters.get("objectStoreName"));
         let store = store.and_then(|store| stores.iter().find(|it| it.metadata.name == *store));
         // A store that is applied with the OBC is there within seconds. No other provisioner will come.
         let is_unserved = class.zip(answers.as_ref()).is_some_and(|(class, served)| class.provisioner != *served);
-        let lacks_store = store.is_none() && class.is_some_and(|it| it.parameters.contains_key("objectStoreName"));
-        let created = claim.metadata.creation_timestamp;
-        if is_young(facts, created) && !is_unserved && !(lacks_store && older(facts, created, time::FIRST_RETRIES)) {
+        let lacks_store = store.is_none() && class.is_some_and(|it| !it.parameters.contains_key("endpoint"));
+        let deadline = if lacks_store || lost.is_some() { time::FIRST_RETRIES } else { deadline };
+        if !is_unserved && claim.metadata.creation_timestamp.is_some_and(|at| !older(facts, Some(at), deadline)) {
             continue;
         }
         let waiting = Waiting { claim, class, store, said: log.and_then(|(pod, log)| said(claim, pod, log)) };
-        let (why, cure) = judged(&waiting, answers.as_deref(), stores);
+        let (why, cure) = lost.unwrap_or_else(|| judged(&waiting, answers.as_deref(), stores));
         groups.entry((name, why.english())).or_insert_with(|| (why, cure, Vec::new())).2.push(waiting);
     }
     let findings = groups.into_values().filter_map(|(why, cure, group)| finding(&why, cure, &group));
-    Ok(Answered::judged(findings.collect()))
+    Ok(findings.collect())
 }
 
 /// The OBCs of this cluster that are not Bound, and have not had their time.
@@ -111,7 +127,22 @@ fn is_waiting(claim: &BucketClaim) -> bool {
 }
 
 pub(crate) fn is_of_cluster(class: &StorageClass, ns: &str) -> bool {
-    class.provisioner.ends_with(PROVISIONER) && class.parameters.get("objectStoreNamespace").is_none_or(|of| of == ns)
+    class.parameters.get("objectStoreNamespace").map_or(class.provisioner.ends_with(PROVISIONER), |of| of == ns)
+}
+
+/// The cause and remedy if a class of Rook names a namespace that does not exist, so that no cluster serves it.
+fn missing_namespace(facts: &Facts<'_>, class: &StorageClass) -> Result<Option<(Text, Remedy)>, Gap> {
+    let (ns, name) = (&facts.cluster()?.ns, &class.metadata.name);
+    let of = class.parameters.get("objectStoreNamespace").filter(|of| *of != ns && is_name(of));
+    let Some(of) = of.filter(|_| class.provisioner.ends_with(PROVISIONER)) else { return Ok(None) };
+    let is_missing = matches!(optional(facts.fresh().object::<Namespace>("", of))?, Some(None));
+    Ok(is_missing.then(|| {
+        let recreate = recreate_class(name, &serde_json::json!({"parameters": {"objectStoreNamespace": ns}}));
+        (
+            say!("objectStoreNamespace of StorageClass {} is {}, which does not exist", name, of),
+            Remedy::proved(say!("set {} to {}", "objectStoreNamespace", ns)).step(recreate),
+        )
+    }))
 }
 
 /// The provisioner that the operator answers to for a cluster in this namespace.

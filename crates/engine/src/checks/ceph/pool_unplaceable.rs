@@ -1,8 +1,8 @@
 use std::collections::BTreeSet;
 
 use super::support::crowded::{buckets, crowded};
+use super::support::low_weight;
 use super::support::pool_users::users;
-use super::support::zero_weight;
 use super::{is_being_made, of_codes};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
@@ -26,7 +26,7 @@ check! {
     /// fifteen minutes, as its hosts join one at a time. A rule that takes from several roots, or has other steps that
     /// are not evaluated here, leaves the result unknown.
     ///
-    /// If PGs stay remapped: whether a rule needs an OSD that has CRUSH weight 0.
+    /// If PGs stay remapped: whether a rule needs an OSD whose weight is 0, or under a twentieth of another's.
     ///
     /// # Why it matters
     /// A pool with three replicas on two hosts stays undersized forever, however healthy every OSD is: waiting does not
@@ -85,7 +85,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let stops = upgrades || health.raised("PG_AVAILABILITY").is_some();
     // Muting every sign shows awareness.
     let is_muted = !signs.is_empty() && signs.iter().all(|(_, check)| check.muted);
-    let mut findings = Vec::from_iter(zero_weight::finding(facts, pools, rules, |rule, tree, size| {
+    let mut findings = Vec::from_iter(low_weight::finding(facts, pools, rules, is_remapped, |rule, tree, size| {
         Some(room(rule, tree, size)?.copies)
     })?);
     if signs.is_empty() && !upgrades {

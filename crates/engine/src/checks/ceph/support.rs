@@ -7,6 +7,7 @@ pub(crate) mod gateway_port;
 #[doc(hidden)]
 pub mod gateways;
 pub mod held;
+pub(crate) mod low_weight;
 pub(crate) mod mds_absent;
 pub(crate) mod mds_standby;
 pub(crate) mod mds_trouble;
@@ -22,4 +23,3 @@ pub(crate) mod rule_limit;
 pub(crate) mod serving;
 pub(crate) mod trimming;
 pub(crate) mod unreported;
-pub(crate) mod zero_weight;

@@ -2,6 +2,7 @@
 
 pub(crate) mod misbound;
 mod roles;
+pub(crate) mod unbound;
 
 use crate::check::{Remedy, Text};
 use crate::facts::{Cluster, Facts, Gap, Log, LogLine, Settled};
@@ -101,6 +102,9 @@ impl<'t> Refusal<'t> {
     pub fn remedy(&self, facts: &Facts<'_>) -> Result<Remedy, Gap> {
         if let Some(binding) = misbound::of(facts, self)? {
             return Ok(binding.remedy());
+        }
+        if let Some((_, remedy)) = unbound::of(facts, self)? {
+            return Ok(remedy);
         }
         let role = roles::lacking(facts, self)?;
         let named = role.as_ref().map(|role| format!("{} {}", role.kind, role.name));

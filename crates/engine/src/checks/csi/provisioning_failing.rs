@@ -3,13 +3,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::support::errors::{Cause, restart_plugin};
 use super::support::events::{is_of, pvcs_named};
 use super::support::pending_pvcs::{is_provisioner_denied, is_waiting};
-use super::support::{class_missing, copied, old_provisioner, pool_tags, rejected_key, way};
+use super::support::{class_missing, copied, old_provisioner, pool_tags, provisioner_unknown, rejected_key, way};
 use super::{ceph_classes, claim_place, driver_object, filesystem};
 use crate::activity::operation_progresses;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::common::findings::{about, class_objects, grouped, name_some};
-use crate::checks::common::refusal::refusal;
+use crate::checks::common::refusal::{refusal, unbound};
 use crate::facts::{Cluster, Facts, Gap, OPEN_AT_MOST, Select, Unknown, both, optional};
 use crate::lang;
 use crate::objects::kube::{Claim, Event, StorageClass};
@@ -20,7 +20,7 @@ check! {
     /// PersistentVolumeClaims that have been Pending for more than two minutes and whose StorageClass belongs to a Ceph
     /// CSI driver, and their events. A PVC of a class with `WaitForFirstConsumer` counts only once the scheduler has
     /// chosen a node for it. Classes of the FlexVolume driver, which CSI replaced, also count, as do classes that do
-    /// not exist. After a change on its dependency path a PVC gets only 15 seconds.
+    /// not exist or whose provisioner does not. After a change on its dependency path a PVC gets only 15 seconds.
     ///
     /// # Why it matters
     /// A pod that needs the PVC does not start. The events give the cause in CSI's own message; `operation with the
@@ -98,6 +98,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     }
     let ns = &facts.cluster()?.ns;
     let mut findings = old_provisioner::findings(facts, rows, &mut gaps)?;
+    findings.extend(provisioner_unknown::findings(facts, rows, &mut gaps)?);
     findings.extend(class_missing::findings(facts, rows, &mut gaps)?);
     for ((driver, cause), group) in &groups {
         let filesystems = group.iter().filter_map(|waiting| filesystem(ns, waiting.class));
@@ -201,8 +202,11 @@ fn delayed(facts: &Facts<'_>, driver: &str, group: &[Waiting<'_>], mut finding: 
 fn refused(facts: &Facts<'_>, driver: &str, group: &[Waiting<'_>], finding: Finding) -> Result<Finding, Gap> {
     let newest = group.iter().flat_map(|waiting| failures(&waiting.events)).max_by_key(|event| event.last_seen());
     let Some(refusal) = newest.and_then(|event| refusal(&event.message)) else { return Ok(finding) };
-    let summary = say!("PVCs of {} cannot be provisioned: {}", driver, refusal.words());
-    let remedy = refusal.remedy(facts)?;
+    let (cause, remedy) = match unbound::of(facts, &refusal)? {
+        Some(found) => found,
+        None => (refusal.words(), refusal.remedy(facts)?),
+    };
+    let summary = say!("PVCs of {} cannot be provisioned: {}", driver, cause);
     Ok(Finding { summary, remedy, ..finding })
 }
 

@@ -1,6 +1,7 @@
 //! Code for this area's checks that is not itself a check.
 
 pub(crate) mod by_hand;
+pub(crate) mod caps;
 pub mod clash;
 pub(crate) mod class_missing;
 pub(crate) mod copied;
@@ -25,6 +26,7 @@ pub(crate) mod own_config;
 pub mod pending_pvcs;
 pub(crate) mod pool_tags;
 pub mod ports;
+pub(crate) mod provisioner_unknown;
 pub(crate) mod rbd_image;
 pub(crate) mod refused_driver;
 pub(crate) mod refused_pods;

@@ -1,7 +1,7 @@
 use super::support::gone_host::osd_without_node;
 use super::support::old_pod::held;
 use super::support::scheduler::{Reason, decode};
-use super::support::{labels, source};
+use super::support::{labels, requests, source};
 use super::{daemon_of, unplaced};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
@@ -70,6 +70,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             let reason = reason(pod, &named, nodes);
             let asks_for_labels = reason.field == "affinity" && named.contains("node affinity/selector");
             let unmet = if asks_for_labels && bound_to(pod).is_none() { labels::unmet(facts, pod)? } else { None };
+            let too_large = if reason.field == "resources" { requests::unmet(facts, pod)? } else { None };
             let held = held(facts, row, pod, &words.message)?;
             let (reason, commands, more) = match (held, tainted) {
                 (Some(held), _) => (held.reason, held.commands, held.evidence),
@@ -77,7 +78,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
                     (Reason { why: cause, fix: remedy.summary, field: "" }, remedy.steps, vec![evidence])
                 }
                 (None, None) => {
-                    let (reason, labelled) = unmet.unwrap_or((reason, None));
+                    let (reason, labelled) = unmet.unwrap_or((too_large.unwrap_or(reason), None));
                     let commands = labelled.into_iter().chain(cures(facts, pod, &reason, &named, nodes)?).collect();
                     (reason, commands, Vec::new())
                 }

@@ -16,7 +16,7 @@ use crate::time;
 
 check! {
     /// # What it looks at
-    /// Rook pods that have waited for two minutes without a running container, and what the scheduler, the kubelet and
+    /// Rook pods that have waited for two minutes (15 seconds for a ConfigMap) without a running container, and what the scheduler, the kubelet and
     /// the container statuses report as not found: a ConfigMap, a Secret, a PVC. Secrets are never read; these messages
     /// show that one is missing. The drivers' configuration is covered by CSI009, the keys of encrypted OSDs by OSD016,
     /// and gateway certificates by CEPH019.
@@ -69,9 +69,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         facts.pod(&row.ns, &row.name)
     })?;
     let mut missing: BTreeMap<String, (ObjectRef, Vec<Waiting<'_>>)> = BTreeMap::new();
-    for (row, pod) in opened.seen.iter().filter(|(_, pod)| lasts(facts, pod)) {
+    for (row, pod) in &opened.seen {
         for said in words(pod, &events) {
-            for object in named::objects(&said.excerpt, &row.ns) {
+            for object in named::objects(&said.excerpt, &row.ns).into_iter().filter(|it| lasts(facts, pod, it)) {
                 let waiting = &mut missing.entry(object.to_string()).or_insert((object, Vec::new())).1;
                 if waiting.iter().all(|other| other.row != *row) {
                     waiting.push(Waiting { row, pod, said: said.clone() });
@@ -91,8 +91,10 @@ fn may_wait(row: &PodRow) -> bool {
     !row.is_replaced() && (waits.iter().any(|word| row.status.ends_with(word)) || row.status.starts_with("Init:0/"))
 }
 
-fn lasts(facts: &Facts<'_>, pod: &Pod) -> bool {
-    pod.unready_since().is_none_or(|since| facts.now().duration_since(since) >= time::POD_START)
+/// Rook creates a ConfigMap before the pods that use it, but some Secrets and PVCs after them.
+fn lasts(facts: &Facts<'_>, pod: &Pod, object: &ObjectRef) -> bool {
+    let deadline = if object.kind == "ConfigMap" { time::FIRST_RETRIES } else { time::POD_START };
+    pod.unready_since().is_none_or(|since| facts.now().duration_since(since) >= deadline)
 }
 
 /// Messages on why a pod is waiting.

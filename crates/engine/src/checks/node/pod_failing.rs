@@ -1,17 +1,21 @@
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{daemon_of, is_of_rook};
+use super::{daemon_of, is_of_rook, rook_pods};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
+use crate::checks::common::pods::status_evidence;
 use crate::facts::tables::PodRow;
-use crate::facts::{Each, Facts, Gap, PodRowTable, kinds};
-use crate::say;
+use crate::facts::{Each, Facts, Gap, PodRowTable, both, kinds, optional};
+use crate::objects::kube::{ContainerStatus, Event, Pod};
+use crate::state::State;
+use crate::{say, time};
 
 check! {
     /// # What it looks at
     /// Every Rook pod whose containers have been failing for more than five minutes and that no other check covers:
     /// jobs for keys, removals and replacements, the exporter, device discovery, the crash collector. In pasted
-    /// text, every pod that is not Ready and that no other check reports.
+    /// text, every pod that is not Ready and that no other check reports. After someone has changed its template or
+    /// something that it depends on, any Rook pod that fails gets only 15 seconds.
     ///
     /// # Why it matters
     /// Something was requested and is not happening, although nothing else complains about it.
@@ -53,6 +57,48 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         failing.entry(workload(row)).or_default().push(row);
     }
     Ok(Answered::judged(failing.into_values().filter_map(finding).collect()).blind(rows.blind))
+}
+
+/// The findings for Rook's pods that still get time, although they have failed since their first retries.
+pub(crate) fn overdue(facts: &Facts<'_>) -> Result<Vec<Finding>, Gap> {
+    let ((daemons, others), operators) =
+        both(both(rook_pods(facts), other_pods(facts)), optional(facts.operator_pods()))?;
+    let others = others.seen.iter().flat_map(|(_, rows)| rows.iter()).chain(operators.into_iter().flatten());
+    let rows = daemons.rows.into_iter().chain(others.filter(|row| is_of_rook(&row.name)));
+    let rows = rows.filter(|row| !row.is_well() && !row.is_replaced() && !row.is_done() && row.is_new());
+    let pods = facts.each(rows, |facts, row| both(facts.pod(&row.ns, &row.name), optional(facts.mount_events())))?;
+    let findings = pods.seen.into_iter().filter_map(|(row, (pod, events))| {
+        let since = pod.unready_since().filter(|it| time::older(facts, Some(*it), time::FIRST_RETRIES))?;
+        let evidence = failure(pod, events.unwrap_or_default())?;
+        let (daemon, remedy) =
+            (daemon_of(row), Remedy::open(say!("fix the quoted error; the pod then starts automatically")));
+        let finding = Finding::warning(ObjectRef::pod(pod), say!("pod {} does not start", row.name), remedy);
+        Some(finding.denies(state_of(daemon.as_ref())).at(daemon).since(Some(since)).evidence([evidence]).symptom())
+    });
+    Ok(findings.collect())
+}
+
+/// The sign that a pod fails, and is not merely slow.
+fn failure(pod: &Pod, mount_events: &[Event]) -> Option<Evidence> {
+    let fails = |it: &&ContainerStatus| {
+        let has_exited = it.terminated().is_some_and(|end| end.exit_code != 0 && end.reason != "Unknown");
+        !it.ready && (has_exited || !["", "ContainerCreating", "PodInitializing"].contains(&it.waiting_reason()))
+    };
+    let is_its = |it: &&Event| !pod.has_sandbox() && it.is_about("Pod", &pod.metadata.namespace, &pod.metadata.name);
+    let status = pod.statuses().find(fails).map(|it| status_evidence(pod, it));
+    status.or_else(|| mount_events.iter().find(is_its).map(Evidence::event))
+}
+
+fn state_of(daemon: Option<&Place>) -> State {
+    let states = [
+        ("mon", State::MonRuns),
+        ("osd", State::OsdRuns),
+        ("mgr", State::Mgr),
+        ("mds", State::Mds),
+        ("rgw", State::Service),
+    ];
+    let own = states.into_iter().find(|(kind, _)| daemon.is_some_and(|it| it.as_daemon(kind).is_some()));
+    own.map_or(State::PodStarts, |(_, state)| state)
 }
 
 /// Namespace and name of the pod's owner; the pod name adds a ReplicaSet hash and a pod hash.

@@ -7,6 +7,7 @@ pub(crate) mod gone_host;
 pub(crate) mod labels;
 pub(crate) mod old_pod;
 pub(crate) mod other_chart;
+pub(crate) mod requests;
 pub(crate) mod scheduler;
 pub(crate) mod source;
 pub(crate) mod unreachable;

@@ -9,8 +9,9 @@ use crate::check::{Answered, Evidence, Finding, Remedy};
 use crate::checks::common::age::older;
 use crate::checks::common::failures::{CONFLICT, innermost, still_failing};
 use crate::checks::common::operator::{OPERATOR, operator_log, operator_object};
-use crate::facts::{Facts, Gap, LogLine, Settled, known};
+use crate::facts::{Facts, Gap, LogLine, Select, Settled, known, optional};
 use crate::knowledge;
+use crate::objects::object_bucket::BucketClaim;
 use crate::say;
 
 check! {
@@ -71,6 +72,8 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     }
     let events = known(facts.cluster_events().settled()?, &mut gaps).unwrap_or_default();
     let told = still_failing(facts, events)?;
+    let obcs = optional(facts.fresh().list::<BucketClaim>(None, Select::all()))?;
+    rows.retain(|row| !row.last().zip(obcs).is_some_and(|(line, obcs)| is_of_settled_obc(&line.text, obcs)));
     let is_reported = |line: &LogLine| told.iter().any(|said| said.words.contains(innermost(&line.text)));
     rows.retain(|row| !row.last().is_some_and(|line| is_reported(line)));
     // Errors that have stopped are reported only where there is no other.
@@ -97,6 +100,15 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     Ok(Answered::judged([finding].into_iter().chain(modules).collect()).blind(gaps))
 }
 
+/// Whether the error is about an OBC that has since been bound or deleted.
+fn is_of_settled_obc(line: &str, obcs: &[BucketClaim]) -> bool {
+    let named = line.split_once("error syncing '").and_then(|(_, rest)| rest.split_once('\'')?.0.split_once('/'));
+    named.is_some_and(|(ns, name)| {
+        let obc = obcs.iter().find(|it| it.metadata.namespace == ns && it.metadata.name == name);
+        obc.is_none_or(|it| it.status.phase == "Bound" && it.metadata.deletion_timestamp.is_none())
+    })
+}
+
 /// The text after Rook's error marker, or that of one of its libraries.
 fn error(line: &str) -> Option<&str> {
     let is_library = line.starts_with('E') && line[1..].starts_with(|c: char| c.is_ascii_digit());
@@ -107,6 +119,18 @@ fn error(line: &str) -> Option<&str> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn an_error_about_an_obc_ends_with_its_wait() {
+        let line = "error syncing 'apps/photos': connection refused, requeuing";
+        let obc = |phase: &str| -> BucketClaim {
+            let obc =
+                serde_json::json!({"metadata": {"namespace": "apps", "name": "photos"}, "status": {"phase": phase}});
+            serde_json::from_value(obc).unwrap()
+        };
+        assert!(is_of_settled_obc(line, &[]) && is_of_settled_obc(line, &[obc("Bound")]));
+        assert!(!is_of_settled_obc(line, &[obc("Pending")]) && !is_of_settled_obc("connection refused", &[]));
+    }
 
     #[test]
     fn an_error_has_one_shape() {

@@ -19,6 +19,7 @@ if TYPE_CHECKING:
 
 SECONDS, EPOCHS = 5, 100
 POOL = "size min_size crush_rule quota_max_bytes quota_max_objects pg_autoscale_mode"
+POOL_OPTIONS = "target_size_bytes target_size_ratio pg_num_min pg_num_max"
 POOL_FLAGS = "nodelete nopgchange nosizechange noscrub nodeep-scrub bulk hashpspool"
 FLAGS = "pauserd noup nodown noout noin nobackfill norebalance norecover noscrub nodeep-scrub"
 FILESYSTEM = "max_mds max_file_size max_xattr_size session_timeout session_autoclose standby_count_wanted"
@@ -46,6 +47,7 @@ def osd_settings(dump: "Any") -> "Settings":
     for pool in dump["pools"]:
         values = dict({key: pool[key] for key in POOL.split()}, crush_rule=rules.get(pool["crush_rule"], pool["crush_rule"]))
         values.update({flag: flag in pool["flags_names"].split(",") for flag in POOL_FLAGS.split()})
+        values.update({key: pool["options"].get(key, 0) for key in POOL_OPTIONS.split()})
         settings.update({("pool", pool["pool_name"], key): value for key, value in values.items()})
     for osd in read("osd tree", epoch=dump["epoch"])["nodes"]:
         settings.update({("osd", osd["name"], key): round(osd[key], 4) for key in ("crush_weight", "reweight", "primary_affinity") if key in osd})
@@ -63,6 +65,11 @@ def add(at: float, key: "Key", old: object, new: object, prefixes: "tuple[str, .
     if clients and not re.search("pass|secret|token|key$|crt$", key[2], re.IGNORECASE):
         old, new = (value if value is None or isinstance(value, str) else json.dumps(value) for value in (old, new))
         changes.append({"at": time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(at)), "by": clients[-1], "kind": key[0], "name": key[1], "field": key[2], "old": old, "new": new})
+
+
+def default(option: object) -> "str | None":
+    it = read("config help", key=option)
+    return str(it["default"] if it["daemon_default"] == "" else it["daemon_default"]) if it else None
 
 
 def compare_epochs(kind: str, modified: "Callable[[Any], float]", settings: "Callable[[Any], Settings]") -> None:
@@ -91,6 +98,8 @@ for version in read("config log", num=50)[::-1]:
     for it in version["changes"] if commands else []:
         section, name = re.findall(r"([^/]*(?:/[^/]*:[^/]*)*)/(.*)", it["name"])[0]
         add(seconds(version["timestamp"]), ("config", section, name), it.get("previous_value"), it.get("new_value"), ("config ",))
+for change in changes:
+    change["default"] = None if change["old"] else default(change["field"])
 caps: "dict[Key, str]" = {}
 for at, _, command in commands:
     if command.get("prefix") == "auth caps":

@@ -18,6 +18,9 @@ pub struct SettingChange {
     /// `None` for an option that is not set, and for caps that the audit log no longer has.
     pub old: Option<String>,
     pub new: Option<String>,
+    /// Ceph's default of an option that was not set.
+    #[serde(default)]
+    pub default: Option<String>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Deserialize)]

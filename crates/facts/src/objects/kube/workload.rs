@@ -16,6 +16,17 @@ pub struct Template {
     pub spec: PodSpec,
 }
 
+/// A version of a DaemonSet's pod template.
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(default)]
+#[non_exhaustive]
+pub struct ControllerRevision {
+    pub metadata: Meta,
+    pub revision: u64,
+    /// A patch that restores `spec.template`.
+    pub data: Value,
+}
+
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default)]
 pub struct Deployment {

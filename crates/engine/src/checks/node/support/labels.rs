@@ -8,14 +8,22 @@ use crate::shell::{Command, quoted};
 
 use super::scheduler::Reason;
 
-/// Node affinity rules of the pod that no node satisfies, alone or together; `None` if they are not what blocks it. Also
+/// Node affinity rules and nodeSelector labels of the pod that no node satisfies, alone or together; `None` if they are not what blocks it. Also
 /// returns the command that adds the missing labels to a node.
 pub(crate) fn unmet(facts: &Facts<'_>, pod: &Pod) -> Result<Option<(Reason, Option<Command>)>, Gap> {
     let terms = "/nodeAffinity/requiredDuringSchedulingIgnoredDuringExecution/nodeSelectorTerms";
     let terms = pod.spec.affinity.pointer(terms).and_then(|terms| terms.as_array());
     // Of several terms one would do: that is another question for each.
-    let Some([term]) = terms.map(Vec::as_slice) else { return Ok(None) };
-    let Ok(term) = serde_json::from_value::<LabelSelector>(term.clone()) else { return Ok(None) };
+    let term = terms.filter(|all| all.len() == 1).and_then(|all| serde_json::from_value(all[0].clone()).ok());
+    let mut term: LabelSelector = term.unwrap_or_default();
+    term.match_expressions.extend(pod.spec.node_selector.iter().map(|(key, value)| Requirement {
+        key: key.clone(),
+        operator: "In".to_owned(),
+        values: vec![value.clone()],
+    }));
+    if term.match_expressions.is_empty() {
+        return Ok(None);
+    }
     // `Gt` and `Lt` are no rules of a label selector.
     let is_plain = |it: &Requirement| ["In", "NotIn", "Exists", "DoesNotExist"].contains(&it.operator.as_str());
     if !term.match_expressions.iter().all(is_plain) {
@@ -36,8 +44,12 @@ pub(crate) fn unmet(facts: &Facts<'_>, pod: &Pod) -> Result<Option<(Reason, Opti
     };
     let lacking: Vec<&Requirement> = term.match_expressions.iter().filter(|expression| !is_met(expression)).collect();
     if !lacking.is_empty() {
+        let why = say!("no node has the label it requires: {}", listed(lacking.iter().map(|it| it.query())));
         let reason = Reason {
-            why: say!("no node has the label it requires: {}", listed(lacking.iter().map(|it| it.query()))),
+            why: lacking
+                .iter()
+                .find_map(|it| similar(it, &nodes))
+                .map_or(why.clone(), |it| say!("{} (there is {})", why, it)),
             fix: say!("label the intended nodes, or fix the rule"),
             field: "affinity",
         };
@@ -60,6 +72,14 @@ pub(crate) fn unmet(facts: &Facts<'_>, pod: &Pod) -> Result<Option<(Reason, Opti
         field: "affinity",
     };
     Ok(Some((reason, None)))
+}
+
+/// The label of a node that differs from the required one in at most two letters.
+fn similar(required: &Requirement, nodes: &[&Node]) -> Option<String> {
+    let wanted = format!("{}={}", required.key, required.values.first()?);
+    let labels = nodes.iter().flat_map(|it| &it.metadata.labels).map(|(key, value)| format!("{key}={value}"));
+    let nearest = labels.map(|it| (strsim::damerau_levenshtein(&it, &wanted), it)).min()?;
+    (1..=2).contains(&nearest.0).then_some(nearest.1)
 }
 
 /// None where a label must be absent, or is one that Kubernetes sets.

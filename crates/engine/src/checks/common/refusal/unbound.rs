@@ -1,0 +1,102 @@
+//! The role that was written for a denied ServiceAccount, allows the request, and is bound to no ServiceAccount that exists.
+
+use super::Refusal;
+use crate::check::{ObjectRef, Remedy, Text};
+use crate::checks::common::namespaces::system_namespaces;
+use crate::facts::{Facts, Gap, Select, both, kinds, optional};
+use crate::objects::kube::{ClusterRole, ClusterRoleBinding, Role, RoleBinding, RoleRule, ServiceAccount, Subject};
+use crate::say;
+use crate::shell::Command;
+
+/// A role and its account begin alike for at least so many characters, as in `ceph-csi-`.
+const COMMON_START: usize = 9;
+/// Roles that a chart leaves unbound, for people.
+const FOR_PEOPLE: [&str; 3] = ["-admin-role", "-editor-role", "-viewer-role"];
+
+/// The cause and its remedy. `None` if no single role fits, or something could not be read.
+pub(crate) fn of(facts: &Facts<'_>, refusal: &Refusal<'_>) -> Result<Option<(Text, Remedy)>, Gap> {
+    Ok(optional(find(&facts.fresh(), refusal))?.flatten())
+}
+
+fn find(facts: &Facts<'_>, refusal: &Refusal<'_>) -> Result<Option<(Text, Remedy)>, Gap> {
+    let (ns, (home, account)) = (refusal.place.unwrap_or(refusal.ns), refusal.who());
+    let system = system_namespaces(facts)?;
+    if !system.contains(home) {
+        return Ok(None);
+    }
+    let ns = if system.contains(ns) { ns } else { home };
+    let roles = if refusal.place == Some(ns) { facts.list::<Role>(Some(ns), Select::all()) } else { Ok(&[][..]) };
+    let roles = both(roles, facts.list::<ClusterRole>(None, Select::all()));
+    let local = |ns: &str| facts.list::<RoleBinding>(Some(ns), Select::all());
+    let local = both(local(ns), local(&facts.cluster()?.ns));
+    let ((roles, cluster_roles), ((here, of_cluster), global)) =
+        both(roles, both(local, facts.list::<ClusterRoleBinding>(None, Select::all())))?;
+    let local = here.iter().chain(of_cluster.iter().filter(|it| it.metadata.namespace != ns));
+    let local = local.map(|it| (ObjectRef::of::<RoleBinding>(&it.metadata), &it.role_ref, &it.subjects[..]));
+    let global =
+        global.iter().map(|it| (ObjectRef::of::<ClusterRoleBinding>(&it.metadata), &it.role_ref, &it.subjects[..]));
+    let bindings: Vec<_> = local.chain(global).collect();
+
+    let roles = roles.iter().map(|it| (ObjectRef::of::<Role>(&it.metadata), &it.rules));
+    let roles = roles.chain(cluster_roles.iter().map(|it| (ObjectRef::of::<ClusterRole>(&it.metadata), &it.rules)));
+    let allows = |rule: &RoleRule| rule.allows(refusal.verb, refusal.group, refusal.resource);
+    let mut unbound = Vec::new();
+    for (role, _) in roles.filter(|(role, rules)| is_named_for(&role.name, account) && rules.iter().any(allows)) {
+        let own = bindings.iter().filter(|(binding, it, _)| {
+            (&it.kind, &it.name) == (&role.kind, &role.name)
+                && (role.namespace.is_empty() || binding.namespace == role.namespace)
+        });
+        match own.collect::<Vec<_>>()[..] {
+            [] => unbound.push((role, None)),
+            [(binding, _, subjects)] if !is_in_use(facts, subjects, refusal)? => {
+                unbound.push((role, Some((binding, *subjects))))
+            }
+            _ => {}
+        }
+    }
+    let [(role, binding)] = &unbound[..] else { return Ok(None) };
+    let (problem, name) = match binding {
+        None => (say!("no binding grants {}", role), binding_name(&role.name)),
+        Some((binding, [])) => (say!("{} has no subjects", binding), format!("{}-{account}", binding.name)),
+        Some((binding, [subject, ..])) => (
+            say!("the subjects of {} name {}/{}, which does not exist", binding, subject.namespace, subject.name),
+            format!("{}-{account}", binding.name),
+        ),
+    };
+    let cause = say!("ServiceAccount {}/{} cannot {}: {}", home, account, refusal.what(), problem);
+    // A request within a namespace needs no more than a binding there, unless the role had one for the whole cluster.
+    let is_local =
+        binding.map_or(refusal.place.is_some() && role.kind == kinds::ROLE.kind, |(it, _)| !it.namespace.is_empty());
+    let create = if is_local { format!("-n {ns} create rolebinding") } else { "create clusterrolebinding".to_owned() };
+    let command = format!(
+        "kubectl {create} {name} --{}={} --serviceaccount={home}:{account}",
+        role.kind.to_lowercase(),
+        role.name
+    );
+    let remedy = Remedy::proved(say!("bind {} to the ServiceAccount again, also in the manifest or chart", role));
+    Ok(Some((cause, remedy.step(Command::changes(command)))))
+}
+
+fn is_named_for(role: &str, account: &str) -> bool {
+    let common = role.bytes().zip(account.bytes()).take_while(|(one, other)| one == other).count();
+    common >= COMMON_START && !FOR_PEOPLE.iter().any(|it| role.ends_with(it))
+}
+
+/// False only for a binding without subjects, or whose one subject is a misspelling of the denied ServiceAccount.
+fn is_in_use(facts: &Facts<'_>, subjects: &[Subject], refusal: &Refusal<'_>) -> Result<bool, Gap> {
+    let [subject] = subjects else { return Ok(!subjects.is_empty()) };
+    let is_typo = (1..=2).contains(&strsim::damerau_levenshtein(&subject.name, refusal.account));
+    Ok(subject.kind != kinds::SERVICE_ACCOUNT.kind
+        || subject.namespace != refusal.ns
+        || !is_typo
+        || facts.object::<ServiceAccount>(refusal.ns, &subject.name)?.is_some())
+}
+
+/// The name that the charts of Rook and the ceph-csi-operator give the binding of a role, so that they can adopt it.
+fn binding_name(role: &str) -> String {
+    match role.rsplit('-').next() {
+        Some("r" | "cr") => format!("{role}b"),
+        Some("role") => format!("{role}binding"),
+        _ => role.to_owned(),
+    }
+}

@@ -1,0 +1,14 @@
+//! Commands that change a StorageClass.
+
+use crate::shell::{Command, quoted};
+
+/// The command that recreates a StorageClass with this change, as none of its fields can be changed. Its volumes stay.
+pub(crate) fn recreate_class(class: &str, change: &serde_json::Value) -> Command {
+    Command::changes(format!("{} | kubectl replace --force -f -", class_with(class, change)))
+}
+
+/// The command that prints a StorageClass with this change.
+pub(crate) fn class_with(class: &str, change: &serde_json::Value) -> String {
+    let change = quoted(&change.to_string());
+    format!("kubectl patch storageclass {class} --type merge -p {change} --dry-run=client -o yaml")
+}

@@ -1,0 +1,16 @@
+about: The StorageClass of an OBC names another namespace, which exists.
+base: healthy-classic-podnet
+add:
+- path: namespaces/apps/objectbucket.io/objectbucketclaims.yaml
+  objects:
+  - apiVersion: objectbucket.io/v1alpha1
+    kind: ObjectBucketClaim
+    metadata: {name: fresh, namespace: apps, creationTimestamp: "2024-07-09T07:51:50Z"}
+    spec: {generateBucketName: x, storageClassName: buckets}
+    status: {phase: Pending}
+write:
+  cluster-scoped-resources/storage.k8s.io/storageclasses/buckets.yaml: |
+    {apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: buckets}, provisioner: rook-ceph.ceph.rook.io/bucket,
+      parameters: {objectStoreName: objects, objectStoreNamespace: apps}}
+expect:
+  silent: [CEPH018]
