@@ -29,7 +29,7 @@ pub(crate) use definite::{is_blocked, is_definite};
 pub(crate) use events::{is_mount_error_over, of_event};
 pub(crate) use onset::predates;
 pub(crate) use operator_log::{OperatorLog, failed_resource, shape};
-pub(crate) use progress::{operation_progresses, pod_progresses};
+pub(crate) use progress::{is_driver_error, operation_progresses, pod_progresses};
 pub(crate) use replaced::Replaced;
 pub(crate) use upgrade::{is_rolling, progressing};
 

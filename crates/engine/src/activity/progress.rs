@@ -22,7 +22,7 @@ pub(crate) fn operation_progresses<'e>(
         && !warnings.any(|it| {
             is_definite(it)
                 || has_timed_out(it)
-                || (is_rejection(it) && older(facts, it.first_seen(), time::FIRST_RETRIES))
+                || (is_driver_error(&it.message) && older(facts, it.first_seen(), time::FIRST_RETRIES))
         })
 }
 
@@ -36,11 +36,8 @@ pub(crate) fn pod_progresses(facts: &Facts<'_>, since: Option<Timestamp>, pod: &
 }
 
 /// The driver has handled the call, and returned an error.
-fn is_rejection(event: &Event) -> bool {
-    event
-        .message
-        .split_once("rpc error: code = ")
-        .is_some_and(|(_, code)| !UNANSWERED.iter().any(|it| code.starts_with(it)))
+pub(crate) fn is_driver_error(message: &str) -> bool {
+    message.split_once("rpc error: code = ").is_some_and(|(_, code)| !UNANSWERED.iter().any(|it| code.starts_with(it)))
 }
 
 /// Kubernetes has already waited for the whole deadline.

@@ -57,9 +57,10 @@ impl<'c> Related<'c> {
             let is_before = (-time::FIRST_RETRIES..=time::MAINTENANCE).contains(&delay);
             let is_on_path = states(change).iter().any(|it| upstream.contains(it));
             let is_tuning = matches!(change.subject, Subject::Setting(SettingKind::Config, _)) && !change.is_drastic;
+            let is_quoted = change.fields.iter().any(|it| is_quoted(it, &text));
             let link = match (subject(change, state, &finding, &text), is_on_path) {
-                (None, false) => return None,
-                _ if change.fields.iter().any(|it| is_quoted(it, &text)) => Link::Value,
+                (None, false) if !is_quoted || change.object().is_some() => return None,
+                _ if is_quoted => Link::Value,
                 _ if is_of_other_storage(change, &finding) => return None,
                 // What has worked for a while after a change has probably failed for another reason.
                 _ if is_tuning || delay > time::RECOVERY => Link::Remote,

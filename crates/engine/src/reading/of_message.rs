@@ -4,6 +4,7 @@ use super::candidate::{Candidate, Cause, Rank, Specificity};
 use super::decided::{self, Verdict};
 use super::observations::Observation;
 use super::{Analysis, egress_policy, host_path, names, redundant, scope};
+use crate::activity::is_driver_error;
 use crate::check::{Confidence, Finding, ObjectRef, Remedy, RuledOut, Source, Text, named};
 use crate::checks::common::known::whole;
 use crate::checks::common::namespaces::system_namespaces;
@@ -24,6 +25,9 @@ pub(super) fn add(
     versions: &Versions,
     analysis: &mut Analysis,
 ) -> Result<(), Gap> {
+    if is_unrelated_denial(finding, observation) {
+        return Ok(());
+    }
     let known = known(facts, finding, observation, versions, analysis)?;
     let rule = |id, (cause, remedy): (Text, Remedy)| {
         let cause = Cause::Rule { id, cause, remedy: Box::new(remedy) };
@@ -47,6 +51,15 @@ pub(super) fn add(
     analysis.others.extend(known.map(|meaning| of_fact(meaning, observation, versions, denied.is_some())));
     analysis.others.extend(missing(facts, observation, versions)?);
     Ok(())
+}
+
+/// A denial in a log that the check has not quoted is about another operation if the program works without that permission,
+/// or if the driver has answered the finding's own request.
+fn is_unrelated_denial(finding: &Finding, observation: &Observation) -> bool {
+    let is_found_elsewhere = observation.is_of_log() && !finding.evidence.contains(&observation.evidence);
+    let has_answer =
+        || finding.evidence.iter().any(|it| is_driver_error(&it.excerpt) && refusal(&it.excerpt).is_none());
+    is_found_elsewhere && refusal(observation.text()).is_some_and(|it| it.is_of_watch() || has_answer())
 }
 
 /// Whether the denied ServiceAccount belongs to the storage system and, in a log, to the pod that wrote the line.

@@ -81,6 +81,11 @@ impl<'t> Refusal<'t> {
         (self.ns, self.account)
     }
 
+    /// Whether a program works without it: one that may list but not watch lists again and again.
+    pub fn is_of_watch(&self) -> bool {
+        self.verb == "watch"
+    }
+
     /// Whether a program that lacks this does nothing at all: without its lease it waits to become the leader.
     pub fn is_of_lease(&self) -> bool {
         self.resource == "leases"

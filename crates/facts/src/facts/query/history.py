@@ -17,7 +17,7 @@ if TYPE_CHECKING:
     Key = tuple[str, str, str]
     Settings = dict[Key, object]
 
-SECONDS, EPOCHS = 5, 100
+SECONDS, EPOCHS, RECONCILE_WRITES = 5, 100, 10
 POOL = "size min_size crush_rule quota_max_bytes quota_max_objects pg_autoscale_mode"
 POOL_OPTIONS = "target_size_bytes target_size_ratio pg_num_min pg_num_max"
 POOL_FLAGS = "nodelete nopgchange nosizechange noscrub nodeep-scrub bulk hashpspool"
@@ -61,9 +61,11 @@ def filesystem_settings(dump: "Any") -> "Settings":
 
 def add(at: float, key: "Key", old: object, new: object, prefixes: "tuple[str, ...]") -> None:
     """Keeps a change if the command of a person came just before it."""
+    latest[key] = max(latest.get(key, 0), at)
     clients = [client for when, client, command in commands if -1 < at - when < 3 and command.get("prefix", "config set").startswith(prefixes)]
     if clients and not re.search("pass|secret|token|key$|crt$", key[2], re.IGNORECASE):
         old, new = (value if value is None or isinstance(value, str) else json.dumps(value) for value in (old, new))
+        kept[key] = max(kept.get(key, 0), at)
         changes.append({"at": time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(at)), "by": clients[-1], "kind": key[0], "name": key[1], "field": key[2], "old": old, "new": new})
 
 
@@ -74,23 +76,28 @@ def default(option: object) -> "str | None":
 
 def compare_epochs(kind: str, modified: "Callable[[Any], float]", settings: "Callable[[Any], Settings]") -> None:
     times = [at for at, _, command in commands if command.get("prefix", "").startswith(kind + " ")]
+    writes = [seconds(stamp) for stamp, _, command in audit if command.get("prefix", "").startswith(kind + " ")]
     newer = times and read(kind + " dump")
     for _ in range(EPOCHS):
         if not newer or modified(newer) < min(times) - 1 or time.time() > deadline:
             return
         older = newer["epoch"] > 1 and read(kind + " dump", epoch=newer["epoch"] - 1)
-        if older and any(-1 < modified(newer) - at < 3 for at in times):
+        if older and any(-1 < modified(newer) - at < 3 for at in writes):
             before, after = settings(older), settings(newer)
             for key in sorted(key for key in after if before.get(key, after[key]) != after[key]):
                 add(modified(newer), key, before[key], after[key], (kind + " ",))
         newer = older
 
 
-changes: "list[dict[str, object]]" = []
+changes: "list[dict[str, Any]]" = []
+# The last write of each setting by anyone, and by a person.
+latest: "dict[Key, float]" = {}
+kept: "dict[Key, float]" = {}
 matches = [(entry["stamp"], AUDIT.match(entry["message"])) for entry in read("log last", num=2000, level="info", channel="audit")]
 # A mon that forwards a command logs its address, and the leader logs it again without.
 audit = [(stamp, match[1], json.loads(match[2] or "{}")) for stamp, match in matches if match and match[1]]
-operators = {address for _, address, command in audit if "format" in command and command["prefix"] not in ("auth ls", "auth get")}
+formats = [(address, "format" in command) for _, address, command in audit if command.get("prefix", "auth ls") not in ("auth ls", "auth get")]
+operators = {address for address, _ in set(formats) if formats.count((address, True)) > formats.count((address, False)) + RECONCILE_WRITES}
 manual = [(stamp, address, command) for stamp, address, command in audit if "format" not in command and (command or address not in operators)]
 commands = [(seconds(stamp), "client.admin at " + address, command) for stamp, address, command in manual]
 rules = {rule["rule_id"]: rule["rule_name"] for rule in read("osd crush rule dump")}
@@ -101,15 +108,17 @@ for version in read("config log", num=50)[::-1]:
 for change in changes:
     change["default"] = None if change["old"] else default(change["field"])
 caps: "dict[Key, str]" = {}
-for at, _, command in commands:
+for stamp, _, command in audit:
     if command.get("prefix") == "auth caps":
         for daemon, value in zip(command["caps"][::2], command["caps"][1::2]):
             key = ("user", command["entity"], daemon + " caps")
-            add(at, key, caps.get(key), value, ("auth caps",))
+            add(seconds(stamp), key, caps.get(key), value, ("auth caps",))
             caps[key] = value
 first = len(changes)
 compare_epochs("osd", lambda dump: seconds(dump["modified"]), osd_settings)
 compare_epochs("fs", lambda dump: max([seconds(it["mdsmap"]["modified"]) for it in dump["filesystems"]] or [0]), filesystem_settings)
-json.dump(changes[:first] + changes[first:][::-1], sys.stdout)
+# The operator or a fix may have written the setting again.
+overwritten = {key for key, at in kept.items() if latest[key] > at}
+json.dump([it for it in changes[:first] + changes[first:][::-1] if (it["kind"], it["name"], it["field"]) not in overwritten], sys.stdout)
 sys.stdout.flush()
 os._exit(0)

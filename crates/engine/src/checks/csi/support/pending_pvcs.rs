@@ -43,7 +43,7 @@ pub(crate) fn is_provisioner_denied(facts: &Facts<'_>, pvc: &Claim, class: &Stor
     let logs = facts.each(pods, |facts, row| facts.log(&row.ns, &row.name, "csi-provisioner"))?;
     // It can provision without the permission to create Events.
     let is_denial = |line: &LogLine| {
-        let is_needed = refusal(&line.text).is_some_and(|it| it.resource != "events");
+        let is_needed = refusal(&line.text).is_some_and(|it| it.resource != "events" && !it.is_of_watch());
         line.at >= created && is_needed && !knowledge::all().is_normal(&line.text)
     };
     Ok(logs.seen.iter().any(|(_, log)| log.lines.iter().any(is_denial)))
