@@ -94,12 +94,14 @@ changes: "list[dict[str, Any]]" = []
 latest: "dict[Key, float]" = {}
 kept: "dict[Key, float]" = {}
 matches = [(entry["stamp"], AUDIT.match(entry["message"])) for entry in read("log last", num=2000, level="info", channel="audit")]
-# A mon that forwards a command logs its address, and the leader logs it again without.
-audit = [(stamp, match[1], json.loads(match[2] or "{}")) for stamp, match in matches if match and match[1]]
+# A mon that forwards a command logs its address, and the leader logs it again without. Only the leader logs "config set".
+audit = [(stamp, match[1], json.loads(match[2] or "{}")) for stamp, match in matches if match and (match[1] or not match[2])]
 formats = [(address, "format" in command) for _, address, command in audit if command.get("prefix", "auth ls") not in ("auth ls", "auth get")]
 operators = {address for address, _ in set(formats) if formats.count((address, True)) > formats.count((address, False)) + RECONCILE_WRITES}
 manual = [(stamp, address, command) for stamp, address, command in audit if "format" not in command and (command or address not in operators)]
-commands = [(seconds(stamp), "client.admin at " + address, command) for stamp, address, command in manual]
+reconciles = [seconds(stamp) for stamp, address, _ in audit if address in operators]
+commands = [(seconds(stamp), "client.admin" + (address and " at " + address), command) for stamp, address, command in manual
+            if address or all(abs(seconds(stamp) - at) > SECONDS for at in reconciles)]
 rules = {rule["rule_id"]: rule["rule_name"] for rule in read("osd crush rule dump")}
 for version in read("config log", num=50)[::-1]:
     for it in version["changes"] if commands else []:
