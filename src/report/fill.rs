@@ -211,7 +211,8 @@ pub(super) fn evidence(evidence: &check::Evidence) -> Evidence {
 fn remedy(placed: &Placed, lang: Lang) -> Remedy {
     let remedy = &placed.finding.remedy;
     let steps = remedy.current_steps();
-    let whole = remedy.commands.iter().zip(steps.iter()).filter(|(line, _)| line.chars().count() <= clean::COMMAND);
+    let lines = crate::shell::lines_in(&steps, lang);
+    let whole = lines.iter().zip(steps.iter()).filter(|(line, _)| line.chars().count() <= clean::COMMAND);
     let (commands, steps) = whole.map(|(line, step)| (clean(line, clean::COMMAND), Step::from(step))).unzip();
     Remedy {
         summary: sentence(remedy.summary.told(lang)),

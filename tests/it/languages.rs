@@ -55,9 +55,10 @@ fn facts() -> BTreeSet<&'static str> {
 
 /// All user-facing text in the program.
 fn told() -> BTreeSet<String> {
-    let say = Regex::new(r#"(?s)(?:say!|NotApplicable|NotOffered)\(\s*"((?:[^"\\]|\\.)*)""#).unwrap();
+    let say =
+        Regex::new(r#"(?s)(?:say!|NotApplicable|NotOffered|\.when|\.or_when|\.note)\(\s*"((?:[^"\\]|\\.)*)""#).unwrap();
     let plural = Regex::new(r#"(?s)plural!\(\s*[^";]*?,\s*"((?:[^"\\]|\\.)*)",\s*"((?:[^"\\]|\\.)*)""#).unwrap();
-    let mut texts = BTreeSet::new();
+    let mut texts = BTreeSet::from(["after that".to_owned()]);
     for code in sources() {
         for found in say.captures_iter(&code).chain(plural.captures_iter(&code)) {
             texts.extend(found.iter().skip(1).flatten().map(|literal| unescaped(literal.as_str())));
@@ -256,7 +257,7 @@ fn lines_of_wide_letters_keep_to_the_width() {
                 // Commands must be pasteable, and quotes may contain words longer than a line.
                 let longest = line.split_whitespace().map(display_width).max().unwrap_or_default();
                 assert!(
-                    line.contains("kubectl ") || line.contains("  # on ") || longest > width / 2,
+                    line.contains("kubectl ") || line.contains("  # 在 ") || longest > width / 2,
                     "{example} at {width}: {line}"
                 );
             }
@@ -293,7 +294,9 @@ fn only_words_for_people_change() {
             assert_eq!(of("en"), of("zh"), "{example} as {format}");
         }
         let markdown = |lang| printed(&["--example", example, "-o", "markdown", "--lang", lang], 100);
-        let fenced = |text: &str| text.split("```").skip(1).step_by(2).map(str::to_owned).collect::<Vec<_>>();
+        let comments = Regex::new(r"(?m)^# .*?: |  # .*$").unwrap();
+        let bare = |block: &str| comments.replace_all(block, "").into_owned();
+        let fenced = |text: &str| text.split("```").skip(1).step_by(2).map(bare).collect::<Vec<_>>();
         let (english, chinese) = (markdown("en"), markdown("zh"));
         assert_eq!(fenced(&english), fenced(&chinese), "{example}");
         assert!(chinese.contains('：') && chinese != english);

@@ -38,6 +38,7 @@ mod scheduler;
 mod scope;
 mod search;
 mod silence;
+mod stale_token;
 mod tailor;
 mod trust;
 pub(crate) mod waits;

@@ -6,7 +6,7 @@ use crate::causes::possible;
 use crate::check::{Area, Check};
 use crate::checks::{ALL, RETIRED};
 
-/// The whole document. `docs/checks.md` is a copy of it.
+/// The whole document.
 pub fn catalogue() -> String {
     let mut text = String::from(
         "# The catalogue of checks\n\nWhat `kubectl rookdoctor checks -o markdown` prints. One check is one question of the \

@@ -1,4 +1,4 @@
-//! A page for each code, retired ones too, as files: what links in reports, alerts and Events lead to.
+//! A page for each code, retired ones too, and their index, as files: what links in reports, alerts and Events lead to.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -7,7 +7,7 @@ use std::path::Path;
 use anyhow::Context;
 
 use super::markdown::{declared, line, lines};
-use crate::check::Check;
+use crate::check::{Area, Check};
 use crate::checks::{ALL, RETIRED};
 use crate::commands::diagnose::replace;
 use crate::fix::plans;
@@ -19,7 +19,22 @@ pub fn pages() -> Vec<(String, String)> {
     let retired = RETIRED.iter().map(|(code, heir)| {
         (*code, format!("# {code}\n\nThis code is no longer used. Its question is now asked by {}.\n", link(heir)))
     });
-    current.chain(retired).map(|(code, text)| (format!("{code}.md"), text)).collect()
+    current.chain(retired).chain([("README", index())]).map(|(code, text)| (format!("{code}.md"), text)).collect()
+}
+
+fn index() -> String {
+    let mut text = String::from("# Checks\n\nCodes and names are stable: scripts may rely on them.\n");
+    for area in Area::ALL {
+        line(&mut text, format_args!("\n## {}: {}\n", area.prefix(), area.title()));
+        for check in ALL.iter().filter(|check| check.area == *area) {
+            line(&mut text, format_args!("- {} {}", link(check.code), check.name));
+        }
+    }
+    text.push_str("\n## Retired codes\n\n");
+    for (code, heir) in RETIRED {
+        line(&mut text, format_args!("- {code}: see {}", link(heir)));
+    }
+    text
 }
 
 /// Writes them into a directory. Files of other names in it stay as they are.
@@ -67,7 +82,7 @@ fn page(check: &Check) -> String {
         line(&mut text, format_args!("\n#{}", words.trim_end()));
     }
     declared(&mut text, check, link);
-    line(&mut text, format_args!("\n[All checks](../checks.md)"));
+    line(&mut text, format_args!("\n[All checks](README.md)"));
     text
 }
 

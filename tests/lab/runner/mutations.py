@@ -100,7 +100,9 @@ def restart_of(name, cluster):
     users = [pod for pod in cluster.items('pods', '-n', NS) if f'"{name}"' in json.dumps(pod['spec']) and 'tools' not in pod['metadata']['name']]
     if controller := users and re.search(r'\.(\w+)\.csi\.ceph\.com-ctrlplugin', users[0]['metadata']['name']):
         return restart_controller(controller[1], cluster)
-    return [(['-n', NS, 'delete', 'pod', pod['metadata']['name'], '--wait=false'], None) for pod in users[:1]]
+    # By its labels and node, because the revert restarts its successor.
+    return [(['-n', NS, 'delete', 'pod', '-l', ','.join(map('='.join, pod['metadata'].get('labels', {}).items())),
+              '--field-selector', f"spec.nodeName={pod['spec'].get('nodeName', '')}", '--wait=false'], None) for pod in users[:1]]
 
 
 def restart_controller(driver, cluster):

@@ -1,6 +1,5 @@
 //! A possible cause of a finding, and the one ranking that chooses among them.
 
-use super::changes::{FIELD_CHANGED, TEMPLATE_CHANGED};
 use super::{looked, names};
 use crate::check::{Confidence, Evidence, Finding, ObjectRef, Reason, Remedy, Text};
 use crate::facts::{Facts, Gap};
@@ -108,14 +107,14 @@ impl Candidate {
         }
     }
 
-    /// Whether both are the same specific fact about the same things, or the same change.
+    /// Whether both are the same specific fact about the same things, or the same rule with the same evidence.
     pub fn has_cause_of(&self, other: &Self) -> bool {
         match (&self.cause, &other.cause) {
             (Cause::Message { meaning: one, .. }, Cause::Message { meaning: other, .. }) => {
                 self.is_specific() && one.message.id == other.message.id && one.words == other.words
             }
-            (Cause::Rule { id: FIELD_CHANGED | TEMPLATE_CHANGED, .. }, Cause::Rule { .. }) => {
-                self.evidence == other.evidence
+            (Cause::Rule { id, cause, .. }, Cause::Rule { id: other_id, cause: other_cause, .. }) => {
+                (id, cause, &self.evidence) == (other_id, other_cause, &other.evidence)
             }
             _ => false,
         }

@@ -17,7 +17,6 @@ use crate::state::State;
 use crate::{say, time};
 
 const SHOWN: usize = 3;
-pub(super) const FIELD_CHANGED: &str = "field-changed";
 pub(super) const TEMPLATE_CHANGED: &str = "template-changed";
 
 /// How a change is connected to a finding, from loose to close.
@@ -82,9 +81,13 @@ impl<'c> Related<'c> {
         (!all.any(is_rival)).then_some((link, change))
     }
 
-    /// Whether a person has made one change that can stop the operation of the finding for good.
+    /// Whether a person has made one change that can stop the operation of the finding for good. Replacing pods counts only
+    /// if they are those that serve it.
     pub fn has_suspect(&self) -> bool {
-        self.closest().is_some_and(|(_, it)| !it.is_by_controller && !it.rolls_out())
+        self.closest().is_some_and(|(link, it)| {
+            let is_of_its_pods = link >= Link::Component && matches!(it.subject, Subject::Template(_));
+            !it.is_by_controller && (!it.rolls_out() || is_of_its_pods)
+        })
     }
 
     /// Whether a person has changed the very object or daemon of the finding.
@@ -100,8 +103,12 @@ impl<'c> Related<'c> {
         if analysis.best().rank.confidence > outranks || (link == Link::Upstream && change.is_by_controller) {
             return;
         }
-        let id = if matches!(change.subject, Subject::Template(_)) { TEMPLATE_CHANGED } else { FIELD_CHANGED };
+        let id = if matches!(change.subject, Subject::Template(_)) { TEMPLATE_CHANGED } else { "field-changed" };
         let remedy = match &change.undo[..] {
+            [_, ..] if change.object().is_some_and(|it| it.kind == kinds::STORAGE_CLASS.kind) => {
+                Remedy::guided(say!("roll back that change. A volume that was provisioned since keeps the new value"))
+                    .steps(change.undo.clone())
+            }
             [_, ..] => Remedy::guided(say!("roll back that change")).steps(change.undo.clone()),
             [] if change.object().is_none() => Remedy::advice(say!("roll back that change")),
             [] => Remedy::advice(say!(
@@ -190,7 +197,7 @@ const COMPONENTS: &[(&[&str], &[State])] = &[
     (&["mgr"], &[State::Mgr, State::Modules]),
     (&["osd", "bluestore"], &[State::OsdRuns, State::OsdHeard, State::Heartbeats, State::Requests, State::Space]),
     (&["mds", "cephfilesystem", "filesystem"], &[State::Mds, State::MdsKeepsUp]),
-    (&["rgw", "cephobjectstore"], &[State::Service, State::Bucket]),
+    (&["rgw", "cephobjectstore"], &[State::Service, State::Bucket, State::Bound]),
     (
         &["csi", "driver", "cephconnection", "clientprofile"],
         &[State::CsiConfig, State::Controller, State::NodePlugin, State::Keys, State::Bound, State::Mounted],
@@ -249,9 +256,11 @@ fn subject(change: &Change, state: State, finding: &Finding, text: &str) -> Opti
             let is_subject = finding.objects.iter().any(is_its) || finding.at.iter().any(is_its_daemon);
             (is_subject, is_of_component && !is_of_one_daemon && object.kind != "StorageClass")
         }
-        // Ceph's health warnings compare with the options of any daemon.
+        Subject::Setting(SettingKind::Config, _) if !change.is_drastic => return None,
+        // Ceph's health warnings compare with options: with those of their daemon, if it is known.
         Subject::Setting(SettingKind::Config, _) => {
-            (false, change.is_drastic && (is_of_component || state == State::Clean))
+            let is_health_warning = finding.evidence.iter().all(|it| it.source().is_ceph());
+            (is_of_component && is_health_warning, is_of_component || state == State::Clean)
         }
         Subject::Setting(SettingKind::Map, _) => return None,
         Subject::Setting(SettingKind::Pool, name) if finding.at.iter().any(|it| matches!(it, Place::Pool(_))) => {

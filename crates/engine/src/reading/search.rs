@@ -7,7 +7,7 @@ use super::faults::{behind_trace, is_fault};
 use super::observations::{self, Observation};
 use super::{
     Analysis, Depth, Found, crashes, deaths, effective, nearer, node, of_message, of_release, only_looks, references,
-    removed, scheduler, silence, state,
+    removed, scheduler, silence, stale_token, state,
 };
 use crate::check::{Confidence, Evidence, Finding, Source};
 use crate::checks::common::known::running;
@@ -42,6 +42,7 @@ pub(super) fn search(facts: &Facts<'_>, found: &Found, depth: Depth) -> Result<A
         analysis.others.extend(references::candidates(facts, finding, analysis.best())?);
         analysis.others.extend(removed::candidates(facts, finding, analysis.best())?);
     }
+    analysis.others.extend(stale_token::candidate(facts, finding)?);
     analysis.others.extend(deaths::candidate(facts, &around)?);
     analysis.others.extend(silence::candidate(facts, &around)?);
     if !analysis.best().is_specific() {

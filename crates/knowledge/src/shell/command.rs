@@ -5,7 +5,9 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::placeholder;
+use crate::lang::{Lang, Text, phrase};
 use crate::operation::{self, Operation};
+use crate::say;
 
 /// The effect of a command, from harmless to harmful.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, JsonSchema)]
@@ -33,12 +35,12 @@ pub enum RunsOn {
 }
 
 impl RunsOn {
-    /// The text after "on" in a line; `None` for the workstation.
-    fn remote(&self) -> Option<&str> {
+    /// `on worker-2`; `None` for the workstation.
+    fn remote(&self) -> Option<Text> {
         match self {
             Self::Workstation => None,
-            Self::Host(host) => Some(host),
-            Self::ExternalCeph => Some("the external Ceph cluster"),
+            Self::Host(host) => Some(say!("on {}", phrase(host))),
+            Self::ExternalCeph => Some(say!("on the external Ceph cluster")),
         }
     }
 }
@@ -242,14 +244,18 @@ impl Command {
     /// The line that is printed. It is a shell comment if the command has a precondition, can lose data, or changes another
     /// host.
     pub fn line(&self) -> String {
-        let mut on = self.runs_on.remote().map(|host| format!("on {host}"));
+        self.line_in(Lang::English)
+    }
+
+    fn line_in(&self, lang: Lang) -> String {
+        let mut on = self.runs_on.remote().map(|it| it.told(lang));
         let held_back = match &self.precondition {
-            Some(precondition) => Some(precondition.clone()),
-            None if self.effect == Effect::Destroys => Some("this can lose data".to_owned()),
+            Some(precondition) => Some(phrase(precondition).told(lang)),
+            None if self.effect == Effect::Destroys => Some(say!("this can lose data").told(lang)),
             None => on.take_if(|_| self.is_unsafe_to_paste()),
         };
         let before = held_back.map(|reason| format!("# {reason}: ")).unwrap_or_default();
-        let after = match (&on, &self.note) {
+        let after = match (on, self.note.as_deref().map(|it| phrase(it).told(lang))) {
             (Some(on), Some(note)) => format!("  # {on}: {note}"),
             (Some(comment), None) | (None, Some(comment)) => format!("  # {comment}"),
             (None, None) => String::new(),
@@ -264,13 +270,18 @@ pub(crate) const AFTER_THAT: &str = "after that";
 /// One line for each command, safe to paste together. Once a required step is a comment, so are the changes after it, which
 /// may rely on it.
 pub fn lines(commands: &[Command]) -> Vec<String> {
+    lines_in(commands, Lang::English)
+}
+
+/// The same, with the conditions and notes in this language where the catalogue has them.
+pub fn lines_in(commands: &[Command], lang: Lang) -> Vec<String> {
     let mut is_waiting = false;
     let line = |command: &Command| {
         if is_waiting && command.acts_now() && !command.is_unsafe_to_paste() {
-            return command.clone().when(AFTER_THAT).line();
+            return command.clone().when(AFTER_THAT).line_in(lang);
         }
         is_waiting |= command.acts_now() && command.is_unsafe_to_paste();
-        command.line()
+        command.line_in(lang)
     };
     commands.iter().map(line).collect()
 }
@@ -278,6 +289,16 @@ pub fn lines(commands: &[Command]) -> Vec<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn only_the_comments_are_translated() {
+        let commands =
+            [Command::destroys("a").on("w1"), Command::changes("b"), Command::changes("c").when("if it hangs")];
+        assert_eq!(
+            lines_in(&commands, Lang::Chinese),
+            ["# 此操作可能丢失数据: a  # 在 w1 上", "# 在此之后: b", "# 如果它挂起: c"]
+        );
+    }
 
     #[test]
     fn only_what_is_safe_to_paste_is_not_a_comment() {

@@ -73,7 +73,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let events = known(facts.cluster_events().settled()?, &mut gaps).unwrap_or_default();
     let told = still_failing(facts, events)?;
     let obcs = optional(facts.fresh().list::<BucketClaim>(None, Select::all()))?;
-    rows.retain(|row| !row.last().zip(obcs).is_some_and(|(line, obcs)| is_of_settled_obc(&line.text, obcs)));
+    rows.retain(|row| !row.last().zip(obcs).is_some_and(|(line, obcs)| is_left_to_obc_check(&line.text, obcs)));
     let is_reported = |line: &LogLine| told.iter().any(|said| said.words.contains(innermost(&line.text)));
     rows.retain(|row| !row.last().is_some_and(|line| is_reported(line)));
     // Errors that have stopped are reported only where there is no other.
@@ -100,12 +100,12 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     Ok(Answered::judged([finding].into_iter().chain(modules).collect()).blind(gaps))
 }
 
-/// Whether the error is about an OBC that has since been bound or deleted.
-fn is_of_settled_obc(line: &str, obcs: &[BucketClaim]) -> bool {
+/// Whether the error is about an OBC that is not being deleted. CEPH018 reports one that still waits.
+fn is_left_to_obc_check(line: &str, obcs: &[BucketClaim]) -> bool {
     let named = line.split_once("error syncing '").and_then(|(_, rest)| rest.split_once('\'')?.0.split_once('/'));
     named.is_some_and(|(ns, name)| {
         let obc = obcs.iter().find(|it| it.metadata.namespace == ns && it.metadata.name == name);
-        obc.is_none_or(|it| it.status.phase == "Bound" && it.metadata.deletion_timestamp.is_none())
+        obc.is_none_or(|it| it.metadata.deletion_timestamp.is_none())
     })
 }
 
@@ -121,15 +121,16 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_error_about_an_obc_ends_with_its_wait() {
+    fn an_error_about_an_obc_counts_only_while_it_is_being_deleted() {
         let line = "error syncing 'apps/photos': connection refused, requeuing";
-        let obc = |phase: &str| -> BucketClaim {
+        let obc = |deleted: Option<&str>| -> BucketClaim {
             let obc =
-                serde_json::json!({"metadata": {"namespace": "apps", "name": "photos"}, "status": {"phase": phase}});
+                serde_json::json!({"metadata": {"namespace": "apps", "name": "photos", "deletionTimestamp": deleted}});
             serde_json::from_value(obc).unwrap()
         };
-        assert!(is_of_settled_obc(line, &[]) && is_of_settled_obc(line, &[obc("Bound")]));
-        assert!(!is_of_settled_obc(line, &[obc("Pending")]) && !is_of_settled_obc("connection refused", &[]));
+        assert!(is_left_to_obc_check(line, &[]) && is_left_to_obc_check(line, &[obc(None)]));
+        assert!(!is_left_to_obc_check(line, &[obc(Some("2026-01-01T00:00:00Z"))]));
+        assert!(!is_left_to_obc_check("connection refused", &[]));
     }
 
     #[test]

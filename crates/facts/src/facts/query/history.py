@@ -20,7 +20,7 @@ if TYPE_CHECKING:
 SECONDS, EPOCHS, RECONCILE_WRITES = 5, 100, 10
 POOL = "size min_size crush_rule quota_max_bytes quota_max_objects pg_autoscale_mode"
 POOL_OPTIONS = "target_size_bytes target_size_ratio pg_num_min pg_num_max"
-POOL_FLAGS = "nodelete nopgchange nosizechange noscrub nodeep-scrub bulk hashpspool"
+POOL_FLAGS = "nodelete nopgchange nosizechange noscrub nodeep-scrub bulk hashpspool eio write_fadvise_dontneed"
 FLAGS = "pauserd noup nodown noout noin nobackfill norebalance norecover noscrub nodeep-scrub"
 FILESYSTEM = "max_mds max_file_size max_xattr_size session_timeout session_autoclose standby_count_wanted"
 # The audit log shows no command for "config set". Rook passes a format with every command, and people only with reads.
