@@ -5,7 +5,7 @@ use super::decided::{self, Verdict};
 use super::observations::Observation;
 use super::{Analysis, egress_policy, host_path, names, redundant, scope};
 use crate::activity::is_driver_error;
-use crate::check::{Confidence, Finding, ObjectRef, Remedy, RuledOut, Source, Text, named};
+use crate::check::{Confidence, Evidence, Finding, ObjectRef, Remedy, RuledOut, Source, Text, named};
 use crate::checks::common::known::whole;
 use crate::checks::common::namespaces::system_namespaces;
 use crate::checks::common::refusal::{Refusal, misbound, refusal, unbound};
@@ -57,8 +57,14 @@ pub(super) fn add(
 /// or if the driver has answered the finding's own request.
 fn is_unrelated_denial(finding: &Finding, observation: &Observation) -> bool {
     let is_found_elsewhere = observation.is_of_log() && !finding.evidence.contains(&observation.evidence);
-    let has_answer =
-        || finding.evidence.iter().any(|it| is_driver_error(&it.excerpt) && refusal(&it.excerpt).is_none());
+    let is_answer = |it: &&Evidence| matches!(it.source(), Source::Event { reason: "ProvisioningFailed", .. });
+    let has_answer = || {
+        finding
+            .evidence
+            .iter()
+            .filter(is_answer)
+            .any(|it| is_driver_error(&it.excerpt) && refusal(&it.excerpt).is_none())
+    };
     is_found_elsewhere && refusal(observation.text()).is_some_and(|it| it.is_of_watch() || has_answer())
 }
 

@@ -64,9 +64,9 @@ fn find(facts: &Facts<'_>, refusal: &Refusal<'_>) -> Result<Option<(Text, Remedy
         ),
     };
     let cause = say!("ServiceAccount {}/{} cannot {}: {}", home, account, refusal.what(), problem);
-    // A request within a namespace needs no more than a binding there, unless the role had one for the whole cluster.
-    let is_local =
-        binding.map_or(refusal.place.is_some() && role.kind == kinds::ROLE.kind, |(it, _)| !it.namespace.is_empty());
+    // Rook also binds ClusterRoles in one namespace only. The ceph-csi-operator binds those that end in `-cr` everywhere.
+    let is_enough_here = refusal.place == Some(ns) && !role.name.ends_with("-cr");
+    let is_local = binding.map_or(is_enough_here, |(it, _)| !it.namespace.is_empty());
     let create = if is_local { format!("-n {ns} create rolebinding") } else { "create clusterrolebinding".to_owned() };
     let command = format!(
         "kubectl {create} {name} --{}={} --serviceaccount={home}:{account}",
