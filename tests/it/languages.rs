@@ -285,6 +285,7 @@ fn only_words_for_people_change() {
     // Creation time and duration.
     let made =
         Regex::new(r#"(?m)"(?:generatedAt|durationMs)".*$|timestamp="[^"]*"|^.*_seconds.*$|time="[^"]*""#).unwrap();
+    let comments = Regex::new(r"(?m)^# .*?: |  # .*$").unwrap();
     for example in support::one_in(2, 1, EXAMPLES) {
         for format in ["json", "junit", "prometheus", "sarif"] {
             let of = |lang| {
@@ -294,7 +295,6 @@ fn only_words_for_people_change() {
             assert_eq!(of("en"), of("zh"), "{example} as {format}");
         }
         let markdown = |lang| printed(&["--example", example, "-o", "markdown", "--lang", lang], 100);
-        let comments = Regex::new(r"(?m)^# .*?: |  # .*$").unwrap();
         let bare = |block: &str| comments.replace_all(block, "").into_owned();
         let fenced = |text: &str| text.split("```").skip(1).step_by(2).map(bare).collect::<Vec<_>>();
         let (english, chinese) = (markdown("en"), markdown("zh"));
