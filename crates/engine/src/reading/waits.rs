@@ -47,12 +47,13 @@ pub(crate) fn ended(facts: &Facts<'_>, checks: &[&'static Check], findings: &[Fo
     (overdue, wanted)
 }
 
-/// Drops the note about waiting if each of its objects has a finding.
+/// Drops the note about waiting if each of its objects has a finding, and no read failed that could show another.
 pub(crate) fn drop_ended(outcomes: &mut [Outcome], findings: &mut Vec<Found>) {
     let Some(at) = findings.iter().position(|(check, _)| **check == operation_pending::CHECK) else { return };
     let has_finding =
         |object| findings.iter().any(|(_, it)| it.severity > Severity::Info && it.objects.contains(object));
-    if findings[at].1.objects.iter().all(has_finding) {
+    let is_complete = outcomes.iter().any(|it| *it.check == operation_pending::CHECK && it.blind.is_empty());
+    if is_complete && findings[at].1.objects.iter().all(has_finding) {
         let (check, _) = findings.remove(at);
         outcomes.iter_mut().filter(|it| it.check == check).for_each(|it| it.status = Status::Passed);
     }
