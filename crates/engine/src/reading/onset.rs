@@ -65,7 +65,7 @@ fn crash_loop(facts: &Facts<'_>, evidence: &Evidence) -> Option<Onset> {
     let back_off = events(facts).filter(|event| event.reason == "BackOff" && event.is_about("Pod", "", name));
     match back_off.filter_map(Event::first_seen).min() {
         Some(at) => {
-            // An Event that has expired is created again, and counts anew.
+            // An Event that has expired is recreated, and its count restarts.
             let earlier = pod.unready_since().filter(|since| at.duration_since(*since) > time::EVENT_TTL);
             Some(Onset { at: earlier.unwrap_or(at), is_lower_bound: false })
         }

@@ -24,7 +24,9 @@ pub(crate) fn findings(facts: &Facts<'_>, pvcs: &[ClaimRow], gaps: &mut Vec<Unkn
         pvcs.iter().find(|it| time::older(facts, it.metadata.creation_timestamp, time::FIRST_RETRIES))?;
         let names = drivers.iter().map(|it| it.metadata.name.as_str());
         let nearest = names.min_by_key(|it| strsim::levenshtein(it, &class.provisioner))?;
-        (nearest != class.provisioner && family(nearest).is_some()).then(|| finding(class, nearest))
+        // A driver need not have a CSIDriver, so only a similar name shows a mistake.
+        let is_typo = (1..=2).contains(&strsim::levenshtein(nearest, &class.provisioner));
+        (is_typo && family(nearest).is_some()).then(|| finding(class, nearest))
     });
     Ok(findings.collect())
 }
