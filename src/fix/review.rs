@@ -5,7 +5,7 @@ use super::pause::{Pause, in_effect};
 use super::plans::restart_operator::takes_blank_disks;
 use super::restart::reconcile_warnings;
 use super::{Act, Condition, Plan, Proposal, Step};
-use crate::check::{Confidence, Finding, Text};
+use crate::check::{Confidence, Explanation, Finding, FixKind, Support, Text};
 use crate::checks::common::operator::OPERATOR;
 use crate::facts::{Facts, Gap, kinds, optional};
 use crate::lang::listed;
@@ -36,6 +36,15 @@ pub(super) fn review(facts: &Facts<'_>, finding: &Finding, mut plan: Plan) -> Re
     Ok(Proposal::Plan(plan))
 }
 
+/// Whether the cause is confirmed, or the check has its own fix for a state that it has read, such as a crashing CNI pod.
+pub(crate) fn is_established(finding: &Finding) -> bool {
+    let Explanation { confidence, reason, .. } = &finding.explanation;
+    let is_of_check = !finding.has_reason && reason.as_ref().is_some_and(|it| it.source.is_none());
+    let has_read_state =
+        finding.support == Support::Observed && finding.evidence.iter().any(|it| !it.source().is_message());
+    *confidence == Confidence::High || (finding.remedy.fix == FixKind::Auto && is_of_check && has_read_state)
+}
+
 /// Whether the state of the cluster shows the cause: in the evidence, or to the plan, which finds the named object absent.
 fn is_confirmed(finding: &Finding, plan: &Plan) -> bool {
     let quotes_state = finding.evidence.iter().any(|it| !it.source().is_message());
@@ -49,7 +58,7 @@ fn is_confirmed(finding: &Finding, plan: &Plan) -> bool {
                 | Condition::Leaked { .. }
         )
     });
-    finding.explanation.confidence == Confidence::High && (quotes_state || only_creates || tests_state)
+    is_established(finding) && (quotes_state || only_creates || tests_state)
 }
 
 /// An error if a step would break the guard of a later one, or something would stay paused.

@@ -1,7 +1,7 @@
 //! A second look, with nothing remembered and by all checks: whether a fault is to be fixed now, and how.
 
 use super::past::failed;
-use crate::check::{Confidence, Severity};
+use crate::check::Severity;
 use crate::checks;
 use crate::diagnosis::decisions::CONFIG_MAP;
 use crate::diagnosis::{Diagnosis, Placed, Scope, Status, diagnose};
@@ -13,7 +13,7 @@ use crate::fix::journal::{Begun, ClusterId, History};
 use crate::fix::plans::restart_operator::takes_blank_disks;
 use crate::fix::propose::{begin, propose};
 use crate::fix::reach::needs_a_person;
-use crate::fix::review::starts_reconcile;
+use crate::fix::review::{is_established, starts_reconcile};
 use crate::suppress;
 
 /// The outcome.
@@ -156,7 +156,7 @@ fn against(diagnosis: &Diagnosis, placed: &Placed, source: &dyn Source) -> Optio
         return Some(Answer::Waits(format!("it follows from {}, which comes first", cause.id)));
     }
     let confidence = placed.finding.explanation.confidence;
-    if confidence < Confidence::High {
+    if !is_established(&placed.finding) {
         return Some(Answer::Left(format!("its confidence is {}, and the guard acts only on high", confidence.word())));
     }
     let accepted = match &diagnosis.suppressions {

@@ -13,7 +13,7 @@ from .play import RECOVERS_WITHIN, say
 SHOWS_WITHIN = 8  # seconds until a mistake has reached a client or Ceph's health
 BITES_WITHIN = 30  # a problem that ends sooner does not count
 ROLLS_OUT_WITHIN = 30  # further seconds, if only a workload is not ready
-FIX_TAKES, HEALS_WITHIN = 45, 45
+FIX_TAKES, HEALS_WITHIN = 45, 105  # together as long as for a named fault
 TRIES = 2  # of one kind of field, if none bites
 BITES = 3  # of one kind of field, in one seed
 

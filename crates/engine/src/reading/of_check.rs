@@ -1,8 +1,8 @@
 //! The check as a candidate: whether its own summary names a cause, and on what evidence.
 
 use super::candidate::{Candidate, Cause, Proximity, Rank, Specificity};
-use super::{has_cure, nearer, only_looks, state};
-use crate::check::{Check, Confidence, Finding, FixKind, Reason, Severity, Support};
+use super::{nearer, only_looks, state};
+use crate::check::{Check, Confidence, Evidence, Finding, FixKind, Reason, Severity, Source, Support};
 use crate::knowledge::{self, Failure, Step};
 
 pub(super) fn candidate(check: &'static Check, finding: &Finding) -> Candidate {
@@ -63,13 +63,46 @@ fn names_cause(check: &Check, finding: &Finding) -> bool {
     is_proved || is_own_cause || finding.has_reason || finding.remedy.fix == FixKind::Auto || !is_symptom
 }
 
-/// Whether the check has compared the cause that it names with the cluster, or knows what to change.
+/// Whether the check has compared the cause that it names with the cluster. Having a fix confirms nothing.
 fn is_confirmed(finding: &Finding) -> bool {
     let is_own_cause = finding.lacks.as_ref().is_some_and(Vec::is_empty);
-    let remedy = &finding.remedy;
-    remedy.is_proved || is_own_cause || finding.has_reason || remedy.fix == FixKind::Auto || has_cure(remedy)
+    finding.remedy.is_proved || is_own_cause || finding.has_reason || finding.evidence.iter().any(is_configuration)
+}
+
+/// Configuration and Ceph's maps can show why something fails. A pod, a status and Ceph's health show only that it does.
+fn is_configuration(evidence: &Evidence) -> bool {
+    match evidence.source() {
+        Source::Object { kind, .. } => kind != "Pod" && !evidence.field.starts_with("status"),
+        Source::Ceph { command } => !["health", "status"].iter().any(|it| command.starts_with(it)),
+        _ => false,
+    }
 }
 
 fn has_only_messages(finding: &Finding) -> bool {
     !finding.evidence.is_empty() && finding.evidence.iter().all(|evidence| evidence.source().is_message())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::check::{ObjectRef, Remedy};
+    use crate::facts::kinds;
+    use crate::say;
+    use crate::shell::Command;
+
+    #[test]
+    fn the_evidence_confirms_a_cause_and_its_fix_does_not() {
+        let (pod, map) = (ObjectRef::new(kinds::POD, "a", "b"), ObjectRef::new(kinds::CONFIG_MAP, "a", "b"));
+        let remedy = Remedy::guided(say!("x")).step(Command::disrupts("kubectl -n a delete pod b")).auto();
+        for (evidence, expected) in [
+            (Evidence::field(&pod, "container c", "CrashLoopBackOff"), false),
+            (Evidence::field(&ObjectRef::node("w1"), "status.conditions", "Ready=False"), false),
+            (Evidence::ceph("health detail", "MGR_MODULE_ERROR"), false),
+            (Evidence::field(&map, "data", "{}"), true),
+            (Evidence::ceph("osd dump", "full_ratio 0"), true),
+        ] {
+            let finding = Finding::warning(pod.clone(), say!("x"), remedy.clone()).evidence([evidence]);
+            assert_eq!(is_confirmed(&finding), expected, "{:?}", finding.evidence);
+        }
+    }
 }

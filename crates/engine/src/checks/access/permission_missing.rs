@@ -129,7 +129,7 @@ fn finding(object: ObjectRef, refused: &[Unknown]) -> Finding {
         1 => say!("1 read is not permitted: {}", missing),
         count => say!("{} reads are not permitted: {}", count, missing),
     };
-    let remedy = Remedy::guided(say!(
+    let remedy = Remedy::proved(say!(
         "as an admin, with WHO set to the user that runs the diagnosis, create and bind these roles (for a service account write --serviceaccount=<namespace>:<name>)"
     ));
     let remedy = roles.iter().enumerate().fold(remedy, |remedy, (number, ((ns, verbs), resources))| {

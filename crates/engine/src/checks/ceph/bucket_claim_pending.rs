@@ -51,6 +51,9 @@ check! {
 /// Suffix of every Rook bucket provisioner.
 const PROVISIONER: &str = "ceph.rook.io/bucket";
 
+/// The remedy recreates at most this many OBCs.
+const RECREATED: usize = 3;
+
 /// A PVC that waits, its class, the store that the class names, and the operator's last error about it.
 struct Waiting<'s> {
     claim: &'s BucketClaim,
@@ -101,11 +104,24 @@ fn findings(facts: &Facts<'_>, deadline: SignedDuration) -> Result<Vec<Finding>,
             continue;
         }
         let waiting = Waiting { claim, class, store, said: log.and_then(|(pod, log)| said(claim, pod, log)) };
+        let is_ignored = is_unserved && lost.is_none() && !lacks_store && claim.status.phase.is_empty();
         let (why, cure) = lost.unwrap_or_else(|| judged(&waiting, answers.as_deref(), stores));
-        groups.entry((name, why.english())).or_insert_with(|| (why, cure, Vec::new())).2.push(waiting);
+        let (_, cure, group) = groups.entry((name, why.english())).or_insert_with(|| (why, cure, Vec::new()));
+        if is_ignored && group.len() < RECREATED {
+            *cure = cure.clone().step(recreate_obc(claim));
+        }
+        group.push(waiting);
     }
     let findings = groups.into_values().filter_map(|(why, cure, group)| finding(&why, cure, &group));
     Ok(findings.collect())
+}
+
+/// The operator does not retry an OBC of a provisioner that it does not serve. Without a phase it has no bucket to lose.
+fn recreate_obc(obc: &BucketClaim) -> Command {
+    let (ns, name) = (quoted(&obc.metadata.namespace), quoted(&obc.metadata.name));
+    let unbound = quoted("select(.status.phase == null)");
+    Command::changes(format!("kubectl -n {ns} get obc {name} -o json | jq {unbound} | kubectl replace --force -f -"))
+        .when("after that")
 }
 
 /// The OBCs of this cluster that are not Bound, and have not had their time.

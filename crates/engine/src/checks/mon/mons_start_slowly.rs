@@ -70,7 +70,7 @@ fn none_made(facts: &Facts<'_>, cluster: &CephCluster, wanted: usize) -> Finding
         say!("the operator has created none of the {} monitors after {}, and nothing that follows them", wanted, age);
     let remedy = Remedy::advice(say!("fix what the operator is stuck on; it then continues automatically"));
     let evidence = Evidence::field(&object, "Deployments app=rook-ceph-mon", "none");
-    Finding::warning(object, summary, remedy).since(since).evidence([evidence])
+    Finding::warning(object, summary, remedy).since(since).evidence([evidence]).inferred()
 }
 
 fn finding(
@@ -104,5 +104,6 @@ fn finding(
     Finding::warning(object, summary, remedy)
         .since(mons.first().map(|(at, _)| *at))
         .at(ids.map(daemon))
+        .inferred()
         .evidence(mons.iter().map(made))
 }

@@ -99,7 +99,7 @@ fn uncovered(node: &str, daemons: &[&PodRow], set: &DaemonSet) -> Finding {
     let daemon_set = ObjectRef::of::<DaemonSet>(&set.metadata);
     let selector = set.spec.template.spec.node_selector.iter().map(|(key, value)| format!("{key}={value}"));
     let severity = if daemons.iter().all(|row| row.is_well()) { Severity::Warning } else { Severity::Critical };
-    let remedy = Remedy::guided(say!(
+    let remedy = Remedy::proved(say!(
         "let the DaemonSet run on node {}: compare its tolerations and node selector with the node's taints and labels; then delete the pods that started without their interface, one at a time",
         node
     ))

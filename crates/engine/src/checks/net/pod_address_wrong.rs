@@ -184,7 +184,7 @@ fn given_twice(address: IpAddr, one: &PodRow, other: &PodRow) -> Finding {
         other.name,
         other.node
     );
-    let remedy = Remedy::guided(say!(
+    let remedy = Remedy::proved(say!(
         "delete one of the pods so that it gets a new address (an OSD or monitor only if the others can do without it). Then find out why the CNI plugin assigned it twice: /etc/cni/net.d must have the same configuration on both nodes, and the plugin's address list must not have been cleared"
     ))
     .step(Command::disrupts(format!("kubectl -n {} delete pod {}", one.ns, one.name)))

@@ -158,6 +158,8 @@ fn finding(facts: &Facts<'_>, object: &ObjectRef, waiting: &[Waiting<'_>]) -> Re
             .also(waiting.iter().map(|it| ObjectRef::pod(it.pod)))
             .at(waiting.iter().filter_map(|it| daemon_of(it.row)).chain(nodes))
             .since(waiting.iter().filter_map(|it| it.pod.unready_since()).min())
-            .evidence(waiting.iter().take(4).map(|it| it.said.clone())),
+            .evidence(waiting.iter().take(4).map(|it| it.said.clone()))
+            // Secrets are not read.
+            .evidence((object.kind != "Secret").then(|| Evidence::field(object, "get", "NotFound"))),
     ))
 }

@@ -1,6 +1,6 @@
 use std::collections::BTreeMap;
 
-use jiff::SignedDuration;
+use jiff::{SignedDuration, Timestamp};
 
 use super::support::failed_modules;
 use crate::activity::{OperatorLog, shape};
@@ -73,7 +73,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let events = known(facts.cluster_events().settled()?, &mut gaps).unwrap_or_default();
     let told = still_failing(facts, events)?;
     let obcs = optional(facts.fresh().list::<BucketClaim>(None, Select::all()))?;
-    rows.retain(|row| !row.last().zip(obcs).is_some_and(|(line, obcs)| is_left_to_obc_check(&line.text, obcs)));
+    rows.retain(|row| {
+        !row.last().zip(obcs).is_some_and(|(line, obcs)| is_left_to_obc_check(&line.text, line.at, obcs))
+    });
     let is_reported = |line: &LogLine| told.iter().any(|said| said.words.contains(innermost(&line.text)));
     rows.retain(|row| !row.last().is_some_and(|line| is_reported(line)));
     // Errors that have stopped are reported only where there is no other.
@@ -100,12 +102,16 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     Ok(Answered::judged([finding].into_iter().chain(modules).collect()).blind(gaps))
 }
 
-/// Whether the error is about an OBC that is not being deleted. CEPH018 reports one that still waits.
-fn is_left_to_obc_check(line: &str, obcs: &[BucketClaim]) -> bool {
+/// Whether the error is about an OBC that is gone, that still waits, which CEPH018 reports, or that was bound after it.
+fn is_left_to_obc_check(line: &str, at: Option<Timestamp>, obcs: &[BucketClaim]) -> bool {
     let named = line.split_once("error syncing '").and_then(|(_, rest)| rest.split_once('\'')?.0.split_once('/'));
     named.is_some_and(|(ns, name)| {
-        let obc = obcs.iter().find(|it| it.metadata.namespace == ns && it.metadata.name == name);
-        obc.is_none_or(|it| it.metadata.deletion_timestamp.is_none())
+        obcs.iter().find(|it| it.metadata.namespace == ns && it.metadata.name == name).is_none_or(|obc| {
+            let bound = obc.metadata.written_by(&["f:status"]).and_then(|it| it.time);
+            // `managedFields` has whole seconds.
+            let fails_since = bound.zip(at).is_some_and(|(bound, at)| at.as_second() > bound.as_second());
+            obc.metadata.deletion_timestamp.is_none() && !(obc.status.phase == "Bound" && fails_since)
+        })
     })
 }
 
@@ -121,16 +127,23 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_error_about_an_obc_counts_only_while_it_is_being_deleted() {
+    fn an_error_about_an_obc_counts_after_it_was_bound_or_while_it_is_deleted() {
+        const BOUND: &str = "2026-01-01T00:10:00Z";
         let line = "error syncing 'apps/photos': connection refused, requeuing";
-        let obc = |deleted: Option<&str>| -> BucketClaim {
-            let obc =
-                serde_json::json!({"metadata": {"namespace": "apps", "name": "photos", "deletionTimestamp": deleted}});
-            serde_json::from_value(obc).unwrap()
+        let obc = |phase: &str, deleted: Option<&str>| -> BucketClaim {
+            let managed = serde_json::json!([{"time": BOUND, "fieldsV1": {"f:status": {}}}]);
+            let metadata = serde_json::json!({
+                "namespace": "apps", "name": "photos", "deletionTimestamp": deleted, "managedFields": managed,
+            });
+            serde_json::from_value(serde_json::json!({"metadata": metadata, "status": {"phase": phase}})).unwrap()
         };
-        assert!(is_left_to_obc_check(line, &[]) && is_left_to_obc_check(line, &[obc(None)]));
-        assert!(!is_left_to_obc_check(line, &[obc(Some("2026-01-01T00:00:00Z"))]));
-        assert!(!is_left_to_obc_check("connection refused", &[]));
+        let [before, after] = ["2026-01-01T00:09:00Z", "2026-01-01T00:11:00Z"].map(|it| it.parse().ok());
+        assert!(is_left_to_obc_check(line, after, &[]));
+        assert!(is_left_to_obc_check(line, after, &[obc("Pending", None)]));
+        assert!(is_left_to_obc_check(line, before, &[obc("Bound", None)]));
+        assert!(!is_left_to_obc_check(line, after, &[obc("Bound", None)]));
+        assert!(!is_left_to_obc_check(line, before, &[obc("Pending", Some(BOUND))]));
+        assert!(!is_left_to_obc_check("connection refused", after, &[]));
     }
 
     #[test]

@@ -62,8 +62,11 @@ pub(crate) fn finding(
             pools.len()
         ),
     };
-    let remedy = Remedy::proved(say!("set the weight to the size in TiB, or add an OSD in another failure domain"))
-        .steps(commands);
+    let remedy = match low.iter().all(|it| it.reweight <= LEAST_SHARE) {
+        true => say!("set the reweight back to 1, or add an OSD in another failure domain"),
+        false => say!("set the weight to the size in TiB, or add an OSD in another failure domain"),
+    };
+    let remedy = Remedy::proved(remedy).steps(commands);
     let evidence = low.iter().take(4).map(|it| {
         Evidence::ceph(
             "osd tree",

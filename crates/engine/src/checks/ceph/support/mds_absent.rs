@@ -45,4 +45,5 @@ fn finding(fs: &Filesystem, operator: ObjectRef) -> Finding {
         .denies(State::Backend)
         .also([operator])
         .evidence([count])
+        .inferred()
 }

@@ -33,7 +33,7 @@ pub(crate) fn never_attached(
         names,
         public.name()
     );
-    let remedy = Remedy::guided(say!(
+    let remedy = Remedy::proved(say!(
         "restart the operator, which then rewrites these Deployments with the network; restarting only the daemons changes nothing"
     ))
     .step(restart(&cluster.operator_ns));
