@@ -33,8 +33,8 @@ use crate::diagnosis::{Scope, diagnose};
 use crate::facts::archive::Tree;
 use crate::facts::bundle::{Bundle, LOG_LINES};
 use crate::facts::live::{Live, Resource};
-use crate::facts::manifest::{Manifest, entry};
-use crate::facts::{Answer, CephCommand, Cluster, Cost, Fact, Kind, Reading, Source, Why, kinds};
+use crate::facts::manifest::{Manifest, entry, word};
+use crate::facts::{Answer, CephCommand, Cluster, Cost, Fact, Kind, Reading, Select, Source, Why, kinds};
 use crate::overview;
 use crate::timeline;
 
@@ -199,18 +199,25 @@ impl Capture<'_> {
     /// Asks a diagnosis of what is there what it lacks, and reads that.
     async fn complete(&mut self) -> anyhow::Result<()> {
         let mut known: BTreeSet<String> = BTreeSet::new();
+        let mut selections = BTreeSet::new();
         for _ in 0..ROUNDS {
             let (lacking, clusters) = self.lacking().await?;
             self.live.clusters(&clusters);
-            let mut reads: Vec<Read> = Vec::new();
+            let (mut reads, mut is_changed) = (Vec::new(), false);
             for cluster in clusters.iter().filter(|cluster| known.insert(cluster.ns.clone())) {
                 reads.extend(self.of_cluster(cluster));
             }
             for fact in lacking {
-                reads.extend(self.read_for(fact).await);
+                match &fact {
+                    Fact::List { kind, ns: None, select } if *kind == kinds::POD && *select != Select::all() => {
+                        is_changed |= selections.insert(fact.clone());
+                        reads.extend(self.pods_selected_by(&fact).await);
+                    }
+                    _ => reads.extend(self.read_for(fact).await),
+                }
             }
             reads.retain(|read| !self.done.contains(read));
-            if reads.is_empty() {
+            if reads.is_empty() && !is_changed {
                 break;
             }
             self.run(reads).await;
@@ -276,6 +283,16 @@ impl Capture<'_> {
         let Asking { lacking, clusters, .. } = asking;
         let lacking = lacking.into_inner().unwrap_or_else(PoisonError::into_inner);
         Ok((lacking, clusters.into_inner().unwrap_or_else(PoisonError::into_inner)))
+    }
+
+    /// Records a list of pods across namespaces. Only the namespaces that have such a pod are read: others may be anyone's.
+    async fn pods_selected_by(&mut self, fact: &Fact) -> Vec<Read> {
+        let read = tokio::time::timeout_at(self.deadline, self.live.fetch(fact)).await.unwrap_or(Err(Why::Deadline));
+        self.collected.note(entry(fact), &read.as_ref().map_or_else(word, |_| "ok".to_owned()));
+        let Ok(Reading { answer: Answer::Objects(pods), .. }) = read else { return Vec::new() };
+        let namespaces: BTreeSet<&str> = pods.iter().filter_map(|it| it["metadata"]["namespace"].as_str()).collect();
+        let of = self.live.resource(kinds::POD).await;
+        namespaces.into_iter().map(|ns| Read::List { of: of.clone(), ns: Some(ns.to_owned()) }).collect()
     }
 
     /// The read that provides a fact.

@@ -157,7 +157,10 @@ fn against(diagnosis: &Diagnosis, placed: &Placed, source: &dyn Source) -> Optio
     }
     let confidence = placed.finding.explanation.confidence;
     if !is_established(&placed.finding) {
-        return Some(Answer::Left(format!("its confidence is {}, and the guard acts only on high", confidence.word())));
+        return Some(Answer::Left(format!(
+            "its confidence is {}, and the guard acts only on a confirmed cause",
+            confidence.word()
+        )));
     }
     let accepted = match &diagnosis.suppressions {
         Ok(None) => return None,

@@ -208,7 +208,9 @@ fn of_archives_that_hold_little_the_rest_is_unknown() {
                 let more: Vec<_> =
                     codes(&part).difference(&codes(&whole)).copied().filter(|code| *code != "EXT005").collect();
                 assert!(more.is_empty(), "{name} {format:?}: {more:?}\n{}", outline(&part));
-                let won: Vec<_> = passed(&part).difference(&passed(&whole)).copied().collect();
+                // And EXT002 sees that this provider answers.
+                let won: Vec<_> =
+                    passed(&part).difference(&passed(&whole)).copied().filter(|code| *code != "EXT002").collect();
                 assert!(won.is_empty(), "{name} {format:?}: {won:?} passed");
             }
         }

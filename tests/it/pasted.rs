@@ -133,7 +133,9 @@ fn a_healthy_clusters_paste_is_not_faulty() {
 #[cfg_attr(not(feature = "nightly"), ignore = "nightly")]
 fn what_was_not_pasted_is_no_fault() {
     for name in [MON_DOWN, "healthy-csi-operator"] {
-        let known = faults(&whole(name));
+        let mut known = faults(&whole(name));
+        // The row of the Pending mon is a fault in itself.
+        known.extend((name == MON_DOWN).then_some("NODE017"));
         let reporter = Reporter::on(name);
         let table = reporter.types(&format!("{NS} get pods -o wide"));
         let (head, rows) = table.split_once("NODE").map(|(head, rest)| (format!("{head}NODE"), rest)).unwrap();

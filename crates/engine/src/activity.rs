@@ -31,6 +31,7 @@ pub(crate) use onset::predates;
 pub(crate) use operator_log::{OperatorLog, failed_resource, shape};
 pub(crate) use progress::{is_driver_error, operation_progresses, pod_progresses};
 pub(crate) use replaced::Replaced;
+pub(crate) use retries::still_retried;
 pub(crate) use upgrade::{is_rolling, progressing};
 
 /// Runs a check, and marks the findings that are not current. These become information: they explain nothing, and count

@@ -128,7 +128,9 @@ fn the_keyboard_reaches_everything_and_shows_where_it_is() {
                     const style = getComputedStyle(it);
                     const box = it.querySelector('.box');
                     const shown = style.outlineStyle !== 'none' || (box && parseFloat(getComputedStyle(box).strokeWidth) > 2);
-                    return [it.dataset.order ?? it.outerHTML.slice(0, 200), Boolean(shown), it.getBoundingClientRect().top >= -1];",
+                    const { top, bottom, height } = it.getBoundingClientRect();
+                    const inView = height > innerHeight ? bottom > 0 : top >= -1;
+                    return [it.dataset.order ?? it.outerHTML.slice(0, 200), Boolean(shown), inView, it.outerHTML.slice(0, 200), top, height];",
                 )
                 .await;
             assert_eq!((&at[1], &at[2]), (&json!(true), &json!(true)), "{at}");

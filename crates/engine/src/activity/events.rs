@@ -58,11 +58,18 @@ pub(super) fn of_reconcile_error(
     error: &str,
     at: Timestamp,
 ) -> Result<Activity, Gap> {
+    if is_reconciled_since(facts, Some(kind), name, at)? { Ok(Activity::Over) } else { of_error(facts, error, at) }
+}
+
+/// Whether a resource of this name has a later `ReconcileSucceeded`.
+pub(super) fn is_reconciled_since(
+    facts: &Facts<'_>,
+    kind: Option<&str>,
+    name: &str,
+    at: Timestamp,
+) -> Result<bool, Gap> {
     let ns = facts.cluster()?.ns.as_str();
     let successes = optional(facts.list::<Event>(Some(ns), Select::field("reason=ReconcileSucceeded")))?;
-    let is_later = |event: &Event| event.is_about(kind, "", name) && event.last_seen() > Some(at);
-    if successes.unwrap_or_default().iter().any(is_later) {
-        return Ok(Activity::Over);
-    }
-    of_error(facts, error, at)
+    let is_about = |event: &Event| event.is_about(kind.unwrap_or(&event.involved_object.kind), "", name);
+    Ok(successes.unwrap_or_default().iter().any(|it| is_about(it) && it.last_seen() > Some(at)))
 }

@@ -69,11 +69,17 @@ impl OperatorLog {
         if STEPS.iter().any(|step| message.starts_with(step)) && self.reconciled > Some(last) {
             return Ok(Activity::Over);
         }
+        if let Some(name) = logged_resource(message)
+            && events::is_reconciled_since(facts, None, name, last)?
+        {
+            return Ok(Activity::Over);
+        }
         match failed_resource(message) {
             // Silence proves nothing here: the next reconcile may hang. One that succeeds leaves an Event.
             Some((kind, name)) => events::of_reconcile_error(facts, kind, name, message, last),
             None if self.alive.is_some_and(|alive| retries::have_stopped(times, alive)) => Ok(Activity::Over),
             None if optional(is_bound_since(facts, message, last))? == Some(true) => Ok(Activity::Over),
+            None if optional(is_obc_gone(facts, message))? == Some(true) => Ok(Activity::Over),
             None => of_error(facts, message, last),
         }
     }
@@ -89,6 +95,15 @@ fn is_bound_since(facts: &Facts<'_>, message: &str, at: Timestamp) -> Result<boo
         .find(|it| it.metadata.namespace == ns && it.metadata.name == name);
     let bound = obc.filter(|it| it.status.phase == "Bound").and_then(|it| it.metadata.written_by(&["f:status"])?.time);
     Ok(bound > Some(at))
+}
+
+/// Whether the OBC in `ObjectbucketClaim "shop/obc-shop-photos"` was deleted. Rook may name its ObjectBucket.
+fn is_obc_gone(facts: &Facts<'_>, message: &str) -> Result<bool, Gap> {
+    let key = message.split_once("ObjectbucketClaim \"").or_else(|| message.split_once("ObjectBucketClaim \""));
+    let Some((ns, name)) = key.and_then(|(_, rest)| rest.split_once('"')?.0.split_once('/')) else { return Ok(false) };
+    let names = [name, name.strip_prefix(&format!("obc-{ns}-")).unwrap_or(name)];
+    let obcs = facts.list::<BucketClaim>(None, Select::all())?;
+    Ok(!obcs.iter().any(|it| it.metadata.namespace == ns && names.contains(&it.metadata.name.as_str())))
 }
 
 /// The message of a warning or an error, in Rook's format or in that of Kubernetes' libraries.
@@ -112,6 +127,12 @@ pub(crate) fn failed_resource(message: &str) -> Option<(&str, &str)> {
     (kind.starts_with("Ceph") && !kind.contains(' ')).then_some((kind, name))
 }
 
+/// The name in `file-controller: [rook-ceph/shared] failed to reconcile`, which Rook logs without the kind.
+fn logged_resource(message: &str) -> Option<&str> {
+    let (key, rest) = message.split_once(": [")?.1.split_once("] ")?;
+    Some(key.split_once('/')?.1).filter(|_| rest.starts_with("failed to reconcile"))
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -129,6 +150,8 @@ mod tests {
     fn a_failed_reconcile_names_its_resource() {
         let line = r#"ceph-block-pool-controller: failed to reconcile CephBlockPool "storage/fast". failed to create"#;
         assert_eq!(failed_resource(line), Some(("CephBlockPool", "fast")));
+        assert_eq!(logged_resource("file-controller: [storage/shared] failed to reconcile failed to"), Some("shared"));
+        assert_eq!(logged_resource("op-mon: [storage/ceph] failed to check mon health"), None);
         assert_eq!(failed_resource(r#"nodedaemon: failed to reconcile the node "a/b""#), None);
     }
 }

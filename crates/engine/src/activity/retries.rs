@@ -1,6 +1,11 @@
 //! Whether something that repeats has stopped.
 
+use std::collections::HashMap;
+
 use jiff::{SignedDuration, Timestamp};
+
+use super::shape;
+use crate::facts::LogLine;
 
 /// Fewer occurrences show no rhythm.
 const AT_LEAST: usize = 3;
@@ -11,6 +16,17 @@ const SLACK: SignedDuration = SignedDuration::from_secs(30);
 pub(super) fn have_stopped(times: &[Timestamp], until: Timestamp) -> bool {
     let (Some(last), true) = (times.last(), times.len() >= AT_LEAST) else { return false };
     until.duration_since(*last) > interval(times) * 2 + SLACK
+}
+
+/// The errors in a log of a running pod, without those whose retries had stopped by `until`.
+pub(crate) fn still_retried<'l>(errors: impl Iterator<Item = &'l LogLine>, until: Timestamp) -> Vec<&'l LogLine> {
+    let errors: Vec<(String, &LogLine)> = errors.map(|line| (shape(&line.text), line)).collect();
+    let mut times: HashMap<&str, Vec<Timestamp>> = HashMap::new();
+    for (shape, line) in &errors {
+        times.entry(shape).or_default().extend(line.at);
+    }
+    times.retain(|_, times| !have_stopped(times, until));
+    errors.iter().filter(|(shape, _)| times.contains_key(shape.as_str())).map(|(_, line)| *line).collect()
 }
 
 /// The last interval; or, for what comes in bursts, the pause between them. One long pause alone separates two episodes.

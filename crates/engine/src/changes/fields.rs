@@ -33,8 +33,11 @@ pub(super) fn differences(path: &str, before: &Value, after: &Value) -> Vec<Fiel
             .collect();
     }
     let [before, after] = [(before, new), (after, old)].map(|(value, others)| {
-        let own =
-            value.as_array().map(|items| items.iter().filter(|it| !others.contains(it)).cloned().collect::<Value>());
+        // An item may occur twice, as `--id` in a command line.
+        let mut others: Vec<&Value> = others.iter().collect();
+        let mut is_shared =
+            |item: &Value| others.iter().position(|it| *it == item).map(|at| others.remove(at)).is_some();
+        let own = value.as_array().map(|items| items.iter().filter(|it| !is_shared(it)).cloned().collect::<Value>());
         text(own.as_ref().unwrap_or(value))
     });
     vec![Field::new(path, Some(&before), &after)]
@@ -97,6 +100,11 @@ mod tests {
             texts(differences("c", &before, &after)),
             [r#"c[osd].args: [] → ["-x"]"#, "c[osd].env[VAULT_TOKEN].value: (unset) → <redacted>"]
         );
+    }
+
+    #[test]
+    fn the_removal_of_a_repeated_item_is_shown() {
+        assert_eq!(texts(differences("args", &json!(["a", "b", "a"]), &json!(["a", "b"]))), [r#"args: ["a"] → []"#]);
     }
 
     #[test]

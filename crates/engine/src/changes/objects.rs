@@ -24,6 +24,8 @@ use crate::shell::{Command, quoted};
 pub(super) const OPENED: usize = 16;
 pub(super) const OLDEST: SignedDuration = SignedDuration::from_hours(24);
 const CONTENT: [&str; 3] = ["spec", "data", "subjects"];
+/// Rook drops these values, or fills them in, when it updates a resource.
+const EMPTY: [&str; 4] = ["false", "0", "\"\"", "[]"];
 const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
 
 /// Controllers write as a reaction to a change or to a fault. `manager` is the ceph-csi-operator.
@@ -147,7 +149,14 @@ fn change(facts: &Facts<'_>, kind: Kind, meta: &Meta, write: &ManagedFields) -> 
     let fields = CONTENT.into_iter().filter_map(|key| {
         Some(fields::owned(key, write.fields_v1.get(format!("f:{key}"))?, &object[key], &applied[key]))
     });
-    let fields: Vec<_> = fields.flatten().collect();
+    let mut fields: Vec<_> = fields.flatten().collect();
+    let is_filled_in = |it: &Field| match it.old.as_deref() {
+        Some(old) => old == UNSET && EMPTY.contains(&it.new.as_str()),
+        None => it.new == "\"\"",
+    };
+    if !fields.iter().all(is_filled_in) {
+        fields.retain(|it| !is_filled_in(it));
+    }
     let undo = undo(facts.cluster()?, kind, meta, &fields);
     Ok(write.time.filter(|_| (1..=FIELDS).contains(&fields.len())).map(|at| Change {
         at,
@@ -189,8 +198,6 @@ fn kubectl(ns: &str) -> String {
 
 /// The fields of the last apply that the spec lacks. A removal leaves no author and no time in `managedFields`.
 pub(crate) fn removed_fields(object: &Value) -> Vec<Field> {
-    /// Rook drops these when it updates a resource.
-    const EMPTY: [&str; 4] = ["false", "0", "\"\"", "[]"];
     let applied = object["metadata"]["annotations"][LAST_APPLIED].as_str().and_then(|it| serde_json::from_str(it).ok());
     let applied: Value = applied.unwrap_or_default();
     let mut fields = fields::differences("spec", &applied["spec"], &object["spec"]);

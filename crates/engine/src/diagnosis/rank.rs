@@ -7,7 +7,7 @@ use super::Placed;
 use crate::check::{Confidence, Severity};
 
 /// Root causes: the worst by themselves or by what follows from them; of those what holds more others back, what hurts
-/// before a risk, an established cause before an unexplained one, a fault before what only shows one, then area by area from the
+/// before a risk, the higher confidence, a fault before what only shows one, then area by area from the
 /// ground up.
 pub(super) fn rank(findings: &mut [Placed]) -> Vec<usize> {
     let roots: Vec<usize> = (0..findings.len()).filter(|&at| findings[at].is_root()).collect();
@@ -27,7 +27,7 @@ fn rank_of(findings: &[Placed], at: usize, below: &BTreeSet<usize>) -> impl Ord 
         placed.check.about_sight && placed.finding.explanation.confidence == Confidence::Low,
         Reverse(below.len()),
         placed.check.is_risk && placed.finding.severity < Severity::Critical,
-        placed.finding.explanation.confidence == Confidence::Low,
+        Reverse(placed.finding.explanation.confidence),
         placed.check.is_symptom,
         placed.check.area,
         placed.check.code,

@@ -7,13 +7,14 @@ use jiff::SignedDuration;
 use super::candidate::Proximity;
 use super::faults::{is_fault, is_routine};
 use super::{mounted, related, scheduler, silence};
-use crate::activity::{OperatorLog, of_event};
+use crate::activity::{OperatorLog, of_event, still_retried};
 use crate::check::{Activity, Check, Evidence, Finding, ObjectRef};
 use crate::checks::common::csi_plugins::plugins;
 use crate::checks::common::operator::{OPERATOR, operator_log};
 use crate::checks::common::pods::unschedulable;
 use crate::checks::common::refusal::refusal;
 use crate::checks::csi::support::events::is_of;
+use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Log, LogLine, Select, Settled, both};
 use crate::objects::kube::{Claim, ContainerStatus, DaemonSet, Deployment, Event, Pod, condition};
 use crate::products::ceph_csi::MANAGER;
@@ -278,6 +279,17 @@ pub(super) fn lately(log: &Log) -> impl Iterator<Item = &LogLine> {
     log.lines.iter().filter(is_new)
 }
 
+/// The errors of a CSI pod. One that it has stopped retrying belongs to an earlier fault, unless the pod itself fails.
+fn of_running_pod<'l>(
+    facts: &Facts<'_>,
+    row: &PodRow,
+    container: &str,
+    errors: impl Iterator<Item = &'l LogLine>,
+) -> Vec<Observation> {
+    let errors = if row.is_well() { still_retried(errors, facts.now()) } else { errors.collect() };
+    errors.into_iter().map(|line| Observation::of(&Evidence::log(&row.ns, &row.name, container, line))).collect()
+}
+
 /// Recent logs of a driver's controller sidecars, which provision, attach and expand a PVC.
 pub(super) fn of_controller(facts: &Facts<'_>, driver: &str) -> Result<Vec<Observation>, Gap> {
     const SIDECARS: &[&str] = &["csi-provisioner", "csi-attacher", "csi-resizer", "csi-snapshotter"];
@@ -291,7 +303,7 @@ pub(super) fn of_controller(facts: &Facts<'_>, driver: &str) -> Result<Vec<Obser
         let faults = lately(log).filter(|line| line.text.starts_with(['E', 'F']) || is_refused(&line.text));
         // An error about one PVC is also an Event of that PVC. In the log it outlives the PVC, and is about any of them.
         let faults = faults.filter(|line| !line.text.contains("error syncing claim"));
-        Ok(faults.map(|line| Observation::of(&Evidence::log(&row.ns, &row.name, container, line))).collect())
+        Ok(of_running_pod(facts, row, container, faults))
     }))
 }
 
@@ -307,7 +319,7 @@ fn of_node_plugin(facts: &Facts<'_>, driver: &str, node: &str) -> Result<Vec<Obs
     let (Some(row), Some(container)) = (row, container) else { return Ok(Vec::new()) };
     let log = facts.log(&row.ns, &row.name, &container.name)?;
     let faults = lately(log).filter(|line| line.text.starts_with(['E', 'F', 'W']));
-    Ok(faults.map(|line| Observation::of(&Evidence::log(&row.ns, &row.name, &container.name, line))).collect())
+    Ok(of_running_pod(facts, row, &container.name, faults))
 }
 
 /// Recent errors from the ceph-csi-operator, if present: it deploys the drivers.
@@ -319,7 +331,7 @@ fn of_csi_operator(facts: &Facts<'_>) -> Result<Vec<Observation>, Gap> {
         // Its log is quiet, so its last lines can be old. A failed reconcile is retried within this time.
         let is_repeated = |at| facts.now().duration_since(at) <= SignedDuration::from_mins(20);
         let faults = faults.filter(|line| !row.is_well() || line.at.is_some_and(is_repeated));
-        Ok(faults.map(|line| Observation::of(&Evidence::log(&row.ns, &row.name, "manager", line))).collect())
+        Ok(of_running_pod(facts, row, "manager", faults))
     }))
 }
 

@@ -8,7 +8,7 @@ use crate::activity::is_driver_error;
 use crate::check::{Confidence, Evidence, Finding, ObjectRef, Remedy, RuledOut, Source, Text, named};
 use crate::checks::common::known::whole;
 use crate::checks::common::namespaces::system_namespaces;
-use crate::checks::common::refusal::{Refusal, misbound, refusal, unbound};
+use crate::checks::common::refusal::{Refusal, granted, misbound, refusal, unbound};
 use crate::facts::{Facts, Gap, optional};
 use crate::knowledge::{self, Meaning, Message, Scope, Subject, Versions, Words};
 use crate::say;
@@ -26,6 +26,12 @@ pub(super) fn add(
     analysis: &mut Analysis,
 ) -> Result<(), Gap> {
     if is_unrelated_denial(finding, observation) {
+        return Ok(());
+    }
+    if let Some(denied) = refusal(observation.text())
+        && granted::is_granted(facts, &denied)?
+    {
+        analysis.rule_out(Some(RuledOut { cause: denied.words(), because: say!("its roles grant it now") }));
         return Ok(());
     }
     let known = known(facts, finding, observation, versions, analysis)?;

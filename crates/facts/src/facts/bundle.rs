@@ -173,7 +173,16 @@ impl Bundle {
     }
 
     fn list(&self, kind: Kind, ns: Option<&str>, select: &Select) -> Result<Reading, Why> {
-        let mut objects = self.objects(kind, ns, None)?;
+        let fact = Fact::List { kind, ns: None, select: select.clone() };
+        let mut objects = match self.manifest.said(&entry(&fact)).filter(|_| ns.is_none() && *select != Select::all()) {
+            // Each namespace that had a match was captured.
+            Some(said) => {
+                let (mut objects, _) = said.and_then(|()| self.found(kind, None, None))?;
+                objects.flaws.extend(self.manifest.failed_within(&kind.resource()));
+                objects
+            }
+            None => self.objects(kind, ns, None)?,
+        };
         let select = select.parts();
         objects.found.retain(|_, found| found.entry.may_match(&select));
         let chosen = objects.read(Reader::read, |ns, object| select.matches(&object).then(|| whole(kind, ns, object)));

@@ -5,6 +5,7 @@
 //!
 //! - a kind as a whole, `pods` or `cephclusters.ceph.rook.io`; of one namespace only, `pods/rook-ceph`; of the list
 //!   over all namespaces, where only that one failed, `pods/*`; of one object, `pods/rook-ceph/rook-ceph-mon-a`;
+//! - the pods of all namespaces that a selector matches, `pods (status.phase=Pending)`;
 //! - a Ceph command, `ceph osd tree`, or that command for the CephCluster of one namespace, `ceph osd tree/rook-ceph`;
 //! - a log, `log/<namespace>/<pod>/<container>` or `previous log/...`, and an admin socket, `socket/...`;
 //! - `API discovery`.

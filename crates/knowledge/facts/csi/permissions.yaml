@@ -17,6 +17,7 @@ messages:
   - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml', if: 'without Helm, in the namespace rook-ceph, for rook-csi- and rook-ceph-'}
   - {disrupts: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml', if: 'the same for ctrlplugin-sa and nodeplugin-sa'}
   - {changes: 'helm -n {operator_ns} install ceph-csi-drivers ceph-csi-drivers --repo https://ceph.github.io/ceph-csi-operator -f https://raw.githubusercontent.com/rook/rook/v1.20.6/deploy/charts/ceph-csi-drivers/values.yaml --set operatorConfig.namespace={operator_ns} --set drivers.rbd.name={operator_ns}.rbd.csi.ceph.com --set drivers.cephfs.name={operator_ns}.cephfs.csi.ceph.com', if: 'with Helm from Rook 1.20, if that chart is not installed, and these driver names are the provisioners of your StorageClasses'}
+  - {changes: 'kubectl -n {where} create serviceaccount {account}', if: 'if it was deleted, and its RoleBindings are still there'}
   seen: 'Error creating: pods "csi-rbdplugin-provisioner-6ffb4b774-" is forbidden: error looking up service account rook-ceph/rook-csi-rbd-provisioner-sa: serviceaccount "rook-csi-rbd-provisioner-sa" not found'
   source: https://github.com/rook/rook/issues/17644
 - id: csi-failed-get-node-information-nodes-forbidden

@@ -44,12 +44,12 @@ messages:
   seen: 'nvme nvme1: controller is down; will reset: CSTS=0xffffffff, PCI_STATUS=0xffff'
   source: https://github.com/torvalds/linux/blob/v6.12/drivers/nvme/host/pci.c
 - id: kubernetes-could-not-find-key
-  says: 'couldn''t find key {key} in {kind} {where}/'
-  means: the {kind} in the message has no key {key}, which the container needs as an environment variable
+  says: 'couldn''t find key {key} in {kind} {where}/{name}'
+  means: '{kind} {name} has no key {key}, which the container needs as an environment variable'
   cure: 'Add the key, or restart the operator if Rook created this object: it writes what is missing.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if Rook created the object'}
-  - {changes: 'kubectl -n {where} edit {kind} <name>', if: 'else, to add the key'}
+  - {changes: 'kubectl -n {where} edit {kind} {name}', if: 'else, to add the key'}
   seen: 'Error: couldn''t find key fsid in Secret rook-ceph/rook-ceph-mon'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/kubelet_pods.go
 - id: kubernetes-critical-medium-error-dev

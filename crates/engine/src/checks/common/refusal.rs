@@ -1,5 +1,6 @@
 //! Requests the API server denies to a service account, and how to grant the permission.
 
+pub(crate) mod granted;
 pub(crate) mod misbound;
 mod roles;
 pub(crate) mod unbound;

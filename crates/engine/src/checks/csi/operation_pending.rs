@@ -9,7 +9,8 @@ use crate::checks::common::findings::{about, class_objects, name_some};
 use crate::checks::common::inspections::is_unavailable;
 use crate::checks::common::pods::is_starting;
 use crate::checks::node::rook_pods;
-use crate::facts::{Facts, Gap, Select, Settled, both, optional};
+use crate::facts::tables::PodRow;
+use crate::facts::{Each, Facts, Gap, Select, Settled, Unknown, Why, both, optional};
 use crate::objects::kube::{Claim, Pod, StorageClass};
 use crate::{say, time};
 
@@ -35,16 +36,15 @@ check! {
 }
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
-    // The checks of these objects report what cannot be read.
     let others = &facts.fresh();
-    let young = both(optional(bucket_claim_pending::young(others)), optional(class_missing::young(others)));
-    let starting = both(optional(starting_plugins(others)), optional(starting_gateways(others)));
+    let young = both(settled(bucket_claim_pending::young(others)), settled(class_missing::young(others)));
+    let starting = both(settled(starting_plugins(others)), settled(starting_gateways(others)));
     let (((pvcs, _, mut gaps), mounts), (((obcs, classless), (plugins, gateways)), silent)) = both(
-        both(provisioning_failing::pending(facts), optional(failing_mounts(others))),
-        both(both(young, starting), unmounted(others).settled()),
+        both(provisioning_failing::pending(facts), settled(failing_mounts(others))),
+        both(both(young, starting), settled(unmounted(others))),
     )?;
-    // No other check lists the pending pods.
-    let silent = silent.map_err(|it| gaps.extend((!is_unavailable(&it.why)).then_some(it)));
+    let (mounts, silent) = (available(mounts, &mut gaps), available(silent, &mut gaps));
+    let waiting = [classless, obcs, gateways, plugins].map(|it| available(it, &mut gaps));
     let pvcs = pvcs.iter().filter(|it| it.progresses(facts)).map(|it| ObjectRef::of::<Claim>(&it.claim.metadata));
     let mut mounts: Vec<ObjectRef> = match mounts {
         Some(Mounts { groups, progressing, .. }) => {
@@ -57,8 +57,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     };
     mounts.sort_by_key(ObjectRef::to_string);
     mounts.dedup();
-    let objects: Vec<ObjectRef> =
-        pvcs.chain(mounts).chain([classless, obcs, gateways, plugins].into_iter().flatten().flatten()).collect();
+    let objects: Vec<ObjectRef> = pvcs.chain(mounts).chain(waiting.into_iter().flatten().flatten()).collect();
     let summary = say!("waiting for {}", name_some(&objects, 0));
     let finding = about(
         Severity::Info,
@@ -69,6 +68,30 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let evidence =
         objects.iter().take(4).map(|it| Evidence::field(it, "status", "not ready for less than two minutes"));
     Ok(Answered::judged(Vec::from_iter(finding.map(|it| it.evidence(evidence)))).blind(gaps))
+}
+
+/// The outcome of a read, or `None` if the cluster has no such kind.
+type Read<T> = Option<Result<T, Unknown>>;
+
+fn settled<T>(read: Result<T, Gap>) -> Result<Read<T>, Gap> {
+    optional(read.settled())
+}
+
+/// A failed read makes the check unknown, unless only an older bundle lacks it.
+fn available<T>(read: Read<T>, gaps: &mut Vec<Unknown>) -> Option<T> {
+    read?.map_err(|it| gaps.extend((!is_unavailable(&it.why)).then_some(it))).ok()
+}
+
+fn open<'s, 'r>(facts: &Facts<'s>, rows: impl Iterator<Item = &'r PodRow>) -> Result<Vec<&'s Pod>, Gap> {
+    let Each { seen, blind } = facts.each(rows, |facts, row| facts.pod(&row.ns, &row.name))?;
+    // A pod that is gone waits for nothing.
+    match blind
+        .into_iter()
+        .find(|it| matches!(it.why, Why::Forbidden(_) | Why::Timeout | Why::Deadline | Why::Unreachable(_)))
+    {
+        Some(unknown) => Err(Gap::Unknown(unknown)),
+        None => Ok(seen.into_iter().map(|(_, pod)| pod).collect()),
+    }
 }
 
 /// The findings for pods that still get time, but wait longer than a mount takes.
@@ -110,11 +133,10 @@ fn unmounted<'s>(facts: &Facts<'s>) -> Result<Vec<(&'s Pod, &'s StorageClass)>, 
 fn starting_plugins(facts: &Facts<'_>) -> Result<Vec<ObjectRef>, Gap> {
     let (plugins, rows) = both(plugins(facts), facts.csi_pods())?;
     let rows = rows.iter().filter(|row| !row.is_well() && !row.is_replaced() && plugins.iter().any(|it| it.owns(row)));
-    let pods = facts.each(rows, |facts, row| facts.pod(&row.ns, &row.name))?.seen;
-    Ok(pods
-        .iter()
-        .filter(|(_, pod)| !pod.is_ready() && may_pass(facts, pod))
-        .map(|(_, pod)| ObjectRef::pod(pod))
+    Ok(open(facts, rows)?
+        .into_iter()
+        .filter(|pod| !pod.is_ready() && may_pass(facts, pod))
+        .map(ObjectRef::pod)
         .collect())
 }
 
@@ -122,6 +144,5 @@ fn starting_plugins(facts: &Facts<'_>) -> Result<Vec<ObjectRef>, Gap> {
 fn starting_gateways(facts: &Facts<'_>) -> Result<Vec<ObjectRef>, Gap> {
     let rows = rook_pods(facts)?.rows.into_iter().filter(|row| !row.is_well() && !row.is_replaced());
     let rows = rows.filter(|row| ["rook-ceph-rgw-", "rook-ceph-nfs-"].iter().any(|it| row.name.starts_with(it)));
-    let pods = facts.each(rows, |facts, row| facts.pod(&row.ns, &row.name))?.seen;
-    Ok(pods.iter().filter(|(_, pod)| is_starting(pod, facts.now())).map(|(_, pod)| ObjectRef::pod(pod)).collect())
+    Ok(open(facts, rows)?.into_iter().filter(|pod| is_starting(pod, facts.now())).map(ObjectRef::pod).collect())
 }

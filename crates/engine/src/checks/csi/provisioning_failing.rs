@@ -5,11 +5,11 @@ use super::support::events::{is_of, pvcs_named};
 use super::support::pending_pvcs::{is_provisioner_denied, is_waiting};
 use super::support::{class_missing, copied, old_provisioner, pool_tags, provisioner_unknown, rejected_key, way};
 use super::{ceph_classes, claim_place, driver_object, filesystem};
-use crate::activity::operation_progresses;
+use crate::activity::{operation_progresses, recovering};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::common::findings::{about, class_objects, grouped, name_some};
-use crate::checks::common::refusal::{refusal, unbound};
+use crate::checks::common::refusal::{granted, refusal, unbound};
 use crate::facts::{Cluster, Facts, Gap, OPEN_AT_MOST, Select, Unknown, both, optional};
 use crate::lang;
 use crate::objects::kube::{Claim, Event, StorageClass};
@@ -202,9 +202,14 @@ fn delayed(facts: &Facts<'_>, driver: &str, group: &[Waiting<'_>], mut finding: 
 fn refused(facts: &Facts<'_>, driver: &str, group: &[Waiting<'_>], finding: Finding) -> Result<Finding, Gap> {
     let newest = group.iter().flat_map(|waiting| failures(&waiting.events)).max_by_key(|event| event.last_seen());
     let Some(refusal) = newest.and_then(|event| refusal(&event.message)) else { return Ok(finding) };
-    let (cause, remedy) = match unbound::of(facts, &refusal)? {
-        Some(found) => found,
-        None => (refusal.words(), refusal.remedy(facts)?),
+    let (cause, remedy) = match both(granted::is_granted(facts, &refusal), unbound::of(facts, &refusal))? {
+        // The provisioner retries within five minutes.
+        (true, _) if !time::older(facts, newest.and_then(Event::last_seen), time::RECOVERY) => {
+            return Ok(recovering(finding));
+        }
+        (true, _) => return Ok(finding.symptom()),
+        (_, Some(found)) => found,
+        (_, None) => (refusal.words(), refusal.remedy(facts)?),
     };
     let summary = say!("PVCs of {} cannot be provisioned: {}", driver, cause);
     Ok(Finding { summary, remedy, ..finding })

@@ -27,6 +27,7 @@ pub mod pending_pvcs;
 pub(crate) mod pool_tags;
 pub mod ports;
 pub(crate) mod provisioner_unknown;
+pub(crate) mod pv_parameters;
 pub(crate) mod rbd_image;
 pub(crate) mod refused_driver;
 pub(crate) mod refused_pods;

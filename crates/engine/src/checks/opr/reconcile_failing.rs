@@ -82,6 +82,8 @@ fn finding(said: Said<'_>) -> Finding {
         "CephObjectRealm" => finding.denies(State::Realm),
         "CephObjectZoneGroup" => finding.denies(State::ZoneGroup),
         "CephObjectZone" => finding.denies(State::Zone),
+        // It holds up no other resource.
+        _ if of_buckets => finding.denies(State::Bound),
         _ => finding,
     }
 }

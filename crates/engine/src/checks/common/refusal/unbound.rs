@@ -1,4 +1,4 @@
-//! The role that was written for a denied ServiceAccount, allows the request, and is bound to no ServiceAccount that exists.
+//! The role that was written for a denied ServiceAccount, allows the request, and is not bound to it.
 
 use super::Refusal;
 use crate::check::{ObjectRef, Remedy, Text};
@@ -48,7 +48,7 @@ fn find(facts: &Facts<'_>, refusal: &Refusal<'_>) -> Result<Option<(Text, Remedy
         });
         match own.collect::<Vec<_>>()[..] {
             [] => unbound.push((role, None)),
-            [(binding, _, subjects)] if !is_in_use(facts, subjects, refusal)? => {
+            [(binding, _, subjects)] if !is_in_use(facts, &role.name, subjects, refusal)? => {
                 unbound.push((role, Some((binding, *subjects))))
             }
             _ => {}
@@ -59,7 +59,7 @@ fn find(facts: &Facts<'_>, refusal: &Refusal<'_>) -> Result<Option<(Text, Remedy
         None => (say!("no binding grants {}", role), binding_name(&role.name)),
         Some((binding, [])) => (say!("{} has no subjects", binding), format!("{}-{account}", binding.name)),
         Some((binding, [subject, ..])) => (
-            say!("the subjects of {} name {}/{}, which does not exist", binding, subject.namespace, subject.name),
+            say!("the subjects of {} name {}/{} instead", binding, subject.namespace, subject.name),
             format!("{}-{account}", binding.name),
         ),
     };
@@ -82,14 +82,22 @@ fn is_named_for(role: &str, account: &str) -> bool {
     common >= COMMON_START && !FOR_PEOPLE.iter().any(|it| role.ends_with(it))
 }
 
-/// False only for a binding without subjects, or whose one subject is a misspelling of the denied ServiceAccount.
-fn is_in_use(facts: &Facts<'_>, subjects: &[Subject], refusal: &Refusal<'_>) -> Result<bool, Gap> {
+/// False for a binding without subjects, or whose one subject stands in the place of the denied ServiceAccount: the role has
+/// that account's name, or the subject is a misspelling of it.
+fn is_in_use(facts: &Facts<'_>, role: &str, subjects: &[Subject], refusal: &Refusal<'_>) -> Result<bool, Gap> {
     let [subject] = subjects else { return Ok(!subjects.is_empty()) };
-    let is_typo = (1..=2).contains(&strsim::damerau_levenshtein(&subject.name, refusal.account));
-    Ok(subject.kind != kinds::SERVICE_ACCOUNT.kind
-        || subject.namespace != refusal.ns
-        || !is_typo
-        || facts.object::<ServiceAccount>(refusal.ns, &subject.name)?.is_some())
+    if subject.kind != kinds::SERVICE_ACCOUNT.kind || subject.namespace != refusal.ns || subject.name == refusal.account
+    {
+        return Ok(true);
+    }
+    let is_own_role = stem(role) == stem(refusal.account);
+    let is_typo = strsim::damerau_levenshtein(&subject.name, refusal.account) <= 2;
+    Ok(!is_own_role && (!is_typo || facts.object::<ServiceAccount>(refusal.ns, &subject.name)?.is_some()))
+}
+
+/// A name without the suffix for its kind.
+fn stem(name: &str) -> &str {
+    ["-sa", "-cr", "-r", "-role"].iter().find_map(|it| name.strip_suffix(it)).unwrap_or(name)
 }
 
 /// The name that the charts of Rook and the ceph-csi-operator give the binding of a role, so that they can adopt it.

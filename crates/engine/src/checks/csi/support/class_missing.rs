@@ -2,26 +2,29 @@
 
 use std::collections::BTreeMap;
 
+use super::pv_parameters::deleted_class;
 use crate::check::{Evidence, Finding, ObjectRef, Remedy, Severity};
 use crate::checks::common::age::is_young;
 use crate::checks::common::findings::{about, name_some};
 use crate::checks::csi::support::events::pvcs_named;
 use crate::checks::csi::{ceph_classes, claim_place, class_with};
 use crate::facts::tables::ClaimRow;
-use crate::facts::{Facts, Gap, Unknown, both};
+use crate::facts::{Facts, Gap, Unknown, both, kinds, optional};
 use crate::lang::listed;
 use crate::objects::kube::Claim;
-use crate::shell::Command;
+use crate::shell::{Command, quoted};
 use crate::{say, time};
 
 pub(crate) fn findings(facts: &Facts<'_>, rows: &[ClaimRow], gaps: &mut Vec<Unknown>) -> Result<Vec<Finding>, Gap> {
     let (missing, ceph) = both(missing(facts, rows, gaps), ceph_classes(facts))?;
     let ceph: Vec<&str> = ceph.into_keys().collect();
-    let found = missing.iter().filter_map(|it| {
+    let mut found = Vec::new();
+    for it in missing.iter().filter(|it| !it.overdue.is_empty()) {
         let count = rows.iter().filter(|row| row.status == "Pending" && row.storage_class == it.class).count();
-        finding(&it.class, &it.overdue, count, &ceph)
-    });
-    Ok(found.collect())
+        let remedy = optional(recreate(&facts.fresh(), &it.class))?.flatten();
+        found.extend(finding(&it.class, &it.overdue, count, remedy.unwrap_or_else(|| replace(&it.class, &ceph))));
+    }
+    Ok(found)
 }
 
 /// The PVCs whose StorageClass may still be applied.
@@ -68,7 +71,7 @@ fn missing<'s>(facts: &Facts<'s>, rows: &[ClaimRow], gaps: &mut Vec<Unknown>) ->
     Ok(found.collect())
 }
 
-fn finding(class: &str, pvcs: &[&Claim], count: usize, ceph: &[&str]) -> Option<Finding> {
+fn finding(class: &str, pvcs: &[&Claim], count: usize, remedy: Remedy) -> Option<Finding> {
     let objects: Vec<ObjectRef> = pvcs.iter().map(|pvc| ObjectRef::of::<Claim>(&pvc.metadata)).collect();
 
     let summary = say!(
@@ -76,6 +79,29 @@ fn finding(class: &str, pvcs: &[&Claim], count: usize, ceph: &[&str]) -> Option<
         name_some(&objects, count.saturating_sub(objects.len())),
         class
     );
+    let finding = about(Severity::Warning, &objects, summary, remedy)?
+        .at(objects.iter().map(|object| claim_place(&object.namespace, &object.name)))
+        .detail("class-missing")
+        .lacks(Some(&[]))
+        .since(pvcs.iter().filter_map(|pvc| pvc.metadata.creation_timestamp).min());
+    Some(finding.evidence([Evidence::field(objects.first()?, "spec.storageClassName", class)]))
+}
+
+/// For a class that was deleted: its volumes may be of another kind than those of any class that is left.
+fn recreate(facts: &Facts<'_>, class: &str) -> Result<Option<Remedy>, Gap> {
+    let Some(row) = facts.volumes()?.iter().find(|it| it.storage_class == class) else { return Ok(None) };
+    let manifest = facts.whole(kinds::PERSISTENT_VOLUME, "", &row.name)?.and_then(|pv| deleted_class(class, pv));
+    Ok(manifest.map(|manifest| {
+        let create = Command::changes(format!("echo {} | kubectl create -f -", quoted(&manifest.to_string())));
+        Remedy::proved(say!(
+            "StorageClass {} was deleted: apply its manifest again, and the PVCs are provisioned",
+            class
+        ))
+        .step(create.when(format!("without the manifest, with the parameters of PV {}", row.name)))
+    }))
+}
+
+fn replace(class: &str, ceph: &[&str]) -> Remedy {
     let remedy = if ceph.is_empty() {
         Remedy::proved(say!("Create StorageClass {}: the PVCs are provisioned as soon as it exists", class))
     } else {
@@ -87,14 +113,8 @@ fn finding(class: &str, pvcs: &[&Claim], count: usize, ceph: &[&str]) -> Option<
     };
     // Drop the annotations: one of them may mark it as the default.
     let copy = serde_json::json!({"metadata": {"name": class, "annotations": null, "labels": null}});
-    let remedy = ceph.iter().take(2).fold(remedy, |remedy, other| {
+    ceph.iter().take(2).fold(remedy, |remedy, other| {
         let when = format!("to serve the existing PVCs, with a copy of {other}");
         remedy.step(Command::changes(format!("{} | kubectl create -f -", class_with(other, &copy))).when(&when))
-    });
-    let finding = about(Severity::Warning, &objects, summary, remedy)?
-        .at(objects.iter().map(|object| claim_place(&object.namespace, &object.name)))
-        .detail("class-missing")
-        .lacks(Some(&[]))
-        .since(pvcs.iter().filter_map(|pvc| pvc.metadata.creation_timestamp).min());
-    Some(finding.evidence([Evidence::field(objects.first()?, "spec.storageClassName", class)]))
+    })
 }
