@@ -208,9 +208,12 @@ fn of_archives_that_hold_little_the_rest_is_unknown() {
                 let more: Vec<_> =
                     codes(&part).difference(&codes(&whole)).copied().filter(|code| *code != "EXT005").collect();
                 assert!(more.is_empty(), "{name} {format:?}: {more:?}\n{}", outline(&part));
-                // And EXT002 sees that this provider answers.
-                let won: Vec<_> =
-                    passed(&part).difference(&passed(&whole)).copied().filter(|code| *code != "EXT002").collect();
+                // In a sosreport, EXT002 sees that this provider answers.
+                let won: Vec<_> = passed(&part)
+                    .difference(&passed(&whole))
+                    .copied()
+                    .filter(|code| (format, *code) != (Format::Sos, "EXT002"))
+                    .collect();
                 assert!(won.is_empty(), "{name} {format:?}: {won:?} passed");
             }
         }
