@@ -1,6 +1,7 @@
 #!/bin/bash
 # Makes Open vSwitch use its userspace datapath. Its tunnels leave through a bridge, which takes over eth1 and its address.
 set -euo pipefail
+[[ ! -d /sys/module/openvswitch ]] || exit 0 # the virtual machine has the kernel's datapath
 ovs-vsctl set open . external-ids:ovn-bridge-datapath-type=netdev
 ovs-vsctl --may-exist add-br br-phy -- set bridge br-phy datapath_type=netdev -- --may-exist add-port br-phy eth1
 for address in $(ip -4 -o address show eth1 | awk '{ print $4 }'); do
