@@ -62,6 +62,14 @@ pub fn fix(check: &Check) -> Option<Fix> {
     ALL.iter().find(|(of, ..)| *of == check).map(|(_, fix, _)| *fix)
 }
 
+/// The fix that `guard` applies, which stays within the [`reach`] of the check.
+pub(crate) fn unattended_fix(check: &Check) -> Option<Fix> {
+    match check.code {
+        "OVN002" | "OVN007" => Some(restart_ovs::one_pod_plan),
+        _ => fix(check),
+    }
+}
+
 /// How far the fix of a check goes at most.
 pub fn reach(check: &Check) -> Option<Reach> {
     ALL.iter().find(|(of, ..)| *of == check).map(|(.., reach)| *reach)

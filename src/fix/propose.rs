@@ -35,9 +35,20 @@ pub async fn propose(
     history: &History,
     at_most: Duration,
 ) -> Proposal {
+    propose_fix(source, diagnosis, (placed, plans::fix(placed.check)), history, at_most).await
+}
+
+/// As [`propose`], with `own` as the check's fix.
+pub(crate) async fn propose_fix(
+    source: &dyn Source,
+    diagnosis: &Diagnosis,
+    (placed, own): (&Placed, Option<Fix>),
+    history: &History,
+    at_most: Duration,
+) -> Proposal {
     // A complete fix from the knowledge base is closer to the cause than the check's own fix.
     let is_known = !placed.finding.remedy.changes.is_empty();
-    let fix = if is_known { Some(known_cure::plan as Fix) } else { plans::fix(placed.check) };
+    let fix = if is_known { Some(known_cure::plan as Fix) } else { own };
     // The check's plan is for the check's remedy, not for that of a cause behind it. A probable cause
     // leaves the plan and its guards in place, unless it comes with a proved remedy of its own.
     let is_replaced = placed.finding.has_reason

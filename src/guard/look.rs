@@ -11,7 +11,8 @@ use crate::fix::Proposal;
 use crate::fix::apply::{permissions, refusals};
 use crate::fix::journal::{Begun, ClusterId, History};
 use crate::fix::plans::restart_operator::takes_blank_disks;
-use crate::fix::propose::{begin, propose};
+use crate::fix::plans::unattended_fix;
+use crate::fix::propose::{begin, propose_fix};
 use crate::fix::reach::needs_a_person;
 use crate::fix::review::{is_established, starts_reconcile};
 use crate::suppress;
@@ -96,7 +97,8 @@ impl Context<'_> {
 
     async fn planned(&self, fresh: &Live, diagnosis: &Diagnosis, placed: &Placed) -> Answer {
         let Some(cluster) = &diagnosis.cluster else { return Answer::Waits("there is no CephCluster".into()) };
-        let plan = match propose(fresh, diagnosis, placed, self.history, self.scope.timeout).await {
+        let fix = unattended_fix(placed.check);
+        let plan = match propose_fix(fresh, diagnosis, (placed, fix), self.history, self.scope.timeout).await {
             Proposal::Plan(plan) => plan,
             Proposal::Guided(why) => return Answer::Left(why.english()),
             Proposal::Later { seen, why } => {

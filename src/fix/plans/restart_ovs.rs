@@ -1,4 +1,4 @@
-//! OVN007, OVN002: the ovs-ovn pod of one node is recreated.
+//! OVN007, OVN002: the ovs-ovn pod of one node is recreated, and then the CNI pods that were down without it.
 //!
 //! Its containers start again in their old pod after a boot or a crash, with what they kept of the network before;
 //! only a new pod starts clean. Every pod of the node is without a network until it does, and was before. A pod that
@@ -9,12 +9,14 @@ use std::collections::BTreeSet;
 use jiff::{SignedDuration, Timestamp};
 
 use crate::check::{Finding, Place, Text};
+use crate::checks::common::multus::multus_daemon_sets;
 use crate::checks::common::operator::operator_log;
 use crate::checks::mon::mons;
 use crate::checks::osd::by_osd;
 use crate::facts::{Facts, Gap, Log, LogLine, Select, Settled, both};
+use crate::fix::condition::Held;
 use crate::fix::reach::{Reach, Where};
-use crate::fix::restart::{in_vain, take_away, wait_for_successor};
+use crate::fix::restart::{in_vain, of_daemon_set, take_away, wait_for_successor};
 use crate::fix::{Case, Condition, Plan, Proposal, Risk, Step};
 use crate::objects::kube::Pod;
 use crate::say;
@@ -25,6 +27,15 @@ const RECOVERS_WITHIN: u64 = 600;
 pub const REACH: Reach = Reach::OnePod { at: Where::Ground, asks_ceph: true };
 
 pub fn plan(case: &Case<'_>) -> Result<Proposal, Gap> {
+    draft(case, true)
+}
+
+/// The plan that stays within [`REACH`]: kube-ovn-cni and Multus wait out their back-off.
+pub(crate) fn one_pod_plan(case: &Case<'_>) -> Result<Proposal, Gap> {
+    draft(case, false)
+}
+
+fn draft(case: &Case<'_>, ends_back_off: bool) -> Result<Proposal, Gap> {
     let facts = case.facts;
     let stale = case.check.code == "OVN007";
     // A pod that crashes may have a cause outside of it; one that is stale has none but itself.
@@ -39,6 +50,7 @@ pub fn plan(case: &Case<'_>) -> Result<Proposal, Gap> {
     let node = &pod.spec.node_name;
     let (out, warnings) = both(stays_in(facts, node), warnings(case, node))?;
     let take_away = take_away(facts, pod)?;
+    let (cni, multus) = if ends_back_off { agent_restarts(facts, ns, node)? } else { Default::default() };
     let lasts = Condition::OvnLasts { ns: ns.clone(), node: node.clone() };
     let mut plan = Plan::new(
         say!("recreate the ovs-ovn pod on {} and wait until the node's network is back", node),
@@ -80,11 +92,37 @@ pub fn plan(case: &Case<'_>) -> Result<Proposal, Gap> {
         .steps(out.set.map(guarded))
         .step(guarded(take_away))
         .step(wait_for_successor(pod, "app=ovs"))
+        .steps(cni)
         .step(Step::wait(say!("wait until kube-ovn-cni on {} is Ready and stays Ready", node), lasts, RECOVERS_WITHIN))
+        .steps(multus)
         .steps(out.unset)
         .next(say!("if kube-ovn-cni still logs \"network not ready after … ping to gateway\", the join gateway is not responding: in the new pod, ovs-vsctl show must list br-int, and ovn-controller.log must show no errors"))
         .next(say!("then delete the kube-ovn-cni pod on {}, followed by the Multus pod; a reboot is the last resort", node));
     Ok(Proposal::Plan(plan))
+}
+
+/// Restarts of the node's kube-ovn-cni and Multus pods, if they are down. Their back-off grows to five minutes, and Rook
+/// fails a mon over after ten; a new pod has no back-off.
+fn agent_restarts(facts: &Facts<'_>, ns: &str, node: &str) -> Result<(Vec<Step>, Vec<Step>), Gap> {
+    let mut multus = Vec::new();
+    let (cni, daemon_sets) = both(restarts(facts, ns, "app=kube-ovn-cni", node), multus_daemon_sets(facts))?;
+    for daemon_set in daemon_sets {
+        multus.extend(restarts(facts, &daemon_set.metadata.namespace, &daemon_set.pod_labels(), node)?);
+    }
+    // DaemonSets for different kinds of nodes may share their labels.
+    multus.truncate(2);
+    Ok((cni, multus))
+}
+
+/// A pod that would come back in another revision is left to its back-off.
+fn restarts(facts: &Facts<'_>, ns: &str, label: &str, node: &str) -> Result<Vec<Step>, Gap> {
+    let here = Select { label: label.to_owned(), field: format!("spec.nodeName={node}") };
+    let Some(pod) = facts.list::<Pod>(Some(ns), here)?.iter().find(|pod| !pod.is_ready()) else {
+        return Ok(Vec::new());
+    };
+    let unchanged = Condition::SameRevision { ns: ns.to_owned(), pod: pod.metadata.name.clone() };
+    let (unchanged, steps) = both(unchanged.judge(facts), of_daemon_set(facts, pod))?;
+    Ok(steps.filter(|_| unchanged == Held::Yes).into_iter().flatten().collect())
 }
 
 fn is_control_plane(facts: &Facts<'_>, node: &str) -> Result<bool, Gap> {

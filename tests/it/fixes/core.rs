@@ -73,7 +73,7 @@ fn the_changed_object_tells_who_changed_it() {
     let events: Value = serde_json::from_str(&events).unwrap();
     let ours: Vec<&Value> =
         events["items"].as_array().unwrap().iter().filter(|event| event["reason"] == "RookdoctorFix").collect();
-    assert_eq!(ours.len(), 1, "{events}");
+    assert_eq!(ours.len(), 3, "one for each deleted pod: {events}");
     let message = ours[0]["message"].as_str().unwrap();
     assert!(message.contains("delete pod ovs-ovn-kc2tb") && message.contains("fix OVN007"), "{message}");
     assert!(message.ends_with("by double"), "{message}");
@@ -156,8 +156,14 @@ fn the_script_does_what_the_fix_does() {
     let ran = Ran::new(&ran);
     assert_eq!(ran.code, Some(0), "{ran:?}\n{}", script.stdout);
     let made = bed.changes_made();
-    let expected = ["CEPH osd set-group noout osd.1 osd.4", "DELETE", "CEPH osd unset-group noout osd.1 osd.4"];
-    assert!(made.len() == 3 && made.iter().zip(expected).all(|(made, wanted)| made.starts_with(wanted)), "{made:?}");
+    let expected = [
+        "set-group noout osd.1 osd.4",
+        "/ovs-ovn-",
+        "/kube-ovn-cni-",
+        "/kube-multus-",
+        "unset-group noout osd.1 osd.4",
+    ];
+    assert!(made.len() == 5 && made.iter().zip(expected).all(|(made, wanted)| made.contains(wanted)), "{made:?}");
 }
 
 /// A terminal created by `script`.

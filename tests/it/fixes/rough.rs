@@ -30,7 +30,7 @@ fn what_the_server_refuses_is_told_and_not_called_done() {
     assert!(tried.code == Some(5) && tried.says("denied request: keep it"), "{tried:?}");
     let ran = fixture.run("fix OVN007 --yes");
     assert!(ran.code == Some(4) && ran.says("the server refuses it") && ran.says("denied request"), "{ran:?}");
-    assert_eq!(asked(&fixture, "DELETE /api/v1/namespaces/kube-system/pods"), 2, "once tried, once meant");
+    assert_eq!(asked(&fixture, &format!("DELETE {PODS}/ovs-ovn-")), 2, "once tried, once meant");
 
     let nads = "/apis/k8s.cni.cncf.io/v1/namespaces/rook-ceph/network-attachment-definitions";
     let faults = Faults::some([Fault::at(nads, Act::Refuse(422)).method("PATCH")]);
@@ -46,7 +46,7 @@ fn who_is_sent_away_comes_back() {
     let fixture = stale(Fault::at(PODS, Act::Busy(1)).method("DELETE").times(2));
     let ran = fixture.run("fix OVN007 --yes");
     assert!(ran.code == Some(0) && ran.says("fixed and verified"), "{ran:?}");
-    assert_eq!(asked(&fixture, &format!("DELETE {PODS}")), 3);
+    assert_eq!(asked(&fixture, &format!("DELETE {PODS}/ovs-ovn-")), 3);
     let exec = "/api/v1/namespaces/rook-ceph/pods/*/exec";
     let fixture = stale(Fault::at(exec, Act::Busy(1)).query("set-group").times(2));
     let ran = fixture.run("fix OVN007 --yes");

@@ -17,7 +17,7 @@ pub(crate) mod known;
 pub(crate) mod limit_range;
 pub(crate) mod log_levels;
 pub(crate) mod maintenance;
-pub(crate) mod multus;
+pub mod multus;
 #[doc(hidden)]
 pub mod namespaces;
 pub(crate) mod networks;
@@ -36,6 +36,7 @@ pub(crate) mod rollout;
 pub(crate) mod sandbox;
 pub(crate) mod scaled;
 pub(crate) mod shared_ports;
+pub(crate) mod slow_ops;
 pub(crate) mod standalone_csi;
 pub(crate) mod storage_class;
 pub(crate) mod taints;

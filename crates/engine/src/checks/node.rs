@@ -174,7 +174,7 @@ impl Boots {
         }
     }
 
-    fn witnessed(&mut self, pod: &Pod) {
+    pub(crate) fn witnessed(&mut self, pod: &Pod) {
         if let Some((container, end)) = pod.spec.host_network.then(|| ended_by_boot(pod)).flatten() {
             let excerpt = format!("exit code {}, reason {}", end.exit_code, end.reason);
             let field = format!("last state of container {container}");

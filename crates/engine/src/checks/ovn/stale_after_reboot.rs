@@ -30,6 +30,7 @@ check! {
     ///
     /// # Fix
     /// Delete the ovs-ovn pod on that node and wait until it and kube-ovn-cni are Ready; the rest recovers on its own.
+    /// `fix` also deletes kube-ovn-cni and Multus there if they are down, as their back-off may outlast Rook's mon timeout.
     /// One node at a time, with monitor quorum and clean PGs before the next, and never while ovn-central has no
     /// leader.
     ///
@@ -57,7 +58,12 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         return Ok(Answered::passed());
     }
     let opened = facts.each(unhealthy.iter(), |facts, row| facts.pod(ns, &row.name));
-    let (opened, boots) = both(opened, boots(facts, |node| unhealthy.iter().any(|row| row.node == node)))?;
+    let is_suspect = |node: &str| unhealthy.iter().any(|row| row.node == node);
+    // ovs-ovn shows the boot as well. `fix` does not trust the node's Event, which is in the namespace `default`.
+    let witnesses = facts.each(ovs.iter().filter(|row| is_suspect(&row.node)), |facts, row| facts.pod(ns, &row.name));
+    let (opened, (mut boots, witnesses)) = both(opened, both(boots(facts, is_suspect), witnesses))?;
+    witnesses.seen.iter().for_each(|(_, pod)| boots.witnessed(pod));
+    boots.blind.extend(witnesses.blind);
     let mut gaps: Vec<Unknown> = opened.blind;
     let mut suspects = Vec::new();
     for (row, cni) in opened.seen {
@@ -76,10 +82,12 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     Ok(Answered::judged(findings.collect()).blind(gaps))
 }
 
-/// Not Ready from its boot on. One that was Ready in between has another fault.
+/// Not Ready from its boot on. One that was Ready in between has another fault, and so has one that is stuck in an init
+/// container: it has not tried OVS yet.
 fn down_since_boot(cni: &Pod, boot: Timestamp, now: Timestamp) -> bool {
     let since = cni.unready_since().is_some_and(|since| since.duration_since(boot) <= time::RECOVERY);
-    !cni.is_ready() && since && now.duration_since(boot) >= time::RECOVERY
+    let is_initializing = cni.status.init_container_statuses.iter().any(|it| it.state.running.is_some());
+    !cni.is_ready() && !is_initializing && since && now.duration_since(boot) >= time::RECOVERY
 }
 
 /// The last OVS error message since boot.
