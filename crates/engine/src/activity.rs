@@ -7,6 +7,7 @@
 mod daemons;
 mod definite;
 mod events;
+mod obcs;
 mod onset;
 mod operator_log;
 mod permissions;
@@ -27,6 +28,7 @@ use crate::say;
 pub(crate) use daemons::of_crashes;
 pub(crate) use definite::{is_blocked, is_definite};
 pub(crate) use events::{is_mount_error_over, of_event};
+pub(crate) use obcs::{ObcState, obc_state};
 pub(crate) use onset::predates;
 pub(crate) use operator_log::{OperatorLog, failed_resource, shape};
 pub(crate) use progress::{is_driver_error, operation_progresses, pod_progresses};
@@ -112,7 +114,7 @@ pub(crate) fn recovering(finding: Finding) -> Finding {
     Finding { activity: Activity::Recovering, remedy, ..finding }
 }
 
-fn marked(finding: Finding, activity: Activity) -> Finding {
+pub(crate) fn marked(finding: Finding, activity: Activity) -> Finding {
     let (summary, advice) = match activity {
         Activity::Current => return finding,
         Activity::Recovering => {

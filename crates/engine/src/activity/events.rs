@@ -58,18 +58,31 @@ pub(super) fn of_reconcile_error(
     error: &str,
     at: Timestamp,
 ) -> Result<Activity, Gap> {
-    if is_reconciled_since(facts, Some(kind), name, at)? { Ok(Activity::Over) } else { of_error(facts, error, at) }
+    if is_reconciled_since(facts, kind, name, at)? { Ok(Activity::Over) } else { of_error(facts, error, at) }
 }
 
-/// Whether a resource of this name has a later `ReconcileSucceeded`.
-pub(super) fn is_reconciled_since(
-    facts: &Facts<'_>,
-    kind: Option<&str>,
-    name: &str,
-    at: Timestamp,
-) -> Result<bool, Gap> {
+/// Whether the resource has a later `ReconcileSucceeded`.
+fn is_reconciled_since(facts: &Facts<'_>, kind: &str, name: &str, at: Timestamp) -> Result<bool, Gap> {
+    Ok(successes(facts)?.iter().any(|it| it.is_about(kind, "", name) && it.last_seen() > Some(at)))
+}
+
+/// The same for an error that has no kind. A pool, a filesystem and a store may share a name: none of them may still fail.
+pub(super) fn is_name_reconciled_since(facts: &Facts<'_>, name: &str, at: Timestamp) -> Result<bool, Gap> {
+    if !successes(facts)?.iter().any(|it| it.involved_object.name == name && it.last_seen() > Some(at)) {
+        return Ok(false);
+    }
+    let Some(warnings) = optional(facts.cluster_events())? else { return Ok(false) };
+    let failures = warnings.iter().filter(|it| it.reason == "ReconcileFailed" && it.involved_object.name == name);
+    for failure in failures {
+        let (kind, failed) = (&failure.involved_object.kind, failure.last_seen().unwrap_or(at));
+        if !is_reconciled_since(facts, kind, name, failed)? {
+            return Ok(false);
+        }
+    }
+    Ok(true)
+}
+
+fn successes<'s>(facts: &Facts<'s>) -> Result<&'s [Event], Gap> {
     let ns = facts.cluster()?.ns.as_str();
-    let successes = optional(facts.list::<Event>(Some(ns), Select::field("reason=ReconcileSucceeded")))?;
-    let is_about = |event: &Event| event.is_about(kind.unwrap_or(&event.involved_object.kind), "", name);
-    Ok(successes.unwrap_or_default().iter().any(|it| is_about(it) && it.last_seen() > Some(at)))
+    Ok(optional(facts.list::<Event>(Some(ns), Select::field("reason=ReconcileSucceeded")))?.unwrap_or_default())
 }

@@ -4,10 +4,9 @@ use std::collections::HashMap;
 
 use jiff::Timestamp;
 
-use super::{events, of_error, retries};
+use super::{ObcState, events, obc_state, of_error, retries};
 use crate::check::Activity;
-use crate::facts::{Facts, Gap, Log, LogLine, Select, optional};
-use crate::objects::object_bucket::BucketClaim;
+use crate::facts::{Facts, Gap, Log, LogLine};
 
 pub(super) const CONTAINER: &str = "rook-ceph-operator";
 
@@ -70,7 +69,7 @@ impl OperatorLog {
             return Ok(Activity::Over);
         }
         if let Some(name) = logged_resource(message)
-            && events::is_reconciled_since(facts, None, name, last)?
+            && events::is_name_reconciled_since(facts, name, last)?
         {
             return Ok(Activity::Over);
         }
@@ -78,32 +77,10 @@ impl OperatorLog {
             // Silence proves nothing here: the next reconcile may hang. One that succeeds leaves an Event.
             Some((kind, name)) => events::of_reconcile_error(facts, kind, name, message, last),
             None if self.alive.is_some_and(|alive| retries::have_stopped(times, alive)) => Ok(Activity::Over),
-            None if optional(is_bound_since(facts, message, last))? == Some(true) => Ok(Activity::Over),
-            None if optional(is_obc_gone(facts, message))? == Some(true) => Ok(Activity::Over),
+            None if obc_state(facts, message, last)? == Some(ObcState::Resolved) => Ok(Activity::Over),
             None => of_error(facts, message, last),
         }
     }
-}
-
-/// Whether the OBC in `error syncing 'shop/photos'` was bound after that. Its provisioner backs off for minutes, and logs no Event.
-fn is_bound_since(facts: &Facts<'_>, message: &str, at: Timestamp) -> Result<bool, Gap> {
-    let key = message.split_once("error syncing '").and_then(|(_, rest)| rest.split_once('\'')?.0.split_once('/'));
-    let Some((ns, name)) = key.filter(|_| message.contains("bucket")) else { return Ok(false) };
-    let obc = facts
-        .list::<BucketClaim>(None, Select::all())?
-        .iter()
-        .find(|it| it.metadata.namespace == ns && it.metadata.name == name);
-    let bound = obc.filter(|it| it.status.phase == "Bound").and_then(|it| it.metadata.written_by(&["f:status"])?.time);
-    Ok(bound > Some(at))
-}
-
-/// Whether the OBC in `ObjectbucketClaim "shop/obc-shop-photos"` was deleted. Rook may name its ObjectBucket.
-fn is_obc_gone(facts: &Facts<'_>, message: &str) -> Result<bool, Gap> {
-    let key = message.split_once("ObjectbucketClaim \"").or_else(|| message.split_once("ObjectBucketClaim \""));
-    let Some((ns, name)) = key.and_then(|(_, rest)| rest.split_once('"')?.0.split_once('/')) else { return Ok(false) };
-    let names = [name, name.strip_prefix(&format!("obc-{ns}-")).unwrap_or(name)];
-    let obcs = facts.list::<BucketClaim>(None, Select::all())?;
-    Ok(!obcs.iter().any(|it| it.metadata.namespace == ns && names.contains(&it.metadata.name.as_str())))
 }
 
 /// The message of a warning or an error, in Rook's format or in that of Kubernetes' libraries.

@@ -86,6 +86,14 @@ pub(crate) fn bound_to(pod: &Pod) -> Option<&str> {
     pod.spec.node_selector.get("kubernetes.io/hostname").map(String::as_str)
 }
 
+/// The node that the DaemonSet controller created this pod for.
+pub(crate) fn meant_for(pod: &Pod) -> Option<&str> {
+    let terms = "/nodeAffinity/requiredDuringSchedulingIgnoredDuringExecution/nodeSelectorTerms";
+    let fields = pod.spec.affinity.pointer(terms)?.as_array()?.iter();
+    let mut names = fields.filter_map(|term| term.pointer("/matchFields/0/values/0")?.as_str());
+    names.next()
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

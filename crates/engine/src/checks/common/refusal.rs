@@ -49,9 +49,12 @@ fn in_quotes(text: &str) -> Option<(&str, &str)> {
     Some((word.trim_end_matches('\\'), rest))
 }
 
-/// The newest refusal in a log.
-pub(crate) fn newest(log: &Log) -> Option<(&LogLine, Refusal<'_>)> {
-    log.lines.iter().rev().find_map(|line| Some((line, refusal(&line.text)?)))
+/// The newest refusal in a log, unless RBAC now allows that request.
+pub(crate) fn newest<'l>(facts: &Facts<'_>, log: &'l Log) -> Result<Option<(&'l LogLine, Refusal<'l>)>, Gap> {
+    let Some((line, denied)) = log.lines.iter().rev().find_map(|line| Some((line, refusal(&line.text)?))) else {
+        return Ok(None);
+    };
+    Ok((!granted::is_granted(facts, &denied)?).then_some((line, denied)))
 }
 
 impl<'t> Refusal<'t> {

@@ -111,7 +111,8 @@ fn is_of_driver(row: &PodRow) -> bool {
 fn forbidden(facts: &Facts<'_>, manager: &Deployment, rows: &[&PodRow]) -> Result<Option<Finding>, Gap> {
     let Some(row) = rows.iter().find(|row| row.is_well()) else { return Ok(None) };
     let ns = &manager.metadata.namespace;
-    let denied = optional(facts.log(ns, &row.name, "manager"))?.and_then(newest);
+    let Some(log) = optional(facts.log(ns, &row.name, "manager"))? else { return Ok(None) };
+    let denied = newest(facts, log)?;
     // A line without a time may be old.
     let current = denied.filter(|(line, _)| line.at.is_some() && !older(facts, line.at, time::POD_START));
     let Some((line, refusal)) = current else { return Ok(None) };

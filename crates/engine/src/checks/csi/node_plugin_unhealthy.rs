@@ -1,11 +1,10 @@
-use super::support::ports::meant_for;
 use super::support::refused_pods;
 use super::{is_auxiliary, may_pass, not_ready, not_ready_since};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Place, Remedy, Severity};
 use crate::checks::common::csi_plugins::{Plugin, plugins};
 use crate::checks::common::findings::grouped;
-use crate::checks::common::pods::is_lost;
+use crate::checks::common::pods::{is_lost, meant_for};
 use crate::checks::common::standalone_csi::beside_rook;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, both};

@@ -6,11 +6,10 @@ use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severi
 use crate::checks::ceph::bucket_claim_pending;
 use crate::checks::common::csi_plugins::plugins;
 use crate::checks::common::findings::{about, class_objects, name_some};
-use crate::checks::common::inspections::is_unavailable;
 use crate::checks::common::pods::is_starting;
 use crate::checks::node::rook_pods;
 use crate::facts::tables::PodRow;
-use crate::facts::{Each, Facts, Gap, Select, Settled, Unknown, Why, both, optional};
+use crate::facts::{Each, Facts, Gap, Select, Settled, Unknown, Why, both, known};
 use crate::objects::kube::{Claim, Pod, StorageClass};
 use crate::{say, time};
 
@@ -40,11 +39,11 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let young = both(settled(bucket_claim_pending::young(others)), settled(class_missing::young(others)));
     let starting = both(settled(starting_plugins(others)), settled(starting_gateways(others)));
     let (((pvcs, _, mut gaps), mounts), (((obcs, classless), (plugins, gateways)), silent)) = both(
-        both(provisioning_failing::pending(facts), settled(failing_mounts(others))),
+        both(provisioning_failing::pending(facts), settled(failing_mounts(others).map(Some))),
         both(both(young, starting), settled(unmounted(others))),
     )?;
-    let (mounts, silent) = (available(mounts, &mut gaps), available(silent, &mut gaps));
-    let waiting = [classless, obcs, gateways, plugins].map(|it| available(it, &mut gaps));
+    let (mounts, silent) = (known(mounts, &mut gaps).flatten(), known(silent, &mut gaps));
+    let waiting = [classless, obcs, gateways, plugins].map(|it| known(it, &mut gaps));
     let pvcs = pvcs.iter().filter(|it| it.progresses(facts)).map(|it| ObjectRef::of::<Claim>(&it.claim.metadata));
     let mut mounts: Vec<ObjectRef> = match mounts {
         Some(Mounts { groups, progressing, .. }) => {
@@ -70,25 +69,18 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     Ok(Answered::judged(Vec::from_iter(finding.map(|it| it.evidence(evidence)))).blind(gaps))
 }
 
-/// The outcome of a read, or `None` if the cluster has no such kind.
-type Read<T> = Option<Result<T, Unknown>>;
-
-fn settled<T>(read: Result<T, Gap>) -> Result<Read<T>, Gap> {
-    optional(read.settled())
-}
-
-/// A failed read makes the check unknown, unless only an older bundle lacks it.
-fn available<T>(read: Read<T>, gaps: &mut Vec<Unknown>) -> Option<T> {
-    read?.map_err(|it| gaps.extend((!is_unavailable(&it.why)).then_some(it))).ok()
+/// What waits, or why that is unknown. Nothing waits for what this cluster does not offer.
+fn settled<T: Default>(read: Result<T, Gap>) -> Result<Result<T, Unknown>, Gap> {
+    match read {
+        Err(Gap::NotOffered(_)) => Ok(Ok(T::default())),
+        read => read.settled(),
+    }
 }
 
 fn open<'s, 'r>(facts: &Facts<'s>, rows: impl Iterator<Item = &'r PodRow>) -> Result<Vec<&'s Pod>, Gap> {
     let Each { seen, blind } = facts.each(rows, |facts, row| facts.pod(&row.ns, &row.name))?;
     // A pod that is gone waits for nothing.
-    match blind
-        .into_iter()
-        .find(|it| matches!(it.why, Why::Forbidden(_) | Why::Timeout | Why::Deadline | Why::Unreachable(_)))
-    {
+    match blind.into_iter().find(|it| it.why != Why::pod_is_gone()) {
         Some(unknown) => Err(Gap::Unknown(unknown)),
         None => Ok(seen.into_iter().map(|(_, pod)| pod).collect()),
     }

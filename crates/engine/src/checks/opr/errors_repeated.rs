@@ -1,17 +1,16 @@
 use std::collections::BTreeMap;
 
-use jiff::{SignedDuration, Timestamp};
+use jiff::SignedDuration;
 
 use super::support::failed_modules;
-use crate::activity::{OperatorLog, shape};
+use crate::activity::{ObcState, OperatorLog, obc_state, shape};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Remedy};
 use crate::checks::common::age::older;
 use crate::checks::common::failures::{CONFLICT, innermost, still_failing};
 use crate::checks::common::operator::{OPERATOR, operator_log, operator_object};
-use crate::facts::{Facts, Gap, LogLine, Select, Settled, known, optional};
+use crate::facts::{Facts, Gap, LogLine, Settled, known};
 use crate::knowledge;
-use crate::objects::object_bucket::BucketClaim;
 use crate::say;
 
 check! {
@@ -72,10 +71,14 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     }
     let events = known(facts.cluster_events().settled()?, &mut gaps).unwrap_or_default();
     let told = still_failing(facts, events)?;
-    let obcs = optional(facts.fresh().list::<BucketClaim>(None, Select::all()))?;
-    rows.retain(|row| {
-        !row.last().zip(obcs).is_some_and(|(line, obcs)| is_left_to_obc_check(&line.text, line.at, obcs))
-    });
+    let mut of_operator = Vec::new();
+    for row in rows {
+        // CEPH018 reports an OBC that is still Pending.
+        let last = row.last().and_then(|line| Some((&line.text, line.at?)));
+        let obc = last.map(|(error, at)| obc_state(facts, error, at)).transpose()?.flatten();
+        of_operator.extend(obc.is_none_or(|obc| obc == ObcState::Failing).then_some(row));
+    }
+    let mut rows = of_operator;
     let is_reported = |line: &LogLine| told.iter().any(|said| said.words.contains(innermost(&line.text)));
     rows.retain(|row| !row.last().is_some_and(|line| is_reported(line)));
     // Errors that have stopped are reported only where there is no other.
@@ -102,19 +105,6 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     Ok(Answered::judged([finding].into_iter().chain(modules).collect()).blind(gaps))
 }
 
-/// Whether the error is about an OBC that is gone, that still waits, which CEPH018 reports, or that was bound after it.
-fn is_left_to_obc_check(line: &str, at: Option<Timestamp>, obcs: &[BucketClaim]) -> bool {
-    let named = line.split_once("error syncing '").and_then(|(_, rest)| rest.split_once('\'')?.0.split_once('/'));
-    named.is_some_and(|(ns, name)| {
-        obcs.iter().find(|it| it.metadata.namespace == ns && it.metadata.name == name).is_none_or(|obc| {
-            let bound = obc.metadata.written_by(&["f:status"]).and_then(|it| it.time);
-            // `managedFields` has whole seconds.
-            let fails_since = bound.zip(at).is_some_and(|(bound, at)| at.as_second() > bound.as_second());
-            obc.metadata.deletion_timestamp.is_none() && !(obc.status.phase == "Bound" && fails_since)
-        })
-    })
-}
-
 /// The text after Rook's error marker, or that of one of its libraries.
 fn error(line: &str) -> Option<&str> {
     let is_library = line.starts_with('E') && line[1..].starts_with(|c: char| c.is_ascii_digit());
@@ -125,26 +115,6 @@ fn error(line: &str) -> Option<&str> {
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn an_error_about_an_obc_counts_after_it_was_bound_or_while_it_is_deleted() {
-        const BOUND: &str = "2026-01-01T00:10:00Z";
-        let line = "error syncing 'apps/photos': connection refused, requeuing";
-        let obc = |phase: &str, deleted: Option<&str>| -> BucketClaim {
-            let managed = serde_json::json!([{"time": BOUND, "fieldsV1": {"f:status": {}}}]);
-            let metadata = serde_json::json!({
-                "namespace": "apps", "name": "photos", "deletionTimestamp": deleted, "managedFields": managed,
-            });
-            serde_json::from_value(serde_json::json!({"metadata": metadata, "status": {"phase": phase}})).unwrap()
-        };
-        let [before, after] = ["2026-01-01T00:09:00Z", "2026-01-01T00:11:00Z"].map(|it| it.parse().ok());
-        assert!(is_left_to_obc_check(line, after, &[]));
-        assert!(is_left_to_obc_check(line, after, &[obc("Pending", None)]));
-        assert!(is_left_to_obc_check(line, before, &[obc("Bound", None)]));
-        assert!(!is_left_to_obc_check(line, after, &[obc("Bound", None)]));
-        assert!(!is_left_to_obc_check(line, before, &[obc("Pending", Some(BOUND))]));
-        assert!(!is_left_to_obc_check("connection refused", after, &[]));
-    }
 
     #[test]
     fn an_error_has_one_shape() {

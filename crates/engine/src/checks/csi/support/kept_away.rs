@@ -4,11 +4,11 @@ use std::collections::BTreeSet;
 
 use serde_json::{Value, json};
 
-use super::ports::meant_for;
 use super::settings::TOLERATIONS;
 use crate::check::{Evidence, ObjectRef, Remedy, Text};
 use crate::checks::common::csi_plugins::Plugin;
 use crate::checks::common::placement::{Barred, barred};
+use crate::checks::common::pods::meant_for;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap};
 use crate::lang::listed;

@@ -7,6 +7,7 @@ use super::clash::Clash;
 use crate::check::{Evidence, ObjectRef, quote};
 use crate::checks::common::csi_plugins::{Plugin, plugins};
 use crate::checks::common::findings::grouped;
+use crate::checks::common::pods::meant_for;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Kind, Select, Settled, Unknown, both, kinds, known};
 use crate::objects::kube::{DaemonSet, Deployment, Meta, Pod, Template, condition};
@@ -223,14 +224,6 @@ fn refusal(pod: &Pod) -> Option<Evidence> {
         return Some(evidence.at(scheduled.last_transition_time));
     }
     (pod.status.reason == "NodePorts").then(|| Evidence::field(&object, "status.message", &pod.status.message))
-}
-
-/// The node that the DaemonSet controller created this pod for.
-pub(crate) fn meant_for(pod: &Pod) -> Option<&str> {
-    let terms = "/nodeAffinity/requiredDuringSchedulingIgnoredDuringExecution/nodeSelectorTerms";
-    let fields = pod.spec.affinity.pointer(terms)?.as_array()?.iter();
-    let mut names = fields.filter_map(|term| term.pointer("/matchFields/0/values/0")?.as_str());
-    names.next()
 }
 
 /// Finds listeners that say in their log that they cannot bind.

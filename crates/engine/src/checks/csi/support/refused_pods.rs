@@ -19,7 +19,7 @@ fn refused<'s>(facts: &Facts<'s>, pod: &Pod) -> Result<Option<(Refusal<'s>, Evid
     let now = facts.log(ns, name, container).settled();
     let (now, before) = both(now, facts.previous_log(ns, name, container).settled())?;
     let logs: [Option<&'s Log>; 2] = [now, before].map(Result::ok);
-    let found = logs.into_iter().flatten().find_map(newest);
+    let found = logs.into_iter().flatten().find_map(|log| newest(facts, log).transpose()).transpose()?;
     Ok(found.map(|(line, refusal)| (refusal, Evidence::log(ns, name, container, line))))
 }
 
