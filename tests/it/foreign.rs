@@ -204,9 +204,13 @@ fn of_archives_that_hold_little_the_rest_is_unknown() {
             for (bundle, _folder) in [as_directory(&files), (as_archive(&files), None)] {
                 assert_eq!(bundle.format(), Some(format), "{name}");
                 let part = run(&bundle);
-                // Ceph without Kubernetes is looked at as a provider, whose monitors EXT005 is about.
-                let more: Vec<_> =
-                    codes(&part).difference(&codes(&whole)).copied().filter(|code| *code != "EXT005").collect();
+                // Ceph without Kubernetes is looked at as a provider, whose monitors EXT005 is about. And only Kubernetes
+                // shows that a noout flag is Rook's own: without it, CEPH001 quotes Ceph's warning.
+                let mut more = codes(&part);
+                more.retain(|code| !codes(&whole).contains(code) && *code != "EXT005");
+                if (name, format) == (KUBE_OVN, Format::Sos) {
+                    assert!(more.remove("CEPH001") && outline(&part).contains("OSD_FLAGS"), "{}", outline(&part));
+                }
                 assert!(more.is_empty(), "{name} {format:?}: {more:?}\n{}", outline(&part));
                 // In a sosreport, EXT002 sees that this provider answers.
                 let won: Vec<_> = passed(&part)

@@ -283,7 +283,7 @@ fn areas_import_in_one_direction() {
     const ORDER: [&str; 12] =
         ["common", "node", "mon", "img", "ceph", "osd", "access", "opr", "csi", "ext", "net", "ovn"];
     let checks = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("crates/engine/src/checks");
-    let import = regex::Regex::new(r"checks::(\{[^}]*\}|\w+)").unwrap();
+    let import = regex::Regex::new(r"(?:checks|super)::(\{[^}]*\}|\w+)").unwrap();
     let mut open: Vec<_> = ORDER
         .iter()
         .enumerate()

@@ -31,9 +31,9 @@ use std::collections::BTreeMap;
 use jiff::{SignedDuration, Timestamp};
 
 use self::support::mds_trouble;
-use super::osd::osd_slow_ops;
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::checks::common::health::{quoted_codes, worst};
+use crate::checks::common::slow_ops::is_slow_ops_code;
 use crate::facts::{CephCommand, Cluster, Fact, Facts, Gap, Settled, Unknown, Why};
 use crate::objects::ceph::{HealthCheck, Pool, Status};
 use crate::objects::rook::CephCluster;
@@ -65,7 +65,7 @@ pub fn owner(code: &str) -> Option<&'static str> {
         code if insecure_auth::is_owned(code) => "CEPH014",
         gateway_down::CODE => "CEPH017",
         code if mds_trouble::CODES.contains(&code) => "CEPH011",
-        code if osd_slow_ops::owns(code) => "OSD010",
+        code if is_slow_ops_code(code) => "OSD010",
         code if is_osd_down(code) => "OSD007",
         _ => return None,
     })

@@ -11,6 +11,7 @@ use crate::checks::common::changed_options;
 use crate::checks::common::commands::ceph_command;
 use crate::checks::common::health::{daemons, osds_of, quoted_codes, raised, worst};
 use crate::checks::common::osds::names;
+use crate::checks::common::slow_ops::{DISKS, METADATA, WAITING};
 use crate::facts::tables::PodRow;
 use crate::facts::{Cluster, Facts, Gap, LogLine, Settled, both, known};
 use crate::objects::ceph::{Health, HealthCheck};
@@ -53,25 +54,6 @@ const LATELY: SignedDuration = SignedDuration::from_hours(1);
 
 /// A slow disk or network lets a request go on before.
 const HUNG: SignedDuration = SignedDuration::from_mins(30);
-
-/// Requests that wait; the older names are those of Ceph before 13.
-const WAITING: &[&str] = &["SLOW_OPS", "REQUEST_SLOW", "REQUEST_STUCK"];
-
-/// Disks that were slow.
-const DISKS: &[&str] = &[
-    "BLUESTORE_SLOW_OP_ALERT",
-    "BLOCK_DEVICE_STALLED_READ_ALERT",
-    "DB_DEVICE_STALLED_READ_ALERT",
-    "WAL_DEVICE_STALLED_READ_ALERT",
-];
-
-/// An MDS whose metadata OSDs are slow to take.
-const METADATA: &[&str] = &["MDS_SLOW_METADATA_IO"];
-
-/// Whether this check reports the health code.
-pub(crate) fn owns(code: &str) -> bool {
-    [WAITING, DISKS, METADATA].iter().any(|codes| codes.contains(&code))
-}
 
 /// Where the trouble seems to be.
 #[derive(Debug, PartialEq, Eq)]
