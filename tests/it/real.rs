@@ -20,6 +20,9 @@ struct Truth {
     /// Codes of findings that are there, and not current.
     #[serde(default)]
     past: Vec<String>,
+    /// Some reads failed, so the exit status is 3 without a root cause.
+    #[serde(default)]
+    lacks_data: bool,
     /// Words that no warning may contain.
     #[serde(default)]
     never: Vec<String>,
@@ -55,7 +58,8 @@ fn mistakes(name: &str, truth: &Truth) -> Vec<String> {
     let mut mistakes = Vec::new();
     let ids = report["rootCauses"].as_array().unwrap().iter().map(|id| id.as_str().unwrap());
     let roots: Vec<&str> = ids.filter_map(|id| id.split('/').next()).collect();
-    if roots != truth.roots || (status == Some(0)) != truth.roots.is_empty() {
+    let quiet = if truth.lacks_data { 3 } else { 0 };
+    if roots != truth.roots || (status == Some(quiet)) != truth.roots.is_empty() {
         mistakes.push(format!("root causes {roots:?}, exit status {status:?}"));
     }
     let first = findings.iter().find(|it| it["id"] == report["rootCauses"][0]).unwrap_or(&Value::Null);

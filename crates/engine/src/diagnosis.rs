@@ -3,6 +3,7 @@
 mod alike;
 mod answer;
 mod asked;
+mod booting;
 mod ceph_shell;
 mod clusters;
 pub mod decisions;
@@ -239,6 +240,12 @@ fn conclude(
     let cited = |placed: &Placed| analyses.get(&placed.id).map(|it| it.best().cited(facts, &placed.finding));
     let cited: Vec<Vec<Evidence>> = findings.iter().map(|placed| cited(placed).unwrap_or_default()).collect();
     causes::link_with(facts, &mut findings, &outcomes, &cited);
+    if booting::mark(facts, &mut findings) {
+        for placed in &mut findings {
+            (placed.causes, placed.consequences) = Default::default();
+        }
+        causes::link_with(facts, &mut findings, &outcomes, &cited);
+    }
     known_faults::link(&mut findings, &analyses);
     explain::roots(facts, &mut findings, &mut analyses);
     for Placed { finding: Finding { remedy, .. }, .. } in &mut findings {

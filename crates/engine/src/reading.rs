@@ -193,6 +193,6 @@ fn state(check: &Check, finding: &Finding) -> State {
     finding.denies.unwrap_or(check.state)
 }
 
-fn crashes(finding: &Finding) -> bool {
+pub(crate) fn crashes(finding: &Finding) -> bool {
     finding.evidence.iter().any(|evidence| evidence.excerpt.contains("CrashLoopBackOff"))
 }

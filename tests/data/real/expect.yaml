@@ -81,3 +81,26 @@ helm-mgr-memory: {truth: 'The values limit the mgr to 48Mi.', roots: [NODE009], 
 helm-image-tag: {truth: 'The values have a mistyped Ceph tag.', roots: [NODE010], remedy: roll back that change}
 five-alerts: {truth: 'A pool at its quota, a failed filesystem, low full ratios, an OSD scaled to 0 and a taint on a mon. Prometheus has their alerts.', roots: [OSD008, CEPH011, CEPH007, MON006, OSD007]}
 osd-frozen-behind-gateway: {truth: 'osd.2 was stopped with SIGSTOP 20 s ago. Ceph is HEALTH_OK, and uploads hang.', roots: [NODE020], confidence: high}
+# Kube-OVN 1.16.2 with Multus. node4 is the virtual machine.
+ovs-unschedulable:
+  truth: node4 offers no ephemeral storage, so ovs-ovn and kube-ovn-cni are Pending, and the install waits.
+  roots: [OVN002]
+  reason: kubernetes-insufficient-ephemeral-storage
+  says: [cannot be scheduled on node4]
+node-booting:
+  truth: node4 booted two minutes ago, and will return by itself. Its kubelet is too busy to serve logs.
+  roots: []
+  past: [OVN003, MON004, OSD007, CEPH004]
+  lacks_data: true
+osd-out-of-service:
+  truth: The disk of the encrypted osd.2 died. The OSD was stopped and marked out, and node4 has a new disk, which no prepare job has seen yet. Unrelated, osd.1 was slow.
+  roots: [CEPH004, OSD003, OSD004, OSD010]
+  confidence: high
+  says: [osd.2 is out of service]
+  remedy: ceph osd purge 2
+init-container-lost:
+  truth: After a power cycle containerd has lost the exit of kube-ovn-cni's init container, so that pod cannot be deleted. ovs-ovn is new, and works. Unrelated, osd.1 was slow.
+  roots: [OVN003, OSD010]
+  says: [stuck in Terminating]
+  remedy: FailedKillPod
+  never: [is stale]

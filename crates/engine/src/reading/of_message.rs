@@ -25,7 +25,7 @@ pub(super) fn add(
     versions: &Versions,
     analysis: &mut Analysis,
 ) -> Result<(), Gap> {
-    if is_unrelated_denial(finding, observation) {
+    if predates_boot(facts, observation) || is_unrelated_denial(finding, observation) {
         return Ok(());
     }
     if let Some(denied) = refusal(observation.text())
@@ -57,6 +57,13 @@ pub(super) fn add(
     analysis.others.extend(known.map(|meaning| of_fact(meaning, observation, versions, denied.is_some())));
     analysis.others.extend(missing(facts, observation, versions)?);
     Ok(())
+}
+
+/// A container that its node's boot has ended, and that has not started since, has only the log of the run before.
+fn predates_boot(facts: &Facts<'_>, observation: &Observation) -> bool {
+    let Source::Log { container, .. } = observation.evidence.source() else { return false };
+    let status = observation.pod(facts).and_then(|pod| pod.statuses().find(|it| it.name == container));
+    status.is_some_and(|it| it.state.running.is_none() && it.terminated().is_some_and(|end| end.reason == "Unknown"))
 }
 
 /// A denial in a log that the check has not quoted is about another operation if the program works without that permission,

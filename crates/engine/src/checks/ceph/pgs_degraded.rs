@@ -1,6 +1,7 @@
 use std::collections::BTreeSet;
 
 use super::pool_unplaceable::{resize, room};
+use super::support::out_of_service;
 use super::{old_pg_states, pg_of, pg_states, places, pool_names, pools_of};
 use crate::activity::is_rolling;
 use crate::check;
@@ -58,12 +59,12 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     } else {
         say!("replicas are missing in {}: {}", which, code.summary.message)
     };
+    let affected: Vec<&Pool> = all.iter().filter(|pool| pools.contains_key(pool.pool_name.as_str())).collect();
     let remedy = if recovers {
         Remedy::advice(say!(
             "wait for recovery, and do not take down any more OSDs until the placement groups are clean"
         ))
     } else if status.osdmap.num_up_osds == status.osdmap.num_osds {
-        let affected: Vec<&Pool> = all.iter().filter(|pool| pools.contains_key(pool.pool_name.as_str())).collect();
         let (short, remedy) = at_rest(facts, code, &affected)?;
         if let Some((pool, room)) = short {
             summary = say!(
@@ -78,6 +79,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     } else if let Some(ids) = starting(facts)? {
         summary = say!("{}, because OSDs are still starting: {}", summary, names(ids));
         Remedy::proved(say!("wait a few minutes; do not take down any other OSD in the meantime"))
+    } else if let Some((cause, remedy)) = out_of_service::cause(&facts.fresh(), &affected)? {
+        summary = say!("{}, because {}", summary, cause);
+        remedy
     } else {
         Remedy::advice(say!(
             "bring back the OSDs that are down, and do not take down any more until the placement groups are clean"

@@ -179,12 +179,22 @@ fn places_left<'n>(nodes: &'n [NodeRow], tree: &OsdTree, room: &Room<'_>) -> imp
 
 /// None for a rule of another shape than take, choose (once or twice), emit.
 pub fn room<'r>(rule: &'r CrushRule, tree: &OsdTree, size: usize) -> Option<Room<'r>> {
+    // A host that is down for ten minutes is also out; the pools wait for it, not for a new one.
+    room_on(rule, tree, size, |osd| osd.reweight > 0.0 || osd.is_down())
+}
+
+/// The same, on the OSDs that count.
+pub(crate) fn room_on<'r>(
+    rule: &'r CrushRule,
+    tree: &OsdTree,
+    size: usize,
+    counts: fn(&TreeNode) -> bool,
+) -> Option<Room<'r>> {
     let take = rule.steps.iter().find(|step| step.op == "take")?;
     let (root, class) = take.item_name.split_once('~').unwrap_or((&take.item_name, ""));
     let osds: Vec<i64> = tree
         .osds_below(root)
-        // A host that is down for ten minutes is also out; the pools wait for it, not for a new one.
-        .filter(|osd| osd.reweight > 0.0 || osd.is_down())
+        .filter(|osd| counts(osd))
         .filter(|osd| class.is_empty() || osd.device_class == class)
         .map(|osd| osd.id)
         .collect();

@@ -15,6 +15,7 @@ pub(crate) mod mds_unowned;
 pub(crate) mod mgr_unreachable;
 pub(crate) mod mirror_status;
 pub(crate) mod one_host;
+pub(crate) mod out_of_service;
 pub(crate) mod overlapping_roots;
 pub(crate) mod peering_hangs;
 pub(crate) mod pg_limit;

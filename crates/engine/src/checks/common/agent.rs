@@ -5,12 +5,12 @@ use std::collections::BTreeMap;
 
 use super::sandbox::{Failure, is_settled};
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
-use crate::checks::common::pods::{crashing, is_down, last_words, status_evidence};
+use crate::checks::common::pods::{crashing, is_down, last_words, meant_for, status_evidence, unschedulable};
 use crate::facts::tables::PodRow;
 use crate::facts::{Each, Facts, Gap, Unknown};
-use crate::objects::kube::{ContainerStatus, Pod, Terminated};
-use crate::say;
+use crate::objects::kube::{Condition, ContainerStatus, Pod, Terminated};
 use crate::shell::Command;
+use crate::{say, time};
 
 /// Of these pods the ones that crash or are not Ready for longer than a start takes, in full. A pod that
 /// was replaced by a good one on its node (an evicted one) does not count.
@@ -38,8 +38,11 @@ pub(crate) fn each_down<'s>(
     Ok((told.seen.into_iter().map(|((_, pod), words)| finding(pod).evidence(words)).collect(), down.blind))
 }
 
-/// The finding about a pod that is down, with what its status says.
+/// The finding about a pod that is down, with what its status says. The summary and the remedy are for a pod on a node.
 pub(crate) fn finding(severity: Severity, pod: &Pod, summary: Text, remedy: Remedy) -> Finding {
+    if let Some(condition) = unschedulable(pod) {
+        return unscheduled(severity, pod, condition);
+    }
     let object = ObjectRef::pod(pod);
     let unstarted = unstarted(pod).and_then(|status| {
         let waiting = status.state.waiting.as_ref().filter(|waiting| !waiting.message.is_empty())?;
@@ -51,6 +54,21 @@ pub(crate) fn finding(severity: Severity, pod: &Pod, summary: Text, remedy: Reme
         .since(pod.unready_since())
         .evidence(failing(pod).map(|status| status_evidence(pod, status)))
         .evidence(unstarted)
+}
+
+/// A new pod would be Pending as well. The scheduler's message leads to the cause.
+fn unscheduled(severity: Severity, pod: &Pod, condition: &Condition) -> Finding {
+    let (object, name, node) = (ObjectRef::pod(pod), &pod.metadata.name, meant_for(pod));
+    let summary = match node {
+        Some(node) => say!("pod {} cannot be scheduled on {}", name, node),
+        None => say!("pod {} cannot be scheduled", name),
+    };
+    let remedy = Remedy::open(say!("give the pod a node that meets the requirements in the quoted scheduler message"));
+    let evidence = Evidence::field(&object, "status.conditions[PodScheduled]", &condition.message);
+    Finding::new(severity, object, summary, remedy)
+        .at(node.map(Place::node))
+        .since(condition.last_transition_time)
+        .evidence([evidence])
 }
 
 /// How a pod that is down fails.
@@ -142,16 +160,26 @@ pub(crate) fn unreached<'r>(
     let settled = opened.seen.iter().filter(|(_, pod)| is_settled(pod, facts.now()));
     let findings = settled.map(|((row, failure), pod)| {
         let (summary, fix) = words(failure);
-        Finding::critical(
-            object(row),
-            summary,
-            Remedy::guided(fix).step(crate::checks::common::pods::delete(pod)).auto(),
-        )
-        .at([Place::node(&row.node)])
-        .evidence([Evidence::pod_row(row, &row.ns)])
-        .evidence(failure.quoted(1))
+        let restart = || (summary, Remedy::guided(fix).step(crate::checks::common::pods::delete(pod)).auto());
+        let (summary, remedy) = stuck_terminating(facts, pod).unwrap_or_else(restart);
+        Finding::critical(object(row), summary, remedy)
+            .at([Place::node(&row.node)])
+            .evidence([Evidence::pod_row(row, &row.ns)])
+            .evidence(failure.quoted(1))
     });
     Ok((findings.collect(), opened.blind))
+}
+
+/// A pod that its node does not stop. Its DaemonSet creates no other before that, and deleting it again changes nothing.
+fn stuck_terminating(facts: &Facts<'_>, pod: &Pod) -> Option<(Text, Remedy)> {
+    let (name, node) = (&pod.metadata.name, &pod.spec.node_name);
+    time::older(facts, pod.metadata.deletion_timestamp, time::POD_START).then(|| {
+        let summary = say!("pod {} on {} is stuck in Terminating: no pod on that node gets a network", name, node);
+        let fix =
+            say!("find out why {} cannot stop it: see the pod's FailedKillPod Events and the kubelet's log", node);
+        let restart = Command::disrupts("systemctl restart containerd").on(node);
+        (summary, Remedy::proved(fix).step(restart.when("if containerd lists a container that has exited")))
+    })
 }
 
 #[cfg(test)]

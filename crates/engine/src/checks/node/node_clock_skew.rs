@@ -121,7 +121,7 @@ fn mon_finding(
             "clock on {} appears {}, but the latency to it is {} s: check the network between the monitors first",
             host,
             amount,
-            wrong.latency
+            format!("{:.2}", wrong.latency)
         )
     } else if wrong.is_leader {
         say!("clock on {} is {}: all other monitors differ from this leader by the same amount", host, amount)

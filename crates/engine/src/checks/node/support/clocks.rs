@@ -64,9 +64,9 @@ pub(crate) fn said_of(detail: &str) -> Option<(&str, f64)> {
 pub(crate) fn offsets(leases: &[Lease], nodes: &[NodeRow], now: Timestamp) -> BTreeMap<String, f64> {
     let ready = |name: &str| nodes.iter().any(|node| node.name == name && node.is_ready());
     let offset = |lease: &Lease| Some(lease.spec.renew_time?.duration_since(now).as_secs_f64());
-    let leases = leases.iter().filter(|lease| ready(&lease.metadata.name));
+    let leases: Vec<&Lease> = leases.iter().filter(|lease| ready(&lease.metadata.name)).collect();
     let mut all: BTreeMap<String, f64> =
-        leases.filter_map(|lease| Some((lease.metadata.name.clone(), offset(lease)?))).collect();
+        leases.iter().filter_map(|lease| Some((lease.metadata.name.clone(), offset(lease)?))).collect();
     let mut sorted: Vec<f64> = all.values().copied().collect();
     sorted.sort_by(f64::total_cmp);
     // With two nodes, either could be wrong.
@@ -76,7 +76,17 @@ pub(crate) fn offsets(leases: &[Lease], nodes: &[NodeRow], now: Timestamp) -> BT
     if is_off(middle) {
         all.values_mut().for_each(|offset| *offset -= middle);
     }
+    for lease in leases.into_iter().filter(|lease| is_dated_right(lease)) {
+        all.remove(&lease.metadata.name);
+    }
     all
+}
+
+/// Whether the API server's time of the last renewal agrees with the node's. If that Lease is old, its kubelet has stopped.
+fn is_dated_right(lease: &Lease) -> bool {
+    let written = lease.metadata.written_by(&["f:spec", "f:renewTime"]).and_then(|it| it.time);
+    let offset = lease.spec.renew_time.zip(written).map(|(own, server)| own.duration_since(server).as_secs_f64());
+    offset.is_some_and(|offset| offset.abs() <= FUTURE)
 }
 
 /// Whether a Lease was renewed when no right clock would have.
@@ -104,6 +114,17 @@ mod tests {
         assert_eq!(wrong(&[leader, ("b", 1.5, 0.001), ("c", -0.4, 0.001)]), ["b +1.5", "c -0.4"]);
         assert_eq!(wrong(&[leader, ("b", 1.5, 0.001)]), ["b +1.5"]);
         assert!(wrong(&[leader, ("b", 0.04, 0.001), ("c", -0.05, 0.001)]).is_empty());
+    }
+
+    #[test]
+    fn an_old_lease_is_a_wrong_clock_only_if_the_api_server_has_another_time() {
+        let lease = |written: &str| -> Lease {
+            let managed = serde_json::json!([{"time": written, "fieldsV1": {"f:spec": {"f:renewTime": {}}}}]);
+            let spec = serde_json::json!({"renewTime": "2026-01-01T00:00:00Z"});
+            serde_json::from_value(serde_json::json!({"metadata": {"managedFields": managed}, "spec": spec})).unwrap()
+        };
+        assert!(is_dated_right(&lease("2026-01-01T00:00:01Z")));
+        assert!(!is_dated_right(&lease("2026-01-01T00:01:12Z")));
     }
 
     #[test]
