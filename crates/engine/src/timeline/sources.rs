@@ -2,6 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use jiff::SignedDuration;
+
 use crate::check::Place;
 use crate::checks::common::multus::{multus_daemon_sets, multus_pods};
 use crate::checks::common::operator::operator_log;
@@ -10,9 +12,10 @@ use crate::checks::ovn;
 use crate::facts::tables::PodRow;
 use crate::facts::{Fact, Facts, Gap, Kind, Log, Row, Select, Settled, Unknown, Why, kinds};
 use crate::objects::ceph::Health;
-use crate::objects::kube::{Event, Node, Pod};
+use crate::objects::kube::{Condition, Event, Node, Pod};
 use crate::objects::rook::CephCluster;
 use crate::products::kube_ovn::AGENTS;
+use crate::time::older;
 
 pub const NEEDS: &[Row] = &[
     Row::Discovery,
@@ -81,7 +84,7 @@ impl<'s> Sources<'s> {
             cluster,
             events,
             pods: pods.into_iter().filter(|pod| is_ours(&pod.metadata.namespace)).collect(),
-            nodes: facts.at_hand::<Node>(),
+            nodes: facts.at_hand::<Node>().into_iter().filter(|node| has_history(facts, node)).collect(),
             health,
             logs: logs.into_iter().filter(|([ns, ..], _)| is_ours(ns)).collect(),
             places: rows.iter().map(|row| ((row.ns.as_str(), row.name.as_str()), places(row))).collect(),
@@ -191,6 +194,18 @@ impl Taking {
             }
         }
     }
+}
+
+/// Which healthy nodes were read depends on the order of the answers, so one that has long been Ready is left out.
+fn has_history(facts: &Facts<'_>, node: &Node) -> bool {
+    const SETTLED: SignedDuration = SignedDuration::from_hours(48);
+    let is_notable = |it: &Condition| match it.kind.as_str() {
+        "Ready" => it.status != "True" || !older(facts, it.last_transition_time, SETTLED),
+        _ => it.status == "True",
+    };
+    node.spec.unschedulable
+        || node.spec.taints.iter().any(|it| it.time_added.is_some())
+        || node.status.conditions.iter().any(is_notable)
 }
 
 fn one(kind: Kind, ns: &str, name: &str) -> Fact {
