@@ -81,6 +81,20 @@ fn nothing_is_done_while_somebody_works_on_a_daemon() {
     assert!(ran.says("cleanup policy"), "{ran:?}");
 }
 
+/// The node's Event is in the namespace `default`, where an application may write.
+#[test]
+fn ovs_ovn_alone_shows_the_boot() {
+    let fixture = Fixture::changed(STALE, |cluster| {
+        for (ns, prefix) in [("kube-system", "kube-proxy-"), ("rook-ceph", "csi-"), ("rook-ceph", "rook-ceph.")] {
+            for name in heal::names(cluster, ns, prefix) {
+                cluster.edit(ns, "pods", &name, |pod| pod["spec"]["hostNetwork"] = false.into());
+            }
+        }
+    });
+    let ran = fixture.run("fix OVN007 --dry-run");
+    assert!(ran.code == Some(0) && ran.says("delete pod ovs-ovn-kc2tb"), "{ran:?}");
+}
+
 /// Deleting a pod whose DaemonSet waits for that would also change its image.
 #[test]
 fn a_pod_that_would_come_back_changed_is_left() {
