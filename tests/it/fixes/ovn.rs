@@ -85,14 +85,14 @@ fn nothing_is_done_while_somebody_works_on_a_daemon() {
 #[test]
 fn ovs_ovn_alone_shows_the_boot() {
     let fixture = Fixture::changed(STALE, |cluster| {
-        for (ns, prefix) in [("kube-system", "kube-proxy-"), ("rook-ceph", "csi-"), ("rook-ceph", "rook-ceph.")] {
-            for name in heal::names(cluster, ns, prefix) {
+        for ns in ["kube-system", "rook-ceph"] {
+            for name in heal::names(cluster, ns, "").into_iter().filter(|name| !name.starts_with("ovs-ovn-")) {
                 cluster.edit(ns, "pods", &name, |pod| pod["spec"]["hostNetwork"] = false.into());
             }
         }
     });
     let ran = fixture.run("fix OVN007 --dry-run");
-    assert!(ran.code == Some(0) && ran.says("delete pod ovs-ovn-kc2tb"), "{ran:?}");
+    assert!(ran.code == Some(0) && ran.says("recreate the ovs-ovn pod on ash-w2"), "{ran:?}");
 }
 
 /// Deleting a pod whose DaemonSet waits for that would also change its image.
