@@ -106,11 +106,12 @@ fn draft(case: &Case<'_>, ends_back_off: bool) -> Result<Proposal, Gap> {
 fn agent_restarts(facts: &Facts<'_>, ns: &str, node: &str) -> Result<(Vec<Step>, Vec<Step>), Gap> {
     let mut multus = Vec::new();
     let (cni, daemon_sets) = both(restarts(facts, ns, "app=kube-ovn-cni", node), multus_daemon_sets(facts))?;
+    // DaemonSets for different kinds of nodes may share their labels, and so find the same pod.
     for daemon_set in daemon_sets {
-        multus.extend(restarts(facts, &daemon_set.metadata.namespace, &daemon_set.pod_labels(), node)?);
+        if multus.is_empty() {
+            multus = restarts(facts, &daemon_set.metadata.namespace, &daemon_set.pod_labels(), node)?;
+        }
     }
-    // DaemonSets for different kinds of nodes may share their labels.
-    multus.truncate(2);
     Ok((cni, multus))
 }
 

@@ -14,7 +14,9 @@ use crate::shell::Command;
 pub(crate) fn cause(facts: &Facts<'_>, pools: &[&Pool]) -> Result<Option<(Text, Remedy)>, Gap> {
     let cluster = facts.cluster()?;
     let read = both(both(facts.osd_tree(), facts.crush_rules()), both(facts.osd_pods(), facts.daemon_deployments()));
-    let Some(((tree, rules), (pods, deployments))) = optional(read)? else { return Ok(None) };
+    // An incomplete list does not show that an OSD has no pod.
+    let read = optional(read)?.filter(|_| facts.flaws().is_empty());
+    let Some(((tree, rules), (pods, deployments))) = read else { return Ok(None) };
     let down: Vec<_> = tree.osds().filter(|osd| osd.is_down()).collect();
     let deployment = |id: i64| format!("rook-ceph-osd-{id}");
     let is_stopped = |id: i64| {
