@@ -16,7 +16,7 @@ const WORKLOADS: &[&str] = &[
     "replicationcontrollers",
     "controllerrevisions",
 ];
-/// Parts of the image names of Rook, CSI and the network, whose arguments the checks read.
+/// Parts of the image names of Rook, CSI, the network and the API server, whose arguments the checks read.
 const SYSTEM_IMAGES: &[&str] = &[
     "rook",
     "ceph",
@@ -27,6 +27,7 @@ const SYSTEM_IMAGES: &[&str] = &[
     "kube-ovn",
     "coredns",
     "kube-proxy",
+    "kube-apiserver",
     "snapshot-controller",
 ];
 /// It repeats the whole spec.

@@ -27,6 +27,10 @@ impl Back {
                 pairs.push((one(replacement), one(original)));
             }
         }
+        // A diagnosis computes the first and the last address of a range.
+        let networks = pairs.iter().filter_map(|(new, old)| new.strip_suffix(".0").zip(old.strip_suffix(".0")));
+        let ends = networks.flat_map(|(new, old)| [1, 254].map(|it| (format!("{new}.{it}"), format!("{old}.{it}"))));
+        pairs.extend(ends.collect::<Vec<_>>());
         let names =
             AhoCorasick::builder().match_kind(MatchKind::LeftmostLongest).build(pairs.iter().map(|(new, _)| new));
         Self { names: names.unwrap(), original: pairs.into_iter().map(|(_, original)| original).collect() }

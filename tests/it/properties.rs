@@ -6,9 +6,10 @@ use std::time::Duration;
 use futures::FutureExt;
 use futures::future::BoxFuture;
 use jiff::Timestamp;
+use rookdoctor::check::{Finding, Place};
 use rookdoctor::diagnosis::{Diagnosis, Status};
 use rookdoctor::facts::bundle::Bundle;
-use rookdoctor::facts::{Answer, Cost, Fact, Reading, Source, Why};
+use rookdoctor::facts::{Answer, Cost, Fact, Reading, Source, Why, query};
 use serde_json::{Value, json};
 
 use crate::scenarios::diagnosis;
@@ -24,6 +25,14 @@ struct Faulty {
     hangs: bool,
 }
 
+/// What captures of older versions lack, and have to be diagnosed without: see `docs/limits.md`.
+fn is_optional(fact: &Fact) -> bool {
+    match fact {
+        Fact::Socket { command, .. } => query::command(command, "").is_some(),
+        fact => matches!(fact, Fact::Inspect { .. } | Fact::FileErrors { .. }),
+    }
+}
+
 impl Source for Faulty {
     fn fetch<'a>(&'a self, fact: &'a Fact) -> BoxFuture<'a, Result<Reading, Why>> {
         let mut hasher = DefaultHasher::new();
@@ -34,8 +43,8 @@ impl Source for Faulty {
         }
         async move {
             match (lot / 100) % 5 {
-                0 => Err(Why::NotCaptured),
-                1 => Err(Why::Forbidden("not for you".into())),
+                0 if !is_optional(fact) => Err(Why::NotCaptured),
+                0 | 1 => Err(Why::Forbidden("not for you".into())),
                 2 => Err(Why::Unreachable("connection reset".into())),
                 3 if self.hangs => futures::future::pending().await,
                 3 => Err(Why::Timeout),
@@ -65,11 +74,21 @@ fn mangled(fact: &Fact) -> Reading {
     .into()
 }
 
+/// Whether the complete diagnosis has a fault of this object or daemon too. A symptom may stand in for a cause that was lost.
+fn was_explained(finding: &Finding, whole: &Diagnosis) -> bool {
+    whole.findings.iter().map(|it| &it.finding).filter(|it| it.severity >= finding.severity).any(|known| {
+        finding.objects.first().is_some_and(|it| it.kind != "CephCluster" && known.objects.contains(it))
+            || finding.at.iter().any(|it| matches!(it, Place::Daemon(_)) && known.at.contains(it))
+    })
+}
+
 fn compare(name: &str, seed: u64, whole: &Diagnosis, lossy: &Diagnosis) -> Vec<String> {
     let pairs = whole.outcomes.iter().zip(&lossy.outcomes).filter(|(outcome, _)| !outcome.check.about_sight);
     let wrong = pairs.filter(|(before, after)| match before.status {
         Status::Found => !matches!(after.status, Status::Found | Status::Unknown),
-        Status::Passed | Status::NotApplicable => after.status == Status::Found,
+        Status::Passed | Status::NotApplicable => {
+            lossy.findings.iter().any(|it| it.check == after.check && !was_explained(&it.finding, whole))
+        }
         Status::Unknown => false,
     });
     wrong
@@ -87,8 +106,10 @@ const SHARES: [u64; 5] = [3, 6, 12, 20, 40];
 
 #[test]
 fn lost_facts_never_change_an_answer() {
-    let work: Vec<_> = support::one_in(60, 0, support::clusters()).into_iter().enumerate().collect();
-    let wrong = support::in_parallel(&work, |&(at, name)| {
+    let work = support::one_in(60, 0, support::clusters());
+    let wrong = support::in_parallel(&work, |&name| {
+        // By its name, so that a sample has only cases of the nightly run, and a new scenario changes no other's.
+        let at = name.bytes().map(usize::from).sum::<usize>();
         let tree = support::cluster(name);
         let whole = diagnosis(name);
         // Few facts lost finds wrong turns within a check, many lost finds wrong turns between them.

@@ -27,7 +27,7 @@ use crate::support;
 const A_MINUTE: Duration = Duration::from_secs(60);
 
 /// Scenarios that trigger reads that no bundle triggers.
-const SCENARIOS: [&str; 22] = [
+const SCENARIOS: [&str; 24] = [
     "ACC004-cephcluster-missing-near-miss",
     "ACC005-ceph-command-unavailable-near-miss",
     "ACC006-no-endpoints",
@@ -38,9 +38,11 @@ const SCENARIOS: [&str; 22] = [
     "CSI005-ingress-holds-the-gateways-port",
     "CSI006-forgotten-driver",
     "CSI009-monitors-of-before",
+    "CSI010-binding-deleted",
     "CSI016-backend-missing",
     "CSI017-no-controller",
     "IMG005-ec-optimizations",
+    "NET003-template-changed",
     "NET015-one-left-behind",
     "NODE006-scaled-to-zero",
     "NODE013-quota",
@@ -169,6 +171,19 @@ fn told_of(name: &str, kind: &str, other: &str) -> Tree {
     tree
 }
 
+/// A denial in the network's own namespace, whose Roles are then read.
+fn denied_in_kube_system() -> Tree {
+    let mut tree = tree("NET023-controller-without-a-right");
+    let logs = tree.below("namespaces/kube-system/pods/").filter(|(path, _)| path.contains("kube-ovn-controller"));
+    let logs: Vec<(String, String)> = logs
+        .map(|(path, file)| (path.to_owned(), String::from_utf8_lossy(&file.bytes().unwrap()).into_owned()))
+        .collect();
+    for (path, log) in logs {
+        tree.write(&path, log.replace("at the cluster scope", "in the namespace \"kube-system\"").into_bytes());
+    }
+    tree
+}
+
 /// The part of the table that a right belongs to, whatever the namespaces of a cluster are called. None for those
 /// that someone adds.
 fn part(right: &Permission, places: &Places) -> Option<(String, String, String)> {
@@ -212,7 +227,12 @@ impl Passed {
     /// The rules that are of no use for anything.
     fn idle(&self) -> Vec<&(String, String, String)> {
         // Watch rules are checked where they are used: with `watch`.
-        self.unused.difference(&self.used).filter(|(verb, ..)| verb != "watch").collect()
+        let unused = self.unused.difference(&self.used).filter(|(verb, ..)| verb != "watch");
+        // Fixes and the search for changes open single objects, which reveals no more than a list of them.
+        let is_listed = |resource: &str, place: &str| {
+            [place, "everywhere"].iter().any(|it| self.used.contains(&("list".into(), resource.into(), (*it).into())))
+        };
+        unused.filter(|(verb, resource, place)| verb != "get" || !is_listed(resource, place)).collect()
     }
 }
 
@@ -226,6 +246,7 @@ fn the_roles_to_look_allow_what_is_asked_and_nothing_else() {
     work.push(Box::new(|| told_of("NODE013-quota", "ReplicaSet", "Job")));
     work.push(Box::new(|| told_of("NODE013-quota", "ReplicaSet", "DaemonSet")));
     work.push(Box::new(|| told_of("OPR008-filesystem", "CephFilesystem", "CephObjectStore")));
+    work.push(Box::new(denied_in_kube_system));
     let work = support::one_in(6, 0, work);
     let passed = Mutex::new(Passed::new());
     let wrong = each(&work, |tree| {
@@ -242,8 +263,14 @@ fn the_roles_to_look_allow_what_is_asked_and_nothing_else() {
         None
     });
     assert_eq!(wrong, [] as [&str; 0]);
-    let passed = passed.into_inner().unwrap();
+    let mut passed = passed.into_inner().unwrap();
     assert_eq!(passed.refused, BTreeSet::new(), "refused");
+    // Only `preflight` lists these.
+    passed.used.insert((
+        "list".into(),
+        "localvolumediscoveryresults.local.storage.openshift.io".into(),
+        "everywhere".into(),
+    ));
     // Only all of them need all that is granted.
     if support::IS_NIGHTLY {
         assert_eq!(passed.idle(), [] as [&(String, String, String); 0], "granted, and of no use");

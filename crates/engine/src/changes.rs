@@ -1,6 +1,6 @@
 //! Recent changes of Kubernetes objects and of Ceph's settings: the field, its old and new value, the author, and the way back.
 //!
-//! They only explain findings, so what cannot be read is left out.
+//! What cannot be read is left out, and listed in [`Reads`].
 
 mod ceph;
 mod classes;
@@ -17,7 +17,7 @@ use crate::check::{Evidence, ObjectRef, Text};
 use crate::checks::common::known::is_name;
 use crate::clean::clean;
 use crate::facts::query::SettingKind;
-use crate::facts::{Fact, Facts, Gap, Kind, View, kinds};
+use crate::facts::{Fact, Facts, Gap, Kind, Unknown, View, kinds};
 use crate::lang::listed;
 use crate::objects::ceph_csi::Driver;
 use crate::objects::kube::Meta;
@@ -132,13 +132,13 @@ impl Change {
 }
 
 /// The changes that are known so far, the newest first, and the reads that may show more.
-pub(crate) fn read(facts: &Facts<'_>) -> (Vec<Change>, BTreeSet<Fact>) {
+pub(crate) fn read(facts: &Facts<'_>) -> (Vec<Change>, Reads) {
     let (facts, mut reads) = (facts.fresh(), Reads::default());
     let mut all = objects::changes(&facts, &mut reads);
     all.extend(classes::changes(&facts, &mut reads));
     all.extend(reads.take(ceph::changes(&facts)).unwrap_or_default());
     all.sort_by_key(|it| Reverse(it.at));
-    (all, reads.wanted)
+    (all, reads)
 }
 
 /// The metadata of the objects that are searched for changes, as far as they have been read.
@@ -146,18 +146,21 @@ pub(crate) fn metadata<'s>(facts: &Facts<'s>) -> Vec<(Kind, &'s Meta)> {
     objects::objects(&facts.fresh(), &mut Reads::default())
 }
 
-/// Collects the wanted facts of independent reads, so that they are issued together.
+/// Collects the gaps of independent reads, so that the wanted facts are read together.
 #[derive(Default)]
-struct Reads {
-    wanted: BTreeSet<Fact>,
+pub(crate) struct Reads {
+    pub wanted: BTreeSet<Fact>,
+    pub failed: Vec<Unknown>,
 }
 
 impl Reads {
-    fn take<T>(&mut self, read: Result<T, Gap>) -> Option<T> {
-        if let Err(Gap::Wanted(wanted)) = read {
-            self.wanted.extend(wanted);
-            return None;
+    pub fn take<T>(&mut self, read: Result<T, Gap>) -> Option<T> {
+        match read {
+            Ok(value) => return Some(value),
+            Err(Gap::Wanted(wanted)) => self.wanted.extend(wanted),
+            Err(Gap::Unknown(unknown)) => self.failed.push(unknown),
+            Err(_) => {}
         }
-        read.ok()
+        None
     }
 }

@@ -210,7 +210,14 @@ fn judge(
         outcomes.push(outcome);
         findings.extend(found.into_iter().map(|finding| (*check, finding)));
     }
-    for (check, finding) in reading::waits::ended(facts, checks, &findings).0 {
+    let ended = reading::waits::ended(facts, checks, &findings);
+    for (check, unknown) in ended.unknown {
+        if let Some(outcome) = outcomes.iter_mut().find(|it| it.check == check && it.status == Status::Passed) {
+            (outcome.status, outcome.reason) = (Status::Unknown, Some(answer::unknown_reason(&unknown)));
+            outcome.blind.push(unknown);
+        }
+    }
+    for (check, finding) in ended.findings {
         if let Some(outcome) = outcomes.iter_mut().find(|it| it.check == check) {
             (outcome.status, outcome.reason) = (Status::Found, None);
             findings.push((check, finding));

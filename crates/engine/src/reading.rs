@@ -34,6 +34,7 @@ mod redundant;
 mod references;
 mod related;
 mod removed;
+pub(crate) mod rules;
 mod scheduler;
 mod scope;
 mod search;
@@ -126,7 +127,7 @@ pub fn wants(facts: &Facts<'_>, findings: &[Found], ends: &mut [Option<Depth>]) 
         }
     }
     if findings.iter().any(|(check, finding)| finding.severity > Severity::Info && !check.about_sight) {
-        wants.extend(crate::changes::read(facts).1);
+        wants.extend(crate::changes::read(facts).1.wanted);
     }
     wants
 }

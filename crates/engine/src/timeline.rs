@@ -148,7 +148,7 @@ pub fn wants(facts: &Facts<'_>) -> BTreeSet<Fact> {
         return BTreeSet::new();
     }
     let mut wanted = Sources::read(facts).wanted;
-    wanted.extend(changes::read(facts).1);
+    wanted.extend(changes::read(facts).1.wanted);
     // With it, all that it will want anyway.
     if !wanted.is_empty() {
         wanted.extend(ahead(facts, NEEDS));

@@ -71,6 +71,19 @@ fn draft(case: &Case<'_>, ends_back_off: bool) -> Result<Proposal, Gap> {
             node
         ));
     }
+    if !cni.is_empty() || !multus.is_empty() {
+        plan = plan.interrupts(say!(
+            "no pod can start on {} while its CNI pods are recreated, which happens even if they recover meanwhile",
+            node
+        ));
+    }
+    let last_resort = match cni.is_empty() {
+        true => say!(
+            "then delete the kube-ovn-cni pod on {}, followed by the Multus pod; a reboot is the last resort",
+            node
+        ),
+        false => say!("a reboot of {} is the last resort", node),
+    };
     plan.warnings = warnings;
     let monitors: Vec<String> =
         mons(facts)?.iter().filter(|mon| mon.node == Some(node)).map(|mon| mon.id.to_owned()).collect();
@@ -97,7 +110,7 @@ fn draft(case: &Case<'_>, ends_back_off: bool) -> Result<Proposal, Gap> {
         .steps(multus)
         .steps(out.unset)
         .next(say!("if kube-ovn-cni still logs \"network not ready after … ping to gateway\", the join gateway is not responding: in the new pod, ovs-vsctl show must list br-int, and ovn-controller.log must show no errors"))
-        .next(say!("then delete the kube-ovn-cni pod on {}, followed by the Multus pod; a reboot is the last resort", node));
+        .next(last_resort);
     Ok(Proposal::Plan(plan))
 }
 

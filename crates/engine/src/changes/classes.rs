@@ -25,6 +25,9 @@ fn change(facts: &Facts<'_>, class: &StorageClass) -> Result<Option<Change>, Gap
     let (name, Some(at)) = (&class.metadata.name, class.metadata.creation_timestamp) else { return Ok(None) };
     let rows = facts.volumes()?.iter().filter(|it| it.storage_class == *name).take(SAMPLE);
     let volumes = facts.each(rows, |facts, row| facts.whole(kinds::PERSISTENT_VOLUME, "", &row.name))?;
+    if let Some(unknown) = volumes.blind.first().filter(|_| volumes.seen.is_empty()) {
+        return Err(Gap::Unknown(unknown.clone()));
+    }
     let created = |pv: &Value| pv["metadata"]["creationTimestamp"].as_str()?.parse::<jiff::Timestamp>().ok();
     let provisioned = volumes.seen.into_iter().filter_map(|(_, pv)| pv);
     let provisioned =

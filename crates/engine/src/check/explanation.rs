@@ -83,7 +83,7 @@ pub struct RecentChange {
     pub what: Text,
 }
 
-/// The result of the search for a cause. The engine fills it in; a check leaves it empty.
+/// The result of the search for a cause. The engine fills it in.
 #[derive(Clone, Debug, Default)]
 pub struct Explanation {
     pub confidence: Confidence,

@@ -2,6 +2,7 @@
 
 use crate::activity;
 use crate::check::{Answered, Area, Check, Finding};
+use crate::checks::common::standalone_csi::installations;
 use crate::facts::{Fact, Facts, Gap, Select, Unknown, Why};
 use crate::lang::{Text, phrase};
 use crate::objects::rook::CephCluster;
@@ -37,7 +38,9 @@ pub(super) fn answer(facts: &Facts<'_>, check: &'static Check) -> (Outcome, Vec<
     };
     // Not having seen any CephCluster is not the same as there being none, nor is none in the one namespace that
     // was left after all namespaces were refused.
-    let without_cluster = || match facts.ceph_clusters().and(facts.list::<CephCluster>(None, Select::all())) {
+    let drivers = || if check.area == Area::Csi { installations(facts).map(drop) } else { Ok(()) };
+    let clusters = || facts.ceph_clusters().and(facts.list::<CephCluster>(None, Select::all()));
+    let without_cluster = || match clusters().map(drop).or_else(unless_unknown).and_then(|()| drivers()) {
         Err(Gap::Unknown(unknown)) => outcome(Status::Unknown, Some(unknown_reason(&unknown)), vec![unknown], &view),
         _ => outcome(Status::NotApplicable, Some(say!("there is no CephCluster")), Vec::new(), &view),
     };
@@ -80,6 +83,10 @@ pub(super) fn answer(facts: &Facts<'_>, check: &'static Check) -> (Outcome, Vec<
     }
 }
 
+fn unless_unknown(gap: Gap) -> Result<(), Gap> {
+    if matches!(gap, Gap::Unknown(_)) { Err(gap) } else { Ok(()) }
+}
+
 /// Whether a finding may only reflect what was not pasted. If only some objects of a kind were selected, those can be at
 /// fault, and the others imply nothing: a finding counts if it is about an object of that kind.
 fn rests_on_absence(finding: &Finding, flaws: &[Unknown]) -> bool {
@@ -91,6 +98,6 @@ fn rests_on_absence(finding: &Finding, flaws: &[Unknown]) -> bool {
     chosen.peek().is_some() && !chosen.any(|kind| finding.objects.iter().any(|object| object.kind == kind))
 }
 
-fn unknown_reason(unknown: &Unknown) -> Text {
+pub(super) fn unknown_reason(unknown: &Unknown) -> Text {
     say!("{}: {}", unknown.fact.text(), unknown.why.text())
 }

@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::activity;
 use crate::check::{Answered, Check, Finding};
 use crate::facts::{Fact, Facts, Gap};
+use crate::reading::waits::Ended;
 use crate::reading::{self, Depth};
 
 #[derive(Default)]
@@ -50,7 +51,7 @@ impl Answers {
                 ends.push(*end);
             }
         }
-        let (ended, mut wanted) = reading::waits::ended(facts, checks, &findings);
+        let Ended { findings: ended, mut wanted, .. } = reading::waits::ended(facts, checks, &findings);
         findings.extend(ended);
         ends.resize(findings.len(), None);
         wanted.extend(reading::wants(facts, &findings, &mut ends));

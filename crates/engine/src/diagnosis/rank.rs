@@ -7,8 +7,8 @@ use super::Placed;
 use crate::check::{Confidence, Severity};
 
 /// Root causes: the worst by themselves or by what follows from them; of those what holds more others back, what hurts
-/// before a risk, the higher confidence, a fault before what only shows one, then area by area from the
-/// ground up.
+/// before a risk, the higher confidence, what followed a change, a fault before what only shows one, then area by area
+/// from the ground up.
 pub(super) fn rank(findings: &mut [Placed]) -> Vec<usize> {
     let roots: Vec<usize> = (0..findings.len()).filter(|&at| findings[at].is_root()).collect();
     let below: Vec<BTreeSet<usize>> = roots.iter().map(|&root| below(findings, root)).collect();
@@ -28,6 +28,7 @@ fn rank_of(findings: &[Placed], at: usize, below: &BTreeSet<usize>) -> impl Ord 
         Reverse(below.len()),
         placed.check.is_risk && placed.finding.severity < Severity::Critical,
         Reverse(placed.finding.explanation.confidence),
+        placed.finding.explanation.recent_changes.is_empty(),
         placed.check.is_symptom,
         placed.check.area,
         placed.check.code,

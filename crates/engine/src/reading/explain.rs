@@ -71,7 +71,7 @@ impl Analysis {
             let (confidence, evidence) = (rival.rank.confidence, rival.evidence.first()?.clone());
             Some(Alternative { cause, confidence, reason, evidence, remedy: remedy.summary })
         });
-        described.take(KEPT).collect()
+        finding.explanation.alternatives.iter().cloned().chain(described).take(KEPT).collect()
     }
 }
 

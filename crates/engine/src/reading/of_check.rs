@@ -21,7 +21,7 @@ pub(super) fn candidate(check: &'static Check, finding: &Finding) -> Candidate {
             cites_fact: cited.is_some_and(|failure| !failure.weak),
         },
         evidence: Vec::new(),
-        rank: Rank { specificity, confidence, proximity: Proximity::Quoted, lasts: false },
+        rank: Rank { specificity, confidence, proximity: Proximity::Quoted, is_best_match: true, lasts: false },
     }
 }
 

@@ -45,7 +45,7 @@ pub(super) fn add(
         _ => None,
     };
     if let Some(denied) = &denied {
-        let found = permission(facts, denied, known.as_ref())?;
+        let found = permission(facts, denied, known.first())?;
         analysis.others.extend(found.map(|(id, cause, remedy)| rule(id, (cause, remedy))));
     }
     analysis
@@ -54,7 +54,11 @@ pub(super) fn add(
     analysis
         .others
         .extend(host_path::behind(facts, observation).map(|found| rule("host-path-mounted-elsewhere", found)));
-    analysis.others.extend(known.map(|meaning| of_fact(meaning, observation, versions, denied.is_some())));
+    for (at, meaning) in known.into_iter().enumerate() {
+        let mut candidate = of_fact(meaning, observation, versions, denied.is_some());
+        candidate.rank.is_best_match = at == 0;
+        analysis.others.push(candidate);
+    }
     analysis.others.extend(missing(facts, observation, versions)?);
     Ok(())
 }
@@ -92,19 +96,23 @@ fn is_of_system_account(facts: &Facts<'_>, denied: &Refusal<'_>, observation: &O
     })
 }
 
-/// The best fact that matches and that the cluster does not refute. Those that it refutes are recorded.
+/// The facts that match and that the cluster does not refute, the best match first. A better one that it refutes is recorded.
 fn known(
     facts: &Facts<'_>,
     finding: &Finding,
     observation: &Observation,
     versions: &Versions,
     analysis: &mut Analysis,
-) -> Result<Option<Meaning>, Gap> {
+) -> Result<Vec<Meaning>, Gap> {
+    let mut survivors: Vec<Meaning> = Vec::new();
     let meanings = match observation.evidence.source().is_anonymous() {
         true => knowledge::all().meanings_in_any_component(observation.text(), versions),
         false => knowledge::all().meanings(observation.text(), &observation.names(), versions),
     };
     for mut meaning in meanings {
+        if survivors.iter().any(|it| it.message.overrides.contains(&meaning.message.id)) {
+            continue;
+        }
         let verdict = decided::test(facts, finding, &observation.evidence, &mut meaning)?;
         if matches!(verdict, Verdict::NotApplicable) {
             continue;
@@ -118,11 +126,14 @@ fn known(
             _ if message.scope == Some(Scope::Cluster) => scope::works_elsewhere(facts, finding),
             _ => None,
         };
-        let Some(because) = because else { return Ok(Some(meaning)) };
-        let can_be_stated = message.means.names.iter().all(|name| words.contains_key(name));
+        let Some(because) = because else {
+            survivors.push(meaning);
+            continue;
+        };
+        let can_be_stated = survivors.is_empty() && message.means.names.iter().all(|name| words.contains_key(name));
         analysis.rule_out(can_be_stated.then(|| RuledOut { cause: message.means.text(&words), because }));
     }
-    Ok(None)
+    Ok(survivors)
 }
 
 fn of_fact(meaning: Meaning, observation: &Observation, versions: &Versions, is_denied: bool) -> Candidate {
@@ -148,6 +159,7 @@ fn of_fact(meaning: Meaning, observation: &Observation, versions: &Versions, is_
         specificity: if is_generic { Specificity::Generic } else { Specificity::Specific },
         confidence,
         proximity: observation.proximity,
+        is_best_match: true,
         lasts: meaning.weight().1 || is_denied,
     };
     let versions = is_version_unknown.then(|| message.releases.describe());

@@ -1,15 +1,18 @@
-//! A PVC, OBC, mount or pod gets time only while no cause is found. A change just before it is one.
+//! A PVC, OBC, mount or pod gets time only while no cause is found. A change just before it is one, and so is an
+//! error that retries do not end.
 
 use std::collections::BTreeSet;
 
-use super::{Analysis, Found, Related, state};
+use super::candidate::Cause;
+use super::{Analysis, Depth, Found, Related, search, state};
 use crate::changes;
 use crate::check::outcome::{Outcome, Status};
 use crate::check::{Check, Finding, Place, Severity};
 use crate::checks::ceph::bucket_claim_pending;
+use crate::checks::common::inspections::is_unavailable;
 use crate::checks::csi::{mount_failing, operation_pending, provisioning_failing};
 use crate::checks::node::pod_failing;
-use crate::facts::{Fact, Facts, Gap};
+use crate::facts::{Fact, Facts, Gap, Unknown};
 
 type Overdue = fn(&Facts<'_>) -> Result<Vec<Finding>, Gap>;
 
@@ -21,30 +24,54 @@ static WAITS: [(&Check, Overdue); 4] = [
     (&pod_failing::CHECK, pod_failing::overdue),
 ];
 
-/// The findings of `checks` whose wait a change has ended, and the reads that may show more.
-pub(crate) fn ended(facts: &Facts<'_>, checks: &[&'static Check], findings: &[Found]) -> (Vec<Found>, BTreeSet<Fact>) {
+/// The result of looking for causes that end a wait.
+#[derive(Default)]
+pub(crate) struct Ended {
+    pub findings: Vec<Found>,
+    /// Reads that may show more.
+    pub wanted: BTreeSet<Fact>,
+    /// Failed reads that could have ended a wait of this check.
+    pub unknown: Vec<(&'static Check, Unknown)>,
+}
+
+/// The findings of `checks` whose wait a cause has ended.
+pub(crate) fn ended(facts: &Facts<'_>, checks: &[&'static Check], findings: &[Found]) -> Ended {
     let is_pending = findings.iter().any(|(check, _)| **check == operation_pending::CHECK);
     let applies = |check: &'static Check| checks.contains(&check) && (is_pending || *check == pod_failing::CHECK);
-    let (facts, mut overdue, mut wanted) = (facts.fresh(), Vec::new(), BTreeSet::new());
+    let (facts, mut overdue, mut ended) = (facts.fresh(), Vec::new(), Ended::default());
     for (check, find) in WAITS.iter().filter(|(check, _)| applies(check)) {
         match find(&facts) {
             Ok(found) => {
                 overdue.extend(found.into_iter().filter(|it| !is_reported(it, findings)).map(|it| (*check, it)))
             }
-            Err(Gap::Wanted(more)) => wanted.extend(more),
+            Err(Gap::Wanted(more)) => ended.wanted.extend(more),
+            Err(Gap::Unknown(unknown)) => ended.unknown.push((check, unknown)),
             Err(_) => {}
         }
     }
     if overdue.is_empty() {
-        return (overdue, wanted);
+        return ended;
     }
-    let (changes, more) = changes::read(&facts);
-    overdue.retain(|(check, it)| {
-        let related = Related::new(&facts, &changes, state(check, it), it, &Analysis::of_check(check, it));
-        related.has_suspect() || (**check == pod_failing::CHECK && related.has_changed_subject())
-    });
-    wanted.extend(more);
-    (overdue, wanted)
+    let (changes, mut reads) = changes::read(&facts);
+    for (check, it) in overdue {
+        let related = Related::new(&facts, &changes, state(check, &it), &it, &Analysis::of_check(check, &it));
+        let is_changed = related.has_suspect() || (*check == pod_failing::CHECK && related.has_changed_subject());
+        let found = (check, it);
+        if is_changed || reads.take(has_lasting_cause(&facts, &found)) == Some(true) {
+            ended.findings.push(found);
+        } else {
+            let failed = reads.failed.iter().filter(|it| !is_unavailable(&it.why));
+            ended.unknown.extend(failed.map(|it| (check, it.clone())));
+        }
+    }
+    ended.wanted.extend(reads.wanted);
+    ended
+}
+
+fn has_lasting_cause(facts: &Facts<'_>, found: &Found) -> Result<bool, Gap> {
+    let analysis = search::search(facts, found, Depth::Objects)?;
+    let best = analysis.best();
+    Ok(best.is_specific() && matches!(&best.cause, Cause::Message { meaning, .. } if meaning.message.lasts))
 }
 
 /// Drops the note about waiting if each of its objects has a finding, and no read failed that could show another.

@@ -161,6 +161,7 @@ messages:
   source: https://github.com/kubernetes/apimachinery/blob/v0.37.3/pkg/api/resource/quantity.go
 - id: kubernetes-references-non-existent-config-key
   says: 'references non-existent config key: {key}'
+  lasts: true
   means: the ConfigMap that the pod mounts has no key of this name
   cure: Add the key to the ConfigMap, or restart the operator that writes it. The pod starts automatically afterwards.
   run:

@@ -102,9 +102,10 @@ impl Step {
         serde_json::json!(self).as_str().unwrap_or_default().to_owned()
     }
 
-    /// Its reasons, the particular before the general.
+    /// Its reasons: the specific ones before the `weak` ones, and among equals a cause before what it leads to, as listed.
     pub fn failures(self) -> impl Iterator<Item = &'static Failure> {
-        all().failures.iter().filter(move |failure| failure.step == self)
+        let of = move |is_weak| all().failures.iter().filter(move |it| it.step == self && it.weak == is_weak);
+        of(false).chain(of(true))
     }
 
     /// The first reason matching this text.
@@ -147,6 +148,13 @@ mod tests {
             let found = failure.step.failure(&failure.seen);
             assert!(found.is_some_and(|found| std::ptr::eq(found, failure)), "{}: {found:?}", failure.seen);
         }
+    }
+
+    #[test]
+    fn a_specific_reason_outranks_a_weak_one_that_is_listed_first() {
+        let failure =
+            Step::OsdPrepare.failure("failed to run ceph-volume raw command: authenticate timed out after 300");
+        assert_eq!(failure.unwrap().id, "ceph-osd-prepare-authenticate-timed-out");
     }
 
     #[test]

@@ -31,7 +31,8 @@ impl Live {
             Err(Why::Forbidden(text)) => return Err(Why::NotOffered(text)),
             output => output?,
         };
-        if *inspection == Inspection::Clock {
+        // `serve` replays both clocks.
+        if *inspection == Inspection::Clock && !String::from_utf8_lossy(&output).contains("api-clock ") {
             output.extend(format!("api-clock {}\n", self.api.now().as_second()).bytes());
         }
         Ok(output)

@@ -2,7 +2,7 @@ use super::api_server;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Remedy, Text};
 use crate::checks::common::standalone_csi::installations;
-use crate::facts::{Facts, Gap, Select, Settled, both, kinds};
+use crate::facts::{Facts, Gap, Select, both, kinds};
 use crate::lang::listed;
 use crate::objects::rook::CephCluster;
 use crate::say;
@@ -51,7 +51,8 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 
 fn finding(facts: &Facts<'_>, summary: Text, excerpt: &str) -> Result<Finding, Gap> {
     let object = api_server();
-    let drivers = installations(facts).settled()?.unwrap_or_default();
+    // Drivers without Rook are no fault, so it has to be known whether there are any.
+    let drivers = installations(facts)?;
     let advice = if drivers.is_empty() {
         say!("check that this is the right cluster; if it is, install Rook")
     } else {

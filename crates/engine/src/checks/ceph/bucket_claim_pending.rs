@@ -11,7 +11,7 @@ use crate::checks::common::known::is_name;
 use crate::checks::common::operator::{OPERATOR, OPERATOR_CONFIG, operator_log};
 use crate::checks::common::storage_class::recreate_class;
 use crate::facts::tables::PodRow;
-use crate::facts::{Facts, Gap, Log, LogLine, Select, Settled, both, optional};
+use crate::facts::{Facts, Gap, Log, LogLine, Select, Settled, Unknown, Why, both};
 use crate::lang::cause;
 use crate::objects::kube::{ConfigMap, Namespace, StorageClass};
 use crate::objects::object_bucket::BucketClaim;
@@ -151,7 +151,11 @@ fn missing_namespace(facts: &Facts<'_>, class: &StorageClass) -> Result<Option<(
     let (ns, name) = (&facts.cluster()?.ns, &class.metadata.name);
     let of = class.parameters.get("objectStoreNamespace").filter(|of| *of != ns && is_name(of));
     let Some(of) = of.filter(|_| class.provisioner.ends_with(PROVISIONER)) else { return Ok(None) };
-    let is_missing = matches!(optional(facts.fresh().object::<Namespace>("", of))?, Some(None));
+    let is_missing = match facts.fresh().object::<Namespace>("", of) {
+        // Bundles of other tools hold only some namespaces.
+        Err(Gap::Unknown(Unknown { why: Why::NotCaptured | Why::Part, .. })) => false,
+        namespace => namespace?.is_none(),
+    };
     Ok(is_missing.then(|| {
         let recreate = recreate_class(name, &serde_json::json!({"parameters": {"objectStoreNamespace": ns}}));
         (

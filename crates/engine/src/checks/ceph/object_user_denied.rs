@@ -5,8 +5,8 @@ use super::support::gateways::{SAMPLE, ready_gateway, requests};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Text};
 use crate::checks::common::age::older;
-use crate::checks::common::inspections;
 use crate::checks::common::known::is_name;
+use crate::checks::common::{gateway_logs, inspections};
 use crate::facts::query::{BucketUsage, ObjectUser, Quota};
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Select, Why, both, kinds, optional};
@@ -54,6 +54,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         finding(facts, gateway, uid, limited().find(|it| it.metadata.name == *uid))
     })?;
     read.blind.retain(|it| !matches!(&it.why, Why::Failed { stderr, .. } if stderr.contains(NO_SUCH_USER)));
+    read.blind.extend(inspections::failed(gateway_logs::read(facts)?.blind));
     let is_inspected = !read.seen.is_empty();
     let findings = read.seen.into_iter().filter_map(|(_, finding)| finding).collect();
     Ok(inspections::result(findings, read.blind, is_inspected, "no S3 user was inspected"))

@@ -6,6 +6,7 @@ use crate::checks::common::commands::ceph_command;
 use crate::checks::common::health::{acting, unless_muted};
 use crate::facts::{Cluster, Facts, Gap, Settled, both, known};
 use crate::objects::ceph::{HealthCheck, Pool};
+use crate::reading::rules;
 use crate::say;
 use crate::shell::{Command, quoted};
 
@@ -57,10 +58,17 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         .at(places(&pools))
         .evidence(code.details().take(4).map(|detail| Evidence::ceph("health detail", detail)))
         .evidence([pg_states(status)]);
-    let finding = one_host::explain(facts, &pools, all, finding)?;
-    let finding = peering_hangs::explain(facts, code, status, finding)?;
-    let finding = unreported::explain(facts, code, status, finding)?;
-    Ok(Answered::judged(vec![mgr_unreachable::explain(facts, status, finding)?]).blind(gaps))
+    let finding = rules::best(
+        &CHECK,
+        finding,
+        &[
+            ("mgr-lacks-ip-family", &|it| mgr_unreachable::explain(facts, status, it)),
+            ("peering-hangs", &|it| peering_hangs::explain(facts, code, status, it)),
+            ("too-few-hosts", &|it| one_host::explain(facts, &pools, all, it)),
+            ("pgs-unreported", &|it| unreported::explain(facts, code, status, it)),
+        ],
+    )?;
+    Ok(Answered::judged(vec![finding]).blind(gaps))
 }
 
 /// An erasure-coded pool with an incomplete PG that has fewer shards than `min_size`. Ceph suggests a lower `min_size`

@@ -10,6 +10,11 @@ pub fn is_unavailable(why: &Why) -> bool {
     matches!(why, Why::NotCaptured | Why::NotOffered(_) | Why::Failed { rc: COMMAND_NOT_FOUND, .. })
 }
 
+/// The gaps of inspections that exist here.
+pub(crate) fn failed(gaps: Vec<Unknown>) -> impl Iterator<Item = Unknown> {
+    gaps.into_iter().filter(|it| !is_unavailable(&it.why))
+}
+
 /// A failed inspection makes the check unknown. It passes only if the sample `is_complete` and every inspection answered;
 /// otherwise it does not apply, for the reason `skipped`, and the report does not list it as verified.
 pub(crate) fn result(findings: Vec<Finding>, gaps: Vec<Unknown>, is_complete: bool, skipped: &'static str) -> Answered {

@@ -7,6 +7,7 @@ use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::common::commands::ceph_command;
 use crate::checks::common::findings::grouped;
+use crate::checks::common::inspections;
 use crate::facts::tables::NodeRow;
 use crate::facts::{Cluster, Facts, Gap, Select, both, kinds, optional};
 use crate::lang::listed;
@@ -77,14 +78,11 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     inspected.sort_by_key(|node| {
         !waiting.contains_key(node.name.as_str()) && !entries.iter().any(|it| it.covers(&node.address))
     });
-    let addresses = facts
-        .fresh()
-        .each(inspected, |facts, node| {
-            node_plugin(facts, &node.name).and_then(|(row, container)| facts.addresses(row, &container))
-        })?
-        .seen;
+    let addresses = facts.fresh().each(inspected, |facts, node| {
+        node_plugin(facts, &node.name).and_then(|(row, container)| facts.addresses(row, &container))
+    })?;
     for node in nodes.iter().filter(|node| node.is_ready()) {
-        let others = addresses.iter().find(|(it, _)| it.name == node.name).map_or(&[][..], |(_, all)| all);
+        let others = addresses.seen.iter().find(|(it, _)| it.name == node.name).map_or(&[][..], |(_, all)| all);
         let covers = |entry: &Entry| others.iter().chain([&node.address]).any(|address| entry.covers(address));
         let events = waiting.get(node.name.as_str()).map_or(&[][..], Vec::as_slice);
         // One finding for each node: the fence that is seen explains its errors too.
@@ -94,7 +92,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             findings.push(by_blocklist(facts.cluster()?, &node.name, events, &own));
         }
     }
-    Ok(Answered::judged(findings).blind(pods.blind).blind(unread))
+    Ok(Answered::judged(findings).blind(pods.blind).blind(unread).blind(inspections::failed(addresses.blind)))
 }
 
 /// Nodes that are Ready and whose address the fence holds.

@@ -7,7 +7,7 @@ use crate::checks::common::commands::ceph_command;
 use crate::checks::common::findings::{grouped, name_some};
 use crate::checks::common::known::{named_by, remedy_by, running};
 use crate::checks::mon::ENDPOINTS;
-use crate::facts::{Facts, Gap, LogLine, Settled, Unknown, both, optional};
+use crate::facts::{Facts, Gap, LogLine, Settled, Unknown, Why, both, optional};
 use crate::knowledge;
 use crate::objects::kube::{ConfigMap, ContainerStatus, Pod};
 use crate::say;
@@ -151,7 +151,10 @@ fn finding(facts: &Facts<'_>, group: &[Client<'_>]) -> Result<Option<Finding>, G
         let meanings = knowledge::all().meanings(&line.text, &[*pod], &versions);
         meanings.into_iter().find(|meaning| meaning.message.conditions.is_empty())
     });
-    if let (None, Err(unknown)) = (&known, &client.said) {
+    // The monitors may have rejected another client. Only a capture, which seldom has this log, has to do without it.
+    if let Err(unknown) = &client.said
+        && (known.is_none() || unknown.why != Why::NotCaptured)
+    {
         return unless_blind(vec![unknown.clone()]);
     }
     let names = name_some(&objects, 0);

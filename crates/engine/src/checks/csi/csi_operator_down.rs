@@ -5,7 +5,7 @@ use crate::checks::common::age::older;
 use crate::checks::common::pods::status_evidence;
 use crate::checks::common::refusal::newest;
 use crate::facts::tables::PodRow;
-use crate::facts::{Facts, Gap, Select, both, kinds, optional};
+use crate::facts::{Facts, Gap, Select, both, kinds};
 use crate::objects::ceph_csi::ClientProfile;
 use crate::objects::kube::{Deployment, Pod, condition};
 use crate::products::ceph_csi::MANAGER;
@@ -111,7 +111,7 @@ fn is_of_driver(row: &PodRow) -> bool {
 fn forbidden(facts: &Facts<'_>, manager: &Deployment, rows: &[&PodRow]) -> Result<Option<Finding>, Gap> {
     let Some(row) = rows.iter().find(|row| row.is_well()) else { return Ok(None) };
     let ns = &manager.metadata.namespace;
-    let Some(log) = optional(facts.log(ns, &row.name, "manager"))? else { return Ok(None) };
+    let log = facts.log(ns, &row.name, "manager")?;
     let denied = newest(facts, log)?;
     // A line without a time may be old.
     let current = denied.filter(|(line, _)| line.at.is_some() && !older(facts, line.at, time::POD_START));

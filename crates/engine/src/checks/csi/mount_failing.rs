@@ -14,6 +14,7 @@ use crate::facts::{Cluster, Facts, Gap, OPEN_AT_MOST, Unknown, both};
 use crate::knowledge::{self, Versions};
 use crate::lang;
 use crate::objects::kube::{Claim, Event, Pod};
+use crate::reading::rules;
 use crate::say;
 
 check! {
@@ -152,21 +153,29 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             .also(drivers.into_iter().map(driver_object))
             .at(of_volumes().filter_map(|class| class.parameters.get("pool").cloned()).map(Place::Pool));
         let said: String = messages().collect();
-        let finding = mount_options::explain(facts, &rows, &said, finding)?;
-        let finding = match rows.iter().find(|row| of_hand.contains_key(row.name.as_str())) {
-            Some(row) => by_hand::explain(facts, row, &said, finding)?,
-            None => finding,
-        };
-        let finding = old_address::explain(facts, &rows, finding)?;
-        let finding = match (cause, group.first()) {
-            (Cause::InUse, Some(first)) => used_twice::explain(facts, first.pod, &first.volumes, finding)?,
-            _ => finding,
-        };
-        let finding = way::of_mounts(facts, *cause, node, finding)?;
-        match rows[..] {
-            [only] if !finding.remedy.is_proved => rbd_image::explain(facts, &only.name, &said, finding).map(Some),
-            _ => Ok(Some(finding)),
-        }
+        let of_hand = rows.iter().find(|row| of_hand.contains_key(row.name.as_str()));
+        let finding = rules::best(
+            &CHECK,
+            finding,
+            &[
+                ("used-on-another-node", &|it| match (cause, group.first()) {
+                    (Cause::InUse, Some(first)) => used_twice::explain(facts, first.pod, &first.volumes, it),
+                    _ => Ok(it),
+                }),
+                ("volume-has-old-address", &|it| old_address::explain(facts, &rows, it)),
+                ("static-volume-secret", &|it| match of_hand {
+                    Some(row) => by_hand::explain(facts, row, &said, it),
+                    None => Ok(it),
+                }),
+                ("mount-options", &|it| mount_options::explain(facts, &rows, &said, it)),
+                ("rbd-image", &|it| match rows[..] {
+                    [only] if !it.remedy.is_proved => rbd_image::explain(facts, &only.name, &said, it),
+                    _ => Ok(it),
+                }),
+                ("socket-load-balancing", &|it| way::of_mounts(facts, *cause, node, it)),
+            ],
+        )?;
+        Ok(Some(finding))
     };
     // The reads of all groups are issued together.
     let mut explained = Ok(());

@@ -134,7 +134,11 @@ fn starting_plugins(facts: &Facts<'_>) -> Result<Vec<ObjectRef>, Gap> {
 
 /// Ceph's health does not show a gateway that is starting, although its clients fail.
 fn starting_gateways(facts: &Facts<'_>) -> Result<Vec<ObjectRef>, Gap> {
-    let rows = rook_pods(facts)?.rows.into_iter().filter(|row| !row.is_well() && !row.is_replaced());
+    let mut pods = rook_pods(facts)?;
+    if let Some(unknown) = pods.blind.pop() {
+        return Err(Gap::Unknown(unknown));
+    }
+    let rows = pods.rows.into_iter().filter(|row| !row.is_well() && !row.is_replaced());
     let rows = rows.filter(|row| ["rook-ceph-rgw-", "rook-ceph-nfs-"].iter().any(|it| row.name.starts_with(it)));
     Ok(open(facts, rows)?.into_iter().filter(|pod| is_starting(pod, facts.now())).map(ObjectRef::pod).collect())
 }

@@ -13,6 +13,7 @@ use crate::checks::common::refusal::{granted, refusal, unbound};
 use crate::facts::{Cluster, Facts, Gap, OPEN_AT_MOST, Select, Unknown, both, optional};
 use crate::lang;
 use crate::objects::kube::{Claim, Event, StorageClass};
+use crate::reading::rules;
 use crate::{say, time};
 
 check! {
@@ -105,23 +106,31 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         let Some(finding) = finding(facts.cluster()?, driver, *cause, group, unopened) else { continue };
         // A key that Ceph does not take is refused with -13; permissions that do not reach a pool with -1.
         let has = |words: &str| group.iter().flat_map(|it| failures(&it.events)).any(|it| it.message.contains(words));
-        let finding = match cause {
-            Some(Cause::Denied) if has("ret=-1,") => pool_tags::explain(facts, group, finding)?,
-            Some(Cause::Denied) if has("connecting failed: rados: ret=-13") => {
-                rejected_key::explain(facts.cluster()?, group, finding)
-            }
-            _ if has("Retries will be delayed") && has("volume not found") => delayed(facts, driver, group, finding)?,
-            _ => refused(facts, driver, group, finding)?,
-        };
+        let is_denied = |words| *cause == Some(Cause::Denied) && has(words);
+        let is_delayed = has("Retries will be delayed") && has("volume not found");
         let classes: Vec<&str> = group.iter().map(|waiting| waiting.class.metadata.name.as_str()).collect();
-        let finding = match cause {
-            Some(cause) => way::of_pvcs(facts, *cause, driver, &classes, finding)?,
-            None => finding,
-        };
-        let finding = match group.iter().find(|waiting| !waiting.claim.spec.data_source.name.is_empty()) {
-            Some(Waiting { claim: pvc, class, .. }) => copied::explain(facts, pvc, class, finding)?,
-            None => finding,
-        };
+        let clone = group.iter().find(|waiting| !waiting.claim.spec.data_source.name.is_empty());
+        let finding = rules::best(
+            &CHECK,
+            finding,
+            &[
+                ("clone-source", &|it| match clone {
+                    Some(Waiting { claim: pvc, class, .. }) => copied::explain(facts, pvc, class, it),
+                    None => Ok(it),
+                }),
+                ("pool-tags", &|it| if is_denied("ret=-1,") { pool_tags::explain(facts, group, it) } else { Ok(it) }),
+                ("key-rejected", &|it| match is_denied("connecting failed: rados: ret=-13") {
+                    true => Ok(rejected_key::explain(facts.cluster()?, group, it)),
+                    false => Ok(it),
+                }),
+                ("retries-delayed", &|it| if is_delayed { delayed(facts, driver, group, it) } else { Ok(it) }),
+                ("permission-denied", &|it| refused(facts, driver, group, it)),
+                ("osds-unreachable", &|it| match cause {
+                    Some(cause) => way::of_pvcs(facts, *cause, driver, &classes, it),
+                    None => Ok(it),
+                }),
+            ],
+        )?;
         findings.push(finding.also(filesystems));
     }
     Ok(Answered::judged(findings).blind(gaps))

@@ -14,7 +14,7 @@ use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Severity};
 use crate::checks::common::age::is_young;
 use crate::checks::common::applications::troubles;
 use crate::checks::common::findings::{about, grouped, name_some};
-use crate::checks::common::inspections::is_unavailable;
+use crate::checks::common::inspections;
 use crate::facts::query::Mount;
 use crate::facts::{Each, Facts, Gap, Settled, Unknown, both, optional};
 use crate::lang::cause;
@@ -106,16 +106,15 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         }
     }
     let findings = facts.each(groups.into_values(), |facts, group| finding(facts, group))?;
-    let gaps = [told.blind, measured.blind, unseen, unread, findings.blind].into_iter().flatten();
+    let gaps = [told.blind, measured.blind, unseen, unread, unnoticed.blind, findings.blind].into_iter().flatten();
     Ok(Answered::judged(findings.seen.into_iter().filter_map(|(_, finding)| finding).collect()).blind(gaps))
 }
 
 /// The mounts that are full or fail on their node, whether or not the application shows it.
 fn measured<'s>(facts: &Facts<'s>) -> Result<Each<(&'s str, &'s Mount), Option<UnusableVolume<'s>>>, Gap> {
-    // CSI027 reports the nodes that could not be inspected.
-    let nodes = optional(mounts::sample(facts))?.into_iter().flat_map(|it| it.seen);
-    let all = nodes.flat_map(|(node, mounts)| mounts.iter().map(move |mount| (node, mount)));
-    facts.each(all.filter(|(_, mount)| mounts::fault(mount).is_some()), |facts, (node, mount)| {
+    let (nodes, gaps) = mounts::readable_sample(facts)?;
+    let all = nodes.into_iter().flat_map(|(node, mounts)| mounts.iter().map(move |mount| (node, mount)));
+    let mut read = facts.each(all.filter(|(_, mount)| mounts::fault(mount).is_some()), |facts, (node, mount)| {
         let Some(((pod, pvc), fault)) = mounts::consumer(facts, mount)?.zip(mounts::fault(mount)) else {
             return Ok(None);
         };
@@ -124,7 +123,9 @@ fn measured<'s>(facts: &Facts<'s>) -> Result<Each<(&'s str, &'s Mount), Option<U
             .find_map(|(container, _)| used(facts, pod, &container.name, pvc).transpose())
             .transpose()?;
         Ok(found.map(|at| UnusableVolume { fault, said: Some(mounts::evidence(node, mount)), since: None, at }))
-    })
+    })?;
+    read.blind.extend(gaps);
+    Ok(read)
 }
 
 /// Pods that run, fail their probe, and still log an error about a path on a Ceph volume. It reads a sample, as far as it may.
@@ -156,7 +157,7 @@ fn unready<'s>(
             at,
         }))
     })?;
-    let failed = read.blind.into_iter().filter(|it| !is_unavailable(&it.why)).collect();
+    let failed = inspections::failed(read.blind).collect();
     Ok((read.seen.into_iter().filter_map(|(_, unusable)| unusable).collect(), failed))
 }
 

@@ -1,7 +1,8 @@
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Severity};
 use crate::checks::common::known::{named_by, remedy_by, running, shown};
-use crate::facts::{Facts, Gap};
+use crate::checks::common::operator::operator;
+use crate::facts::{Facts, Gap, Settled, Unknown};
 use crate::knowledge::{self, Condition, Fault, Subject, Words};
 use crate::say;
 
@@ -38,7 +39,14 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let looked = facts.each(faults, |facts, fault| shown(facts, fault, &words))?;
     let found =
         looked.seen.into_iter().filter_map(|(fault, evidence)| Some(finding(&object, fault, &words, evidence?)));
-    Ok(Answered::judged(found.collect()).blind(looked.blind))
+    Ok(Answered::judged(found.collect()).blind(looked.blind).blind(unknown_versions(facts)?))
+}
+
+/// The failed reads that would have shown a version.
+fn unknown_versions(facts: &Facts<'_>) -> Result<Vec<Unknown>, Gap> {
+    let (rook, ceph) = (operator(facts).settled()?.err(), facts.ceph_cluster().settled()?.err());
+    let (kubernetes, drivers) = (facts.nodes().settled()?.err(), facts.daemon_sets().settled()?.err());
+    Ok([rook, ceph, kubernetes, drivers].into_iter().flatten().collect())
 }
 
 fn is_read_anyway(condition: &Condition) -> bool {

@@ -52,9 +52,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     if facts.cluster()?.external {
         return Ok(Answered::NotApplicable(mon::EXTERNAL));
     }
-    let (suspects, clients) = both(suspects(facts), hanging_nodes(facts))?;
+    let (suspects, (clients, gaps)) = both(suspects(facts), hanging_nodes(facts))?;
     if suspects.is_none() && clients.is_empty() {
-        return Ok(Answered::passed());
+        return Ok(Answered::passed().blind(gaps));
     }
     let (endpoints, results) = probe(facts, &suspects.unwrap_or_default(), &clients)?;
     let origins: Vec<Origin<'_>> = results.seen.into_iter().map(|((), origin)| origin).collect();
@@ -62,7 +62,8 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         return Ok(Answered::NotApplicable("the network was not probed"));
     }
     let findings = facts.each(faults(&origins, &endpoints), |facts, fault| finding(facts, fault, &endpoints))?;
-    Ok(Answered::judged(findings.seen.into_iter().filter_map(|(_, finding)| finding).collect()).blind(results.blind))
+    let gaps = [results.blind, findings.blind, gaps].concat();
+    Ok(Answered::judged(findings.seen.into_iter().filter_map(|(_, finding)| finding).collect()).blind(gaps))
 }
 
 fn finding(facts: &Facts<'_>, fault: &Fault<'_, '_>, endpoints: &[Endpoint<'_>]) -> Result<Option<Finding>, Gap> {
@@ -94,7 +95,7 @@ fn finding(facts: &Facts<'_>, fault: &Fault<'_, '_>, endpoints: &[Endpoint<'_>])
 
 /// Whether the pods that did not answer were stopped after they were listed, as in an upgrade. They are read after the probe.
 fn are_gone(facts: &Facts<'_>, fault: &Fault<'_, '_>) -> Result<bool, Gap> {
-    let replaced = Replaced::read(facts)?;
+    let (replaced, _) = both(Replaced::read(facts), facts.operator_pods())?;
     let pods =
         facts.each(&fault.failures, |facts, it| optional(facts.whole(kinds::POD, &it.to.pod.ns, &it.to.pod.name)))?;
     let is_gone = |pod: Option<&Value>| pod.is_none_or(|pod| !pod["metadata"]["deletionTimestamp"].is_null());

@@ -5,7 +5,7 @@ use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::common::pods::status_evidence;
 use crate::facts::tables::PodRow;
-use crate::facts::{Each, Facts, Gap, PodRowTable, both, kinds, optional};
+use crate::facts::{Each, Facts, Gap, PodRowTable, Why, both, kinds, optional};
 use crate::objects::kube::{ContainerStatus, Event, Pod};
 use crate::state::State;
 use crate::{say, time};
@@ -15,7 +15,7 @@ check! {
     /// Every Rook pod whose containers have been failing for more than five minutes and that no other check covers:
     /// jobs for keys, removals and replacements, the exporter, device discovery, the crash collector. In pasted
     /// text, every pod that is not Ready and that no other check reports. After someone has changed its template or
-    /// something that it depends on, any Rook pod that fails gets only 15 seconds.
+    /// something that it depends on, or with an error that retries do not end, any Rook pod that fails gets only 15 seconds.
     ///
     /// # Why it matters
     /// Something was requested and is not happening, although nothing else complains about it.
@@ -67,6 +67,7 @@ pub(crate) fn overdue(facts: &Facts<'_>) -> Result<Vec<Finding>, Gap> {
     let rows = daemons.rows.into_iter().chain(others.filter(|row| is_of_rook(&row.name)));
     let rows = rows.filter(|row| !row.is_well() && !row.is_replaced() && !row.is_done() && row.is_new());
     let pods = facts.each(rows, |facts, row| both(facts.pod(&row.ns, &row.name), optional(facts.mount_events())))?;
+    let unread = pods.blind.into_iter().find(|it| it.why != Why::pod_is_gone());
     let findings = pods.seen.into_iter().filter_map(|(row, (pod, events))| {
         let since = pod.unready_since().filter(|it| time::older(facts, Some(*it), time::FIRST_RETRIES))?;
         let evidence = failure(pod, events.unwrap_or_default())?;
@@ -75,7 +76,10 @@ pub(crate) fn overdue(facts: &Facts<'_>) -> Result<Vec<Finding>, Gap> {
         let finding = Finding::warning(ObjectRef::pod(pod), say!("pod {} does not start", row.name), remedy);
         Some(finding.denies(state_of(daemon.as_ref())).at(daemon).since(Some(since)).evidence([evidence]).symptom())
     });
-    Ok(findings.collect())
+    match (findings.collect::<Vec<_>>(), unread) {
+        (findings, Some(unknown)) if findings.is_empty() => Err(Gap::Unknown(unknown)),
+        (findings, _) => Ok(findings),
+    }
 }
 
 /// The sign that a pod fails, and is not merely slow.

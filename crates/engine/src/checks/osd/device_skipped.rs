@@ -8,9 +8,10 @@ use super::support::{claimed_device, own_fsid, reused_ids};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::checks::common::commands::edit_cluster;
+use crate::checks::common::inspections;
 use crate::checks::common::operator;
 use crate::facts::tables::PodRow;
-use crate::facts::{Cluster, Facts, Gap, Settled, both};
+use crate::facts::{Cluster, Facts, Gap, Settled, Unknown, both};
 use crate::knowledge::Step;
 use crate::lang::{Listed, clauses, listed};
 use crate::objects::rook::Storage;
@@ -66,6 +67,8 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let few =
         facts.each(of_few(storage, prepare), |facts, pod| facts.log(&cluster.ns, &pod.name, "provision").settled());
     let (logs, few) = both(facts.each(short, |facts, pod| facts.log(&cluster.ns, &pod.name, "provision")), few)?;
+    let unread = few.seen.iter().filter_map(|(_, log)| log.as_ref().err().cloned());
+    let unread: Vec<Unknown> = inspections::failed(unread.collect()).collect();
     let short_of = logs.seen.len();
     let is_read = |pod: &PodRow| logs.seen.iter().any(|(other, _)| other.name == pod.name);
     let others = few.seen.iter().filter(|(pod, _)| !is_read(pod));
@@ -104,7 +107,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         let is_listed = !storage.use_all_nodes && log.absent.is_empty();
         finding(cluster, pod, log, severity).or_else(|| unnamed(cluster, pod, log).filter(|_| is_wanted && is_listed))
     });
-    Ok(Answered::judged(findings.chain(notes).chain(formatted).chain(misjudged).collect()).blind(logs.blind))
+    Ok(Answered::judged(findings.chain(notes).chain(formatted).chain(misjudged).collect())
+        .blind(logs.blind)
+        .blind(unread))
 }
 
 /// When all devices are requested, one that holds data may belong to the host. Definitely missed: an empty device rejected

@@ -17,6 +17,7 @@ use crate::facts::{Cluster, Facts, Gap, Settled, optional};
 use crate::lang::clauses;
 use crate::objects::ceph::{Health, HealthCheck, OsdDf};
 use crate::objects::kube::condition;
+use crate::reading::rules;
 use crate::say;
 use crate::shell::Command;
 
@@ -57,38 +58,50 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let (cluster, usage) = (facts.cluster()?, optional(facts.osd_df())?);
     let uneven = usage.filter(|usage| is_uneven(fullest, usage));
     let found = finding(cluster, health, &codes, usage, uneven.is_some());
-    if let Some(found) = low_ratio::explain(facts, code, &found)? {
-        return Ok(Answered::judged(vec![found]));
-    }
     let misfits = usage.map(wrong_weight::find).unwrap_or_default();
-    let mut found = if !cluster.external
-        && let Some(behind) = osd_not_enlarged::behind(facts)?
-    {
-        let summary = say!("{}; {}", found.summary, behind.summary);
-        Finding { summary, remedy: behind.remedy, ..found }.evidence(behind.evidence)
-    } else if !misfits.is_empty() {
-        wrong_weight::blamed(cluster, &misfits, found)
-    } else if let Some(usage) = uneven {
-        match optional(facts.pools())?.and_then(|pools| coarse_pool::find(pools, usage.nodes.len())) {
-            // The autoscaler cannot add PGs while CRUSH roots overlap, so that comes first.
-            Some(pool) => match overlapping_roots::found(facts, &mut Vec::new())? {
-                Some(overlap) => {
-                    let summary = say!("{}; {}", found.summary, overlap.summary);
-                    Finding { summary, remedy: overlap.remedy, ..found }.evidence(overlap.evidence)
-                }
-                None => coarse_pool::blamed(cluster, pool, found),
-            },
-            None => changed_options::blamed(facts, "OSD_NEARFULL", found.summary.clone(), None, found)?,
-        }
-    } else {
-        found
-    };
-    if is_held(facts)? {
+    let low = low_ratio::explain(facts, code, &found)?;
+    let mut found = rules::best(
+        &CHECK,
+        found,
+        &[
+            ("ratio-too-low", &|it| Ok(low.clone().unwrap_or(it))),
+            ("osd-not-enlarged", &|it| {
+                Ok(if cluster.external { it } else { caused_by(osd_not_enlarged::behind(facts)?, it) })
+            }),
+            ("wrong-crush-weight", &|it| {
+                Ok(if misfits.is_empty() { it } else { wrong_weight::blamed(cluster, &misfits, it) })
+            }),
+            ("uneven-distribution", &|it| match uneven {
+                Some(usage) => of_distribution(facts, usage, it),
+                None => Ok(it),
+            }),
+        ],
+    )?;
+    if low.is_none() && is_held(facts)? {
         found.remedy.summary = say!(
             "free up space first: delete data, or temporarily raise the full ratio by a few percent. Until then the operator creates no OSDs on new disks: it waits until OSDs are ok to stop, and full ones never are. Once there is space, restart the operator so that it detects new nodes and disks"
         );
     }
     Ok(Answered::judged(vec![found]))
+}
+
+/// Takes over the cause and the remedy of another check's finding.
+fn caused_by(cause: Option<Finding>, found: Finding) -> Finding {
+    let Some(cause) = cause else { return found };
+    let summary = say!("{}; {}", found.summary, cause.summary);
+    Finding { summary, remedy: cause.remedy, ..found }.evidence(cause.evidence)
+}
+
+/// Why some OSDs are far fuller than others.
+fn of_distribution(facts: &Facts<'_>, usage: &OsdDf, found: Finding) -> Result<Finding, Gap> {
+    let Some(pool) = optional(facts.pools())?.and_then(|pools| coarse_pool::find(pools, usage.nodes.len())) else {
+        return changed_options::blamed(facts, "OSD_NEARFULL", found.summary.clone(), None, found);
+    };
+    // The autoscaler cannot add PGs while CRUSH roots overlap, so that comes first.
+    Ok(match overlapping_roots::found(facts, &mut Vec::new())? {
+        None => coarse_pool::blamed(facts.cluster()?, pool, found),
+        overlap => caused_by(overlap, found),
+    })
 }
 
 /// Whether the operator is stuck on the existing OSDs, so more disks would not help.

@@ -65,9 +65,16 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let hanging = hanging(facts, pods)?.into_iter();
     findings.extend(hanging.map(|finding| Finding { severity, ..finding }.denies(state)));
     let with_pod: Vec<&PodRow> = failed.iter().filter_map(|(_, pod)| *pod).collect();
-    findings.extend(on_partition::found(facts, &with_pod, pods, osds)?);
-    findings.extend(half_made(facts, pods, &by_osd(osds).into_keys().collect())?);
-    Ok(Answered::judged(findings).blind(logs.blind).blind(before.blind))
+    let mut gaps = [logs.blind, before.blind].concat();
+    let (overlapping, interrupted) = both(
+        on_partition::found(facts, &with_pod, pods, osds),
+        half_made(facts, pods, &by_osd(osds).into_keys().collect()),
+    )?;
+    for (found, unread) in [overlapping, interrupted] {
+        findings.extend(found);
+        gaps.extend(unread);
+    }
+    Ok(Answered::judged(findings).blind(gaps))
 }
 
 /// A job that failed, or keeps failing, and its last pod.

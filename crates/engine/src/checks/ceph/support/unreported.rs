@@ -19,7 +19,7 @@ pub(crate) fn explain(
 ) -> Result<Finding, Gap> {
     let stale = code.details().filter(|detail| detail.contains("stuck stale"));
     let primaries: BTreeSet<i64> = stale.filter_map(|detail| acting(detail).next()).collect();
-    if primaries.is_empty() || status.osdmap.num_up_osds < status.osdmap.num_osds || finding.remedy.is_proved {
+    if primaries.is_empty() || status.osdmap.num_up_osds < status.osdmap.num_osds {
         return Ok(finding);
     }
     let rows = optional(facts.osd_pods())?.unwrap_or_default().iter().filter(|row| row.is_well());

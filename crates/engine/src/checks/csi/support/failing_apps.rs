@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::events::subject;
 use crate::checks::common::applications::troubles;
-use crate::facts::{Facts, Gap, Log, Select, Settled, Unknown, Why, both};
+use crate::facts::{Fact, Facts, Gap, Log, Select, Settled, Unknown, Why, both};
 use crate::objects::kube::{ContainerStatus, Event, Pod};
 
 /// Pods by namespace and name, and what was not seen.
@@ -39,9 +39,9 @@ pub(crate) fn last_run<'s>(facts: &Facts<'s>, pod: &Pod, status: &ContainerStatu
     }
 }
 
-/// Nothing was found, if all was read. Recordings seldom hold what is an application's.
+/// Nothing was found, if all was read. Bundles seldom hold an application's log.
 pub(crate) fn unless_blind<T>(gaps: Vec<Unknown>) -> Result<Option<T>, Gap> {
-    match gaps.into_iter().find(|unknown| unknown.why != Why::NotCaptured) {
+    match gaps.into_iter().find(|it| it.why != Why::NotCaptured || !matches!(it.fact, Fact::FileErrors { .. })) {
         Some(unknown) => Err(Gap::Unknown(unknown)),
         None => Ok(None),
     }

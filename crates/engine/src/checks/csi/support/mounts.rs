@@ -5,24 +5,38 @@ use std::collections::BTreeSet;
 use super::errors::Cause;
 use super::fault::Fault;
 use crate::check::{Evidence, ObjectRef};
+use crate::checks::common::inspections::is_unavailable;
 pub use crate::checks::common::node_mounts::{NODES, on_node};
 pub(crate) use crate::checks::common::node_mounts::{hangs, node_plugin, sample};
 use crate::checks::csi::ceph_classes;
 use crate::checks::csi::mount_failing::failing_mounts;
 use crate::facts::query::{Mount, MountState};
-use crate::facts::{Facts, Gap, Select, both, optional};
+use crate::facts::{Fact, Facts, Gap, Select, Settled, Unknown, both, known, optional};
 use crate::objects::kube::{Claim, PersistentVolume, Pod};
 
-/// The nodes on which I/O or a new mount gets no answer. CSI011 and CSI027 report what cannot be read.
-pub(crate) fn hanging_nodes<'s>(facts: &Facts<'s>) -> Result<BTreeSet<&'s str>, Gap> {
+/// The mounts of each node.
+type ByNode<'s> = Vec<(&'s str, &'s [Mount])>;
+
+/// The part of the sample that could be inspected, and the reads that failed.
+pub(crate) fn readable_sample<'s>(facts: &Facts<'s>) -> Result<(ByNode<'s>, Vec<Unknown>), Gap> {
+    let (nodes, mut gaps) = match sample(facts) {
+        Err(Gap::Unknown(unknown)) => (Vec::new(), vec![unknown]),
+        read => optional(read)?.map(|it| (it.seen, it.blind)).unwrap_or_default(),
+    };
+    gaps.retain(|it| !(matches!(it.fact, Fact::Socket { .. }) && is_unavailable(&it.why)));
+    Ok((nodes, gaps))
+}
+
+/// The nodes on which I/O or a new mount gets no answer, and the reads that failed.
+pub(crate) fn hanging_nodes<'s>(facts: &Facts<'s>) -> Result<(BTreeSet<&'s str>, Vec<Unknown>), Gap> {
     let facts = &facts.fresh();
-    let (mounted, mounting) = both(optional(sample(facts)), optional(failing_mounts(facts)))?;
-    let mounted = mounted.into_iter().flat_map(|it| it.seen).filter(|(_, mounts)| mounts.iter().any(hangs));
-    let mounting = mounting
+    let ((mounted, mut gaps), mounting) = both(readable_sample(facts), failing_mounts(facts).settled())?;
+    let mounted = mounted.into_iter().filter(|(_, mounts)| mounts.iter().any(hangs));
+    let mounting = known(mounting, &mut gaps)
         .into_iter()
         .flat_map(|it| it.groups.into_keys())
         .filter(|(_, cause)| [Cause::Hangs, Cause::Unreachable].contains(cause));
-    Ok(mounted.map(|(node, _)| node).chain(mounting.map(|(node, _)| node)).collect())
+    Ok((mounted.map(|(node, _)| node).chain(mounting.map(|(node, _)| node)).collect(), gaps))
 }
 
 /// A write fails a little before the last block is used.

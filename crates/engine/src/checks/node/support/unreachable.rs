@@ -1,5 +1,7 @@
 //! Nodes that are down, before Kubernetes marks them NotReady. An old Lease alone may be a wrong clock.
 
+use jiff::Timestamp;
+
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::common::age::older;
 use crate::checks::common::node_mounts;
@@ -8,17 +10,21 @@ use crate::objects::kube::Lease;
 use crate::shell::Command;
 use crate::{say, time};
 
+/// `renewTime` is by the node's clock, which may be behind. `managedFields` has the API server's.
+fn renewed(lease: &Lease) -> Option<Timestamp> {
+    lease.metadata.managed_fields.iter().filter_map(|it| it.time).max().max(lease.spec.renew_time)
+}
+
 /// The Leases of Ready nodes that have missed a renewal, and whose kubelet does not answer either.
 pub(crate) fn leases<'s>(facts: &Facts<'s>) -> Result<Vec<&'s Lease>, Gap> {
     let facts = facts.fresh();
     let Some((leases, nodes)) = optional(both(facts.node_leases(), facts.nodes()))? else { return Ok(Vec::new()) };
-    let newest = leases.iter().filter_map(|it| it.spec.renew_time).max();
+    let newest = leases.iter().filter_map(renewed).max();
     let is_late = |lease: &&Lease| {
-        let is_behind = newest
-            .zip(lease.spec.renew_time)
-            .is_some_and(|(newest, own)| newest.duration_since(own) > time::FIRST_RETRIES);
+        let is_behind =
+            newest.zip(renewed(lease)).is_some_and(|(newest, own)| newest.duration_since(own) > time::FIRST_RETRIES);
         is_behind
-            && older(&facts, lease.spec.renew_time, time::FIRST_RETRIES)
+            && older(&facts, renewed(lease), time::FIRST_RETRIES)
             && nodes.iter().any(|it| it.name == lease.metadata.name && it.is_ready())
     };
     let tried = facts.each(leases.iter().filter(is_late).take(node_mounts::NODES), |facts, it| {

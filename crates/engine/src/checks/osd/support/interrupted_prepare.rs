@@ -9,7 +9,8 @@ use crate::checks::common::commands::patch_cluster;
 use crate::checks::common::operator;
 use crate::checks::common::quantity::{MIB, bytes, text};
 use crate::facts::tables::PodRow;
-use crate::facts::{Cluster, Facts, Gap, Log, LogLine, Settled, both, optional};
+use crate::facts::{Cluster, Facts, Gap, Log, LogLine, Settled, Unknown, both, known};
+use crate::objects::ceph::OsdDump;
 use crate::objects::rook::CephCluster;
 use crate::say;
 use crate::shell::Command;
@@ -24,19 +25,23 @@ struct Begun<'l> {
     disk: &'l str,
 }
 
-/// Jobs that succeeded after a killed run; nothing else shows this.
-pub(crate) fn half_made(facts: &Facts<'_>, pods: &[PodRow], osds: &BTreeSet<i64>) -> Result<Vec<Finding>, Gap> {
+/// Jobs that succeeded after a killed run, which nothing else shows; and the reads that failed.
+pub(crate) fn half_made(
+    facts: &Facts<'_>,
+    pods: &[PodRow],
+    osds: &BTreeSet<i64>,
+) -> Result<(Vec<Finding>, Vec<Unknown>), Gap> {
     let restarted = pods.iter().filter(|pod| pod.is_done() && pod.restarts > 0);
     let looked = facts.each(restarted, |facts, row| {
-        let before = optional(facts.previous_log(&row.ns, &row.name, CONTAINER));
-        both(facts.pod(&row.ns, &row.name), both(before, optional(facts.log(&row.ns, &row.name, CONTAINER))))
+        let before = facts.previous_log(&row.ns, &row.name, CONTAINER).settled();
+        both(facts.pod(&row.ns, &row.name), both(before, facts.log(&row.ns, &row.name, CONTAINER).settled()))
     })?;
-    let mut findings = Vec::new();
-    for (row, (pod, (before, now))) in &looked.seen {
-        let Some(mut begun) = before.and_then(begun) else { continue };
+    let (mut findings, mut gaps) = (Vec::new(), looked.blind);
+    for (row, (pod, (before, now))) in looked.seen {
+        let Some(mut begun) = known(before, &mut gaps).and_then(begun) else { continue };
         if begun.osd.is_none() {
-            let Some(verdict) = now.and_then(|log| left_on(log, begun.disk)) else { continue };
-            begun.osd = never_started(facts, osds)?;
+            let Some(verdict) = known(now, &mut gaps).and_then(|log| left_on(log, begun.disk)) else { continue };
+            begun.osd = known(facts.osd_dump().settled()?, &mut gaps).and_then(|dump| never_started(dump, osds));
             // An OSD's label may belong to one that was completed and runs.
             if begun.osd.is_none() && matches!(verdict, Verdict::SomeOsd { .. }) {
                 continue;
@@ -52,12 +57,12 @@ pub(crate) fn half_made(facts: &Facts<'_>, pods: &[PodRow], osds: &BTreeSet<i64>
         let limit = limit.map(|limit| Evidence::field(&object, "resources.limits.memory", text(limit)));
         findings.push(finding(facts, row, &begun, was_killed)?.evidence([ended]).evidence(limit));
     }
-    Ok(findings)
+    Ok((findings, gaps))
 }
 
 /// The nodes and OSDs that [`half_made`] reports, so that other checks leave them alone.
 pub(crate) fn places(facts: &Facts<'_>, pods: &[PodRow], osds: &BTreeSet<i64>) -> Result<BTreeSet<Place>, Gap> {
-    Ok(half_made(facts, pods, osds)?.into_iter().flat_map(|finding| finding.at).collect())
+    Ok(half_made(facts, pods, osds)?.0.into_iter().flat_map(|finding| finding.at).collect())
 }
 
 /// If the killed pods are gone, a low limit is the only sign.
@@ -83,10 +88,9 @@ fn left_on(log: &Log, disk: &str) -> Option<Verdict> {
 }
 
 /// The one OSD that has a number and never ran.
-fn never_started(facts: &Facts<'_>, osds: &BTreeSet<i64>) -> Result<Option<i64>, Gap> {
-    let Ok(dump) = facts.osd_dump().settled()? else { return Ok(None) };
+fn never_started(dump: &OsdDump, osds: &BTreeSet<i64>) -> Option<i64> {
     let mut new = dump.osds.iter().filter(|osd| osd.is_new() && !osds.contains(&osd.osd)).map(|osd| osd.osd);
-    Ok(new.next().filter(|_| new.next().is_none()))
+    new.next().filter(|_| new.next().is_none())
 }
 
 /// The last OSD that a run began; `None` if it was created.

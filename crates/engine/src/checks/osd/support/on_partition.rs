@@ -7,7 +7,7 @@ use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::osd::env_of;
 use crate::checks::osd::osd_crashing::may_crash;
 use crate::facts::tables::PodRow;
-use crate::facts::{Facts, Gap, Log};
+use crate::facts::{Facts, Gap, Log, Unknown};
 use crate::lang::listed;
 use crate::objects::kube::Pod;
 use crate::say;
@@ -23,7 +23,7 @@ pub(crate) fn found(
     failed: &[&PodRow],
     jobs: &[PodRow],
     osds: &[PodRow],
-) -> Result<Vec<Finding>, Gap> {
+) -> Result<(Vec<Finding>, Vec<Unknown>), Gap> {
     let crashing: BTreeSet<&str> = osds.iter().filter(|row| may_crash(row)).map(|row| row.node.as_str()).collect();
     let is_failed = |job: &PodRow| failed.iter().any(|row| row.name == job.name);
     let suspects = jobs.iter().filter(|job| crashing.contains(job.node.as_str()) || is_failed(job));
@@ -52,7 +52,7 @@ pub(crate) fn found(
             findings.push(finding(facts, node, id, &of_it)?.evidence(quotes).evidence(blocks));
         }
     }
-    Ok(findings)
+    Ok((findings, [logs.blind, pods.blind].concat()))
 }
 
 /// The partitions on which a job created OSDs.

@@ -5,8 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::prepare_log::{PrepareLog, Verdict, parse, quote};
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Text};
-use crate::checks::common::operator;
 use crate::checks::common::osds::names;
+use crate::checks::common::{inspections, operator};
 use crate::checks::osd::OsdPods;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, LogLine, Settled};
@@ -100,9 +100,11 @@ fn remedy(facts: &Facts<'_>, own: &str) -> Result<Remedy, Gap> {
 pub(crate) fn is_wrong(facts: &Facts<'_>, jobs: &[PodRow]) -> Result<bool, Gap> {
     let done = jobs.iter().filter(|pod| pod.is_done()).take(FEW);
     let logs = facts.each(done, |facts, pod| facts.log(&pod.ns, &pod.name, "provision"))?;
+    let unread = inspections::failed(logs.blind).next();
     let logs: Vec<PrepareLog<'_>> = logs.seen.iter().map(|(_, log)| parse(log)).filter(is_foreign).collect();
     if logs.is_empty() {
-        return Ok(false);
+        // An OSD that looks left over may have its data on the node whose log is missing.
+        return unread.map_or(Ok(false), |unknown| Err(Gap::Unknown(unknown)));
     }
     let Some(own) = of_ceph(facts)? else { return Ok(false) };
     let is_own = |verdict: &Verdict| matches!(verdict, Verdict::Foreign { fsid, .. } if fsid == own);

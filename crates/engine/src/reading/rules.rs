@@ -1,0 +1,84 @@
+//! The rules of a check that each test one cause of its finding. They are ranked like all candidates.
+
+use super::candidate::Rank;
+use super::of_check;
+use crate::check::{Alternative, Check, Confidence, Finding, Reason};
+use crate::facts::{Gap, both, optional};
+
+/// An id, and a test that rewrites the finding with its cause, or returns it as it was.
+pub(crate) type Rule<'r> = (&'static str, &'r dyn Fn(Finding) -> Result<Finding, Gap>);
+
+/// The finding as the best rule explains it, the first of equals. The causes of the others become its alternatives. A rule
+/// whose data cannot be read explains nothing.
+pub(crate) fn best(check: &'static Check, symptom: Finding, rules: &[Rule<'_>]) -> Result<Finding, Gap> {
+    let mut explained: Vec<(Rank, &str, Finding)> = Vec::new();
+    // The reads of all rules are issued together.
+    let mut reads = Ok(());
+    for (id, rule) in rules {
+        reads = both(reads, optional(rule(symptom.clone()))).map(|((), finding)| {
+            let finding = finding.filter(|it| differs(it, &symptom));
+            explained.extend(finding.map(|it| (of_check::candidate(check, &it).rank, *id, it)));
+        });
+    }
+    reads?;
+    explained.sort_by_key(|(rank, ..)| std::cmp::Reverse(*rank));
+    let mut explained = explained.into_iter();
+    let Some((.., mut best)) = explained.next() else { return Ok(symptom) };
+    let rivals = explained.filter(|(rank, _, it)| rank.confidence > Confidence::Low && it.summary != symptom.summary);
+    best.explanation.alternatives.extend(rivals.filter_map(|(rank, id, it)| {
+        let evidence = it.evidence.iter().find(|it| !symptom.evidence.contains(it)).or(it.evidence.first())?.clone();
+        let reason = Reason { id: id.to_owned(), source: None };
+        Some(Alternative {
+            cause: it.summary,
+            confidence: rank.confidence,
+            reason,
+            evidence,
+            remedy: it.remedy.summary,
+        })
+    }));
+    Ok(best)
+}
+
+fn differs(finding: &Finding, symptom: &Finding) -> bool {
+    (&finding.summary, &finding.remedy.summary, finding.activity, finding.support)
+        != (&symptom.summary, &symptom.remedy.summary, symptom.activity, symptom.support)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::check::{Evidence, ObjectRef, Remedy};
+    use crate::checks::ceph::pgs_unavailable::CHECK;
+    use crate::facts::{Fact, Unknown, Why};
+    use crate::say;
+
+    fn symptom() -> Finding {
+        let evidence = Evidence::ceph("health detail", "PG_AVAILABILITY");
+        Finding::critical(ObjectRef::node("a"), say!("{}", "symptom"), Remedy::open(say!("x"))).evidence([evidence])
+    }
+
+    fn confirmed(finding: Finding) -> Result<Finding, Gap> {
+        Ok(Finding { summary: say!("{}", "confirmed"), remedy: Remedy::proved(say!("x")), ..finding })
+    }
+
+    fn inferred(finding: Finding) -> Result<Finding, Gap> {
+        Ok(Finding { summary: say!("{}", "inferred"), ..finding }.inferred())
+    }
+
+    #[test]
+    fn the_evidence_decides_and_not_the_order() {
+        let mut rules: [Rule<'_>; 3] = [("none", &Ok), ("guess", &inferred), ("proof", &confirmed)];
+        for _ in 0..rules.len() {
+            let finding = best(&CHECK, symptom(), &rules).unwrap();
+            let rivals: Vec<&str> = finding.explanation.alternatives.iter().map(|it| it.reason.id.as_str()).collect();
+            assert_eq!((finding.summary.english().as_str(), &rivals[..]), ("confirmed", &["guess"][..]));
+            rules.rotate_left(1);
+        }
+    }
+
+    #[test]
+    fn a_rule_without_its_data_leaves_the_symptom() {
+        let unknown = |_| Err(Gap::Unknown(Unknown { fact: Fact::Discovery, why: Why::Timeout }));
+        assert_eq!(best(&CHECK, symptom(), &[("lost", &unknown)]).unwrap().summary.english(), "symptom");
+    }
+}
