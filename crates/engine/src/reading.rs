@@ -13,6 +13,7 @@ mod changes;
 mod compat;
 mod deaths;
 mod decided;
+mod deleted_account;
 mod effective;
 mod egress_policy;
 mod explain;

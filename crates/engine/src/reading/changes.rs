@@ -138,7 +138,9 @@ impl<'c> Related<'c> {
             |(link, it): &(Link, &Change)| *link > Link::Upstream && !finding.evidence.contains(&it.evidence());
         let Some((link, change)) = self.closest().filter(is_new) else { return };
         finding.evidence.insert(finding.evidence.len().min(1), change.evidence());
-        if let ([undo], true) = (&change.undo[..], link >= Link::Subject && only_looks(&finding.remedy)) {
+        if let ([undo], true) = (&change.undo[..], link >= Link::Subject && only_looks(&finding.remedy))
+            && finding.remedy.steps.iter().all(|it| it.text != undo.text)
+        {
             let undo = if undo.acts_now() { undo.clone().when("to roll back the change") } else { undo.clone() };
             finding.remedy = finding.remedy.clone().step(undo);
         }

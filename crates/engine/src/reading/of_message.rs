@@ -3,7 +3,7 @@
 use super::candidate::{Candidate, Cause, Rank, Specificity};
 use super::decided::{self, Verdict};
 use super::observations::Observation;
-use super::{Analysis, egress_policy, host_path, names, redundant, scope};
+use super::{Analysis, deleted_account, egress_policy, host_path, names, redundant, scope};
 use crate::activity::is_driver_error;
 use crate::check::{Confidence, Evidence, Finding, ObjectRef, Remedy, RuledOut, Source, Text, named};
 use crate::checks::common::known::whole;
@@ -48,6 +48,8 @@ pub(super) fn add(
         let found = permission(facts, denied, known.first())?;
         analysis.others.extend(found.map(|(id, cause, remedy)| rule(id, (cause, remedy))));
     }
+    let deleted = deleted_account::behind(facts, &observation.evidence)?;
+    analysis.others.extend(deleted.map(|found| rule("service-account-deleted", found)));
     analysis
         .others
         .extend(egress_policy::behind(facts, observation)?.map(|found| rule("egress-policy-blocks-api-server", found)));

@@ -17,6 +17,7 @@ messages:
 - id: csi-driver-csi-ceph-not-found
   says: 'Driver.csi.ceph.io "{driver}" not found'
   releases: 'rook >=1.20'
+  refuted_by: ['Driver/rbd.csi.ceph.com no metadata.name']
   means: 'Driver {driver}, which the StorageClasses name, was removed: the chart ceph-csi-drivers was installed with its own names, without the namespace of the operator as a prefix'
   cure: Set drivers.rbd.name and drivers.cephfs.name in the values of the chart ceph-csi-drivers to the provisioners of your StorageClasses, such as rook-ceph.rbd.csi.ceph.com, and upgrade the chart. Volumes attach again automatically.
   run:

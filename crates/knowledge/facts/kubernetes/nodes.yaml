@@ -50,8 +50,22 @@ messages:
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if Rook created the object'}
   - {changes: 'kubectl -n {where} edit {kind} {name}', if: 'else, to add the key'}
-  seen: 'Error: couldn''t find key fsid in Secret rook-ceph/rook-ceph-mon'
+  seen: 'Error: couldn''t find key mon_host in Secret rook-ceph/rook-ceph-config'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/kubelet_pods.go
+- id: rook-mon-identity-lacks-key
+  says:
+  - 'couldn''t find key {key} in Secret {where}/rook-ceph-mon'
+  - 'couldn''t find key {key} in ConfigMap {where}/rook-ceph-mon-endpoints'
+  overrides: [kubernetes-could-not-find-key]
+  lasts: true
+  means: 'key {key} is missing from Secret rook-ceph-mon or ConfigMap rook-ceph-mon-endpoints, by which Rook finds its cluster'
+  cure: Stop the operator, and do not restart it without that key, as it may start a new cluster. Restore the key from a backup, or as Rook's disaster recovery guide describes.
+  run:
+  - {disrupts: 'kubectl -n {operator_ns} scale deploy/rook-ceph-operator --replicas=0'}
+  seen:
+  - 'Error: couldn''t find key fsid in Secret rook-ceph/rook-ceph-mon'
+  - 'Error: couldn''t find key data in ConfigMap rook-ceph/rook-ceph-mon-endpoints'
+  source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Troubleshooting/disaster-recovery.md
 - id: kubernetes-critical-medium-error-dev
   says: 'critical medium error, dev {device}'
   lasts: true

@@ -181,6 +181,12 @@ fn rewrite(ns: &str, layout: &Layout, config: Option<&ConfigMap>) -> Remedy {
     if can_be_rewritten(config, key) {
         return restart(Remedy::guided(say!("restart {}, which then rewrites it", writer)), ns, writer).auto();
     }
+    // The writer cannot add a key to a ConfigMap without data.
+    if config.is_some_and(|it| it.data.is_empty()) {
+        let patch = format!(r#"kubectl -n {ns} patch configmap {name} --type merge -p '{{"data":{{"{key}":"[]"}}}}'"#);
+        let remedy = Remedy::guided(say!("add {} as an empty list, then restart {}, which fills it in", key, writer));
+        return restart(remedy.step(Command::changes(patch)), ns, writer);
+    }
     let remedy = Remedy::guided(say!(
         "fix {} manually, keeping every entry, then restart {}: it only adds its own entries, and stops at text it cannot parse",
         key,
