@@ -1,6 +1,7 @@
 //! Checks and their findings.
 
 mod activity;
+pub(crate) mod confidence;
 mod explanation;
 pub(crate) mod named;
 pub mod outcome;

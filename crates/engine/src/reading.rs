@@ -35,7 +35,6 @@ mod redundant;
 mod references;
 mod related;
 mod removed;
-pub(crate) mod rules;
 mod scheduler;
 mod scope;
 mod search;
@@ -47,6 +46,7 @@ pub(crate) mod waits;
 
 use std::collections::BTreeSet;
 
+use crate::check::confidence::is_looked_for;
 use crate::check::{Area, Check, Evidence, Finding, FixKind, RuledOut, Severity};
 use crate::facts::{Fact, Facts, Gap};
 use crate::shell::Command;
@@ -162,7 +162,7 @@ fn open(findings: &[Found]) -> Vec<(usize, Depth)> {
     let is_open = |(check, finding): &Found| {
         let state = state(check, finding);
         finding.severity > Severity::Info
-            && (!finding.remedy.is_proved || nearer::is_looked_for(state) || node::is_inspected_anyway(state))
+            && (!finding.remedy.is_proved || is_looked_for(state) || node::is_inspected_anyway(state))
     };
     let bad = findings.iter().enumerate().filter(|(_, found)| is_open(found));
     bad.map(|(at, found)| match depth(findings, found) {

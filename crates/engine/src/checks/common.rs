@@ -33,6 +33,7 @@ pub mod quantity;
 pub(crate) mod recovery;
 pub(crate) mod refusal;
 pub(crate) mod rollout;
+pub(crate) mod rules;
 pub(crate) mod sandbox;
 pub(crate) mod scaled;
 pub(crate) mod shared_ports;

@@ -34,8 +34,6 @@ pub(super) struct Rank {
     pub specificity: Specificity,
     pub confidence: Confidence,
     pub proximity: Proximity,
-    /// No other fact matches its line more closely.
-    pub is_best_match: bool,
     /// A restart would not end it.
     pub lasts: bool,
 }
@@ -81,7 +79,7 @@ impl Candidate {
         Self {
             cause,
             evidence: vec![evidence],
-            rank: Rank { specificity: Specificity::Specific, confidence, proximity, is_best_match: true, lasts },
+            rank: Rank { specificity: Specificity::Specific, confidence, proximity, lasts },
         }
     }
 
@@ -154,11 +152,7 @@ mod tests {
 
     fn candidate(specificity: Specificity, confidence: Confidence, proximity: Proximity, lasts: bool) -> Candidate {
         let cause = Cause::Check { reason: None, cites_fact: false };
-        Candidate {
-            cause,
-            evidence: Vec::new(),
-            rank: Rank { specificity, confidence, proximity, is_best_match: true, lasts },
-        }
+        Candidate { cause, evidence: Vec::new(), rank: Rank { specificity, confidence, proximity, lasts } }
     }
 
     #[test]

@@ -15,11 +15,6 @@ use crate::facts::{Facts, Gap, Log, LogLine, Select};
 use crate::objects::kube::Deployment;
 use crate::state::State;
 
-/// Whether something may be closer to a finding's cause than the remedy that its check proved.
-pub(super) fn is_looked_for(state: State) -> bool {
-    [State::Requests, State::MonStore].contains(&state)
-}
-
 /// Messages about the volumes that a finding names, about slow daemons, and about unreclaimed space.
 pub(super) fn of(facts: &Facts<'_>, state: State, finding: &Finding) -> Result<Vec<Observation>, Gap> {
     let of_state = match state {

@@ -56,10 +56,14 @@ pub(super) fn add(
     analysis
         .others
         .extend(host_path::behind(facts, observation).map(|found| rule("host-path-mounted-elsewhere", found)));
-    for (at, meaning) in known.into_iter().enumerate() {
-        let mut candidate = of_fact(meaning, observation, versions, denied.is_some());
-        candidate.rank.is_best_match = at == 0;
-        analysis.others.push(candidate);
+    // A looser match of the same line says more only if it is more certain.
+    let mut surest = None;
+    for candidate in known.into_iter().map(|meaning| of_fact(meaning, observation, versions, denied.is_some())) {
+        let certainty = Some((candidate.rank.specificity, candidate.rank.confidence));
+        if certainty > surest {
+            surest = certainty;
+            analysis.others.push(candidate);
+        }
     }
     analysis.others.extend(missing(facts, observation, versions)?);
     Ok(())
@@ -161,7 +165,6 @@ fn of_fact(meaning: Meaning, observation: &Observation, versions: &Versions, is_
         specificity: if is_generic { Specificity::Generic } else { Specificity::Specific },
         confidence,
         proximity: observation.proximity,
-        is_best_match: true,
         lasts: meaning.weight().1 || is_denied,
     };
     let versions = is_version_unknown.then(|| message.releases.describe());

@@ -7,7 +7,7 @@ use super::candidate::Cause;
 use super::{Analysis, Depth, Found, Related, search, state};
 use crate::changes;
 use crate::check::outcome::{Outcome, Status};
-use crate::check::{Check, Finding, Place, Severity};
+use crate::check::{Check, Finding, ObjectRef, Place, Severity};
 use crate::checks::ceph::bucket_claim_pending;
 use crate::checks::common::inspections::is_unavailable;
 use crate::checks::csi::{mount_failing, operation_pending, provisioning_failing};
@@ -89,7 +89,8 @@ pub(crate) fn drop_ended(outcomes: &mut [Outcome], findings: &mut Vec<Found>) {
 /// Whether another finding is about its object or daemon already.
 fn is_reported(overdue: &Finding, findings: &[Found]) -> bool {
     findings.iter().filter(|(_, it)| it.severity > Severity::Info).any(|(_, other)| {
-        overdue.objects.first().is_some_and(|it| other.objects.contains(it))
+        let is_quoted = |pod: &ObjectRef| other.evidence.iter().any(|it| it.source().pod() == Some(&pod.name));
+        overdue.objects.first().is_some_and(|it| other.objects.contains(it) || is_quoted(it))
             || overdue.at.iter().any(|it| matches!(it, Place::Daemon(_)) && other.at.contains(it))
     })
 }

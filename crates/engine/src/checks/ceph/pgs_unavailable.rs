@@ -4,9 +4,9 @@ use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
 use crate::checks::common::commands::ceph_command;
 use crate::checks::common::health::{acting, unless_muted};
+use crate::checks::common::rules;
 use crate::facts::{Cluster, Facts, Gap, Settled, both, known};
 use crate::objects::ceph::{HealthCheck, Pool};
-use crate::reading::rules;
 use crate::say;
 use crate::shell::{Command, quoted};
 

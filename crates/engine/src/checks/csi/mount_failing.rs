@@ -9,12 +9,12 @@ use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Severity};
 use crate::checks::common::csi_plugins::is_ceph_driver;
 use crate::checks::common::findings::{about, class_objects, grouped, name_some};
+use crate::checks::common::rules;
 use crate::facts::tables::{AttachmentRow, VolumeRow};
 use crate::facts::{Cluster, Facts, Gap, OPEN_AT_MOST, Unknown, both};
 use crate::knowledge::{self, Versions};
 use crate::lang;
 use crate::objects::kube::{Claim, Event, Pod};
-use crate::reading::rules;
 use crate::say;
 
 check! {

@@ -10,10 +10,10 @@ use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::common::findings::{about, class_objects, grouped, name_some};
 use crate::checks::common::refusal::{granted, refusal, unbound};
+use crate::checks::common::rules;
 use crate::facts::{Cluster, Facts, Gap, OPEN_AT_MOST, Select, Unknown, both, optional};
 use crate::lang;
 use crate::objects::kube::{Claim, Event, StorageClass};
-use crate::reading::rules;
 use crate::{say, time};
 
 check! {

@@ -13,11 +13,11 @@ use crate::checks::common::changed_options;
 use crate::checks::common::commands::ceph_command;
 use crate::checks::common::health::{osds_of, quoted_codes, raised, unless_muted, worst};
 use crate::checks::common::operator;
+use crate::checks::common::rules;
 use crate::facts::{Cluster, Facts, Gap, Settled, optional};
 use crate::lang::clauses;
 use crate::objects::ceph::{Health, HealthCheck, OsdDf};
 use crate::objects::kube::condition;
-use crate::reading::rules;
 use crate::say;
 use crate::shell::Command;
 

@@ -1,40 +1,33 @@
-//! The rules of a check that each test one cause of its finding. They are ranked like all candidates.
+//! The rules of a check that each test one cause of its finding. Their evidence decides between them.
 
-use super::candidate::Rank;
-use super::of_check;
+use crate::check::confidence::{cited, confidence};
 use crate::check::{Alternative, Check, Confidence, Finding, Reason};
 use crate::facts::{Gap, both, optional};
 
 /// An id, and a test that rewrites the finding with its cause, or returns it as it was.
 pub(crate) type Rule<'r> = (&'static str, &'r dyn Fn(Finding) -> Result<Finding, Gap>);
 
-/// The finding as the best rule explains it, the first of equals. The causes of the others become its alternatives. A rule
+/// The finding as the most certain rule explains it, the first of equals. The causes of the others become its alternatives. A rule
 /// whose data cannot be read explains nothing.
 pub(crate) fn best(check: &'static Check, symptom: Finding, rules: &[Rule<'_>]) -> Result<Finding, Gap> {
-    let mut explained: Vec<(Rank, &str, Finding)> = Vec::new();
+    let mut explained: Vec<(Confidence, &str, Finding)> = Vec::new();
     // The reads of all rules are issued together.
     let mut reads = Ok(());
     for (id, rule) in rules {
         reads = both(reads, optional(rule(symptom.clone()))).map(|((), finding)| {
             let finding = finding.filter(|it| differs(it, &symptom));
-            explained.extend(finding.map(|it| (of_check::candidate(check, &it).rank, *id, it)));
+            explained.extend(finding.map(|it| (confidence(check, &it, cited(&it)), *id, it)));
         });
     }
     reads?;
-    explained.sort_by_key(|(rank, ..)| std::cmp::Reverse(*rank));
+    explained.sort_by_key(|(confidence, ..)| std::cmp::Reverse(*confidence));
     let mut explained = explained.into_iter();
     let Some((.., mut best)) = explained.next() else { return Ok(symptom) };
-    let rivals = explained.filter(|(rank, _, it)| rank.confidence > Confidence::Low && it.summary != symptom.summary);
-    best.explanation.alternatives.extend(rivals.filter_map(|(rank, id, it)| {
+    let rivals = explained.filter(|(confidence, _, it)| *confidence > Confidence::Low && it.summary != symptom.summary);
+    best.explanation.alternatives.extend(rivals.filter_map(|(confidence, id, it)| {
         let evidence = it.evidence.iter().find(|it| !symptom.evidence.contains(it)).or(it.evidence.first())?.clone();
         let reason = Reason { id: id.to_owned(), source: None };
-        Some(Alternative {
-            cause: it.summary,
-            confidence: rank.confidence,
-            reason,
-            evidence,
-            remedy: it.remedy.summary,
-        })
+        Some(Alternative { cause: it.summary, confidence, reason, evidence, remedy: it.remedy.summary })
     }));
     Ok(best)
 }
