@@ -1,4 +1,4 @@
-about: Of two equally certain causes, the one that followed a change comes first.
+about: An RBD volume does not need a filesystem. Of two equally certain causes, the one that followed a change comes first.
 base: healthy-classic-podnet
 add:
 - path: namespaces/apps/core/persistentvolumeclaims.yaml
@@ -11,10 +11,8 @@ add:
 write:
   rookdoctor/exec/rook-ceph/rook-ceph-mon-a-wt489lnbzf-ql2g7/mon/inspect_history.stdout: '[{"at": "2024-07-09T07:51:50Z", "kind": "config", "name": "osd", "field": "osd_scrub_begin_hour", "old": null, "new": "1", "by": "client.admin at 10.244.1.6"}, {"at": "2024-07-09T07:51:50Z", "kind": "user", "name": "client.csi-rbd-provisioner", "field": "mon caps", "old": null, "new": "allow r", "by": "client.admin at 10.244.1.6"}]'
 happens:
-- event: {about: CephObjectStore/rook-ceph/objects, reason: ReconcileFailed, since: 3h, count: 70,
-    message: 'failed to reconcile CephObjectStore "rook-ceph/objects". failed to create or retrieve rgw admin ops user: failed to create object user "rgw-admin-ops-user"'}
-patch:
-- {path: namespaces/rook-ceph/ceph.rook.io/cephobjectstores.yaml, name: objects, merge: {status: {phase: Failure}}}
+- event: {about: CephFilesystem/rook-ceph/myfs, reason: ReconcileFailed, since: 40m, count: 7,
+    message: 'failed to reconcile CephFilesystem "rook-ceph/myfs". the configuration override must end with a trailing newline'}
 expect:
   finds: [{code: OPR004, confidence: medium, severity: warning}, {code: CSI010, confidence: medium, severity: warning}]
   roots: [CSI010, OPR004]

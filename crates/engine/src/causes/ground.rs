@@ -11,6 +11,7 @@ use crate::check::{Evidence, ObjectRef, Severity, Source, named};
 use crate::checks::common::refusal::refusal;
 use crate::facts::Facts;
 use crate::lang::Text;
+use crate::products::ceph_csi::family;
 use crate::state::{Reach, State};
 
 pub(super) struct Ground<'g> {
@@ -146,7 +147,8 @@ pub(super) struct Meeting {
     things: HashMap<usize, Thing>,
 }
 
-/// Each resource has its own reconcile. One that no volume or bucket is built on holds up only what names it.
+/// Each resource has its own reconcile. One that no volume or bucket is built on holds up only what names it, and a volume
+/// needs no resource of another kind of storage.
 fn is_unrelated_reconcile(cause: &Placed, effect: &Placed) -> bool {
     const LEAVES: [&str; 7] = [
         "CephObjectStoreUser",
@@ -157,7 +159,18 @@ fn is_unrelated_reconcile(cause: &Placed, effect: &Placed) -> bool {
         "CephFilesystemMirror",
         "CephCOSIDriver",
     ];
-    let is_unrelated = |it: &ObjectRef| LEAVES.contains(&it.kind.as_str()) && !effect.finding.objects.contains(it);
+    let drivers = effect.finding.objects.iter().filter(|it| it.kind == "CSIDriver");
+    let families: Vec<&str> = drivers.filter_map(|it| family(&it.name)).collect();
+    let is_of_other_storage = |kind: &str| match kind {
+        _ if families.is_empty() => false,
+        "CephObjectStore" => true,
+        "CephFilesystem" => families.iter().all(|it| *it == "rbd"),
+        "CephBlockPool" => !families.contains(&"rbd"),
+        _ => false,
+    };
+    let is_unrelated = |it: &ObjectRef| {
+        (LEAVES.contains(&it.kind.as_str()) || is_of_other_storage(&it.kind)) && !effect.finding.objects.contains(it)
+    };
     cause.state() == State::Reconciles && cause.finding.objects.iter().all(is_unrelated)
 }
 
