@@ -27,7 +27,7 @@ use crate::support;
 const A_MINUTE: Duration = Duration::from_secs(60);
 
 /// Scenarios that trigger reads that no bundle triggers.
-const SCENARIOS: [&str; 24] = [
+const SCENARIOS: [&str; 26] = [
     "ACC004-cephcluster-missing-near-miss",
     "ACC005-ceph-command-unavailable-near-miss",
     "ACC006-no-endpoints",
@@ -35,12 +35,14 @@ const SCENARIOS: [&str; 24] = [
     "CEPH012-zone-absent",
     "CSI001-service-account-missing",
     "CSI002-standby-crashes",
+    "CSI003-template-changed",
     "CSI005-ingress-holds-the-gateways-port",
     "CSI006-forgotten-driver",
     "CSI009-monitors-of-before",
     "CSI010-binding-deleted",
     "CSI016-backend-missing",
     "CSI017-no-controller",
+    "CSI019-ready-but-forbidden",
     "IMG005-ec-optimizations",
     "NET003-template-changed",
     "NET015-one-left-behind",
@@ -212,6 +214,8 @@ impl Passed {
         let granted = granted(roles, places);
         let asked: BTreeSet<Permission> = requests.iter().filter_map(|request| needs(request)).collect();
         self.refused.extend(asked.iter().filter(|asked| !granted.iter().any(|right| right.allows(asked))).cloned());
+        // Inspecting the CNI files from Multus' pod is optional, and no role allows exec in kube-system.
+        self.refused.retain(|it| it.resource != "pods/exec" || it.ns != "kube-system");
         for right in &granted {
             let is_used = asked.iter().any(|asked| right.allows(asked));
             if let Some(part) = part(right, places) {
@@ -334,8 +338,6 @@ pub fn refused_to_fix(requests: &[String]) -> BTreeSet<Permission> {
 fn passed_to_fix(requests: &[String], places: &Places) -> Passed {
     let mut passed = Passed::new();
     passed.pass(requests, &[Role::Read, Role::Exec, Role::Fix], places);
-    // Inspecting the CNI files from Multus' pod is optional, and no role allows exec in kube-system.
-    passed.refused.retain(|it| it.resource != "pods/exec" || it.ns != "kube-system");
     passed
 }
 

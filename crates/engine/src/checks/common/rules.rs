@@ -41,7 +41,7 @@ fn differs(finding: &Finding, symptom: &Finding) -> bool {
 mod tests {
     use super::*;
     use crate::check::{Evidence, ObjectRef, Remedy};
-    use crate::checks::ceph::pgs_unavailable::CHECK;
+    use crate::checks::ALL;
     use crate::facts::{Fact, Unknown, Why};
     use crate::say;
 
@@ -62,7 +62,7 @@ mod tests {
     fn the_evidence_decides_and_not_the_order() {
         let mut rules: [Rule<'_>; 3] = [("none", &Ok), ("guess", &inferred), ("proof", &confirmed)];
         for _ in 0..rules.len() {
-            let finding = best(&CHECK, symptom(), &rules).unwrap();
+            let finding = best(ALL[0], symptom(), &rules).unwrap();
             let rivals: Vec<&str> = finding.explanation.alternatives.iter().map(|it| it.reason.id.as_str()).collect();
             assert_eq!((finding.summary.english().as_str(), &rivals[..]), ("confirmed", &["guess"][..]));
             rules.rotate_left(1);
@@ -72,6 +72,6 @@ mod tests {
     #[test]
     fn a_rule_without_its_data_leaves_the_symptom() {
         let unknown = |_| Err(Gap::Unknown(Unknown { fact: Fact::Discovery, why: Why::Timeout }));
-        assert_eq!(best(&CHECK, symptom(), &[("lost", &unknown)]).unwrap().summary.english(), "symptom");
+        assert_eq!(best(ALL[0], symptom(), &[("lost", &unknown)]).unwrap().summary.english(), "symptom");
     }
 }
