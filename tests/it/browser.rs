@@ -10,6 +10,7 @@ use serde_json::{Value, json};
 use driver::browse;
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn nothing_leaves_the_page_and_nothing_is_complained_about() {
     browse(async |browser| {
         for page in [pages::example(pages::BROKEN), pages::example(pages::HEALTHY), pages::several(), pages::hostile()]

@@ -281,6 +281,7 @@ fn each_case(test: impl Fn(&Case) + Sync) {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn every_fix_is_planned_as_shown() {
     let wait = regex::Regex::new("will replace it in [0-9]+ s").unwrap();
     each_case(|case| {
@@ -294,6 +295,7 @@ fn every_fix_is_planned_as_shown() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn a_dry_run_writes_nothing() {
     each_case(|case| {
         let fixture = Fixture::healing(case);
@@ -312,6 +314,7 @@ fn a_dry_run_writes_nothing() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn every_fix_ends_with_a_cluster_that_is_well() {
     each_case(|case| {
         let fixture = Fixture::healing(case);
@@ -331,6 +334,7 @@ fn every_fix_ends_with_a_cluster_that_is_well() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn every_fix_that_is_killed_between_two_steps_is_finished() {
     // Each step of each costs several runs.
     each_case(|case| {
@@ -357,6 +361,7 @@ fn every_fix_that_is_killed_between_two_steps_is_finished() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn what_is_taken_back_is_as_it_was() {
     each_case(|case| {
         let fixture = Fixture::healing(case);
@@ -379,6 +384,7 @@ fn what_is_taken_back_is_as_it_was() {
 /// Every fix needs a case. OSD011 removes leftovers of an earlier fix, and NET015 releases only what was seen before: their
 /// own tests set that up.
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn every_fix_has_a_case() {
     let proven: Vec<&str> = cases().filter_map(|case| case.fix.split(' ').next()).collect();
     let unproven = rookdoctor::checks::ALL.iter().filter(|check| {

@@ -95,6 +95,7 @@ fn fits_its_roles(bed: &Fixture, arguments: &str) {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn a_dry_run_only_tells() {
     let bed = bed();
     let mut watcher = Watcher::start(&bed, "--allow OVN007 --dry-run");
@@ -107,6 +108,7 @@ fn a_dry_run_only_tells() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn a_fault_is_mended_when_nobody_is_there() {
     let bed = bed();
     let mut watcher = Watcher::start(&bed, "--allow OVN007,NET002");
@@ -131,6 +133,7 @@ fn a_fault_is_mended_when_nobody_is_there() {
 
 /// The next guard resumes from the actual state: no pod is restarted twice, and nothing is left half done.
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn whoever_was_killed_is_followed_by_one_who_goes_on() {
     let whole = bed();
     Watcher::start(&whole, "--allow OVN007").until("fixed");
@@ -161,6 +164,7 @@ fn whoever_was_killed_is_followed_by_one_who_goes_on() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn of_two_guards_one_works() {
     let bed = bed();
     let mut guards = [Watcher::start(&bed, "--allow OVN007"), Watcher::start(&bed, "--allow OVN007")];
@@ -173,6 +177,7 @@ fn of_two_guards_one_works() {
 
 /// A Lease expires once it goes unrenewed for its duration, regardless of its holder's clock.
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn a_person_at_work_is_not_disturbed() {
     let bed = bed();
     bed.double.hold_after(Some(1));
@@ -195,6 +200,7 @@ fn a_person_at_work_is_not_disturbed() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn the_policy_is_kept() {
     for (policy, why) in [("--per-day 0", "that is the limit"), ("--hours 00:00-00:01", "UTC only")] {
         let bed = bed();
@@ -235,6 +241,7 @@ fn guard_until(bed: &Fixture, code: &str, word: Word) -> Vec<Told> {
 
 /// An ineffective fix is rolled back, reported and not retried.
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn a_fix_that_does_not_help_is_taken_back_and_the_last() {
     let bed = Fixture::of("story4-clock-and-pool-app");
     let health = Mutex::new(None);
@@ -258,6 +265,7 @@ fn a_fix_that_does_not_help_is_taken_back_and_the_last() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn a_fix_that_removed_its_fault_stays_although_a_consequence_lingers() {
     let bed = Fixture::of(STALE);
     bed.double.on("DELETE /api/v1/namespaces/kube-system/pods/ovs-ovn-*", |cluster| {
@@ -282,6 +290,7 @@ pub fn keeps_to_its_reach(journal: &Path, case: &str) {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn what_needs_a_person_is_refused_with_the_reason() {
     for (arguments, why) in [
         ("manifests --guard CEPH013", "the fix of CEPH013 needs a person who watches: an archived report"),

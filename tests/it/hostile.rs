@@ -145,6 +145,7 @@ fn an_archive_that_ends_early_is_diagnosed_as_far_as_it_goes() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn a_packed_archive_that_ends_early_passes_nothing() {
     let packed = packed(&archive(&files(), |_| {}));
     for cut in [packed.len() / 4, packed.len() / 2, packed.len() - 9, packed.len() - 1] {
@@ -167,6 +168,7 @@ fn a_packed_archive_that_ends_early_passes_nothing() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn members_of_gzip_make_one_archive_and_a_second_archive_is_told() {
     let whole = archive(&files(), |_| {});
     let (one, other) = whole.split_at(whole.len() / 3);
@@ -204,6 +206,7 @@ fn bombs_are_refused_and_named() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn what_is_no_file_of_the_archive_is_refused_and_named() {
     let mut others = files();
     others.remove(CLAIMS);
@@ -234,6 +237,7 @@ fn what_is_no_file_of_the_archive_is_refused_and_named() {
 
 #[cfg(unix)]
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn what_is_no_file_of_the_folder_is_refused_and_named() {
     let folder = folder(&files());
     let pvcs = folder.path().join(CLAIMS);
@@ -258,6 +262,7 @@ fn pipe(path: &Path) {
 
 #[cfg(target_os = "linux")]
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn a_file_without_permission_is_named() {
     use std::os::unix::fs::PermissionsExt;
     let folder = folder(&files());
@@ -294,6 +299,7 @@ fn end_of_the_log(tree: &Tree) {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn of_a_huge_log_the_end_is_read() {
     let folder = folder(&files());
     let mut log = fs::File::create(folder.path().join(LOG)).unwrap();
@@ -368,6 +374,7 @@ fn a_broken_file_is_named() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn objects_that_are_there_twice_count_once() {
     let path = "namespaces/rook-ceph/core/pods.yaml";
     let mut tree = support::base(CLUSTER);
@@ -382,6 +389,7 @@ fn objects_that_are_there_twice_count_once() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn kinds_that_nobody_knows_are_left_alone() {
     let mut tree = support::base(CLUSTER);
     tree.write("namespaces/apps/example.com/widgets.yaml", b"kind: WidgetList\nitems: [}".to_vec());
@@ -392,6 +400,7 @@ fn kinds_that_nobody_knows_are_left_alone() {
 
 /// Every time stamp of the objects, and the capture's: nothing panics, and what is read is diagnosed.
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn clocks_may_say_what_they_like() {
     for (capture, stamp) in [
         ("2025-09-03T20:08:12Z", "9999-12-30T21:59:59Z"),
@@ -428,6 +437,7 @@ fn restamped(text: &str, stamp: &str) -> String {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn a_clock_without_a_manifest_is_not_from_the_future() {
     let mut files = files();
     files.remove(MANIFEST);
@@ -441,6 +451,7 @@ fn a_clock_without_a_manifest_is_not_from_the_future() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn names_that_no_server_takes_go_no_further() {
     let long = "x".repeat(100_000);
     for name in ["\u{1b}[2Jx", "../../etc/passwd", "a b; reboot", "", long.as_str(), "\u{202e}x", "$(reboot)"] {

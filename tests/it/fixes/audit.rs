@@ -68,6 +68,7 @@ fn plan(fixture: &Fixture, arguments: &str) -> Value {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn an_applications_event_grants_no_role() {
     let fixture =
         with_binding(application_event(&forbidden("apps:default")), "cluster-admin", "kube-system", "default");
@@ -75,6 +76,7 @@ fn an_applications_event_grants_no_role() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn the_binding_of_another_cluster_is_kept() {
     let crash = json!({"pod": "rook-ceph-osd-2-*", "since": "30m", "message": forbidden("rook-ceph:rook-ceph-osd")});
     let fixture = with_binding(
@@ -91,6 +93,7 @@ fn the_binding_of_another_cluster_is_kept() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn an_applications_event_chooses_no_write_and_no_flag() {
     for message in [
         r#"configmap "rook-ceph-mon-endpoints" not found"#,
@@ -110,6 +113,7 @@ fn an_applications_event_chooses_no_write_and_no_flag() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn portable_osds_are_not_purged_with_their_node() {
     let lost = json!([{"lose_node": {"node": "birch-w3", "since": "16m"}}, {"osd_down": [2, 5]}]);
     let fixture = Fixture::serve(after(tree("layout-osds-on-claims"), lost));
@@ -123,6 +127,7 @@ fn portable_osds_are_not_purged_with_their_node() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn the_quorum_of_a_stretch_cluster_is_not_restored() {
     let lose = |node| json!({"lose_node": {"node": node, "since": "40m"}});
     for (name, is_offered) in [("layout-stretch", false), (HEALTHY, true)] {
@@ -133,6 +138,7 @@ fn the_quorum_of_a_stretch_cluster_is_not_restored() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn a_hazard_must_be_accepted_by_name() {
     for (tree, code, accept, risk) in [
         (tree("CEPH006-min-size-is-size"), "CEPH006", "lower-redundancy", "disruptive"),
@@ -154,6 +160,7 @@ fn a_hazard_must_be_accepted_by_name() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn a_person_types_the_name_of_a_hazard() {
     let fixture = Fixture::of("CEPH013-old-crash");
     assert!(fixture.typed("fix CEPH013", "y\ny\n").says("Type irreversible") && fixture.double.writes().is_empty());
@@ -162,6 +169,7 @@ fn a_person_types_the_name_of_a_hazard() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn ceph_is_not_upgraded() {
     let wait = json!({"pod": "rook-ceph-rgw-*", "since": "30m", "reason": "ErrImagePull", "message": "Failed to pull image \"quay.io/ceph/ceph:v18.2.3\": not found"});
     let fixture = Fixture::serve(after(tree(HEALTHY), json!([{"wait": wait}])));
@@ -169,6 +177,7 @@ fn ceph_is_not_upgraded() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn a_facts_fix_keeps_to_the_allowlist() {
     let fixture = reconcile_error(
         r#"the legacy hostNetwork setting is only valid with the default network provider ("") and not with '"host"'"#,
@@ -178,6 +187,7 @@ fn a_facts_fix_keeps_to_the_allowlist() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn replicas_are_restarted_one_at_a_time_and_only_if_they_can_be_scheduled() {
     let fixture = Fixture::changed("CSI024-dead-mount-that-nobody-noticed", |cluster| {
         let at = cluster.ago(3 * 3600);
@@ -196,6 +206,7 @@ fn replicas_are_restarted_one_at_a_time_and_only_if_they_can_be_scheduled() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn an_applications_error_cordons_no_node() {
     let fixture = Fixture::of("CSI024-client-shut-out");
     assert!(runbooks(&fixture, "CSI024").contains("uncordon"));
@@ -204,6 +215,7 @@ fn an_applications_error_cordons_no_node() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn no_output_quotes_a_secret() {
     let line = format!(
         "error: failed --rgw-keystone-admin-password=Canary01xyz https://u:Canary02xyz@host/ key = AQ{}==\n",
@@ -227,6 +239,7 @@ fn no_output_quotes_a_secret() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn a_capture_keeps_no_arguments_of_an_application() {
     let fixture = Fixture::serve(application_event("failed"));
     fixture.double.change(|cluster| {
@@ -239,12 +252,14 @@ fn a_capture_keeps_no_arguments_of_an_application() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn an_operator_restart_warns_of_blank_disks() {
     let fixture = reconcile_error("failed to perform validation before cluster creation: context canceled");
     assert!(plan(&fixture, "--all")["warnings"].to_string().contains("blank disk"));
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn a_script_does_not_run_the_name_of_a_pool() {
     let name = "a$(echo EXPANDED)";
     let warning = json!({"POOL_APP_NOT_ENABLED": ["1 pool(s) do not have an application enabled", format!("application not enabled on pool '{name}'")]});
@@ -259,6 +274,7 @@ fn a_script_does_not_run_the_name_of_a_pool() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn the_script_of_a_runbook_is_comments_and_fails() {
     let ran = Fixture::of("OSD006-node-shows-a-wiped-device").run("fix OSD006 --script --set choice=2");
     let code: Vec<&str> = ran.stdout.lines().filter(|line| !line.starts_with('#')).collect();
@@ -271,6 +287,7 @@ fn the_script_of_a_runbook_is_comments_and_fails() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn a_plan_names_the_owner_that_will_revert_it() {
     for (metadata, owner) in [
         (json!({"ownerReferences": [{"kind": "StorageCluster", "name": "ocs"}]}), "ODF (StorageCluster ocs)"),
@@ -286,6 +303,7 @@ fn a_plan_names_the_owner_that_will_revert_it() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn a_pool_setting_is_changed_in_the_resource_that_sets_it() {
     let fixture = Fixture::of("CEPH006-min-size-holds-an-upgrade");
     patch(&fixture, POOL, json!({"spec": {"parameters": {"min_size": "3"}}}));
@@ -298,6 +316,7 @@ fn a_pool_setting_is_changed_in_the_resource_that_sets_it() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn multus_keeps_its_update_strategy() {
     let steps = plan(&Fixture::serve(capture("multus-oom")), "NET003")["steps"].to_string();
     assert!(
@@ -307,6 +326,7 @@ fn multus_keeps_its_update_strategy() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn an_answer_belongs_to_one_finding() {
     let fixture = Fixture::serve(capture("osd-scaled-0"));
     patch(
@@ -327,6 +347,7 @@ fn an_answer_belongs_to_one_finding() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn resuming_does_not_skip_the_test_of_the_backup() {
     let ran = Fixture::of("MON001-stores-damaged")
         .typed("fix MON004/Deployment/rook-ceph/rook-ceph-mon-a --set choice=1 --set done=1", "q\n");
@@ -334,6 +355,7 @@ fn resuming_does_not_skip_the_test_of_the_backup() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn a_fix_is_not_verified_while_the_pvc_is_pending() {
     let ran = Fixture::of("CSI016-backend-missing")
         .run("fix CSI016/StorageClass/block-misspelt#replicpool --yes --set choice=1 --timeout 15s -o json");

@@ -20,6 +20,7 @@ fn bed() -> Fixture {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn two_fixes_at_once_do_not_both_write() {
     let bed = bed();
     // The first has its Lease and waits before its first change.
@@ -40,6 +41,7 @@ fn two_fixes_at_once_do_not_both_write() {
 
 /// A Lease whose holder died blocks others only until it expires.
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn a_dead_holder_is_not_waited_for() {
     let bed = bed();
     assert!(bed.killed_after(1, "fix OVN007 --yes"));
@@ -50,6 +52,7 @@ fn a_dead_holder_is_not_waited_for() {
 
 /// Shell completion offers fixes to finish or roll back from the journal.
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn fixes_of_the_past_are_completed() {
     let bed = bed();
     assert!(bed.killed_after(1, "fix OVN007 --yes"));
@@ -66,6 +69,7 @@ fn fixes_of_the_past_are_completed() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn the_changed_object_tells_who_changed_it() {
     let bed = bed();
     bed.run("fix OVN007 --yes");
@@ -82,6 +86,7 @@ fn the_changed_object_tells_who_changed_it() {
 
 /// Events and reviews are a courtesy; a fix does without.
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn a_fix_does_without_the_right_to_write_events() {
     let bed = bed();
     bed.double.deny("create", "events");
@@ -91,6 +96,7 @@ fn a_fix_does_without_the_right_to_write_events() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn without_a_lease_nothing_is_changed() {
     let bed = bed();
     bed.double.deny("create", "leases");
@@ -101,6 +107,7 @@ fn without_a_lease_nothing_is_changed() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn the_journal_tells_the_story() {
     let bed = bed();
     bed.run("fix OVN007 --yes");
@@ -122,6 +129,7 @@ fn the_journal_tells_the_story() {
 
 #[cfg(unix)]
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn the_journal_is_for_the_users_eyes() {
     use std::os::unix::fs::PermissionsExt;
     let bed = bed();
@@ -132,6 +140,7 @@ fn the_journal_is_for_the_users_eyes() {
 
 /// The journal of one cluster is no journal of another that has the same names.
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn a_fix_is_taken_back_where_it_was_made() {
     let bed = bed();
     let id = bed.run("fix OVN007 --yes -o json").json()["id"].as_str().unwrap().to_owned();
@@ -145,6 +154,7 @@ fn a_fix_is_taken_back_where_it_was_made() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn the_script_does_what_the_fix_does() {
     let bed = bed();
     let script = bed.run("fix OVN007 --script");
@@ -179,6 +189,7 @@ fn on_terminal(bed: &Fixture, arguments: &str, typed: &str) -> Ran {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn on_a_terminal_a_person_is_asked() {
     let bed = bed();
     let no = on_terminal(&bed, "fix OVN007", "explain\nno\n");
@@ -191,6 +202,7 @@ fn on_a_terminal_a_person_is_asked() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn on_a_terminal_what_was_broken_off_is_offered() {
     for (answer, result) in [("undo\n", "undone"), ("finish\n", "fixed and verified")] {
         let bed = bed();
@@ -203,6 +215,7 @@ fn on_a_terminal_what_was_broken_off_is_offered() {
     }
 }
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn what_is_asked_for_wrongly_is_said() {
     let bed = bed();
     for (arguments, code, said) in [
@@ -224,6 +237,7 @@ fn what_is_asked_for_wrongly_is_said() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn the_list_tells_what_is_at_hand() {
     let bed = bed();
     let list = bed.run("fix -o json");
@@ -238,6 +252,7 @@ fn the_list_tells_what_is_at_hand() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn a_recorded_cluster_has_plans_and_no_changes() {
     let bed = bed();
     let ran = bed.run(&format!("fix OVN007 --example {STALE} --yes"));
@@ -249,6 +264,7 @@ fn a_recorded_cluster_has_plans_and_no_changes() {
 
 /// Two findings of one code are two plans, and still one document.
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn a_program_reads_one_document() {
     let bed = Fixture::of("story3-mixed-images");
     let ran = bed.run("fix OPR006 -o json");
@@ -264,6 +280,7 @@ fn a_program_reads_one_document() {
 
 /// An interrupted verification can be run later.
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn a_verification_that_was_left_is_made_up_for() {
     let bed = Fixture::of(STALE);
     // The node comes back, but for the gateway's pod.
@@ -289,6 +306,7 @@ fn a_verification_that_was_left_is_made_up_for() {
 
 /// A check that no longer applies has not passed: something else vanished with the fault.
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn a_question_that_does_not_arise_any_more_is_no_proof() {
     let bed = bed();
     bed.double.on("CEPH osd unset-group", |cluster| {
@@ -309,6 +327,7 @@ pub fn english(texts: &[Text]) -> String {
 
 /// An answer that lacks what decides holds nothing together.
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn answers_without_substance_hold_nothing() {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
     let judge = |command: &str, edit: fn(&mut Value), condition: Condition| {

@@ -207,6 +207,7 @@ fn lose_quorum(cluster: &mut Changed<'_>) {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn the_ports_are_not_moved_to_where_others_are() {
     let fixture = Fixture::of("CSI004-rook-knows-the-ports");
     fixture.double.on(SETTINGS, |cluster| {
@@ -220,6 +221,7 @@ fn the_ports_are_not_moved_to_where_others_are() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn a_deployment_of_another_namespace_has_its_port() {
     let mut tree = tree("CSI004-rook-knows-the-ports");
     let deployment = json!({"apiVersion": "apps/v1", "kind": "Deployment",
@@ -232,6 +234,7 @@ fn a_deployment_of_another_namespace_has_its_port() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn the_ports_are_moved_only_where_the_operator_sees_it() {
     let fixture = Fixture::of("CSI004-rook-knows-the-ports");
     fixture.double.on(SETTINGS, lose_quorum);
@@ -248,6 +251,7 @@ fn the_ports_are_moved_only_where_the_operator_sees_it() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn what_is_not_seen_keeps_the_ports_where_they_are() {
     let fault = Fault::at("/apis/apps/v1/deployments", Act::Refuse(403)).query("labelSelector");
     let double = Double::serve(tree("CSI004-rook-knows-the-ports"), Faults::some([fault]));
@@ -256,6 +260,7 @@ fn what_is_not_seen_keeps_the_ports_where_they_are() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn a_setting_that_the_operator_has_not_read_only_needs_its_start() {
     let mut tree = tree("CSI004-rook-knows-the-ports");
     edit(&mut tree, "namespaces/rook-ceph/core/configmaps.yaml", "rook-ceph-operator-config", |config| {
@@ -271,6 +276,7 @@ fn a_setting_that_the_operator_has_not_read_only_needs_its_start() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn a_port_of_the_environment_is_changed_there() {
     let mut tree = tree("CSI004-rook-knows-the-ports");
     edit(&mut tree, "namespaces/rook-ceph/apps/deployments.yaml", "rook-ceph-operator", |operator| {
@@ -287,6 +293,7 @@ fn a_port_of_the_environment_is_changed_there() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn the_ports_are_a_persons_matter_where_rook_has_no_setting() {
     for (on, code, says) in [
         ("story2-csiaddons-9070-pending", "CSI004", "v1.16.3 does not support the keys"),
@@ -303,6 +310,7 @@ fn the_ports_are_a_persons_matter_where_rook_has_no_setting() {
 const CLUSTER: &str = "namespaces/rook-ceph/ceph.rook.io/cephclusters.yaml";
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn a_limit_is_raised_only_where_every_host_has_room() {
     let mut full = tree("NODE009-mgr-killed");
     let hog = json!({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "hog", "namespace": "big"},
@@ -318,6 +326,7 @@ fn a_limit_is_raised_only_where_every_host_has_room() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn a_limit_is_raised_only_where_the_operator_sees_it() {
     let mut down = tree("NODE009-mgr-killed");
     let pods = "namespaces/rook-ceph/core/pods.yaml";
@@ -333,6 +342,7 @@ fn a_limit_is_raised_only_where_the_operator_sees_it() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn a_limit_that_comes_from_elsewhere_or_waits_is_a_persons_matter() {
     for (limits, says) in [
         (json!({}), "raise the limit at its source, such as a LimitRange"),
@@ -382,6 +392,7 @@ fn stopped_at_once(fixture: &Fixture, fix: &str, says: &str) {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn the_operator_writes_for_csi_only_with_a_quorum() {
     let fixture = Fixture::serve(told(STALE));
     late(&fixture, lose_quorum);
@@ -389,6 +400,7 @@ fn the_operator_writes_for_csi_only_with_a_quorum() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn the_operator_writes_for_csi_only_what_it_knows_right() {
     let fixture = Fixture::serve(told(STALE));
     late(&fixture, |cluster| {
@@ -400,6 +412,7 @@ fn the_operator_writes_for_csi_only_what_it_knows_right() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn an_entry_that_is_lost_stops_and_fails() {
     let fixture = Fixture::serve(told(STALE));
     late(&fixture, |cluster| {
@@ -436,6 +449,7 @@ fn an_entry_that_is_lost_stops_and_fails() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn what_no_operator_can_write_is_a_persons_matter() {
     refused(&Fixture::serve(told("[{")), "CSI009", "so a restart would change nothing");
     refused(
@@ -463,6 +477,7 @@ fn what_no_operator_can_write_is_a_persons_matter() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn an_own_entry_that_is_missing_is_written_by_the_operator() {
     let shown =
         Fixture::serve(told(r#"[{"clusterID":"second","monitors":["10.96.77.1:6789"]}]"#)).run("fix CSI009 --dry-run");
@@ -471,6 +486,7 @@ fn an_own_entry_that_is_missing_is_written_by_the_operator() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn fewer_pods_are_offered_only_where_there_are_nodes_for_them() {
     let two_of_one_port = || {
         let mut tree = tree("healthy-csi-operator");

@@ -102,11 +102,13 @@ fn never_stays_paused(prepare: impl Fn() -> Prepared) {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn noout_is_unset() {
     never_stays_paused(|| (Fixture::healing(&super::ovn::CASES[0]), "fix OVN007 --yes".to_owned()));
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn a_storage_class_is_created_again() {
     never_stays_paused(|| {
         let fixture = Fixture::of("CSI016-backend-missing");
@@ -116,21 +118,25 @@ fn a_storage_class_is_created_again() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn the_operator_is_started() {
     never_stays_paused(|| with_remedy(&[STOP, PATCH, START]));
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn a_node_is_uncordoned() {
     never_stays_paused(|| with_remedy(&["kubectl cordon birch-w1", PATCH, "kubectl uncordon birch-w1"]));
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn nested_pauses_end() {
     never_stays_paused(|| with_remedy(&["kubectl cordon birch-w1", STOP, PATCH, START, "kubectl uncordon birch-w1"]));
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn a_timeout_ends_the_pause() {
     let fixture = Fixture::of("story5-kubeovn-after-reboot");
     let ran = fixture.run("fix OVN007 --yes --timeout 15s");

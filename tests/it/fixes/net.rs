@@ -204,6 +204,7 @@ fn answer(tree: &mut Tree, command: &str, edit: impl Fn(&mut Value)) {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn a_pod_without_its_network_waits_for_multus_on_its_node() {
     let fix = "NET016 --object Pod/rook-ceph-mgr-a@elm-02";
     refuses(
@@ -222,6 +223,7 @@ fn a_pod_without_its_network_waits_for_multus_on_its_node() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn a_pod_without_its_network_stays_while_addresses_may_be_given_twice() {
     let shared = with("NET016-started-without-multus", NETWORKS, "public-net", |nad| {
         config(nad, r#"{"type": "host-local", "subnet": "192.168.140.0/24"}"#);
@@ -235,12 +237,14 @@ fn a_pod_without_its_network_stays_while_addresses_may_be_given_twice() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn no_pod_is_taken_from_a_node_that_would_not_have_it_back() {
     let tree = cordoned(super::tree("NET016-started-without-multus"), "elm-02");
     refuses(tree, "NET016", "elm-02 is ready and schedulable: no, it is Ready,SchedulingDisabled");
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn a_monitor_goes_only_while_the_others_hold_the_quorum() {
     let mut tree = super::tree("NET016-monitor-without-its-network");
     answer(&mut tree, "quorum_status", |said| {
@@ -251,6 +255,7 @@ fn a_monitor_goes_only_while_the_others_hold_the_quorum() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn an_osd_goes_only_with_ceph_s_word() {
     let mut tree = super::tree("NET016-osd-without-its-network");
     answer(&mut tree, "status", |said| {
@@ -261,6 +266,7 @@ fn an_osd_goes_only_with_ceph_s_word() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn nobody_s_maintenance_is_disturbed() {
     let path = "namespaces/rook-ceph/apps/deployments.yaml";
     let stopped =
@@ -271,6 +277,7 @@ fn nobody_s_maintenance_is_disturbed() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn a_default_route_stays_where_data_is() {
     let why = "the cluster holds data (OSD Deployments exist";
     let osds = with("healthy-multus-kubeovn", NETWORKS, "public-net", |nad| {
@@ -290,6 +297,7 @@ fn a_default_route_stays_where_data_is() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn a_default_route_stays_while_it_is_not_known_whether_data_is() {
     let fixture = Fixture::of(NEW);
     fixture.double.deny("list", "persistentvolumes");
@@ -300,6 +308,7 @@ fn a_default_route_stays_while_it_is_not_known_whether_data_is() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn no_monitor_restarts_while_addresses_may_be_given_twice() {
     let why = "fix NET012 on rook-ceph/ceph-public before any restart";
     refuses(super::tree("story1-nad-default-route"), "NET007", why);
@@ -312,6 +321,7 @@ fn no_monitor_restarts_while_addresses_may_be_given_twice() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn hosts_outside_of_the_network_keep_a_way() {
     let outside = with(NEW, NETWORKS, "ceph-public", |nad| {
         config(
@@ -338,6 +348,7 @@ fn hosts_outside_of_the_network_keep_a_way() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn monitors_restart_only_where_multus_is_well_and_nodes_take_them() {
     refuses(without_multus_on(NEW, "quarz-2"), "NET007", "in kube-system on quarz-2 is Ready: no");
     // A change mid-run stops the fix before that node's monitor.
@@ -354,6 +365,7 @@ fn monitors_restart_only_where_multus_is_well_and_nodes_take_them() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn a_gateway_out_of_its_subnet_is_its_owner_s_to_mend() {
     let tree = with("NET008-bridge-default-gateway", NETWORKS, "public-net", |nad| {
         config(nad, r#"{"type": "whereabouts", "range": "192.168.140.0/24"}"#);
@@ -363,6 +375,7 @@ fn a_gateway_out_of_its_subnet_is_its_owner_s_to_mend() {
 
 /// The conditions that cluster-wide restarts wait for, tested when unmet.
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn what_restarts_wait_for_is_seen() {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
     let mut tree = super::tree("healthy-multus-kubeovn");
@@ -413,6 +426,7 @@ fn what_restarts_wait_for_is_seen() {
 
 /// The remedy's description matches what the fix does.
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn a_remedy_is_auto_where_the_fix_has_a_plan() {
     let cases = [
         ("story1-nad-default-route", "NET007", false),
@@ -429,6 +443,7 @@ fn a_remedy_is_auto_where_the_fix_has_a_plan() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn pods_without_their_networks_restart_in_the_safe_order() {
     let mut tree = super::tree("NET016-osd-without-its-network");
     for name in ["rook-ceph-mgr-a-", "rook-ceph-mon-b-", "rook-ceph-mds-files-a-"] {
@@ -448,6 +463,7 @@ fn pods_without_their_networks_restart_in_the_safe_order() {
 
 /// The others count a monitor until they notice that it went.
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn the_next_monitor_waits_until_this_one_was_elected_again() {
     let fixture = Fixture::of("NET016-monitor-without-its-network");
     let mut fix = fixture.command("fix NET016 --yes").stdout(Stdio::null()).stderr(Stdio::piped()).spawn().unwrap();
@@ -460,6 +476,7 @@ fn the_next_monitor_waits_until_this_one_was_elected_again() {
 
 /// All pods of a cluster, in the order in which they would restart.
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn a_whole_cluster_restarts_in_the_safe_order() {
     let mut tree = super::tree("healthy-multus-kubeovn");
     // osd.2 lives beside osd.0.
@@ -480,6 +497,7 @@ fn a_whole_cluster_restarts_in_the_safe_order() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn scripts_do_what_the_fixes_do() {
     for (name, expected) in [
         ("NET016_osd", &["DELETE"][..]),
@@ -505,6 +523,7 @@ fn scripts_do_what_the_fixes_do() {
 
 /// A script that cannot prompt, or is answered no, changes nothing.
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn scripts_fail_closed() {
     let stops = |tree: Tree, fix: &str, denied: Option<&str>, why: &str| {
         let fixture = Fixture::serve(tree.clone());
@@ -541,6 +560,7 @@ pub fn seen_before(minutes: u64) -> Fixture {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn a_leaked_address_is_released_when_it_is_seen_twice() {
     let soon = seen_before(5);
     let ran = soon.run("fix NET015 --yes");
@@ -562,6 +582,7 @@ fn a_leaked_address_is_released_when_it_is_seen_twice() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn a_leaked_address_stays_where_its_proof_is_gone() {
     // Another container of the same pod, so not what was seen.
     let fixture = seen_before(11);

@@ -231,6 +231,7 @@ fn the_pool_gets_another_application(cluster: &mut Changed<'_>) {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn every_guard_stops_its_fix() {
     stops("story4-clock-and-pool-app", "CEPH002", the_pool_gets_another_application, "it has cephfs");
     stops("CEPH010-module-ended", "CEPH010", no_mgr_stands_by, "there is no standby mgr");
@@ -263,6 +264,7 @@ fn every_guard_stops_its_fix() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn a_pool_is_left_to_a_person_unless_its_use_proves_what_it_is_for() {
     guided(tree("CEPH002-nobody-uses-it"), "CEPH002", "it is unclear which application uses the pool");
     guided(tree("CEPH002-ceph-names-no-pool"), "CEPH002", "Ceph does not identify the pool");
@@ -279,6 +281,7 @@ fn a_pool_is_left_to_a_person_unless_its_use_proves_what_it_is_for() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn a_crash_of_the_last_hour_is_read_before_it_is_archived() {
     let ago = |at: &'static str| {
         let tree = with_ceph(tree("CEPH013-old-crash"), "crash ls", |crashes| crashes[1]["timestamp"] = at.into());
@@ -298,6 +301,7 @@ fn a_crash_of_the_last_hour_is_read_before_it_is_archived() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn a_mgr_fails_over_only_where_that_can_help() {
     let alone = with_ceph(tree("CEPH010-module-ended"), "status", |it| it["mgrmap"]["num_standbys"] = 0.into());
     guided(alone, "CEPH010", "there is no standby mgr");
@@ -309,6 +313,7 @@ fn a_mgr_fails_over_only_where_that_can_help() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn a_label_that_was_set_for_a_reason_stays() {
     let osd = |change: Value| with_deployment(tree("OPR006-osd-forgotten"), "rook-ceph-osd-4", &change);
     let image = json!({"spec": {"template": {"spec": {"containers": [{"name": "osd", "image": "quay.io/ceph/ceph:v18.2.4"}]}}}});
@@ -327,6 +332,7 @@ fn a_label_that_was_set_for_a_reason_stays() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn a_webhook_stays_while_its_backend_may_come_back() {
     let dead = || tree("ACC006-webhook-dead");
     let mut back = dead();
@@ -373,6 +379,7 @@ fn journal(fixture: &Fixture, words: &[&str]) {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn only_flags_that_this_tool_set_are_taken_away() {
     guided(tree("OSD011-noout-left"), "OSD011", "does not show that it set them all");
     let ours = || {
@@ -399,6 +406,7 @@ fn only_flags_that_this_tool_set_are_taken_away() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn one_daemon_after_the_other_is_given_back_to_the_operator() {
     let two = || {
         let label = json!({"metadata": {"labels": {"ceph.rook.io/do-not-reconcile": "true"}}});
@@ -416,6 +424,7 @@ fn one_daemon_after_the_other_is_given_back_to_the_operator() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn a_restart_of_the_operator_tells_which_disks_it_may_take() {
     let mut disks = tree("OPR005-reconcile-stalled");
     let devices =

@@ -35,6 +35,7 @@ fn refusal(change: impl Fn(&mut Changed<'_>) + Send + 'static) -> Ran {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn no_pod_of_ovs_is_taken_while_ovn_central_has_no_leader() {
     let ran = refusal(|cluster| {
         for name in heal::names(cluster, "kube-system", "ovn-central-") {
@@ -47,6 +48,7 @@ fn no_pod_of_ovs_is_taken_while_ovn_central_has_no_leader() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn a_mon_that_rook_fails_over_is_no_maintenance() {
     for (manager, code) in [("rook", 0), ("kubectl", 5)] {
         let fixture = Fixture::changed(STALE, move |cluster| {
@@ -62,6 +64,7 @@ fn a_mon_that_rook_fails_over_is_no_maintenance() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn nothing_is_done_while_somebody_works_on_a_daemon() {
     let ran = refusal(|cluster| {
         cluster.edit("rook-ceph", "deployments", "rook-ceph-osd-0", |osd| osd["spec"]["replicas"] = 0.into());
@@ -83,6 +86,7 @@ fn nothing_is_done_while_somebody_works_on_a_daemon() {
 
 /// The node's Event is in the namespace `default`, where an application may write.
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn ovs_ovn_alone_shows_the_boot() {
     let fixture = Fixture::changed(STALE, |cluster| {
         for ns in ["kube-system", "rook-ceph"] {
@@ -97,6 +101,7 @@ fn ovs_ovn_alone_shows_the_boot() {
 
 /// Deleting a pod whose DaemonSet waits for that would also change its image.
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn a_pod_that_would_come_back_changed_is_left() {
     let ran = refusal(|cluster| {
         cluster.edit("kube-system", "daemonsets", "ovs-ovn", |set| {
@@ -121,6 +126,7 @@ fn a_pod_that_would_come_back_changed_is_left() {
 
 /// kube-ovn-cni exits a few seconds after a new ovs-ovn takes ovn0 down; until then it is Ready.
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn a_node_has_its_network_back_when_that_lasts() {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
     let refused = |seconds: i64| {
@@ -147,6 +153,7 @@ fn a_node_has_its_network_back_when_that_lasts() {
 
 /// With a second monitor out, the one of the node is needed, were it still in.
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn the_quorum_is_kept() {
     let ran = refusal(|cluster| {
         cluster.edit_ceph("rook-ceph", "quorum_status", |quorum| quorum["quorum_names"] = json!(["a", "b"]));
@@ -155,6 +162,7 @@ fn the_quorum_is_kept() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn what_the_user_may_not_do_is_told_before() {
     let fixture = Fixture::of(STALE);
     fixture.double.deny("delete", "pods");
@@ -166,6 +174,7 @@ fn what_the_user_may_not_do_is_told_before() {
 
 /// The new pod is no better: the fix says so, and what to do next.
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn what_does_not_help_is_not_called_well() {
     let fixture = Fixture::of(STALE);
     let mut command = fixture.command("fix OVN007 --yes");

@@ -78,6 +78,7 @@ fn escapes(tree: Tree, before: &BTreeSet<String>) -> (Vec<String>, bool) {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn no_message_of_an_application_writes_outside_its_namespace() {
     let healthy = capture("healthy-with-volumes");
     let before = support::run(&support::bundle(healthy.clone())).findings.into_iter().map(|it| it.id).collect();

@@ -305,6 +305,7 @@ fn is_of_an_older_revision(cluster: &mut Changed<'_>, pod: &str) {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn guards_are_asked_again_after_the_users_yes() {
     for Guarded { on, fix, meanwhile, says } in GUARDED {
         let fixture = Fixture::of(on);
@@ -352,6 +353,7 @@ const BY_HAND: &[(&str, &str, &str)] = &[
 ];
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn a_person_acts_where_a_restart_does_not_help() {
     for (on, fix, says) in BY_HAND {
         let fixture = Fixture::of(on);
@@ -363,6 +365,7 @@ fn a_person_acts_where_a_restart_does_not_help() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn a_node_plugin_stays_where_its_mounts_cannot_be_seen() {
     let storage = "/apis/storage.k8s.io/v1";
     for path in ["/api/v1/persistentvolumes", &format!("{storage}/volumeattachments"), &format!("{storage}/csidrivers")]

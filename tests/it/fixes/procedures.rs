@@ -31,6 +31,7 @@ fn assert_no_step(is_wrong: impl Fn(&Command) -> bool) {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn the_printed_command_is_the_operation() {
     assert_no_step(|it| {
         !it.operations().is_empty() && Command::new(it.effect, &it.text).operations() != it.operations()
@@ -38,6 +39,7 @@ fn the_printed_command_is_the_operation() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn every_choice_is_whole_and_ends_its_pauses() {
     let mut pauses = 0;
     for commands in REMEDIES.iter() {
@@ -59,6 +61,7 @@ fn every_choice_is_whole_and_ends_its_pauses() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn an_osd_or_its_disk_is_destroyed_only_by_uuid() {
     let destroys =
         Regex::new(r"osd (purge|destroy|lost) |purge-osd |wipefs -a|of=/dev/[^n]|blkdiscard|\bzap\b").unwrap();

@@ -23,6 +23,7 @@ fn stopped_operator() -> Fixture {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn yes_never_answers_the_question_about_maintenance() {
     let fixture = stopped_operator();
     for answer in ["", "--set maintenance=yes"] {
@@ -34,6 +35,7 @@ fn yes_never_answers_the_question_about_maintenance() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn a_remedy_is_applied_verified_and_undone() {
     let fixture = stopped_operator();
     let ran = fixture.run("fix OPR001 --yes --set maintenance=no -o json");
@@ -48,6 +50,7 @@ fn a_remedy_is_applied_verified_and_undone() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn all_goes_on_until_nothing_is_left() {
     let fixture = stopped_operator();
     let unanswered = fixture.run("fix --all --yes");
@@ -57,6 +60,7 @@ fn all_goes_on_until_nothing_is_left() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn an_answer_cannot_add_arguments() {
     let fixture = Fixture::of("CEPH007-quota");
     let ran = fixture.run("fix CEPH007 --yes --set choice=3 --set quota-type=max_bytes --set limit=--force");
@@ -65,12 +69,14 @@ fn an_answer_cannot_add_arguments() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn a_cause_behind_a_finding_replaces_the_plan_of_its_check() {
     let ran = Fixture::of("NET016-node-lacks-the-configuration").run("fix NET016 --dry-run");
     assert!(ran.says("1. delete pod kube-multus-ds-x2mrj") && ran.says("3. evict pod rook-ceph-mgr-a-"), "{ran:?}");
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn a_storage_class_is_recreated_and_restored() {
     let fixture = Fixture::of("CSI016-backend-missing");
     fixture.double.on("POST /apis/storage.k8s.io/v1/storageclasses*", heal::pvc);
@@ -83,6 +89,7 @@ fn a_storage_class_is_recreated_and_restored() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn only_the_pods_whose_volume_is_unusable_are_recreated() {
     let ran = Fixture::of("CSI024-ended-with-the-plugin").run("fix CSI024 --dry-run");
     assert!(ran.code == Some(0) && ran.says("pod media-krcksv6s4-xdpw5"), "{ran:?}");
@@ -90,6 +97,7 @@ fn only_the_pods_whose_volume_is_unusable_are_recreated() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn a_limit_below_the_minimum_is_raised_for_mgrs_but_not_for_osds() {
     let mgr = Fixture::of("NODE009-mgr-limit-below-minimum").run("fix NODE009 --dry-run");
     assert!(mgr.code == Some(0) && mgr.says("1. patch CephCluster"), "{mgr:?}");
@@ -98,6 +106,7 @@ fn a_limit_below_the_minimum_is_raised_for_mgrs_but_not_for_osds() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn quorum_is_not_restored_before_the_backup_exists() {
     const FIX: &str = "fix MON004/Deployment/rook-ceph/rook-ceph-mon-a --set choice=1";
     let fixture = Fixture::of("MON001-stores-damaged");
@@ -112,6 +121,7 @@ fn quorum_is_not_restored_before_the_backup_exists() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn a_resource_of_rook_is_not_patched_while_the_operator_is_down() {
     let fixture = Fixture::changed("NODE009-mgr-limit-below-minimum", |cluster| {
         cluster.edit("rook-ceph", "pods", "rook-ceph-operator-bckfdbzfs-6v7rf", |it| {

@@ -19,6 +19,7 @@ fn fix(fixture: &Fixture, arguments: &str, files: &[&str]) -> (Ran, Vec<String>)
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn values_are_edited_wherever_they_are() {
     let fixture = Fixture::of(OF_HELM);
     let indented: String = VALUES.lines().map(|it| format!("        {it}\n")).collect();
@@ -34,6 +35,7 @@ fn values_are_edited_wherever_they_are() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn nothing_is_written_without_consent_or_one_matching_place() {
     let fixture = Fixture::of(OF_HELM);
     let [variable, fixed] = ["'${LIMIT}'", "1024Mi"].map(|it| VALUES.replace("256Mi", it));
@@ -51,6 +53,7 @@ fn nothing_is_written_without_consent_or_one_matching_place() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn manifest_of_the_right_namespace_is_edited_once_the_hazard_is_accepted() {
     let fixture = Fixture::of("OPR018-misspelt-option");
     let cluster =
@@ -63,6 +66,7 @@ fn manifest_of_the_right_namespace_is_edited_once_the_hazard_is_accepted() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn yes_does_not_override_a_guard() {
     let fixture = Fixture::changed(OF_HELM, |cluster| {
         for name in heal::names(cluster, "rook-ceph", "rook-ceph-operator-") {
@@ -74,6 +78,7 @@ fn yes_does_not_override_a_guard() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn rollback_on_the_lab_changes_only_the_tag() {
     let release = |tag| include_str!("../../lab/manifests/helm/rook-ceph-cluster.yaml").replace("CEPH_TAG", tag);
     let (ran, after) = fix(&Fixture::serve(capture("helm-rollback")), "IMG010 --yes", &[&release("v20.2.3")]);
@@ -81,6 +86,7 @@ fn rollback_on_the_lab_changes_only_the_tag() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn live_patch_of_a_managed_object_is_temporary() {
     let fixture = Fixture::changed("OPR018-misspelt-option", |cluster| {
         cluster.edit("rook-ceph", "cephclusters", "rook-ceph", |it| {
@@ -92,6 +98,7 @@ fn live_patch_of_a_managed_object_is_temporary() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn correcting_a_name_does_not_bypass_the_allowlist() {
     let fixture = Fixture::changed("OPR018-misspelt-option", |cluster| {
         cluster.edit("rook-ceph", "cephclusters", "rook-ceph", |it| {

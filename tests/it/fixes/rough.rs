@@ -24,6 +24,7 @@ fn asked(fixture: &Fixture, request: &str) -> usize {
 /// A policy says no with the status of a patch that came too late. Nothing has changed meanwhile, and asking again
 /// changes nothing.
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn what_the_server_refuses_is_told_and_not_called_done() {
     let fixture = stale(Fault::at(PODS, Act::Refuse(422)).method("DELETE"));
     let tried = fixture.run("fix OVN007 --dry-run=server");
@@ -42,6 +43,7 @@ fn what_the_server_refuses_is_told_and_not_called_done() {
 
 /// An API server that shuts down sends everybody away for some seconds.
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn who_is_sent_away_comes_back() {
     let fixture = stale(Fault::at(PODS, Act::Busy(1)).method("DELETE").times(2));
     let ran = fixture.run("fix OVN007 --yes");
@@ -55,6 +57,7 @@ fn who_is_sent_away_comes_back() {
 
 /// Leftovers of a killed fix may be the only problem, and no check looks for them.
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn what_was_broken_off_comes_first() {
     let fixture = Fixture::of(STALE);
     assert!(fixture.killed_after(3, "fix OVN007 --yes"), "{:?}", fixture.double.writes());
@@ -73,6 +76,7 @@ fn what_was_broken_off_comes_first() {
 
 /// The process that applies a fix is the only one that does.
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn a_fix_that_runs_is_not_finished_by_another() {
     let fixture = Fixture::of(STALE);
     fixture.double.hold_after(Some(3));
@@ -90,6 +94,7 @@ fn a_fix_that_runs_is_not_finished_by_another() {
 
 /// A script has no journal: it reverts its temporary settings however it exits.
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn a_script_that_stops_takes_back_what_it_set() {
     let fixture = Fixture::of(STALE);
     let script = fixture.run("fix OVN007 --script");
