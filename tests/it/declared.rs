@@ -92,6 +92,7 @@ fn calls(command: &str) -> Vec<String> {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn every_line_is_rendered_from_a_declared_step() {
     for (name, diagnosis) in DIAGNOSES.iter() {
         for placed in &diagnosis.findings {
@@ -103,23 +104,27 @@ fn every_line_is_rendered_from_a_declared_step() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn no_declaration_hides_in_a_comment() {
     assert_none(|step| step.text.starts_with('#') || step.text.contains("  # "));
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn what_is_declared_to_read_is_known_to_read() {
     let reads = RegexSet::new(READS.iter().map(|call| format!("^({call})( |$)"))).unwrap();
     assert_none(|step| step.only_reads() && !calls(&step.text).iter().all(|call| reads.is_match(call)));
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn what_can_lose_data_is_declared_so() {
     let destroys = RegexSet::new(DESTROYS).unwrap();
     assert_none(|step| step.effect != Effect::Destroys && destroys.is_match(&step.text));
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn a_program_of_a_host_says_where_it_runs() {
     let is_client = |word: &str| CLIENTS.split_whitespace().any(|client| client == word);
     let is_for_workstation = |text: &str| text.contains("kubectl ") || text.split(' ').next().is_some_and(is_client);
@@ -127,6 +132,7 @@ fn a_program_of_a_host_says_where_it_runs() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn every_call_of_a_command_is_checked() {
     assert_eq!(
         calls("kubectl -n a exec $(kubectl -n a get pod -o name) -- ceph osd out 1 | grep 'a|b' && rm <file>"),

@@ -4,7 +4,9 @@ use std::fs;
 use std::path::Path;
 
 #[test]
-fn tests_of_writes_and_secrets_are_neither_ignored_nor_sampled() {
+fn tests_of_writes_and_secrets_run_in_full_before_every_merge() {
+    const SLOW: &str = r#"#[cfg_attr(not(feature = "slow"), ignore = "slow")]"#;
+    assert!(include_str!("../../.ci/run").contains("\nslow=(--features slow)\n"), "CI skips the slow tests");
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/it");
     let files = [
         "fixes.rs",
@@ -18,7 +20,7 @@ fn tests_of_writes_and_secrets_are_neither_ignored_nor_sampled() {
     ];
     let of_fixes = fs::read_dir(root.join("fixes")).unwrap().map(|entry| entry.unwrap().path());
     for path in files.iter().map(|file| root.join(file)).chain(of_fixes.filter(|path| path.is_file())) {
-        let text = fs::read_to_string(&path).unwrap();
+        let text = fs::read_to_string(&path).unwrap().replace(SLOW, "");
         for skips in ["#[ignore", "ignore = ", "one_in(", "support::IS_NIGHTLY"] {
             assert!(!text.contains(skips), "{} has {skips}", path.display());
         }
