@@ -11,4 +11,4 @@ write:
       metadata: {name: rbd-csi-provisioner-role-cfg, namespace: rook-ceph},
       subjects: [{kind: ServiceAccount, name: rook-csi-rbd-provisioner-sa, namespace: rook-ceph}]}]}
 expect:
-  finds: [{code: CSI001, reason: service-account-deleted, says: [create serviceaccount rook-csi-rbd-provisioner-sa], never: [common.yaml]}]
+  finds: [{code: CSI001, reason: service-account-deleted, says: [create serviceaccount rook-csi-rbd-provisioner-sa, rollout restart deployment csi-rbdplugin-provisioner], never: [common.yaml]}]

@@ -1,4 +1,4 @@
-//! A ServiceAccount that does not exist, although bindings name it. Its permissions are in place, so creating it is the whole fix.
+//! A ServiceAccount that does not exist, although bindings name it. Its permissions are in place, so no manifest has to be applied.
 
 use crate::check::{Evidence, ObjectRef, Remedy, Source, Text};
 use crate::checks::common::known::is_name;
@@ -10,12 +10,22 @@ use crate::shell::Command;
 
 /// `None` if something could not be read.
 pub(super) fn behind(facts: &Facts<'_>, evidence: &Evidence) -> Result<Option<(Text, Remedy)>, Gap> {
-    let is_of_controller = matches!(evidence.source(), Source::Event { reason: "FailedCreate", .. });
-    let Some((ns, name)) = account(&evidence.excerpt).filter(|_| is_of_controller) else { return Ok(None) };
+    let Source::Event { reason: "FailedCreate", kind, name: owner } = evidence.source() else { return Ok(None) };
+    let Some((ns, name)) = account(&evidence.excerpt) else { return Ok(None) };
     let Some(binding) = optional(binding(&facts.fresh(), ns, name))?.flatten() else { return Ok(None) };
     let cause = say!("ServiceAccount {}/{} does not exist, although {} names it", ns, name, binding);
-    let remedy = Remedy::proved(say!("create the ServiceAccount again; its pods are created at the next retry"))
-        .step(Command::changes(format!("kubectl -n {ns} create serviceaccount {name}")));
+    let workload = match kind {
+        "ReplicaSet" => owner.rsplit_once('-').map(|(deployment, _hash)| ("deployment", deployment)),
+        "DaemonSet" => Some(("daemonset", owner)),
+        _ => None,
+    };
+    // The controller's back-off grows to minutes, and pods that still run have tokens of the deleted account.
+    let restart = workload.filter(|(_, name)| is_name(name));
+    let restart =
+        restart.map(|(kind, name)| Command::disrupts(format!("kubectl -n {ns} rollout restart {kind} {name}")));
+    let remedy = Remedy::proved(say!("create the ServiceAccount again, then restart what uses it"))
+        .step(Command::changes(format!("kubectl -n {ns} create serviceaccount {name}")))
+        .steps(restart);
     Ok(Some((cause, remedy)))
 }
 

@@ -11,6 +11,7 @@ messages:
   source: 'https://github.com/ceph/ceph-csi/issues/4800'
 - id: csi-error-looking-up-service-account-serviceaccount
   says: 'error looking up service account {where}/{account}: serviceaccount'
+  refuted_by: ['ServiceAccount/{where}/{account} metadata.name']
   means: 'ServiceAccount {account}, which the pods need, does not exist in namespace {where}'
   cure: For names with ctrlplugin-sa or nodeplugin-sa install the Helm chart ceph-csi-drivers with Rook's values (Rook 1.20), or apply csi-operator.yaml. For names with rook-csi- or rook-ceph- apply common.yaml of your version or upgrade the chart rook-ceph or rook-ceph-cluster. The pods then start automatically.
   run:

@@ -30,6 +30,7 @@ messages:
   source: https://github.com/rook/rook/issues/16362
 - id: rook-looking-up-service-account-rook-ceph-serviceaccount
   says: 'error looking up service account {where}/rook-ceph-{account}: serviceaccount'
+  refuted_by: ['ServiceAccount/{where}/rook-ceph-{account} metadata.name']
   lasts: true
   means: the ServiceAccount rook-ceph-{account} does not exist in the namespace {where}
   cure: 'If only this ServiceAccount was deleted, create it again. For a second cluster, create all accounts and roles in {where}: with common-second-cluster.yaml of the running Rook version, after you fill in the namespaces of cluster and operator, or by installing the chart rook-ceph-cluster there. The jobs and pods then start automatically.'
