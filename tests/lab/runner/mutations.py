@@ -14,6 +14,7 @@ KINDS = ['deployments', 'daemonsets', 'services', 'configmaps', 'serviceaccounts
          'storageclasses', 'cephblockpools', 'cephfilesystems', 'cephobjectstores', 'cephconnections', 'clientprofiles',
          'drivers.csi.ceph.io']
 GROUPS = ['pool', 'quota', 'filesystem', 'map', 'crush', 'caps', 'config']
+POD_COUNTS = ('replicas', 'instances', 'activeCount')
 NOT_CONTENT = ('apiVersion', 'kind', 'metadata', 'status')
 QUANTITY = re.compile(r'(\d+)[KMGT]i?')
 
@@ -130,6 +131,8 @@ def of_kubernetes(kind, cluster, rng):
     path, value = rng.choice(fields)
     peers = [other for peer in objects for at, other in leaves(peer) if at[-1] == path[-1]]
     mistake, wrong = rng.choice(sorted({**mistakes(value, peers, rng), 'delete': None}.items()))
+    if path[-1] in POD_COUNTS and mistake == 'wrong unit':  # a thousand pods use up the PIDs of the host
+        return None
     if kind == 'storageclasses':  # immutable
         apply, revert = [(['replace', '--force', '-f', '-'], json.dumps(patched(portable(it), path, wrong)))], recreate
     else:
