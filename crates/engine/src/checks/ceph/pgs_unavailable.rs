@@ -61,6 +61,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let finding = rules::best(
         &CHECK,
         finding,
+        &mut gaps,
         &[
             ("mgr-lacks-ip-family", &|it| mgr_unreachable::explain(facts, status, it)),
             ("peering-hangs", &|it| peering_hangs::explain(facts, code, status, it)),

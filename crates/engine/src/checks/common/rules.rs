@@ -1,20 +1,32 @@
 //! The rules of a check that each test one cause of its finding. Their evidence decides between them.
 
+use super::inspections::is_unavailable;
 use crate::check::confidence::{cited, confidence};
 use crate::check::{Alternative, Check, Confidence, Finding, Reason};
-use crate::facts::{Gap, both, optional};
+use crate::facts::{Gap, Unknown, both, optional};
 
 /// An id, and a test that rewrites the finding with its cause, or returns it as it was.
 pub(crate) type Rule<'r> = (&'static str, &'r dyn Fn(Finding) -> Result<Finding, Gap>);
 
 /// The finding as the most certain rule explains it, the first of equals. The causes of the others become its alternatives. A rule
-/// whose data cannot be read explains nothing.
-pub(crate) fn best(check: &'static Check, symptom: Finding, rules: &[Rule<'_>]) -> Result<Finding, Gap> {
+/// whose data cannot be read explains nothing, and adds that read to `gaps`.
+pub(crate) fn best(
+    check: &'static Check,
+    symptom: Finding,
+    gaps: &mut Vec<Unknown>,
+    rules: &[Rule<'_>],
+) -> Result<Finding, Gap> {
     let mut explained: Vec<(Confidence, &str, Finding)> = Vec::new();
     // The reads of all rules are issued together.
     let mut reads = Ok(());
     for (id, rule) in rules {
-        reads = both(reads, optional(rule(symptom.clone()))).map(|((), finding)| {
+        let tested = rule(symptom.clone());
+        if let Err(Gap::Unknown(unknown)) = &tested
+            && !is_unavailable(&unknown.why)
+        {
+            gaps.push(unknown.clone());
+        }
+        reads = both(reads, optional(tested)).map(|((), finding)| {
             let finding = finding.filter(|it| differs(it, &symptom));
             explained.extend(finding.map(|it| (confidence(check, &it, cited(&it)), *id, it)));
         });
@@ -42,7 +54,7 @@ mod tests {
     use super::*;
     use crate::check::{Evidence, ObjectRef, Remedy};
     use crate::checks::ALL;
-    use crate::facts::{Fact, Unknown, Why};
+    use crate::facts::{Fact, Why};
     use crate::say;
 
     fn symptom() -> Finding {
@@ -62,7 +74,7 @@ mod tests {
     fn the_evidence_decides_and_not_the_order() {
         let mut rules: [Rule<'_>; 3] = [("none", &Ok), ("guess", &inferred), ("proof", &confirmed)];
         for _ in 0..rules.len() {
-            let finding = best(ALL[0], symptom(), &rules).unwrap();
+            let finding = best(ALL[0], symptom(), &mut Vec::new(), &rules).unwrap();
             let rivals: Vec<&str> = finding.explanation.alternatives.iter().map(|it| it.reason.id.as_str()).collect();
             assert_eq!((finding.summary.english().as_str(), &rivals[..]), ("confirmed", &["guess"][..]));
             rules.rotate_left(1);
@@ -70,8 +82,9 @@ mod tests {
     }
 
     #[test]
-    fn a_rule_without_its_data_leaves_the_symptom() {
-        let unknown = |_| Err(Gap::Unknown(Unknown { fact: Fact::Discovery, why: Why::Timeout }));
-        assert_eq!(best(ALL[0], symptom(), &[("lost", &unknown)]).unwrap().summary.english(), "symptom");
+    fn a_rule_without_its_data_leaves_the_symptom_and_a_gap() {
+        let (timeout, mut gaps) = (Unknown { fact: Fact::Discovery, why: Why::Timeout }, Vec::new());
+        let finding = best(ALL[0], symptom(), &mut gaps, &[("lost", &|_| Err(Gap::Unknown(timeout.clone())))]);
+        assert_eq!((finding.unwrap().summary.english().as_str(), gaps), ("symptom", vec![timeout]));
     }
 }

@@ -125,7 +125,7 @@ pub(crate) fn failing_mounts<'s>(facts: &Facts<'s>) -> Result<Mounts<'s>, Gap> {
 }
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
-    let (Mounts { mut groups, blind: gaps, unopened, of_hand, .. }, classes) =
+    let (Mounts { mut groups, blind: mut gaps, unopened, of_hand, .. }, classes) =
         both(failing_mounts(facts), ceph_classes(facts))?;
     let ns = &facts.cluster()?.ns;
     let class_of = |row: &&VolumeRow| classes.get(row.storage_class.as_str()).copied();
@@ -136,7 +136,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let groups = grouped(
         groups.into_iter().flat_map(|(key, group)| group.into_iter().map(move |it| ((key, known_error(&it)), it))),
     );
-    let explain = |key @ (node, cause): &(&str, Cause), group: &[Failing<'_>]| {
+    let mut explain = |key @ (node, cause): &(&str, Cause), group: &[Failing<'_>]| {
         let rows: Vec<&VolumeRow> = group.iter().flat_map(|failing| failing.volumes.iter().copied()).collect();
         let messages = || group.iter().flat_map(|failing| &failing.events).map(|event| event.message.as_str());
         let of_volumes = || rows.iter().filter_map(class_of);
@@ -157,6 +157,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         let finding = rules::best(
             &CHECK,
             finding,
+            &mut gaps,
             &[
                 ("used-on-another-node", &|it| match (cause, group.first()) {
                     (Cause::InUse, Some(first)) => used_twice::explain(facts, first.pod, &first.volumes, it),

@@ -113,6 +113,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         let finding = rules::best(
             &CHECK,
             finding,
+            &mut gaps,
             &[
                 ("clone-source", &|it| match clone {
                     Some(Waiting { claim: pvc, class, .. }) => copied::explain(facts, pvc, class, it),

@@ -60,9 +60,11 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let found = finding(cluster, health, &codes, usage, uneven.is_some());
     let misfits = usage.map(wrong_weight::find).unwrap_or_default();
     let low = low_ratio::explain(facts, code, &found)?;
+    let mut gaps = Vec::new();
     let mut found = rules::best(
         &CHECK,
         found,
+        &mut gaps,
         &[
             ("ratio-too-low", &|it| Ok(low.clone().unwrap_or(it))),
             ("osd-not-enlarged", &|it| {
@@ -82,7 +84,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             "free up space first: delete data, or temporarily raise the full ratio by a few percent. Until then the operator creates no OSDs on new disks: it waits until OSDs are ok to stop, and full ones never are. Once there is space, restart the operator so that it detects new nodes and disks"
         );
     }
-    Ok(Answered::judged(vec![found]))
+    Ok(Answered::judged(vec![found]).blind(gaps))
 }
 
 /// Takes over the cause and the remedy of another check's finding.

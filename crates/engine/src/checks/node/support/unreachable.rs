@@ -51,3 +51,19 @@ pub(crate) fn finding(lease: &Lease) -> Finding {
         .evidence(evidence)
         .inferred()
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_lease_from_a_slow_clock_was_renewed_at_the_time_of_the_api_server() {
+        let lease = |managed: serde_json::Value| -> Lease {
+            let spec = serde_json::json!({"renewTime": "2026-01-01T00:00:00Z"});
+            serde_json::from_value(serde_json::json!({"metadata": {"managedFields": managed}, "spec": spec})).unwrap()
+        };
+        let slow = lease(serde_json::json!([{"time": "2026-01-01T00:01:12Z"}]));
+        assert_eq!(renewed(&slow), "2026-01-01T00:01:12Z".parse().ok());
+        assert_eq!(renewed(&lease(serde_json::json!([]))), "2026-01-01T00:00:00Z".parse().ok());
+    }
+}
