@@ -1,21 +1,22 @@
 //! Compares what Rook should have created from the CRs with what exists.
 //!
 //! A plain function of [`Facts`], like a check: it wants what it lacks, and what could not be read is unknown.
-//! Which layout a cluster has is seen from its objects, never from version numbers.
+//! Which layout a cluster has is seen from its objects, not from version numbers. Only the number of standby MDS needs one.
 
 use std::collections::BTreeSet;
 
 use super::{Listing, Overview};
 use crate::checks::common::csi_plugins::{Plugin, is_ceph_driver, plugins};
-use crate::checks::common::operator::operator;
+use crate::checks::common::operator::{operator, rook_version};
 use crate::checks::opr::reconcile_stalled;
 use crate::checks::osd::osd_of_deployment;
 use crate::facts::tables::{DeploymentRow, PodRow};
 use crate::facts::{Facts, Gap, PodRowTable, Row, Select, Settled, Unknown, both};
 use crate::lang::Text;
 use crate::objects::kube::Service;
-use crate::objects::rook::{CephCluster, Filesystem, ObjectStore};
+use crate::objects::rook::{CephCluster, Filesystem, MetadataServer, ObjectStore};
 use crate::products::ceph_csi::family;
+use crate::products::version::Version;
 use crate::say;
 
 pub static OVERVIEW: Overview = Overview {
@@ -115,7 +116,7 @@ pub fn inventory(facts: &Facts<'_>) -> Result<Vec<Item>, Gap> {
     let mut items = vec![Item::new(say!("operator"), Ok(Some(1)), operator.map(|it| usize::from(it.is_some())))];
     if !cluster.spec.external.enable {
         let sight = look(facts)?;
-        items.extend(daemons(cluster, &sight));
+        items.extend(daemons(cluster, rook_version(facts)?, &sight));
         items.extend(collectors(cluster, &sight));
         items.extend(services(cluster, &sight));
     }
@@ -175,7 +176,13 @@ fn on_host(facts: &Facts<'_>) -> Result<Known<bool>, Gap> {
     Ok(Ok(mons.iter().any(|mon| !mon.ip.is_empty() && address(&mon.node) == Some(mon.ip.as_str()))))
 }
 
-fn daemons(cluster: &CephCluster, sight: &Sight<'_>) -> Vec<Item> {
+/// Since Rook 1.19 an active MDS gets a standby only with `activeStandby`.
+fn expected_mds(spec: &MetadataServer, rook: Option<Version>) -> Option<usize> {
+    let has_standby = spec.active_standby || rook? < (1, 19, 0);
+    Some(spec.active_count.saturating_mul(if has_standby { 2 } else { 1 }))
+}
+
+fn daemons(cluster: &CephCluster, rook: Option<Version>, sight: &Sight<'_>) -> Vec<Item> {
     let spec = &cluster.spec;
     // Rook's defaults where nothing is set.
     let mons = if spec.mon.count == 0 { 3 } else { spec.mon.count };
@@ -190,8 +197,7 @@ fn daemons(cluster: &CephCluster, sight: &Sight<'_>) -> Vec<Item> {
             let (name, spec) = (&filesystem.metadata.name, &filesystem.spec);
             let prefix = format!("rook-ceph-mds-{name}-");
             let present = count(sight, |deployment| is_daemon(deployment, &prefix));
-            // One on standby for each that is active.
-            let expected = Some(spec.metadata_server.active_count.saturating_mul(2));
+            let expected = expected_mds(&spec.metadata_server, rook);
             Item::new(say!("metadata servers of CephFilesystem {}", name), Ok(expected), present)
         })),
         Err(unknown) => items.push(unread(say!("metadata servers"), unknown)),
@@ -337,6 +343,13 @@ mod tests {
                 store.put(fact, answer);
             }
         }
+    }
+
+    #[test]
+    fn a_standby_mds_is_expected_where_rook_creates_one() {
+        let expected = |active_standby, rook| expected_mds(&MetadataServer { active_count: 1, active_standby }, rook);
+        assert_eq!([Some((1, 18, 8)), Some((1, 19, 0)), None].map(|it| expected(false, it)), [Some(2), Some(1), None]);
+        assert_eq!(expected(true, None), Some(2));
     }
 
     fn told(items: &[Item]) -> Vec<String> {
