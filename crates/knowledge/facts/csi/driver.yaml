@@ -184,6 +184,7 @@ messages:
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/csi-common/utils.go
 - id: csi-ret-28-no-space-left-device
   says: 'ret=-28, No space left on device'
+  refuted_by: ['Ceph health.status = HEALTH_OK']
   lasts: true
   means: 'Ceph accepts no more data: the pool or an OSD under it is full'
   cure: Check what is full with "ceph df" and "ceph health detail". Add OSDs or delete PVCs that nobody needs through Kubernetes; never remove images by hand. The request is retried automatically.

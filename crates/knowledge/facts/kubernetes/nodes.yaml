@@ -56,12 +56,14 @@ messages:
   says:
   - 'couldn''t find key {key} in Secret {where}/rook-ceph-mon'
   - 'couldn''t find key {key} in ConfigMap {where}/rook-ceph-mon-endpoints'
+  unless: '/rook-ceph-mons-'
   overrides: [kubernetes-could-not-find-key]
   lasts: true
   means: 'key {key} is missing from Secret rook-ceph-mon or ConfigMap rook-ceph-mon-endpoints, by which Rook finds its cluster'
   cure: Stop the operator, and do not restart it without that key, as it may start a new cluster. Restore the key from a backup, or as Rook's disaster recovery guide describes.
   run:
   - {disrupts: 'kubectl -n {operator_ns} scale deploy/rook-ceph-operator --replicas=0'}
+  - {changes: 'kubectl -n {operator_ns} scale deploy/rook-ceph-operator --replicas=1', if: 'when the key is restored'}
   seen:
   - 'Error: couldn''t find key fsid in Secret rook-ceph/rook-ceph-mon'
   - 'Error: couldn''t find key data in ConfigMap rook-ceph/rook-ceph-mon-endpoints'
