@@ -104,3 +104,8 @@ init-container-lost:
   says: [stuck in Terminating]
   remedy: FailedKillPod
   never: [is stale]
+# A generated fault.
+class-typo-after-operator-error:
+  truth: imageFeatures of a StorageClass is misspelled, and a PVC is Pending. The operator's last error, about a bucket that works, is nine minutes old.
+  roots: [CSI010, OPR004]
+  says: [layering → layerng]

@@ -4,11 +4,12 @@ use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
 use super::Placed;
-use crate::check::{Confidence, Severity};
+use crate::check::{Confidence, Finding, Severity};
+use crate::facts::kinds;
 
 /// Root causes: the worst by themselves or by what follows from them; of those what holds more others back, what hurts
-/// before a risk, the higher confidence, what followed a change, a fault before what only shows one, then area by area
-/// from the ground up.
+/// before a risk, the higher confidence, what followed a change, the cause for which a PVC or OBC waits, a fault before
+/// what only shows one, then area by area from the ground up.
 pub(super) fn rank(findings: &mut [Placed]) -> Vec<usize> {
     let roots: Vec<usize> = (0..findings.len()).filter(|&at| findings[at].is_root()).collect();
     let below: Vec<BTreeSet<usize>> = roots.iter().map(|&root| below(findings, root)).collect();
@@ -29,11 +30,17 @@ fn rank_of(findings: &[Placed], at: usize, below: &BTreeSet<usize>) -> impl Ord 
         placed.check.is_risk && placed.finding.severity < Severity::Critical,
         Reverse(placed.finding.explanation.confidence),
         placed.finding.explanation.recent_changes.is_empty(),
+        !explains_application(&placed.finding),
         placed.check.is_symptom,
         placed.check.area,
         placed.check.code,
         placed.id.clone(),
     )
+}
+
+fn explains_application(finding: &Finding) -> bool {
+    let is_request = |kind: &str| [kinds::CLAIM.kind, kinds::BUCKET_CLAIM.kind].contains(&kind);
+    finding.explanation.confidence > Confidence::Low && finding.objects.first().is_some_and(|it| is_request(&it.kind))
 }
 
 /// A root cause is as bad as what follows from it alone. That something cannot be seen is no damage.

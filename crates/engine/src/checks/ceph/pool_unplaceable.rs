@@ -26,7 +26,7 @@ check! {
     /// fifteen minutes, as its hosts join one at a time. A rule that takes from several roots, or has other steps that
     /// are not evaluated here, leaves the result unknown.
     ///
-    /// If PGs stay remapped: whether a rule needs an OSD whose weight is 0, or under a twentieth of another's.
+    /// If PGs stay remapped, in a cluster of any age: whether a rule needs an OSD whose weight is 0, or under a twentieth of another's.
     ///
     /// # Why it matters
     /// A pool with three replicas on two hosts stays undersized forever, however healthy every OSD is: waiting does not
@@ -51,6 +51,11 @@ check! {
 const SIGNS: &[&str] = &["PG_DEGRADED", "PG_AVAILABILITY", TOO_FEW];
 const TOO_FEW: &str = "TOO_FEW_OSDS";
 
+fn low_weight(facts: &Facts<'_>, is_remapped: bool) -> Result<Option<Finding>, Gap> {
+    let (pools, (rules, _)) = both(facts.pools(), both(facts.crush_rules(), facts.osd_tree()))?;
+    low_weight::finding(facts, pools, rules, is_remapped, |rule, tree, size| Some(room(rule, tree, size)?.copies))
+}
+
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let (health, versions) = both(facts.ceph_health(), facts.ceph_versions().settled())?;
     let (cluster, signs) = (facts.cluster()?, raised(health, SIGNS));
@@ -64,13 +69,14 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         return Ok(Answered::passed().blind(gaps));
     }
     if !cluster.external && is_being_made(facts)? {
+        let low = if is_remapped { low_weight(facts, true)? } else { None };
         let few = too_few(
             cluster,
             health,
             &say!("the OSDs are still being created"),
             say!("wait until all hosts have theirs"),
         );
-        return Ok(Answered::judged(few.into_iter().collect()));
+        return Ok(Answered::judged(low.into_iter().chain(few).collect()));
     }
     let ceph = both(facts.pools(), both(facts.crush_rules(), facts.osd_tree()));
     let kube = both(facts.nodes().settled(), facts.ceph_cluster().settled());
@@ -85,9 +91,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let stops = upgrades || health.raised("PG_AVAILABILITY").is_some();
     // Muting every sign shows awareness.
     let is_muted = !signs.is_empty() && signs.iter().all(|(_, check)| check.muted);
-    let mut findings = Vec::from_iter(low_weight::finding(facts, pools, rules, is_remapped, |rule, tree, size| {
-        Some(room(rule, tree, size)?.copies)
-    })?);
+    let mut findings = Vec::from_iter(low_weight(facts, is_remapped)?);
     if signs.is_empty() && !upgrades {
         return Ok(Answered::judged(findings).blind(gaps));
     }

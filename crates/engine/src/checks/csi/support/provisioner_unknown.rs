@@ -23,18 +23,29 @@ pub(crate) fn findings(facts: &Facts<'_>, pvcs: &[ClaimRow], gaps: &mut Vec<Unkn
     let findings = read.seen.into_iter().filter_map(|((class, _), (pvcs, drivers))| {
         pvcs.iter().find(|it| time::older(facts, it.metadata.creation_timestamp, time::FIRST_RETRIES))?;
         let names = drivers.iter().map(|it| it.metadata.name.as_str());
+        // The name of a CSI driver has no slash; that of a bucket provisioner has.
+        let is_invalid = class.provisioner.contains('/');
+        let names = names.filter(|it| !is_invalid || family(it) == Some(family_of_parameters(class)));
         let nearest = names.min_by_key(|it| strsim::levenshtein(it, &class.provisioner))?;
         // A driver need not have a CSIDriver, so only a similar name shows a mistake.
         let is_typo = (1..=2).contains(&strsim::levenshtein(nearest, &class.provisioner));
-        (is_typo && family(nearest).is_some()).then(|| finding(class, nearest))
+        ((is_typo || is_invalid) && family(nearest).is_some()).then(|| finding(class, nearest, is_invalid))
     });
     Ok(findings.collect())
 }
 
-fn finding(class: &StorageClass, nearest: &str) -> Finding {
+fn family_of_parameters(class: &StorageClass) -> &'static str {
+    let by_key = [("nfsCluster", "nfs"), ("subsystemNQN", "nvmeof"), ("fsName", "cephfs")];
+    by_key.into_iter().find(|(key, _)| class.parameters.contains_key(*key)).map_or("rbd", |(_, family)| family)
+}
+
+fn finding(class: &StorageClass, nearest: &str, is_invalid: bool) -> Finding {
     let object = ObjectRef::of::<StorageClass>(&class.metadata);
-    let summary =
-        say!("PVCs of StorageClass {} stay Pending: its provisioner {} does not exist", object.name, class.provisioner);
+    let (name, provisioner) = (&object.name, &class.provisioner);
+    let summary = match is_invalid {
+        true => say!("PVCs of StorageClass {} stay Pending: its provisioner {} is not a CSI driver", name, provisioner),
+        false => say!("PVCs of StorageClass {} stay Pending: its provisioner {} does not exist", name, provisioner),
+    };
     let remedy = Remedy::proved(say!("set {} to {}", "provisioner", nearest))
         .step(recreate_class(&object.name, &serde_json::json!({"provisioner": nearest})));
     let evidence = Evidence::field(&object, "provisioner", &class.provisioner);
