@@ -3,6 +3,7 @@
 
 #![allow(dead_code, unused_imports, clippy::all)]
 
+mod at_432d42af;
 #[rustfmt::skip]
 mod calls;
 #[rustfmt::skip]

@@ -1,0 +1,30 @@
+//! Each public path.
+
+use rookdoctor::{check as _, plural as _, say as _};
+use rookdoctor::checks::ceph::bucket_quota_reached::{CHECK as _, of_obc as _};
+use rookdoctor::checks::ceph::endpoint_unreachable::{CHECK as _, of_store as _};
+use rookdoctor::checks::ceph::object_user_denied::{CHECK as _};
+use rookdoctor::checks::ceph::support::gateways::{clients as _, ready_gateway as _, store_of as _};
+use rookdoctor::checks::common::inspections::{is_unavailable as _};
+use rookdoctor::checks::common::multus::{multus_daemon_sets as _};
+use rookdoctor::checks::common::namespaces::{system_namespaces as _};
+use rookdoctor::checks::csi::mount_hangs::{CHECK as _};
+use rookdoctor::checks::csi::operation_pending::{CHECK as _};
+use rookdoctor::checks::csi::provisioner_caps::{CHECK as _};
+use rookdoctor::checks::csi::support::mounts::{NODES as _, evidence as _, on_node as _, works as _};
+use rookdoctor::checks::csi::support::pending_pvcs::{unprovisioned as _};
+use rookdoctor::checks::img::ceph_downgraded::{CHECK as _};
+use rookdoctor::checks::node::daemon_unresponsive::{CHECK as _};
+use rookdoctor::checks::opr::ceph_option_unknown::{CHECK as _};
+use rookdoctor::checks::opr::reference_dangling::{CHECK as _};
+use rookdoctor::diagnosis::owners::{in_ceph_config as _, is_set_by_hand as _, without_note as _};
+use rookdoctor::facts::access_log::{OPEN as _, Request as _};
+use rookdoctor::facts::inspect::{MARK as _};
+use rookdoctor::facts::kinds::{CLUSTER_ROLE as _, CONTROLLER_REVISION as _, ON_DEMAND as _, ROLE as _, of_target as _};
+use rookdoctor::facts::query::{BucketStats as _, BucketUsage as _, CephUser as _, HttpResult as _, Mount as _, MountState as _, ObjectUser as _, OsdLatency as _, Process as _, Quota as _, RbdImage as _, SECONDS as _, SettingChange as _, SettingKind as _, Watcher as _, command as _, newest_user as _};
+use rookdoctor::facts::tables::{is_new_age as _};
+use rookdoctor::fix::consumers::{Consumer as _};
+use rookdoctor::fix::hazard::{Accept as _, Hazard as _};
+use rookdoctor::objects::kube::{ClusterRole as _, ControllerRevision as _, Role as _, RoleRule as _};
+use rookdoctor::redact::{string as _};
+use rookdoctor::shell::{lines_in as _};
