@@ -4,6 +4,7 @@
 
 mod ask;
 pub(crate) mod brief;
+pub(crate) mod degraded;
 mod explanation;
 mod fill;
 pub(crate) mod headline;
@@ -138,6 +139,9 @@ pub struct Report {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub notes: Vec<String>,
     pub verdict: Verdict,
+    /// Present while it is unsafe to take down another node. The verdict is then at least `warning`, even without a root cause.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) degraded: Option<degraded::Degraded>,
     /// Ids of findings, best first.
     pub root_causes: Vec<String>,
     pub findings: Vec<Finding>,

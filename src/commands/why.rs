@@ -16,6 +16,7 @@ use crate::cli::Cli;
 use crate::diagnosis::{Diagnosis, ask};
 use crate::exit::{Exit, Failed};
 use crate::lookup;
+use crate::report::degraded::Degraded;
 use crate::report::human::Look;
 use crate::report::{ApiVersion, CheckStatus, Report};
 use crate::screen::Screen;
@@ -52,6 +53,8 @@ struct Item {
     /// For a pod, PVC or OBC: the result of following it to its storage, and the reason.
     outcome: Option<Outcome>,
     reason: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    degraded: Option<Degraded>,
 }
 
 pub(super) fn run(cli: &Cli, typed: &str, screen: &Screen) -> Result<Exit, Failed> {
@@ -156,7 +159,7 @@ fn exit(report: &Report, subject: &Subject) -> Exit {
     match Answer::new(report, subject).about.first().map(|finding| finding.severity) {
         Some(Severity::Critical) => Exit::Critical,
         Some(_) => Exit::Warning,
-        None if outcome == Some(Outcome::Storage) => Exit::Warning,
+        None if outcome == Some(Outcome::Storage) || report.degraded.is_some() => Exit::Warning,
         None if outcome == Some(Outcome::Unknown) => Exit::Unknown,
         None if blind(report).is_empty() && subject.is_there.is_some() => Exit::Healthy,
         None => Exit::Unknown,
@@ -171,6 +174,7 @@ fn item(report: &Report, subject: &Subject) -> Item {
         findings: ids(&answer.about),
         because: ids(&answer.way),
         blind: blind(report),
+        degraded: report.degraded.clone(),
         outcome: subject.conclusion.as_ref().map(|it| it.outcome),
         reason: subject.conclusion.as_ref().map(|it| clean::sentence(it.reason.english())),
     }

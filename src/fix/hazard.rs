@@ -1,6 +1,8 @@
 //! The risk of a plan, derived from what its steps write, and the effects that `--yes` does not cover.
 
 use clap::ValueEnum;
+use rookdoctor_engine::hazards::is_running;
+use rookdoctor_knowledge::hazard::{Hazard as Harm, Safeguard, of_ceph, of_field};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
@@ -10,11 +12,10 @@ use crate::check::Text;
 use crate::checks::common::operator::OPERATOR;
 use crate::clean::clean;
 use crate::facts::{Kind, kinds};
+use crate::objects::rook::CephCluster;
 use crate::operation::CephChange;
 use crate::operation::allowlist::{is_allowed_in_ceph, may_create};
 use crate::operation::fields::{Class, changes, corrects_option, count, renamed};
-use crate::products::charts::split_image;
-use crate::products::version::parse_version;
 use crate::say;
 
 /// The values of `--set accept=`.
@@ -34,6 +35,22 @@ pub enum Accept {
 impl Accept {
     pub fn name(self) -> String {
         self.to_possible_value().map(|it| it.get_name().to_owned()).unwrap_or_default()
+    }
+
+    /// Whether a printed command is commented out for it. The others only keep `--yes` from making a person's decision.
+    pub(super) fn is_harm(self) -> bool {
+        !matches!(self, Self::UnconfirmedCause | Self::OverrideSetting)
+    }
+
+    fn of(harm: Harm) -> Self {
+        match harm {
+            Harm::LowerRedundancy => Self::LowerRedundancy,
+            Harm::LoosenSecurity => Self::LoosenSecurity,
+            Harm::Unfence => Self::Unfence,
+            Harm::NewOsds => Self::NewOsds,
+            Harm::LoseData | Harm::Irreversible => Self::Irreversible,
+            _ => Self::OverrideSetting,
+        }
     }
 
     fn risk(self) -> Risk {
@@ -120,76 +137,59 @@ fn patch(plan: &mut Plan, object: &Object, before: &Value, after: &Value) -> Res
         let shown =
             |value: &Value| if value.is_null() { say!("not set") } else { say!("{}", clean(&value.to_string(), 120)) };
         let effect = say!("{} of {}: {} → {}", field.path.join("."), object, shown(field.before), shown(field.after));
-        match object.known().and_then(|kind| field.class(kind)).ok_or_else(|| unlisted(&effect))? {
-            Class::CephImage if !is_running(field.after, before) => {
+        let class = object.known().and_then(|kind| field.class(kind)).ok_or_else(|| unlisted(&effect))?;
+        let is_scaled_down = field.path == ["spec", "replicas"] && count(field.after) < count(field.before);
+        let harm = match class {
+            Class::CephImage if !is_running_image(field.after, before) => {
                 return Err(say!(
                     "another Ceph image is an upgrade, which cannot be rolled back: check it with kubectl rookdoctor preflight"
                 ));
             }
-            Class::Routine
-                if field.path == ["spec", "replicas"]
-                    && count(field.after) < count(field.before)
-                    && object.name != OPERATOR =>
-            {
-                plan.add_hazard(Accept::LowerRedundancy, effect);
-            }
-            Class::Routine => {}
-            Class::Count if count(field.before).is_none_or(|before| count(field.after) < Some(before)) => {
-                plan.add_hazard(Accept::LowerRedundancy, effect)
-            }
-            Class::Spread => plan.add_hazard(Accept::LowerRedundancy, effect),
-            Class::Security => plan.add_hazard(Accept::LoosenSecurity, effect),
-            Class::Setting | Class::Count if !field.before.is_null() => {
-                plan.add_hazard(Accept::OverrideSetting, effect)
-            }
-            Class::Setting | Class::Count | Class::Rollout | Class::CephImage | Class::Marker => plan.disrupts(),
+            Class::CephImage => None,
+            Class::Guarded => Safeguard::at(&field.path).map(|it| it.hazard),
+            Class::Routine => (is_scaled_down && object.name != OPERATOR).then_some(Harm::LowerRedundancy),
+            _ => of_field(&field.path, Some(field.before), field.after),
+        };
+        match (harm, class) {
+            (Some(harm), _) => plan.add_hazard(Accept::of(harm), effect),
+            (None, Class::Routine) => {}
+            (None, Class::Rollout | Class::Marker) => plan.disrupts(),
+            (None, _) if field.before.is_null() => plan.disrupts(),
+            (None, _) => plan.add_hazard(Accept::OverrideSetting, effect),
         }
     }
     Ok(())
 }
 
-/// Whether the CephCluster has this image in its status, or a mon runs its version.
-fn is_running(image: &Value, cluster: &Value) -> bool {
-    let status = &cluster["status"];
-    let newest =
-        status["ceph"]["versions"]["mon"].as_object().and_then(|it| it.keys().filter_map(|it| parse_version(it)).max());
-    let [new, old] = [image, &cluster["spec"]["cephVersion"]["image"]].map(|it| split_image(it.as_str()?));
-    let is_of_mons = new
-        .zip(old)
-        .is_some_and(|([new, tag], [old, _])| new == old && newest.is_some() && parse_version(tag) == newest);
-    is_of_mons || *image == status["version"]["image"]
+fn is_running_image(image: &Value, cluster: &Value) -> bool {
+    image.as_str().zip(CephCluster::deserialize(cluster).ok()).is_some_and(|(image, it)| is_running(image, &it))
 }
 
 /// `inverse` holds the current value.
 fn ceph(plan: &mut Plan, change: &CephChange, inverse: Option<&CephChange>) {
     use CephChange::*;
     let command = format!("ceph {}", change.words().join(" "));
-    let replaces = |current: &str| say!("{} replaces the value {}", command, current);
-    match (change, inverse) {
-        (Pool { value, .. }, Some(Pool { value: current, .. })) if value.parse::<u32>().ok() < current.parse().ok() => {
-            plan.add_hazard(Accept::LowerRedundancy, replaces(current));
+    let current = match inverse {
+        Some(Pool { value, .. } | Quota { value, .. } | Ratio { value, .. } | Config { value: Some(value), .. }) => {
+            Some(value.as_str())
         }
-        (
-            _,
-            Some(Pool { value, .. } | Quota { value, .. } | Ratio { value, .. } | Config { value: Some(value), .. }),
-        ) => {
-            plan.add_hazard(Accept::OverrideSetting, replaces(value));
-        }
-        (Caps { entity, .. }, _) => plan.add_hazard(Accept::LoosenSecurity, say!("{} gets more caps", entity)),
-        (Unblock { address, .. }, _) => plan.add_hazard(
-            Accept::Unfence,
-            say!(
-                "old mounts on {} can write again, which can damage a volume that another node has taken over",
-                address
-            ),
+        _ => None,
+    };
+    let effect = match (change, current) {
+        (_, Some(current)) => say!("{} replaces the value {}", command, current),
+        (Caps { entity, .. }, _) => say!("{} gets more caps", entity),
+        (Unblock { address, .. }, _) => say!(
+            "old mounts on {} can write again, which can damage a volume that another node has taken over",
+            address
         ),
-        (ArchiveCrash(_), _) => {
-            plan.add_hazard(Accept::Irreversible, say!("an archived crash report cannot be made new again"))
-        }
-        (CreateSubvolumeGroup { .. }, _) => {
-            plan.add_hazard(Accept::Irreversible, say!("{} cannot be rolled back", command))
-        }
-        (Pool { .. } | Quota { .. } | Ratio { .. } | Config { .. } | MarkIn(_) | FailMgr, _) => plan.disrupts(),
-        (Flag { .. } | Application { .. } | Joinable(_), _) => {}
+        (ArchiveCrash(_), _) => say!("an archived crash report cannot be made new again"),
+        (CreateSubvolumeGroup { .. }, _) => say!("{} cannot be rolled back", command),
+        _ => say!("{}", command),
+    };
+    let harm = of_ceph(change, current.map(Value::from).as_ref());
+    match (harm.map(Accept::of).or(current.map(|_| Accept::OverrideSetting)), change) {
+        (Some(accept), _) => plan.add_hazard(accept, effect),
+        (None, Flag { .. } | Application { .. } | Joinable(_)) => {}
+        (None, _) => plan.disrupts(),
     }
 }

@@ -178,8 +178,11 @@ pub fn human(shown: &Shown, width: usize, lang: Lang) -> String {
     page.hang(&[(Ink::Plain, "  ")], Ink::Plain, &clean(&shown.told.told(lang), clean::SENTENCE));
     page.label(&told(say!("Plan")));
     said(&mut page, "", &shown.does, lang);
+    // A part of a plan can do harm by itself, so none of its commands can be pasted.
+    let harm = shown.hazards.iter().map(|it| it.accept).find(|it| it.is_harm());
+    let comment = harm.map(|it| format!("# {}: ", it.name())).unwrap_or_default();
     for (at, step) in shown.steps.iter().enumerate() {
-        self::step(&mut page, at, step, lang);
+        self::step(&mut page, at, step, &comment, lang);
     }
     section(&mut page, &say!("What it interrupts"), &shown.interrupts, lang);
     section(&mut page, &say!("Before you confirm"), &shown.warnings, lang);
@@ -191,7 +194,7 @@ pub fn human(shown: &Shown, width: usize, lang: Lang) -> String {
     page.finish()
 }
 
-fn step(page: &mut Page, at: usize, shown: &ShownStep, lang: Lang) {
+fn step(page: &mut Page, at: usize, shown: &ShownStep, comment: &str, lang: Lang) {
     page.blank();
     said(page, &format!("{}. ", at + 1), &shown.does, lang);
     for guard in &shown.guards {
@@ -201,7 +204,7 @@ fn step(page: &mut Page, at: usize, shown: &ShownStep, lang: Lang) {
     // Checks that need several shell commands are only for scripts.
     let told = |command: &&String| command.len() <= clean::COMMAND && (shown.act != "wait" || !command.contains('|'));
     for command in shown.commands.iter().filter(told) {
-        page.line("       ", Ink::Command, &clean(command, clean::COMMAND));
+        page.line("       ", Ink::Command, &format!("{comment}{}", clean(command, clean::COMMAND)));
     }
     for line in shown.diff.iter().flat_map(|diff| diff.lines()).skip(2) {
         let ink = match line.chars().next() {

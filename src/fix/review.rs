@@ -1,8 +1,9 @@
 //! The rules that every plan passes before it is shown, whichever check or fact it comes from.
 
+use rookdoctor_engine::hazards::takes_blank_disks;
+
 use super::hazard::{self, Accept};
 use super::pause::{Pause, in_effect};
-use super::plans::restart_operator::takes_blank_disks;
 use super::restart::reconcile_warnings;
 use super::{Act, Condition, Plan, Proposal, Step};
 use crate::check::{Confidence, Explanation, Finding, FixKind, Support, Text};

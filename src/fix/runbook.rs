@@ -182,7 +182,7 @@ fn instruction(page: &mut Page, number: usize, step: &Instruction, lang: Lang) {
     if let Some(precondition) = precondition {
         detail(page, say!("condition: {}", precondition));
     }
-    page.line(INDENT, Ink::Command, &step.bare_command);
+    page.line(INDENT, Ink::Command, &step.declaration.guarded(&step.bare_command));
     if let Some(note) = note {
         detail(page, say!("note: {}", note));
     }

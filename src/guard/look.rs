@@ -1,5 +1,7 @@
 //! A second look, with nothing remembered and by all checks: whether a fault is to be fixed now, and how.
 
+use rookdoctor_engine::hazards::takes_blank_disks;
+
 use super::past::failed;
 use crate::check::Severity;
 use crate::checks;
@@ -10,7 +12,6 @@ use crate::facts::{Cluster, Source};
 use crate::fix::Proposal;
 use crate::fix::apply::{permissions, refusals};
 use crate::fix::journal::{Begun, ClusterId, History};
-use crate::fix::plans::restart_operator::takes_blank_disks;
 use crate::fix::plans::unattended_fix;
 use crate::fix::propose::{begin, propose_fix};
 use crate::fix::reach::needs_a_person;

@@ -7,6 +7,7 @@ use serde_json::{Value, json};
 use super::seal::room;
 use crate::check::{Confidence, FixKind, Severity};
 
+use crate::report::degraded::Degraded;
 use crate::report::timeline::{chosen, folded};
 use crate::report::{
     CheckStatus, Document, Evidence, Finding, Reason, RecentChange, Report, RuledOut, Step, Verdict, headline,
@@ -37,6 +38,8 @@ struct Brief<'r> {
     verdict: Verdict,
     answer: String,
     ceph: Option<&'r Vitals>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    degraded: Option<&'r Degraded>,
     root_causes: Vec<Cause<'r>>,
     more_root_causes: usize,
     not_seen: NotSeen<'r>,
@@ -156,6 +159,7 @@ fn brief(report: &Report) -> Brief<'_> {
         verdict: report.verdict,
         answer: headline::headline(report),
         ceph: report.vitals.as_ref(),
+        degraded: report.degraded_without_finding(),
         more_root_causes: roots.len().saturating_sub(CAUSES),
         root_causes: roots.into_iter().take(CAUSES).map(|root| cause(report, root)).collect(),
         not_seen: not_seen(report),
@@ -226,6 +230,7 @@ pub(crate) fn why(looks: &[(Subject, Report)], full: bool) -> anyhow::Result<Val
             "foundAboutIt": answer.about.iter().take(most).map(said).collect::<Vec<_>>(),
             "moreAboutIt": answer.about.len().saturating_sub(most),
             "clusterVerdict": report.verdict,
+            "degraded": report.degraded,
             "notSeen": serde_json::to_value(not_seen(report))?,
         }));
     }

@@ -18,9 +18,8 @@ pub(crate) enum Class {
     Setting,
     /// A number of replicas or mons.
     Count,
-    /// It decides what can fail together.
-    Spread,
-    Security,
+    /// It decides what can fail together, or who has access. Any change has the hazard of its safeguard.
+    Guarded,
     /// Only the image that runs may be restored: any other is an upgrade.
     CephImage,
     /// A mark that stops Rook. It may only be removed.
@@ -33,7 +32,7 @@ const WORKLOADS: &[Kind] = &[kinds::DEPLOYMENT, kinds::DAEMON_SET];
 const FIELDS: &[(&[Kind], Class, &[&str])] = &[
     (&[kinds::NODE], Routine, &["spec unschedulable"]),
     (&[kinds::NODE], Setting, &["spec taints", "metadata labels *"]),
-    (&[kinds::NAMESPACE], Security, &["metadata labels pod-security.kubernetes.io/*"]),
+    (&[kinds::NAMESPACE], Guarded, &["metadata labels pod-security.kubernetes.io/*"]),
     (&[kinds::RESOURCE_QUOTA], Setting, &["spec hard *"]),
     (&[kinds::STORAGE_CLASS], Setting, &["parameters *"]),
     (&[kinds::NETWORK_ATTACHMENT], Routine, &["spec config"]),
@@ -74,10 +73,10 @@ const FIELDS: &[(&[Kind], Class, &[&str])] = &[
     (&[kinds::CEPH_CLUSTER], CephImage, &["spec cephVersion image"]),
     (&[kinds::CEPH_CLUSTER], Rollout, &["spec resources *", "spec priorityClassNames *"]),
     (&[kinds::CEPH_CLUSTER], Count, &["spec mon count", "spec mgr count"]),
-    (&[kinds::CEPH_CLUSTER], Spread, &["spec * allowMultiplePerNode"]),
+    (&[kinds::CEPH_CLUSTER], Guarded, &["spec * allowMultiplePerNode"]),
     (
         &[kinds::CEPH_CLUSTER],
-        Security,
+        Guarded,
         &["spec dashboard ssl", "spec security keyRotation enabled", "spec healthCheck muteHealthWarning AUTH_*"],
     ),
     (
@@ -98,7 +97,7 @@ const FIELDS: &[(&[Kind], Class, &[&str])] = &[
         ],
     ),
     (&[kinds::BLOCK_POOL], Count, &["spec replicated size", "spec parameters min_size"]),
-    (&[kinds::BLOCK_POOL], Spread, &["spec failureDomain"]),
+    (&[kinds::BLOCK_POOL], Guarded, &["spec failureDomain"]),
     (
         &[kinds::BLOCK_POOL],
         Setting,
@@ -109,7 +108,7 @@ const FIELDS: &[(&[Kind], Class, &[&str])] = &[
         Count,
         &["spec *Pool replicated size", "spec *Pool parameters min_size"],
     ),
-    (&[kinds::FILESYSTEM, kinds::OBJECT_STORE], Spread, &["spec *Pool failureDomain"]),
+    (&[kinds::FILESYSTEM, kinds::OBJECT_STORE], Guarded, &["spec *Pool failureDomain"]),
     (&[kinds::FILESYSTEM, kinds::OBJECT_STORE], Setting, &["spec *Pool enableCrushUpdates", "spec * placement"]),
     (&[kinds::FILESYSTEM, kinds::OBJECT_STORE], Rollout, &["spec * resources"]),
     (&[kinds::FILESYSTEM], Setting, &["spec metadataServer *Probe"]),

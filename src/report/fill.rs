@@ -7,6 +7,7 @@ use std::time::Duration;
 use jiff::Timestamp;
 
 use super::ask::ask_for;
+use super::degraded::Degraded;
 use super::explanation::{Alternative, Reason, RecentChange, RuledOut};
 use super::need::need;
 use super::seen::Seen;
@@ -55,7 +56,8 @@ impl Report {
     pub fn told(diagnosis: &Diagnosis, run: &Run, entries: &[Entry], lang: Lang) -> Self {
         let ids: Vec<String> = diagnosis.findings.iter().map(id).collect();
         let mut decided = Decided::of(diagnosis, &ids, entries, run.observed_at);
-        let seen = Seen::of(diagnosis, &decided);
+        let degraded = Degraded::of(diagnosis, &decided, lang);
+        let seen = Seen::of(diagnosis, &decided, degraded.as_ref());
         let roots = diagnosis.roots.iter().filter(|at| !decided.suppressed.contains_key(at));
         Self {
             api_version: ApiVersion::V1,
@@ -71,6 +73,7 @@ impl Report {
             recording: None,
             notes: Vec::new(),
             verdict: seen.verdict(),
+            degraded,
             root_causes: roots.map(|&at| ids[at].clone()).collect(),
             findings: (0..diagnosis.findings.len()).map(|at| finding(diagnosis, at, &mut decided, lang)).collect(),
             checks: diagnosis.outcomes.iter().map(|outcome| check(outcome, lang)).collect(),

@@ -21,6 +21,9 @@ pub(crate) fn headline(report: &Report) -> String {
     if let Some(root) = first_root(report) {
         return root.summary.clone();
     }
+    if let Some(degraded) = report.only_degraded() {
+        return say!("not safe to take down a node: {}", degraded.summary()).told(report.lang);
+    }
     let text = match (report.verdict, &report.cluster) {
         (Verdict::Healthy, Some(_)) if is_partial(report) => say!("no problems were found, but {}", asked(report)),
         (Verdict::Healthy, Some(cluster)) if awaited(report).next().is_some() => {
@@ -38,6 +41,17 @@ pub(crate) fn headline(report: &Report) -> String {
         },
     };
     text.told(report.lang)
+}
+
+/// The lines about a degraded state that the headline and the findings leave to be shown.
+pub(super) fn degraded(report: &Report) -> Vec<String> {
+    let lines = match (report.only_degraded(), report.degraded_without_finding()) {
+        (Some(degraded), _) => degraded.progress(report).to_vec(),
+        (None, Some(degraded)) if degraded.in_progress.is_some() => vec![degraded.line(report)],
+        // A root cause may explain it, and the vitals show it.
+        (None, _) => Vec::new(),
+    };
+    lines.iter().map(|it| it.told(report.lang)).collect()
 }
 
 /// The findings that still get time.

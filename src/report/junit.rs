@@ -32,12 +32,18 @@ fn case(report: &Report, check: &Check) -> TestCase {
     let failing: Vec<&Finding> = found.iter().copied().filter(|finding| fails(finding, report.fail_on)).collect();
     let suppressed: Vec<&Finding> = found.iter().copied().filter(|finding| finding.suppressed.is_some()).collect();
     let reason = check.reason.as_deref().unwrap_or_default();
+    let degraded = report.states_without_finding().find(|(code, _)| *code == check.code).map(|(_, line)| line);
     let status = match check.status {
         _ if !failing.is_empty() => {
             let summaries: Vec<&str> = failing.iter().map(|finding| finding.summary.as_str()).collect();
             let mut status = TestCaseStatus::non_success(NonSuccessKind::Failure);
             status.set_message(summaries.join("; ")).set_type(kind(report, &failing));
             status.set_description(failing.iter().map(|finding| told(finding)).collect::<Vec<_>>().join("\n"));
+            status
+        }
+        _ if degraded.is_some() && report.fail_on.counts(Severity::Warning) => {
+            let mut status = TestCaseStatus::non_success(NonSuccessKind::Failure);
+            status.set_message(degraded.unwrap_or_default()).set_type("degraded");
             status
         }
         // Not to have seen is no less so because someone knows of it.

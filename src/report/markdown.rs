@@ -61,7 +61,7 @@ fn verdict(text: &mut String, report: &Report) {
         Some(format!("kubectl-rookdoctor {}", report.tool.version)),
     ];
     line!(text, "{}", parts.into_iter().flatten().collect::<Vec<_>>().join(" · "));
-    for note in &report.notes {
+    for note in headline::degraded(report).iter().chain(&report.notes) {
         line!(text, "\n> {}", plain(note));
     }
     if let Some(root) = headline::first_root(report) {

@@ -3,7 +3,8 @@
 use serde_json::{Value, json};
 
 use super::{Check, Document, Finding, Object, Report};
-use crate::check::Severity;
+use crate::check::{ObjectRef, Severity};
+use crate::facts::kinds;
 use crate::pages;
 
 /// The whole document.
@@ -25,7 +26,8 @@ pub(crate) fn level(severity: Severity) -> &'static str {
 }
 
 fn run(report: &Report) -> Value {
-    let results: Vec<Value> = report.findings.iter().map(|finding| result(report, finding)).collect();
+    let degraded = report.states_without_finding().map(|(code, line)| degraded(report, code, &line));
+    let results: Vec<Value> = report.findings.iter().map(|finding| result(report, finding)).chain(degraded).collect();
     let notes: Vec<Value> = report
         .unknowns
         .iter()
@@ -84,6 +86,19 @@ fn result(report: &Report, finding: &Finding) -> Value {
         result["ruleIndex"] = rule.into();
     }
     result
+}
+
+fn degraded(report: &Report, code: &str, line: &str) -> Value {
+    let cluster = report.cluster.iter().map(|it| ObjectRef::new(kinds::CEPH_CLUSTER, &it.namespace, &it.name));
+    json!({
+        "ruleId": code,
+        "ruleIndex": report.checks.iter().position(|check| check.code == code),
+        "level": level(Severity::Warning),
+        "message": {"text": line},
+        "locations": cluster.map(|it| location(&Object::of(&it))).collect::<Vec<_>>(),
+        "partialFingerprints": {"finding/v1": format!("{code}#degraded")},
+        "properties": {"rootCause": false},
+    })
 }
 
 fn message(finding: &Finding) -> String {

@@ -1,5 +1,6 @@
 //! The verdict and the exit status.
 
+use super::degraded::Degraded;
 use super::suppressed::Decided;
 use super::{FailOn, Verdict};
 use crate::check::Severity;
@@ -15,7 +16,7 @@ pub(super) struct Seen {
 }
 
 impl Seen {
-    pub(super) fn of(diagnosis: &Diagnosis, decided: &Decided) -> Self {
+    pub(super) fn of(diagnosis: &Diagnosis, decided: &Decided, degraded: Option<&Degraded>) -> Self {
         // Suppressed findings do not count. But missing data is still missing, even if someone knows about it.
         let counted = diagnosis.findings.iter().enumerate().filter(|(at, _)| !decided.suppressed.contains_key(at));
         let counted: Vec<&Placed> = counted.map(|(_, placed)| placed).collect();
@@ -28,7 +29,7 @@ impl Seen {
         let sight = |placed: &Placed| placed.check.about_sight && placed.finding.severity > Severity::Info;
         Self {
             critical: any(Severity::Critical),
-            warning: any(Severity::Warning),
+            warning: any(Severity::Warning) || degraded.is_some(),
             blind: blinded || diagnosis.cluster.is_none() || diagnosis.findings.iter().any(sight),
         }
     }

@@ -1,5 +1,6 @@
 //! A command of a remedy with its declaration, as programs read it.
 
+use rookdoctor_knowledge::hazard::Hazard;
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -24,7 +25,7 @@ pub struct Declaration {
     pub runs_on: Location,
     /// The name or description of the host, if it runs on one.
     pub host: Option<String>,
-    /// The precondition, or when to choose it.
+    /// The precondition, or when to choose it, followed by the hazard if it has one.
     pub precondition: Option<String>,
     /// A hint on what to look for in its output, or a variant.
     pub note: Option<String>,
@@ -53,7 +54,10 @@ impl From<&Command> for Step {
             effect: command.effect,
             runs_on,
             host,
-            precondition: command.precondition.as_ref().map(sentence),
+            precondition: match (command.precondition.as_ref().map(sentence), command.hazard().map(Hazard::text)) {
+                (Some(precondition), Some(hazard)) => Some(format!("{precondition}; {}", hazard.english())),
+                (precondition, hazard) => precondition.or(hazard.map(|it| it.english())),
+            },
             note: command.note.as_ref().map(sentence),
         };
         Self { command: clean(&command.text, clean::COMMAND), declaration }
@@ -69,6 +73,13 @@ impl Step {
 }
 
 impl Declaration {
+    /// A bare command for a page that shows this declaration above it: commented out if it has a hazard.
+    pub(crate) fn guarded(&self, command: &str) -> String {
+        // The type is part of the released API, and can get no field for the hazard.
+        let has = |hazard: &Hazard| self.precondition.as_ref().is_some_and(|it| it.ends_with(hazard.text().template));
+        if Hazard::ALL.iter().any(has) { format!("# {command}") } else { command.to_owned() }
+    }
+
     /// A precondition or a note may name a command, too.
     pub(crate) fn aim(&mut self, aim: &Aim) {
         for text in self.precondition.iter_mut().chain(&mut self.note) {

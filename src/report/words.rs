@@ -94,7 +94,7 @@ pub(super) fn blindness(report: &Report) -> Option<Text> {
     if pasted.is_some_and(|pasted| !pasted.not_well.is_empty() || !pasted.clues.is_empty()) {
         return Some(say!("no cause can be proved from what was pasted: {}", gaps));
     }
-    let no_fault = report.findings.iter().all(|it| it.severity == Severity::Info);
+    let no_fault = report.degraded.is_none() && report.findings.iter().all(|it| it.severity == Severity::Info);
     Some(if no_fault { say!("no fault seen, but {}", gaps) } else { gaps })
 }
 

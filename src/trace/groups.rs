@@ -24,8 +24,8 @@ pub(super) fn state(sight: &Sight<'_>, pools: &[&Pool]) -> (State, Text) {
 
 /// `active+clean`, `stale+active+undersized`: whether data is available and has all its replicas.
 fn judged(state: &str) -> State {
-    let has = |word: &str| state.split('+').any(|it| it == word);
-    match (has("active") && !has("stale"), has("clean") && !has("inconsistent")) {
+    let pgs = PgState { state_name: state.to_owned(), count: 1 };
+    match (!pgs.is_inactive(), pgs.is_clean()) {
         (false, _) => BROKEN,
         (true, false) => WEAK,
         (true, true) => State::Well,

@@ -2,6 +2,7 @@
 
 use super::stage::{DATA, Stage, State, told};
 use super::{Journey, Trip};
+use crate::clean::sentence;
 use crate::facts::{Facts, Gap};
 use crate::lang::listed;
 use crate::objects::ceph::PgMap;
@@ -22,7 +23,11 @@ pub fn unclean(map: &PgMap) -> u64 {
 fn stage(map: &PgMap) -> Stage {
     let unclean = unclean(map);
     if unclean == 0 {
-        return Stage { left: Some(0), ..Stage::new(&DATA, State::Done, say!("all placement groups are clean")) };
+        let text = match map.pgs_by_state.iter().find(|pgs| !pgs.is_clean()) {
+            Some(pgs) => say!("nothing is recovering, but PGs are {}", sentence(&pgs.state_name)),
+            None => say!("all placement groups are clean"),
+        };
+        return Stage { left: Some(0), ..Stage::new(&DATA, State::Done, text) };
     }
     let left = map.degraded_objects.saturating_add(map.misplaced_objects);
     let said = match left {

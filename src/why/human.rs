@@ -57,10 +57,15 @@ pub fn why(report: &Report, subject: &Subject, look: Look) -> String {
 fn nothing(page: &mut Page, report: &Report, subject: &Subject) {
     let gaps = count(report, CheckStatus::Unknown);
     let title = &subject.title;
-    let (ink, mark, text) = match subject.conclusion.as_ref().map(|it| it.outcome) {
-        Some(Outcome::Storage) => (Ink::Warning, "▲", say!("{} has a storage problem", title)),
-        Some(Outcome::NotStorage) => (Ink::Info, "i", say!("{} is not Ready, and nothing points to storage", title)),
-        Some(Outcome::Works) | None if gaps == 0 && subject.is_there == Some(true) && !headline::is_partial(report) => {
+    let (ink, mark, text) = match (subject.conclusion.as_ref().map(|it| it.outcome), &report.degraded) {
+        (Some(Outcome::Storage), _) => (Ink::Warning, "▲", say!("{} has a storage problem", title)),
+        (_, Some(degraded)) => (Ink::Warning, "▲", say!("{}: Ceph is degraded: {}", title, degraded.summary())),
+        (Some(Outcome::NotStorage), _) => {
+            (Ink::Info, "i", say!("{} is not Ready, and nothing points to storage", title))
+        }
+        (Some(Outcome::Works) | None, _)
+            if gaps == 0 && subject.is_there == Some(true) && !headline::is_partial(report) =>
+        {
             (Ink::Good, "✔", say!("no known problems with {}", title))
         }
         _ => (Ink::Unknown, "?", say!("nothing was found for {}, but not everything could be checked", title)),
@@ -70,6 +75,9 @@ fn nothing(page: &mut Page, report: &Report, subject: &Subject) {
         page.hang(&[(Ink::Plain, "  ")], Ink::Plain, &clean::sentence(reason.told(report.lang)));
     }
     signs(page, report);
+    for line in report.degraded_without_finding().into_iter().flat_map(|it| it.progress(report)) {
+        page.hang(&[(Ink::Warning, "▲ ")], Ink::Plain, &line.told(report.lang));
+    }
     if let Some(unseen) = unseen::brief(report) {
         page.hang(&[(Ink::Unknown, "? ")], Ink::Plain, &unseen.told(report.lang));
     }

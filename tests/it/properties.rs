@@ -6,7 +6,7 @@ use std::time::Duration;
 use futures::FutureExt;
 use futures::future::BoxFuture;
 use jiff::Timestamp;
-use rookdoctor::check::{Finding, Place};
+use rookdoctor::check::{Confidence, Finding, Place};
 use rookdoctor::diagnosis::{Diagnosis, Status};
 use rookdoctor::facts::bundle::Bundle;
 use rookdoctor::facts::{Answer, Cost, Fact, Reading, Source, Why, query};
@@ -74,12 +74,15 @@ fn mangled(fact: &Fact) -> Reading {
     .into()
 }
 
-/// Whether the complete diagnosis has a fault of this object or daemon too. A symptom may stand in for a cause that was lost.
+/// Whether the complete diagnosis has a fault of this object or daemon too. A symptom may stand in for a cause that was lost,
+/// but must not claim another one.
 fn was_explained(finding: &Finding, whole: &Diagnosis) -> bool {
-    whole.findings.iter().map(|it| &it.finding).filter(|it| it.severity >= finding.severity).any(|known| {
-        finding.objects.first().is_some_and(|it| it.kind != "CephCluster" && known.objects.contains(it))
-            || finding.at.iter().any(|it| matches!(it, Place::Daemon(_)) && known.at.contains(it))
-    })
+    let mut known = whole.findings.iter().map(|it| &it.finding).filter(|it| it.severity >= finding.severity);
+    finding.explanation.confidence == Confidence::Low
+        && known.any(|known| {
+            finding.objects.first().is_some_and(|it| it.kind != "CephCluster" && known.objects.contains(it))
+                || finding.at.iter().any(|it| matches!(it, Place::Daemon(_)) && known.at.contains(it))
+        })
 }
 
 fn compare(name: &str, seed: u64, whole: &Diagnosis, lossy: &Diagnosis) -> Vec<String> {
@@ -108,8 +111,8 @@ const SHARES: [u64; 5] = [3, 6, 12, 20, 40];
 fn lost_facts_never_change_an_answer() {
     let work = support::one_in(60, 0, support::clusters());
     let wrong = support::in_parallel(&work, |&name| {
-        // By its name, so that a sample has only cases of the nightly run, and a new scenario changes no other's.
-        let at = name.bytes().map(usize::from).sum::<usize>();
+        // The seeds rotate with the sample. The name is in them so that a new scenario changes no other's.
+        let at = name.bytes().map(usize::from).sum::<usize>() + support::sample();
         let tree = support::cluster(name);
         let whole = diagnosis(name);
         // Few facts lost finds wrong turns within a check, many lost finds wrong turns between them.

@@ -1,25 +1,22 @@
 //! The first thing on screen is actionable.
 
+use std::collections::BTreeSet;
+
 use regex::Regex;
 use rookdoctor::knowledge::{self, Words, commands};
 use rookdoctor::reading::{has_cure, shows_what_is_read};
 
 use crate::scenarios::DIAGNOSES;
 
-/// Of a hundred root causes.
-const AT_MOST: usize = 10;
-
 /// Problems that no API shows need manual inspection; all others have a fix command.
 #[test]
-fn few_root_causes_only_send_to_look() {
-    let roots = DIAGNOSES
-        .iter()
-        .flat_map(|(name, diagnosis)| diagnosis.roots.iter().map(move |&at| (name, &diagnosis.findings[at])));
-    let (all, looks) = (roots.clone().count(), roots.filter(|(_, placed)| !has_cure(&placed.finding.remedy)));
-    let looks: Vec<String> = looks
-        .map(|(name, placed)| format!("{} {name}: {}\n", placed.check.code, placed.finding.remedy.summary.english()))
-        .collect();
-    assert!(looks.len() * 100 <= all * AT_MOST, "{} of {all}:\n{}", looks.len(), looks.concat());
+fn root_causes_without_a_fix_command_are_listed() {
+    let roots = DIAGNOSES.iter().flat_map(|(name, it)| it.roots.iter().map(move |&at| (name, &it.findings[at])));
+    let without = roots.filter(|(_, placed)| !has_cure(&placed.finding.remedy));
+    let found: BTreeSet<String> = without.map(|(name, placed)| format!("{} {name}", placed.check.code)).collect();
+    let listed = include_str!("../data/without-fix-command.txt").lines().filter(|it| !it.starts_with('#'));
+    let listed: BTreeSet<String> = listed.map(str::to_owned).collect();
+    assert!(found == listed, "not listed: {:#?}\nlisted in vain: {:#?}", &found - &listed, &listed - &found);
 }
 
 /// The commands of all findings of all test clusters, and of all facts, whether a test cluster shows them or not.

@@ -23,6 +23,9 @@ struct Truth {
     /// Some reads failed, so the exit status is 3 without a root cause.
     #[serde(default)]
     lacks_data: bool,
+    /// A mon or OSD is down, or PGs are degraded, so the exit status is 1 without a root cause.
+    #[serde(default)]
+    degraded: bool,
     /// Words that no warning may contain.
     #[serde(default)]
     never: Vec<String>,
@@ -58,7 +61,13 @@ fn mistakes(name: &str, truth: &Truth) -> Vec<String> {
     let mut mistakes = Vec::new();
     let ids = report["rootCauses"].as_array().unwrap().iter().map(|id| id.as_str().unwrap());
     let roots: Vec<&str> = ids.filter_map(|id| id.split('/').next()).collect();
-    let quiet = if truth.lacks_data { 3 } else { 0 };
+    let quiet = if truth.degraded {
+        1
+    } else if truth.lacks_data {
+        3
+    } else {
+        0
+    };
     if roots != truth.roots || (status == Some(quiet)) != truth.roots.is_empty() {
         mistakes.push(format!("root causes {roots:?}, exit status {status:?}"));
     }

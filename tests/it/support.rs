@@ -36,13 +36,17 @@ pub fn in_parallel<T: Sync, R: Send>(work: &[T], one: impl Fn(&T) -> R + Sync) -
 /// Whether sampled tests run in full.
 pub const IS_NIGHTLY: bool = cfg!(feature = "nightly");
 
+/// The number that chooses samples and seeds. `.ci/run` derives it from the code.
+pub fn sample() -> usize {
+    std::env::var("ROOKDOCTOR_TEST_SAMPLE").map_or(0, |it| it.parse().expect("a number"))
+}
+
 /// Of so many alike one is tried, or all of them: see [`IS_NIGHTLY`]. Tests that walk the same list begin at different places,
 /// and `ROOKDOCTOR_TEST_SAMPLE` moves them all.
 pub fn one_in<T>(count: usize, from: usize, all: impl IntoIterator<Item = T>) -> Vec<T> {
     let step = if IS_NIGHTLY { 1 } else { count };
-    let shift: usize = std::env::var("ROOKDOCTOR_TEST_SAMPLE").map_or(0, |it| it.parse().expect("a number"));
     let all: Vec<T> = all.into_iter().collect();
-    let first = (from + shift) % step.min(all.len()).max(1);
+    let first = (from + sample()) % step.min(all.len()).max(1);
     all.into_iter().skip(first).step_by(step).collect()
 }
 

@@ -7,6 +7,7 @@ mod classes;
 mod fields;
 mod objects;
 mod revisions;
+mod rollback;
 
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
@@ -23,9 +24,9 @@ use crate::objects::ceph_csi::Driver;
 use crate::objects::kube::Meta;
 use crate::redact::{self, REDACTED};
 use crate::say;
-use crate::shell::Command;
 
-pub(crate) use objects::{removed_fields, restore_last_applied};
+pub(crate) use objects::removed_fields;
+pub(crate) use rollback::Rollback;
 
 /// In a write of more fields, as in an upgrade, none stands out.
 const FIELDS: usize = 3;
@@ -42,8 +43,7 @@ pub(crate) struct Change {
     pub is_drastic: bool,
     pub subject: Subject,
     pub fields: Vec<Field>,
-    /// The way back; empty if it is not known.
-    pub undo: Vec<Command>,
+    pub rollback: Rollback,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -61,6 +61,8 @@ pub(crate) struct Field {
     /// `None` if nothing has recorded it.
     pub old: Option<String>,
     pub new: String,
+    /// `None` for a setting of Ceph, and if the old value is not known.
+    values: Option<fields::Values>,
 }
 
 const UNSET: &str = "(unset)";
@@ -77,7 +79,7 @@ impl Field {
             let may_be_secret = ["pass", "secret", "token", "key", "@"].iter().any(|word| text.contains(word));
             if may_be_secret && value != UNSET { REDACTED.to_owned() } else { clean(&value, VALUE_LENGTH) }
         };
-        Self { path: clean(path, 2 * VALUE_LENGTH), old: old.map(shown), new: shown(new) }
+        Self { path: clean(path, 2 * VALUE_LENGTH), old: old.map(shown), new: shown(new), values: None }
     }
 
     /// `path: old → new`

@@ -28,8 +28,10 @@ use jiff::Timestamp;
 
 use crate::causes;
 use crate::check::{Check, Evidence, Finding, FixKind, Place, Severity};
+use crate::degraded::{Degraded, degraded};
 use crate::facts::pieces::Pieces;
 use crate::facts::{Cluster, Fact, Facts, Gap, Source, Store, Unknown, Why};
+use crate::hazards;
 use crate::knowledge;
 use crate::objects::rook::CephCluster;
 use crate::overview::{Listing, Overview};
@@ -110,6 +112,8 @@ pub struct Basis {
     store: Arc<Store>,
     now: Timestamp,
     namespace: Option<String>,
+    /// Always kept. It is here because [`Diagnosis`] can get no new field.
+    degraded: Degraded,
 }
 
 impl fmt::Debug for Basis {
@@ -121,8 +125,14 @@ impl fmt::Debug for Basis {
 impl Diagnosis {
     /// The underlying facts, for callers that requested extra reads to report more.
     pub fn facts(&self) -> Facts<'_> {
-        let Basis { store, now, namespace } = &self.basis;
+        let Basis { store, now, namespace, .. } = &self.basis;
         Facts::new(store, self.cluster.as_ref(), *now, namespace.as_deref())
+    }
+
+    /// The state of the mons, OSDs and PGs, which counts even without a finding.
+    #[doc(hidden)]
+    pub fn degraded(&self) -> &Degraded {
+        &self.basis.degraded
     }
 
     /// A warning or critical finding that no other warning or critical finding explains.
@@ -168,7 +178,7 @@ pub async fn diagnose(
     let mut decided = decided.into_iter().map(|(_, answer)| decisions::text(answer));
     // It is large, and most have no use for it.
     let kept = |basis: &Basis| if scope.also.is_empty() { Basis::default() } else { basis.clone() };
-    let basis = Basis { store: Arc::new(reader.store), now: source.now(), namespace };
+    let basis = Basis { store: Arc::new(reader.store), now: source.now(), namespace, degraded: Degraded::default() };
     let conclude_one = |cluster: &Option<&Cluster>| {
         let facts = Facts::new(&basis.store, *cluster, basis.now, basis.namespace.as_deref());
         let overviews = scope.overviews.iter().filter_map(|overview| listing(&facts, overview));
@@ -178,7 +188,7 @@ pub async fn diagnose(
             overviews: overviews.collect(),
             suppressions,
             rounds: reader.rounds,
-            basis: kept(&basis),
+            basis: Basis { degraded: diagnosis.basis.degraded, ..kept(&basis) },
             ..diagnosis
         }
     };
@@ -283,6 +293,7 @@ fn conclude(
         hosts::adapt(facts, finding);
         owners.annotate(&mut finding.remedy);
     }
+    findings.iter_mut().for_each(|it| hazards::review(facts, &mut it.finding.remedy));
     // Logs and messages were redacted when they were read. Evidence also quotes fields, such as arguments and settings.
     findings.iter_mut().flat_map(|it| &mut it.finding.evidence).for_each(|it| redact::string(&mut it.excerpt));
     let roots = rank::rank(&mut findings);
@@ -297,13 +308,13 @@ fn conclude(
         object: object.cloned(),
         operator_version,
         vitals: cluster.map(|_| vitals(facts, object)),
+        basis: Basis { degraded: degraded(facts, &outcomes, &findings), ..Basis::default() },
         outcomes,
         findings,
         roots,
         overviews: Vec::new(),
         rounds: 0,
         suppressions: Ok(None),
-        basis: Basis::default(),
     }
 }
 

@@ -12,9 +12,11 @@
 //! - [`checks`]: one file a check, below its area, and the list of all.
 //! - [`lookup`]: finds checks by name.
 //! - [`overview`]: tables of what there is, for `-v`.
+//! - [`hazards`]: the hazards of a remedy's commands, given the values that they replace.
 //! - `changes`: what was changed, by whom and when, and the way back.
 //! - [`reading`]: from the status, Events and logs of broken objects to a cause and its confidence.
 //! - [`causes`]: which finding explains which.
+//! - [`degraded`]: mons and OSDs that are down and PGs that lack replicas, with or without a finding.
 //! - [`diagnosis`]: rounds, ranking, the answer.
 //! - [`timeline`]: what happened, in order, for `--timeline`.
 //! - [`suppress`]: accepted findings, from a file or from the cluster.
@@ -24,7 +26,9 @@ pub mod causes;
 mod changes;
 pub mod check;
 pub mod checks;
+pub mod degraded;
 pub mod diagnosis;
+pub mod hazards;
 pub mod lookup;
 pub mod overview;
 pub mod reading;
@@ -34,5 +38,6 @@ mod time;
 pub mod timeline;
 pub mod vitals;
 
+pub use reading::waits::overdue_with_cause;
 use rookdoctor_facts::{clean, facts, json_text, objects, products, redact};
-use rookdoctor_knowledge::{knowledge, lang, operation, plural, say, shell, state};
+use rookdoctor_knowledge::{hazard, knowledge, lang, operation, plural, say, shell, state};

@@ -48,7 +48,8 @@ use std::collections::BTreeSet;
 
 use crate::check::confidence::is_looked_for;
 use crate::check::{Area, Check, Evidence, Finding, FixKind, RuledOut, Severity};
-use crate::facts::{Fact, Facts, Gap};
+use crate::facts::{Fact, Facts, Gap, both};
+use crate::hazards;
 use crate::shell::Command;
 use crate::state::State;
 
@@ -122,13 +123,26 @@ pub fn wants(facts: &Facts<'_>, findings: &[Found], ends: &mut [Option<Depth>]) 
     let mut wants = BTreeSet::new();
     for (at, depth) in open(findings).into_iter().filter(|(at, depth)| ends[*at] != Some(*depth)).collect::<Vec<_>>() {
         let (_, finding) = &findings[at];
-        match search::search(facts, &findings[at], depth).and_then(|found| found.best().looked(facts, finding)) {
+        let read = search::search(facts, &findings[at], depth).and_then(|found| {
+            let explained = || {
+                let mut finding = finding.clone();
+                found.best().write(facts, &mut finding);
+                finding.remedy
+            };
+            both(found.best().looked(facts, finding), hazards::read_disks(facts, explained))
+        });
+        match read {
             Err(Gap::Wanted(wanted)) => wants.extend(wanted),
             _ => ends[at] = Some(depth),
         }
     }
     if findings.iter().any(|(check, finding)| finding.severity > Severity::Info && !check.about_sight) {
         wants.extend(crate::changes::read(facts).1.wanted);
+    }
+    for (_, finding) in findings.iter().filter(|(_, it)| it.severity > Severity::Info) {
+        if let Err(Gap::Wanted(wanted)) = hazards::read_disks(facts, || finding.remedy.clone()) {
+            wants.extend(wanted);
+        }
     }
     wants
 }

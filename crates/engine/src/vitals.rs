@@ -70,7 +70,7 @@ pub fn vitals(facts: &Facts<'_>, object: Option<&CephCluster>) -> Vitals {
 
 fn of_ceph(status: &Status, now: Timestamp) -> Vitals {
     let pgs = &status.pgmap.pgs_by_state;
-    let unclean = pgs.iter().filter(|pgs| !pgs.state_name.split('+').any(|word| word == "clean"));
+    let unclean = pgs.iter().filter(|pgs| !pgs.is_clean());
     let count = |count: usize| u32::try_from(count).unwrap_or(u32::MAX);
     Vitals {
         from: Some(Witness::Ceph),

@@ -4,12 +4,14 @@
 //! filled into the parsed operation, so none of them can change what kind of operation it is. Being understood does not make a
 //! command safe: `fix` has an allowlist.
 
+pub mod allowlist;
 mod ceph;
 mod kubectl;
 
 use serde_json::Value;
 
 pub use self::ceph::CephChange;
+pub(crate) use self::kubectl::json;
 
 /// The kinds of object that an operation can name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

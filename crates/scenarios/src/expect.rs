@@ -52,6 +52,7 @@ pub fn verdict(diagnosis: &Diagnosis) -> &'static str {
     match counted.map(|placed| placed.finding.severity).max() {
         Some(Severity::Critical) => "critical",
         Some(Severity::Warning) => "warning",
+        _ if !diagnosis.degraded().degradations.is_empty() => "warning",
         _ if diagnosis.outcomes.iter().any(|outcome| outcome.status == Status::Unknown) => "unknown",
         _ => "healthy",
     }

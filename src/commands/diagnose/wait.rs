@@ -19,7 +19,7 @@ const LOOK: Duration = Duration::from_secs(60);
 const FIRST_PAUSE: Duration = Duration::from_secs(2);
 const LONGEST_PAUSE: Duration = Duration::from_secs(30);
 /// Longest line about what is still wrong.
-const LINE: usize = 240;
+const LINE: usize = 320;
 
 /// The condition to wait for, and how long.
 pub(super) struct Waiting {
@@ -119,7 +119,8 @@ fn blind(report: &Report) -> usize {
 fn state(report: &Report) -> String {
     let name = report.cluster.as_ref().map(|it| format!("{}/{}", it.namespace, it.name));
     let blind = blind(report) > 0;
-    format!("{name:?} {:?} {} {blind}", report.verdict, report.root_causes.join(" "))
+    let waits_for = report.only_degraded().map(|it| &it.waits_for);
+    format!("{name:?} {:?} {} {blind} {waits_for:?}", report.verdict, report.root_causes.join(" "))
 }
 
 fn line(report: &Report) -> String {
@@ -138,5 +139,6 @@ fn line(report: &Report) -> String {
     };
     let left = report.findings.iter().filter(|finding| finding.counts()).count();
     let left = first.is_none().then(|| format!("{left} findings follow from what is suppressed")).filter(|_| left > 0);
-    format!("{name}{}", [left, first, more, blind].into_iter().flatten().collect::<Vec<_>>().join(", "))
+    let degraded = report.only_degraded().map(|it| it.line(report).told(report.lang));
+    format!("{name}{}", [degraded, left, first, more, blind].into_iter().flatten().collect::<Vec<_>>().join(", "))
 }

@@ -133,7 +133,8 @@ pub(super) fn show(session: &Session<'_>, step: &RemedyStep) {
     let declaration = Step::from(&step.command).declaration;
     let condition = declaration.precondition.as_ref().map(|it| format!(" ({it})")).unwrap_or_default();
     tell(session, &say!("{}. {}{}", step.number, heading(&declaration), condition));
-    session.screen.tell(&format!("   {}\n", clean(&session.aim.aimed(&step.command.text), clean::COMMAND)));
+    let command = clean(&session.aim.aimed(&step.command.text), clean::COMMAND);
+    session.screen.tell(&format!("   {}\n", declaration.guarded(&command)));
 }
 
 pub(super) fn tell(session: &Session<'_>, text: &Text) {

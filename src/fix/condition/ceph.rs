@@ -107,13 +107,9 @@ pub(super) fn pgs_clean(facts: &Facts<'_>) -> Result<Held, Gap> {
     if states.is_empty() {
         return Ok(Held::No(say!("Ceph reports no PGs")));
     }
-    let clean = |state: &str| {
-        let harmless = ["active", "clean", "deep", "scrubbing", "snaptrim", "snaptrim_wait"];
-        state.split('+').all(|part| harmless.contains(&part)) && state.contains("clean")
-    };
     let other: Vec<String> = states
         .iter()
-        .filter(|state| !clean(&state.state_name))
+        .filter(|state| !state.is_clean())
         .map(|state| format!("{} {}", state.count, state.state_name))
         .collect();
     Ok(Held::when(other.is_empty(), || say!("{}", other.join(", "))))

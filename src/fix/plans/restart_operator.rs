@@ -4,6 +4,8 @@
 //! forget how long monitors have been down, so the fix refuses. A reconcile also prepares disks: any that a new operator
 //! may use are listed first.
 
+use rookdoctor_engine::hazards::takes_blank_disks;
+
 use crate::check::Text;
 use crate::checks::common::operator::{OPERATOR, operator_pod};
 use crate::checks::opr::do_not_reconcile_left::waits;
@@ -45,17 +47,6 @@ pub fn plan(case: &Case<'_>) -> Result<Proposal, Gap> {
     plan.warnings.extend(waits(cluster));
     plan.warnings.extend(disks);
     Ok(Proposal::Plan(plan))
-}
-
-/// Whether Rook takes blank disks that nobody has listed by name.
-pub(crate) fn takes_blank_disks(storage: &Storage) -> bool {
-    let by_filter =
-        |all: Option<bool>, filter: &str, paths: &str| all == Some(true) || !filter.is_empty() || !paths.is_empty();
-    by_filter(storage.use_all_devices, &storage.device_filter, &storage.device_path_filter)
-        || storage
-            .nodes
-            .iter()
-            .any(|node| by_filter(node.use_all_devices, &node.device_filter, &node.device_path_filter))
 }
 
 /// The disks that a reconcile may turn into OSDs. What is on them then cannot be brought back.

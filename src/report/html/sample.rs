@@ -63,6 +63,7 @@ pub fn report(told: &[SampleFinding<'_>]) -> Report {
         context: None,
         recording: None,
         notes: Vec::new(),
+        degraded: None,
         verdict: Verdict::Critical,
         root_causes: (0..told.len()).filter(|&at| told[at].2.is_empty()).map(id).collect(),
         findings: told.iter().enumerate().map(finding).collect(),

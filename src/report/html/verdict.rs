@@ -66,6 +66,9 @@ fn summary(part: &Part<'_>) -> Markup {
         @if let Some(root) = headline::first_root(report) {
             p.next { (told(&say!("Next: "))) code { (headline::next(report, root)) } }
         }
+        @for line in headline::degraded(report) {
+            p.next { (line) }
+        }
         p.note { (lead(report)) }
         (facts(part.report))
         @for note in &part.report.notes {
@@ -83,6 +86,7 @@ fn lead(report: &Report) -> String {
     match (said.is_empty(), report.verdict) {
         (false, _) => words::told(&say!("{}", clauses(said))),
         (true, Verdict::Healthy) => words::told(&say!("Every check completed, and nothing is wrong.")),
+        (true, Verdict::Warning) => words::told(&say!("No root cause was found.")),
         (true, _) => words::told(&say!("See below for what could not be seen.")),
     }
 }

@@ -29,6 +29,9 @@ pub(super) fn draw(page: &mut Page, report: &Report, look: Look) {
     if let Some(cluster) = &report.cluster {
         page.parts(Ink::Dim, &versions(report, cluster));
     }
+    for line in headline::degraded(report) {
+        page.hang(&[(Ink::Warning, "▲ ")], Ink::Plain, &line);
+    }
     for note in &report.notes {
         page.hang(&[(Ink::Warning, "! ")], Ink::Plain, note);
     }

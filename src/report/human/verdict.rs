@@ -20,7 +20,8 @@ pub(super) fn draw(page: &mut Page, report: &Report) {
     let (ink, mark, word) = verdict_of(report);
     let name = report.cluster.as_ref().map_or_else(|| nothing_seen(report), |it| say!("{}", full_name(it)));
     let asked = (headline::is_partial(report) && report.cluster.is_some()).then(|| headline::asked(report));
-    let said = [causes(report), blindness(report), counted(report), asked];
+    let degraded = report.only_degraded().map(|it| it.line(report));
+    let said = [degraded, causes(report), blindness(report), counted(report), asked];
     let said: Vec<Text> = said.into_iter().flatten().collect();
     let said = if said.is_empty() { name } else { say!("{}: {}", name, clauses(said)) };
     let first = [(ink, mark), (Ink::Plain, " "), (ink, word.as_str()), (Ink::Plain, "  ")];

@@ -91,7 +91,7 @@ node-booting:
   truth: node4 booted two minutes ago, and will return by itself. Its kubelet is too busy to serve logs.
   roots: []
   past: [OVN003, MON004, OSD007, CEPH004]
-  lacks_data: true
+  degraded: true
 osd-out-of-service:
   truth: The disk of the encrypted osd.2 died. The OSD was stopped and marked out, and node4 has a new disk, which no prepare job has seen yet. Unrelated, osd.1 was slow.
   roots: [CEPH004, OSD003, OSD004, OSD010]

@@ -7,4 +7,4 @@ patch:
   name: objects
   merge: {metadata: {annotations: {kubectl.kubernetes.io/last-applied-configuration: '{"spec": {"gateway": {"caBundleRef": "company-ca"}}}'}}}
 expect:
-  finds: [{code: CEPH012, reason: field-removed, says: [spec.gateway.caBundleRef, view-last-applied]}]
+  finds: [{code: CEPH012, reason: field-removed, says: [spec.gateway.caBundleRef, '{"spec":{"gateway":{"caBundleRef":"company-ca"}}}']}]

@@ -52,5 +52,6 @@ write:
 expect:
   finds:
     - {code: IMG004, severity: info, says: ["waiting for data recovery"]}
-  verdict: healthy
+  verdict: warning
+  roots: []
   silent: [OPR005, IMG001]

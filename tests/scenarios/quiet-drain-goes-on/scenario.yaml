@@ -46,7 +46,7 @@ add:
       - {"apiVersion": "policy/v1", "kind": "PodDisruptionBudget", "metadata": {"name": "rook-ceph-osd-host-birch-w1", "namespace": "rook-ceph", "creationTimestamp": "2024-07-09T07:44:31Z"}, "spec": {"maxUnavailable": 0, "selector": {"matchLabels": {"app": "rook-ceph-osd", "topology-location-host": "birch-w1"}}}, "status": {"currentHealthy": 2, "desiredHealthy": 2, "disruptionsAllowed": 0, "expectedPods": 2, "observedGeneration": 1}}
       - {"apiVersion": "policy/v1", "kind": "PodDisruptionBudget", "metadata": {"name": "rook-ceph-osd-host-birch-w2", "namespace": "rook-ceph", "creationTimestamp": "2024-07-09T07:44:31Z"}, "spec": {"maxUnavailable": 0, "selector": {"matchLabels": {"app": "rook-ceph-osd", "topology-location-host": "birch-w2"}}}, "status": {"currentHealthy": 2, "desiredHealthy": 2, "disruptionsAllowed": 0, "expectedPods": 2, "observedGeneration": 1}}
 expect:
-  verdict: healthy
+  verdict: warning
   roots: []
   finds:
     - {code: OSD007, severity: info}

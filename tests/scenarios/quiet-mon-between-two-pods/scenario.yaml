@@ -10,5 +10,5 @@ happens:
 delete:
 - {path: namespaces/rook-ceph/core/pods.yaml, name: rook-ceph-mon-c-*}
 expect:
-  verdict: healthy
+  verdict: warning
   roots: []

@@ -17,5 +17,5 @@ write:
   rookdoctor/exec/rook-ceph/rook-ceph-mon-b-qq6px74qmw-4kdnj/mon/ceph_--admin-daemon__run_ceph_ceph-mon.b.asok_mon_status.rc: "0"
 expect:
   finds: [{code: MON014, severity: info}]
-  verdict: healthy
+  verdict: warning
   roots: []

@@ -25,5 +25,5 @@ patch:
 delete:
 - {path: namespaces/rook-ceph/core/pods.yaml, name: rook-ceph-osd-5-*}
 expect:
-  verdict: healthy
+  verdict: warning
   roots: []

@@ -28,5 +28,5 @@ patch:
     /metadata/creationTimestamp: "2024-07-09T07:52:30Z"
     /status: {phase: Pending}
 expect:
-  verdict: healthy
+  verdict: warning
   roots: []

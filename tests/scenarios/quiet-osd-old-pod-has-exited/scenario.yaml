@@ -32,5 +32,5 @@ patch:
       containerStatuses:
       - {name: osd, ready: false, restartCount: 0, state: {terminated: {exitCode: 0, reason: Completed}}}
 expect:
-  verdict: healthy
+  verdict: warning
   roots: []

@@ -7,4 +7,5 @@ patch:
 - {path: namespaces/rook-ceph/core/pods.yaml, name: rook-ceph-osd-5-dx55gg29t6-ltrtg, merge: {metadata: {creationTimestamp: "2024-07-09T07:52:11Z"}}}
 expect:
   finds: [{code: CEPH003, activity: recovering}]
-  verdict: healthy
+  verdict: warning
+  roots: []

@@ -2,8 +2,9 @@
 
 use serde_json::{Value, json};
 
+use super::fields::{Path, differences};
 use super::objects::{OLDEST, OPENED};
-use super::{Change, FIELDS, Field, Reads, Subject, UNSET, VALUE_LENGTH};
+use super::{Change, FIELDS, Field, Reads, Rollback, Subject, UNSET, VALUE_LENGTH};
 use crate::check::ObjectRef;
 use crate::checks::csi::support::pv_parameters::former;
 use crate::checks::csi::{ceph_classes, recreate_class};
@@ -36,9 +37,8 @@ fn change(facts: &Facts<'_>, class: &StorageClass) -> Result<Option<Change>, Gap
         return Ok(None);
     };
     let former = former(class, pv);
-    let fields = former.iter().map(|(key, old)| {
-        let new = class.parameters.get(key).map_or(UNSET, String::as_str);
-        Field::new(&format!("parameters.{key}"), Some(old.unwrap_or(UNSET)), new)
+    let fields = former.iter().flat_map(|(key, old)| {
+        differences(&Path::new("parameters").key(key), &json!(old), &json!(class.parameters.get(key)))
     });
     let fields: Vec<Field> = fields.collect();
     let is_shown = fields.iter().zip(former.values()).all(|(it, old)| it.old.as_deref() == Some(old.unwrap_or(UNSET)));
@@ -48,7 +48,7 @@ fn change(facts: &Facts<'_>, class: &StorageClass) -> Result<Option<Change>, Gap
         is_by_controller: false,
         is_drastic: false,
         subject: Subject::Object(ObjectRef::of::<StorageClass>(&class.metadata)),
+        rollback: Rollback::of(facts, &fields, is_shown.then(|| recreate_class(name, &json!({"parameters": former})))),
         fields,
-        undo: Vec::from_iter(is_shown.then(|| recreate_class(name, &json!({"parameters": former})))),
     }))
 }

@@ -6,16 +6,63 @@ use serde_json::Value;
 
 use super::{Field, UNSET};
 
+/// A field's place and its exact values. Null is a field that is not set.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Values {
+    pub path: Path,
+    pub old: Value,
+    pub new: Value,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(super) struct Path {
+    /// `spec.containers[osd].image`
+    shown: String,
+    /// In the newer version, with the index of an item.
+    pub keys: Vec<String>,
+    pub address: Address,
+}
+
+/// The way in which a patch reaches a field.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Address {
+    #[default]
+    Keys,
+    Indexed,
+    /// It is in an item that only one version has.
+    None,
+}
+
+impl Path {
+    pub fn new(key: &str) -> Self {
+        Self::default().key(key)
+    }
+
+    pub fn key(&self, key: &str) -> Self {
+        let shown = if self.shown.is_empty() { key.to_owned() } else { format!("{}.{key}", self.shown) };
+        Self { shown, keys: [&self.keys[..], &[key.to_owned()]].concat(), address: self.address }
+    }
+
+    fn index(&self, at: Option<usize>) -> Self {
+        let address = self.address.max(if at.is_some() { Address::Indexed } else { Address::None });
+        Self { address, ..self.key(&at.unwrap_or_default().to_string()) }
+    }
+
+    fn item(&self, name: &str, at: Option<usize>) -> Self {
+        Self { shown: format!("{}[{name}]", self.shown), ..self.index(at) }
+    }
+}
+
 /// The fields that differ. Items of a list are matched by name, or by position if one was renamed.
-pub(super) fn differences(path: &str, before: &Value, after: &Value) -> Vec<Field> {
+pub(super) fn differences(path: &Path, before: &Value, after: &Value) -> Vec<Field> {
     let pair = [before, after];
     if before == after {
         return Vec::new();
     }
     if pair.iter().all(|it| it.is_object() || it.is_null()) {
         let keys: BTreeSet<&String> = pair.iter().filter_map(|it| it.as_object()).flat_map(|it| it.keys()).collect();
-        let keys = keys.into_iter().filter(|key| *key != "name" || !path.ends_with(']'));
-        return keys.flat_map(|key| differences(&format!("{path}.{key}"), &before[key], &after[key])).collect();
+        let keys = keys.into_iter().filter(|key| *key != "name" || !path.shown.ends_with(']'));
+        return keys.flat_map(|key| differences(&path.key(key), &before[key], &after[key])).collect();
     }
     let [old, new] = pair.map(|it| it.as_array().map_or(&[][..], Vec::as_slice));
     let names: Option<BTreeSet<&str>> = old.iter().chain(new).map(|it| it["name"].as_str()).collect();
@@ -23,15 +70,19 @@ pub(super) fn differences(path: &str, before: &Value, after: &Value) -> Vec<Fiel
         let renamed: Vec<_> =
             old.iter().zip(new).enumerate().filter(|(_, (old, new))| old["name"] != new["name"]).collect();
         if let ([(at, (before, after))], true) = (&renamed[..], old.len() == new.len()) {
-            return differences(&format!("{path}.{at}"), before, after);
+            return differences(&path.index(Some(*at)), before, after);
         }
         let named =
             |items: &[Value], name: &str| items.iter().find(|it| it["name"] == name).cloned().unwrap_or_default();
         return names
             .into_iter()
-            .flat_map(|name| differences(&format!("{path}[{name}]"), &named(old, name), &named(new, name)))
+            .flat_map(|name| {
+                let [was_at, at] = [old, new].map(|items| items.iter().position(|it| it["name"] == name));
+                differences(&path.item(name, was_at.and(at)), &named(old, name), &named(new, name))
+            })
             .collect();
     }
+    let values = Some(Values { path: path.clone(), old: before.clone(), new: after.clone() });
     let [before, after] = [(before, new), (after, old)].map(|(value, others)| {
         // An item may occur twice, as `--id` in a command line.
         let mut others: Vec<&Value> = others.iter().collect();
@@ -40,20 +91,18 @@ pub(super) fn differences(path: &str, before: &Value, after: &Value) -> Vec<Fiel
         let own = value.as_array().map(|items| items.iter().filter(|it| !is_shared(it)).cloned().collect::<Value>());
         text(own.as_ref().unwrap_or(value))
     });
-    vec![Field::new(path, Some(&before), &after)]
+    vec![Field { values, ..Field::new(&path.shown, Some(&before), &after) }]
 }
 
 /// The fields of `object` that a manager owns. `applied` is an earlier version; a field that equals it is left out.
-pub(super) fn owned(path: &str, managed: &Value, object: &Value, applied: &Value) -> Vec<Field> {
+pub(super) fn owned(path: &Path, managed: &Value, object: &Value, applied: &Value) -> Vec<Field> {
     let children: Vec<_> = managed.as_object().into_iter().flatten().filter(|(key, _)| *key != ".").collect();
     if children.is_empty() {
-        let unrecorded = || vec![Field::new(path, None, &text(object))];
+        let unrecorded = || vec![Field::new(&path.shown, None, &text(object))];
         return if applied.is_null() { unrecorded() } else { differences(path, applied, object) };
     }
     let fields = children.into_iter().flat_map(|(key, managed)| match key.split_once(':') {
-        Some(("f", name)) => {
-            owned(format!("{path}.{name}").trim_start_matches('.'), managed, &object[name], &applied[name])
-        }
+        Some(("f", name)) => owned(&path.key(name), managed, &object[name], &applied[name]),
         // An item of a list, by the values of its keys.
         Some(("k", keys)) => {
             let keys: serde_json::Map<String, Value> = serde_json::from_str(keys).unwrap_or_default();
@@ -62,10 +111,11 @@ pub(super) fn owned(path: &str, managed: &Value, object: &Value, applied: &Value
                 items.find(|it| keys.iter().all(|(key, value)| it[key] == *value)).unwrap_or(&Value::Null)
             });
             let name: Vec<String> = keys.values().map(text).collect();
-            let path = format!("{path}[{}]", name.join("/"));
+            let path =
+                path.item(&name.join("/"), object.as_array().and_then(|all| all.iter().position(|it| it == item)));
             // The owner of a new item owns all its fields, also if only a key of an old item was changed.
             match managed.get(".") {
-                Some(_) => vec![Field::new(&path, None, &text(item))],
+                Some(_) => vec![Field::new(&path.shown, None, &text(item))],
                 None => owned(&path, managed, item, applied),
             }
         }
@@ -97,28 +147,34 @@ mod tests {
         let before = json!([{"name": "osd", "args": ["-f"]}]);
         let after = json!([{"name": "osd", "args": ["-f", "-x"], "env": [{"name": "VAULT_TOKEN", "value": "canary"}]}]);
         assert_eq!(
-            texts(differences("c", &before, &after)),
+            texts(differences(&Path::new("c"), &before, &after)),
             [r#"c[osd].args: [] → ["-x"]"#, "c[osd].env[VAULT_TOKEN].value: (unset) → <redacted>"]
         );
     }
 
     #[test]
     fn the_removal_of_a_repeated_item_is_shown() {
-        assert_eq!(texts(differences("args", &json!(["a", "b", "a"]), &json!(["a", "b"]))), [r#"args: ["a"] → []"#]);
+        assert_eq!(
+            texts(differences(&Path::new("args"), &json!(["a", "b", "a"]), &json!(["a", "b"]))),
+            [r#"args: ["a"] → []"#]
+        );
     }
 
     #[test]
     fn a_renamed_item_is_one_change() {
         let subjects =
             |name: &str| json!([{"kind": "ServiceAccount", "name": "a"}, {"kind": "ServiceAccount", "name": name}]);
-        assert_eq!(texts(differences("subjects", &subjects("b"), &subjects("c"))), ["subjects.1.name: b → c"]);
+        assert_eq!(
+            texts(differences(&Path::new("subjects"), &subjects("b"), &subjects("c"))),
+            ["subjects.1.name: b → c"]
+        );
     }
 
     #[test]
     fn an_owned_field_has_its_applied_value_and_is_no_change_once_restored() {
         let managed = json!({"f:spec": {"f:ports": {r#"k:{"port":80}"#: {"f:targetPort": {}}}}});
         let service = |target: u16| json!({"spec": {"ports": [{"port": 80, "targetPort": target}]}});
-        let changed = |applied: &Value| texts(owned("", &managed, &service(81), applied));
+        let changed = |applied: &Value| texts(owned(&Path::default(), &managed, &service(81), applied));
         assert_eq!(changed(&service(8080)), ["spec.ports[80].targetPort: 8080 → 81"]);
         assert_eq!(changed(&Value::Null), ["spec.ports[80].targetPort: ? → 81"]);
         assert!(changed(&service(81)).is_empty());

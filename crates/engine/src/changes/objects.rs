@@ -6,19 +6,19 @@ use std::cmp::Reverse;
 use jiff::SignedDuration;
 use serde_json::{Value, json};
 
-use super::{Change, FIELDS, Field, Reads, Subject, UNSET, VALUE_LENGTH, fields, revisions};
+use super::fields::Path;
+use super::{Change, FIELDS, Field, Reads, Rollback, Subject, UNSET, VALUE_LENGTH, fields, revisions};
 use crate::check::ObjectRef;
 use crate::checks::common::namespaces::system_namespaces;
 use crate::checks::common::operator::restart;
 use crate::clean::clean;
-use crate::facts::{Cluster, Facts, Gap, Kind, Select, View, kinds};
+use crate::facts::{Facts, Gap, Kind, Select, View, kinds};
 use crate::objects::ceph_csi::{CephConnection, ClientProfile, Driver};
 use crate::objects::kube::{
     self, ClusterRoleBinding, ConfigMap, DaemonSet, Deployment, ManagedFields, Meta, Pod, RoleBinding, Service,
 };
 use crate::objects::multus::NetworkAttachment;
 use crate::objects::rook::{BlockPool, CephCluster, Filesystem, ObjectStore};
-use crate::shell::{Command, quoted};
 
 /// At most this many objects are opened, the newest writes first.
 pub(super) const OPENED: usize = 16;
@@ -147,7 +147,7 @@ fn change(facts: &Facts<'_>, kind: Kind, meta: &Meta, write: &ManagedFields) -> 
     };
     let applied = annotations.get(LAST_APPLIED).and_then(|it| serde_json::from_str(it).ok()).unwrap_or(Value::Null);
     let fields = CONTENT.into_iter().filter_map(|key| {
-        Some(fields::owned(key, write.fields_v1.get(format!("f:{key}"))?, &object[key], &applied[key]))
+        Some(fields::owned(&Path::new(key), write.fields_v1.get(format!("f:{key}"))?, &object[key], &applied[key]))
     });
     let mut fields: Vec<_> = fields.flatten().collect();
     let is_filled_in = |it: &Field| match it.old.as_deref() {
@@ -157,7 +157,7 @@ fn change(facts: &Facts<'_>, kind: Kind, meta: &Meta, write: &ManagedFields) -> 
     if !fields.iter().all(is_filled_in) {
         fields.retain(|it| !is_filled_in(it));
     }
-    let undo = undo(facts.cluster()?, kind, meta, &fields);
+    let rollback = rollback(facts, kind, meta, &fields)?;
     Ok(write.time.filter(|_| (1..=FIELDS).contains(&fields.len())).map(|at| Change {
         at,
         by: clean(&write.manager, VALUE_LENGTH),
@@ -165,7 +165,7 @@ fn change(facts: &Facts<'_>, kind: Kind, meta: &Meta, write: &ManagedFields) -> 
         is_drastic: false,
         subject: Subject::Object(ObjectRef::new(kind, ns, name)),
         fields,
-        undo: vec![undo],
+        rollback,
     }))
 }
 
@@ -174,33 +174,22 @@ fn subject(it: &kube::Subject) -> Value {
     fields.into_iter().filter(|(_, value)| !value.is_empty()).map(|(key, value)| (key, value.as_str())).collect()
 }
 
-fn undo(cluster: &Cluster, kind: Kind, meta: &Meta, fields: &[Field]) -> Command {
-    let Meta { namespace: ns, name, owner_references, .. } = meta;
-    if fields.iter().all(|it| it.old.is_some()) {
-        restore_last_applied(kind, ns, name)
-    } else if kind == kinds::SERVICE && owner_references.iter().any(|it| it.kind.starts_with("Ceph")) {
+fn rollback(facts: &Facts<'_>, kind: Kind, meta: &Meta, fields: &[Field]) -> Result<Rollback, Gap> {
+    let is_of_rook = meta.owner_references.iter().any(|it| it.kind.starts_with("Ceph"));
+    Ok(match Rollback::to_last_applied(facts, (kind, &meta.namespace, &meta.name), fields) {
         // Rook writes its Services in every reconcile.
-        restart(&cluster.operator_ns)
-    } else {
-        Command::changes(format!("{} edit {} {}", kubectl(ns), kind.resource(), quoted(name)))
-    }
-}
-
-pub(crate) fn restore_last_applied(kind: Kind, ns: &str, name: &str) -> Command {
-    let (kubectl, resource) = (kubectl(ns), kind.resource());
-    Command::disrupts(format!("{kubectl} apply view-last-applied {resource}/{} | {kubectl} apply -f -", quoted(name)))
-        .when("to roll back all changes since the last apply")
-}
-
-fn kubectl(ns: &str) -> String {
-    if ns.is_empty() { "kubectl".to_owned() } else { format!("kubectl -n {ns}") }
+        Rollback::Unknown if kind == kinds::SERVICE && is_of_rook => {
+            Rollback::Steps(vec![restart(&facts.cluster()?.operator_ns)])
+        }
+        rollback => rollback,
+    })
 }
 
 /// The fields of the last apply that the spec lacks. A removal leaves no author and no time in `managedFields`.
 pub(crate) fn removed_fields(object: &Value) -> Vec<Field> {
     let applied = object["metadata"]["annotations"][LAST_APPLIED].as_str().and_then(|it| serde_json::from_str(it).ok());
     let applied: Value = applied.unwrap_or_default();
-    let mut fields = fields::differences("spec", &applied["spec"], &object["spec"]);
+    let mut fields = fields::differences(&Path::new("spec"), &applied["spec"], &object["spec"]);
     fields.retain(|it| it.new == UNSET && it.old.as_deref().is_some_and(|old| !EMPTY.contains(&old)));
     if fields.len() > FIELDS { Vec::new() } else { fields }
 }

@@ -2,12 +2,15 @@
 
 use serde_json::Value;
 
+use super::fields::Path;
 use super::objects::is_controller;
-use super::{Change, FIELDS, Subject, VALUE_LENGTH, fields};
+use super::{Change, FIELDS, Field, Rollback, Subject, VALUE_LENGTH, fields};
 use crate::check::ObjectRef;
+use crate::checks::common::operator::OPERATOR;
 use crate::clean::clean;
 use crate::facts::{Facts, Gap, Kind, Select, both, kinds};
-use crate::objects::kube::{ControllerRevision, Meta, ReplicaSet};
+use crate::hazard::{Hazard, is_daemon};
+use crate::objects::kube::{ControllerRevision, Meta, Pod, ReplicaSet};
 use crate::shell::Command;
 
 struct Revision<'s> {
@@ -25,8 +28,8 @@ pub(super) fn change(facts: &Facts<'_>, kind: Kind, workload: &Meta) -> Result<O
         labels.remove("pod-template-hash");
         Value::Object(labels)
     };
-    let mut fields = fields::differences("spec", &old.template["spec"], &new.template["spec"]);
-    fields.extend(fields::differences("metadata.labels", &labels(&old), &labels(&new)));
+    let mut fields = fields::differences(&Path::new("spec"), &old.template["spec"], &new.template["spec"]);
+    fields.extend(fields::differences(&Path::new("metadata").key("labels"), &labels(&old), &labels(&new)));
     // A rollback reuses an older revision.
     let is_rollback = new.metadata.creation_timestamp < old.metadata.creation_timestamp;
     let Some(at) = new.metadata.creation_timestamp.filter(|_| !is_rollback && (1..=FIELDS).contains(&fields.len()))
@@ -45,9 +48,30 @@ pub(super) fn change(facts: &Facts<'_>, kind: Kind, workload: &Meta) -> Result<O
         is_by_controller: is_controller(manager),
         is_drastic: false,
         subject: Subject::Template(ObjectRef::new(kind, ns, name)),
+        rollback: match is_versioned(name) && fields.iter().any(|it| is_image_that_has_run(facts, it)) {
+            true => Rollback::Unsafe(Hazard::Downgrade),
+            false => Rollback::of(facts, &fields, undo),
+        },
         fields,
-        undo: Vec::from_iter(undo),
     }))
+}
+
+/// Ceph's daemons and Rook's operator convert what they store when a new version starts.
+fn is_versioned(workload: &str) -> bool {
+    is_daemon(workload) || workload == OPERATOR
+}
+
+/// Only an image that every container which has it fails to pull is known not to have run.
+fn is_image_that_has_run(facts: &Facts<'_>, field: &Field) -> bool {
+    const NOT_PULLED: [&str; 4] = ["ErrImagePull", "ImagePullBackOff", "InvalidImageName", "ErrImageNeverPull"];
+    let Some(values) = field.values.as_ref().filter(|_| field.path.ends_with(".image")) else { return false };
+    let pods = facts.at_hand::<Pod>();
+    let statuses =
+        pods.iter().flat_map(|it| it.status.init_container_statuses.iter().chain(&it.status.container_statuses));
+    let own: Vec<_> = statuses.filter(|it| values.new == it.image).collect();
+    let fails_to_pull =
+        own.iter().filter_map(|it| it.state.waiting.as_ref()).any(|it| NOT_PULLED.contains(&&*it.reason));
+    !fails_to_pull || own.iter().any(|it| !it.image_id.is_empty())
 }
 
 fn of_deployment<'s>(facts: &Facts<'s>, deployment: &Meta) -> Result<Option<[Revision<'s>; 2]>, Gap> {

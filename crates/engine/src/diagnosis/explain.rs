@@ -32,7 +32,7 @@ pub(super) fn roots(facts: &Facts<'_>, findings: &mut [Placed], analyses: &mut A
             analysis.inherit(&placed.finding, effect);
         }
         let related = Related::new(facts, &changes, placed.state(), &placed.finding, &analysis);
-        related.add_candidate(&mut analysis);
+        related.add_candidate(&placed.finding, &mut analysis);
         let Placed { id, finding, .. } = &mut findings[at];
         tracing::debug_span!("root cause", id).in_scope(|| analysis.explain(facts, finding));
         reading::date(facts, finding);

@@ -1,4 +1,4 @@
-//! A change shortly before a fault, on its dependency path, as a candidate for its cause. The remedy is the way back.
+//! A change shortly before a fault, on its dependency path, as a candidate for its cause. The remedy is its rollback, if that is safe.
 
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
@@ -7,7 +7,7 @@ use jiff::SignedDuration;
 
 use super::candidate::{Candidate, Cause, Proximity};
 use super::{Analysis, date, only_looks};
-use crate::changes::{Change, Field, Subject};
+use crate::changes::{Change, Field, Rollback, Subject};
 use crate::check::{Confidence, Finding, ObjectRef, Place, RecentChange, Remedy};
 use crate::facts::query::SettingKind;
 use crate::facts::{Facts, kinds};
@@ -97,25 +97,18 @@ impl<'c> Related<'c> {
 
     /// A coincidence in time is no proof: it never replaces a cause that the cluster has confirmed, and a change that is only
     /// upstream explains what nothing else does.
-    pub fn add_candidate(&self, analysis: &mut Analysis) {
+    pub fn add_candidate(&self, finding: &Finding, analysis: &mut Analysis) {
         let Some((link, change)) = self.closest() else { return };
         let outranks = if link == Link::Upstream { Confidence::Low } else { Confidence::Medium };
         if analysis.best().rank.confidence > outranks || (link == Link::Upstream && change.is_by_controller) {
             return;
         }
+        // A cause that has a fix is of more use than a change that has to stay.
+        if matches!(change.rollback, Rollback::Unsafe(_)) && analysis.best().is_specific() {
+            return;
+        }
         let id = if matches!(change.subject, Subject::Template(_)) { TEMPLATE_CHANGED } else { "field-changed" };
-        let remedy = match &change.undo[..] {
-            [_, ..] if change.object().is_some_and(|it| it.kind == kinds::STORAGE_CLASS.kind) => {
-                Remedy::guided(say!("roll back that change. A volume that was provisioned since keeps the new value"))
-                    .steps(change.undo.clone())
-            }
-            [_, ..] => Remedy::guided(say!("roll back that change")).steps(change.undo.clone()),
-            [] if change.object().is_none() => Remedy::advice(say!("roll back that change")),
-            [] => Remedy::advice(say!(
-                "roll back that change in the resource or the values from which {} writes the Deployment",
-                change.by
-            )),
-        };
+        let remedy = remedy(change, &finding.remedy);
         // A known message says how an object fails, and a person's change of that object says why.
         let proximity = match link {
             Link::Value => Proximity::Backend,
@@ -138,11 +131,40 @@ impl<'c> Related<'c> {
             |(link, it): &(Link, &Change)| *link > Link::Upstream && !finding.evidence.contains(&it.evidence());
         let Some((link, change)) = self.closest().filter(is_new) else { return };
         finding.evidence.insert(finding.evidence.len().min(1), change.evidence());
-        if let ([undo], true) = (&change.undo[..], link >= Link::Subject && only_looks(&finding.remedy))
+        if let ([undo], true) = (change.rollback.steps(), link >= Link::Subject && only_looks(&finding.remedy))
             && finding.remedy.steps.iter().all(|it| it.text != undo.text)
         {
             let undo = if undo.acts_now() { undo.clone().when("to roll back the change") } else { undo.clone() };
             finding.remedy = finding.remedy.clone().step(undo);
+        }
+    }
+}
+
+/// Without a rollback, the finding keeps the reading steps of its own remedy.
+fn remedy(change: &Change, own: &Remedy) -> Remedy {
+    // Its changes were not written for this cause.
+    let reads = own.steps.iter().filter(|it| it.only_reads() && !it.follows()).cloned();
+    let without_rollback = |summary| Remedy::guided(summary).steps(reads);
+    match &change.rollback {
+        Rollback::Steps(steps) if change.object().is_some_and(|it| it.kind == kinds::STORAGE_CLASS.kind) => {
+            Remedy::guided(say!("roll back that change. A volume that was provisioned since keeps the new value"))
+                .steps(steps.clone())
+        }
+        Rollback::Steps(steps) => Remedy::guided(say!("roll back that change")).steps(steps.clone()),
+        Rollback::Manual if matches!(change.subject, Subject::Template(_)) => Remedy::advice(say!(
+            "roll back that change in the resource or the values from which {} writes the Deployment",
+            change.by
+        )),
+        Rollback::Manual => Remedy::advice(say!("roll back that change")),
+        Rollback::Unsafe(hazard) if own.steps.is_empty() && !own.is_open => {
+            without_rollback(say!("{}. Do not simply restore the old value: {}", own.summary, hazard.text()))
+        }
+        Rollback::Unsafe(hazard) => without_rollback(say!(
+            "do not simply restore the old value: {}. Find out what the new one needs",
+            hazard.text()
+        )),
+        Rollback::Unknown => {
+            without_rollback(say!("check whether the new value is intended: the old one is not recorded"))
         }
     }
 }

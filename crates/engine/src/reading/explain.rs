@@ -4,7 +4,7 @@ use super::candidate::{Candidate, Cause, Specificity};
 use super::changes::TEMPLATE_CHANGED;
 use super::of_message::PERMISSION_DENIED;
 use super::{Analysis, only_looks};
-use crate::check::{Alternative, Confidence, Evidence, Explanation, Finding, Remedy, RuledOut, Severity};
+use crate::check::{Alternative, Confidence, Evidence, Explanation, Finding, FixKind, Remedy, RuledOut, Severity};
 use crate::checks::common::commands::ceph_command;
 use crate::checks::common::known::{NOT_SET, remedy_by};
 use crate::checks::common::refusal::refusal;
@@ -115,7 +115,9 @@ impl Candidate {
                 drops_steps || (meaning.message.restart_cures && !only_looks(&finding.remedy))
             }
             // The change has no way back of its own.
-            Cause::Rule { id: TEMPLATE_CHANGED, .. } if remedy.commands.is_empty() && edits_source(&finding.remedy) => {
+            Cause::Rule { id: TEMPLATE_CHANGED, .. }
+                if remedy.fix == FixKind::Advice && edits_source(&finding.remedy) =>
+            {
                 finding.remedy.summary = say!("roll back that change");
                 true
             }

@@ -2,7 +2,7 @@
 
 use super::candidate::{Candidate, Cause, Proximity, Specificity};
 use super::changes::has_word;
-use crate::changes::{Field, removed_fields, restore_last_applied};
+use crate::changes::{Field, Rollback, removed_fields};
 use crate::check::{Confidence, Evidence, Finding, Remedy};
 use crate::facts::{Facts, Gap, optional};
 use crate::lang::listed;
@@ -27,9 +27,11 @@ pub(super) fn candidates(facts: &Facts<'_>, finding: &Finding, best: &Candidate)
             object,
             listed(fields.iter().map(|it| it.path.clone()))
         );
-        let remedy =
-            Remedy::guided(say!("apply the manifest again. If the field stays away, the CRD does not know it"))
-                .step(restore_last_applied(kind, &object.namespace, &object.name));
+        let remedy = match Rollback::to_last_applied(facts, (kind, &object.namespace, &object.name), &fields) {
+            Rollback::Unsafe(_) => return None,
+            rollback => Remedy::guided(say!("set the field again. If it stays away, the CRD does not know it"))
+                .steps(rollback.steps().to_vec()),
+        };
         let cause = Cause::Rule { id: "field-removed", cause, remedy: Box::new(remedy) };
         Some(Candidate::specific(cause, evidence, Confidence::Medium, Proximity::Health))
     });

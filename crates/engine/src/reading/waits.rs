@@ -37,7 +37,16 @@ pub(crate) struct Ended {
 /// The findings of `checks` whose wait a cause has ended.
 pub(crate) fn ended(facts: &Facts<'_>, checks: &[&'static Check], findings: &[Found]) -> Ended {
     let is_pending = findings.iter().any(|(check, _)| **check == operation_pending::CHECK);
-    let applies = |check: &'static Check| checks.contains(&check) && (is_pending || *check == pod_failing::CHECK);
+    ended_of(facts, |check| checks.contains(&check) && (is_pending || *check == pod_failing::CHECK), findings)
+}
+
+/// The same for one check alone.
+pub fn overdue_with_cause(facts: &Facts<'_>, check: &Check) -> Result<Vec<Finding>, Gap> {
+    let Ended { findings, wanted, .. } = ended_of(facts, |it| it == check, &[]);
+    if wanted.is_empty() { Ok(findings.into_iter().map(|(_, it)| it).collect()) } else { Err(Gap::Wanted(wanted)) }
+}
+
+fn ended_of(facts: &Facts<'_>, applies: impl Fn(&'static Check) -> bool, findings: &[Found]) -> Ended {
     let (facts, mut overdue, mut ended) = (facts.fresh(), Vec::new(), Ended::default());
     for (check, find) in WAITS.iter().filter(|(check, _)| applies(check)) {
         match find(&facts) {

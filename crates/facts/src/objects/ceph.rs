@@ -1,6 +1,7 @@
 //! Answers of Ceph commands and admin sockets.
 
 mod filesystem;
+mod pg_state;
 
 use std::collections::{BTreeMap, HashMap};
 use std::sync::OnceLock;

@@ -124,7 +124,7 @@ pub(super) fn pipeline(words: &[&str]) -> Option<Operation> {
     Some(Operation::Recreate(target, json(patch)?))
 }
 
-fn json(text: &str) -> Option<Value> {
+pub(crate) fn json(text: &str) -> Option<Value> {
     static PLACEHOLDER: LazyLock<Option<Regex>> = LazyLock::new(|| Regex::new(r#"": ?(<[a-z_-]+>|\{[a-z_]+\})"#).ok());
     serde_json::from_str(text)
         .ok()

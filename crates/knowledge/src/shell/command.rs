@@ -1,10 +1,11 @@
-//! A command for a person to run. It declares what it does, where it runs and what must hold first; nothing is guessed from
-//! its text.
+//! A command for a person to run. It declares what it does, where it runs and what must hold first. Every printed line is
+//! rendered here, where a command with a hazard becomes a comment.
 
 use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::placeholder;
+use crate::hazard::{self, Current, Hazard};
 use crate::lang::{Lang, Text, phrase};
 use crate::operation::{self, Operation};
 use crate::say;
@@ -80,6 +81,10 @@ pub struct Command {
     is_declared: bool,
     is_from_untrusted_text: bool,
     operations: Vec<Operation>,
+    /// Derived from the command.
+    hazard: Option<Hazard>,
+    /// Known only from its context.
+    added_hazard: Option<Hazard>,
 }
 
 impl Command {
@@ -108,7 +113,10 @@ impl Command {
             backup: None,
             is_declared: true,
             is_from_untrusted_text: false,
+            hazard: None,
+            added_hazard: None,
         }
+        .compared_with(&|_| None)
     }
 
     pub fn reads(text: impl Into<String>) -> Self {
@@ -185,6 +193,7 @@ impl Command {
     /// The same declaration for another command line.
     pub fn with_text(self, text: String) -> Self {
         Self { operations: if self.is_declared { Self::parse(self.effect, &text) } else { Vec::new() }, text, ..self }
+            .compared_with(&|_| None)
     }
 
     /// Its typed form; empty if only a person can run it.
@@ -201,12 +210,38 @@ impl Command {
     /// Fills in the `<placeholders>` that have a value which is safe in a command.
     pub fn filled(mut self, value: impl Fn(&str) -> Option<String>) -> Self {
         let fill = |text: &str| placeholder::fill(text, |name| value(name).filter(|it| placeholder::is_plain(it)));
+        let had_placeholders = !self.placeholders().is_empty();
         self.text = fill(&self.text);
         self.operations.iter_mut().for_each(|operation| operation.fill(&fill));
         if let RunsOn::Host(host) = &mut self.runs_on {
             *host = fill(host);
         }
-        self
+        if had_placeholders { self.compared_with(&|_| None) } else { self }
+    }
+
+    /// Derives its hazard again, from the values that it would replace. Until then it is assumed to weaken what it sets.
+    #[doc(hidden)]
+    pub fn compared_with(self, current: Current<'_>) -> Self {
+        // An undeclared line may be a comment already.
+        let runs = !self.only_reads() && !self.text.starts_with('#');
+        Self { hazard: runs.then(|| hazard::of_command(&self.text, &self.operations, current)).flatten(), ..self }
+    }
+
+    /// Adds a hazard that the command itself does not show.
+    #[doc(hidden)]
+    pub fn with_hazard(self, hazard: Hazard) -> Self {
+        Self { added_hazard: self.added_hazard.into_iter().chain([hazard]).min(), ..self }
+    }
+
+    /// Its worst hazard.
+    #[doc(hidden)]
+    pub fn hazard(&self) -> Option<Hazard> {
+        let declared = (self.effect == Effect::Destroys).then_some(Hazard::LoseData);
+        let is_unchecked = self.is_from_untrusted_text && self.acts_now() && self.runs_on == RunsOn::Workstation;
+        [declared, self.hazard, self.added_hazard, is_unchecked.then_some(Hazard::Untrusted)]
+            .into_iter()
+            .flatten()
+            .min()
     }
 
     pub fn note(self, note: impl Into<String>) -> Self {
@@ -236,12 +271,12 @@ impl Command {
         !self.only_reads() && self.precondition.is_none()
     }
 
-    /// Whether a paste must not run it even without a precondition: it can lose data, or would change the wrong machine.
+    /// Whether a paste must not run it even without a precondition: it has a hazard, or would change the wrong machine.
     fn is_unsafe_to_paste(&self) -> bool {
-        self.effect == Effect::Destroys || (!self.only_reads() && self.runs_on != RunsOn::Workstation)
+        self.hazard().is_some() || (!self.only_reads() && self.runs_on != RunsOn::Workstation)
     }
 
-    /// The line that is printed. It is a shell comment if the command has a precondition, can lose data, or changes another
+    /// The line that is printed. It is a shell comment if the command has a precondition or a hazard, or changes another
     /// host.
     pub fn line(&self) -> String {
         self.line_in(Lang::English)
@@ -249,18 +284,17 @@ impl Command {
 
     fn line_in(&self, lang: Lang) -> String {
         let mut on = self.runs_on.remote().map(|it| it.told(lang));
-        let held_back = match &self.precondition {
-            Some(precondition) => Some(phrase(precondition).told(lang)),
-            None if self.effect == Effect::Destroys => Some(say!("this can lose data").told(lang)),
-            None => on.take_if(|_| self.is_unsafe_to_paste()),
-        };
+        let mut hazard = self.hazard().map(|it| it.text().told(lang));
+        let precondition = self.precondition.as_deref().map(|it| phrase(it).told(lang));
+        let held_back = precondition.or_else(|| hazard.take()).or_else(|| on.take_if(|_| self.is_unsafe_to_paste()));
         let before = held_back.map(|reason| format!("# {reason}: ")).unwrap_or_default();
         let after = match (on, self.note.as_deref().map(|it| phrase(it).told(lang))) {
             (Some(on), Some(note)) => format!("  # {on}: {note}"),
             (Some(comment), None) | (None, Some(comment)) => format!("  # {comment}"),
             (None, None) => String::new(),
         };
-        format!("{before}{}{after}", self.text)
+        let hazard = hazard.map(|it| format!("  # {it}")).unwrap_or_default();
+        format!("{before}{}{after}{hazard}", self.text)
     }
 }
 
@@ -268,19 +302,26 @@ impl Command {
 pub(crate) const AFTER_THAT: &str = "after that";
 
 /// One line for each command, safe to paste together. Once a required step is a comment, so are the changes after it, which
-/// may rely on it.
+/// may rely on it, and a pause before it, which the paste would not end.
 pub fn lines(commands: &[Command]) -> Vec<String> {
     lines_in(commands, Lang::English)
 }
 
 /// The same, with the conditions and notes in this language where the catalogue has them.
 pub fn lines_in(commands: &[Command], lang: Lang) -> Vec<String> {
+    let is_held_back = |command: &Command| command.acts_now() && command.is_unsafe_to_paste();
+    let has_hazard = commands.iter().any(|it| it.acts_now() && it.hazard().is_some());
     let mut is_waiting = false;
     let line = |command: &Command| {
-        if is_waiting && command.acts_now() && !command.is_unsafe_to_paste() {
+        let would_run = command.acts_now() && !is_held_back(command);
+        if would_run && is_waiting {
             return command.clone().when(AFTER_THAT).line_in(lang);
         }
-        is_waiting |= command.acts_now() && command.is_unsafe_to_paste();
+        if would_run && has_hazard && command.operations.iter().any(Operation::pauses) {
+            is_waiting = true;
+            return command.clone().when("only together with the next steps").line_in(lang);
+        }
+        is_waiting |= is_held_back(command);
         command.line_in(lang)
     };
     commands.iter().map(line).collect()
@@ -312,6 +353,7 @@ mod tests {
             (Command::changes("a").on("w1").note("or b"), "# on w1: a  # or b"),
             (Command::changes("a").on("w1").when("if so"), "# if so: a  # on w1"),
             (Command::changes("a").on_external_ceph(), "# on the external Ceph cluster: a"),
+            (Command::destroys("a").when("if so"), "# if so: a  # this can lose data"),
             (Command::destroys("a"), "# this can lose data: a"),
             (Command::destroys("a").on("w1"), "# this can lose data: a  # on w1"),
         ] {
@@ -325,6 +367,13 @@ mod tests {
         assert_eq!(after(Command::changes("a").on("w1")), ["# on w1: a", "b", "# after that: c", "# on w1: d"]);
         assert_eq!(after(Command::destroys("a"))[2], "# after that: c");
         assert_eq!(after(Command::changes("a").on("w1").when("if so"))[2], "c");
+    }
+
+    #[test]
+    fn paste_begins_no_pause_that_a_hazard_keeps_it_from_ending() {
+        let around = |it| lines(&["ceph osd set noout", it, "ceph osd unset noout"].map(Command::changes));
+        assert!(around("ceph osd out 1").iter().all(|line| line.starts_with('#')));
+        assert!(!around("ceph osd in 1").iter().any(|line| line.starts_with('#')));
     }
 
     #[test]

@@ -8,10 +8,16 @@ use crate::objects::kube::{ClusterRole, ClusterRoleBinding, Role, RoleBinding, R
 use crate::say;
 use crate::shell::Command;
 
-/// A role and its account begin alike for at least so many characters, as in `ceph-csi-`.
-const COMMON_START: usize = 9;
-/// Roles that a chart leaves unbound, for people.
-const FOR_PEOPLE: [&str; 3] = ["-admin-role", "-editor-role", "-viewer-role"];
+/// The roles that Rook's chart binds to a ServiceAccount, beside the role of the account's own name.
+const ROOK_ROLES: &[(&str, &[&str])] = &[
+    (
+        "rook-ceph-system",
+        &["rook-ceph-cluster-mgmt", "rook-ceph-global", "rook-ceph-object-bucket", "rook-ceph-monitoring"],
+    ),
+    ("rook-ceph-mgr", &["rook-ceph-mgr-cluster", "rook-ceph-mgr-system", "rook-ceph-monitoring-mgr"]),
+];
+/// The ceph-csi-operator's charts name a role by the start of its account's name and one of these.
+const CSI_SUFFIXES: [&str; 5] = ["-cr", "-r", "-manager-role", "-leader-election-role", "-metrics-auth-role"];
 
 /// The cause and its remedy. `None` if no single role fits, or something could not be read.
 pub(crate) fn of(facts: &Facts<'_>, refusal: &Refusal<'_>) -> Result<Option<(Text, Remedy)>, Gap> {
@@ -41,7 +47,7 @@ fn find(facts: &Facts<'_>, refusal: &Refusal<'_>) -> Result<Option<(Text, Remedy
     let roles = roles.chain(cluster_roles.iter().map(|it| (ObjectRef::of::<ClusterRole>(&it.metadata), &it.rules)));
     let allows = |rule: &RoleRule| rule.allows(refusal.verb, refusal.group, refusal.resource);
     let mut unbound = Vec::new();
-    for (role, _) in roles.filter(|(role, rules)| is_named_for(&role.name, account) && rules.iter().any(allows)) {
+    for (role, _) in roles.filter(|(role, rules)| is_of_chart(&role.name, rules, account) && rules.iter().any(allows)) {
         let own = bindings.iter().filter(|(binding, it, _)| {
             (&it.kind, &it.name) == (&role.kind, &role.name)
                 && (role.namespace.is_empty() || binding.namespace == role.namespace)
@@ -77,9 +83,12 @@ fn find(facts: &Facts<'_>, refusal: &Refusal<'_>) -> Result<Option<(Text, Remedy
     Ok(Some((cause, remedy.step(Command::changes(command)))))
 }
 
-fn is_named_for(role: &str, account: &str) -> bool {
-    let common = role.bytes().zip(account.bytes()).take_while(|(one, other)| one == other).count();
-    common >= COMMON_START && !FOR_PEOPLE.iter().any(|it| role.ends_with(it))
+/// Whether a chart has this role for this account. No chart has a wildcard.
+fn is_of_chart(role: &str, rules: &[RoleRule], account: &str) -> bool {
+    let is_named = role == account
+        || ROOK_ROLES.iter().any(|(of, roles)| *of == account && roles.contains(&role))
+        || CSI_SUFFIXES.iter().filter_map(|it| role.strip_suffix(it)).any(|start| account.starts_with(start));
+    is_named && !rules.iter().flat_map(|it| [&it.api_groups, &it.resources, &it.verbs]).flatten().any(|it| it == "*")
 }
 
 /// False for a binding without subjects, or whose one subject stands in the place of the denied ServiceAccount: the role has

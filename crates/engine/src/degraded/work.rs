@@ -1,0 +1,94 @@
+//! The routine work during which Ceph is degraded: a drain, a boot, a rollout or a recovery.
+
+use std::collections::BTreeSet;
+
+use jiff::Timestamp;
+
+use super::{Degradation, Kind};
+use crate::activity::{is_rolling, progressing};
+use crate::check::outcome::Placed;
+use crate::check::{Place, Text};
+use crate::checks::common::maintenance::cordoned_at;
+use crate::facts::Facts;
+use crate::lang::listed;
+use crate::objects::kube::Node;
+use crate::state::State;
+use crate::{say, time};
+
+const RECOVERING: [&str; 7] =
+    ["peering", "activating", "creating", "recovering", "recovery_wait", "backfilling", "backfill_wait"];
+
+#[derive(Clone, Debug, Default)]
+#[non_exhaustive]
+pub struct Work {
+    /// `None` if no work is seen.
+    pub summary: Option<Text>,
+    pub since: Option<Timestamp>,
+    /// The step that a person has to take to end it.
+    pub waits_for: Option<Text>,
+}
+
+pub(super) fn in_progress(facts: &Facts<'_>, degradations: &[Degradation], findings: &[Placed]) -> Work {
+    let daemons: BTreeSet<Place> = degradations.iter().filter_map(|it| it.daemon.clone()).map(Place::Daemon).collect();
+    let about = findings.iter().filter(|it| it.finding.at.iter().any(|place| daemons.contains(place)));
+    let nodes: BTreeSet<&str> = about.flat_map(|it| &it.finding.at).filter_map(Place::as_node).collect();
+    let is_down = degradations.iter().any(|it| matches!(it.kind, Kind::MonDown | Kind::OsdDown));
+    let work = drain(facts, &nodes)
+        .or_else(|| boot(facts, &nodes, findings))
+        .or_else(|| if is_down { None } else { recovery(facts) })
+        .or_else(|| rollout(facts))
+        .or_else(|| restart(facts, &daemons))
+        .unwrap_or_default();
+    Work { since: work.since.or_else(|| last_change(facts, degradations)), ..work }
+}
+
+fn drain(facts: &Facts<'_>, nodes: &BTreeSet<&str>) -> Option<Work> {
+    let cordoned = facts.nodes().ok()?.iter().filter(|it| it.is_cordoned()).map(|it| it.name.as_str());
+    let cordoned: Vec<&str> = cordoned.filter(|name| nodes.contains(name)).collect();
+    let since = cordoned.iter().filter_map(|name| cordoned_at(facts.object::<Node>("", name).ok()??)).min();
+    (!cordoned.is_empty()).then(|| Work {
+        summary: Some(say!("the drain of {}", listed(&cordoned))),
+        since,
+        waits_for: Some(say!("{} uncordoned", listed(&cordoned))),
+    })
+}
+
+fn boot(facts: &Facts<'_>, nodes: &BTreeSet<&str>, findings: &[Placed]) -> Option<Work> {
+    let boots = findings.iter().filter(|it| it.state() == State::Booted);
+    let boots = boots.filter_map(|it| Some((it.finding.since?, it.finding.at.first()?.as_node()?)));
+    let (since, node) = boots.filter(|(_, node)| nodes.contains(node)).max()?;
+    let work = Work { summary: Some(say!("the boot of {}", node)), since: Some(since), waits_for: None };
+    (!time::older(facts, work.since, time::RECOVERY)).then_some(work)
+}
+
+fn recovery(facts: &Facts<'_>) -> Option<Work> {
+    let is_recovering = facts.ceph_status().ok()?.pgmap.pgs_by_state.iter().any(|it| it.has_any(&RECOVERING));
+    is_recovering.then(|| Work { summary: Some(say!("peering or recovery of PGs")), ..Work::default() })
+}
+
+fn rollout(facts: &Facts<'_>) -> Option<Work> {
+    let condition = progressing(facts.ceph_cluster().ok().filter(|it| is_rolling(it, facts.now()))?)?;
+    let summary = say!("a rollout by the operator ({})", condition.message);
+    Some(Work { summary: Some(summary), since: condition.last_transition_time, waits_for: None })
+}
+
+/// A new pod of a daemon that is down, or of any OSD if all daemons are back.
+fn restart(facts: &Facts<'_>, daemons: &BTreeSet<Place>) -> Option<Work> {
+    let mut new = [("mon", facts.mon_pods()), ("osd", facts.osd_pods())].into_iter().flat_map(|(kind, pods)| {
+        let pods = pods.unwrap_or_default().iter().filter(|pod| pod.is_new() || pod.has_just_restarted());
+        pods.filter_map(move |pod| Some((kind, pod.daemon_id(&format!("rook-ceph-{kind}-"))?)))
+    });
+    let (kind, id) =
+        new.find(|&(kind, id)| daemons.contains(&Place::daemon(kind, id)) || (daemons.is_empty() && kind == "osd"))?;
+    Some(Work { summary: Some(say!("the start of {}", format!("{kind}.{id}"))), ..Work::default() })
+}
+
+/// The last election if a mon is down, or else the last time that an OSD went up or down, unless that was long ago.
+fn last_change(facts: &Facts<'_>, degradations: &[Degradation]) -> Option<Timestamp> {
+    let status = &facts.ceph_status().ok()?.whole;
+    let second = match degradations.first()?.kind {
+        Kind::MonDown => facts.now().as_second().checked_sub(status["quorum_age"].as_i64()?)?,
+        _ => status["osdmap"]["osd_up_since"].as_i64()?,
+    };
+    Timestamp::from_second(second).ok().filter(|at| !time::older(facts, Some(*at), time::MAINTENANCE))
+}

@@ -1,0 +1,124 @@
+//! The hazards of a remedy's commands on this cluster: raising a pool's size has none, and restarting the operator may have one.
+//!
+//! Where the current value is not at hand, the command keeps its hazard.
+
+use serde_json::{Value, json};
+
+use crate::check::Remedy;
+use crate::checks::common::operator::OPERATOR;
+use crate::facts::{Facts, Gap, kinds};
+use crate::hazard::{Hazard, Replaced};
+use crate::objects::rook::{CephCluster, Storage};
+use crate::operation::{CephChange, Edit, Operation, Resource, Target};
+use crate::overview::devices;
+use crate::products::charts::split_image;
+use crate::products::version::{image_version, parse_version};
+use crate::shell::Command;
+
+const CEPH_IMAGE: [&str; 3] = ["spec", "cephVersion", "image"];
+
+pub(crate) fn review(facts: &Facts<'_>, remedy: &mut Remedy) {
+    remedy.edit_steps(|steps| {
+        for step in steps.iter_mut().filter(|it| !it.operations().is_empty()) {
+            let compared = step.clone().compared_with(&|replaced| current(facts, step, replaced));
+            let creates_osds = step.operations().iter().any(starts_reconcile) && has_blank_disks(facts);
+            *step = if creates_osds { compared.with_hazard(Hazard::NewOsds) } else { compared };
+        }
+    });
+}
+
+fn current(facts: &Facts<'_>, step: &Command, replaced: Replaced<'_>) -> Option<Value> {
+    match replaced {
+        Replaced::Field(_, path) if path == CEPH_IMAGE => running_image(facts, step).cloned(),
+        Replaced::Field(target, path) => field(facts, target, path),
+        Replaced::Ceph(CephChange::Pool { pool, field, .. }) => pool_field(facts, pool, field),
+        Replaced::Ceph(CephChange::Config { section, name, .. }) => {
+            let mut options = facts.ceph_options().ok()?.iter();
+            Some(options.find(|it| it.section == *section && it.name == *name).map(|it| it.value.as_str()).into())
+        }
+        _ => None,
+    }
+}
+
+/// The image that a step sets, if the daemons run it already.
+fn running_image<'c>(facts: &Facts<'_>, step: &'c Command) -> Option<&'c Value> {
+    let [Operation::Edit(_, edit)] = step.operations() else { return None };
+    let (_, image) = edit.fields().into_iter().find(|(path, _)| *path == CEPH_IMAGE)?;
+    is_running(image.as_str()?, facts.ceph_cluster().ok()?).then_some(image)
+}
+
+fn field(facts: &Facts<'_>, target: &Target, path: &[String]) -> Option<Value> {
+    let object = match (target.resource, facts.whole(kinds::of_target(target), &target.ns, &target.name)) {
+        (_, Ok(Some(whole))) => whole.clone(),
+        (Resource::CephCluster, _) => json!({"spec": facts.ceph_cluster().ok()?.spec.all}),
+        (Resource::CephBlockPool, _) => return pool_field(facts, &target.name, path.last()?),
+        (Resource::StorageClass, _) => {
+            let class = facts.storage_classes().ok()?.iter().find(|it| it.metadata.name == target.name)?;
+            json!({"parameters": class.parameters})
+        }
+        _ => return None,
+    };
+    Some(object.pointer(&pointer(path)).cloned().unwrap_or_default())
+}
+
+/// The JSON pointer to a field.
+pub(crate) fn pointer(keys: &[String]) -> String {
+    keys.iter().map(|key| format!("/{}", key.replace('~', "~0").replace('/', "~1"))).collect()
+}
+
+fn pool_field(facts: &Facts<'_>, pool: &str, field: &str) -> Option<Value> {
+    let pool = facts.pools().ok()?.iter().find(|it| it.pool_name == pool)?;
+    match field {
+        "size" => Some(pool.size.into()),
+        "min_size" => Some(pool.min_size.into()),
+        _ => None,
+    }
+}
+
+/// Whether the newest mon runs the version of this image, or the CephCluster has it in its status and no mon is newer.
+pub fn is_running(image: &str, cluster: &CephCluster) -> bool {
+    let mons = cluster.status.ceph.versions.get("mon");
+    let newest = mons.and_then(|it| it.keys().filter_map(|it| parse_version(it)).max());
+    let is_of_mons = split_image(image)
+        .zip(split_image(&cluster.spec.ceph_version.image))
+        .is_some_and(|([new, tag], [old, _])| new == old && newest.is_some() && parse_version(tag) == newest);
+    is_of_mons || (image == cluster.status.version.image && image_version(image).is_none_or(|it| Some(it) >= newest))
+}
+
+fn starts_reconcile(operation: &Operation) -> bool {
+    match operation {
+        Operation::Edit(_, Edit::Scale(0)) => false,
+        Operation::Edit(target, _) | Operation::Restart(target) | Operation::RollBack(target) => {
+            target.resource == Resource::CephCluster || target.name.starts_with(OPERATOR)
+        }
+        Operation::Create(..) | Operation::Recreate(..) | Operation::Ceph(_) => false,
+    }
+}
+
+fn has_blank_disks(facts: &Facts<'_>) -> bool {
+    facts.ceph_cluster().is_ok_and(|it| takes_blank_disks(&it.spec.storage))
+        && devices::blank(facts).is_ok_and(|(blank, _)| !blank.is_empty())
+}
+
+/// Requests the reads that show blank disks, if a step of the remedy could turn them into OSDs.
+pub(crate) fn read_disks(facts: &Facts<'_>, remedy: impl FnOnce() -> Remedy) -> Result<(), Gap> {
+    if takes_blank_disks(&facts.ceph_cluster()?.spec.storage)
+        && remedy().steps.iter().flat_map(Command::operations).any(starts_reconcile)
+    {
+        // Without a quorum the OSDs' metadata would wait for its timeout.
+        facts.ceph_status()?;
+        devices::blank(facts)?;
+    }
+    Ok(())
+}
+
+/// Whether Rook takes blank disks that nobody has listed by name.
+pub fn takes_blank_disks(storage: &Storage) -> bool {
+    let by_filter =
+        |all: Option<bool>, filter: &str, paths: &str| all == Some(true) || !filter.is_empty() || !paths.is_empty();
+    by_filter(storage.use_all_devices, &storage.device_filter, &storage.device_path_filter)
+        || storage
+            .nodes
+            .iter()
+            .any(|node| by_filter(node.use_all_devices, &node.device_filter, &node.device_path_filter))
+}

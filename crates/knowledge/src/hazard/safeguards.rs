@@ -1,0 +1,146 @@
+//! The fields and Ceph options that protect data, and the values that keep that protection.
+
+use std::collections::BTreeSet;
+
+use serde_json::Value;
+
+use self::Safe::*;
+use super::Hazard::{self, *};
+
+/// A setting that protects data.
+#[derive(Debug)]
+pub struct Safeguard {
+    pub hazard: Hazard,
+    safe: Safe,
+    /// Parts of the path in lower case, with a dot before and after each key.
+    paths: &'static [&'static str],
+}
+
+/// The new values that weaken nothing.
+#[derive(Debug)]
+enum Safe {
+    NotLower,
+    /// Up to Ceph's default, or not higher than it is.
+    UpTo(f64),
+    /// A failure domain that is not smaller.
+    NotNarrower,
+    /// The empty string stands for a field that is not set.
+    OneOf(&'static [&'static str]),
+    /// `true`, or a name where there was none.
+    Enabled,
+    /// Any, unless it drops this word.
+    Keeps(&'static str),
+}
+
+const OFF: Safe = OneOf(&["false", ""]);
+const NONE: Safe = OneOf(&[]);
+const DOMAINS: [&str; 11] =
+    ["osd", "host", "chassis", "rack", "row", "pdu", "pod", "room", "datacenter", "zone", "region"];
+
+const fn of(hazard: Hazard, safe: Safe, paths: &'static [&'static str]) -> Safeguard {
+    Safeguard { hazard, safe, paths }
+}
+
+/// The first match counts.
+const ALL: &[Safeguard] = &[
+    of(Downgrade, NONE, &[".cephversion.image."]),
+    of(LoseData, OFF, &[".cleanuppolicy.", "allow_pool_delete.", ".migration.confirmation.", ".updatestore."]),
+    of(LoseData, OFF, &[".removeosdsifoutandsafetoremove."]),
+    of(LoseData, Enabled, &[".preservepools", ".preservefilesystem", ".pool.nodelete."]),
+    of(LoseData, OneOf(&["Retain"]), &["reclaimpolicy.", ".deletionpolicy."]),
+    of(LowerRedundancy, NotLower, &[".mon.count.", ".mgr.count.", ".replicated.size.", ".pool.size.", ".min_size."]),
+    of(LowerRedundancy, NotLower, &["pool_default_size.", "pool_default_min_size.", ".standby_count_wanted."]),
+    of(LowerRedundancy, NotLower, &[".codingchunks."]),
+    of(LowerRedundancy, NotNarrower, &[".failuredomain."]),
+    of(
+        LowerRedundancy,
+        OFF,
+        &[".allowmultiplepernode.", "allow_pool_size_one.", ".skipupgradechecks.", "evenifnothealthy."],
+    ),
+    of(LowerRedundancy, Enabled, &[".requiresafereplicasize.", ".managepodbudgets.", ".activestandby.", ".mirroring."]),
+    of(LoosenSecurity, NotLower, &[".keygeneration."]),
+    of(LoosenSecurity, OneOf(&["false"]), &["insecure", "skipverify", "skip_verify", "disableverify", ".privileged."]),
+    of(LoosenSecurity, OneOf(&["cephx", ""]), &[".auth_cluster_required.", ".auth_service_required."]),
+    of(LoosenSecurity, OneOf(&["cephx"]), &[".auth_client_required.", ".auth_supported."]),
+    of(LoosenSecurity, OneOf(&["secure"]), &["_cluster_mode.", "_service_mode.", "_client_mode."]),
+    of(LoosenSecurity, OneOf(&["restricted"]), &[".pod-security.kubernetes.io/"]),
+    of(
+        LoosenSecurity,
+        NONE,
+        &[".mutehealthwarning.auth_", "ciphers.", ".keytype.", ".allowprivilege", ".capabilities."],
+    ),
+    of(
+        LoosenSecurity,
+        Enabled,
+        &["encrypt", ".security.", ".ssl", "/ssl.", "_ssl.", ".requiremsgr2.", ".cephx_", ".rgw_crypt_"],
+    ),
+    of(LoosenSecurity, Enabled, &[".runasnonroot.", ".readonlyrootfilesystem."]),
+    of(LoosenSecurity, Keeps("secure"), &["options.", ".args.", ".data.config."]),
+    of(FillOsds, UpTo(0.85), &["nearfull_ratio.", ".nearfullratio."]),
+    of(FillOsds, UpTo(0.9), &["backfillfull_ratio.", ".backfillfullratio."]),
+    of(FillOsds, UpTo(0.97), &["failsafe_full_ratio."]),
+    of(FillOsds, UpTo(0.95), &["full_ratio.", ".fullratio."]),
+    of(NewOsds, OFF, &[".usealldevices.", ".useallnodes.", ".devicefilter.", ".devicepathfilter."]),
+];
+
+impl Safeguard {
+    /// The safeguard that a field is, by its keys; an option of Ceph is one key.
+    pub fn at(path: &[String]) -> Option<&'static Self> {
+        let path = format!(".{}.", path.join(".")).to_lowercase().replace(' ', "_");
+        ALL.iter().find(|it| it.paths.iter().any(|part| path.contains(part)))
+    }
+
+    fn is_kept(&self, old: Option<&str>, new: &str) -> bool {
+        let number = |text: &str| text.parse::<f64>().ok();
+        let numbers = old.and_then(number).zip(number(new));
+        // Rook's default is `host`.
+        let width = |name: &str| DOMAINS.iter().position(|it| *it == if name.is_empty() { "host" } else { name });
+        match self.safe {
+            _ if old == Some(new) => true,
+            NotLower => numbers.is_some_and(|(old, new)| new >= old),
+            UpTo(limit) => {
+                new.is_empty()
+                    || number(new).is_some_and(|it| it <= limit)
+                    || numbers.is_some_and(|(old, new)| new <= old)
+            }
+            // A failure domain that does not exist is narrower than any.
+            NotNarrower => old.is_some_and(|old| width(new) >= width(old) && width(new) > Some(0)),
+            OneOf(values) => values.contains(&new),
+            Enabled => new == "true" || (old == Some("") && new != "false"),
+            Keeps(word) => new.contains(word) || old.is_some_and(|old| !old.contains(word)),
+        }
+    }
+}
+
+/// The hazard of giving a field a new value. Null is a field that is not set; `old` is `None` if it is not known.
+pub fn of_field(path: &[String], old: Option<&Value>, new: &Value) -> Option<Hazard> {
+    // A map or a list that is replaced or removed takes its fields along.
+    let keys: BTreeSet<String> = old.into_iter().chain([new]).flat_map(keys).collect();
+    let below = keys.into_iter().filter_map(|key| {
+        of_field(&[path, std::slice::from_ref(&key)].concat(), old.map(|it| child(it, &key)), child(new, &key))
+    });
+    let own = Safeguard::at(path).filter(|it| !new.is_object() && !it.is_kept(old.map(text).as_deref(), &text(new)));
+    below.chain(own.map(|it| it.hazard)).min()
+}
+
+fn keys(value: &Value) -> Vec<String> {
+    match value {
+        Value::Object(fields) => fields.keys().cloned().collect(),
+        Value::Array(items) if items.iter().all(Value::is_object) => {
+            (0..items.len()).map(|at| at.to_string()).collect()
+        }
+        _ => Vec::new(),
+    }
+}
+
+fn child<'v>(value: &'v Value, key: &str) -> &'v Value {
+    value.get(key).or_else(|| value.get(key.parse::<usize>().ok()?)).unwrap_or(&Value::Null)
+}
+
+fn text(value: &Value) -> String {
+    match value {
+        Value::Null => String::new(),
+        Value::String(text) => text.clone(),
+        other => other.to_string(),
+    }
+}
