@@ -6,6 +6,7 @@ pub(crate) mod applications;
 pub mod budgets;
 pub(crate) mod changed_options;
 pub mod commands;
+pub(crate) mod crush;
 pub(crate) mod csi_plugins;
 pub(crate) mod failures;
 pub(crate) mod findings;

@@ -7,12 +7,14 @@ use super::{is_being_made, of_codes};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::checks::common::commands::ceph_command;
+pub use crate::checks::common::crush::Room;
+use crate::checks::common::crush::room_on;
 use crate::checks::common::health::raised;
 use crate::checks::common::osds::crush_name;
 use crate::facts::tables::NodeRow;
 use crate::facts::{CephCommand, Cluster, Fact, Facts, Gap, Settled, Unknown, Why, both, known, optional};
 use crate::lang::listed;
-use crate::objects::ceph::{CrushRule, Health, OsdTree, Pool, Step, TreeNode, Versions};
+use crate::objects::ceph::{CrushRule, Health, OsdTree, Pool, TreeNode, Versions};
 use crate::objects::rook::CephCluster;
 use crate::say;
 use crate::shell::{Command, quoted};
@@ -159,16 +161,6 @@ fn too_few(cluster: &Cluster, health: &Health, what: &Text, remedy: Text) -> Opt
     Some(of_codes(cluster, Severity::Info, &[(TOO_FEW, check)], summary, Remedy::advice(remedy)).detail(TOO_FEW))
 }
 
-/// The number of replicas a rule can place, and the number and type of buckets.
-#[derive(Debug, PartialEq, Eq)]
-pub struct Room<'r> {
-    pub copies: usize,
-    buckets: usize,
-    domain: &'r str,
-    /// Those that may hold a copy.
-    pub osds: Vec<i64>,
-}
-
 /// Nodes where another OSD would make room: any node if replicas only need different OSDs, otherwise only nodes without
 /// OSDs, since another OSD on the same host does not add a host.
 fn places_left<'n>(nodes: &'n [NodeRow], tree: &OsdTree, room: &Room<'_>) -> impl Iterator<Item = Place> + 'n {
@@ -185,49 +177,6 @@ fn places_left<'n>(nodes: &'n [NodeRow], tree: &OsdTree, room: &Room<'_>) -> imp
 pub fn room<'r>(rule: &'r CrushRule, tree: &OsdTree, size: usize) -> Option<Room<'r>> {
     // A host that is down for ten minutes is also out; the pools wait for it, not for a new one.
     room_on(rule, tree, size, |osd| osd.reweight > 0.0 || osd.is_down())
-}
-
-/// The same, on the OSDs that count.
-pub(crate) fn room_on<'r>(
-    rule: &'r CrushRule,
-    tree: &OsdTree,
-    size: usize,
-    counts: fn(&TreeNode) -> bool,
-) -> Option<Room<'r>> {
-    let take = rule.steps.iter().find(|step| step.op == "take")?;
-    let (root, class) = take.item_name.split_once('~').unwrap_or((&take.item_name, ""));
-    let osds: Vec<i64> = tree
-        .osds_below(root)
-        .filter(|osd| counts(osd))
-        .filter(|osd| class.is_empty() || osd.device_class == class)
-        .map(|osd| osd.id)
-        .collect();
-    let chooses: Vec<&Step> = rule.steps.iter().filter(|step| step.op.starts_with("choose")).collect();
-    let wanted = |step: &Step| usize::try_from(step.num).ok().filter(|num| *num > 0).unwrap_or(size);
-    let bucket = |osd: i64, kind: &str| -> Option<String> {
-        if kind == "osd" { Some(osd.to_string()) } else { tree.bucket_of(osd, kind).map(str::to_owned) }
-    };
-    let emits = rule.steps.iter().filter(|step| step.op == "emit").count();
-    match chooses.as_slice() {
-        [only] if emits == 1 => {
-            let buckets: BTreeSet<String> = osds.iter().filter_map(|osd| bucket(*osd, &only.kind)).collect();
-            let replicas = buckets.len().min(wanted(only));
-            Some(Room { copies: replicas, buckets: buckets.len(), domain: &only.kind, osds })
-        }
-        [outer, inner] if emits == 1 => {
-            let outers: BTreeSet<String> = osds.iter().filter_map(|osd| bucket(*osd, &outer.kind)).collect();
-            let within = |name: &String| {
-                let here = osds.iter().filter(|osd| bucket(**osd, &outer.kind).as_ref() == Some(name));
-                let inners: BTreeSet<String> = here.filter_map(|osd| bucket(*osd, &inner.kind)).collect();
-                inners.len().min(wanted(inner))
-            };
-            let mut rooms: Vec<usize> = outers.iter().map(within).collect();
-            rooms.sort_unstable_by(|a, b| b.cmp(a));
-            let replicas = rooms.into_iter().take(wanted(outer)).sum();
-            Some(Room { copies: replicas, buckets: outers.len(), domain: &outer.kind, osds })
-        }
-        _ => None,
-    }
 }
 
 /// The OSDs of a bucket that has none of the rule's device class.

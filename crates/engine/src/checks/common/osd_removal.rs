@@ -1,12 +1,11 @@
 //! Commands that destroy an OSD. Each tests the OSD's uuid first: ids and device names are reused.
 
-use std::collections::BTreeSet;
-
 use super::commands::ceph_command;
+use super::crush::room_on;
 use super::operator;
 use super::recovery::plugin;
 use crate::facts::{Cluster, Facts, Gap, both, optional};
-use crate::objects::ceph::{Osd, OsdDump};
+use crate::objects::ceph::{CrushRule, Osd, OsdDump, OsdTree, Pool};
 use crate::shell::{Command, quoted};
 
 /// Ceph's default nearfull ratio.
@@ -16,25 +15,28 @@ const NEARFULL: f64 = 0.85;
 pub(crate) struct Removal<'s> {
     cluster: &'s Cluster,
     osds: Vec<&'s Osd>,
-    /// Too few hosts are left for the replicas, so that safe-to-destroy can never pass.
+    /// Too few failure domains are left for a pool, so that safe-to-destroy can never pass.
     needs_force: bool,
 }
 
 impl<'s> Removal<'s> {
     pub fn of(facts: &Facts<'s>, ids: &[i64]) -> Result<Option<Self>, Gap> {
         let maps = optional(both(both(facts.osd_dump(), facts.osd_tree()), both(facts.pools(), facts.ceph_status())));
-        let (Some(((dump, tree), (pools, status))), true) = both(maps, are_down_osds_redundant(facts))? else {
+        let (Some(((dump, tree), (pools, status))), (rules, true)) =
+            both(maps, both(optional(facts.crush_rules()), are_down_osds_redundant(facts)))?
+        else {
             return Ok(None);
         };
         let Some(osds) = ids.iter().map(|id| down_osd(dump, *id)).collect() else { return Ok(None) };
         let up = dump.osds.iter().filter(|osd| osd.up != 0);
-        let hosts: BTreeSet<&str> = up.clone().filter_map(|osd| tree.host_of(osd.osd)).collect();
-        let needs_force = pools.iter().any(|pool| pool.size > hosts.len());
+        let effects: Vec<_> = pools.iter().map(|pool| PoolEffect::of(pool, rules?, tree, ids)).collect();
+        let needs_force = effects.iter().flatten().any(|it| it.stays_undersized);
+        let backfills = effects.is_empty() || effects.iter().any(|it| it.as_ref().is_none_or(|it| it.backfills));
         // An estimate: the total is that of the OSDs that are in, which are taken to be of one size.
         let share =
             (up.count() as f64 / f64::from(status.osdmap.num_in_osds.unwrap_or(status.osdmap.num_osds))).min(1.0);
         let has_space = (status.pgmap.bytes_used as f64) < NEARFULL * share * status.pgmap.bytes_total as f64;
-        Ok((needs_force || has_space).then_some(Self { cluster: facts.cluster()?, osds, needs_force }))
+        Ok((has_space || !backfills).then_some(Self { cluster: facts.cluster()?, osds, needs_force }))
     }
 
     pub fn purge(&self) -> Vec<Command> {
@@ -63,6 +65,27 @@ impl<'s> Removal<'s> {
         steps.extend(self.purge());
         steps.push(operator::restart(&self.cluster.operator_ns).after_that());
         steps
+    }
+}
+
+/// The effect of a removal on one pool.
+struct PoolEffect {
+    stays_undersized: bool,
+    /// Other OSDs take over the data, unless a failure domain is lost that the rule cannot replace.
+    backfills: bool,
+}
+
+impl PoolEffect {
+    /// `None` if the pool's rule is not known or not understood.
+    fn of(pool: &Pool, rules: &[CrushRule], tree: &OsdTree, removed: &[i64]) -> Option<Self> {
+        let rule = rules.iter().find(|rule| rule.rule_id == pool.crush_rule)?;
+        let before = room_on(rule, tree, pool.size, |osd| !osd.is_down() || removed.contains(&osd.id))?;
+        let after = room_on(rule, tree, pool.size, |osd| !osd.is_down() && !removed.contains(&osd.id))?;
+        let is_affected = before.osds != after.osds;
+        Some(Self {
+            stays_undersized: is_affected && after.copies < pool.size,
+            backfills: is_affected && (after.copies == before.copies || before.buckets > pool.size),
+        })
     }
 }
 

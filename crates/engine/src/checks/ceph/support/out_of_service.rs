@@ -1,8 +1,8 @@
 //! Replicas that have no other place while an OSD is out of service. Waiting restores nothing, and `safe-to-destroy` never passes.
 
 use crate::check::{Remedy, Text};
-use crate::checks::ceph::pool_unplaceable::room_on;
 use crate::checks::common::commands::ceph_command;
+use crate::checks::common::crush::room_on;
 use crate::checks::common::operator::restart;
 use crate::checks::common::osds::{id_of, names};
 use crate::facts::{Facts, Gap, both, optional};
