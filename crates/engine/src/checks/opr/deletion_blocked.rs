@@ -71,7 +71,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     }
     for finding in &mut findings {
         let steps = restore::resource(facts, &finding.objects[0])?;
-        finding.remedy = finding.remedy.clone().steps(steps);
+        finding.remedy = restore::offer(facts, finding.remedy.clone(), steps)?;
     }
     findings.extend(definition_leaves(facts, cluster)?);
     let stuck = facts.each([()], |facts, ()| stuck(facts, cluster))?;
@@ -137,8 +137,8 @@ fn definition_leaves(facts: &Facts<'_>, cluster: &CephCluster) -> Result<Option<
     );
     let remedy = Remedy::proved(say!(
         "do not delete anything that the deletion is waiting for: that would destroy the data. The rook-ceph plugin cannot restore a resource while its CRD terminates. Follow Rook's disaster recovery guide, \"Restoring CRDs After Deletion\": stop the operator, back up the resources, remove the owner references to them and their finalizers, and reapply the CRDs and the resources. With Helm, first set crds.enabled=true in the operator chart, which deleted the CRDs"
-    ))
-    .steps(restore::with_crds(facts)?);
+    ));
+    let remedy = restore::offer(facts, remedy, restore::with_crds(facts)?)?;
     let object = ObjectRef::of::<Definition>(&definition.metadata);
     let stamp = Evidence::field(&object, "metadata.deletionTimestamp", since.to_string()).at(Some(since));
     Ok(Some(Finding::critical(object, summary, remedy).since(Some(since)).evidence([stamp]).denies(State::Definitions)))

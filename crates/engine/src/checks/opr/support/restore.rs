@@ -1,17 +1,34 @@
 //! Procedures that bring back Rook resources whose deletion is blocked.
 
-use crate::check::ObjectRef;
+use crate::check::{ObjectRef, Remedy};
 use crate::checks::common::commands::patch_cluster;
 use crate::checks::common::known::rook_tag;
 use crate::checks::common::operator::OPERATOR;
 use crate::checks::common::recovery::plugin;
 use crate::facts::{Cluster, Facts, Gap, Select, kinds, optional};
-use crate::objects::kube::Definition;
+use crate::objects::kube::{Definition, Namespace};
 use crate::products::rook::apply_file;
+use crate::say;
 use crate::shell::Command;
 
+const FILE: &str = "rook-resources.yaml";
 /// Expands to all of Rook's kinds.
 const KINDS: &str = r#""$(kubectl api-resources --api-group=ceph.rook.io -o name | paste -sd, -)""#;
+
+/// Adds the steps of a restore if the namespace is known to stay. They delete the resources first, and a terminating namespace
+/// refuses to create them again.
+pub(crate) fn offer(facts: &Facts<'_>, remedy: Remedy, steps: Vec<Command>) -> Result<Remedy, Gap> {
+    let cluster = facts.cluster()?;
+    let Some(namespace) = optional(facts.object::<Namespace>("", &cluster.ns))?.flatten() else { return Ok(remedy) };
+    if namespace.metadata.deletion_timestamp.is_none() {
+        return Ok(remedy.steps(steps));
+    }
+    let remedy = Remedy::proved(say!(
+        "namespace {} is terminating too, so nothing can be restored in it. If that was a mistake, keep the disks and dataDirHostPath, back up what is left, and follow Rook's disaster recovery guide, \"Restoring the Rook cluster after the Rook namespace is deleted\"; if it was intended, follow Rook's cleanup guide",
+        cluster.ns
+    ));
+    Ok(remedy.steps(in_order(cancel_cleanup(facts)?.into_iter().chain([backup(cluster, KINDS, FILE)]))))
+}
 
 /// Creates a resource again without touching what it owns. No steps unless its CRD is known to stay: the plugin deletes the
 /// object first, and the API server creates none of a terminating kind.
@@ -29,7 +46,6 @@ pub(crate) fn resource(facts: &Facts<'_>, object: &ObjectRef) -> Result<Vec<Comm
 
 /// The same for all resources while their CRDs terminate: the CRDs must be back before the resources are created.
 pub(crate) fn with_crds(facts: &Facts<'_>) -> Result<Vec<Command>, Gap> {
-    const FILE: &str = "rook-resources.yaml";
     let cluster = facts.cluster()?;
     let Cluster { ns, operator_ns, .. } = cluster;
     // Another cluster would keep the CRD terminating after this one is gone.
