@@ -16,11 +16,13 @@ const WORKLOADS: &[&str] = &[
     "replicationcontrollers",
     "controllerrevisions",
 ];
-/// Parts of the image names of Rook, CSI, the network and the API server, whose arguments the checks read.
+/// Words of the image names of Rook, CSI, the network and the API server, whose arguments the checks read.
 const SYSTEM_IMAGES: &[&str] = &[
     "rook",
     "ceph",
-    "csi-",
+    "rhceph",
+    "cephcsi",
+    "csi",
     "k8s-controller",
     "multus",
     "whereabouts",
@@ -30,8 +32,6 @@ const SYSTEM_IMAGES: &[&str] = &[
     "kube-apiserver",
     "snapshot-controller",
 ];
-/// It repeats the whole spec.
-const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
 
 /// Removes commands, arguments, probe headers and the values of variables, if this is an application's workload.
 pub(super) fn strip(plural: &str, line: &mut Line) {
@@ -50,18 +50,29 @@ pub(super) fn strip(plural: &str, line: &mut Line) {
 fn has_system_image(value: &Value) -> bool {
     // The registry and the organization do not tell what an image is.
     let name = value["image"].as_str().and_then(|image| image.rsplit('/').next());
-    name.is_some_and(|name| SYSTEM_IMAGES.iter().any(|part| name.contains(part)))
+    let words =
+        name.and_then(|name| name.split([':', '@']).next()).map(|name| format!("-{}-", name.replace(['_', '.'], "-")));
+    words.is_some_and(|words| SYSTEM_IMAGES.iter().any(|word| words.contains(&format!("-{word}-"))))
         || value.as_array().is_some_and(|items| items.iter().any(has_system_image))
         || value.as_object().is_some_and(|fields| fields.values().any(has_system_image))
+}
+
+/// Deployment tools copy the spec into an annotation, some of them compressed. Backup hooks keep their commands there.
+fn holds_arguments(annotation: &str, value: &str) -> bool {
+    let has_field = |field: &&str| value.contains(&format!("\"{field}\"")) || value.contains(&format!("{field}:"));
+    ["applied", "/original", "command"].iter().any(|part| annotation.contains(part))
+        || ["containers", "command", "args", "env"].iter().any(has_field)
 }
 
 fn remove_values(value: &mut Value) {
     match value {
         Value::Array(items) => items.iter_mut().for_each(remove_values),
         Value::Object(fields) => {
-            fields.remove(LAST_APPLIED);
             for (name, field) in fields {
                 match (name.as_str(), field) {
+                    ("annotations", Value::Object(annotations)) => {
+                        annotations.retain(|name, value| !holds_arguments(name, value.as_str().unwrap_or_default()));
+                    }
                     ("command" | "args", Value::Array(words)) => *words = vec![REDACTED.into()],
                     ("env" | "httpHeaders", Value::Array(pairs)) => {
                         pairs.iter_mut().filter_map(|pair| pair.get_mut("value")).for_each(|it| *it = REDACTED.into());
@@ -79,6 +90,8 @@ mod tests {
     use serde_json::json;
 
     use super::*;
+
+    const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
 
     fn canaries_left(image: &str) -> usize {
         let container = json!({

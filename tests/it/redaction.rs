@@ -7,6 +7,7 @@ use flate2::read::MultiGzDecoder;
 use rookdoctor::examples;
 use rookdoctor::facts::archive::Tree;
 use rookdoctor::redact;
+use serde_json::json;
 
 use crate::double::{Double, Faults};
 use crate::{secret_fixtures, support};
@@ -100,4 +101,77 @@ fn an_archive_holds_no_secret() {
     for said in [&output.stdout, &output.stderr] {
         assert_eq!(secret_fixtures::any_found(said), None);
     }
+}
+
+fn redacted(path: &str, text: &str) -> String {
+    String::from_utf8(redact::file(path, text.as_bytes().to_vec())).unwrap()
+}
+
+#[test]
+fn history_loses_only_the_values_of_secret_options() {
+    for (option, left) in [("rgw_crypt_s3_kms_encryption_keys", 0), ("rgw_keystone_url", 4)] {
+        let history = json!([
+            {"name": "client.rgw", "field": option, "old": "k1=Canary", "new": "k1=Canary"},
+            {"name": format!("client.rgw/{option}"), "previous_value": "Canary", "new_value": "Canary"},
+        ]);
+        assert_eq!(redacted("inspect_history.stdout", &history.to_string()).matches("Canary").count(), left);
+    }
+}
+
+#[test]
+fn logged_commands_and_signed_urls_lose_only_their_secrets() {
+    for line in [
+        "GET /swift/v1/c/o?temp_url_sig=Canary&temp_url_expires=1999999999",
+        "GET /b/o?Expires=1&Signature=Canary HTTP/1.1",
+        "X-Account-Meta-Temp-URL-Key: Canary",
+        "error: ceph config set client.rgw rgw_keystone_admin_password Canary --force",
+        "ceph tell osd.1 config set rgw_keystone_admin_token 'Canary'",
+        r#"args ["config", "set", "global", "rgw_keystone_admin_password", "Canary"]"#,
+        "ceph config-key set config/global/rgw_keystone_admin_password Canary",
+        "ceph dashboard set-grafana-api-password Canary",
+        "error: curl -u admin:Canary https://x",
+        "curl -H 'Authorization: Bearer Canary' -sku 'admin:Canary'",
+        r#"args ["curl","--user","admin:Canary","https://x"]"#,
+        "ceph config set global auth_client_required cephx",
+        "ceph config get client.rgw rgw_keystone_admin_password failed",
+        "config set failed: secret rook-ceph-mon not found",
+        "podman run -u 167:167 ceph; curl -u admin https://x:443; curl -u admin:$PASSWORD",
+        "bad signature=mismatch sig=15",
+    ] {
+        let expected = line.replace("Canary", redact::REDACTED);
+        assert_eq!(redacted("a.log", &line.replace("Canary", "Canary01x")), expected);
+        assert_eq!(redacted("a.log", &expected), expected);
+    }
+}
+
+#[test]
+fn capture_keeps_no_argument_of_an_application() {
+    let pod = |name: &str, image: &str, argument: &str| {
+        let spec = json!({"containers": [{"name": "a", "image": image, "args": [argument]}]});
+        let annotations = json!({"kapp.k14s.io/original": spec.to_string(), "example.com/copy": spec.to_string(),
+            "objectset.rio.cattle.io/applied": argument, "k8up.io/backupcommand": argument, "team": format!("Team-{name}")});
+        json!({"apiVersion": "v1", "kind": "Pod", "spec": spec, "metadata": {"name": name, "namespace": "rook-ceph", "annotations": annotations}})
+    };
+    let pods = [
+        pod("a", "example.com/brooklyn-api:1", "Canary01"),
+        pod("b", "api:on-ceph", "Canary01"),
+        pod("c", "mirror/cephcsi:v3", "Kept01"),
+    ];
+    let mut tree = support::base("healthy-classic-podnet");
+    tree.write(
+        "namespaces/rook-ceph/core/pods.yaml",
+        json!({"apiVersion": "v1", "kind": "List", "items": pods}).to_string().into_bytes(),
+    );
+    let (double, directory) = (Double::serve(tree, Faults::none()), tempfile::tempdir().unwrap());
+    let file = directory.path().join("all.tar.gz");
+    crate::cli::program()
+        .env("KUBECONFIG", double.kubeconfig())
+        .args(["capture", "--all", "-f"])
+        .arg(&file)
+        .output()
+        .unwrap();
+    let mut archive = Vec::new();
+    MultiGzDecoder::new(std::fs::File::open(file).unwrap()).read_to_end(&mut archive).unwrap();
+    let text = String::from_utf8_lossy(&archive);
+    assert_eq!(["Canary01", "Kept01", "Team-a"].map(|it| text.contains(it)), [false, true, true]);
 }

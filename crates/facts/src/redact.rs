@@ -1,6 +1,7 @@
 //! The one door for what is written to a bundle: secrets are taken out, by field in YAML and JSON and by name
 //! and form in text. All else stays byte for byte, as the checks read it.
 
+mod commands;
 mod cursor;
 mod fields;
 mod forms;
@@ -59,6 +60,7 @@ fn look_into(text: &[u8], depth: usize) -> Matches {
     let mut found = Matches::default();
     forms::find(text, depth, &mut found);
     scan::find(text, &mut found);
+    commands::find(text, &mut found);
     found.tidy();
     found
 }

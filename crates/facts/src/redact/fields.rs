@@ -9,8 +9,8 @@ use super::{REDACTED, forms};
 /// Strings that are JSON or YAML themselves are looked into so deep.
 const DEPTH: usize = 8;
 /// Fields that name what a `value` beside them is of.
-const NAMES: [&str; 3] = ["name", "key", "option"];
-const VALUES: [&str; 2] = ["value", "val"];
+const NAMES: [&str; 4] = ["name", "key", "option", "field"];
+const VALUES: [&str; 6] = ["value", "val", "old", "new", "previous_value", "new_value"];
 
 /// A structured text without its secrets, in the form that it had; none if it is not structured, or has none.
 pub fn rewritten(text: &[u8], depth: usize) -> Option<Vec<u8>> {
@@ -126,7 +126,7 @@ fn object(fields: &mut Map<String, Value>, of_secrets: bool, depth: usize) -> bo
     changed
 }
 
-/// `{name: PASSWORD, value: x}`, as variables, options and audited commands have it.
+/// `{name: PASSWORD, value: x}`, as variables, options, their history and audited commands have it.
 fn pair(fields: &mut Map<String, Value>) -> bool {
     let names = NAMES.iter().filter_map(|name| fields.get(*name)?.as_str());
     let Some(class) = names.map(|name| class(name.as_bytes())).max() else { return false };

@@ -34,6 +34,7 @@ static FORMS: LazyLock<Option<Regex>> = LazyLock::new(|| {
         r"|(?:[Bb]earer|BEARER)[ \t]+(?P<bearer>[A-Za-z0-9._~+/=-]{8,})",
         r"|(?:[Bb]asic|BASIC)[ \t]+(?P<basic>[A-Za-z0-9+/=_-]{4,})",
         r"|X-Amz-(?:Signature|Credential|Security-Token)=(?P<amz>[^&\s<>]+)",
+        r#"|(?:temp_url_sig|X-Goog-Signature|(?:[?&]|\\u0026)(?:Signature|sig))=(?P<signature>[^&\s<>"'\\]+)"#,
         r"|AWS4-HMAC-SHA256[^\n]{0,400}?Signature=(?P<aws>[0-9a-f]{32,})",
         r"|[Tt]oken[^\n]{0,24}?[^a-z0-9](?P<bootstrap>[a-z0-9]{6}\.[a-z0-9]{16})"
     ))
@@ -87,7 +88,7 @@ fn one(text: &[u8], captures: &Captures<'_>) -> Option<Range<usize>> {
         let login = decoded(&text[range.clone()]);
         return login.is_some_and(|login| login.contains(&b':')).then_some(range);
     }
-    let rest = ["whole", "password", "amz", "aws", "bootstrap", "user"].into_iter().find_map(named)?;
+    let rest = ["whole", "password", "amz", "signature", "aws", "bootstrap", "user"].into_iter().find_map(named)?;
     (!super::values::says_nothing(&text[rest.clone()])).then_some(rest)
 }
 

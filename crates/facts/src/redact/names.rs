@@ -105,6 +105,7 @@ fn by_words(words: &[&str]) -> Class {
         ("", "pass") => Class::Key,
         (_, "pass" | "passwords") => Class::Password,
         ("key", "id") if before.contains(&"access") => Class::Secret,
+        ("url", "key") if before.contains(&"temp") => Class::Secret,
         ("secret", "id") => Class::Secret,
         (_, "luks") if before.contains(&"crypt") || before.contains(&"dmcrypt") => Class::Secret,
         (_, "key" | "keys") if KEYS.contains(&previous) => Class::Secret,

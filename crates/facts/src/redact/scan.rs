@@ -83,7 +83,9 @@ fn value_of(text: &[u8], name: Range<usize>, class: Class, found: &mut Matches) 
         let place = place(text, &name, is_quoted, separator);
         return put(cursor.value(&name, place), class, place, text, found);
     }
-    let is_flag = text[name.start] == b'-' || is_option_path(text, name.start);
+    let is_flag = text[name.start] == b'-'
+        || is_option_path(text, name.start)
+        || super::commands::sets(&text[..with_path(text, &name).start], &text[name.clone()]);
     let mut after = Cursor { text, at: name.end };
     if is_flag && after.go_to_next_word() {
         let value = after.value(&name, Place::Word);

@@ -63,7 +63,7 @@ def add(at: float, key: "Key", old: object, new: object, prefixes: "tuple[str, .
     """Keeps a change if the command of a person came just before it."""
     latest[key] = max(latest.get(key, 0), at)
     clients = [client for when, client, command in commands if -1 < at - when < 3 and command.get("prefix", "config set").startswith(prefixes)]
-    if clients and not re.search("pass|secret|token|key$|crt$", key[2], re.IGNORECASE):
+    if clients and not re.search("pass|secret|token|credential|keys?$|crt$", key[2], re.IGNORECASE):
         old, new = (value if value is None or isinstance(value, str) else json.dumps(value) for value in (old, new))
         kept[key] = max(kept.get(key, 0), at)
         changes.append({"at": time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(at)), "by": clients[-1], "kind": key[0], "name": key[1], "field": key[2], "old": old, "new": new})
