@@ -30,6 +30,9 @@ mod fragments;
 mod gitops;
 mod guard;
 mod hostile;
+#[cfg(target_os = "linux")]
+mod inspection_scripts;
+mod inspections;
 mod knowledge;
 mod languages;
 mod lease;
@@ -62,6 +65,7 @@ mod serve;
 mod suite;
 mod support;
 mod suppress;
+mod talos;
 mod timeline;
 mod trace;
 mod waiting;

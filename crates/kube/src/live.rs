@@ -10,6 +10,7 @@ mod connect;
 mod copy;
 mod discovery;
 mod exec;
+mod exec_queue;
 mod exec_targets;
 mod followed;
 mod in_cluster;
@@ -189,7 +190,7 @@ impl Live {
             Fact::Ceph { ns, command } => Answer::Text(self.ceph(ns, *command).await?),
             Fact::Socket { ns, pod, container, daemon, command } => {
                 let at = Container { ns: ns.clone(), pod: pod.clone(), container: container.clone() };
-                Answer::Text(self.socket(&at, daemon, command).await?)
+                Answer::Text(self.api.queues.run(&at, command, self.socket(&at, daemon, command)).await?)
             }
             Fact::Inspect { ns, pod, container, inspection } => {
                 Answer::Text(self.inspect((ns, pod, container), inspection).await?)

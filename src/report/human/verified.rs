@@ -1,12 +1,15 @@
 //! The line of a healthy screen that says how much of the applications' storage was verified.
 
-use crate::checks::ceph::{bucket_claim_pending, bucket_quota_reached, endpoint_unreachable};
+use crate::checks::ceph::{bucket_claim_pending, bucket_quota_reached, endpoint_unreachable, object_user_denied};
 use crate::checks::csi::support::mounts::NODES;
 use crate::checks::csi::{mount_hangs, provisioning_failing};
 use crate::lang::listed;
 use crate::page::{Ink, Page};
 use crate::report::{CheckStatus, Report};
 use crate::say;
+
+/// The reason of a check whose inspection could not start.
+const LACKS_PROGRAM: &str = "the image lacks a program that the inspection needs";
 
 pub(super) fn draw(page: &mut Page, report: &Report) {
     let passed = |code| report.checks.iter().any(|it| it.code == code && it.status == CheckStatus::Passed);
@@ -19,7 +22,19 @@ pub(super) fn draw(page: &mut Page, report: &Report) {
         passed(endpoint_unreachable::CHECK.code).then(|| say!("S3 endpoints")),
         passed(bucket_quota_reached::CHECK.code).then(|| say!("a sample of bucket quotas")),
     ];
-    let unverified = (!has_mounts).then(|| say!("mounts")).into_iter().chain([say!("I/O (probe --storage)")]);
-    let line = say!("verified: {}; not verified: {}", listed(verified.into_iter().flatten()), listed(unverified));
+    let lacks_program =
+        |code| report.checks.iter().any(|it| it.code == code && it.reason.as_deref() == Some(LACKS_PROGRAM));
+    let unverified = [
+        (!has_mounts).then(|| say!("mounts")),
+        lacks_program(endpoint_unreachable::CHECK.code).then(|| say!("S3 endpoints")),
+        lacks_program(bucket_quota_reached::CHECK.code).then(|| say!("bucket quotas")),
+        lacks_program(object_user_denied::CHECK.code).then(|| say!("S3 users")),
+        Some(say!("I/O (probe --storage)")),
+    ];
+    let line = say!(
+        "verified: {}; not verified: {}",
+        listed(verified.into_iter().flatten()),
+        listed(unverified.into_iter().flatten())
+    );
     page.hang(&[(Ink::Plain, "  ")], Ink::Dim, &line.told(report.lang));
 }

@@ -1,9 +1,11 @@
 //! The fixed list of read-only commands that inspect a node or the network, from a pod that already runs there.
 //!
-//! None of them opens a file on a Ceph volume, so a hung mount cannot block them.
+//! None of them opens a file on a Ceph volume, so a hung mount cannot block them. Any may run in a CSI pod, so the shell
+//! scripts filter with the shell and coreutils alone.
 
 pub mod network;
 pub mod node;
+pub(super) mod script;
 
 use serde_json::json;
 
@@ -65,43 +67,51 @@ impl Inspection {
 
     /// The command to run in the container. Values from the cluster are arguments, never part of the script.
     pub fn command(&self) -> Vec<String> {
-        let shell = |script: &str, arguments: &[&str]| {
-            let (seconds, script) =
-                (SECONDS.to_string(), format!("({script}) 2>/dev/null | head -c {BYTES}; echo end"));
-            let start = ["timeout", "-s", "KILL", &seconds, "sh", "-c", &script, "sh"];
-            start.iter().chain(arguments).map(|word| (*word).to_owned()).collect()
+        let shell = |programs: &str, body: &str, arguments: &[&str]| {
+            let body = format!(
+                "require head {programs}; exec 2>/dev/null; export LC_ALL=C; (reap; {body}) | head -c {BYTES}; echo end"
+            );
+            script::command(SECONDS, &body, arguments)
         };
         let mut command: Vec<String> = match self {
             Self::Network { connect, measure } => network_script(
                 &json!({"seconds": SECONDS, "quick": true, "name": DNS_NAME, "connect": connect, "measure": measure}),
             ),
             Self::Links => shell(
-                r#"cd /sys/class/net; for i in *; do case $i in veth*|cali*|lxc*|*_h) ;; *) echo link $i $(cat $i/mtu $i/operstate);; esac; done; while read _ d _ _ _ _ _ m _; do echo route $d $m; done </proc/net/route"#,
+                "cat",
+                r#"cd /sys/class/net; for i in *; do case $i in veth*|cali*|lxc*|*_h) ;; *) echo link $i $(exec cat $i/mtu $i/operstate);; esac; done; while read _ d _ _ _ _ _ m _; do echo route $d $m; done </proc/net/route"#,
                 &[],
             ),
+            // Without blkid the signatures are `unread`. An encrypted volume hangs with the RBD device below it.
             Self::Disks => shell(
-                r#"cd /sys/class/block; for d in *; do case $d in rbd*|nbd*) continue;; esac; s=$(cat $d/size); t=unread; if [ "$s" -gt 0 ] && [ -r /dev/$d ]; then t=$(blkid -p -s TYPE -o value /dev/$d); [ $? -le 2 ] && head -c 1 /dev/$d >/dev/null || t=unread; fi; echo disk $d $s ${t:-none}; [ -z "$t" ] && [ -n "$(ls $d/holders; ls $d/*/partition; blkid -p -s PTTYPE -o value /dev/$d)" ] && echo used $d; done; blkid -k | grep -qx ceph_bluestore && echo detects bluestore"#,
+                "cat ls",
+                r#"cd /sys/class/block; for d in *; do for b in $d $d/slaves/*; do case ${b##*/} in rbd*|nbd*) continue 2;; esac; done; s=$(exec cat $d/size); t=unread; if [ "$s" -gt 0 ] && [ -r /dev/$d ]; then t=$(exec blkid -p -s TYPE -o value /dev/$d); [ $? -le 2 ] && head -c 1 /dev/$d >/dev/null || t=unread; fi; echo disk $d $s ${t:-none}; [ -z "$t" ] && [ -n "$(reap; ls $d/holders; ls $d/*/partition; blkid -p -s PTTYPE -o value /dev/$d)" ] && echo used $d; done; case $(exec blkid -k) in *ceph_bluestore*) echo detects bluestore;; esac"#,
                 &[],
             ),
-            Self::Space(directory) => shell(r#"echo space $(stat -f -c '%S %b %a %c %d' -- "$1")"#, &[directory]),
+            Self::Space(directory) => shell("stat", r#"stat -f -c 'space %S %b %a %c %d' -- "$1""#, &[directory]),
             Self::Cni { configuration, binaries } => shell(
-                r#"cd -- "$1" && echo listed && for f in *; do [ -f "$f" ] && echo conf "$f" $(grep -c multus -- "$f"); done; cd -- "$2" && for f in *; do echo bin "$f"; done"#,
+                "cat",
+                r#"cd -- "$1" && echo listed && for f in *; do [ -f "$f" ] || continue; t=$(exec cat -- "$f") || echo unread; case $t in *multus*) echo conf "$f" 1;; *) echo conf "$f" 0;; esac; done; cd -- "$2" && for f in *; do echo bin "$f"; done"#,
                 &[configuration, binaries],
             ),
             Self::Listeners => shell(
+                "cat ls",
                 r#"cat /proc/net/tcp /proc/net/tcp6 | while read _ l _ s _ _ _ _ _ i _; do [ "$s" = 0A ] && echo listen $((0x${l##*:})) $i; done; cd /proc; ls -l [0-9]*/fd | while read l; do case $l in */fd:) p=${l%%/*}; read c <$p/comm;; *socket:*) i=${l##*[}; echo socket ${i%]} $p $c;; esac; done"#,
                 &[],
             ),
             Self::Modules => {
-                shell(r#"for m in rbd ceph libceph nbd; do [ -d /sys/module/$m ] && echo module $m; done"#, &[])
+                shell("", r#"for m in rbd ceph libceph nbd; do [ -d /sys/module/$m ] && echo module $m; done"#, &[])
             }
             Self::Clients => shell(
-                r#"cd /sys/kernel/debug/ceph && for c in *.client*; do [ -d $c ] && echo client ${c##*.} $(cat $c/status | grep -c 'blocklisted: true') $(cat $c/osdc $c/mdsc | grep -cE '^[0-9]+.(osd|mds)'); done"#,
+                "cat",
+                r#"cd /sys/kernel/debug/ceph && for c in *.client*; do [ -d $c ] && cat $c/status $c/osdc $c/mdsc | { b=0; n=0; while read -r k v _; do case "$k $v" in "blocklisted: true") b=1;; [0-9]*" osd"*|[0-9]*" mds"*) n=$((n + 1));; esac; done; echo client ${c##*.} $b $n; }; done"#,
                 &[],
             ),
-            Self::Clock => shell("echo clock $(date +%s)", &[]),
+            Self::Clock => shell("date", "date '+clock %s'", &[]),
+            // Splitting into lines is much faster than `read`, which takes one byte at a time from a pipe.
             Self::Kernel => shell(
-                r#"echo uptime $(cat /proc/uptime); dmesg | grep -q . && echo dmesg; dmesg | grep -E 'ceph|rbd|I/O error|oom-kill|Killed process|blocked (for more|in I/O)' | tac | sort -su -t ']' -k 2 | sort -n -t '[' -k 2 | tail -n 100"#,
+                "cat dmesg sort tac tail",
+                r#"echo uptime $(exec cat /proc/uptime); log=$(reap; dmesg | tail -n 20000); [ "$log" ] && echo dmesg; set -f; IFS=$(printf '\n\r'); for l in $log; do case $l in *ceph*|*rbd*|*"I/O error"*|*oom-kill*|*"Killed process"*|*"blocked for more"*|*"blocked in I/O"*) printf '%s\n' "$l";; esac; done | tac | sort -su -t ']' -k 2 | sort -n -t '[' -k 2 | tail -n 100"#,
                 &[],
             ),
         };
@@ -133,7 +143,7 @@ pub fn network_script(request: &serde_json::Value) -> Vec<String> {
     ["python3", "-I", "-S", "-c", &compact(NETWORK), &request.to_string()].map(str::to_owned).into()
 }
 
-/// A Python script without comments, and indented by one column: it travels in the URL of a request.
+/// A script without comments, and indented by one column: it travels in the URL of a request.
 pub fn compact(script: &str) -> String {
     let lines = script.lines().filter(|line| !line.trim().is_empty() && !line.trim_start().starts_with('#'));
     let lines = lines.map(|line| {

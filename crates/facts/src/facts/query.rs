@@ -32,37 +32,34 @@ pub(super) const BUCKET: &str = "bucket";
 pub(super) const OBJECT_USER: &str = "object-user";
 pub(super) const ENDPOINT: &str = "endpoint";
 
-/// Defines `admin`, which runs a Ceph client in a mon pod. A mon's keyring holds the administrator's key beside its own.
-const AS_ADMIN: &str = r#"unset CEPH_ARGS; admin() { "$@" --format json -n client.admin -k /etc/ceph/keyring-store/keyring -m "$ROOK_CEPH_MON_HOST"; }; "#;
+/// Defines `client`, which replaces its shell by a Ceph client. One that catches SIGTERM is killed a second later.
+const CLIENT: &str = r#"client() { exec timeout --foreground -k 1 0 "$@"; }; "#;
+/// Defines `admin`, a `client` in a mon pod. A mon's keyring holds the administrator's key beside its own.
+const AS_ADMIN: &str = r#"unset CEPH_ARGS; admin() { client "$@" --format json -n client.admin -k /etc/ceph/keyring-store/keyring -m "$ROOK_CEPH_MON_HOST"; }; "#;
 /// The keys never leave the pod.
-const LIST_CSI_USERS: &str = r#"admin ceph auth ls | python3 -I -S -c 'import json, sys; json.dump([{"entity": it["entity"], "caps": it["caps"]} for it in json.load(sys.stdin)["auth_dump"] if it["entity"].startswith("client.csi-")], sys.stdout)'"#;
+const LIST_CSI_USERS: &str = r#"require ceph python3; admin ceph auth ls | python3 -I -S -c 'import json, sys; json.dump([{"entity": it["entity"], "caps": it["caps"]} for it in json.load(sys.stdin)["auth_dump"] if it["entity"].startswith("client.csi-")], sys.stdout)'"#;
 const READ_IMAGE: &str =
     r#"set -e; info=$(admin rbd info "$1"); status=$(admin rbd status "$1"); printf '%s,%s' "${info%?}" "${status#?}""#;
-const LIST_ADDRESSES: &str = r#"echo "[$(grep -B 1 '32 host LOCAL' /proc/net/fib_trie | sed -n 's/.*-- \(.*\)/"\1"/p' | sort -u | paste -sd ,)]""#;
+const LIST_ADDRESSES: &str = r#"require cat paste sort; set -ef; trie=$(exec cat /proc/net/fib_trie); printf [; for word in $trie; do case $word in *.*) address=$word;; /*) length=$word;; LOCAL) [ $length != /32 ] || echo "\"$address\"";; esac; done | sort -u | paste -sd ,; echo ]"#;
 
 /// The command line of a query, and its name in a bundle; `None` for a command of the admin socket. `subject` is its argument.
 pub fn command(query: &str, subject: &str) -> Option<(Vec<String>, String)> {
     let script = match query {
-        CSI_USERS => [AS_ADMIN, LIST_CSI_USERS],
-        IMAGE => [AS_ADMIN, READ_IMAGE],
-        OSD_LATENCIES => [AS_ADMIN, daemons::LIST_LATENCIES],
-        HISTORY => ["", history::READ],
-        PROCESS => ["", daemons::READ_PROCESS],
-        MOUNTS => [mounts::FIND_STUCK_REQUESTS, mounts::STAT_MOUNTS],
-        BUCKET => [gateway::AS_GATEWAY, gateway::READ_BUCKET],
-        OBJECT_USER => [gateway::AS_GATEWAY, gateway::READ_USER],
-        ADDRESSES => ["", LIST_ADDRESSES],
-        ENDPOINT => ["", gateway::REQUEST],
+        CSI_USERS => [CLIENT, AS_ADMIN, LIST_CSI_USERS].concat(),
+        IMAGE => [CLIENT, AS_ADMIN, READ_IMAGE].concat(),
+        OSD_LATENCIES => [CLIENT, AS_ADMIN, daemons::LIST_LATENCIES].concat(),
+        HISTORY => history::READ.to_owned(),
+        PROCESS => daemons::READ_PROCESS.to_owned(),
+        MOUNTS => inspect::compact(mounts::READ),
+        BUCKET => [CLIENT, gateway::AS_GATEWAY, gateway::READ_BUCKET].concat(),
+        OBJECT_USER => [CLIENT, gateway::AS_GATEWAY, gateway::READ_USER].concat(),
+        ADDRESSES => LIST_ADDRESSES.to_owned(),
+        ENDPOINT => gateway::REQUEST.to_owned(),
         _ => return None,
     };
     let name =
         if subject.is_empty() { query.to_owned() } else { format!("{query}-{}", subject.replace([':', '/'], "_")) };
-    Some((
-        ["timeout", &SECONDS.to_string(), "sh", "-c", &script.concat(), "sh", subject, inspect::MARK, &name]
-            .map(str::to_owned)
-            .into(),
-        name,
-    ))
+    Some((inspect::script::command(SECONDS, &script, &[subject, inspect::MARK, &name]), name))
 }
 
 /// The answers of `rbd info` and `rbd status`.

@@ -14,6 +14,7 @@ use serde::Deserialize;
 use serde_json::Value;
 use tokio::sync::Semaphore;
 
+use super::exec_queue::ExecQueues;
 use super::paths::is_secret;
 use crate::facts::{MALFORMED, NOT_CAPTURED, NOT_WHOLE, Why, redact};
 
@@ -191,6 +192,7 @@ pub(super) struct Api {
     pub spent: Spent,
     /// One permit for each command that may run.
     pub commands: Semaphore,
+    pub queues: ExecQueues,
     /// Whether commands are run in pods at all.
     pub runs_commands: bool,
     /// Whether several may go through one exec, as far as is known.
@@ -206,6 +208,7 @@ impl Api {
             client,
             spent: Spent::default(),
             commands: Semaphore::new(COMMANDS_AT_ONCE),
+            queues: ExecQueues::default(),
             runs_commands,
             joins: AtomicBool::new(true),
             requests: Semaphore::new(AT_ONCE),

@@ -8,6 +8,7 @@ use tokio::sync::OnceCell;
 use super::Live;
 use super::exec::{Container, Ran};
 use super::exec_targets::{TIMEOUT, ceph};
+use super::inside::inspection_error;
 use super::select_target::{Selected, TargetSelection, Way};
 use super::several::{PendingOutput, QueuedCommand, TOGETHER};
 use crate::facts::{CephCommand, Cluster, Why, query, redact};
@@ -161,11 +162,7 @@ impl Live {
     /// The JSON answer of a daemon's admin socket, which needs neither quorum nor network nor key.
     pub(super) async fn socket(&self, at: &Container, daemon: &str, command: &str) -> Result<Vec<u8>, Why> {
         if let Some((line, _)) = query::command(command, daemon) {
-            // As an inspection, it may need exec in a namespace that the roles of `rbac --exec` leave out.
-            return match self.run_at(at, &line, query::SECONDS).await {
-                Err(Why::Forbidden(text)) => Err(Why::NotOffered(text)),
-                ran => ran?.succeeded(),
-            };
+            return self.run_at(at, &line, query::SECONDS).await.and_then(Ran::succeeded).map_err(inspection_error);
         }
         let socket = format!("/run/ceph/ceph-{daemon}.asok");
         let limit = SOCKET_LIMIT.to_string();

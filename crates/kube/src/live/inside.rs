@@ -26,15 +26,27 @@ impl Live {
         // The script counts from its own start, and Python takes seconds to get there on a node that is overloaded.
         let start = if matches!(inspection, Inspection::Network { .. }) { PYTHON_START } else { Duration::ZERO };
         let limit = start + Duration::from_secs(inspect::SECONDS.into()) + WAY;
-        let mut output = match self.look_inside(at, &inspection.command(), limit).await {
-            // Inspections are optional, and may need exec in a namespace that the roles of `rbac --exec` leave out.
-            Err(Why::Forbidden(text)) => return Err(Why::NotOffered(text)),
-            output => output?,
-        };
+        let mut output = self.look_inside(at, &inspection.command(), limit).await.map_err(inspection_error)?;
         // `serve` replays both clocks.
         if *inspection == Inspection::Clock && !String::from_utf8_lossy(&output).contains("api-clock ") {
             output.extend(format!("api-clock {}\n", self.api.now().as_second()).bytes());
         }
         Ok(output)
+    }
+}
+
+/// Tells an inspection that cannot run here from one that failed.
+pub(super) fn inspection_error(why: Why) -> Why {
+    const COMMAND_NOT_FOUND: i32 = 127;
+    match why {
+        // Inspections are optional, and may need exec in a namespace that the roles of `rbac --exec` leave out.
+        Why::Forbidden(text) => Why::NotOffered(text),
+        // The container runtime did not find the first program.
+        Why::Unreachable(stderr) | Why::Failed { stderr, .. }
+            if stderr.contains("executable file") && stderr.contains("not found") =>
+        {
+            Why::Failed { rc: COMMAND_NOT_FOUND, stderr }
+        }
+        why => why,
     }
 }

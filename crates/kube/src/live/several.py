@@ -7,6 +7,8 @@ lines = [line for line in arguments if isinstance(line, list)]
 # Commands that a diagnosis may need later. They run only where they are cheap: over librados, in a small cluster.
 ahead = next((it for it in arguments if isinstance(it, dict)), {"lines": []})
 lock = threading.Lock()
+# In a mon, one CLI at a time: it counts against the daemon's memory limit.
+clis = threading.Semaphore(1 if "ROOK_CEPH_MON_HOST" in str(lines) else len(lines))
 PLAIN = "status,time-sync-status,versions,quorum_status,osd tree,osd dump,osd df,fs dump,osd metadata,osd crush rule dump,crash ls,config dump"
 COMMANDS = {words: {"prefix": words} for words in PLAIN.split(",")}
 COMMANDS["health detail"] = {"prefix": "health", "detail": "detail"}
@@ -89,7 +91,10 @@ def run(at, line):
     result = command and query(command)
     threads = read_ahead(result) if at == 0 and ahead["lines"] else []
     # The CLI words Ceph's errors, and works where the bindings do not.
-    report(at, result or spawn(line))
+    if not result:
+        with clis:
+            result = spawn(line)
+    report(at, result)
     for thread in threads:
         thread.join()
 

@@ -15,6 +15,7 @@ use tokio::sync::oneshot;
 
 use super::api::Api;
 use super::exec::{Container, Ran, STDERR_TAIL, STDOUT_AT_MOST, ending, exit_status};
+use super::exec_targets::ExecTarget;
 use crate::facts::Why;
 use crate::facts::inspect::compact;
 
@@ -73,6 +74,9 @@ impl Api {
     pub fn run_several(self: &Arc<Self>, at: &Container, asked: Vec<QueuedCommand>, limit: Duration) {
         let (api, at) = (Arc::clone(self), at.clone());
         tokio::spawn(async move {
+            // Of the containers that run Ceph commands, only a mon serves clients.
+            let is_serving = at.container == ExecTarget::Mon.container(&at.pod);
+            let _turn = if is_serving { Some(api.queues.lock(&at).await) } else { None };
             let mut asked: Vec<Option<QueuedCommand>> = asked.into_iter().map(Some).collect();
             let is_one = asked.len() == 1 || !api.joins();
             let joined = if is_one { Ok(()) } else { api.run_joined(&at, &mut asked, limit).await };
@@ -81,6 +85,11 @@ impl Api {
                 // After a rejection, the commands may still work separately; after a timeout, that would only add delay.
                 Err(why @ (Why::Timeout | Why::Deadline)) => {
                     left.for_each(|one| drop(one.tell.send(Err(why.clone()))));
+                }
+                _ if is_serving => {
+                    for one in left.collect::<Vec<_>>() {
+                        api.run_one(&at, one, limit).await;
+                    }
                 }
                 _ => drop(join_all(left.map(|one| api.run_one(&at, one, limit))).await),
             }

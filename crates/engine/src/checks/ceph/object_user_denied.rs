@@ -19,6 +19,7 @@ check! {
     /// # What it looks at
     /// Up to eight S3 users: those whose last request in a gateway's log got 403, then CephObjectStoreUsers with quotas. It reads
     /// whether each is suspended, and compares its buckets with its own quota and theirs. A 403 alone is not reported.
+    /// Of a user with more than 20 buckets, only the total is compared.
     ///
     /// # Why it matters
     /// Every upload gets 403 QuotaExceeded, while Ceph is healthy and has space.
@@ -38,6 +39,8 @@ check! {
 
 /// radosgw-admin's error for a user that was deleted since its request.
 const NO_SUCH_USER: &str = "no user info saved";
+/// The entry that stands for all buckets of a user that has many.
+const TOTAL: &str = "*";
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let declared = optional(facts.fresh().list::<StoreUser>(Some(&facts.cluster()?.ns), Select::all()));
@@ -55,9 +58,14 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     })?;
     read.blind.retain(|it| !matches!(&it.why, Why::Failed { stderr, .. } if stderr.contains(NO_SUCH_USER)));
     read.blind.extend(inspections::failed(gateway_logs::read(facts)?.blind));
-    let is_inspected = !read.seen.is_empty();
+    let has_all_buckets = |uid, gateway| {
+        facts.object_user(gateway, uid).is_ok_and(|user| user.buckets.iter().all(|it| it.bucket != TOTAL))
+    };
+    let is_complete =
+        !read.seen.is_empty() && read.seen.iter().all(|((uid, gateway), _)| has_all_buckets(*uid, *gateway));
+    let skipped = if read.seen.is_empty() { "no S3 user was inspected" } else { "not every bucket was inspected" };
     let findings = read.seen.into_iter().filter_map(|(_, finding)| finding).collect();
-    Ok(inspections::result(findings, read.blind, is_inspected, "no S3 user was inspected"))
+    Ok(inspections::result(findings, read.blind, is_complete, skipped))
 }
 
 /// Why the gateway denies a user.

@@ -20,6 +20,9 @@ pub(crate) fn failed(gaps: Vec<Unknown>) -> impl Iterator<Item = Unknown> {
 pub(crate) fn result(findings: Vec<Finding>, gaps: Vec<Unknown>, is_complete: bool, skipped: &'static str) -> Answered {
     let (unavailable, failed): (Vec<_>, Vec<_>) = gaps.into_iter().partition(|it| is_unavailable(&it.why));
     if findings.is_empty() && failed.is_empty() && !(is_complete && unavailable.is_empty()) {
+        if unavailable.iter().any(|it| matches!(it.why, Why::Failed { .. })) {
+            return Answered::NotApplicable("the image lacks a program that the inspection needs");
+        }
         return Answered::NotApplicable(skipped);
     }
     Answered::judged(findings).blind(failed)

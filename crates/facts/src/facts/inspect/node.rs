@@ -86,7 +86,7 @@ impl NodeOutput {
     /// Output without its last line is incomplete, and would pass for a node that lacks something.
     pub fn parse(bytes: &[u8]) -> Result<Self, String> {
         let text = String::from_utf8_lossy(bytes);
-        if !text.lines().any(|line| line == "end") {
+        if !super::script::is_complete(&text) {
             return Err("the output is incomplete".to_owned());
         }
         let mut output = Self::default();

@@ -2,7 +2,7 @@
 
 use serde::Deserialize;
 
-pub(super) const LIST_LATENCIES: &str = r#"admin ceph osd perf | python3 -I -S -c 'import json, sys; json.dump([dict(it["perf_stats"], id=it["id"]) for it in json.load(sys.stdin)["osdstats"]["osd_perf_infos"]], sys.stdout)'"#;
+pub(super) const LIST_LATENCIES: &str = r#"require ceph python3; admin ceph osd perf | python3 -I -S -c 'import json, sys; json.dump([dict(it["perf_stats"], id=it["id"]) for it in json.load(sys.stdin)["osdstats"]["osd_perf_infos"]], sys.stdout)'"#;
 
 /// Asks the admin socket for the version, which needs no disk, network or lock. A full backlog is EAGAIN.
 pub(super) const READ_PROCESS: &str = r#"exec python3 -I -S -c '

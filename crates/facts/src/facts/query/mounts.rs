@@ -1,13 +1,9 @@
 //! The mounts of Ceph volumes on a node, and how each answers statfs. No file on a volume is opened.
 
 use crate::facts::inspect::node::Space;
+use crate::facts::inspect::script;
 
-/// Prints the kernel clients that have had the same request open for three seconds. It ends as soon as there is none.
-pub(super) const FIND_STUCK_REQUESTS: &str = r#"(cd /sys/kernel/debug/ceph || exit; open() { grep -HoE '^[0-9]+.osd-?[0-9]+.[0-9].*(read|write)' */osdc | cut -f 1,2; }; stuck=$(open); for pause in .02 .08 .4 1 1.5; do [ "$stuck" ] || exit; sleep $pause; stuck=$(open | grep -Fx "$stuck"); done; [ "$stuck" ] && echo "$stuck" | while read request osd; do client=${request%%/*}; [ -e $client/mdsc ] && client=cephfs; echo stuck ${client##*.} $osd; done | sort -u) 2>/dev/null & "#;
-
-/// Every statfs runs in the background, so a hung mount only lacks its answer. A process that hangs cannot always be killed: the lock on
-/// the directory above the mount keeps that to one for each mount. The time runs once all have started. CephFS has no limit on inodes.
-pub(super) const STAT_MOUNTS: &str = r#"command -v flock >/dev/null || exit 127; { while read device directory type options _; do case $directory in */volumes/kubernetes.io~csi/*/mount) ;; *) continue;; esac; case $type$device in ceph*|fuse.ceph-fuse*) inodes="0 0";; */dev/rbd*|*/dev/nbd*|*/luks-rbd*) inodes="%c %d";; *) continue;; esac; volume=${directory%/mount}; pod=${volume%/volumes/*}; id="${pod##*/} ${volume##*/}"; case ,$options, in *,emergency_ro,*|*,shutdown,*) mode=failed;; *) mode=${options%%,*};; esac; client=-; [ $type = ceph ] && client=cephfs; [ -e /sys/bus/rbd/devices/${device#/dev/rbd}/client_id ] && read client </sys/bus/rbd/devices/${device#/dev/rbd}/client_id; echo mount $id $mode $client; (flock -w 3 9 && echo stat $id $(LC_ALL=C stat -f -c "%S %b %a $inodes" "$directory" 2>&1)) 9<"$volume" & done </proc/mounts 2>/dev/null; echo started; } | { while read -r line && [ "$line" != started ]; do printf '%s\n' "$line"; done; timeout 3 cat; }; wait; echo end"#;
+pub(super) const READ: &str = include_str!("mounts.sh");
 
 /// A volume as one pod has it mounted.
 #[derive(Clone, Debug)]
@@ -35,7 +31,7 @@ pub enum MountState {
 impl Mount {
     pub(in crate::facts) fn parse_all(output: &[u8]) -> Result<Vec<Self>, String> {
         let text = String::from_utf8_lossy(output);
-        if !text.lines().any(|line| line == "end") {
+        if !script::is_complete(&text) {
             return Err("the output is incomplete".to_owned());
         }
         let mount = |line: &str| {

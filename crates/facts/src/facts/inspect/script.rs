@@ -1,0 +1,22 @@
+//! Runs a shell script in a container whose PID 1 may not reap orphans.
+//!
+//! At the time limit the whole process group gets SIGTERM, and every shell must outlive its children. Subshells do not inherit
+//! traps: one that starts a program either calls `reap` first, or starts it with `exec`.
+
+/// `require` exits with 127 unless all of its arguments are installed.
+const FUNCTIONS: &str = r#"reap() { trap 'trap "" TERM; wait; exit 124' TERM; }; reap; require() { for program; do command -v $program >/dev/null || { echo "$program: not found" >&2; exit 127; }; done; }; "#;
+
+/// SIGKILL follows two seconds after the limit, so that a process in uninterruptible sleep does not hold the exec open.
+pub(in crate::facts) fn command(seconds: u32, script: &str, arguments: &[&str]) -> Vec<String> {
+    let (seconds, script) = (seconds.to_string(), [FUNCTIONS, script].concat());
+    ["timeout", "-k", "2", &seconds, "sh", "-c", &script, "sh"]
+        .iter()
+        .chain(arguments)
+        .map(|&it| it.to_owned())
+        .collect()
+}
+
+/// Whether a script ran to its end and read everything. Partial output would pass for a node that lacks something.
+pub(in crate::facts) fn is_complete(output: &str) -> bool {
+    output.lines().any(|line| line == "end") && output.lines().all(|line| line != "unread")
+}

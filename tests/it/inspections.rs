@@ -1,0 +1,84 @@
+//! The order of inspections in a container, and the report of those that cannot run.
+
+use std::sync::Arc;
+use std::sync::atomic::{AtomicUsize, Ordering::SeqCst};
+use std::time::Duration;
+
+use futures::future::join_all;
+use rookdoctor::diagnosis::Status;
+use rookdoctor::facts::live::{Options, connect};
+use rookdoctor::facts::{Fact, Source, Why, inspect};
+use rookdoctor::serve::exec::Ran;
+use serde_json::json;
+
+use crate::cli::{program, stdout};
+use crate::double::{Double, Faults};
+use crate::support::{self, Scenario, base};
+
+const GATEWAY: &str = "rook-ceph-rgw-objects-a-z694sd9zxt-fsmcg";
+
+/// Requests four buckets and four users at once. Returns their errors and the number of execs.
+fn query_gateway(rc: i32) -> (Vec<Why>, usize) {
+    let double = Double::serve(base("healthy-classic-podnet"), Faults::none());
+    let running = Arc::new(AtomicUsize::new(0));
+    double.program(move |_| {
+        let is_alone = running.fetch_add(1, SeqCst) == 0;
+        std::thread::sleep(Duration::from_millis(50));
+        running.fetch_sub(1, SeqCst);
+        Some(Ran { rc: if is_alone { rc } else { 1 }, ..Ran::default() })
+    });
+    let facts = Vec::from_iter((0..8usize).map(|at| Fact::Socket {
+        ns: "rook-ceph".into(),
+        pod: GATEWAY.into(),
+        container: "rgw".into(),
+        daemon: at.to_string(),
+        command: ["bucket", "object-user"][at % 2],
+    }));
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
+    let errors = runtime.block_on(async {
+        let live = connect(&Options { kubeconfig: Some(double.kubeconfig()), ..Options::default() }).await.unwrap();
+        join_all(facts.iter().map(|it| live.fetch(it))).await.into_iter().filter_map(Result::err).collect()
+    });
+    (errors, double.requests().iter().filter(|it| it.contains("/exec?")).count())
+}
+
+#[test]
+fn gateway_runs_one_query_at_a_time() {
+    assert_eq!(query_gateway(0), (Vec::new(), 8));
+}
+
+#[test]
+fn waiting_queries_share_the_timeout_of_their_kind() {
+    assert_eq!(query_gateway(124), (vec![Why::Timeout; 8], 2));
+}
+
+#[test]
+fn missing_program_is_not_verified_and_other_errors_are_unknown() {
+    let double = Double::serve(Scenario::named("CEPH022-bucket-quota-reached").tree(), Faults::none());
+    let runtime = "executable file `timeout` not found in $PATH";
+    for (rc, stderr, exit) in [(127, "stat: not found", 0), (255, runtime, 0), (1, "failed", 3)] {
+        double.program(move |it| {
+            inspect::name_of(&it.words).map(|_| Ran { rc, stderr: stderr.into(), ..Ran::default() })
+        });
+        let output = program().env("KUBECONFIG", double.kubeconfig()).output().unwrap();
+        let screen = stdout(&output).split_whitespace().collect::<Vec<_>>().join(" ");
+        assert_eq!(output.status.code(), Some(exit), "{screen}");
+        assert_eq!(screen.contains("not verified: mounts, S3 endpoints, bucket quotas"), exit == 0, "{screen}");
+    }
+}
+
+#[test]
+fn total_of_buckets_is_compared_only_with_the_quota_of_the_user() {
+    let quota = |objects: u32| json!({"enabled": true, "max_size": -1, "max_objects": objects});
+    for (limit, status) in [(10, Status::Found), (11, Status::NotApplicable)] {
+        let total = json!({"bucket": "*", "bucket_quota": quota(5), "usage": {"rgw.main": {"size_actual": 1, "num_objects": 10}}});
+        let user = json!({"suspended": 0, "user_quota": quota(limit), "bucket_quota": quota(5), "buckets": [total]});
+        let mut tree = Scenario::named("CEPH024-suspended").tree();
+        tree.write(
+            &(inspect::path("rook-ceph", GATEWAY, "rgw", "object-user-loki") + ".stdout"),
+            user.to_string().into_bytes(),
+        );
+        let diagnosis = support::run(&support::bundle(tree));
+        assert_eq!(diagnosis.outcomes.iter().find(|it| it.check.code == "CEPH024").unwrap().status, status);
+    }
+}
