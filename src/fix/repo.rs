@@ -1,13 +1,20 @@
 //! `fix --repo`: the changes of a plan, made in the files from which the objects are deployed.
 
 mod checkout;
+mod choice;
+mod defaults;
+mod identity;
 mod layout;
 mod places;
+mod releases;
+mod shared;
 mod yaml_edit;
 
 use serde_json::Value;
 
 pub(crate) use self::checkout::Checkout;
+use self::choice::{Candidate, choose};
+use self::defaults::is_default;
 use self::places::{Form, Place};
 use self::yaml_edit::{Edit, at};
 use super::{Act, Object, Plan, pause};
@@ -53,7 +60,7 @@ pub(crate) fn edit(checkout: &mut Checkout, plan: &Plan, rook: Option<Version>) 
                 continue;
             }
         };
-        let subject = Subject { object, owner: Owner::of_whole(before), rook };
+        let subject = Subject { object, live: before, owner: Owner::of_whole(before), rook };
         let mut fields = changes(&[], before, after);
         fields.retain(|it| it.path.first().is_some_and(|key| key != "metadata"));
         has_field |= !fields.is_empty();
@@ -67,6 +74,7 @@ pub(crate) fn edit(checkout: &mut Checkout, plan: &Plan, rook: Option<Version>) 
 
 struct Subject<'p> {
     object: &'p Object,
+    live: &'p Value,
     owner: Option<Owner>,
     rook: Option<Version>,
 }
@@ -80,67 +88,39 @@ struct Setting {
 
 impl Subject<'_> {
     fn change(&self, checkout: &mut Checkout, field: &Changed<'_>, new_key: Option<&String>) -> Result<(), Refusal> {
-        let (place, settings) = self.locate(checkout, field, new_key)?;
-        let mut yaml = checkout.text(&place.file)[place.range.clone()].to_owned();
-        for Setting { path, live, wanted } in settings {
+        if let Some(owner) = self.owner.as_ref().filter(|it| matches!(it.tool, Tool::Odf | Tool::Olm)) {
+            return Err(say!("{} generates {}, so no file has it", owner.to_string(), self.object).into());
+        }
+        let Candidate { place, settings, .. } = choose(self, checkout, field, new_key)?;
+        let span = &place.span;
+        let mut yaml = checkout.text(&span.file)[span.range.clone()].to_owned();
+        for setting in settings {
+            let is_default = is_default(place.form, &setting);
+            let Setting { path, live, wanted } = setting;
             let (written, name) = (at(&place.value, &path), path.join("."));
             let edit = match (written.map(text), new_key) {
                 (Some(written), _) if written == text(&wanted) => continue,
                 (None, Some(key)) if place.has_sibling(&path, key) => continue,
                 (Some(written), _) if written != text(&live) => {
-                    return Err(say!("{} in {} is not what the cluster has: a variable or a patch may set it, or the checkout is not deployed", name, place.name).into());
+                    return Err(say!("{} in {} is not what the cluster has: a variable or a patch may set it, or the checkout is not deployed", name, span.name).into());
                 }
-                (None, _) if wanted.is_null() => return Err(say!("{} does not set {}", place.name, name).into()),
+                (None, _) if wanted.is_null() => return Err(say!("{} does not set {}", span.name, name).into()),
+                (None, _) if is_default == Some(false) => {
+                    return Err(say!("{} does not set {}, and the cluster does not have the default: change the Secret, patch or live edit that sets it", span.name, name).into());
+                }
+                (None, _) if is_default.is_none() && !checkout.is_one_file() => {
+                    return Err(say!("{} does not set {}, so it may be another cluster's: if it is the right file, pass it to --repo", span.name, name).into());
+                }
                 (_, Some(key)) => Edit::Rename(key),
                 _ if wanted.is_null() => Edit::Remove,
                 _ => Edit::Set(&wanted),
             };
             yaml = yaml_edit::apply(&yaml, &[place.base.clone(), path].concat(), edit).ok_or_else(|| {
-                say!("change {} in {} by hand: an edit would also change other values or comments, as through a YAML anchor", name, place.name)
+                say!("change {} in {} by hand: an edit would also change other values or comments, as through a YAML anchor", name, span.name)
             })?;
         }
-        checkout.replace(&place.file, place.range, &yaml);
+        checkout.replace(&span.file, span.range.clone(), &yaml);
         Ok(())
-    }
-
-    /// The only place that sets the field, or else the only one that could.
-    fn locate(
-        &self,
-        checkout: &Checkout,
-        field: &Changed<'_>,
-        new_key: Option<&String>,
-    ) -> Result<(Place, Vec<Setting>), Refusal> {
-        if let Some(owner) = self.owner.as_ref().filter(|it| matches!(it.tool, Tool::Odf | Tool::Olm)) {
-            return Err(say!("{} generates {}, so no file has it", owner.to_string(), self.object).into());
-        }
-        let places = places::find(checkout, self.object, self.owner.as_ref()).into_iter();
-        let mut found: Vec<_> =
-            places.filter_map(|it| self.settings(&it, field).map(|settings| (it, settings))).collect();
-        let sets = |(place, settings): &(Place, Vec<Setting>)| {
-            settings.iter().any(|it| {
-                at(&place.value, &it.path).is_some() || new_key.is_some_and(|key| place.has_sibling(&it.path, key))
-            })
-        };
-        if found.iter().any(sets) {
-            found.retain(sets);
-        }
-        let (name, candidates): (_, Vec<_>) =
-            (field.path.join("."), found.iter().map(|(it, _)| it.name.clone()).collect());
-        match (found.pop(), found.is_empty()) {
-            (Some(only), true) => Ok(only),
-            (Some(_), false) => {
-                let why = say!(
-                    "several places may set {} of {}: pass the right directory or file to --repo",
-                    name,
-                    self.object
-                );
-                Err(Refusal { why, candidates })
-            }
-            (None, _) => {
-                Err(say!("no manifest or Helm values in the checkout have a place for {} of {}", name, self.object)
-                    .into())
-            }
-        }
     }
 
     fn settings(&self, place: &Place, field: &Changed<'_>) -> Option<Vec<Setting>> {

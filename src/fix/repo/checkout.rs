@@ -17,6 +17,7 @@ const LARGEST: u64 = 1 << 20;
 pub(crate) struct Checkout {
     read: BTreeMap<PathBuf, String>,
     edited: BTreeMap<PathBuf, String>,
+    is_one_file: bool,
 }
 
 impl Checkout {
@@ -32,7 +33,12 @@ impl Checkout {
                 read.insert(path, text);
             }
         }
-        Ok(Self { read, edited: BTreeMap::new() })
+        Ok(Self { read, edited: BTreeMap::new(), is_one_file: root.is_file() })
+    }
+
+    /// Whether the user has named the file to change.
+    pub(super) fn is_one_file(&self) -> bool {
+        self.is_one_file
     }
 
     pub(super) fn paths(&self) -> impl Iterator<Item = &Path> {

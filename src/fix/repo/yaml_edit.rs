@@ -37,6 +37,11 @@ pub(super) fn at<'v>(value: &'v Value, path: &[String]) -> Option<&'v Value> {
         .filter(|it| !it.is_null())
 }
 
+/// None unless it is a list.
+pub(super) fn items(value: &Value) -> impl Iterator<Item = &Value> {
+    value.as_array().into_iter().flatten()
+}
+
 fn edited(mut document: Value, path: &[String], edit: Edit<'_>) -> Option<Value> {
     fn below<'v>(value: &'v mut Value, key: &String) -> Option<&'v mut Value> {
         match (&value, key.parse::<usize>()) {

@@ -1,5 +1,7 @@
 //! `fix --repo`: it changes one place in a checkout, or nothing; and never the cluster.
 
+mod ownership;
+
 use std::fs;
 
 use super::{Fixture, Ran, capture, heal};
