@@ -1,5 +1,6 @@
 //! Rook's Prometheus alerts: whether one is real, what causes it, and how to fix or tune it.
 
+pub(crate) mod attribution;
 pub(crate) mod human;
 pub(crate) mod metrics;
 pub(crate) mod rules;
@@ -68,7 +69,8 @@ impl<'r> Answer<'r> {
         let state = match metrics {
             _ if series.iter().any(|it| it.label("alertstate") == "firing") => State::Firing,
             _ if !series.is_empty() => State::Pending,
-            Some(Metrics { scrapes_ceph: true, rules: Some(loaded), .. }) => {
+            Some(it) if it.gap().is_some() || it.failing_rules.contains(rule.name) => State::Unknown,
+            Some(Metrics { rules: Some(loaded), .. }) => {
                 if loaded.contains(rule.name) {
                     State::Inactive
                 } else {
@@ -82,6 +84,7 @@ impl<'r> Answer<'r> {
         let ceph_decides = observed.health.is_some() && !matches!(rule.signal, Signal::Metric { .. });
         let verdict = match (state, ceph_decides) {
             (_, true) if !raised.is_empty() => Verdict::Real,
+            (State::Firing | State::Pending, _) if series.iter().all(|it| it.may_be_foreign) => Verdict::Unknown,
             (State::Firing | State::Pending, true) => Verdict::Stale,
             (State::Firing | State::Pending, false) => Verdict::Unconfirmed,
             (_, true) => Verdict::Clear,

@@ -1,5 +1,6 @@
 //! Alerts for a person.
 
+use super::metrics::may_be_foreign;
 use super::rules::{Rule, Signal};
 use super::trends::Trend;
 use super::{Answer, Observed, State, Verdict};
@@ -101,16 +102,20 @@ fn headline(page: &mut Page, answer: &Answer<'_>, report: &Report) {
     page.hang(&[(ink, mark), (Ink::Plain, " ")], Ink::Bold, &text.told(report.lang));
 }
 
-/// The reason why Prometheus says nothing about Ceph.
+/// The reason why an alert may be missing from Prometheus.
 pub(crate) fn unread(observed: &Observed<'_>) -> Option<Text> {
     match &observed.metrics {
         Err(why) => Some(say!("Prometheus was not read: {}", why)),
-        Ok(metrics) => (!metrics.scrapes_ceph).then(|| say!("Prometheus has no metrics of Ceph")),
+        Ok(metrics) => metrics.gap().or_else(|| {
+            let failing = Some(&metrics.failing_rules).filter(|it| !it.is_empty())?;
+            Some(say!("Prometheus has not evaluated {}: see the error on its page of rules", listed(failing)))
+        }),
     }
 }
 
 fn state(answer: &Answer<'_>, observed: &Observed<'_>) -> Text {
     let state = match answer.state {
+        State::Firing | State::Pending if answer.verdict == Verdict::Unknown => return may_be_foreign(),
         State::Firing => say!("Prometheus: firing"),
         State::Pending => say!("Prometheus: pending"),
         State::Inactive => say!("Prometheus: not firing"),

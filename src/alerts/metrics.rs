@@ -30,7 +30,11 @@ const SERVICES: usize = 3;
 
 /// The Services of the Prometheus operator, of the community chart, and of VictoriaMetrics.
 const SELECTORS: [&str; 2] = ["operated-prometheus=true", "app.kubernetes.io/name in (prometheus,vmsingle)"];
-const ALERTS: &str = r#"topk by (alertname, alertstate, namespace) (20, ALERTS{alertname=~"(Ceph|NVMeoF|Hardware|PrometheusJob|PersistentVolumeUsage).+"})"#;
+const ALERTS: &str = r#"topk by (alertname, alertstate, cluster, namespace) (20, ALERTS{alertname=~"(Ceph|NVMeoF|Hardware|PrometheusJob|PersistentVolumeUsage).+"})"#;
+const EXPORTERS: &str = "count by (cluster, namespace, pod) (ceph_health_status)";
+
+/// The value of a label in an anonymized capture.
+pub(super) const ANONYMIZED: &str = "?";
 
 /// The labels that say what a series is about.
 const SUBJECT: [&str; 7] =
@@ -45,6 +49,18 @@ pub(crate) struct Metrics {
     /// Those of Rook's rules that are loaded. `None` if the server does not list its rules.
     #[serde(default)]
     pub rules: Option<BTreeSet<String>>,
+    /// The loaded rules whose last evaluation did not succeed.
+    #[serde(default)]
+    pub failing_rules: BTreeSet<String>,
+    /// The server warned that series or rules may be missing.
+    #[serde(default)]
+    pub is_partial: bool,
+    /// One series for each mgr that exports a cluster's health.
+    #[serde(default)]
+    pub exporters: Vec<Sample>,
+    /// Its labels do not show which series are this cluster's.
+    #[serde(skip)]
+    pub is_ambiguous: bool,
     /// A trend whose query failed is absent.
     pub trends: BTreeMap<Trend, Vec<Sample>>,
 }
@@ -53,6 +69,8 @@ pub(crate) struct Metrics {
 pub(crate) struct Sample {
     labels: BTreeMap<String, String>,
     pub value: f64,
+    #[serde(skip)]
+    pub may_be_foreign: bool,
 }
 
 impl Sample {
@@ -73,10 +91,10 @@ impl Sample {
     }
 
     fn parse(series: &Value) -> Option<Self> {
-        let kept = SUBJECT.into_iter().chain(["alertname", "alertstate", "namespace", "pod", "instance"]);
+        let kept = SUBJECT.into_iter().chain(["alertname", "alertstate", "cluster", "namespace", "pod", "instance"]);
         let labels = kept.filter_map(|name| Some((name.to_owned(), clean(series["metric"][name].as_str()?, 253))));
         let value = series["value"][1].as_str()?.parse().ok().filter(|it: &f64| it.is_finite())?;
-        Some(Self { labels: labels.collect(), value })
+        Some(Self { labels: labels.collect(), value, may_be_foreign: false })
     }
 }
 
@@ -104,10 +122,15 @@ impl Metrics {
             .map_err(|it| Why::Malformed(it).text())
     }
 
-    /// Without the series of other CephClusters.
-    pub fn outside(mut self, namespaces: &[&str]) -> Self {
-        self.lists().for_each(|list| list.retain(|it| !namespaces.contains(&it.label("namespace"))));
-        self
+    /// The reason why the absence of any alert says nothing.
+    pub fn gap(&self) -> Option<Text> {
+        if self.is_partial {
+            Some(say!("Prometheus returned a partial response"))
+        } else if !self.scrapes_ceph {
+            Some(say!("Prometheus has no metrics of Ceph"))
+        } else {
+            self.is_ambiguous.then(may_be_foreign)
+        }
     }
 
     /// Labels may name hosts and paths that the anonymizer has not seen in any object.
@@ -117,13 +140,38 @@ impl Metrics {
             .flatten()
             .flat_map(|it| &mut it.labels)
             .filter(|(name, _)| !is_kept(name))
-            .for_each(|(_, it)| *it = "?".into());
+            .for_each(|(_, it)| *it = ANONYMIZED.into());
         self
     }
 
-    fn lists(&mut self) -> impl Iterator<Item = &mut Vec<Sample>> {
-        self.trends.values_mut().chain([&mut self.alerts])
+    pub(super) fn lists(&mut self) -> impl Iterator<Item = &mut Vec<Sample>> {
+        self.trends.values_mut().chain([&mut self.alerts, &mut self.exporters])
     }
+}
+
+pub(super) fn may_be_foreign() -> Text {
+    say!(
+        "the series in Prometheus may be of another Ceph cluster: pass one that has only this cluster with --prometheus"
+    )
+}
+
+struct Series {
+    samples: Vec<Sample>,
+    is_partial: bool,
+}
+
+/// Thanos and Prometheus warn of a store that did not respond; VictoriaMetrics has a flag.
+fn is_partial(response: &Value) -> bool {
+    response["warnings"].as_array().is_some_and(|it| !it.is_empty())
+        || response["isPartial"] == true
+        || response["status"] == "error"
+}
+
+/// The names of Rook's rules that pass a test. VictoriaMetrics lists no group, as another program evaluates its rules.
+fn rule_names(response: &Value, test: impl Fn(&Value) -> bool) -> Option<BTreeSet<String>> {
+    let groups = response["data"]["groups"].as_array().filter(|it| !it.is_empty())?;
+    let rules = groups.iter().filter_map(|it| it["rules"].as_array()).flatten().filter(|it| test(it));
+    Some(rules.filter_map(|it| Some(Rule::named(it["name"].as_str()?)?.name.to_owned())).collect())
 }
 
 enum Server<'s> {
@@ -150,30 +198,31 @@ impl Server<'_> {
         let query =
             |query: String| async move { timeout_at(deadline, self.query(&query)).await.unwrap_or(Err(Why::Timeout)) };
         let trends = join_all(Trend::ALL.map(|it| query(it.query())));
-        let (ceph, alerts) = (query("count(ceph_health_status)".into()), query(ALERTS.into()));
-        let (ceph, alerts, trends, rules) = join4(ceph, alerts, trends, timeout_at(deadline, self.rules())).await;
-        let trends = Trend::ALL.into_iter().zip(trends).filter_map(|(trend, samples)| Some((trend, samples.ok()?)));
+        let rules = timeout_at(deadline, self.get("/api/v1/rules?type=alert&exclude_alerts=true"));
+        let (exporters, alerts, trends, rules) =
+            join4(query(EXPORTERS.into()), query(ALERTS.into()), trends, rules).await;
+        let (exporters, alerts, rules) = (exporters?, alerts?, rules.ok().and_then(Result::ok).unwrap_or_default());
+        let trends = Trend::ALL.into_iter().zip(trends);
+        let trends =
+            trends.filter_map(|(trend, series)| Some((trend, series.ok().filter(|it| !it.is_partial)?.samples)));
         Ok(Metrics {
-            scrapes_ceph: !ceph?.is_empty(),
-            alerts: alerts?,
-            rules: rules.ok().flatten(),
+            scrapes_ceph: !exporters.samples.is_empty(),
+            alerts: alerts.samples,
+            rules: rule_names(&rules, |_| true),
+            failing_rules: rule_names(&rules, |it| it.get("health").is_some_and(|it| it != "ok")).unwrap_or_default(),
+            is_partial: exporters.is_partial || alerts.is_partial || is_partial(&rules),
+            exporters: exporters.samples,
+            is_ambiguous: false,
             trends: trends.collect(),
         })
     }
 
-    async fn query(&self, query: &str) -> Result<Vec<Sample>, Why> {
+    async fn query(&self, query: &str) -> Result<Series, Why> {
         let query: String = form_urlencoded::byte_serialize(query.as_bytes()).collect();
         let answer = self.get(&format!("/api/v1/query?timeout={}s&query={query}", TIME.as_secs())).await?;
         let samples = answer["data"]["result"].as_array().and_then(|all| all.iter().map(Sample::parse).collect());
-        samples.ok_or_else(|| Why::Malformed("the response is not from Prometheus' query API".into()))
-    }
-
-    /// VictoriaMetrics lists no group, as another program evaluates its rules.
-    async fn rules(&self) -> Option<BTreeSet<String>> {
-        let answer = self.get("/api/v1/rules?type=alert&exclude_alerts=true").await.ok()?;
-        let groups = answer["data"]["groups"].as_array().filter(|it| !it.is_empty())?;
-        let rules = groups.iter().filter_map(|it| it["rules"].as_array()).flatten();
-        Some(rules.filter_map(|it| Some(Rule::named(it["name"].as_str()?)?.name.to_owned())).collect())
+        let series = samples.map(|samples| Series { samples, is_partial: is_partial(&answer) });
+        series.ok_or_else(|| Why::Malformed("the response is not from Prometheus' query API".into()))
     }
 
     async fn get(&self, path: &str) -> Result<Value, Why> {

@@ -24,29 +24,30 @@ impl Trend {
     pub fn query(self) -> String {
         match self {
             Self::DaysUntilFull => {
-                let pool = |of: &str| format!("max by (namespace, pool_id) ({of})");
+                let pool = |of: &str| format!("max by (cluster, namespace, pool_id) ({of})");
                 let [free, rate, old] = [
                     "ceph_pool_max_avail",
                     "deriv(ceph_pool_stored[1d]) and ceph_pool_stored",
                     "ceph_pool_stored offset 1h",
                 ]
                 .map(pool);
-                let name =
-                    "on (namespace, pool_id) group_left (name) max by (namespace, pool_id, name) (ceph_pool_metadata)";
-                format!("bottomk(5, ({free} / ({rate} > 0) / 86400 < 30 and {old}) * {name})")
+                let name = "on (cluster, namespace, pool_id) group_left (name) max by (cluster, namespace, pool_id, name) (ceph_pool_metadata)";
+                format!("bottomk by (cluster, namespace) (5, ({free} / ({rate} > 0) / 86400 < 30 and {old}) * {name})")
             }
             Self::SlowOsd => {
                 let [now, before] = ["[15m]", "[1d] offset 1h"].map(|range| {
-                    format!("avg by (namespace, ceph_daemon) (avg_over_time(ceph_osd_commit_latency_ms{range}))")
+                    format!(
+                        "avg by (cluster, namespace, ceph_daemon) (avg_over_time(ceph_osd_commit_latency_ms{range}))"
+                    )
                 });
-                format!("topk(5, {now} > 20 > 3 * {before})")
+                format!("topk by (cluster, namespace) (5, {now} > 20 > 3 * {before})")
             }
             Self::MemoryGrowth => {
                 let memory =
                     r#"container_memory_working_set_bytes{pod=~"rook-ceph-.+",container=~"mon|mgr|osd|mds|rgw"}"#;
                 let [now, half, start] = ["", " offset 3h", " offset 6h"]
-                    .map(|offset| format!("max by (namespace, pod) (min_over_time({memory}[1h]{offset}))"));
-                format!("topk(5, ({now} > 1.1 * ({half} > 1.1 * {start})) - {start})")
+                    .map(|offset| format!("max by (cluster, namespace, pod) (min_over_time({memory}[1h]{offset}))"));
+                format!("topk by (cluster, namespace) (5, ({now} > 1.1 * ({half} > 1.1 * {start})) - {start})")
             }
         }
     }
@@ -89,7 +90,7 @@ mod tests {
 
     use super::*;
 
-    /// The second series of each metric is a near miss.
+    /// The second series of each metric is a near miss. Those of cluster b must hide nothing.
     #[test]
     fn prometheus_finds_each_trend() {
         let series = [
@@ -106,6 +107,9 @@ mod tests {
                 "100+0x229 200+0x35 300+0x22",
             ),
             (r#"container_memory_working_set_bytes{pod="rook-ceph-osd-0",container="osd"}"#, "100+0x229 300+0x58"),
+            (r#"ceph_pool_max_avail{cluster="b",pool_id="1"}"#, "172800000+0x288"),
+            (r#"ceph_osd_commit_latency_ms{cluster="b",ceph_daemon="osd.0"}"#, "80+0x288"),
+            (r#"container_memory_working_set_bytes{cluster="b",pod="rook-ceph-mgr-a",container="mgr"}"#, "900+0x288"),
         ];
         let expected =
             [(r#"{pool_id="1",name="a"}"#, 2), (r#"{ceph_daemon="osd.0"}"#, 80), (r#"{pod="rook-ceph-mgr-a"}"#, 200)];

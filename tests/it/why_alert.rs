@@ -1,5 +1,7 @@
 //! `why alert/NAME` with Prometheus, without it, and on a capture.
 
+use std::future::ready;
+
 use axum::Router;
 use axum::http::Uri;
 use axum::routing::get;
@@ -9,28 +11,39 @@ use tokio::runtime::Runtime;
 
 use crate::cli::{run, stderr, stdout};
 use crate::fixes::Fixture;
+use crate::support::{base, names};
 
 const HEALTHY: &str = "healthy-classic-podnet";
 
 /// A server below `/prometheus` on which these alerts fire and CephOSDFlapping is loaded, and its URL.
 fn prometheus(firing: &'static [&str]) -> (Runtime, String) {
-    let answer = move |uri: Uri| async move {
-        let labels = match uri.query().unwrap() {
-            query if query.contains("ALERTS") => firing
-                .iter()
-                .map(|it| json!({"alertname": it, "alertstate": "firing", "hostname": "h\u{1b}[2Jidden"}))
-                .collect(),
-            query if query.contains("ceph_health_status") => vec![json!({})],
-            query if query.contains("ceph_pool_stored") => vec![json!({"name": "replicapool"})],
-            _ => Vec::new(),
-        };
-        json!({"data": {"result": Vec::from_iter(labels.iter().map(|it| json!({"metric": it, "value": [0, "4"]})))}})
-            .to_string()
+    let alerts =
+        firing.iter().map(|it| json!({"alertname": it, "alertstate": "firing", "hostname": "h\u{1b}[2Jidden"}));
+    serve(vector([json!({})]), vector(alerts), rules(json!({"name": "CephOSDFlapping"})))
+}
+
+fn vector(labels: impl IntoIterator<Item = Value>) -> Value {
+    json!({"data": {"result": Vec::from_iter(labels.into_iter().map(|it| json!({"metric": it, "value": [0, "4"]})))}})
+}
+
+fn rules(rule: Value) -> Value {
+    json!({"data": {"groups": [{"rules": [rule]}]}})
+}
+
+/// A server with these responses.
+fn serve(health: Value, alerts: Value, rules: Value) -> (Runtime, String) {
+    let answer = move |uri: Uri| {
+        ready(match uri.query().unwrap() {
+            query if query.contains("ALERTS") => alerts.to_string(),
+            query if query.contains("ceph_health_status") => health.to_string(),
+            query if query.contains("ceph_pool_stored") => vector([json!({"name": "replicapool"})]).to_string(),
+            _ => vector([]).to_string(),
+        })
     };
     let runtime = Runtime::new().unwrap();
     let listener = runtime.block_on(TcpListener::bind("127.0.0.1:0")).unwrap();
     let url = format!("http://{}/prometheus", listener.local_addr().unwrap());
-    let rules = async || json!({"data": {"groups": [{"rules": [{"name": "CephOSDFlapping"}]}]}}).to_string();
+    let rules = move || ready(rules.to_string());
     let router =
         Router::new().route("/prometheus/api/v1/query", get(answer)).route("/prometheus/api/v1/rules", get(rules));
     runtime.spawn(axum::serve(listener, router).into_future());
@@ -107,4 +120,66 @@ fn alerts_that_fired_together_on_the_lab_lead_to_their_own_causes() {
     ] {
         assert_eq!(why(&format!("{name} --bundle tests/data/real/five-alerts.tar.gz")), answer, "{name}");
     }
+}
+
+#[test]
+fn alert_of_another_cluster_is_never_stale() {
+    let pods = names(&base(HEALTHY), "namespaces/rook-ceph/core/pods");
+    let (own, other) = (pods.iter().find(|it| it.starts_with("rook-ceph-mgr-")).unwrap().as_str(), "rook-ceph-mgr-a-0");
+    let mgr = |cluster: &str, pod: &str| json!({"cluster": cluster, "namespace": "rook-ceph", "pod": pod});
+    let elsewhere = json!({"cluster": "b", "namespace": "b"});
+    for (exporters, firing_in, answer) in [
+        (vec![mgr("a", ""), mgr("b", "")], "b", "3 unknown null"),
+        (vec![mgr("a", own), mgr("b", other)], "b", "0 clear null"),
+        (vec![mgr("a", own), mgr("b", other)], "a", "1 stale null"),
+        (vec![mgr("a", own), mgr("b", other)], "", "3 unknown null"),
+        (vec![mgr("rook-ceph", own), mgr("rook-ceph", other)], "rook-ceph", "3 unknown null"),
+        (vec![mgr("rook-ceph", ""), elsewhere], "b", "0 clear null"),
+        (vec![mgr("b", other)], "b", "3 unknown null"),
+        (vec![mgr("a", "")], "a", "1 stale null"),
+    ] {
+        let alerts = vector([json!({"alertname": "CephOSDDown", "alertstate": "firing", "cluster": firing_in})]);
+        let (_server, url) = serve(vector(exporters.clone()), alerts, rules(json!({"name": "CephOSDDown"})));
+        assert_eq!(
+            why(&format!("CephOSDDown --example {HEALTHY} --prometheus {url}")),
+            answer,
+            "{exporters:?} {firing_in}"
+        );
+    }
+}
+
+#[test]
+fn silence_of_an_incomplete_prometheus_is_unknown() {
+    const NAME: &str = "CephPoolGrowthWarning";
+    let (rule, warning) =
+        (|health: &str| rules(json!({"name": NAME, "health": health})), json!({"warnings": ["no store"]}));
+    let [health, alerts, listed] = [0, 1, 2];
+    for (response, patch, status) in [
+        (alerts, json!({"warnings": [], "isPartial": false}), '0'),
+        (alerts, warning.clone(), '3'),
+        (alerts, json!({"isPartial": true}), '3'),
+        (health, vector([json!({"namespace": "other"})]), '3'),
+        (listed, warning, '3'),
+        (listed, rule("err"), '3'),
+        (listed, rule("unknown"), '3'),
+    ] {
+        let mut responses = [vector([json!({})]), vector([]), rule("ok")];
+        json_patch::merge(&mut responses[response], &patch);
+        let [health, alerts, rules] = responses;
+        let (_server, url) = serve(health, alerts, rules);
+        for name in [NAME, "all"] {
+            let answer = why(&format!("{name} --example {HEALTHY} --prometheus {url}"));
+            assert!(answer.starts_with(status), "{name} {patch}: {answer}");
+        }
+    }
+}
+
+#[test]
+fn anonymized_capture_of_a_shared_prometheus_stays_unknown() {
+    let health = vector(["a", "b"].map(|it| json!({"cluster": it})));
+    let alerts = vector([json!({"alertname": "CephOSDDown", "alertstate": "firing", "cluster": "b"})]);
+    let ((_server, url), directory) = (serve(health, alerts, Value::Null), tempfile::tempdir().unwrap());
+    let file = format!("{}/case.tgz", directory.path().display());
+    Fixture::of(HEALTHY).run(&format!("capture --anonymize -f {file} --prometheus {url}"));
+    assert_eq!(why(&format!("CephOSDDown --bundle {file}")), "3 unknown null");
 }

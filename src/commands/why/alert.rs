@@ -6,6 +6,7 @@ use std::time::Instant;
 
 use serde::Serialize;
 
+use crate::alerts::attribution::Identity;
 use crate::alerts::metrics::{Metrics, Sample};
 use crate::alerts::rules::Rule;
 use crate::alerts::trends::Trend;
@@ -57,8 +58,13 @@ pub(super) fn run(cli: &Cli, name: &str, screen: &Screen) -> Result<Exit, Failed
     let chosen = cli.source.namespace.as_deref().filter(|it| namespaces.contains(it));
     let observed = Vec::from_iter(diagnoses.iter().zip(&reports).filter_map(|(diagnosis, report)| {
         let ns = diagnosis.cluster.as_ref().map(|it| it.ns.as_str());
-        let others = Vec::from_iter(namespaces.iter().copied().filter(|it| Some(*it) != ns));
-        let (health, metrics) = (diagnosis.facts().ceph_health().ok(), metrics.clone().map(|it| it.outside(&others)));
+        let facts = diagnosis.facts();
+        let identity = Identity {
+            namespace: ns,
+            mgr_pods: facts.mgr_pods().into_iter().flatten().map(|it| it.name.as_str()).collect(),
+            other_namespaces: namespaces.iter().copied().filter(|it| Some(*it) != ns).collect(),
+        };
+        let (health, metrics) = (facts.ceph_health().ok(), metrics.clone().map(|it| identity.select(it)));
         (chosen.is_none() || chosen == ns).then_some(Observed { report, health, metrics })
     }));
     let (mut exit, mut pages, mut items) = (Exit::Healthy, Vec::new(), Vec::new());
