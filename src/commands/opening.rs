@@ -1,5 +1,6 @@
 //! From the command line to an opened cluster, live or recorded.
 
+use std::io;
 use std::path::Path;
 use std::pin::pin;
 use std::time::Duration;
@@ -261,6 +262,32 @@ pub(super) async fn or_interrupt<T>(work: impl Future<Output = Result<T, Failed>
     tokio::select! {
         done = work => done,
         Ok(()) = tokio::signal::ctrl_c() => Err(Failed::interrupted()),
+    }
+}
+
+/// Ctrl-C, a runbook's `timeout`, or a closed terminal.
+pub(super) async fn interruption() -> io::Result<()> {
+    #[cfg(unix)]
+    {
+        use tokio::signal::unix::{SignalKind, signal};
+        let (mut terminate, mut hangup) = (signal(SignalKind::terminate())?, signal(SignalKind::hangup())?);
+        tokio::select! {
+            pressed = tokio::signal::ctrl_c() => pressed,
+            _ = terminate.recv() => Ok(()),
+            _ = hangup.recv() => Ok(()),
+        }
+    }
+    #[cfg(not(unix))]
+    tokio::signal::ctrl_c().await
+}
+
+/// Ends at any [`interruption`], for work that the caller cleans up after. Later signals do not stop that cleanup.
+pub(super) async fn or_terminate<T>(work: impl Future<Output = Result<T, Failed>>) -> Result<T, Failed> {
+    tokio::select! {
+        // The first poll installs the handlers, before the work creates anything.
+        biased;
+        Ok(()) = interruption() => Err(Failed::interrupted()),
+        done = work => done,
     }
 }
 

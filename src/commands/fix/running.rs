@@ -11,6 +11,7 @@ use tokio::task::JoinHandle;
 
 use super::Session;
 use crate::clean::{self, clean};
+use crate::commands::opening::interruption;
 use crate::exit::{Exit, Failed};
 use crate::facts::live::Live;
 use crate::facts::{Cluster, Source};
@@ -113,22 +114,6 @@ pub(super) async fn apply(
 async fn stop_after(time: Duration, stop: Arc<AtomicBool>) {
     tokio::time::sleep(time).await;
     stop.store(true, Ordering::Relaxed);
-}
-
-/// Ctrl-C, a runbook's `timeout`, or a closed terminal.
-async fn interruption() -> io::Result<()> {
-    #[cfg(unix)]
-    {
-        use tokio::signal::unix::{SignalKind, signal};
-        let (mut terminate, mut hangup) = (signal(SignalKind::terminate())?, signal(SignalKind::hangup())?);
-        tokio::select! {
-            pressed = tokio::signal::ctrl_c() => pressed,
-            _ = terminate.recv() => Ok(()),
-            _ = hangup.recv() => Ok(()),
-        }
-    }
-    #[cfg(not(unix))]
-    tokio::signal::ctrl_c().await
 }
 
 /// The first interruption ends the fix after its step; the second ends the program.

@@ -6,7 +6,7 @@ use std::time::Duration;
 use serde_json::{Value, json};
 
 use super::super::fix::answer;
-use super::super::opening::{Opened, open, or_interrupt, scope, target};
+use super::super::opening::{Opened, open, or_interrupt, or_terminate, scope, target};
 use super::super::progress::Progress;
 use super::{one, print, prove};
 use crate::clean::{SENTENCE, clean};
@@ -126,7 +126,7 @@ impl Session<'_> {
             return self.refused(&say!("add --yes, or confirm in a terminal"));
         }
         let progress = Progress::start(self.screen);
-        let answer = or_interrupt(self.probe(cluster, wanted, &progress)).await;
+        let answer = or_terminate(self.probe(cluster, wanted, &progress)).await;
         progress.say("taking the pods away");
         let cleaned = pods::clean(self.live, &wanted.ns, Some(&wanted.mark)).await;
         progress.clear();

@@ -10,7 +10,7 @@ use super::create::Session;
 use super::one;
 use crate::check::{Confidence, ObjectRef, Severity};
 use crate::cli::{DryRun, Format};
-use crate::commands::opening::{Opened, or_interrupt, scope};
+use crate::commands::opening::{Opened, or_interrupt, or_terminate, scope};
 use crate::commands::print;
 use crate::commands::progress::Progress;
 use crate::diagnosis::{Diagnosis, ask_each, diagnose};
@@ -44,7 +44,7 @@ impl Session<'_> {
         let snapshots = used.filter(|it| it.snapshot_class.is_some()).map(|_| kinds::VOLUME_SNAPSHOT);
         let mut refusals = Vec::new();
         for permission in pods::storage_permissions(&plan.ns, objects.iter().map(|(kind, _)| *kind).chain(snapshots)) {
-            if let Ok(Err(_)) = self.live.may(&permission).await {
+            if let Ok(Err(_)) = or_interrupt(async { Ok(self.live.may(&permission).await) }).await? {
                 refusals.push(say!("you are not allowed to {}", permission));
             }
         }
@@ -61,7 +61,7 @@ impl Session<'_> {
             return self.refused(&say!("add --yes, or confirm in a terminal"));
         }
         let progress = Progress::start(self.screen);
-        let results = or_interrupt(async { Ok(self.probe_classes(&cluster, &plan, &progress).await) }).await;
+        let results = or_terminate(async { Ok(self.probe_classes(&cluster, &plan, &progress).await) }).await;
         progress.say("cleaning up");
         let cleaned = pods::clean(self.live, &plan.ns, Some(&plan.mark)).await;
         progress.clear();

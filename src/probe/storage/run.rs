@@ -20,6 +20,9 @@ use crate::why::consumer::warnings;
 const POLL: Duration = Duration::from_millis(500);
 /// The kubelet resizes a mounted filesystem at the pod's next sync, at most this much later.
 const KUBELET_SYNC: Duration = Duration::from_secs(90);
+/// A pipeline hides that a program is missing, and two missing checksums are equal.
+const REQUIRE: &str =
+    r#"for it in yes head dd cksum; do command -v $it >/dev/null || { echo "$it: not found" >&2; exit 127; }; done"#;
 const WRITE: &str = r#"yes "$1" | head -c 1048576 | dd of=/data/probe bs=1M iflag=fullblock conv=fsync status=none"#;
 /// Direct I/O bypasses the page cache.
 const READ: &str = r#"[ "$(dd if=/data/probe bs=1M iflag=direct status=none | cksum)" = "$(yes "$1" | head -c 1048576 | cksum)" ] || { echo the data differs from what was written >&2; exit 1; }"#;
@@ -223,6 +226,11 @@ impl Run<'_> {
                 })
                 .await;
                 return Err(match last {
+                    Ok(Some(message))
+                        if kind == kinds::POD && is_missing_program(&message) && message.contains("sleep") =>
+                    {
+                        self.missing_program(&message)
+                    }
                     Ok(Some(message)) => stopped(Status::Failed)(message),
                     _ => (Status::Failed, say!("timed out waiting for {} {}", kind.kind, name)),
                 });
@@ -233,7 +241,7 @@ impl Run<'_> {
     }
 
     async fn shell(&self, pod: &str, script: &str) -> Result<(), Stopped> {
-        self.exec(pod, &["sh", "-c", script, "sh"]).await
+        self.exec(pod, &["sh", "-c", &format!("{REQUIRE}; {script}"), "sh"]).await
     }
 
     /// The probe's mark is the data.
@@ -242,10 +250,23 @@ impl Run<'_> {
             [program, &[&self.plan.mark, MARK, "storage"]].concat().into_iter().map(str::to_owned).collect();
         match self.live.look_inside((&self.plan.ns, pod, CONTAINER), &command, self.limit).await {
             Ok(_) => Ok(()),
+            Err(Why::Failed { rc, stderr }) if matches!(rc, 126 | 127) || is_missing_program(&stderr) => {
+                Err(self.missing_program(&stderr))
+            }
+            Err(Why::Unreachable(error)) if is_missing_program(&error) => Err(self.missing_program(&error)),
             Err(why @ (Why::Failed { .. } | Why::Timeout)) => Err(stopped(Status::Failed)(why)),
             Err(why) => Err(stopped(Status::Unknown)(why)),
         }
     }
+
+    fn missing_program(&self, error: &str) -> Stopped {
+        (Status::Unknown, say!("not verified, as a program is missing in {}: {}", self.plan.image, clean::quote(error)))
+    }
+}
+
+/// The error of runc or crun.
+fn is_missing_program(error: &str) -> bool {
+    error.contains("executable file") && error.contains("not found")
 }
 
 fn stopped<E: ToString>(status: Status) -> impl Fn(E) -> Stopped {

@@ -187,10 +187,11 @@ fn an_interrupt_leaves_nothing_and_a_kill_what_clean_takes_away() {
         fixture.until(|| left(&fixture).len() == 7);
         child
     };
-    let mut child = start();
-    let interrupted = Command::new("kill").args(["-INT", &child.id().to_string()]).status().unwrap();
-    assert!(interrupted.success());
-    assert_eq!((child.wait().unwrap().code(), left(&fixture)), (Some(130), vec![]));
+    for signal in ["-INT", "-TERM", "-HUP"] {
+        let mut child = start();
+        assert!(Command::new("kill").args([signal, &child.id().to_string()]).status().unwrap().success());
+        assert_eq!((child.wait().unwrap().code(), left(&fixture)), (Some(130), vec![]), "{signal}");
+    }
 
     let mut child = start();
     child.kill().unwrap();

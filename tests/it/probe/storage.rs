@@ -1,5 +1,7 @@
 //! `probe --storage`: its steps, its consent, and that it leaves nothing behind.
 
+use std::process::{Command, Stdio};
+
 use serde_json::{Value, json};
 
 use crate::fixes::{Fixture, heal};
@@ -9,6 +11,10 @@ const PVCS: &str = "persistentvolumeclaims";
 
 /// Simulates the provisioner and the kubelet. Commands in the pod exit with this status.
 fn provisioning(status: &'static str) -> Fixture {
+    provisioning_with(status, "dd: Input/output error")
+}
+
+fn provisioning_with(status: &'static str, stderr: &'static str) -> Fixture {
     let fixture = Fixture::of("healthy-classic-podnet");
     fixture.double.on("*", move |cluster| {
         for name in heal::names(cluster, NS, "rookdoctor-probe-") {
@@ -20,7 +26,7 @@ fn provisioning(status: &'static str) -> Fixture {
                     it["status"] = json!({"phase": "Bound", "capacity": it["spec"]["resources"]["requests"]})
                 });
             }
-            for (file, text) in [("stdout", ""), ("stderr", "dd: Input/output error"), ("rc", status)] {
+            for (file, text) in [("stdout", ""), ("stderr", stderr), ("rc", status)] {
                 cluster.write(&format!("rookdoctor/exec/{NS}/{name}/probe/inspect_storage.{file}"), text);
             }
         }
@@ -58,6 +64,27 @@ fn a_failed_write_is_quoted() {
 }
 
 #[test]
+fn a_missing_program_is_not_verified() {
+    for (status, stderr) in [("127", "cksum: not found"), ("255", "executable file `sh` not found in $PATH")] {
+        let (steps, result) = probe(&provisioning_with(status, stderr), "rook-ceph-block");
+        assert!(steps == "3 provision mount write:unknown" && result.to_string().contains("not verified"), "{result}");
+    }
+}
+
+#[cfg(unix)]
+#[test]
+fn scripts_do_not_pass_without_their_programs() {
+    let (fixture, empty) = (provisioning("0"), tempfile::tempdir().unwrap());
+    probe(&fixture, "rook-ceph-block");
+    let requests = fixture.double.requests();
+    let words = requests.iter().flat_map(|it| form_urlencoded::parse(it.as_bytes())).map(|(_, word)| word);
+    let statuses = words.filter(|it| it.contains("/data/probe")).map(|script| {
+        Command::new("/bin/sh").args(["-c", &*script]).env("PATH", empty.path()).output().unwrap().status.code()
+    });
+    assert_eq!(Vec::from_iter(statuses), [Some(127); 2]);
+}
+
+#[test]
 fn a_failed_step_is_diagnosed() {
     let (steps, result) = probe(&Fixture::of("CSI016-backend-missing"), "block-misspelt --timeout 8s");
     assert!(steps == "2 provision:failed" && result["cause"].to_string().contains("replicpool"), "{result}");
@@ -83,11 +110,14 @@ fn nothing_is_created_without_consent_or_a_way_to_delete_it() {
 fn an_interrupted_probe_cleans_up_and_clean_follows_a_killed_one() {
     const PROBE: &str = "probe --storage rook-ceph-block --yes";
     let fixture = Fixture::of("healthy-classic-podnet");
-    let mut child = fixture.command(PROBE).stdout(std::process::Stdio::null()).spawn().unwrap();
-    fixture.until(|| fixture.double.writes().len() == 2);
-    fixture.interrupt(&child);
-    child.wait().unwrap();
-    assert_clean(&fixture);
+    for signal in ["-INT", "-TERM", "-HUP"] {
+        let before = fixture.double.writes().len();
+        let mut child = fixture.command(PROBE).stdout(Stdio::null()).spawn().unwrap();
+        fixture.until(|| fixture.double.writes().len() == before + 2);
+        assert!(Command::new("kill").args([signal, &child.id().to_string()]).status().unwrap().success());
+        assert_eq!(child.wait().unwrap().code(), Some(130), "{signal}");
+        assert_clean(&fixture);
+    }
     assert!(fixture.killed_after(1, PROBE));
     assert!(fixture.run("probe --clean --yes").says("PersistentVolumeClaim rookdoctor-probe-"));
     assert_clean(&fixture);
