@@ -288,6 +288,7 @@ impl Capture<'_> {
     /// Records a list of pods across namespaces. Only the namespaces that have such a pod are read: others may be anyone's.
     async fn pods_selected_by(&mut self, fact: &Fact) -> Vec<Read> {
         let read = tokio::time::timeout_at(self.deadline, self.live.fetch(fact)).await.unwrap_or(Err(Why::Deadline));
+        let read = read.and_then(|it| it.flaws.first().cloned().map_or(Ok(it), Err));
         self.collected.note(entry(fact), &read.as_ref().map_or_else(word, |_| "ok".to_owned()));
         let Ok(Reading { answer: Answer::Objects(pods), .. }) = read else { return Vec::new() };
         let namespaces: BTreeSet<&str> = pods.iter().filter_map(|it| it["metadata"]["namespace"].as_str()).collect();

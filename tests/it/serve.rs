@@ -470,6 +470,29 @@ fn the_report_is_the_same() {
     }
 }
 
+#[test]
+fn a_capture_with_the_pods_of_some_namespaces_is_healthy_when_served() {
+    let served = Served::start(&["tests/data/real/healthy-with-volumes.tar.gz"]);
+    let mut diagnosis = Command::new(PROGRAM);
+    let ran = diagnosis.args(["--timeout", "2m"]).env("KUBECONFIG", served.config()).output().unwrap();
+    assert_eq!(ran.status.code(), Some(0), "{}", text(&ran.stdout));
+    assert!(warns_of_pods(&served, PENDING));
+}
+
+const PENDING: &str = "status.phase=Pending,spec.nodeName!=";
+
+fn warns_of_pods(served: &Served, selector: &str) -> bool {
+    let ran = served.kubectl(&format!("get pods -A --field-selector {selector}"));
+    assert!(ran.status.success(), "{ran:?}");
+    text(&ran.stderr).contains("not all was read")
+}
+
+#[test]
+fn a_captured_selection_of_pods_is_whole() {
+    let served = Served::start(&["tests/data/real/class-typo-after-operator-error.tar.gz"]);
+    assert_eq!([PENDING, "status.phase=Running"].map(|it| warns_of_pods(&served, it)), [false, true]);
+}
+
 /// A broken file is reported, and the rest never looks complete.
 #[test]
 fn a_list_that_is_not_whole_says_so() {

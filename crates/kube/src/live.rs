@@ -201,7 +201,18 @@ impl Live {
 
 impl Source for Live {
     fn fetch<'a>(&'a self, fact: &'a Fact) -> BoxFuture<'a, Result<Reading, Why>> {
-        async move { self.answer(fact).await.map(Reading::from) }.boxed()
+        async move {
+            match (self.answer(fact).await, fact) {
+                // A capture has the pods of some namespaces only.
+                (Err(Why::Malformed(why)), Fact::List { kind, ns: None, select })
+                    if *kind == kinds::POD && why == Why::NotCaptured.to_string() =>
+                {
+                    self.captured_part(*kind, select).await
+                }
+                (answer, _) => answer.map(Reading::from),
+            }
+        }
+        .boxed()
     }
 
     fn now(&self) -> Timestamp {

@@ -45,11 +45,17 @@ pub(super) struct Get<'a> {
     pub tail: Option<usize>,
     /// A kubelet answers through the server: its 500 is an answer, trying again only costs time.
     pub proxied: bool,
+    /// Accept the part of a list that a served bundle has.
+    pub accepts_part: bool,
 }
+
+/// The mark of a request with [`Get::accepts_part`].
+#[derive(Clone)]
+struct AcceptsPart;
 
 impl<'a> Get<'a> {
     pub fn new(path: &'a str, limit: Duration) -> Self {
-        Self { path, accept: PLAIN, limit, at_most: 16 * MIB, tail: None, proxied: false }
+        Self { path, accept: PLAIN, limit, at_most: 16 * MIB, tail: None, proxied: false, accepts_part: false }
     }
 }
 
@@ -265,7 +271,8 @@ impl Api {
     }
 
     async fn exchange(&self, ask: &Get<'_>) -> Result<Vec<u8>, Failure> {
-        let request = Request::get(ask.path).header(header::ACCEPT, ask.accept).body(Body::empty());
+        let request = Request::get(ask.path).header(header::ACCEPT, ask.accept);
+        let request = if ask.accepts_part { request.extension(AcceptsPart) } else { request }.body(Body::empty());
         self.answer(request.map_err(|error| Failure::Lost(error.into()))?, ask.at_most, ask.tail).await
     }
 
@@ -289,11 +296,12 @@ impl Api {
             return Err(refused(StatusCode::FORBIDDEN, "", "this program never reads Secrets".to_owned()));
         }
         let (method, uri) = (request.method().clone(), request.uri().clone());
+        let needs_whole = request.extensions().get::<AcceptsPart>().is_none();
         tracing::debug!(%method, %uri, "request");
         let response = self.client.send(request).await.map_err(|error| Failure::Lost(error.into()))?;
         tracing::debug!(%method, %uri, status = response.status().as_u16(), "response");
         self.note_time(response.headers());
-        if let Some(message) = not_whole(response.headers()) {
+        if let Some(message) = not_whole(response.headers()).filter(|_| needs_whole) {
             return Err(refused(StatusCode::NOT_IMPLEMENTED, MALFORMED, message));
         }
         if response.status().is_success() {

@@ -11,7 +11,7 @@ use super::discovery::Resource;
 use super::paths::{encode, query};
 use crate::facts::archive::LOG_BYTES;
 use crate::facts::bundle::{LOG_LINES, end_of_log};
-use crate::facts::{Kind, Select, Table, Why, kinds};
+use crate::facts::{Answer, Kind, Reading, Select, Table, Why, kinds};
 
 pub(super) const TABLE: &str = "application/json;as=Table;v=v1;g=meta.k8s.io";
 /// A row is some 250 bytes, an object with its managed fields some 45 kB.
@@ -149,6 +149,15 @@ impl Live {
             }
         }
         self.list_all(kind, ns, select).await
+    }
+
+    /// The matches in those namespaces that a served bundle has, with the flaw that the bundle itself would report.
+    pub(super) async fn captured_part(&self, kind: Kind, select: &Select) -> Result<Reading, Why> {
+        let selection = query(&[("labelSelector", select.label.as_str()), ("fieldSelector", &select.field)]);
+        let path = format!("{}{selection}", self.path(kind, None).await);
+        let ask = Get { at_most: PAGE_AT_MOST, accepts_part: true, ..Get::new(&path, self.limits.list) };
+        let page: ListPage = page_of(&self.api.get(&ask).await.map_err(Failure::why)?)?;
+        Ok(Reading { answer: Answer::Objects(page.items.unwrap_or_default()), flaws: vec![Why::NotCaptured] })
     }
 
     /// All warnings, if they fit on one page. Checks query them by reason, and each query makes the server scan all events,

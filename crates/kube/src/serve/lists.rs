@@ -26,8 +26,14 @@ impl Server {
             Err(why) => return Answer::unknown(&why, target).into_response(),
         };
         if target.name.is_empty() {
+            let select = selection(asked);
+            let may_be_whole = target.ns.is_none() && select != Select::all() && !part.flaws.is_empty();
+            let flaws = match target.resource.known.filter(|_| may_be_whole) {
+                Some(kind) => state.flaws_of(kind, select).await.unwrap_or_else(|why| vec![why]),
+                None => part.flaws.clone(),
+            };
             let list = self.list(target, asked, &part, state.version);
-            return list.map_or_else(IntoResponse::into_response, |list| warned(list, &part.flaws));
+            return list.map_or_else(IntoResponse::into_response, |list| warned(list, &flaws));
         }
         let object = part.named(&target.name);
         let answer = match (&object, target.part) {
@@ -60,8 +66,7 @@ impl Server {
 
     fn list(&self, target: &Target<'_>, asked: &Asked, part: &Part, version: u64) -> Result<Response, Answer> {
         let resource = target.resource;
-        let select =
-            Select { label: asked.get("labelSelector").to_owned(), field: asked.get("fieldSelector").to_owned() };
+        let select = selection(asked);
         if let Some(field) = unsupported_field(resource, &select.field) {
             return Err(Answer::bad_request(&format!("field label not supported: {field}")));
         }
@@ -105,6 +110,10 @@ impl Server {
             "metadata": metadata});
         Ok(whole(&head, "items", page, move |at| json(&part.objects()[at].object())))
     }
+}
+
+fn selection(asked: &Asked) -> Select {
+    Select { label: asked.get("labelSelector").to_owned(), field: asked.get("fieldSelector").to_owned() }
 }
 
 fn table(printer: &Printer, metadata: Value) -> Value {

@@ -87,6 +87,13 @@ impl State {
         Ok(Part { listing, range: from..to, flaws })
     }
 
+    /// The flaws of a selection from all namespaces. A capture may have every match, although it lacks other objects.
+    pub(super) async fn flaws_of(self: &Arc<Self>, kind: Kind, select: Select) -> Result<Vec<Why>, Why> {
+        let (state, fact) = (Arc::clone(self), Fact::List { kind, ns: None, select });
+        let read = tokio::task::spawn_blocking(move || futures::executor::block_on(state.bundle.fetch(&fact)));
+        Ok(read.await.map_err(|error| Why::Unreachable(error.to_string()))??.flaws)
+    }
+
     /// A list of all namespaces; or what is known of one, without its objects.
     async fn listed(self: &Arc<Self>, resource: &Resource, ns: Option<&str>) -> Listed {
         let key = (resource.name(), ns.map(str::to_owned));
