@@ -38,8 +38,9 @@ const OPENED: &[(Kind, Where)] = &[
     (kinds::FILESYSTEM, Where::OfCluster),
     (kinds::OBJECT_STORE, Where::OfCluster),
     (kinds::OBJECT_ZONE, Where::OfCluster),
+    (kinds::OBJECT_ZONE_GROUP, Where::OfCluster),
     (kinds::CEPH_CONNECTION, Where::OfOperator),
-    // Kinds whose fields a fix corrects.
+    // Kinds whose fields the knowledge quotes, or a fix corrects.
     (kinds::STORAGE_CLASS, Where::Everywhere),
     (kinds::CSI_DRIVER, Where::Everywhere),
     (kinds::DRIVER, Where::OfOperator),

@@ -580,13 +580,18 @@ add:
           devices: '[{"name":"sda1","type":"part","size":536870912000,"filesystem":"ext4","empty":false},{"name":"sdb","type":"disk","size":1073741824000,"filesystem":"","empty":true}]'
 "#;
 
+/// A cluster without Rook, whose disks the Local Storage Operator has listed.
+pub fn with_discovered_disks() -> Tree {
+    scenario(&format!("{BARE}{DISKS}expect: {{}}\n"))
+}
+
 #[test]
 fn blank_disks_are_listed_where_the_cluster_shows_them() {
     let notes =
         |scenario: Tree| install(scenario).notes.iter().map(|note| note.english()).collect::<Vec<_>>().join("\n");
     let dark = notes(scenario(&format!("{BARE}expect: {{}}\n")));
     assert!(dark.contains("nothing in the cluster shows which disks are blank: run lsblk"), "{dark}");
-    let seen = notes(scenario(&format!("{BARE}{DISKS}expect: {{}}\n")));
+    let seen = notes(with_discovered_disks());
     for told in [
         "blank disks on birch-w1: sdb (1000 GiB); not blank: sda1 (ext4)",
         "blank disks on birch-w2: sdc (1000 GiB); not blank: sdd (ceph_bluestore)",

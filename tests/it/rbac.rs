@@ -12,6 +12,7 @@ use rookdoctor::diagnosis::{Also, Scope, diagnose};
 use rookdoctor::examples;
 use rookdoctor::facts::archive::Tree;
 use rookdoctor::facts::live::{Options, connect};
+use rookdoctor::knowledge::{self, Look, Subject};
 use rookdoctor::overview;
 use rookdoctor::rbac::manifests::{Wanted, manifests};
 use rookdoctor::rbac::{Places, Reach, Role, blind};
@@ -22,16 +23,17 @@ use crate::api::each;
 use crate::cli;
 use crate::double::{Act, Double, Fault, Faults};
 use crate::fixes::{self, Fixture, tree};
-use crate::support;
+use crate::preflight::with_discovered_disks;
 
 const A_MINUTE: Duration = Duration::from_secs(60);
 
 /// Scenarios that trigger reads that no bundle triggers.
-const SCENARIOS: [&str; 26] = [
+const SCENARIOS: [&str; 27] = [
     "ACC004-cephcluster-missing-near-miss",
     "ACC005-ceph-command-unavailable-near-miss",
     "ACC006-no-endpoints",
     "ACC006-webhook-dead",
+    "CEPH012-realm-not-pulled",
     "CEPH012-zone-absent",
     "CSI001-service-account-missing",
     "CSI002-standby-crashes",
@@ -231,12 +233,7 @@ impl Passed {
     /// The rules that are of no use for anything.
     fn idle(&self) -> Vec<&(String, String, String)> {
         // Watch rules are checked where they are used: with `watch`.
-        let unused = self.unused.difference(&self.used).filter(|(verb, ..)| verb != "watch");
-        // Fixes and the search for changes open single objects, which reveals no more than a list of them.
-        let is_listed = |resource: &str, place: &str| {
-            [place, "everywhere"].iter().any(|it| self.used.contains(&("list".into(), resource.into(), (*it).into())))
-        };
-        unused.filter(|(verb, resource, place)| verb != "get" || !is_listed(resource, place)).collect()
+        self.unused.difference(&self.used).filter(|(verb, ..)| verb != "watch").collect()
     }
 }
 
@@ -251,7 +248,6 @@ fn the_roles_to_look_allow_what_is_asked_and_nothing_else() {
     work.push(Box::new(|| told_of("NODE013-quota", "ReplicaSet", "DaemonSet")));
     work.push(Box::new(|| told_of("OPR008-filesystem", "CephFilesystem", "CephObjectStore")));
     work.push(Box::new(denied_in_kube_system));
-    let work = support::one_in(6, 0, work);
     let passed = Mutex::new(Passed::new());
     let wrong = each(&work, |tree| {
         let (places, requests) = look(tree());
@@ -268,17 +264,45 @@ fn the_roles_to_look_allow_what_is_asked_and_nothing_else() {
     });
     assert_eq!(wrong, [] as [&str; 0]);
     let mut passed = passed.into_inner().unwrap();
-    assert_eq!(passed.refused, BTreeSet::new(), "refused");
-    // Only `preflight` lists these.
-    passed.used.insert((
-        "list".into(),
-        "localvolumediscoveryresults.local.storage.openshift.io".into(),
-        "everywhere".into(),
-    ));
-    // Only all of them need all that is granted.
-    if support::IS_NIGHTLY {
-        assert_eq!(passed.idle(), [] as [&(String, String, String); 0], "granted, and of no use");
-    }
+    let (roles, places) = ([Role::Read, Role::Exec], Places::new("rook-ceph", "rook-ceph", &[]));
+    let bare = Fixture::serve(with_discovered_disks());
+    assert!(bare.run("preflight -n rook-ceph").says("blank disks on birch-w2"));
+    passed.pass(&bare.double.requests(), &roles, &places);
+    let conditions = knowledge::all().faults().iter().flat_map(|it| &it.conditions);
+    passed.pass(&opened(conditions.map(|it| &it.subject)), &roles, &places);
+    let quoted = knowledge::all().messages().flat_map(|it| &it.look).filter_map(|look| match look {
+        Look::Field(field) => Some(&field.subject),
+        Look::Pods { .. } => None,
+    });
+    let is_of_network = |it: &&Subject| {
+        matches!(it, Subject::Named { kind, .. }
+            if ["NetworkAttachmentDefinition", "Subnet", "Vpc", "ProviderNetwork"].contains(&kind.as_str()))
+    };
+    passed.pass(&opened(quoted.filter(is_of_network)), &roles, &places);
+    assert_eq!((&passed.refused, passed.idle()), (&BTreeSet::new(), vec![]), "refused; granted, and of no use");
+}
+
+/// The requests that open these subjects of built-in facts. No cluster has the versions and messages of all facts, so each
+/// kind becomes the condition of a fault of any version.
+fn opened<'k>(subjects: impl Iterator<Item = &'k Subject>) -> Vec<String> {
+    let kinds = BTreeSet::from_iter(subjects.filter_map(|subject| match subject {
+        Subject::Named { kind, .. } => Some(kind),
+        _ => None,
+    }));
+    let faults = kinds.iter().map(|kind| {
+        serde_json::json!({"id": format!("opens-{}", kind.to_lowercase()), "if": [format!("{kind}/any metadata.name")],
+            "is_broken": true, "means": "it exists", "cure": "Delete it.", "source": "https://example.com"})
+    });
+    let directory = tempfile::tempdir().unwrap();
+    let file = serde_json::json!({"faults": Vec::from_iter(faults)});
+    std::fs::write(directory.path().join("faults.yaml"), file.to_string()).unwrap();
+    let clusters = [tree("OVN012-card-missing"), fixes::capture("healthy-with-volumes")];
+    let requests = clusters.map(Fixture::serve).map(|fixture| {
+        let ran = fixture.run(&format!("--only IMG009 --knowledge {}", directory.path().display()));
+        assert!(matches!(ran.code, Some(0..=3)), "{ran:?}");
+        fixture.double.requests()
+    });
+    requests.concat()
 }
 
 /// The webhook of a scenario as one that changes objects.
