@@ -153,6 +153,13 @@ fn drained_osd_gets_its_weight_back_only_on_a_condition() {
 }
 
 #[test]
+fn limit_that_was_lifted_is_not_restored_by_a_paste() {
+    let advice = |old, new| Advice::of(with_history(crashing_osd(), 360, &[["map", "", "full_ratio", old, new]]));
+    assert!(advice("0.95", "0.97").offers("# this can stop I/O"));
+    assert!(advice("0.95", "0.1").pastes("set-full-ratio 0.95"));
+}
+
+#[test]
 fn encryption_is_not_removed_from_a_class() {
     let encrypted = pending_pvc(json!({"encrypted": "true", "encryptionKMSID": "vault-kms"}));
     Advice::of(encrypted.clone()).assert_no_rollback("parameters.encrypted", "encrypted");

@@ -49,8 +49,7 @@ const ALL: &[Safeguard] = &[
     of(LoseData, Enabled, &[".preservepools", ".preservefilesystem", ".pool.nodelete."]),
     of(LoseData, OneOf(&["Retain"]), &["reclaimpolicy.", ".deletionpolicy."]),
     of(LowerRedundancy, NotLower, &[".mon.count.", ".mgr.count.", ".replicated.size.", ".pool.size.", ".min_size."]),
-    of(LowerRedundancy, NotLower, &["pool_default_size.", "pool_default_min_size.", ".standby_count_wanted."]),
-    of(LowerRedundancy, NotLower, &[".codingchunks."]),
+    of(LowerRedundancy, NotLower, &["pool_default_size.", "pool_default_min_size.", ".codingchunks."]),
     of(LowerRedundancy, NotNarrower, &[".failuredomain."]),
     of(
         LowerRedundancy,
@@ -58,7 +57,7 @@ const ALL: &[Safeguard] = &[
         &[".allowmultiplepernode.", "allow_pool_size_one.", ".skipupgradechecks.", "evenifnothealthy."],
     ),
     of(LowerRedundancy, Enabled, &[".requiresafereplicasize.", ".managepodbudgets.", ".activestandby.", ".mirroring."]),
-    of(LoosenSecurity, NotLower, &[".keygeneration."]),
+    of(Irreversible, NONE, &[".keygeneration.", ".keyrotationpolicy."]),
     of(LoosenSecurity, OneOf(&["false"]), &["insecure", "skipverify", "skip_verify", "disableverify", ".privileged."]),
     of(LoosenSecurity, OneOf(&["cephx", ""]), &[".auth_cluster_required.", ".auth_service_required."]),
     of(LoosenSecurity, OneOf(&["cephx"]), &[".auth_client_required.", ".auth_supported."]),

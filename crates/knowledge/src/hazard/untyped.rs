@@ -12,6 +12,7 @@ const VERBS: &[(Hazard, &[&str])] = &[
     (LoosenSecurity, &["auth caps ", "caps add ", "user enable ", "delete networkpolic", "add-scc-to-"]),
     (LoosenSecurity, &["patch role", "patch clusterrole", "create rolebinding ", "create clusterrolebinding "]),
     (LoosenSecurity, &["patch securitycontextconstraints ", "patch scc ", "setenforce 0 "]),
+    (LoosenSecurity, &["health mute AUTH_", "patch networkpolic", "delete validatingwebhook"]),
     (StopIo, &["fs fail ", "osd pause "]),
     (Irreversible, &["require-osd-release ", "crash archive-all "]),
 ];

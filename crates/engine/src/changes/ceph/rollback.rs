@@ -10,7 +10,7 @@ use crate::checks::common::known::is_name;
 use crate::checks::csi::support::errors::restart_plugin;
 use crate::facts::Cluster;
 use crate::facts::query::{SettingChange, SettingKind};
-use crate::hazard::{self, Hazard};
+use crate::hazard::Hazard;
 use crate::operation::Operation;
 use crate::operation::allowlist::is_allowed_in_ceph;
 use crate::products::rook_users;
@@ -26,22 +26,31 @@ pub(super) fn of(cluster: &Cluster, change: &SettingChange, all: &[SettingChange
     let current: Value = change.new.as_deref().into();
     let command = Command::changes(ceph_command(cluster, &words)).compared_with(&|_| Some(current.clone()));
     let command = if cluster.external { command.on_external_ceph() } else { command };
-    let hazard = match (change.kind, command.operations()) {
-        (_, [operation]) if operation.pauses() => Some(Hazard::StopIo),
-        (SettingKind::Filesystem, _) => {
-            hazard::of_field(std::slice::from_ref(&change.field), Some(&current), &change.old.as_deref().into())
-        }
-        _ => command.hazard(),
-    };
-    if let Some(hazard) = hazard {
+    let pauses = command.operations().iter().any(Operation::pauses);
+    if let Some(hazard) = command.hazard().or(pauses.then_some(Hazard::StopIo)) {
         return Rollback::Unsafe(hazard);
     }
     Rollback::Steps(vec![match command.operations() {
         [operation] if operation.ends_maintenance() => command.when("if no maintenance is in progress"),
+        _ if has_lifted_limit(change) => command.with_hazard(Hazard::StopIo),
         [Operation::Ceph(change)] if is_allowed_in_ceph(change) => command,
         _ if change.kind == SettingKind::Osd => command.when("if the OSD is healthy and was not drained on purpose"),
         _ => command.with_hazard(Hazard::Unlisted),
     }])
+}
+
+/// People lift these limits to let I/O continue, and the old one may stop it again.
+fn has_lifted_limit(change: &SettingChange) -> bool {
+    let [old, new] = [&change.old, &change.new].map(|it| it.as_deref()?.parse::<f64>().ok());
+    match (change.kind, change.field.as_str()) {
+        (SettingKind::Pool, "min_size") => new < old,
+        (SettingKind::Map, "full_ratio" | "backfillfull_ratio") => new > old,
+        // A quota of 0 is none.
+        (SettingKind::Pool, "quota_max_bytes" | "quota_max_objects") => {
+            old > Some(0.0) && (new > old || new == Some(0.0))
+        }
+        _ => false,
+    }
 }
 
 /// The recorded caps before a write. If there are none, the user still had those that Rook creates it with.
