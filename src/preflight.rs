@@ -47,7 +47,10 @@ mod storage_class;
 pub mod upgrade;
 mod yaml_lines;
 
+use rookdoctor_engine::degraded::Degradation;
+
 use crate::check::{Check, Finding, ObjectRef, Severity, Text};
+use crate::diagnosis::Diagnosis;
 use crate::exit::Exit;
 use crate::report::FailOn;
 use crate::shell::{Command, lines};
@@ -145,6 +148,18 @@ pub enum May {
 impl Answer {
     fn new(about: About) -> Self {
         Self { about, ..Self::default() }
+    }
+
+    /// Adds the degraded states that no warning reports: routine work excuses a finding, but not the next step.
+    fn add_degraded(&mut self, diagnosis: &Diagnosis, counts: impl Fn(&Degradation) -> bool) {
+        let Some(cluster) = &diagnosis.cluster else { return };
+        for state in diagnosis.degraded().degradations.iter().filter(|it| counts(it)) {
+            if !diagnosis.findings.iter().any(|it| it.finding.severity > Severity::Info && state.is_reported_by(it)) {
+                let (check, object) = (state.kind.check(cluster.external), ObjectRef::cluster(cluster));
+                let reason = Reason::of(check, Some(&object), state.summary.clone());
+                self.reasons.push(Reason { severity: Severity::Warning, ..reason });
+            }
+        }
     }
 
     /// Sorts the worst reason first; missing data is reported once.

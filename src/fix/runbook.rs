@@ -158,8 +158,11 @@ pub fn human(runbook: &Runbook, width: usize, lang: Lang) -> String {
     page.label(&say!("Manual fix").told(lang));
     said(&mut page, "", &runbook.remedy, lang);
     section(&mut page, &say!("First"), &runbook.before, lang);
+    let has_hazard = runbook.steps.iter().any(|it| it.declaration.has_hazard());
     for (at, step) in runbook.steps.iter().enumerate() {
-        instruction(&mut page, at + 1, step, lang);
+        // The steps that prepare or complete a hazardous one must not run without it.
+        let is_comment = has_hazard && step.command.starts_with('#') && step.declaration.effect != Effect::Reads;
+        instruction(&mut page, at + 1, step, if is_comment { "# " } else { "" }, lang);
     }
     section(&mut page, &say!("Stop when"), &runbook.stop_when, lang);
     if let Some(Needed { name, question, values }) = &runbook.needs {
@@ -172,7 +175,7 @@ pub fn human(runbook: &Runbook, width: usize, lang: Lang) -> String {
 }
 
 /// The command is on its own line so that it can be copied.
-fn instruction(page: &mut Page, number: usize, step: &Instruction, lang: Lang) {
+fn instruction(page: &mut Page, number: usize, step: &Instruction, comment: &str, lang: Lang) {
     const INDENT: &str = "       ";
     let Declaration { effect, precondition, note, .. } = &step.declaration;
     let detail = |page: &mut Page, text: Text| page.hang(&[(Ink::Plain, INDENT)], Ink::Plain, &text.told(lang));
@@ -182,7 +185,7 @@ fn instruction(page: &mut Page, number: usize, step: &Instruction, lang: Lang) {
     if let Some(precondition) = precondition {
         detail(page, say!("condition: {}", precondition));
     }
-    page.line(INDENT, Ink::Command, &step.declaration.guarded(&step.bare_command));
+    page.line(INDENT, Ink::Command, &format!("{comment}{}", step.bare_command));
     if let Some(note) = note {
         detail(page, say!("note: {}", note));
     }

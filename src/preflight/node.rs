@@ -3,6 +3,8 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use rookdoctor_engine::degraded::{Degradation, Kind};
+
 use super::{About, Answer, Reason, Step};
 use crate::check::{Check, ObjectRef, Place, Severity, Text};
 use crate::checks::ceph::{gateway_down, mds_down, pgs_damaged, pgs_degraded, pgs_unavailable, rgw_down};
@@ -91,6 +93,9 @@ fn state(diagnosis: &Diagnosis, node: &str, answer: &mut Answer) {
     for placed in diagnosis.findings.iter().filter(|placed| !own(placed)) {
         answer.reasons.push(Reason::found(placed.check, &placed.finding));
     }
+    let is_own = |state: &Degradation| diagnosis.findings.iter().filter(own).any(|it| state.is_reported_by(it));
+    let has_osd_down = diagnosis.degraded().degradations.iter().any(|it| it.kind == Kind::OsdDown && is_own(it));
+    answer.add_degraded(diagnosis, |it| !(is_own(it) || (has_osd_down && it.kind == Kind::PgsDegraded)));
     let unknown = diagnosis.outcomes.iter().filter(|outcome| outcome.status == Status::Unknown);
     answer.blind.extend(unknown.filter_map(|outcome| outcome.reason.clone()));
 }

@@ -60,6 +60,7 @@ pub async fn ask_upgrade(source: &dyn Source, scope: &Scope, aim: &Aim) -> Answe
             continue;
         };
         answer.reasons.extend(diagnosis.findings.iter().map(|placed| Reason::found(placed.check, &placed.finding)));
+        answer.add_degraded(&diagnosis, |_| true);
         let unknown = diagnosis.outcomes.iter().filter(|outcome| outcome.status == Status::Unknown);
         answer.blind.extend(unknown.filter_map(|outcome| outcome.reason.clone()));
         match ask(&kept, cluster, scope.timeout, |facts| way(facts, aim)).await {

@@ -40,18 +40,33 @@ pub(crate) struct DegradedState {
 }
 
 impl Degraded {
+    /// The id by which each state is suppressed if it has no finding. They follow those of the findings in [`Decided`].
+    pub(super) fn ids(diagnosis: &Diagnosis) -> impl Iterator<Item = String> {
+        diagnosis.cluster.iter().flat_map(move |cluster| {
+            diagnosis.degraded().degradations.iter().map(move |it| {
+                let daemon = it.daemon.as_ref().map(|name| format!("#{name}")).unwrap_or_default();
+                format!("{}/CephCluster/{}/{}{daemon}", code(diagnosis, it), cluster.ns, cluster.name)
+            })
+        })
+    }
+
     /// `None` if nothing is degraded but what is suppressed.
     pub(super) fn of(diagnosis: &Diagnosis, decided: &Decided, lang: Lang) -> Option<Self> {
         let (degraded, findings) = (diagnosis.degraded(), &diagnosis.findings);
-        let is_suppressed = |it: &Degradation| decided.suppressed.keys().any(|&at| it.is_reported_by(&findings[at]));
+        let is_suppressed = |own: usize, it: &Degradation| {
+            let mut suppressed = decided.suppressed.keys().filter_map(|&at| findings.get(at));
+            decided.suppressed.contains_key(&(findings.len() + own))
+                || suppressed.any(|placed| it.is_reported_by(placed))
+        };
         let has_finding = |it: &&Degradation| {
             findings.iter().any(|placed| placed.finding.severity > Severity::Info && it.is_reported_by(placed))
         };
-        let counted: Vec<&Degradation> = degraded.degradations.iter().filter(|it| !is_suppressed(it)).collect();
+        let counted = degraded.degradations.iter().enumerate().filter(|(at, it)| !is_suppressed(*at, it));
+        let counted: Vec<&Degradation> = counted.map(|(_, it)| it).collect();
         let by_kind = || counted.chunk_by(|one, other| one.kind == other.kind);
         let shown = |text: Text| sentence(text.told(lang));
         let states = by_kind().map(|alike| DegradedState {
-            code: alike[0].kind.check().code,
+            code: code(diagnosis, alike[0]),
             summary: shown(summary(alike)),
             has_finding: alike.iter().all(has_finding),
         });
@@ -84,6 +99,10 @@ impl Degraded {
     pub fn line(&self, report: &Report) -> Text {
         say!("{}", clauses([self.summary()].into_iter().chain(self.progress(report))))
     }
+}
+
+fn code(diagnosis: &Diagnosis, degradation: &Degradation) -> &'static str {
+    degradation.kind.check(diagnosis.cluster.as_ref().is_some_and(|it| it.external)).code
 }
 
 fn summary(alike: &[&Degradation]) -> Text {

@@ -54,7 +54,7 @@ impl Report {
 
     /// The same for a person who reads this language, with decisions beside those that the cluster holds itself.
     pub fn told(diagnosis: &Diagnosis, run: &Run, entries: &[Entry], lang: Lang) -> Self {
-        let ids: Vec<String> = diagnosis.findings.iter().map(id).collect();
+        let ids: Vec<String> = diagnosis.findings.iter().map(id).chain(Degraded::ids(diagnosis)).collect();
         let mut decided = Decided::of(diagnosis, &ids, entries, run.observed_at);
         let degraded = Degraded::of(diagnosis, &decided, lang);
         let seen = Seen::of(diagnosis, &decided, degraded.as_ref());

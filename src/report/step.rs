@@ -73,11 +73,11 @@ impl Step {
 }
 
 impl Declaration {
-    /// A bare command for a page that shows this declaration above it: commented out if it has a hazard.
-    pub(crate) fn guarded(&self, command: &str) -> String {
-        // The type is part of the released API, and can get no field for the hazard.
-        let has = |hazard: &Hazard| self.precondition.as_ref().is_some_and(|it| it.ends_with(hazard.text().template));
-        if Hazard::ALL.iter().any(has) { format!("# {command}") } else { command.to_owned() }
+    /// The type is part of the released API, and can get no field for the hazard.
+    pub(crate) fn has_hazard(&self) -> bool {
+        self.precondition
+            .as_ref()
+            .is_some_and(|it| Hazard::ALL.iter().any(|hazard| it.ends_with(hazard.text().template)))
     }
 
     /// A precondition or a note may name a command, too.

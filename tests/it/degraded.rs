@@ -4,7 +4,7 @@ use rookdoctor::facts::archive::Tree;
 use rookdoctor::report::Report;
 use serde_json::{Value, json};
 
-use crate::fixes::{Fixture, after, tree};
+use crate::fixes::{Fixture, after, capture, tree};
 use crate::support;
 
 const HEALTHY: &str = "healthy-classic-podnet";
@@ -84,10 +84,40 @@ fn state_is_selected_and_suppressed_by_its_check() {
         assert_eq!(drain.run(flags).code, Some(status), "{flags}");
     }
     for (codes, status) in [(&["NODE011"][..], 1), (&["OSD007", "CEPH004"], 1), (&["MON002", "OSD007", "CEPH004"], 0)] {
-        let items = codes.iter().map(|it| json!({"code": it, "object": "**", "reason": "known", "expires": "never"}));
-        let file = drain.state().join("suppressions.yaml");
-        let text = json!({"apiVersion": "rookdoctor.dev/v1", "kind": "Suppressions", "items": Vec::from_iter(items)});
-        std::fs::write(&file, text.to_string()).unwrap();
-        assert_eq!(drain.run(&format!("--suppressions {}", file.display())).code, Some(status), "{codes:?}");
+        assert_eq!(suppressing(&drain, codes), Some(status), "{codes:?}");
     }
+    let external = Fixture::of("EXT005-monitor-out");
+    assert_eq!([external.run("--skip EXT005").code, suppressing(&external, &["EXT005"])], [Some(0); 2]);
+}
+
+/// The exit status with all findings of these checks suppressed.
+fn suppressing(fixture: &Fixture, codes: &[&str]) -> Option<i32> {
+    let items = codes.iter().map(|it| json!({"code": it, "object": "**", "reason": "known", "expires": "never"}));
+    let file = fixture.state().join("suppressions.yaml");
+    let text = json!({"apiVersion": "rookdoctor.dev/v1", "kind": "Suppressions", "items": Vec::from_iter(items)});
+    std::fs::write(&file, text.to_string()).unwrap();
+    fixture.run(&format!("--suppressions {}", file.display())).code
+}
+
+#[test]
+fn state_without_a_finding_is_suppressed_by_its_check_and_stops_preflight() {
+    let states = json!([{"state_name": "active+undersized", "count": 145}]);
+    let undersized = Fixture::serve(answering("status", json!({"/pgmap/pgs_by_state": states})));
+    assert_eq!(["CEPH003", "CEPH004"].map(|it| suppressing(&undersized, &[it])), [Some(1), Some(0)]);
+    let preflight = undersized.run("preflight --node birch-w3");
+    assert!(preflight.code == Some(1) && preflight.says("145 PGs are degraded"), "{preflight:?}");
+}
+
+#[test]
+fn drain_stops_the_preflight_of_other_nodes_only() {
+    let drain = Fixture::of(DRAIN);
+    let objects = |node| drain.run(&format!("preflight --node {node}")).says("PGs are degraded");
+    assert_eq!(["birch-w1", "birch-w3"].map(objects), [true, false]);
+}
+
+#[test]
+fn without_exec_the_pods_show_what_rook_has_not_seen_yet() {
+    let ran = Fixture::serve(capture("upgrade-mon-stopped-before-probe")).run("--no-exec");
+    assert!(ran.code == Some(1) && ran.says("not safe to take down a node: mon."), "{ran:?}");
+    assert_eq!(Fixture::of(HEALTHY).run("--no-exec").code, Some(0));
 }

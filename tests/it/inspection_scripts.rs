@@ -68,7 +68,7 @@ impl Image {
 
     fn add_gateway(&self) {
         self.install("grep python3");
-        self.write("proc/1/comm", "radosgw\n");
+        self.write("proc/1/comm", "notif-worker0\n");
         self.write("proc/1/cmdline", "radosgw\0--rgw-zone=a\0");
     }
 

@@ -137,13 +137,38 @@ fn key_rotation_and_unknown_old_value_have_no_rollback() {
 }
 
 #[test]
-fn osd_is_not_rolled_back_to_an_older_ceph() {
-    let with_image = |tree, name: &str, version: &str| {
-        let template = json!({"spec": {"containers": [{"name": "osd", "image": image(version)}]}});
-        edited(tree, "namespaces/rook-ceph/apps/replicasets.yaml", name, |it| set_at(it, "/spec/template", &template))
+fn osd_is_not_rolled_back_to_an_older_ceph_or_a_weaker_template() {
+    let args = |mode: &str| json!(["--ms-client-mode=secure", format!("--ms-cluster-mode={mode}")]);
+    for (field, old, new) in [
+        ("image", image("18.2.2"), image("19.2.3")),
+        ("args", args("crc"), args("secure")),
+        ("securityContext", json!({"runAsUser": 0}), json!({"runAsUser": 167})),
+    ] {
+        let with = |tree, name: &str, value: Value| {
+            let template = json!({"spec": {"containers": [{"name": "osd", field: value}]}});
+            edited(tree, "namespaces/rook-ceph/apps/replicasets.yaml", name, |it| {
+                set_at(it, "/spec/template", &template)
+            })
+        };
+        let tree = with(tree("OSD006-template-changed"), "rook-ceph-osd-5-old", old);
+        Advice::of(with(tree, "rook-ceph-osd-5-dx55gg29t6", new)).assert_no_rollback(field, "rollout undo");
+    }
+}
+
+#[test]
+fn typo_in_a_security_setting_has_a_rollback_with_its_hazard() {
+    let path = "security.kms.connectionDetails.VAULT_ADDR";
+    let advice = Advice::of(with_patch(crashing_osd(), 360, path, &"https://vault".into(), &"https://valut".into()));
+    assert!(advice.offers(r#""https://vault"}}}}}'  # this can loosen security"#), "{advice:#?}");
+}
+
+#[test]
+fn list_that_may_hold_a_secret_is_not_printed() {
+    let advice = |other: &str| {
+        let [old, new] = ["a", "b"].map(|it| json!([it, other]));
+        Advice::of(with_patch(crashing_osd(), 360, "csi.readAffinity.crushLocationLabels", &old, &new))
     };
-    let old = with_image(tree("OSD006-template-changed"), "rook-ceph-osd-5-old", "18.2.2");
-    Advice::of(with_image(old, "rook-ceph-osd-5-dx55gg29t6", "19.2.3")).assert_no_rollback("v19.2.3", "rollout undo");
+    assert!(advice("canary").offers("canary") && !advice("token canary").offers("canary"));
 }
 
 #[test]
@@ -208,6 +233,7 @@ fn hazard_is_a_comment_in_the_report_the_runbook_and_the_plan() {
     for (name, arguments, command) in [
         ("CEPH024-suspended", "-v", "radosgw-admin user enable"),
         ("CEPH024-suspended", "fix CEPH024 --dry-run", "radosgw-admin user enable"),
+        ("OSD006-caps-changed", "fix OSD006 --dry-run", "rollout restart"),
         ("CEPH013-old-crash", "fix CEPH013 --dry-run", "crash archive"),
     ] {
         let ran = Fixture::of(name).run(arguments);

@@ -67,17 +67,21 @@ pub(crate) struct Field {
 
 const UNSET: &str = "(unset)";
 
+fn may_be_secret(text: &str) -> bool {
+    let text = text.to_lowercase();
+    ["pass", "secret", "token", "key", "@"].iter().any(|word| text.contains(word))
+}
+
 impl Field {
     fn new(path: &str, old: Option<&str>, new: &str) -> Self {
         let shown = |value: &str| {
             // The name of a Secret is no secret.
             let is_reference = ["secret-name", "secret-namespace", "Secret.name", "Secret.namespace", "secretName"];
             let is_reference = is_reference.iter().any(|it| path.ends_with(it)) && is_name(value);
-            let text = if is_reference { String::new() } else { format!("{path}{value}").to_lowercase() };
+            let text = if is_reference { String::new() } else { format!("{path}{value}") };
             let mut value = value.to_owned();
             redact::string(&mut value);
-            let may_be_secret = ["pass", "secret", "token", "key", "@"].iter().any(|word| text.contains(word));
-            if may_be_secret && value != UNSET { REDACTED.to_owned() } else { clean(&value, VALUE_LENGTH) }
+            if may_be_secret(&text) && value != UNSET { REDACTED.to_owned() } else { clean(&value, VALUE_LENGTH) }
         };
         Self { path: clean(path, 2 * VALUE_LENGTH), old: old.map(shown), new: shown(new), values: None }
     }

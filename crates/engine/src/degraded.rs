@@ -2,6 +2,7 @@
 //!
 //! Nothing is read for it. If Ceph's answers are missing, the checks named here are unknown.
 
+mod pods;
 mod work;
 
 use std::collections::BTreeSet;
@@ -12,7 +13,7 @@ use crate::checks::ceph::{health_code, pgs_damaged, pgs_degraded, pgs_unavailabl
 use crate::checks::ext::provider_needs;
 use crate::checks::mon::mon_out_of_quorum;
 use crate::checks::osd::{osd_down, osd_missing, osd_phantom};
-use crate::facts::Facts;
+use crate::facts::{Facts, Gap};
 use crate::objects::ceph::{PgState, Status};
 use crate::{plural, say};
 
@@ -50,8 +51,9 @@ impl Kind {
     const ALL: [Self; 5] = [Self::MonDown, Self::OsdDown, Self::PgsInactive, Self::PgsInconsistent, Self::PgsDegraded];
 
     /// The check that `--only` and `--skip` select it by.
-    pub fn check(self) -> &'static Check {
+    pub fn check(self, is_external: bool) -> &'static Check {
         match self {
+            Self::MonDown if is_external => &provider_needs::CHECK,
             Self::MonDown => &mon_out_of_quorum::CHECK,
             Self::OsdDown => &osd_down::CHECK,
             Self::PgsInactive => &pgs_unavailable::CHECK,
@@ -85,7 +87,7 @@ impl Degradation {
     /// Whether a finding reports this very state, and not its cause.
     pub fn is_reported_by(&self, Placed { check, finding, .. }: &Placed) -> bool {
         let has_no_deployment = [&osd_missing::CHECK, &osd_phantom::CHECK].contains(check);
-        let is_its_check = *check == self.kind.check() || (self.kind == Kind::OsdDown && has_no_deployment);
+        let is_its_check = *check == self.kind.check(false) || (self.kind == Kind::OsdDown && has_no_deployment);
         let is_its_daemon = |name: &String| finding.at.iter().any(|it| matches!(it, Place::Daemon(at) if at == name));
         let detail = finding.detail.as_deref();
         (is_its_check && self.daemon.as_ref().is_none_or(is_its_daemon))
@@ -95,7 +97,8 @@ impl Degradation {
 }
 
 pub(crate) fn degraded(facts: &Facts<'_>, outcomes: &[Outcome], findings: &[Placed]) -> Degraded {
-    let selected = Kind::ALL.into_iter().filter(|kind| outcomes.iter().any(|it| it.check == kind.check()));
+    let is_external = facts.cluster().is_ok_and(|it| it.external);
+    let selected = Kind::ALL.into_iter().filter(|kind| outcomes.iter().any(|it| it.check == kind.check(is_external)));
     let degradations: Vec<Degradation> = selected.flat_map(|kind| of_kind(facts, kind)).collect();
     if degradations.is_empty() {
         return Degraded::default();
@@ -111,7 +114,11 @@ fn of_kind(facts: &Facts<'_>, kind: Kind) -> Vec<Degradation> {
     }
     let counted = facts.ceph_status().ok().and_then(|status| counted(status, kind));
     let summary = counted.or_else(|| health_message(facts, kind.health_code()).map(|it| say!("{}", it)));
-    Vec::from_iter(summary.map(|summary| Degradation { kind, daemon: None, summary }))
+    match (summary, facts.ceph_status()) {
+        (Some(summary), _) => vec![Degradation { kind, daemon: None, summary }],
+        (None, Err(Gap::NotOffered(_))) => pods::unready(facts, kind).unwrap_or_default(),
+        (None, _) => Vec::new(),
+    }
 }
 
 fn daemons(facts: &Facts<'_>, kind: Kind) -> Option<Vec<Degradation>> {

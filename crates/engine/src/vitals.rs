@@ -54,7 +54,13 @@ pub struct Share {
 /// Vitals from Ceph, or else as the operator last saw them.
 pub fn vitals(facts: &Facts<'_>, object: Option<&CephCluster>) -> Vitals {
     match facts.ceph_status() {
-        Ok(status) => of_ceph(status, facts.now()),
+        Ok(status) => {
+            // `health detail` is read at another moment.
+            let is_raised = |code| facts.ceph_health().is_ok_and(|it| it.checks.contains_key(code));
+            let has_bad_pgs = ["PG_AVAILABILITY", "PG_DAMAGED", "PG_DEGRADED"].into_iter().any(is_raised);
+            let vitals = of_ceph(status, facts.now());
+            Vitals { unclean_pgs_percent: vitals.unclean_pgs_percent.filter(|it| *it > 0 || !has_bad_pgs), ..vitals }
+        }
         Err(gap) => {
             let silent = matches!(gap, Gap::Unknown(unknown) if unknown.why.word() == "timeout");
             let seen = object.map(of_operator).filter(|seen| seen.from.is_some());

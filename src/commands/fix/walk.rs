@@ -134,7 +134,8 @@ pub(super) fn show(session: &Session<'_>, step: &RemedyStep) {
     let condition = declaration.precondition.as_ref().map(|it| format!(" ({it})")).unwrap_or_default();
     tell(session, &say!("{}. {}{}", step.number, heading(&declaration), condition));
     let command = clean(&session.aim.aimed(&step.command.text), clean::COMMAND);
-    session.screen.tell(&format!("   {}\n", declaration.guarded(&command)));
+    let comment = if step.command.hazard().is_some() { "# " } else { "" };
+    session.screen.tell(&format!("   {comment}{command}\n"));
 }
 
 pub(super) fn tell(session: &Session<'_>, text: &Text) {

@@ -47,7 +47,9 @@ pub(super) fn choose(
     // A chart's source may have any name.
     let source = releases.iter().find(|it| it.span.contains(&best.place.span)).map(|it| it.chart_name.clone());
     releases.retain(|it| it.chart().map_or(source.as_ref() == Some(&it.chart_name), |its| chart == Some(its)));
-    let mut rivals = Vec::from_iter(others.iter().filter(|it| !best.rules_out(it)).map(|it| &it.place.span));
+    // Without a release that has both, the other file may be another cluster's.
+    let is_layer = |other: &Candidate| best.rules_out(other) && releases.iter().any(|it| it.uses(&other.place));
+    let mut rivals = Vec::from_iter(others.iter().filter(|it| !is_layer(it)).map(|it| &it.place.span));
     rivals.extend(releases.iter().filter(|it| releases.len() > 1 || !it.uses(&best.place)).map(|it| &it.span));
     if !rivals.is_empty() {
         rivals.push(&best.place.span);

@@ -12,48 +12,64 @@ use super::yaml_edit::{items, parse};
 
 /// The files that each deploy this one, directly or not; none if it is deployed once.
 pub(super) fn deployers<'c>(checkout: &'c Checkout, mut file: &'c Path) -> BTreeSet<&'c Path> {
-    let includes = Vec::from_iter(checkout.paths().map(|it| (it, included(it, checkout.text(it)))));
+    let files = Vec::from_iter(checkout.paths().map(normalized));
+    let includes = checkout.paths().flat_map(|by| included(by, checkout.text(by)).into_iter().map(move |it| (by, it)));
+    let includes = Vec::from_iter(
+        includes.map(|(by, paths)| (by, Vec::from_iter(paths.iter().flat_map(|it| resolved(&files, it))))),
+    );
     let mut seen = BTreeSet::new();
     while seen.insert(file) {
         if checkout.text(file).contains("kind: ApplicationSet") {
             return BTreeSet::from([file]);
         }
-        // A directory stands for its kustomization, or else for all its files.
-        let entry = checkout.paths().find(|it| it.parent() == file.parent() && is_kustomization(it));
+        // A directory stands for its kustomization, or else for all that is below it.
         let path = normalized(file);
-        let directory = path.parent().filter(|_| entry.is_none_or(|it| it == file));
-        let names_it = |end: &PathBuf| path.ends_with(end) || directory.is_some_and(|it| it.ends_with(end));
-        let above = includes.iter().filter(|(by, ends)| *by != file && ends.iter().any(names_it));
-        let above = BTreeSet::from_iter(above.map(|(by, _)| *by));
-        match above.first().copied() {
-            Some(only) if above.len() == 1 => file = only,
-            _ => return above,
+        let has_other_entry =
+            |directory| files.iter().any(|it| is_kustomization(it) && it.parent() == Some(directory) && *it != path);
+        let names = Vec::from_iter(path.ancestors().take_while(|it| !has_other_entry(*it)));
+        let above =
+            includes.iter().filter(|(by, paths)| *by != file && paths.iter().any(|it| names.contains(&it.as_path())));
+        match Vec::from_iter(above.map(|(by, _)| *by))[..] {
+            [only] => file = only,
+            ref above => return above.iter().copied().collect(),
         }
     }
     BTreeSet::new()
+}
+
+/// The paths in the checkout that end with a relative one and are nearest to its root.
+fn resolved(files: &[PathBuf], path: &Path) -> BTreeSet<PathBuf> {
+    if path.is_absolute() {
+        return BTreeSet::from([path.to_owned()]);
+    }
+    let matching = files.iter().flat_map(|it| it.ancestors()).filter(|it| it.ends_with(path));
+    let depth = matching.clone().map(|it| it.components().count()).min();
+    matching.filter(|it| Some(it.components().count()) == depth).map(Path::to_owned).collect()
 }
 
 fn is_kustomization(file: &Path) -> bool {
     file.file_stem().is_some_and(|it| it == "kustomization")
 }
 
-/// Flux and Argo CD name paths from the repository's root, which may be above the checkout: those stay relative.
-fn included(file: &Path, text: &str) -> Vec<PathBuf> {
-    let mut paths = Vec::new();
+/// The paths that each document deploys. Flux and Argo CD name paths from the repository's root, which may be
+/// above the checkout: those stay relative.
+fn included(file: &Path, text: &str) -> Vec<Vec<PathBuf>> {
+    let mut all = Vec::new();
     if !is_kustomization(file) && !text.contains("kustomize.toolkit.fluxcd.io") && !text.contains("argoproj.io") {
-        return paths;
+        return all;
     }
     for document in documents(text).into_iter().filter_map(|range| parse(&text[range])) {
         let own = of_kustomization(&document).into_iter().filter_map(|it| it.as_str()?.rsplit('=').next());
-        paths.extend(own.map(|it| normalized(&file.with_file_name(it))));
+        let mut paths = Vec::from_iter(own.map(|it| normalized(&file.with_file_name(it))));
         let spec = spec(&document);
         let named = sources(spec).chain([spec]).flat_map(|it| {
             let of_repository = |file: &&Value| file.as_str().is_some_and(|it| it.starts_with('$'));
             items(&it["helm"]["valueFiles"]).filter(of_repository).chain([&it["path"]])
         });
         paths.extend(named.filter_map(Value::as_str).filter_map(path_end));
+        all.push(paths);
     }
-    paths
+    all
 }
 
 fn of_kustomization(document: &Value) -> Vec<&Value> {

@@ -64,7 +64,7 @@ mon-port-taken-between-crashes: {truth: 'Another program listens on port 3300 of
 node-out-of-service: {truth: 'node4 is dead and marked out of service, so its mon and OSD have new pods that are Pending.', roots: [NODE001], confidence: high, never: [starting]}
 upgrade-version-job: {truth: 'The Ceph image was changed 20 seconds ago. The controller of the pool waits for the version job.', roots: [], past: [OPR004]}
 upgrade-last-osd: {truth: 'The last OSD starts on Ceph 20, and the operator has yet to set require_osd_release. Ceph 20 rejects the old keys.', roots: [CEPH014], past: [CEPH001, CEPH004]}
-osd-starting-after-uncordon: {truth: 'node1 was uncordoned a second ago, and the pod of osd.1 starts.', roots: [CEPH004], confidence: high, says: [OSDs are still starting]}
+osd-starting-after-uncordon: {truth: 'node1 was uncordoned a second ago, and the pod of osd.1 starts.', roots: [], degraded: true}
 upgrade-mon-stopped-before-probe: {truth: 'The operator replaces the mons. It stopped mon.b after its log was read, and before the network was probed. Ceph 20 rejects the old keys.', roots: [CEPH014]}
 kernel-firewalled: {truth: 'node4 drops what it sends to the OSDs, so its kernel mounts hang. The probe from there timed out.', roots: [CSI027], confidence: low, says: [node4], never: [not registered], remedy: test the path from node4}
 kernel-firewalled-probed: {truth: 'As kernel-firewalled, and the probe from node4 has answered.', roots: [NET027], confidence: high, says: [firewall, node4]}

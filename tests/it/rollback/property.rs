@@ -32,6 +32,7 @@ const SETTINGS: &[Setting] = &[
     ("spec", "", "mon.count", &["1", "3", "5"]),
     ("spec", "", "mgr.count", &["1", "2"]),
     ("spec", "", "mon.allowMultiplePerNode", &["true", "false"]),
+    ("spec", "", "upgradeOSDRequiresHealthyPGs", &["false", "true"]),
     ("spec", "", "dashboard.ssl", &["false", "true"]),
     ("spec", "", "network.connections.encryption.enabled", &["false", "true"]),
     ("spec", "", "disruptionManagement.managePodBudgets", &["false", "true"]),

@@ -2,10 +2,10 @@
 
 use serde_json::{Value, json};
 
-use super::Field;
 use super::fields::{Address, Values};
+use super::{Field, may_be_secret};
 use crate::facts::{Facts, Kind};
-use crate::hazard::{self, Hazard};
+use crate::hazard::{self, Hazard, Safeguard};
 use crate::hazards::{is_running, pointer};
 use crate::redact::{self, REDACTED};
 use crate::shell::{Command, quoted};
@@ -24,9 +24,10 @@ pub(crate) enum Rollback {
 impl Rollback {
     /// Judges the return of these fields to their old values, which `command` would do.
     pub(super) fn of(facts: &Facts<'_>, fields: &[Field], command: Option<Command>) -> Self {
-        let worst = fields.iter().filter_map(|it| hazard(facts, it.values.as_ref()?)).min();
-        // The selection of disks protects nothing that exists: its command is only commented out.
-        match worst.filter(|it| *it != Hazard::NewOsds) {
+        let hazards = fields.iter().filter_map(|it| it.values.as_ref()).filter_map(|it| Some((hazard(facts, it)?, it)));
+        let (forbidding, doubtful): (Vec<_>, Vec<_>) = hazards.partition(|(hazard, it)| forbids_rollback(*hazard, it));
+        let command = command.map(|it| doubtful.iter().map(|(hazard, _)| *hazard).fold(it, Command::with_hazard));
+        match forbidding.iter().map(|(hazard, _)| *hazard).min() {
             Some(hazard) => Self::Unsafe(hazard),
             None if fields.iter().any(|it| it.values.is_none()) => Self::Unknown,
             None => command.map_or(Self::Manual, |it| Self::Steps(vec![it])),
@@ -59,12 +60,19 @@ fn hazard(facts: &Facts<'_>, Values { path, old, new }: &Values) -> Option<Hazar
     hazard::of_field(&path.keys, Some(new), old).filter(|it| *it != Hazard::Downgrade || !still_runs())
 }
 
+/// Another selection of disks, or another address of a KMS, is no move towards safety: its rollback is only commented out.
+fn forbids_rollback(hazard: Hazard, Values { path, old, new }: &Values) -> bool {
+    hazard != Hazard::NewOsds && !Safeguard::at(&path.keys).is_some_and(|it| it.is_renamed(old, new))
+}
+
 /// The values of a field, unless one may be or hold a secret.
 fn printable(field: &Field) -> Option<&Values> {
     let values = field.values.as_ref()?;
     let mut text = format!("{} {}", values.old, values.new);
     redact::string(&mut text);
-    (!field.text().contains(REDACTED) && !text.contains(REDACTED)).then_some(values)
+    // Of a list, the field shows only the items that differ, and a patch has all.
+    let hides_secret = [&values.old, &values.new].iter().any(|it| it.is_array()) && may_be_secret(&text);
+    (!field.text().contains(REDACTED) && !text.contains(REDACTED) && !hides_secret).then_some(values)
 }
 
 /// A merge patch would replace a whole list, so an item gets a JSON patch that first tests its value.

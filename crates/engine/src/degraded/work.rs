@@ -10,13 +10,16 @@ use crate::check::outcome::Placed;
 use crate::check::{Place, Text};
 use crate::checks::common::maintenance::cordoned_at;
 use crate::facts::Facts;
+use crate::facts::tables::is_new_age;
 use crate::lang::listed;
 use crate::objects::kube::Node;
 use crate::state::State;
 use crate::{say, time};
 
-const RECOVERING: [&str; 7] =
-    ["peering", "activating", "creating", "recovering", "recovery_wait", "backfilling", "backfill_wait"];
+const RECOVERING: [&str; 8] =
+    ["peering", "activating", "creating", "premerge", "recovering", "recovery_wait", "backfilling", "backfill_wait"];
+
+const STALLED: [&str; 4] = ["backfill_toofull", "recovery_toofull", "backfill_unfound", "recovery_unfound"];
 
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
@@ -36,7 +39,7 @@ pub(super) fn in_progress(facts: &Facts<'_>, degradations: &[Degradation], findi
     let work = drain(facts, &nodes)
         .or_else(|| boot(facts, &nodes, findings))
         .or_else(|| if is_down { None } else { recovery(facts) })
-        .or_else(|| rollout(facts))
+        .or_else(|| rollout(facts, &daemons))
         .or_else(|| restart(facts, &daemons))
         .unwrap_or_default();
     Work { since: work.since.or_else(|| last_change(facts, degradations)), ..work }
@@ -62,12 +65,17 @@ fn boot(facts: &Facts<'_>, nodes: &BTreeSet<&str>, findings: &[Placed]) -> Optio
 }
 
 fn recovery(facts: &Facts<'_>) -> Option<Work> {
-    let is_recovering = facts.ceph_status().ok()?.pgmap.pgs_by_state.iter().any(|it| it.has_any(&RECOVERING));
+    let is_recovering =
+        facts.ceph_status().ok()?.pgmap.pgs_by_state.iter().any(|it| it.has_any(&RECOVERING) && !it.has_any(&STALLED));
     is_recovering.then(|| Work { summary: Some(say!("peering or recovery of PGs")), ..Work::default() })
 }
 
-fn rollout(facts: &Facts<'_>) -> Option<Work> {
-    let condition = progressing(facts.ceph_cluster().ok().filter(|it| is_rolling(it, facts.now()))?)?;
+/// Rook leaves the condition behind when it is done, so the phase or a replaced pod has to show the rollout too.
+fn rollout(facts: &Facts<'_>, daemons: &BTreeSet<Place>) -> Option<Work> {
+    let cluster = facts.ceph_cluster().ok().filter(|it| is_rolling(it, facts.now()))?;
+    let mut pods = [facts.mon_pods(), facts.osd_pods()].into_iter().flatten().flatten();
+    let replaces = !daemons.is_empty() && pods.any(|pod| pod.is_replaced() || (pod.is_new() && pod.restarts == 0));
+    let condition = progressing(cluster).filter(|_| replaces || cluster.status.phase == "Progressing")?;
     let summary = say!("a rollout by the operator ({})", condition.message);
     Some(Work { summary: Some(summary), since: condition.last_transition_time, waits_for: None })
 }
@@ -75,7 +83,10 @@ fn rollout(facts: &Facts<'_>) -> Option<Work> {
 /// A new pod of a daemon that is down, or of any OSD if all daemons are back.
 fn restart(facts: &Facts<'_>, daemons: &BTreeSet<Place>) -> Option<Work> {
     let mut new = [("mon", facts.mon_pods()), ("osd", facts.osd_pods())].into_iter().flat_map(|(kind, pods)| {
-        let pods = pods.unwrap_or_default().iter().filter(|pod| pod.is_new() || pod.has_just_restarted());
+        let pods = pods
+            .unwrap_or_default()
+            .iter()
+            .filter(|pod| pod.is_new() || is_new_age(pod.restarted.trim_end_matches(" ago")));
         pods.filter_map(move |pod| Some((kind, pod.daemon_id(&format!("rook-ceph-{kind}-"))?)))
     });
     let (kind, id) =
@@ -84,10 +95,12 @@ fn restart(facts: &Facts<'_>, daemons: &BTreeSet<Place>) -> Option<Work> {
 }
 
 /// The last election if a mon is down, or else the last time that an OSD went up or down, unless that was long ago.
+/// PGs also peer or turn inconsistent without either.
 fn last_change(facts: &Facts<'_>, degradations: &[Degradation]) -> Option<Timestamp> {
     let status = &facts.ceph_status().ok()?.whole;
     let second = match degradations.first()?.kind {
         Kind::MonDown => facts.now().as_second().checked_sub(status["quorum_age"].as_i64()?)?,
+        _ if degradations.iter().all(|it| matches!(it.kind, Kind::PgsInactive | Kind::PgsInconsistent)) => return None,
         _ => status["osdmap"]["osd_up_since"].as_i64()?,
     };
     Timestamp::from_second(second).ok().filter(|at| !time::older(facts, Some(*at), time::MAINTENANCE))

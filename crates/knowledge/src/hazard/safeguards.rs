@@ -28,8 +28,10 @@ enum Safe {
     OneOf(&'static [&'static str]),
     /// `true`, or a name where there was none.
     Enabled,
-    /// Any, unless it drops this word.
-    Keeps(&'static str),
+    /// Any but these.
+    NoneOf(&'static [&'static str]),
+    /// Arguments or lines that have each of these words as often as before.
+    Keeps(&'static [&'static str]),
 }
 
 const OFF: Safe = OneOf(&["false", ""]);
@@ -45,7 +47,7 @@ const fn of(hazard: Hazard, safe: Safe, paths: &'static [&'static str]) -> Safeg
 const ALL: &[Safeguard] = &[
     of(Downgrade, NONE, &[".cephversion.image."]),
     of(LoseData, OFF, &[".cleanuppolicy.", "allow_pool_delete.", ".migration.confirmation.", ".updatestore."]),
-    of(LoseData, OFF, &[".removeosdsifoutandsafetoremove."]),
+    of(LoseData, OFF, &[".removeosdsifoutandsafetoremove.", ".allowunsupported."]),
     of(LoseData, Enabled, &[".preservepools", ".preservefilesystem", ".pool.nodelete."]),
     of(LoseData, OneOf(&["Retain"]), &["reclaimpolicy.", ".deletionpolicy."]),
     of(LowerRedundancy, NotLower, &[".mon.count.", ".mgr.count.", ".replicated.size.", ".pool.size.", ".min_size."]),
@@ -56,7 +58,11 @@ const ALL: &[Safeguard] = &[
         OFF,
         &[".allowmultiplepernode.", "allow_pool_size_one.", ".skipupgradechecks.", "evenifnothealthy."],
     ),
-    of(LowerRedundancy, Enabled, &[".requiresafereplicasize.", ".managepodbudgets.", ".activestandby.", ".mirroring."]),
+    of(
+        LowerRedundancy,
+        Enabled,
+        &[".requiresafereplicasize.", ".managepodbudgets.", "requireshealthypgs.", ".activestandby.", ".mirroring."],
+    ),
     of(Irreversible, NONE, &[".keygeneration.", ".keyrotationpolicy."]),
     of(LoosenSecurity, OneOf(&["false"]), &["insecure", "skipverify", "skip_verify", "disableverify", ".privileged."]),
     of(LoosenSecurity, OneOf(&["cephx", ""]), &[".auth_cluster_required.", ".auth_service_required."]),
@@ -74,7 +80,9 @@ const ALL: &[Safeguard] = &[
         &["encrypt", ".security.", ".ssl", "/ssl.", "_ssl.", ".requiremsgr2.", ".cephx_", ".rgw_crypt_"],
     ),
     of(LoosenSecurity, Enabled, &[".runasnonroot.", ".readonlyrootfilesystem."]),
-    of(LoosenSecurity, Keeps("secure"), &["options.", ".args.", ".data.config."]),
+    of(LoosenSecurity, Keeps(&["secure", "cephx"]), &["options.", ".args.", ".data.config."]),
+    of(LoosenSecurity, NoneOf(&["0", ""]), &[".runasuser.", ".runasgroup."]),
+    of(LoosenSecurity, OFF, &[".hostpid.", ".hostipc."]),
     of(FillOsds, UpTo(0.85), &["nearfull_ratio.", ".nearfullratio."]),
     of(FillOsds, UpTo(0.9), &["backfillfull_ratio.", ".backfillfullratio."]),
     of(FillOsds, UpTo(0.97), &["failsafe_full_ratio."]),
@@ -87,6 +95,12 @@ impl Safeguard {
     pub fn at(path: &[String]) -> Option<&'static Self> {
         let path = format!(".{}.", path.join(".")).to_lowercase().replace(' ', "_");
         ALL.iter().find(|it| it.paths.iter().any(|part| path.contains(part)))
+    }
+
+    /// Whether one name or address replaces another, which does not show which of them is safer.
+    pub fn is_renamed(&self, old: &Value, new: &Value) -> bool {
+        let is_name = |it: &Value| it.as_str().is_some_and(|it| !["", "true", "false"].contains(&it));
+        matches!(self.safe, Enabled) && is_name(old) && is_name(new)
     }
 
     fn is_kept(&self, old: Option<&str>, new: &str) -> bool {
@@ -106,7 +120,16 @@ impl Safeguard {
             NotNarrower => old.is_some_and(|old| width(new) >= width(old) && width(new) > Some(0)),
             OneOf(values) => values.contains(&new),
             Enabled => new == "true" || (old == Some("") && new != "false"),
-            Keeps(word) => new.contains(word) || old.is_some_and(|old| !old.contains(word)),
+            NoneOf(values) => !values.contains(&new),
+            Keeps(words) => {
+                let count = |text: &str, word: &&str| {
+                    text.split(|c: char| !c.is_alphanumeric()).filter(|it| it == word).count()
+                };
+                match old {
+                    Some(old) => words.iter().all(|word| count(new, word) >= count(old, word)),
+                    None => words.iter().any(|word| count(new, word) > 0),
+                }
+            }
         }
     }
 }

@@ -107,6 +107,14 @@ fn shared_or_overridden_base_is_not_edited() {
     fix.check("base/hr.yaml", &[base[0], base[1], a, b], None);
     let flux = "apiVersion: kustomize.toolkit.fluxcd.io/v1\nkind: Kustomization\nspec: {path: ./base}";
     fix.refuses(&[base[0], ("a/ks.yaml", flux), ("b/ks.yaml", flux)], "several clusters may share");
+    fix.refuses(
+        &[("base/rook/hr.yaml", &limit), ("a/ks.yaml", flux), ("b/ks.yaml", flux)],
+        "several clusters may share",
+    );
+    fix.refuses(&[base[0], ("ks.yaml", &format!("{flux}\n---\n{flux}"))], "several clusters may share");
+    fix.refuses(&[("common.yaml", LIMIT), ("prod.yaml", PLAIN), ("stage.yaml", PLAIN)], SEVERAL);
+    let of_rook = flux.replace("./base", "./rook/base");
+    fix.edits_first(&[("rook/base/hr.yaml", &limit), ("base/rook.yaml", &of_rook), ("base/sync.yaml", flux)]);
     let parameter = "  valuesFrom: [{kind: Secret, targetPath: cephClusterSpec.resources.mgr.limits.memory}]\n";
     fix.refuses(&[("hr.yaml", &format!("{limit}{parameter}"))], "a Helm parameter");
 }

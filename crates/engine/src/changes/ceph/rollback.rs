@@ -26,12 +26,12 @@ pub(super) fn of(cluster: &Cluster, change: &SettingChange, all: &[SettingChange
     let current: Value = change.new.as_deref().into();
     let command = Command::changes(ceph_command(cluster, &words)).compared_with(&|_| Some(current.clone()));
     let command = if cluster.external { command.on_external_ceph() } else { command };
-    let pauses = command.operations().iter().any(Operation::pauses);
-    if let Some(hazard) = command.hazard().or(pauses.then_some(Hazard::StopIo)) {
+    if let Some(hazard) = command.hazard() {
         return Rollback::Unsafe(hazard);
     }
     Rollback::Steps(vec![match command.operations() {
         [operation] if operation.ends_maintenance() => command.when("if no maintenance is in progress"),
+        [operation] if operation.pauses() => command.when("if the maintenance is not over"),
         _ if has_lifted_limit(change) => command.with_hazard(Hazard::StopIo),
         [Operation::Ceph(change)] if is_allowed_in_ceph(change) => command,
         _ if change.kind == SettingKind::Osd => command.when("if the OSD is healthy and was not drained on purpose"),

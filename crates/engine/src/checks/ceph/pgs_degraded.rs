@@ -60,6 +60,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         say!("replicas are missing in {}: {}", which, code.summary.message)
     };
     let affected: Vec<&Pool> = all.iter().filter(|pool| pools.contains_key(pool.pool_name.as_str())).collect();
+    let mut is_starting = false;
     let remedy = if recovers {
         Remedy::advice(say!(
             "wait for recovery, and do not take down any more OSDs until the placement groups are clean"
@@ -77,6 +78,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         }
         Remedy { is_proved: short.is_some(), ..remedy }
     } else if let Some(ids) = starting(facts)? {
+        is_starting = true;
         summary = say!("{}, because OSDs are still starting: {}", summary, names(ids));
         Remedy::proved(say!("wait a few minutes; do not take down any other OSD in the meantime"))
     } else if let Some((cause, remedy)) = out_of_service::cause(&facts.fresh(), &affected)? {
@@ -87,7 +89,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             "bring back the OSDs that are down, and do not take down any more until the placement groups are clean"
         ))
     };
-    let severity = if is_planned(facts, status)? { Severity::Info } else { Severity::Warning };
+    let severity = if is_starting || is_planned(facts, status)? { Severity::Info } else { Severity::Warning };
     let finding = Finding::new(unless_muted(code, severity), ObjectRef::cluster(cluster), summary, remedy)
         .at(places(&pools))
         .evidence([Evidence::ceph("health detail", &code.summary.message)])

@@ -5,7 +5,8 @@ use std::collections::BTreeMap;
 use serde::Deserialize;
 
 /// Defines `admin`. The gateway's own flags give its user and zone; without the zone, radosgw-admin would create a default one.
-pub(super) const AS_GATEWAY: &str = r#"require grep radosgw-admin tr; for p in /proc/[0-9]*; do read c <$p/comm; [ "$c" = radosgw ] && flags=$(reap; tr '\0' '\n' <$p/cmdline | grep -E '^--(id|keyring|mon-host|rgw-realm|rgw-zonegroup|rgw-zone)='); done 2>/dev/null; set -ef; case $flags in *--rgw-zone=*) ;; *) exit 1;; esac; admin() { client radosgw-admin "$@" $flags; }; "#;
+/// The gateway is found by its command line: Ceph 18.2.7 renames its main thread.
+pub(super) const AS_GATEWAY: &str = r#"require grep radosgw-admin tr; for p in /proc/[0-9]*; do grep -qzE '^(/[a-z/]*/)?radosgw$' $p/cmdline && flags=$(reap; tr '\0' '\n' <$p/cmdline | grep -E '^--(id|keyring|mon-host|rgw-realm|rgw-zonegroup|rgw-zone)='); done 2>/dev/null; set -ef; case $flags in *--rgw-zone=*) ;; *) exit 1;; esac; admin() { client radosgw-admin "$@" $flags; }; "#;
 pub(super) const READ_BUCKET: &str = r#"admin bucket stats --bucket="$1""#;
 /// The keys never leave the pod. `user stats` lags by minutes, so it is used only where reading every bucket's index takes too long.
 pub(super) const READ_USER: &str = r#"require python3; uid=$1; user=$(admin user info --uid="$uid"); names=$(admin bucket list --uid="$uid"); set -- $names; scope=bucket; [ $(($# - 2)) -le 20 ] || scope=user; stats=$(admin $scope stats --uid="$uid"); printf '[%s,%s]' "$user" "$stats" | python3 -I -S -c 'import json, sys; user, stats = json.load(sys.stdin); buckets = stats if isinstance(stats, list) else [dict(user, bucket="*", usage={"rgw.main": stats["stats"]})]; only = lambda it, *keys: {key: it[key] for key in keys}; json.dump(dict(only(user, "suspended", "user_quota", "bucket_quota"), buckets=[only(it, "bucket", "usage", "bucket_quota") for it in buckets]), sys.stdout)'"#;
