@@ -105,7 +105,7 @@ fn state_without_a_finding_is_suppressed_by_its_check_and_stops_preflight() {
     let undersized = Fixture::serve(answering("status", json!({"/pgmap/pgs_by_state": states})));
     assert_eq!(["CEPH003", "CEPH004"].map(|it| suppressing(&undersized, &[it])), [Some(1), Some(0)]);
     let preflight = undersized.run("preflight --node birch-w3");
-    assert!(preflight.code == Some(1) && preflight.says("145 PGs are degraded"), "{preflight:?}");
+    assert!(preflight.code == Some(2) && preflight.says("145 PGs are degraded"), "{preflight:?}");
 }
 
 #[test]

@@ -47,8 +47,11 @@ pub(super) fn choose(
     // A chart's source may have any name.
     let source = releases.iter().find(|it| it.span.contains(&best.place.span)).map(|it| it.chart_name.clone());
     releases.retain(|it| it.chart().map_or(source.as_ref() == Some(&it.chart_name), |its| chart == Some(its)));
-    // Without a release that has both, the other file may be another cluster's.
-    let is_layer = |other: &Candidate| best.rules_out(other) && releases.iter().any(|it| it.uses(&other.place));
+    // Files that repeat a section may be those of several clusters, unless one release has them.
+    let sections = others.iter().chain([&best]).filter_map(|it| it.place.value.as_object()).flat_map(|it| it.keys());
+    let are_disjoint = BTreeSet::from_iter(sections.clone()).len() == sections.count();
+    let is_layer =
+        |other: &Candidate| best.rules_out(other) && (are_disjoint || releases.iter().any(|it| it.uses(&other.place)));
     let mut rivals = Vec::from_iter(others.iter().filter(|it| !is_layer(it)).map(|it| &it.place.span));
     rivals.extend(releases.iter().filter(|it| releases.len() > 1 || !it.uses(&best.place)).map(|it| &it.span));
     if !rivals.is_empty() {

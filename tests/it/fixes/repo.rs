@@ -83,7 +83,11 @@ fn yes_does_not_override_a_guard() {
 #[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn rollback_on_the_lab_changes_only_the_tag() {
     let release = |tag| include_str!("../../lab/manifests/helm/rook-ceph-cluster.yaml").replace("CEPH_TAG", tag);
-    let (ran, after) = fix(&Fixture::serve(capture("helm-rollback")), "IMG010 --yes", &[&release("v20.2.3")]);
+    let (ran, after) = fix(
+        &Fixture::serve(capture("helm-rollback")),
+        "IMG010 --yes --set accept=override-setting",
+        &[&release("v20.2.3")],
+    );
     assert_eq!(after, [release("v20.2.4")], "{ran:?}");
 }
 
