@@ -110,6 +110,9 @@ mod tests {
         let facts = Facts::new(&store, Some(&cluster), jiff::Timestamp::UNIX_EPOCH, None);
         let mut remedy = Remedy::guided(crate::say!("x")).step(Command::changes(IN_TOOLBOX));
         adapt(&facts, &mut remedy);
-        assert_eq!(remedy.commands, ["# on the external Ceph cluster: ceph auth caps x mon 'r; w' | grep x"]);
+        assert_eq!(
+            remedy.commands,
+            ["# this can loosen security: ceph auth caps x mon 'r; w' | grep x  # on the external Ceph cluster"]
+        );
     }
 }

@@ -123,7 +123,7 @@ mod tests {
         assert_eq!(
             commands("leader", &["argocd"]).unwrap(),
             [
-                "kubectl -n rook-ceph create rolebinding elect-rook-ceph --role=leader --serviceaccount=rook-ceph:manager"
+                "# this can loosen security: kubectl -n rook-ceph create rolebinding elect-rook-ceph --role=leader --serviceaccount=rook-ceph:manager"
             ]
         );
         assert_eq!(commands("leader", &["argocd", "rook-ceph"]), None);
