@@ -9,7 +9,7 @@ use std::time::Duration;
 use futures::FutureExt;
 use futures::future::BoxFuture;
 use jiff::Timestamp;
-use rookdoctor_engine::overdue_with_cause;
+
 use serde_json::Value;
 
 use super::{Act, Plan};
@@ -42,8 +42,7 @@ pub(super) async fn is_independent(
             && own.clone().all(|step| found.remedy.steps.iter().any(|it| it.operations() == step.operations()))
     };
     ask(&source, cluster, at_most, |facts| {
-        Ok(matches!((placed.check.run)(facts)?, Answered::Judged { findings, .. } if findings.iter().any(is_same))
-            || overdue_with_cause(facts, placed.check)?.iter().any(is_same))
+        Ok(matches!((placed.check.run)(facts)?, Answered::Judged { findings, .. } if findings.iter().any(is_same)))
     })
     .await
 }

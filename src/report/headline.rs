@@ -5,7 +5,7 @@ use super::{Declaration, Finding, Remedy, Report, SourceKind, Step, Verdict};
 use crate::check::Activity;
 use crate::check::{Check, Confidence, FixKind};
 use crate::checks::ALL;
-use crate::checks::csi::operation_pending;
+
 use crate::lang::{Text, listed};
 use crate::shell::{Effect, quoted};
 use crate::state::State;
@@ -56,7 +56,7 @@ pub(super) fn degraded(report: &Report) -> Vec<String> {
 
 /// The findings that still get time.
 pub(super) fn awaited(report: &Report) -> impl Iterator<Item = &Finding> {
-    let is_awaited = |it: &&Finding| it.activity == Activity::Recovering || it.code == operation_pending::CHECK.code;
+    let is_awaited = |it: &&Finding| it.activity == Activity::Recovering;
     report.findings.iter().filter(|it| it.suppressed.is_none()).filter(is_awaited)
 }
 

@@ -5,36 +5,25 @@
 //! replaced object, or retries that have stopped. What cannot be read ends nothing.
 
 mod daemons;
-mod definite;
 mod events;
-mod obcs;
 mod onset;
 mod operator_log;
-mod permissions;
-mod progress;
-mod quorum;
-mod replaced;
 mod retries;
-mod upgrade;
+mod starting;
 
 use std::collections::BTreeSet;
-
-use jiff::Timestamp;
 
 use crate::check::{Activity, Answered, Check, Evidence, Finding, FixKind, Remedy, Severity, Source};
 use crate::facts::{Facts, Gap, optional};
 use crate::say;
+use crate::status::message;
 
+pub(crate) use crate::components::rollout::{Replaced, is_rolling, progressing};
 pub(crate) use daemons::of_crashes;
-pub(crate) use definite::{is_blocked, is_definite};
 pub(crate) use events::{is_mount_error_over, of_event};
-pub(crate) use obcs::{ObcState, obc_state};
 pub(crate) use onset::predates;
 pub(crate) use operator_log::{OperatorLog, failed_resource, shape};
-pub(crate) use progress::{is_driver_error, operation_progresses, pod_progresses};
-pub(crate) use replaced::Replaced;
 pub(crate) use retries::still_retried;
-pub(crate) use upgrade::{is_rolling, progressing};
 
 /// Runs a check, and marks the findings that are not current. These become information: they explain nothing, and count
 /// for neither verdict nor exit status.
@@ -62,10 +51,7 @@ fn of_finding(facts: &Facts<'_>, check: &Check, finding: &Finding) -> Result<Act
         return Ok(finding.activity);
     }
     let state = finding.denies.unwrap_or(check.state);
-    if daemons::are_back(facts, state, finding)?
-        || optional(daemons::hear_again(facts, state, finding))? == Some(true)
-        || optional(upgrade::is_restart(facts, state, finding))? == Some(true)
-        || optional(upgrade::awaits_last_step(facts, finding))? == Some(true)
+    if starting::explains(facts, state, finding)? || optional(daemons::hear_again(facts, state, finding))? == Some(true)
     {
         return Ok(Activity::Recovering);
     }
@@ -92,20 +78,13 @@ fn of_evidence(facts: &Facts<'_>, evidence: &Evidence) -> Result<Activity, Gap> 
         Source::Event { kind, name, .. } if kind.starts_with("Ceph") => {
             events::of_reconcile_error(facts, kind, name, &evidence.excerpt, at)
         }
-        Source::Event { reason: "FailedCreate", .. } => permissions::of_refused_pod(facts, &evidence.excerpt, at),
+        Source::Event { reason: "FailedCreate", .. } => message::activity(facts, None, &evidence.excerpt, at),
         // The operator rewrites the status only at its next check or reconcile.
         Source::Object { kind, .. } if kind.starts_with("Ceph") && evidence.field.starts_with("status.") => {
-            of_error(facts, &evidence.excerpt, at)
+            message::activity(facts, None, &evidence.excerpt, at)
         }
         _ => Ok(Activity::Current),
     }
-}
-
-/// An error of the operator that it has not retried yet: what it complains of may have been repaired since.
-fn of_error(facts: &Facts<'_>, error: &str, at: Timestamp) -> Result<Activity, Gap> {
-    Ok(quorum::of_error(facts, error, at)?
-        .max(permissions::of_error(facts, error, at)?)
-        .max(upgrade::of_error(facts, error)?))
 }
 
 /// For a check that sees its finding make progress.
@@ -114,9 +93,10 @@ pub(crate) fn recovering(finding: Finding) -> Finding {
     Finding { activity: Activity::Recovering, remedy, ..finding }
 }
 
-pub(crate) fn marked(finding: Finding, activity: Activity) -> Finding {
+fn marked(finding: Finding, activity: Activity) -> Finding {
     let (summary, advice) = match activity {
         Activity::Current => return finding,
+        Activity::Recovering if finding.severity == Severity::Info => return finding,
         Activity::Recovering => {
             (say!("recovering: {}", finding.summary), say!("nothing, unless it is still reported in a few minutes"))
         }

@@ -17,7 +17,7 @@ use ground::{Ground, Meeting};
 use parts::{Part, Pods};
 
 use crate::check::outcome::{Outcome, Placed};
-use crate::check::{Evidence, Lack, ObjectRef};
+use crate::check::{Evidence, Lack, ObjectRef, Severity};
 use crate::facts::Facts;
 use crate::lang::{Text, phrase};
 use crate::say;
@@ -28,17 +28,27 @@ pub fn link(facts: &Facts<'_>, findings: &mut [Placed], outcomes: &[Outcome]) {
     link_with(facts, findings, outcomes, &[]);
 }
 
-/// The same, where `cited` has further evidence for each finding: it may name the object that the finding waits for.
-pub(crate) fn link_with(facts: &Facts<'_>, findings: &mut [Placed], outcomes: &[Outcome], cited: &[Vec<Evidence>]) {
+/// The best candidate for the cause of a finding, before findings are linked.
+#[derive(Default)]
+pub(crate) struct Lead {
+    /// It may name the object that the finding waits for.
+    pub evidence: Vec<Evidence>,
+    pub is_specific: bool,
+}
+
+/// The same with a lead for each finding.
+pub(crate) fn link_with(facts: &Facts<'_>, findings: &mut [Placed], outcomes: &[Outcome], leads: &[Lead]) {
     let pods = Pods::at_hand(facts);
     let found: Vec<Links> = {
-        let ground = Ground::new(facts, findings, outcomes, cited);
+        let ground = Ground::new(facts, findings, outcomes, leads);
         (0..findings.len()).map(|effect| search(&ground, &pods, effect)).collect()
     };
     let causes = nearest(findings, found.iter().map(|found| found.causes.keys().copied().collect()).collect());
     for (effect, (mut found, causes)) in found.into_iter().zip(causes).enumerate() {
         for cause in &causes {
             findings[*cause].consequences.push(effect);
+            // A bug that has effects is no longer only worth knowing.
+            findings[*cause].finding.severity = findings[*cause].finding.severity.max(Severity::Warning);
         }
         findings[effect].not_ruled_out = if causes.is_empty() { found.blind } else { Vec::new() };
         findings[effect].causes =
@@ -70,6 +80,9 @@ fn search(ground: &Ground<'_>, pods: &Pods<'_>, effect: usize) -> Links {
             None => way.below(placed.state()),
         }
         gaps.extend(way.seen.into_iter().flat_map(|(state, _)| ground.blind(state)));
+    }
+    if found.causes.is_empty() {
+        found.causes.extend(ground.bug(effect).map(|it| (it, say!("it is a consequence of this fault"))));
     }
     found.blind = gaps.into_iter().collect();
     found

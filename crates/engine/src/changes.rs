@@ -10,7 +10,6 @@ mod revisions;
 mod rollback;
 
 use std::cmp::Reverse;
-use std::collections::BTreeSet;
 
 use jiff::Timestamp;
 
@@ -18,10 +17,10 @@ use crate::check::{Evidence, ObjectRef, Text};
 use crate::checks::common::known::is_name;
 use crate::clean::clean;
 use crate::facts::query::SettingKind;
-use crate::facts::{Fact, Facts, Gap, Kind, Unknown, View, kinds};
+use crate::facts::{Facts, Kind, kinds};
 use crate::lang::listed;
-use crate::objects::ceph_csi::Driver;
 use crate::objects::kube::Meta;
+use crate::reads::Reads;
 use crate::redact::{self, REDACTED};
 use crate::say;
 
@@ -100,12 +99,6 @@ impl Change {
         }
     }
 
-    /// Whether pods are replaced for it, which takes a while on a healthy cluster too.
-    pub fn rolls_out(&self) -> bool {
-        let kinds = [kinds::DEPLOYMENT, kinds::DAEMON_SET, kinds::CEPH_CLUSTER, Driver::KIND];
-        self.object().is_some_and(|object| kinds.iter().any(|it| it.kind == object.kind))
-    }
-
     /// `Service rook-ceph-mon-a was changed by kubectl-edit (spec.selector.mon: a → b)`
     pub fn text(&self) -> Text {
         let subject = match &self.subject {
@@ -150,23 +143,4 @@ pub(crate) fn read(facts: &Facts<'_>) -> (Vec<Change>, Reads) {
 /// The metadata of the objects that are searched for changes, as far as they have been read.
 pub(crate) fn metadata<'s>(facts: &Facts<'s>) -> Vec<(Kind, &'s Meta)> {
     objects::objects(&facts.fresh(), &mut Reads::default())
-}
-
-/// Collects the gaps of independent reads, so that the wanted facts are read together.
-#[derive(Default)]
-pub(crate) struct Reads {
-    pub wanted: BTreeSet<Fact>,
-    pub failed: Vec<Unknown>,
-}
-
-impl Reads {
-    pub fn take<T>(&mut self, read: Result<T, Gap>) -> Option<T> {
-        match read {
-            Ok(value) => return Some(value),
-            Err(Gap::Wanted(wanted)) => self.wanted.extend(wanted),
-            Err(Gap::Unknown(unknown)) => self.failed.push(unknown),
-            Err(_) => {}
-        }
-        None
-    }
 }

@@ -1,6 +1,6 @@
 //! Whether Ceph can lose another node: the state of its mons, OSDs and PGs, whatever the checks make of it.
 //!
-//! Nothing is read for it. If Ceph's answers are missing, the checks named here are unknown.
+//! If Ceph's answers are missing, the checks named here are unknown.
 
 mod pods;
 mod work;
@@ -10,11 +10,15 @@ use std::collections::BTreeSet;
 use crate::check::outcome::{Outcome, Placed};
 use crate::check::{Check, Place, Text};
 use crate::checks::ceph::{health_code, pgs_damaged, pgs_degraded, pgs_unavailable};
+use crate::checks::ceph::{mds_down, mgr_down};
 use crate::checks::ext::provider_needs;
 use crate::checks::mon::mon_out_of_quorum;
+use crate::checks::opr::reconcile_stalled;
 use crate::checks::osd::{osd_down, osd_missing, osd_phantom};
+use crate::facts::Fact;
 use crate::facts::{Facts, Gap};
 use crate::objects::ceph::{PgState, Status};
+use crate::status::reconcile;
 use crate::{plural, say};
 
 pub use work::Work;
@@ -45,10 +49,24 @@ pub enum Kind {
     PgsInactive,
     PgsInconsistent,
     PgsDegraded,
+    /// The states of the PGs are then old.
+    MgrDown,
+    MdsDown,
+    /// The operator may stop the next daemon at any moment.
+    Rollout,
 }
 
 impl Kind {
-    const ALL: [Self; 5] = [Self::MonDown, Self::OsdDown, Self::PgsInactive, Self::PgsInconsistent, Self::PgsDegraded];
+    const ALL: [Self; 8] = [
+        Self::MonDown,
+        Self::OsdDown,
+        Self::PgsInactive,
+        Self::PgsInconsistent,
+        Self::PgsDegraded,
+        Self::MgrDown,
+        Self::MdsDown,
+        Self::Rollout,
+    ];
 
     /// The check that `--only` and `--skip` select it by.
     pub fn check(self, is_external: bool) -> &'static Check {
@@ -59,6 +77,9 @@ impl Kind {
             Self::PgsInactive => &pgs_unavailable::CHECK,
             Self::PgsInconsistent => &pgs_damaged::CHECK,
             Self::PgsDegraded => &pgs_degraded::CHECK,
+            Self::MgrDown => &mgr_down::CHECK,
+            Self::MdsDown => &mds_down::CHECK,
+            Self::Rollout => &reconcile_stalled::CHECK,
         }
     }
 
@@ -69,16 +90,22 @@ impl Kind {
             Self::PgsInactive => say!("all PGs active"),
             Self::PgsInconsistent => say!("a repair of the inconsistent PGs"),
             Self::PgsDegraded => say!("all replicas restored"),
+            Self::MgrDown => say!("an active mgr"),
+            Self::MdsDown => say!("an active MDS"),
+            Self::Rollout => say!("the end of the reconcile"),
         }
     }
 
-    fn health_code(self) -> &'static str {
+    fn health_codes(self) -> &'static [&'static str] {
         match self {
-            Self::MonDown => "MON_DOWN",
-            Self::OsdDown => "OSD_DOWN",
-            Self::PgsInactive => "PG_AVAILABILITY",
-            Self::PgsInconsistent => "PG_DAMAGED",
-            Self::PgsDegraded => "PG_DEGRADED",
+            Self::MonDown => &["MON_DOWN"],
+            Self::OsdDown => &["OSD_DOWN"],
+            Self::PgsInactive => &["PG_AVAILABILITY"],
+            Self::PgsInconsistent => &["PG_DAMAGED"],
+            Self::PgsDegraded => &["PG_DEGRADED"],
+            Self::MgrDown => &["MGR_DOWN"],
+            Self::MdsDown => &["MDS_ALL_DOWN", "FS_DEGRADED"],
+            Self::Rollout => &[],
         }
     }
 }
@@ -92,7 +119,15 @@ impl Degradation {
         let detail = finding.detail.as_deref();
         (is_its_check && self.daemon.as_ref().is_none_or(is_its_daemon))
             || (*check == &provider_needs::CHECK && self.kind == Kind::MonDown && detail == Some("quorum"))
-            || (*check == &health_code::CHECK && detail == Some(self.kind.health_code()))
+            || (*check == &health_code::CHECK && detail.is_some_and(|it| self.kind.health_codes().contains(&it)))
+    }
+}
+
+/// The reads that show a rollout. The other states are in what their checks read.
+pub(crate) fn wants(facts: &Facts<'_>, checks: &[&Check]) -> BTreeSet<Fact> {
+    match reconcile(&facts.fresh()) {
+        Err(Gap::Wanted(wanted)) if checks.contains(&Kind::Rollout.check(false)) => wanted,
+        _ => BTreeSet::new(),
     }
 }
 
@@ -113,11 +148,11 @@ fn of_kind(facts: &Facts<'_>, kind: Kind) -> Vec<Degradation> {
         return named;
     }
     let counted = facts.ceph_status().ok().and_then(|status| counted(status, kind));
-    let summary = counted.or_else(|| health_message(facts, kind.health_code()).map(|it| say!("{}", it)));
-    match (summary, facts.ceph_status()) {
-        (Some(summary), _) => vec![Degradation { kind, daemon: None, summary }],
-        (None, Err(Gap::NotOffered(_))) => pods::unready(facts, kind).unwrap_or_default(),
-        (None, _) => Vec::new(),
+    let summary = counted
+        .or_else(|| kind.health_codes().iter().find_map(|it| health_message(facts, it)).map(|it| say!("{}", it)));
+    match summary.or_else(|| pods::rollout(facts).filter(|_| kind == Kind::Rollout)) {
+        Some(summary) => vec![Degradation { kind, daemon: None, summary }],
+        None => pods::unready(facts, kind).unwrap_or_default(),
     }
 }
 
@@ -134,7 +169,7 @@ fn daemons(facts: &Facts<'_>, kind: Kind) -> Option<Vec<Degradation>> {
             let down = facts.osd_tree().ok()?.osds().filter(|osd| osd.is_down() && osd.reweight > 0.0);
             down.map(|osd| format!("osd.{}", osd.id)).map(|it| of(say!("{} is down", it), it)).collect()
         }
-        Kind::PgsInactive | Kind::PgsInconsistent | Kind::PgsDegraded => return None,
+        _ => return None,
     })
 }
 
@@ -163,6 +198,7 @@ fn counted(status: &Status, kind: Kind) -> Option<Text> {
         Kind::PgsDegraded => {
             plural!(pgs(|it| it.has_any(&["degraded", "undersized"]))?, "1 PG is degraded", "{} PGs are degraded")
         }
+        Kind::MgrDown | Kind::MdsDown | Kind::Rollout => return None,
     })
 }
 

@@ -3,18 +3,18 @@
 mod alike;
 mod answer;
 mod asked;
-mod booting;
+
 mod ceph_shell;
 mod clusters;
+mod covered;
 pub mod decisions;
 mod explain;
 mod hosts;
-mod known_faults;
 #[doc(hidden)]
 pub mod owners;
 mod rank;
 mod rounds;
-mod same_cause;
+
 mod stated;
 mod without_rook;
 
@@ -169,7 +169,7 @@ pub async fn diagnose(
     for cluster in views.iter().filter(|_| fragment.is_some()) {
         // The search for the causes of what a fragment states has reads of its own.
         let search = |facts: &Facts<'_>| {
-            let (_, findings) = judge(facts, checks, fragment);
+            let (_, findings) = observe(facts, checks, fragment);
             let wanted = reading::wants(facts, &findings, &mut vec![None; findings.len()]);
             if wanted.is_empty() { Ok(()) } else { Err(Gap::Wanted(wanted)) }
         };
@@ -208,7 +208,7 @@ fn listing(facts: &Facts<'_>, overview: &'static Overview) -> Option<(&'static O
 }
 
 /// The answers of the checks, and what a fragment states beyond them.
-fn judge(
+fn observe(
     facts: &Facts<'_>,
     checks: &[&'static Check],
     fragment: Option<&Pieces>,
@@ -220,26 +220,18 @@ fn judge(
         outcomes.push(outcome);
         findings.extend(found.into_iter().map(|finding| (*check, finding)));
     }
-    let ended = reading::waits::ended(facts, checks, &findings);
-    for (check, unknown) in ended.unknown {
-        if let Some(outcome) = outcomes.iter_mut().find(|it| it.check == check && it.status == Status::Passed) {
-            (outcome.status, outcome.reason) = (Status::Unknown, Some(answer::unknown_reason(&unknown)));
-            outcome.blind.push(unknown);
-        }
+    for at in covered::indices(&findings).into_iter().rev() {
+        let (check, _) = findings.remove(at);
+        let is_silent = findings.iter().all(|(other, _)| *other != check);
+        outcomes.iter_mut().filter(|it| is_silent && it.check == check).for_each(answer::without_findings);
     }
-    for (check, finding) in ended.findings {
-        if let Some(outcome) = outcomes.iter_mut().find(|it| it.check == check) {
-            (outcome.status, outcome.reason) = (Status::Found, None);
-            findings.push((check, finding));
-        }
-    }
-    reading::waits::drop_ended(&mut outcomes, &mut findings);
     if let Some(pieces) = fragment {
         stated::add(facts, pieces, &mut outcomes, &mut findings);
     }
     (outcomes, findings)
 }
 
+/// The pipeline, once everything is read. `docs/architecture.md` describes its stages.
 fn conclude(
     facts: &Facts<'_>,
     cluster: Option<&Cluster>,
@@ -247,56 +239,17 @@ fn conclude(
     scope: &Scope,
     fragment: Option<&Pieces>,
 ) -> Diagnosis {
-    let (outcomes, findings) = judge(facts, checks, fragment);
-    let analyses = match scope.as_written {
-        true => findings.iter().map(|(check, finding)| Analysis::of_check(check, finding)).collect(),
-        false => reading::analyze(facts, &findings),
-    };
-    let (mut findings, mut analyses) = place(findings, analyses);
-    let keys = alike::keys(&findings);
-    let cited = |placed: &Placed| analyses.get(&placed.id).map(|it| it.best().cited(facts, &placed.finding));
-    let cited: Vec<Vec<Evidence>> = findings.iter().map(|placed| cited(placed).unwrap_or_default()).collect();
-    causes::link_with(facts, &mut findings, &outcomes, &cited);
-    if booting::mark(facts, &mut findings) {
-        for placed in &mut findings {
-            (placed.causes, placed.consequences) = Default::default();
-        }
-        causes::link_with(facts, &mut findings, &outcomes, &cited);
-    }
-    known_faults::link(&mut findings, &analyses);
-    explain::roots(facts, &mut findings, &mut analyses);
-    for Placed { finding: Finding { remedy, .. }, .. } in &mut findings {
-        if !scope.as_written {
-            reading::drop_redundant_steps(facts, remedy);
-        }
-        ceph_shell::adapt(facts, remedy);
-        // A remedy with no command is not guided.
-        if remedy.fix == FixKind::Guided && remedy.commands.is_empty() {
-            remedy.fix = FixKind::Advice;
-        }
-    }
-    if let Some(cluster) = cluster.filter(|cluster| cluster.without_rook) {
-        for Placed { finding, .. } in &mut findings {
-            finding.remedy = without_rook::adapted(finding.remedy.clone(), cluster);
-        }
-    }
-    let mut findings = alike::merge(findings, &keys, scope.apart);
-    if !scope.apart {
-        same_cause::join(&mut findings, &analyses);
-    }
-    if !scope.as_written {
-        explain::doubts(&mut findings, &outcomes);
-    }
     let operator_version = operator_version(facts, cluster);
-    let owners = owners::Owners::new(facts, operator_version.as_deref().and_then(parse_version));
-    for Placed { finding, .. } in findings.iter_mut().filter(|it| it.finding.severity > Severity::Info) {
-        hosts::adapt(facts, finding);
-        owners.annotate(&mut finding.remedy);
-    }
-    findings.iter_mut().for_each(|it| hazards::review(facts, &mut it.finding.remedy));
-    // Logs and messages were redacted when they were read. Evidence also quotes fields, such as arguments and settings.
-    findings.iter_mut().flat_map(|it| &mut it.finding.evidence).for_each(|it| redact::string(&mut it.excerpt));
+
+    let (outcomes, findings) = observe(facts, checks, fragment);
+    let (mut findings, mut analyses) = search(facts, findings, scope);
+    let keys = alike::keys(&findings);
+    link(facts, &mut findings, &outcomes, &analyses);
+    explain::roots(facts, &mut findings, &mut analyses);
+    let mut findings = alike::incidents(findings, &keys, &analyses, scope.apart);
+    present(facts, &mut findings, &outcomes, scope, operator_version.as_deref());
     let roots = rank::rank(&mut findings);
+
     let object = facts.ceph_clusters().ok().and_then(|all| {
         let cluster = cluster?;
         all.iter().find(|object| object.metadata.namespace == cluster.ns && object.metadata.name == cluster.name)
@@ -315,6 +268,58 @@ fn conclude(
         overviews: Vec::new(),
         rounds: 0,
         suppressions: Ok(None),
+    }
+}
+
+/// The candidates for the cause of each finding.
+fn search(
+    facts: &Facts<'_>,
+    findings: Vec<(&'static Check, Finding)>,
+    scope: &Scope,
+) -> (Vec<Placed>, explain::Analyses) {
+    let analyses = match scope.as_written {
+        true => findings.iter().map(|(check, finding)| Analysis::of_check(check, finding)).collect(),
+        false => reading::analyze(facts, &findings),
+    };
+    place(findings, analyses)
+}
+
+fn link(facts: &Facts<'_>, findings: &mut [Placed], outcomes: &[Outcome], analyses: &explain::Analyses) {
+    let lead = |placed: &Placed| {
+        let best = analyses.get(&placed.id)?.best();
+        Some(causes::Lead { evidence: best.cited(facts, &placed.finding), is_specific: best.is_specific() })
+    };
+    let leads: Vec<causes::Lead> = findings.iter().map(|placed| lead(placed).unwrap_or_default()).collect();
+    causes::link_with(facts, findings, outcomes, &leads);
+}
+
+/// Fits the remedies to this cluster, states the doubts, and redacts.
+fn present(facts: &Facts<'_>, findings: &mut [Placed], outcomes: &[Outcome], scope: &Scope, rook: Option<&str>) {
+    for Placed { finding: Finding { remedy, .. }, .. } in findings.iter_mut() {
+        if !scope.as_written {
+            reading::drop_redundant_steps(facts, remedy);
+        }
+        ceph_shell::adapt(facts, remedy);
+        // A remedy with no command is not guided.
+        if remedy.fix == FixKind::Guided && remedy.commands.is_empty() {
+            remedy.fix = FixKind::Advice;
+        }
+        if let Some(cluster) = facts.cluster().ok().filter(|cluster| cluster.without_rook) {
+            *remedy = without_rook::adapted(remedy.clone(), cluster);
+        }
+    }
+    if !scope.as_written {
+        explain::doubts(findings, outcomes);
+    }
+    let owners = owners::Owners::new(facts, rook.and_then(parse_version));
+    for Placed { finding, .. } in findings {
+        if finding.severity > Severity::Info {
+            hosts::adapt(facts, finding);
+            owners.annotate(&mut finding.remedy);
+        }
+        hazards::review(facts, &mut finding.remedy);
+        // Logs and messages were redacted when they were read. Evidence also quotes fields, such as arguments and settings.
+        finding.evidence.iter_mut().for_each(|it| redact::string(&mut it.excerpt));
     }
 }
 

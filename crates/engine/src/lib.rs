@@ -7,8 +7,13 @@
 //! - [`vitals`]: Ceph's health, monitors, OSDs, space and PGs, for the head of a report.
 //! - [`mod@check`]: what a check, a finding and a cause link are.
 //! - `time`: the deadlines and cadences that all checks share.
-//! - `activity`: whether a finding is current, recovering or over.
+//! - `reads`: independent reads, of which some may fail.
+//! - `components`: finds the operator, Ceph's daemons and the CSI drivers.
 //! - `references`: what names what, and the names that resolve to nothing.
+//! - [`subject`]: an object, daemon, pool or setting; and those that a finding or a message is about.
+//! - [`needs`]: what a subject depends on.
+//! - [`status`]: whether a subject is current, in progress or failed.
+//! - `activity`: whether a finding is current, recovering or over.
 //! - [`checks`]: one file a check, below its area, and the list of all.
 //! - [`lookup`]: finds checks by name.
 //! - [`overview`]: tables of what there is, for `-v`.
@@ -26,18 +31,22 @@ pub mod causes;
 mod changes;
 pub mod check;
 pub mod checks;
+mod components;
 pub mod degraded;
 pub mod diagnosis;
 pub mod hazards;
 pub mod lookup;
+pub mod needs;
 pub mod overview;
 pub mod reading;
+mod reads;
 pub mod references;
+pub mod status;
+pub mod subject;
 pub mod suppress;
 mod time;
 pub mod timeline;
 pub mod vitals;
 
-pub use reading::waits::overdue_with_cause;
 use rookdoctor_facts::{clean, facts, json_text, objects, products, redact};
 use rookdoctor_knowledge::{hazard, knowledge, lang, operation, plural, say, shell, state};

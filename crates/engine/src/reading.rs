@@ -42,7 +42,6 @@ mod silence;
 mod stale_token;
 mod tailor;
 mod trust;
-pub(crate) mod waits;
 
 use std::collections::BTreeSet;
 
@@ -50,8 +49,11 @@ use crate::check::confidence::is_looked_for;
 use crate::check::{Area, Check, Evidence, Finding, FixKind, RuledOut, Severity};
 use crate::facts::{Fact, Facts, Gap, both};
 use crate::hazards;
+use crate::needs;
+use crate::reads::Reads;
 use crate::shell::Command;
 use crate::state::State;
+use crate::subject::of_finding::subjects;
 
 pub(crate) use candidate::Candidate;
 pub(crate) use changes::Related;
@@ -139,6 +141,12 @@ pub fn wants(facts: &Facts<'_>, findings: &[Found], ends: &mut [Option<Depth>]) 
     if findings.iter().any(|(check, finding)| finding.severity > Severity::Info && !check.about_sight) {
         wants.extend(crate::changes::read(facts).1.wanted);
     }
+    let mut reads = Reads::default();
+    let counted = findings.iter().filter(|(check, it)| it.severity > Severity::Info && !check.about_sight);
+    for (check, finding) in counted.take(AT_MOST) {
+        needs::path(facts, &subjects(state(check, finding), finding), &mut reads);
+    }
+    wants.extend(reads.wanted);
     for (_, finding) in findings.iter().filter(|(_, it)| it.severity > Severity::Info) {
         if let Err(Gap::Wanted(wanted)) = hazards::read_disks(facts, || finding.remedy.clone()) {
             wants.extend(wanted);
@@ -209,6 +217,6 @@ fn state(check: &Check, finding: &Finding) -> State {
     finding.denies.unwrap_or(check.state)
 }
 
-pub(crate) fn crashes(finding: &Finding) -> bool {
+fn crashes(finding: &Finding) -> bool {
     finding.evidence.iter().any(|evidence| evidence.excerpt.contains("CrashLoopBackOff"))
 }

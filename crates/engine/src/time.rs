@@ -4,7 +4,7 @@ use jiff::{SignedDuration, Timestamp};
 
 use crate::facts::Facts;
 
-// Deadlines. An object has this long only while it makes progress: see `activity::progress`.
+// Deadlines. An object has this long only while it makes progress: see `status`.
 
 /// Kubelets and CSI sidecars double their back-off from at most a second, so they have tried again four times.
 pub const FIRST_RETRIES: SignedDuration = SignedDuration::from_secs(15);
@@ -42,4 +42,9 @@ pub(crate) fn older(facts: &Facts<'_>, at: Option<Timestamp>, than: SignedDurati
 /// Whether this is recent enough that it may resolve by itself. No timestamp means not recent.
 pub(crate) fn is_young(facts: &Facts<'_>, since: Option<Timestamp>) -> bool {
     since.is_some_and(|since| facts.now().duration_since(since) < POD_START)
+}
+
+/// Whether this moment is known and less than so long ago.
+pub(crate) fn is_within(facts: &Facts<'_>, at: Option<Timestamp>, time: SignedDuration) -> bool {
+    at.is_some_and(|at| facts.now().duration_since(at) < time)
 }

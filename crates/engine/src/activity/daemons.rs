@@ -6,54 +6,14 @@ use jiff::{SignedDuration, Timestamp};
 
 use super::retries;
 use crate::check::{Activity, Finding, Place};
+use crate::components::daemons::pods_of_daemon;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, optional};
-use crate::objects::kube::{Node, Pod, condition};
+use crate::objects::kube::Pod;
 use crate::state::State;
-use crate::time;
 
 /// How long ago the last missed heartbeat was, if it explains a slow average.
 const OUTAGE_ENDED: Range<SignedDuration> = SignedDuration::from_secs(5)..SignedDuration::from_mins(4);
-
-/// Whether the mons or OSDs whose pods a finding blames have just come back: Ceph sees them, and only the pods' statuses
-/// lag behind.
-pub(super) fn are_back(facts: &Facts<'_>, state: State, finding: &Finding) -> Result<bool, Gap> {
-    let kind = match state {
-        State::MonRuns => "mon",
-        State::OsdRuns => "osd",
-        _ => return Ok(false),
-    };
-    let mut ids = finding.at.iter().filter_map(|place| place.as_daemon(kind)).peekable();
-    let any = ids.peek().is_some();
-    for id in ids {
-        if !is_back(facts, kind, id)? {
-            return Ok(false);
-        }
-    }
-    Ok(any)
-}
-
-fn is_back(facts: &Facts<'_>, kind: &str, id: &str) -> Result<bool, Gap> {
-    let Some(row) = row_of(facts, kind, id)?.filter(|row| row.status == "Running" && !row.is_well()) else {
-        return Ok(false);
-    };
-    let (pod, is_up) = (facts.pod(&row.ns, &row.name)?, is_up(facts, kind, id)?);
-    let running = pod.status.container_statuses.iter().map(|status| status.state.running.as_ref()?.started_at);
-    let (Some(starts), true) = (running.collect::<Option<Vec<Timestamp>>>(), is_up) else { return Ok(false) };
-    let Some(node) = facts.object::<Node>("", &row.node)? else { return Ok(false) };
-    let Some(ready) = condition(&node.status.conditions, "Ready").filter(|ready| ready.status == "True") else {
-        return Ok(false);
-    };
-    let back = starts.into_iter().chain(ready.last_transition_time).max();
-    Ok(back.is_some_and(|back| facts.now().duration_since(back) < time::RECOVERY))
-}
-
-fn is_up(facts: &Facts<'_>, kind: &str, id: &str) -> Result<bool, Gap> {
-    Ok(match kind {
-        "mon" => facts.ceph_status()?.quorum_names.iter().any(|name| name == id),
-        _ => facts.osd_tree()?.osds().any(|osd| osd.id.to_string() == id && osd.status == "up"),
-    })
-}
 
 /// Whether slow heartbeats are the trace of an outage that has just ended. An OSD logs every second that a peer does not reply,
 /// and the late replies then raise its average until Ceph marks the pair as "possibly improving".
@@ -88,13 +48,5 @@ pub(crate) fn of_crashes(facts: &Facts<'_>, daemon: &Place, times: &[Timestamp])
 }
 
 fn row_of<'s>(facts: &Facts<'s>, kind: &str, id: &str) -> Result<Option<&'s PodRow>, Gap> {
-    let rows = match kind {
-        "mon" => facts.mon_pods()?,
-        "mgr" => facts.mgr_pods()?,
-        "mds" => facts.mds_pods()?,
-        "osd" => facts.osd_pods()?,
-        _ => return Ok(None),
-    };
-    let prefix = format!("rook-ceph-{kind}-");
-    Ok(rows.iter().find(|row| !row.is_replaced() && row.daemon_id(&prefix) == Some(id)))
+    Ok(pods_of_daemon(facts, kind, id)?.into_iter().find(|row| !row.is_replaced()))
 }

@@ -2,10 +2,11 @@
 
 use jiff::Timestamp;
 
-use super::of_error;
 use crate::check::Activity;
 use crate::facts::{Facts, Gap, Select, optional};
 use crate::objects::kube::{Event, Pod};
+use crate::status::message;
+use crate::subject::Subject;
 
 /// The pod has run since, or a driver that was not registered has answered for that volume.
 pub(crate) fn is_mount_error_over<'e>(pod: &Pod, event: &Event, mut others: impl Iterator<Item = &'e Event>) -> bool {
@@ -58,7 +59,11 @@ pub(super) fn of_reconcile_error(
     error: &str,
     at: Timestamp,
 ) -> Result<Activity, Gap> {
-    if is_reconciled_since(facts, kind, name, at)? { Ok(Activity::Over) } else { of_error(facts, error, at) }
+    if is_reconciled_since(facts, kind, name, at)? {
+        Ok(Activity::Over)
+    } else {
+        message::activity(facts, Subject::named(kind, &facts.cluster()?.ns, name), error, at)
+    }
 }
 
 /// Whether the resource has a later `ReconcileSucceeded`.

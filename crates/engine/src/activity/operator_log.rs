@@ -4,14 +4,15 @@ use std::collections::HashMap;
 
 use jiff::Timestamp;
 
-use super::{ObcState, events, obc_state, of_error, retries};
+use super::{events, retries};
 use crate::check::Activity;
+use crate::components::rollout::RECONCILE_ENDS;
 use crate::facts::{Facts, Gap, Log, LogLine};
+use crate::status::message;
 
 pub(super) const CONTAINER: &str = "rook-ceph-operator";
 
 const RECONCILE_BEGINS: &str = "reconciling ceph cluster";
-const RECONCILE_ENDS: &str = "done reconciling ceph cluster";
 /// Loggers of the steps that every reconcile of the CephCluster takes.
 const STEPS: &[&str] =
     &["op-mon:", "op-mgr:", "op-osd:", "op-config:", "cluster-controller:", "ceph-cluster-controller:"];
@@ -77,8 +78,7 @@ impl OperatorLog {
             // Silence proves nothing here: the next reconcile may hang. One that succeeds leaves an Event.
             Some((kind, name)) => events::of_reconcile_error(facts, kind, name, message, last),
             None if self.alive.is_some_and(|alive| retries::have_stopped(times, alive)) => Ok(Activity::Over),
-            None if obc_state(facts, message, last)? == Some(ObcState::Resolved) => Ok(Activity::Over),
-            None => of_error(facts, message, last),
+            None => message::activity(facts, None, message, last),
         }
     }
 }

@@ -1,41 +1,45 @@
 //! The findings by the state that they deny and by the things that they are about.
 
+use std::cell::OnceCell;
 use std::collections::{BTreeSet, HashMap};
 
-use super::because;
 use super::parts::Thing;
+use super::{Lead, because};
 use crate::activity::predates;
 use crate::check::Place;
 use crate::check::outcome::{Outcome, Placed, Status};
 use crate::check::{Evidence, ObjectRef, Severity, Source, named};
 use crate::checks::common::refusal::refusal;
 use crate::facts::Facts;
+use crate::facts::kinds;
 use crate::lang::Text;
+use crate::needs;
 use crate::products::ceph_csi::family;
+use crate::reads::Reads;
 use crate::state::{Reach, State};
+use crate::subject::Subject;
+use crate::subject::of_finding::subjects;
 
 pub(super) struct Ground<'g> {
     facts: &'g Facts<'g>,
     pub findings: &'g [Placed],
-    cited: &'g [Vec<Evidence>],
+    leads: &'g [Lead],
     outcomes: HashMap<State, Vec<&'g Outcome>>,
     by_state: HashMap<State, Vec<usize>>,
     by_thing: HashMap<Thing, Vec<usize>>,
+    /// What each finding needs; `None` if some of that is unknown.
+    paths: Vec<OnceCell<Option<Vec<Subject>>>>,
     /// The accounts that lack a permission, by what each finding quotes.
     accounts: Vec<BTreeSet<(&'g str, &'g str)>>,
 }
 
 impl<'g> Ground<'g> {
-    pub fn new(
-        facts: &'g Facts<'g>,
-        findings: &'g [Placed],
-        outcomes: &'g [Outcome],
-        cited: &'g [Vec<Evidence>],
-    ) -> Self {
+    pub fn new(facts: &'g Facts<'g>, findings: &'g [Placed], outcomes: &'g [Outcome], leads: &'g [Lead]) -> Self {
         let mut ground = Self {
             facts,
             findings,
-            cited,
+            leads,
+            paths: findings.iter().map(|_| OnceCell::new()).collect(),
             outcomes: HashMap::new(),
             by_state: HashMap::new(),
             by_thing: HashMap::new(),
@@ -70,19 +74,53 @@ impl<'g> Ground<'g> {
     /// A right that one account lacks does not explain what another one may not do.
     fn can_explain(&self, cause: usize, effect: usize) -> bool {
         let [lacks, needs] = [cause, effect].map(|at| &self.accounts[at]);
-        if !lacks.is_empty() && !needs.is_empty() && lacks.is_disjoint(needs) {
+        if (!lacks.is_empty() && !needs.is_empty() && lacks.is_disjoint(needs)) || !self.is_needed(cause, effect) {
             return false;
         }
         let (cause, effect) = (&self.findings[cause], &self.findings[effect]);
         cause.finding.severity > Severity::Info
-            && !is_unrelated_reconcile(cause, effect)
-            && !is_about_another_class(cause, effect)
             && cause.rank_in_tree() < effect.rank_in_tree()
             && !predates(self.facts, self.findings, effect, cause)
     }
 
+    /// A finding about a StorageClass, or about the reconcile of one resource, explains only what needs that. So does an error in the
+    /// operator's log, of which only the names in it are known.
+    fn is_needed(&self, cause: usize, effect: usize) -> bool {
+        let (cause, placed) = (&self.findings[cause], &self.findings[effect]);
+        let Some(first) = cause.finding.objects.first() else { return true };
+        let is_of_cluster =
+            |it: &Placed| it.finding.objects.first().is_none_or(|it| it.kind == kinds::CEPH_CLUSTER.kind);
+        let is_reconcile = cause.state() == State::Reconciles && !is_of_cluster(cause);
+        if is_of_cluster(placed) || !(is_reconcile || first.kind == kinds::STORAGE_CLASS.kind) {
+            return true;
+        }
+        let path = self.paths[effect].get_or_init(|| {
+            let mut reads = Reads::default();
+            let path = needs::path(self.facts, &subjects(placed.state(), &placed.finding), &mut reads);
+            (reads.failed.is_empty() || path.iter().any(|it| it.is(kinds::STORAGE_CLASS))).then_some(path)
+        });
+        let is_its = |subject: &Subject| match subject {
+            Subject::Object { name, .. } | Subject::Pool(name) if first.kind == kinds::DEPLOYMENT.kind => {
+                *name != first.namespace && cause.finding.evidence.iter().any(|it| names(&it.excerpt, name))
+            }
+            _ => subject.to_object().is_some_and(|it| it.kind == first.kind && cause.finding.objects.contains(&it)),
+        };
+        path.as_ref().is_none_or(|path| path.iter().any(is_its))
+    }
+
+    /// The known bug of a version that accounts for a finding without a cause of its own.
+    pub fn bug(&self, effect: usize) -> Option<usize> {
+        let Placed { check, finding, .. } = &self.findings[effect];
+        let is_open = finding.severity > Severity::Info
+            && !finding.has_reason
+            && self.leads.get(effect).is_some_and(|it| !it.is_specific);
+        self.findings
+            .iter()
+            .position(|it| is_open && it.check != *check && it.finding.explains.iter().any(|code| code == check.code))
+    }
+
     fn evidence(&self, at: usize) -> impl Iterator<Item = &'g Evidence> + use<'g> {
-        self.findings[at].finding.evidence.iter().chain(self.cited.get(at).into_iter().flatten())
+        self.findings[at].finding.evidence.iter().chain(self.leads.get(at).into_iter().flat_map(|it| &it.evidence))
     }
 
     /// Objects a finding waits for, according to its evidence: missing objects, named workloads (`failed to complete job
@@ -95,7 +133,12 @@ impl<'g> Ground<'g> {
             "Deployment" | "DaemonSet" | "Job" => self.evidence(effect).any(|it| names(&it.excerpt, &object.name)),
             "Pod" => {
                 let pod = Source::Object { kind: "Pod", ns: &object.namespace, name: &object.name };
-                self.cited.get(effect).into_iter().flatten().skip(1).any(|evidence| evidence.source() == pod)
+                self.leads
+                    .get(effect)
+                    .into_iter()
+                    .flat_map(|it| &it.evidence)
+                    .skip(1)
+                    .any(|evidence| evidence.source() == pod)
             }
             _ => false,
         };
@@ -145,50 +188,6 @@ fn names(text: &str, name: &str) -> bool {
 pub(super) struct Meeting {
     nodes: HashMap<usize, Thing>,
     things: HashMap<usize, Thing>,
-}
-
-/// Each resource has its own reconcile. One that no volume or bucket is built on holds up only what names it, and a volume
-/// needs no resource of another kind of storage.
-fn is_unrelated_reconcile(cause: &Placed, effect: &Placed) -> bool {
-    const LEAVES: [&str; 7] = [
-        "CephObjectStoreUser",
-        "CephClient",
-        "CephBucketTopic",
-        "CephBucketNotification",
-        "CephRBDMirror",
-        "CephFilesystemMirror",
-        "CephCOSIDriver",
-    ];
-    let drivers = effect.finding.objects.iter().filter(|it| it.kind == "CSIDriver");
-    let families: Vec<&str> = drivers.filter_map(|it| family(&it.name)).collect();
-    let is_of_other_storage = |kind: &str| match kind {
-        _ if families.is_empty() => false,
-        "CephObjectStore" => true,
-        "CephFilesystem" => families.iter().all(|it| *it == "rbd"),
-        "CephBlockPool" => !families.contains(&"rbd"),
-        _ => false,
-    };
-    let is_unrelated = |it: &ObjectRef| {
-        (LEAVES.contains(&it.kind.as_str()) || is_of_other_storage(&it.kind)) && !effect.finding.objects.contains(it)
-    };
-    cause.state() == State::Reconciles && cause.finding.objects.iter().all(is_unrelated)
-}
-
-/// The failure of one StorageClass follows neither from another class, nor from an error in the operator's log that names nothing of it.
-fn is_about_another_class(cause: &Placed, effect: &Placed) -> bool {
-    let (objects, is_class) = (&effect.finding.objects, |it: &&ObjectRef| it.kind == "StorageClass");
-    let pools = effect.finding.at.iter().filter_map(|it| if let Place::Pool(name) = it { Some(name) } else { None });
-    let is_named = |name: &String| cause.finding.evidence.iter().any(|it| it.excerpt.contains(name));
-    objects.iter().any(|it| is_class(&it))
-        && match cause.finding.objects.first() {
-            Some(first) if is_class(&first) => {
-                !cause.finding.objects.iter().filter(is_class).any(|it| objects.contains(it))
-            }
-            Some(first) if first.kind == "Deployment" && cause.state() == State::Reconciles => {
-                !objects.iter().map(|it| &it.name).chain(pools).any(is_named)
-            }
-            _ => false,
-        }
 }
 
 impl Meeting {

@@ -19,24 +19,21 @@ use crate::objects::kube::{
 };
 use crate::objects::multus::NetworkAttachment;
 use crate::objects::rook::{BlockPool, CephCluster, Filesystem, ObjectStore};
+use crate::subject::metadata::{CONTENT, edits};
+use crate::time;
 
 /// At most this many objects are opened, the newest writes first.
 pub(super) const OPENED: usize = 16;
 pub(super) const OLDEST: SignedDuration = SignedDuration::from_hours(24);
-const CONTENT: [&str; 3] = ["spec", "data", "subjects"];
 /// Rook drops these values, or fills them in, when it updates a resource.
 const EMPTY: [&str; 4] = ["false", "0", "\"\"", "[]"];
 const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
 
-/// Controllers write as a reaction to a change or to a fault. `manager` is the ceph-csi-operator.
-pub(super) fn is_controller(manager: &str) -> bool {
-    ["rook", "kube-controller-manager", "kubelet", "k3s", "manager"].contains(&manager)
-}
-
 pub(super) fn changes(facts: &Facts<'_>, reads: &mut Reads) -> Vec<Change> {
     let objects = objects(facts, reads);
     let mut writes: Vec<_> =
-        objects.iter().flat_map(|&(kind, meta)| edits(facts, meta).map(move |it| (kind, meta, it))).collect();
+        objects.iter().flat_map(|&(kind, meta)| edits(meta).map(move |it| (kind, meta, it))).collect();
+    writes.retain(|(.., write)| !time::older(facts, write.time, OLDEST));
     writes.sort_by_key(|(.., write)| Reverse(write.time));
     writes.truncate(OPENED);
     let is_template = |kind: Kind, write: &ManagedFields| {
@@ -101,17 +98,6 @@ fn bindings<'s>(facts: &Facts<'s>) -> Vec<(Kind, &'s Meta, &'s [kube::Subject])>
     let local = [&cluster.ns, &cluster.operator_ns]
         .map(|ns| facts.list::<RoleBinding>(Some(ns), Select::all()).unwrap_or_default());
     global.chain(local.into_iter().flatten().map(|it| (RoleBinding::KIND, &it.metadata, &it.subjects[..]))).collect()
-}
-
-/// The writes of the spec or the data by people and deployment tools. Creating an object is not one.
-fn edits<'m>(facts: &Facts<'_>, meta: &'m Meta) -> impl Iterator<Item = &'m ManagedFields> + use<'m> {
-    let now = facts.now();
-    meta.managed_fields.iter().filter(move |it| {
-        CONTENT.iter().any(|key| it.fields_v1.get(format!("f:{key}")).is_some())
-            && !is_controller(&it.manager)
-            && it.time > meta.creation_timestamp
-            && it.time.is_some_and(|at| now.duration_since(at) < OLDEST)
-    })
 }
 
 /// The Deployments of Rook's pods that are not Ready, and the DaemonSets of such pods of CSI and the network. Their template may

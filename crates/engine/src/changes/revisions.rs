@@ -3,7 +3,6 @@
 use serde_json::Value;
 
 use super::fields::Path;
-use super::objects::is_controller;
 use super::{Change, FIELDS, Field, Rollback, Subject, VALUE_LENGTH, fields};
 use crate::check::ObjectRef;
 use crate::checks::common::operator::OPERATOR;
@@ -12,6 +11,7 @@ use crate::facts::{Facts, Gap, Kind, Select, both, kinds};
 use crate::hazard::{Hazard, is_daemon};
 use crate::objects::kube::{ControllerRevision, Meta, Pod, ReplicaSet};
 use crate::shell::Command;
+use crate::subject::metadata::is_controller;
 
 struct Revision<'s> {
     number: Option<u64>,

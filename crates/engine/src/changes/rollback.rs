@@ -30,7 +30,7 @@ impl Rollback {
         match forbidding.iter().map(|(hazard, _)| *hazard).min() {
             Some(hazard) => Self::Unsafe(hazard),
             None if fields.iter().any(|it| it.values.is_none()) => Self::Unknown,
-            None => command.map_or(Self::Manual, |it| Self::Steps(vec![it])),
+            None => match (command, doubtful.first()) { (Some(command), _) => Self::Steps(vec![command]), (None, Some((hazard, _))) => Self::Unsafe(*hazard), (None, None) => Self::Manual, },
         }
     }
 

@@ -30,7 +30,6 @@ pub mod volume_operation_failing;
 pub mod volume_stuck_attached;
 pub mod volume_unusable;
 
-use crate::activity::pod_progresses;
 #[doc(hidden)]
 pub use crate::checks::common::csi_plugins::Plugin;
 pub use crate::checks::common::csi_plugins::is_ceph_driver;
@@ -102,12 +101,6 @@ pub(crate) fn not_ready_since(pod: &Pod) -> Option<Timestamp> {
     let ready = condition(&pod.status.conditions, "Ready").filter(|ready| ready.status != "True");
     let since = ready.and_then(|ready| ready.last_transition_time);
     since.or(pod.metadata.deletion_timestamp).or(pod.metadata.creation_timestamp)
-}
-
-/// Whether a pod that was just unhealthy is now ready or likely to recover by itself.
-pub(crate) fn may_pass(facts: &Facts<'_>, pod: &Pod) -> bool {
-    let is_ready = pod.is_ready() && pod.metadata.deletion_timestamp.is_none();
-    is_ready || pod_progresses(facts, not_ready_since(pod), pod)
 }
 
 /// The deployer of a driver: the Rook operator, or the ceph-csi-operator if present.

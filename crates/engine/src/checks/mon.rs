@@ -28,6 +28,8 @@ use crate::objects::ceph::{Mon as MapMon, MonStatus};
 use crate::objects::kube::{ConfigMap, ContainerStatus, Deployment, Pod, PodSpec};
 use crate::objects::rook::CephCluster;
 use crate::shell::{Command, quoted};
+use crate::status;
+use crate::subject::Subject;
 use crate::time;
 
 /// Name prefix of all monitor Deployments.
@@ -110,15 +112,6 @@ pub(crate) fn severity_of_one(cluster: &CephCluster) -> Severity {
     if existed(cluster) { Severity::Warning } else { Severity::Critical }
 }
 
-/// Whether a monitor was started moments ago, and not time after time: an upgrade or a new cluster starts them one by
-/// one, and each takes a moment to join.
-pub(crate) fn is_joining(facts: &Facts<'_>, pod: &Pod) -> bool {
-    let once = |status: &&ContainerStatus| status.name == "mon" && status.restart_count < 2;
-    let running = pod.status.container_statuses.iter().find(once).and_then(|status| status.state.running.as_ref());
-    let started = running.and_then(|running| running.started_at);
-    started.is_some() && !older(facts, started, time::POD_START)
-}
-
 /// Whether it is expected that this monitor is out: it was started moments ago, or waits for a node that someone works
 /// on. Where that cannot be seen it is not.
 pub(crate) fn is_expected(facts: &Facts<'_>, mon: Option<&Mon<'_>>, node: Option<&str>) -> Result<bool, Gap> {
@@ -127,8 +120,7 @@ pub(crate) fn is_expected(facts: &Facts<'_>, mon: Option<&Mon<'_>>, node: Option
     if !mon.runs() {
         return Ok(node.is_some_and(|node| planned.contains(node)));
     }
-    let Ok(pod) = facts.pod(&facts.cluster()?.ns, &mon.pod.name).settled()? else { return Ok(false) };
-    Ok(is_joining(facts, pod))
+    status::is_in_progress(facts, &Subject::daemon("mon", mon.id))
 }
 
 /// Whether this cluster ever had a quorum: only then could Rook write down its fsid and the daemons' versions.

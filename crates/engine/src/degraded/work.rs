@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use jiff::Timestamp;
 
+use crate::checks::common::budgets::{covers, pods_on, tight};
 use super::{Degradation, Kind};
 use crate::activity::{is_rolling, progressing};
 use crate::check::outcome::Placed;
@@ -14,6 +15,7 @@ use crate::facts::tables::is_new_age;
 use crate::lang::listed;
 use crate::objects::kube::Node;
 use crate::state::State;
+use crate::status::{Phase, reconcile};
 use crate::{say, time};
 
 const RECOVERING: [&str; 8] =
@@ -39,7 +41,7 @@ pub(super) fn in_progress(facts: &Facts<'_>, degradations: &[Degradation], findi
     let work = drain(facts, &nodes)
         .or_else(|| boot(facts, &nodes, findings))
         .or_else(|| if is_down { None } else { recovery(facts) })
-        .or_else(|| rollout(facts, &daemons))
+        .or_else(|| rollout(facts))
         .or_else(|| restart(facts, &daemons))
         .unwrap_or_default();
     Work { since: work.since.or_else(|| last_change(facts, degradations)), ..work }
@@ -50,9 +52,22 @@ fn drain(facts: &Facts<'_>, nodes: &BTreeSet<&str>) -> Option<Work> {
     let cordoned: Vec<&str> = cordoned.filter(|name| nodes.contains(name)).collect();
     let since = cordoned.iter().filter_map(|name| cordoned_at(facts.object::<Node>("", name).ok()??)).min();
     (!cordoned.is_empty()).then(|| Work {
-        summary: Some(say!("the drain of {}", listed(&cordoned))),
+        summary: Some(match blocked_drain(facts, &cordoned) {
+Some((node, budget)) => say!("the drain of {}, for which PodDisruptionBudget {} blocks that of {}", listed(&cordoned), budget, node),
+None => say!("the drain of {}", listed(&cordoned)), }),
         since,
         waits_for: Some(say!("{} uncordoned", listed(&cordoned))),
+    })
+}
+
+/// Another cordoned node, and the budget that keeps one of its pods there.
+fn blocked_drain<'s>(facts: &Facts<'s>, drained: &[&str]) -> Option<(&'s str, &'s str)> {
+    let (budgets, _) = tight(facts).ok()?;
+    let mut others = facts.nodes().ok()?.iter().filter(|it| it.is_cordoned() && !drained.contains(&it.name.as_str()));
+    others.find_map(|node| {
+        let pods = pods_on(facts, &node.name).ok()?;
+        let budget = budgets.iter().find(|it| pods.iter().any(|pod| pod.is_ready() && covers(it, pod)))?;
+        Some((node.name.as_str(), budget.metadata.name.as_str()))
     })
 }
 
@@ -70,23 +85,19 @@ fn recovery(facts: &Facts<'_>) -> Option<Work> {
     is_recovering.then(|| Work { summary: Some(say!("peering or recovery of PGs")), ..Work::default() })
 }
 
-/// Rook leaves the condition behind when it is done, so the phase or a replaced pod has to show the rollout too.
-fn rollout(facts: &Facts<'_>, daemons: &BTreeSet<Place>) -> Option<Work> {
-    let cluster = facts.ceph_cluster().ok().filter(|it| is_rolling(it, facts.now()))?;
-    let mut pods = [facts.mon_pods(), facts.osd_pods()].into_iter().flatten().flatten();
-    let replaces = !daemons.is_empty() && pods.any(|pod| pod.is_replaced() || (pod.is_new() && pod.restarts == 0));
-    let condition = progressing(cluster).filter(|_| replaces || cluster.status.phase == "Progressing")?;
-    let summary = say!("a rollout by the operator ({})", condition.message);
-    Some(Work { summary: Some(summary), since: condition.last_transition_time, waits_for: None })
+fn rollout(facts: &Facts<'_>) -> Option<Work> {
+    let status = reconcile(facts).ok().filter(|it| it.phase == Phase::InProgress)?;
+    Some(Work {
+        summary: Some(say!("a rollout by the operator ({})", status.state)),
+        since: status.since,
+        waits_for: None,
+    })
 }
 
 /// A new pod of a daemon that is down, or of any OSD if all daemons are back.
 fn restart(facts: &Facts<'_>, daemons: &BTreeSet<Place>) -> Option<Work> {
     let mut new = [("mon", facts.mon_pods()), ("osd", facts.osd_pods())].into_iter().flat_map(|(kind, pods)| {
-        let pods = pods
-            .unwrap_or_default()
-            .iter()
-            .filter(|pod| pod.is_new() || is_new_age(pod.restarted.trim_end_matches(" ago")));
+        let pods = pods.unwrap_or_default().iter().filter(|pod| pod.has_started_within(time::RECOVERY));
         pods.filter_map(move |pod| Some((kind, pod.daemon_id(&format!("rook-ceph-{kind}-"))?)))
     });
     let (kind, id) =

@@ -1,10 +1,13 @@
-//! One fault, one finding: the same problem on many nodes, or on many pods of one workload, is reported once.
+//! One cause, one incident: the same problem on many nodes, or on many pods of one workload, is reported once.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::Placed;
+use super::explain::Analyses;
+use crate::check::Source;
 use crate::check::{Finding, Place, Severity};
 use crate::lang::{Arg, listed};
+use crate::reading::has_cure;
 use crate::say;
 
 /// Two that are alike may be chance.
@@ -67,8 +70,13 @@ fn leaves(arg: &Arg) -> Vec<&String> {
 }
 
 /// Merges findings that are alike and have the same causes. Findings are linked, and a cause is merged before what it
-/// explains. With `apart`, each stays separate.
-pub(super) fn merge(mut findings: Vec<Placed>, keys: &BTreeMap<String, Key>, apart: bool) -> Vec<Placed> {
+/// explains. Of root causes with one cause, the worst stays a root. With `apart`, each stays separate.
+pub(super) fn incidents(
+    mut findings: Vec<Placed>,
+    keys: &BTreeMap<String, Key>,
+    analyses: &Analyses,
+    apart: bool,
+) -> Vec<Placed> {
     let mut stands_for: Vec<usize> = (0..findings.len()).collect();
     if apart {
         return without_the_others(findings, &stands_for);
@@ -91,7 +99,45 @@ pub(super) fn merge(mut findings: Vec<Placed>, keys: &BTreeMap<String, Key>, apa
             tell_once(&mut findings, &alike);
         }
     }
+    let mut roots: Vec<usize> =
+        (0..findings.len()).filter(|&at| stands_for[at] == at && findings[at].is_root()).collect();
+    roots.sort_by_key(|&at| (std::cmp::Reverse(findings[at].finding.severity), findings[at].rank_in_tree()));
+    let mut first = BTreeMap::new();
+    for at in roots {
+        let root = cause(&findings[at], analyses).map_or(at, |cause| *first.entry(cause).or_insert(at));
+        findings[at].causes.extend((root != at).then(|| (root, say!("it has the same cause"))));
+    }
+
     without_the_others(findings, &stands_for)
+}
+
+/// What a root cause is, where it is, and what fixes it.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Cause {
+    reason: String,
+    /// Two damaged stores on two nodes are two faults.
+    places: BTreeSet<Place>,
+    fix: Vec<String>,
+}
+
+/// `None` if neither a specific cause nor a complete fix is known.
+fn cause(Placed { id, check, finding, .. }: &Placed, analyses: &Analyses) -> Option<Cause> {
+    let Finding { remedy, evidence, at, .. } = finding;
+    let mut fix = vec![remedy.summary.english()];
+    if let Some(reason) = analyses.get(id)?.best().identity() {
+        let nodes = evidence.iter().filter_map(|it| {
+            if let Source::Object { kind: "Node", name, .. } = it.source() { Some(Place::node(name)) } else { None }
+        });
+        let stores = at.iter().filter(|it| ["mon", "osd"].iter().any(|kind| it.as_daemon(kind).is_some())).cloned();
+        return Some(Cause { reason, places: nodes.chain(stores).collect(), fix });
+    }
+    fix.extend(remedy.commands.iter().cloned());
+    let is_complete = has_cure(remedy) && remedy.commands.iter().all(|it| !it.contains(" edit ") && !it.contains('<'));
+    is_complete.then(|| Cause {
+        reason: format!("{} {}", check.code, finding.summary.template),
+        places: at.clone(),
+        fix,
+    })
 }
 
 /// Puts into the first of them where else it is.

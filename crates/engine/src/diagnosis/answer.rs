@@ -101,3 +101,9 @@ fn rests_on_absence(finding: &Finding, flaws: &[Unknown]) -> bool {
 pub(super) fn unknown_reason(unknown: &Unknown) -> Text {
     say!("{}: {}", unknown.fact.text(), unknown.why.text())
 }
+
+/// For a check whose findings were all dropped.
+pub(super) fn without_findings(outcome: &mut Outcome) {
+    outcome.reason = outcome.blind.first().map(unknown_reason);
+    outcome.status = if outcome.blind.is_empty() { Status::Passed } else { Status::Unknown };
+}

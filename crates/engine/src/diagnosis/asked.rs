@@ -3,10 +3,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::activity;
-use crate::check::{Answered, Check, Finding};
+use crate::check::{Answered, Check, Finding, Severity};
 use crate::facts::{Fact, Facts, Gap};
-use crate::reading::waits::Ended;
+use crate::{activity, degraded};
+
 use crate::reading::{self, Depth};
 
 #[derive(Default)]
@@ -51,10 +51,12 @@ impl Answers {
                 ends.push(*end);
             }
         }
-        let Ended { findings: ended, mut wanted, .. } = reading::waits::ended(facts, checks, &findings);
-        findings.extend(ended);
-        ends.resize(findings.len(), None);
-        wanted.extend(reading::wants(facts, &findings, &mut ends));
+        // What is dropped later must not use up the search.
+        for at in super::covered::indices(&findings) {
+            findings[at].1.severity = Severity::Info;
+        }
+        let mut wanted = reading::wants(facts, &findings, &mut ends);
+        wanted.extend(degraded::wants(facts, checks));
         wanted.extend(super::hosts::wants(facts, findings.iter().map(|(_, it)| it)));
         let mut ends = ends.into_iter();
         for check in checks {

@@ -5,9 +5,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::{Outcome, Placed, Status};
 use crate::check::{Confidence, Finding, RuledOut, Severity};
 use crate::facts::Facts;
+use crate::facts::kinds;
 use crate::reading::{self, Analysis, Related};
 use crate::shell::Command;
 use crate::state::State;
+use crate::subject::of_finding::subjects;
 use crate::{changes, say};
 
 /// Checks that are named as ruled out.
@@ -27,7 +29,11 @@ pub(super) fn roots(facts: &Facts<'_>, findings: &mut [Placed], analyses: &mut A
             continue;
         }
         let effects = placed.consequences.iter().map(|&effect| &findings[effect]);
-        let effects = effects.filter(|it| it.causes.len() == 1 && share_an_object(&placed.finding, &it.finding));
+        // A message explains only its own subject.
+        let mut own = subjects(placed.state(), &placed.finding);
+        own.retain(|it| it.kind().is_some_and(|it| ![kinds::CEPH_CLUSTER, kinds::NODE].contains(&it)));
+        let effects = effects
+            .filter(|it| it.causes.len() == 1 && subjects(it.state(), &it.finding).iter().any(|it| own.contains(it)));
         for effect in effects.filter_map(|effect| analyses.get(&effect.id)) {
             analysis.inherit(&placed.finding, effect);
         }
@@ -40,12 +46,6 @@ pub(super) fn roots(facts: &Facts<'_>, findings: &mut [Placed], analyses: &mut A
         related.annotate(finding);
         analyses.insert(id.clone(), analysis);
     }
-}
-
-/// Both are about one StorageClass or driver, say: what is wrong with another one is another fault.
-fn share_an_object(root: &Finding, effect: &Finding) -> bool {
-    let mut objects = root.objects.iter().filter(|object| object.kind != "CephCluster" && object.kind != "Node");
-    objects.any(|object| effect.objects.contains(object))
 }
 
 /// Says of each root cause what is missing to be sure, and gives each consequence the confidence and reason of its best root cause.

@@ -4,12 +4,40 @@ use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
 use super::Placed;
-use crate::check::{Confidence, Finding, Severity};
+use crate::check::{Area, Confidence, Severity};
 use crate::facts::kinds;
+use crate::state::State::*;
 
-/// Root causes: the worst by themselves or by what follows from them; of those what holds more others back, what hurts
-/// before a risk, the higher confidence, what followed a change, the cause for which a PVC or OBC waits, a fault before
-/// what only shows one, then area by area from the ground up.
+/// What users lose, from the most to the least.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Loss {
+    /// A volume or a bucket cannot be used or created.
+    Unavailable,
+    /// One more failure loses data or service.
+    AtRisk,
+    Degraded,
+    Housekeeping,
+}
+
+fn loss(placed: &Placed) -> Loss {
+    let Placed { check, finding, .. } = placed;
+    // Not the deletion of a PV, a snapshot, or a log line about a bucket that works.
+    let is_request = check.area != Area::Opr
+        && finding.objects.first().is_some_and(|it| [kinds::CLAIM.kind, kinds::BUCKET_CLAIM.kind].contains(&&*it.kind));
+    match (placed.state(), finding.severity) {
+        (_, Severity::Info) => Loss::Housekeeping,
+        (Advised | Clean | Replicas | MonStore | Deletion | Definitions, Severity::Critical) => Loss::AtRisk,
+        (_, Severity::Critical) | (Bucket, _) => Loss::Unavailable,
+        (Bound, _) if is_request => Loss::Unavailable,
+        _ if check.is_risk => Loss::Housekeeping,
+        (Replicas | InQuorum | MonRuns | MonStore | OsdRuns | OsdHeard | Space | PoolSpace | NodeUp, _) => Loss::AtRisk,
+        (Advised, _) => Loss::Housekeeping,
+        _ => Loss::Degraded,
+    }
+}
+
+/// Root causes, by what users lose through them and their consequences. Among equals: the more severe, what holds more others back,
+/// the higher confidence, a fault before what only shows one, then area by area from the ground up.
 pub(super) fn rank(findings: &mut [Placed]) -> Vec<usize> {
     let roots: Vec<usize> = (0..findings.len()).filter(|&at| findings[at].is_root()).collect();
     let below: Vec<BTreeSet<usize>> = roots.iter().map(|&root| below(findings, root)).collect();
@@ -23,24 +51,17 @@ fn rank_of(findings: &[Placed], at: usize, below: &BTreeSet<usize>) -> impl Ord 
     let placed = &findings[at];
     let worst = below.iter().chain([&at]).map(|&at| findings[at].finding.severity).max();
     (
+        below.iter().chain([&at]).map(|&at| loss(&findings[at])).min(),
         Reverse(worst),
         // That something cannot be seen, for no known reason, says less than any fault that was seen.
         placed.check.about_sight && placed.finding.explanation.confidence == Confidence::Low,
         Reverse(below.len()),
-        placed.check.is_risk && placed.finding.severity < Severity::Critical,
         Reverse(placed.finding.explanation.confidence),
-        placed.finding.explanation.recent_changes.is_empty(),
-        !explains_application(&placed.finding),
         placed.check.is_symptom,
         placed.check.area,
         placed.check.code,
         placed.id.clone(),
     )
-}
-
-fn explains_application(finding: &Finding) -> bool {
-    let is_request = |kind: &str| [kinds::CLAIM.kind, kinds::BUCKET_CLAIM.kind].contains(&kind);
-    finding.explanation.confidence > Confidence::Low && finding.objects.first().is_some_and(|it| is_request(&it.kind))
 }
 
 /// A root cause is as bad as what follows from it alone. That something cannot be seen is no damage.

@@ -107,16 +107,14 @@ impl Candidate {
         }
     }
 
-    /// Whether both are the same specific fact about the same things, or the same rule with the same evidence.
-    pub fn has_cause_of(&self, other: &Self) -> bool {
-        match (&self.cause, &other.cause) {
-            (Cause::Message { meaning: one, .. }, Cause::Message { meaning: other, .. }) => {
-                self.is_specific() && one.message.id == other.message.id && one.words == other.words
+    /// Equal for the same specific fact about the same things, and for the same rule with the same evidence.
+    pub fn identity(&self) -> Option<String> {
+        match &self.cause {
+            Cause::Message { meaning, .. } if self.is_specific() => {
+                Some(format!("{} {:?}", meaning.message.id, meaning.words))
             }
-            (Cause::Rule { id, cause, .. }, Cause::Rule { id: other_id, cause: other_cause, .. }) => {
-                (id, cause, &self.evidence) == (other_id, other_cause, &other.evidence)
-            }
-            _ => false,
+            Cause::Rule { id, cause, .. } => Some(format!("{id} {} {:?}", cause.english(), self.evidence)),
+            _ => None,
         }
     }
 

@@ -11,9 +11,13 @@ use crate::changes::{Change, Field, Rollback, Subject};
 use crate::check::{Confidence, Finding, ObjectRef, Place, RecentChange, Remedy};
 use crate::facts::query::SettingKind;
 use crate::facts::{Facts, kinds};
+use crate::needs::{follow, path, services, settings};
 use crate::products::ceph_csi::family;
 use crate::products::rook_users;
+use crate::reads::Reads;
 use crate::state::State;
+use crate::subject;
+use crate::subject::of_finding::subjects;
 use crate::{say, time};
 
 const SHOWN: usize = 3;
@@ -26,9 +30,9 @@ enum Link {
     Remote,
     /// The finding depends on what was changed, as on much else.
     Upstream,
-    /// The finding is about the component of what was changed.
+    /// It is shared with others: the CephCluster, an option, or the settings of a daemon that serves the subject.
     Component,
-    /// The finding is about the object, daemon or pool that was changed.
+    /// The finding is about the object, daemon or pool that was changed, or that is one of its own settings.
     Subject,
     /// The finding quotes the changed option, or its new value.
     Value,
@@ -49,26 +53,35 @@ impl<'c> Related<'c> {
         finding.evidence.extend(analysis.error.clone());
         let quoted = finding.evidence.iter().flat_map(|it| [it.from.as_str(), &it.excerpt]);
         let text = format!("{} {}", finding.summary.english(), quoted.collect::<Vec<_>>().join(" "));
-        let upstream = upstream(state);
+        let nearby = Nearby::new(facts, state, &finding);
         let linked = all.iter().filter_map(|change| {
             // The clocks of the API server and of a node may differ a little.
             let delay = finding.since.unwrap_or(facts.now()).duration_since(change.at);
             let is_before = (-time::FIRST_RETRIES..=time::MAINTENANCE).contains(&delay);
-            let is_on_path = states(change).iter().any(|it| upstream.contains(it));
+
             let is_tuning = matches!(change.subject, Subject::Setting(SettingKind::Config, _)) && !change.is_drastic;
             let is_quoted = change.fields.iter().any(|it| is_quoted(it, &text));
-            let link = match (subject(change, state, &finding, &text), is_on_path) {
-                (None, false) if !is_quoted || change.object().is_some() => return None,
+            let link = match nearby.link(facts, change, &text) {
+                None if !is_quoted || change.object().is_some() => return None,
                 _ if is_quoted => Link::Value,
-                _ if is_of_other_storage(change, &finding) => return None,
                 // What has worked for a while after a change has probably failed for another reason.
                 _ if is_tuning || delay > time::RECOVERY => Link::Remote,
-                (link, _) => link.unwrap_or(Link::Upstream),
+                link => link.unwrap_or(Link::Upstream),
             };
             is_before.then_some((link, change))
         });
         let mut linked: Vec<_> = linked.collect();
-        follow_owners(&mut linked);
+        // A controller's change of a pod template passes on a person's change of a resource on the path.
+        let templates: Vec<_> = linked.iter().copied().filter(|(_, it)| it.is_by_controller).collect();
+        for (link, change) in linked
+            .iter_mut()
+            .filter(|(_, it)| changed(facts, it).is_some_and(|it| it.is_resource() && nearby.own.contains(&it)))
+        {
+            let later = templates
+                .iter()
+                .filter(|(_, it)| (SignedDuration::ZERO..=time::RECOVERY).contains(&it.at.duration_since(change.at)));
+            *link = later.map(|(link, _)| *link).fold(*link, Link::max);
+        }
         linked.sort_by_key(|(link, change)| (Reverse(*link), change.is_by_controller, Reverse(change.at)));
         Self(linked)
     }
@@ -79,20 +92,6 @@ impl<'c> Related<'c> {
         let (link, change) = all.next().filter(|(link, _)| *link > Link::Remote)?;
         let is_rival = |(other, it): (Link, &Change)| other == link && it.is_by_controller == change.is_by_controller;
         (!all.any(is_rival)).then_some((link, change))
-    }
-
-    /// Whether a person has made one change that can stop the operation of the finding for good. Replacing pods counts only
-    /// if they are those that serve it.
-    pub fn has_suspect(&self) -> bool {
-        self.closest().is_some_and(|(link, it)| {
-            let is_of_its_pods = link >= Link::Component && matches!(it.subject, Subject::Template(_));
-            !it.is_by_controller && (!it.rolls_out() || is_of_its_pods)
-        })
-    }
-
-    /// Whether a person has changed the very object or daemon of the finding.
-    pub fn has_changed_subject(&self) -> bool {
-        self.closest().is_some_and(|(link, it)| link >= Link::Subject && !it.is_by_controller)
     }
 
     /// A coincidence in time is no proof: it never replaces a cause that the cluster has confirmed, and a change that is only
@@ -169,135 +168,54 @@ fn remedy(change: &Change, own: &Remedy) -> Remedy {
     }
 }
 
-/// A controller's change of a pod template passes on a person's change of its resource, which is then as close to the finding.
-fn follow_owners(linked: &mut [(Link, &Change)]) {
-    let passed_on = linked.iter().filter(|(_, it)| it.is_by_controller).max_by_key(|(link, _)| *link);
-    let Some(&(closest, template)) = passed_on else { return };
-    for (link, change) in
-        linked.iter_mut().filter(|(_, it)| it.object().is_some_and(|it| it.api_version.contains("ceph")))
-    {
-        let is_owner = component(change).is_none_or(|states| Some(states) == component(template));
-        if is_owner && (SignedDuration::ZERO..=time::RECOVERY).contains(&template.at.duration_since(change.at)) {
-            *link = closest.max(*link);
+/// What a finding needs, in three rings.
+struct Nearby {
+    /// Its subjects and their settings.
+    own: Vec<subject::Subject>,
+    /// Also what serves them directly, with its settings.
+    direct: Vec<subject::Subject>,
+    all: Vec<subject::Subject>,
+    is_health_warning: bool,
+}
+
+impl Nearby {
+    fn new(facts: &Facts<'_>, state: State, finding: &Finding) -> Self {
+        let (from, reads) = (subjects(state, finding), &mut Reads::default());
+        let direct: Vec<_> = from.iter().flat_map(|it| services(&facts.fresh(), it, reads)).collect();
+        Self {
+            own: follow(facts, &from, settings, reads),
+            direct: follow(facts, &direct, settings, reads),
+            all: path(facts, &from, reads),
+            is_health_warning: finding.evidence.iter().all(|it| it.source().is_ceph()),
+        }
+    }
+
+    fn link(&self, facts: &Facts<'_>, change: &Change, text: &str) -> Option<Link> {
+        let changed = changed(facts, change)?;
+        let rings = [(&self.own, Link::Subject), (&self.direct, Link::Component), (&self.all, Link::Upstream)];
+        let link = rings.into_iter().find(|(ring, _)| ring.contains(&changed)).map(|(_, link)| link);
+        match &change.subject {
+            // The edit has cut the edge: a denial quotes the ServiceAccount that the binding had.
+            Subject::Object(object) if object.kind.ends_with("RoleBinding") => {
+                let mut names =
+                    change.fields.iter().filter(|it| it.path.ends_with(".name")).filter_map(|it| it.old.as_ref());
+                names.any(|it| has_word(text, it)).then_some(Link::Subject)
+            }
+            // Everything depends on these.
+            Subject::Setting(SettingKind::Map, _) => link.min(Some(Link::Upstream)),
+            _ if changed.is(kinds::CEPH_CLUSTER) => link.min(Some(Link::Upstream)),
+            // Ceph's health warnings compare with options.
+            Subject::Setting(SettingKind::Config, _) if !self.is_health_warning => link.min(Some(Link::Component)),
+            _ => link,
         }
     }
 }
 
-/// Whether the change concerns only other kinds of storage than the finding: RBD, CephFS or buckets.
-fn is_of_other_storage(change: &Change, finding: &Finding) -> bool {
-    let name = component_name(change).unwrap_or_default();
-    let has = |words: &[&str]| name.split(|c: char| !c.is_ascii_alphanumeric()).any(|it| words.contains(&it));
-    let changed: &[&str] = match &change.subject {
-        Subject::Object(object) if object.kind == kinds::STORAGE_CLASS.kind => {
-            return !finding.objects.contains(object);
-        }
-        _ if has(&["csi"]) && has(&["rbd"]) => &["rbd"],
-        _ if (has(&["csi"]) && has(&["cephfs"])) || has(&["mds", "filesystem", "cephfilesystem"]) => &["cephfs"],
-        _ if has(&["csi", "cephconnection", "clientprofile"]) => &["rbd", "cephfs", "nfs"],
-        _ if has(&["rgw", "cephobjectstore"]) => &["rgw"],
-        _ => return false,
-    };
-    let used = finding.objects.iter().filter_map(|it| match it.kind.as_str() {
-        "CSIDriver" => family(&it.name),
-        "ObjectBucketClaim" => Some("rgw"),
-        _ => None,
-    });
-    let used: Vec<&str> = used.collect();
-    !used.is_empty() && !used.iter().any(|it| changed.contains(it))
-}
-
-/// A state and all that it depends on.
-fn upstream(state: State) -> BTreeSet<State> {
-    let (mut all, mut open) = (BTreeSet::from([state]), vec![state]);
-    while let Some(next) = open.pop() {
-        open.extend(next.rests_on().iter().map(|(lower, _)| *lower).filter(|it| all.insert(*it)));
+fn changed(facts: &Facts<'_>, change: &Change) -> Option<subject::Subject> {
+    match &change.subject {
+        Subject::Object(object) | Subject::Template(object) => subject::Subject::of_object(object),
+        Subject::Setting(kind, name) => Some(subject::Subject::of_setting(&facts.cluster().ok()?.ns, *kind, name)),
     }
-    all
-}
-
-/// The states of each component, by a word in the names of its objects, options and users.
-const COMPONENTS: &[(&[&str], &[State])] = &[
-    (&["mon"], &[State::MonRuns, State::MonHeard, State::InQuorum, State::Quorum, State::MonStore]),
-    (&["mgr"], &[State::Mgr, State::Modules]),
-    (&["osd", "bluestore"], &[State::OsdRuns, State::OsdHeard, State::Heartbeats, State::Requests, State::Space]),
-    (&["mds", "cephfilesystem", "filesystem"], &[State::Mds, State::MdsKeepsUp]),
-    (&["rgw", "cephobjectstore"], &[State::Service, State::Bucket, State::Bound]),
-    (
-        &["csi", "driver", "cephconnection", "clientprofile"],
-        &[State::CsiConfig, State::Controller, State::NodePlugin, State::Keys, State::Bound, State::Mounted],
-    ),
-    (&["operator"], &[State::OperatorLives, State::OperatorRuns]),
-    (&["pool", "cephblockpool"], &[State::Placeable, State::PoolSpace, State::Data, State::Replicas]),
-    (&["multus", "whereabouts"], &[State::MultusInstalled, State::Multus, State::CniPlugins]),
-    (&["ovs", "ovn"], &[State::Ovs, State::KubeOvnCni]),
-    (&["networkattachmentdefinition"], &[State::Attachment, State::StorageNetwork]),
-];
-
-/// The states that a change can break. One that belongs to no component, such as the CephCluster's, can break any daemon.
-fn states(change: &Change) -> &'static [State] {
-    let is_daemon_set = change.object().is_some_and(|it| it.kind == kinds::DAEMON_SET.kind);
-    component(change).unwrap_or(if is_daemon_set { &[] } else { &[State::MonRuns, State::OsdRuns, State::Space] })
-}
-
-fn component(change: &Change) -> Option<&'static [State]> {
-    let name = component_name(change)?;
-    let mut words = name.split(|c: char| !c.is_ascii_alphanumeric());
-    words.find_map(|word| COMPONENTS.iter().find(|(names, _)| names.contains(&word))).map(|(_, states)| *states)
-}
-
-/// The words that show the component of a change.
-fn component_name(change: &Change) -> Option<String> {
-    Some(match &change.subject {
-        Subject::Object(object) if object.kind == "StorageClass" => "csi".to_owned(),
-        Subject::Object(object) | Subject::Template(object) => {
-            format!("{} {}", object.kind.to_lowercase(), object.name)
-        }
-        Subject::Setting(SettingKind::Config, section) => format!("{section} {}", change.fields.first()?.path),
-        Subject::Setting(SettingKind::Pool | SettingKind::Osd, _) => "pool".to_owned(),
-        Subject::Setting(SettingKind::Filesystem, _) => "filesystem".to_owned(),
-        Subject::Setting(SettingKind::Map | SettingKind::User, name) => name.clone(),
-    })
-}
-
-/// Whether the finding is about what was changed, or about its component.
-fn subject(change: &Change, state: State, finding: &Finding, text: &str) -> Option<Link> {
-    let is_of_component = component(change).is_some_and(|states| states.contains(&state));
-    let (is_subject, is_of_component) = match &change.subject {
-        // Nearly every finding mentions the CephCluster.
-        Subject::Object(object) if object.kind == "CephCluster" => return None,
-        // A denial quotes the ServiceAccount that the binding had.
-        Subject::Object(object) if object.kind.ends_with("RoleBinding") => {
-            let mut names =
-                change.fields.iter().filter(|it| it.path.ends_with(".name")).filter_map(|it| it.old.as_ref());
-            (names.any(|it| has_word(text, it)), is_of_component)
-        }
-        Subject::Object(object) | Subject::Template(object) => {
-            let is_its_pod = |name: &str| name.strip_prefix(&object.name).is_some_and(|rest| rest.starts_with('-'));
-            let is_its = |it: &ObjectRef| it == object || (it.kind == "Pod" && is_its_pod(&it.name));
-            let is_its_daemon = |it: &Place| matches!(it, Place::Daemon(name) if object.name == format!("rook-ceph-{}", name.replace('.', "-")));
-            let is_of_one_daemon = ["Deployment", "Service"].contains(&object.kind.as_str())
-                && finding.at.iter().any(|it| matches!(it, Place::Daemon(_)));
-            let is_subject = finding.objects.iter().any(is_its) || finding.at.iter().any(is_its_daemon);
-            (is_subject, is_of_component && !is_of_one_daemon && object.kind != "StorageClass")
-        }
-        Subject::Setting(SettingKind::Config, _) if !change.is_drastic => return None,
-        // Ceph's health warnings compare with options: with those of their daemon, if it is known.
-        Subject::Setting(SettingKind::Config, _) => {
-            let is_health_warning = finding.evidence.iter().all(|it| it.source().is_ceph());
-            (is_of_component && is_health_warning, is_of_component || state == State::Clean)
-        }
-        Subject::Setting(SettingKind::Map, _) => return None,
-        Subject::Setting(SettingKind::Pool, name) if finding.at.iter().any(|it| matches!(it, Place::Pool(_))) => {
-            (finding.at.contains(&Place::Pool(name.clone())), false)
-        }
-        Subject::Setting(_, name) => {
-            let daemon = rook_users::daemon(name).map(|(kind, id)| Place::daemon(kind, id));
-            let is_named =
-                daemon.is_some_and(|it| finding.at.contains(&it)) || (name.contains('.') && has_word(text, name));
-            (is_named, is_of_component)
-        }
-    };
-    is_subject.then_some(Link::Subject).or(is_of_component.then_some(Link::Component))
 }
 
 /// Short words and small numbers occur in any message.

@@ -26,7 +26,7 @@ impl Read {
     }
 
     pub fn has_the_cause_of(&self, other: &Self) -> bool {
-        self.chosen.has_cause_of(&other.chosen)
+        self.chosen.identity().is_some_and(|it| Some(it) == other.chosen.identity())
     }
 
     pub fn tell(&self, facts: &Facts<'_>, finding: &mut Finding) {

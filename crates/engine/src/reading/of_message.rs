@@ -4,7 +4,6 @@ use super::candidate::{Candidate, Cause, Rank, Specificity};
 use super::decided::{self, Verdict};
 use super::observations::Observation;
 use super::{Analysis, deleted_account, egress_policy, host_path, names, redundant, scope};
-use crate::activity::is_driver_error;
 use crate::check::{Confidence, Evidence, Finding, ObjectRef, Remedy, RuledOut, Source, Text, named};
 use crate::checks::common::known::whole;
 use crate::checks::common::namespaces::system_namespaces;
@@ -12,6 +11,7 @@ use crate::checks::common::refusal::{Refusal, granted, misbound, refusal, unboun
 use crate::facts::{Facts, Gap, optional};
 use crate::knowledge::{self, Meaning, Message, Scope, Subject, Versions, Words};
 use crate::say;
+use crate::status::is_driver_error;
 
 pub(super) const PERMISSION_DENIED: &str = "permission-denied";
 

@@ -1,6 +1,6 @@
 //! The requests in the log of an object gateway. Paths and queries hold names and signatures, so they are never kept.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
@@ -30,15 +30,26 @@ impl<'l> Request<'l> {
 }
 
 /// The last request of each client, user and method, as lines that [`Request::parse`] reads, and the requests that are
-/// [`OPEN`]; `None` for another kind of log.
+/// [`OPEN`]; `None` for another kind of log. Of a client that gets 403, also the last other answer and the first 403 after it.
 pub(super) fn summarize(log: &[u8]) -> Option<Vec<u8>> {
-    let (text, mut seen) = (String::from_utf8_lossy(log), BTreeSet::new());
-    let last = text.lines().rev().filter_map(|line| {
-        let (time, Request { address, user, method, status }) = (line.split(' ').next()?, Request::parse(line)?);
-        seen.insert((address, user, method))
-            .then(|| format!("{time} {MARK}- {address} - {user} [-] \"{method} - -\" {status}\n"))
-    });
-    let lines: Vec<String> = last.collect();
+    let (text, mut lines) = (String::from_utf8_lossy(log), BTreeMap::new());
+    let (mut seen, mut accepted, mut first_refused) = (BTreeSet::new(), BTreeSet::new(), BTreeMap::new());
+    for (age, line) in text.lines().rev().enumerate() {
+        let (Some(time), Some(Request { address, user, method, status })) =
+            (line.split(' ').next(), Request::parse(line))
+        else {
+            continue;
+        };
+        let kept = || (age, format!("{time} {MARK}- {address} - {user} [-] \"{method} - -\" {status}\n"));
+        let is_last_accepted = status != 403 && accepted.insert(address);
+        if seen.insert((address, user, method)) || is_last_accepted {
+            lines.extend([kept()]);
+        } else if !accepted.contains(address) {
+            first_refused.insert(address, kept());
+        }
+    }
+    lines.extend(first_refused.into_values());
+    let lines: Vec<String> = lines.into_values().collect();
     let open = open_since(&text).take(OPEN_KEPT).map(|time| format!("{time} {OPEN}\n"));
     (!lines.is_empty())
         .then(|| open.chain(lines).collect::<Vec<_>>().into_iter().rev().flat_map(String::into_bytes).collect())

@@ -1,6 +1,7 @@
 //! Rows of server-printed tables. Cheap by design: no object comes with them. A row has no labels, owner or
 //! UID, and its age is rounded, so neither time nor identity is computed from one.
 
+use jiff::SignedDuration;
 use serde_json::Value;
 
 use super::{Kind, Table, kinds};
@@ -132,6 +133,14 @@ impl PodRow {
     /// Created within the last five minutes, judging by the rounded age.
     pub fn is_new(&self) -> bool {
         is_new_age(&self.age)
+    }
+
+    /// Whether the pod was created, or one of its containers restarted, within this time, judging by the rounded ages.
+    #[doc(hidden)]
+    pub fn has_started_within(&self, time: SignedDuration) -> bool {
+        // Days and years are no exact durations, and longer than any that is asked for.
+        let ages = [self.age.as_str(), self.restarted.trim_end_matches(" ago")];
+        ages.iter().any(|age| *age == "<invalid>" || age.parse().is_ok_and(|age: SignedDuration| age < time))
     }
 
     pub fn is_pending(&self) -> bool {

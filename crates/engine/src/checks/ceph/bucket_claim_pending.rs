@@ -5,6 +5,7 @@ use jiff::SignedDuration;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Text};
 use crate::checks::common::age::{is_young, older};
+use crate::checks::common::failed;
 use crate::checks::common::failures::innermost;
 use crate::checks::common::findings::{class_objects, name_some};
 use crate::checks::common::known::is_name;
@@ -18,6 +19,8 @@ use crate::objects::object_bucket::BucketClaim;
 use crate::objects::rook::ObjectStore;
 use crate::say;
 use crate::shell::{Command, quoted};
+use crate::status::{self, Phase};
+use crate::subject::Subject;
 use crate::time;
 
 check! {
@@ -26,7 +29,7 @@ check! {
     /// whether the operator handles its provisioner (`ROOK_OBC_PROVISIONER_NAME_PREFIX`,
     /// `ROOK_OBC_WATCH_OPERATOR_NAMESPACE`), whether the CephObjectStore that it names exists, and the operator's last
     /// `error syncing` for the OBC. OBCs of other provisioners and other clusters are ignored. After a change on its
-    /// dependency path an OBC gets only 15 seconds.
+    /// dependency path, or with an error, an OBC gets only 15 seconds. Also an OBC whose deletion fails.
     ///
     /// # Why it matters
     /// A pending OBC produces neither a Secret nor a ConfigMap, and the application that mounts them does not start.
@@ -63,16 +66,13 @@ struct Waiting<'s> {
 }
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
-    findings(facts, time::POD_START).map(Answered::judged)
+    let mut gaps = Vec::new();
+    let deleted = of_cluster(facts, |it| it.metadata.deletion_timestamp.is_some())?;
+    let (deleted, pending) = both(failed::findings(facts, deleted, &mut gaps), findings(facts, &mut gaps))?;
+    Ok(Answered::judged([pending, deleted].concat()).blind(gaps))
 }
 
-/// The findings for OBCs that still get time, but wait longer than a bucket takes.
-pub(crate) fn overdue(facts: &Facts<'_>) -> Result<Vec<Finding>, Gap> {
-    findings(facts, time::FIRST_RETRIES)
-}
-
-/// `deadline` is for an OBC whose objects show no cause.
-fn findings(facts: &Facts<'_>, deadline: SignedDuration) -> Result<Vec<Finding>, Gap> {
+fn findings(facts: &Facts<'_>, gaps: &mut Vec<Unknown>) -> Result<Vec<Finding>, Gap> {
     let ns = facts.cluster()?.ns.as_str();
     let claims = facts.list::<BucketClaim>(None, Select::all())?;
     let pending: Vec<&BucketClaim> = claims.iter().filter(|claim| is_waiting(claim)).collect();
@@ -87,6 +87,8 @@ fn findings(facts: &Facts<'_>, deadline: SignedDuration) -> Result<Vec<Finding>,
     let answers = config.unwrap_or_default().map(|config| answers_to(config, ns));
     let log = log.unwrap_or_default();
     let mut groups: BTreeMap<(&str, String), (Text, Remedy, Vec<Waiting<'_>>)> = BTreeMap::new();
+    let failed =
+        status::select(facts, Phase::Failed, pending.clone(), |it| Subject::of::<BucketClaim>(&it.metadata), gaps)?;
     for claim in pending {
         let name = claim.spec.storage_class_name.as_str();
         let class = classes.iter().find(|class| class.metadata.name == name);
@@ -96,11 +98,10 @@ fn findings(facts: &Facts<'_>, deadline: SignedDuration) -> Result<Vec<Finding>,
         }
         let store = class.and_then(|class| class.parameters.get("objectStoreName"));
         let store = store.and_then(|store| stores.iter().find(|it| it.metadata.name == *store));
-        // A store that is applied with the OBC is there within seconds. No other provisioner will come.
+        // No other provisioner will come.
         let is_unserved = class.zip(answers.as_ref()).is_some_and(|(class, served)| class.provisioner != *served);
         let lacks_store = store.is_none() && class.is_some_and(|it| !it.parameters.contains_key("endpoint"));
-        let deadline = if lacks_store || lost.is_some() { time::FIRST_RETRIES } else { deadline };
-        if !is_unserved && claim.metadata.creation_timestamp.is_some_and(|at| !older(facts, Some(at), deadline)) {
+        if !is_unserved && !failed.iter().any(|it| std::ptr::eq(*it, claim)) {
             continue;
         }
         let waiting = Waiting { claim, class, store, said: log.and_then(|(pod, log)| said(claim, pod, log)) };
@@ -124,16 +125,17 @@ fn recreate_obc(obc: &BucketClaim) -> Command {
         .when("after that")
 }
 
-/// The OBCs of this cluster that are not Bound, and have not had their time.
-pub(crate) fn young(facts: &Facts<'_>) -> Result<Vec<ObjectRef>, Gap> {
+pub(crate) fn unbound(facts: &Facts<'_>) -> Result<Vec<Subject>, Gap> {
+    of_cluster(facts, |it| is_waiting(it) || it.metadata.deletion_timestamp.is_some())
+}
+
+/// These OBCs, unless their StorageClass is of another cluster or provisioner.
+fn of_cluster(facts: &Facts<'_>, is_meant: fn(&BucketClaim) -> bool) -> Result<Vec<Subject>, Gap> {
     let (ns, (obcs, classes)) =
         (&facts.cluster()?.ns, both(facts.list::<BucketClaim>(None, Select::all()), facts.storage_classes())?);
-    let is_ours = |obc: &BucketClaim| {
-        classes.iter().any(|it| it.metadata.name == obc.spec.storage_class_name && is_of_cluster(it, ns))
-    };
-    let young =
-        obcs.iter().filter(|it| is_waiting(it) && is_young(facts, it.metadata.creation_timestamp) && is_ours(it));
-    Ok(young.map(|it| ObjectRef::of::<BucketClaim>(&it.metadata)).collect())
+    let is_foreign = |name: &str| classes.iter().any(|it| it.metadata.name == name && !is_of_cluster(it, ns));
+    let own = obcs.iter().filter(|it| is_meant(it) && !is_foreign(&it.spec.storage_class_name));
+    Ok(own.map(|it| Subject::of::<BucketClaim>(&it.metadata)).collect())
 }
 
 fn is_waiting(claim: &BucketClaim) -> bool {

@@ -5,20 +5,23 @@ use super::support::gateways::{SAMPLE, ready_gateway, requests};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Text};
 use crate::checks::common::age::older;
+use crate::checks::common::failed;
 use crate::checks::common::known::is_name;
 use crate::checks::common::{gateway_logs, inspections};
 use crate::facts::query::{BucketUsage, ObjectUser, Quota};
 use crate::facts::tables::PodRow;
-use crate::facts::{Facts, Gap, Select, Why, both, kinds, optional};
+use crate::facts::{Facts, Gap, Select, Settled, Why, both, kinds, known, optional};
 use crate::objects::object_bucket::BucketClaim;
 use crate::objects::rook::StoreUser;
 use crate::shell::Command;
+use crate::status::refused_clients;
 use crate::{say, time};
 
 check! {
     /// # What it looks at
     /// Up to eight S3 users: those whose last request in a gateway's log got 403, then CephObjectStoreUsers with quotas. It reads
-    /// whether each is suspended, and compares its buckets with its own quota and theirs. A 403 alone is not reported.
+    /// whether each is suspended, and compares its buckets with its own quota and theirs. A 403 alone is reported
+    /// only if a pod with the Secret of an OBC has got nothing else for 15 seconds.
     /// Of a user with more than 20 buckets, only the total is compared.
     ///
     /// # Why it matters
@@ -64,8 +67,29 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let is_complete =
         !read.seen.is_empty() && read.seen.iter().all(|((uid, gateway), _)| has_all_buckets(*uid, *gateway));
     let skipped = if read.seen.is_empty() { "no S3 user was inspected" } else { "not every bucket was inspected" };
-    let findings = read.seen.into_iter().filter_map(|(_, finding)| finding).collect();
+    let refused = known(refused_obcs(facts).settled()?, &mut read.blind).unwrap_or_default();
+    let findings = read.seen.into_iter().filter_map(|(_, finding)| finding).chain(refused).collect();
     Ok(inspections::result(findings, read.blind, is_complete, skipped))
+}
+
+/// The OBCs whose own pods are always refused.
+fn refused_obcs(facts: &Facts<'_>) -> Result<Vec<Finding>, Gap> {
+    let mut findings = Vec::new();
+    for (pod, status) in refused_clients(facts)? {
+        let mut obcs = facts.list::<BucketClaim>(None, Select::all())?.iter().map(|it| &it.metadata);
+        let Some(obc) = obcs.find(|it| it.namespace == pod.metadata.namespace && pod.uses_secret(&it.name)) else {
+            continue;
+        };
+        let object = ObjectRef::of::<BucketClaim>(obc);
+        let summary = say!("{} is {}", object, status.state);
+        let remedy = Remedy::open(say!(
+            "read the S3 error in the pod's log. If it is InvalidAccessKeyId or SignatureDoesNotMatch, put the current key of the bucket's owner into Secret {}, and restart the pod",
+            obc.name
+        ))
+        .step(Command::reads(format!("kubectl -n {} logs {} --tail 20", obc.namespace, pod.metadata.name)));
+        findings.push(Finding { summary, remedy, ..failed::finding(object, status) });
+    }
+    Ok(findings)
 }
 
 /// Why the gateway denies a user.

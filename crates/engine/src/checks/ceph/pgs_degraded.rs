@@ -12,7 +12,7 @@ use crate::checks::common::commands::ceph_command;
 use crate::checks::common::health::unless_muted;
 use crate::checks::common::maintenance::in_maintenance;
 use crate::checks::common::operator::restart;
-use crate::checks::common::osds::{cannot_start, crush_name, id_of, names};
+use crate::checks::common::osds::{crush_name, id_of, names};
 use crate::facts::{Facts, Gap, Settled, both, known, optional};
 use crate::objects::ceph::{HealthCheck, OsdTree, PgMap, Pool, Status};
 use crate::say;
@@ -60,7 +60,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         say!("replicas are missing in {}: {}", which, code.summary.message)
     };
     let affected: Vec<&Pool> = all.iter().filter(|pool| pools.contains_key(pool.pool_name.as_str())).collect();
-    let mut is_starting = false;
+
     let remedy = if recovers {
         Remedy::advice(say!(
             "wait for recovery, and do not take down any more OSDs until the placement groups are clean"
@@ -77,10 +77,6 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             );
         }
         Remedy { is_proved: short.is_some(), ..remedy }
-    } else if let Some(ids) = starting(facts)? {
-        is_starting = true;
-        summary = say!("{}, because OSDs are still starting: {}", summary, names(ids));
-        Remedy::proved(say!("wait a few minutes; do not take down any other OSD in the meantime"))
     } else if let Some((cause, remedy)) = out_of_service::cause(&facts.fresh(), &affected)? {
         summary = say!("{}, because {}", summary, cause);
         remedy
@@ -89,7 +85,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             "bring back the OSDs that are down, and do not take down any more until the placement groups are clean"
         ))
     };
-    let severity = if is_starting || is_planned(facts, status)? { Severity::Info } else { Severity::Warning };
+    let severity = if is_planned(facts, status)? { Severity::Info } else { Severity::Warning };
     let finding = Finding::new(unless_muted(code, severity), ObjectRef::cluster(cluster), summary, remedy)
         .at(places(&pools))
         .evidence([Evidence::ceph("health detail", &code.summary.message)])
@@ -101,24 +97,6 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         finding
     };
     Ok(Answered::judged(vec![finding]).blind(gaps))
-}
-
-/// The OSDs that are down, if each has a new pod that is starting on its node. In a rollout that is no fault at all.
-fn starting(facts: &Facts<'_>) -> Result<Option<Vec<i64>>, Gap> {
-    if optional(facts.ceph_cluster())?.is_some_and(|cluster| is_rolling(cluster, facts.now())) {
-        return Ok(None);
-    }
-    let (tree, pods) = both(facts.osd_tree().settled(), facts.osd_pods().settled())?;
-    let (Ok(tree), Ok(pods)) = (tree, pods) else { return Ok(None) };
-    let down: Vec<i64> = tree.osds().filter(|osd| osd.is_down()).map(|osd| osd.id).collect();
-    let starting = pods.iter().filter(|pod| pod.is_new() && (pod.is_starting() || pod.is_initializing()));
-    let mut ids = Vec::new();
-    for pod in starting {
-        if !cannot_start(facts, pod)? {
-            ids.extend(id_of(pod));
-        }
-    }
-    Ok((!down.is_empty() && down.iter().all(|id| ids.contains(id))).then_some(down))
 }
 
 /// A pool that its rule cannot place, and how many replicas it can.

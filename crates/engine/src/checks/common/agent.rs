@@ -5,11 +5,13 @@ use std::collections::BTreeMap;
 
 use super::sandbox::{Failure, is_settled};
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
-use crate::checks::common::pods::{crashing, is_down, last_words, meant_for, status_evidence, unschedulable};
+use crate::checks::common::pods::{crashing, last_words, meant_for, status_evidence, unschedulable};
 use crate::facts::tables::PodRow;
 use crate::facts::{Each, Facts, Gap, Unknown};
 use crate::objects::kube::{Condition, ContainerStatus, Pod, Terminated};
 use crate::shell::Command;
+use crate::status::{self, Phase};
+use crate::subject::Subject;
 use crate::{say, time};
 
 /// Of these pods the ones that crash or are not Ready for longer than a start takes, in full. A pod that
@@ -22,7 +24,7 @@ pub(crate) fn down<'s>(
     let replaced = |row: &PodRow| rows.iter().any(|other| other.is_well() && other.node == row.node);
     let unhealthy = rows.iter().copied().filter(|row| !row.is_well() && row.status != "Terminating");
     let mut opened = facts.each(unhealthy.filter(|row| !replaced(row)), |facts, row| facts.pod(&row.ns, &row.name))?;
-    opened.seen.retain(|(_, pod)| is_down(pod, facts.now()));
+    opened.seen = status::select(facts, Phase::Failed, opened.seen, |(row, _)| Subject::pod(row), &mut opened.blind)?;
     Ok(opened)
 }
 

@@ -1,7 +1,10 @@
 //! The names of OSDs and their hosts, and the health codes for their capacity.
 
 use super::limit_range::too_small;
-use crate::activity::is_blocked;
+use crate::components::daemons::pods_of_daemon;
+use crate::status;
+use crate::subject::Subject;
+
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, both, optional};
 
@@ -23,8 +26,13 @@ pub(crate) fn names(osds: impl IntoIterator<Item = i64>) -> String {
     osds.into_iter().map(|id| format!("osd.{id}")).collect::<Vec<_>>().join(", ")
 }
 
-/// Whether waiting cannot make this new pod of an OSD Ready.
-pub(crate) fn cannot_start(facts: &Facts<'_>, row: &PodRow) -> Result<bool, Gap> {
-    let (is_blocked, pod) = both(is_blocked(facts, row), optional(facts.fresh().pod(&row.ns, &row.name)))?;
-    Ok(is_blocked || pod.and_then(too_small).is_some())
+/// Whether an OSD is in progress, in a pod that has the memory to start.
+pub(crate) fn is_osd_starting(facts: &Facts<'_>, id: i64) -> Result<bool, Gap> {
+    let facts = &facts.fresh();
+    if !status::is_in_progress(facts, &Subject::daemon("osd", id))? {
+        return Ok(false);
+    }
+    let pods =
+        facts.each(pods_of_daemon(facts, "osd", &id.to_string())?, |facts, row| facts.pod(&row.ns, &row.name))?;
+    Ok(pods.seen.iter().all(|(_, pod)| too_small(pod).is_none()))
 }

@@ -4,7 +4,9 @@ use std::collections::BTreeMap;
 
 use jiff::Timestamp;
 
-use crate::activity::is_definite;
+use crate::status;
+use crate::subject::Subject;
+
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::checks::common::pods::daemon_place;
 use crate::facts::{Cluster, Facts, Gap, OPEN_AT_MOST, Settled, Unknown, both, kinds};
@@ -185,11 +187,14 @@ pub(crate) fn failures<'s>(facts: &Facts<'s>) -> Result<Failures<'s>, Gap> {
         .collect();
     let opened = facts.each(suspects, |facts, (_, event)| {
         let about = &event.involved_object;
-        facts.object::<Pod>(&about.namespace, &about.name)
+        let Some(pod) = facts.object::<Pod>(&about.namespace, &about.name)?.filter(|pod| is_stuck(event, pod)) else {
+            return Ok(None);
+        };
+        Ok((!status::is_in_progress(facts, &Subject::of::<Pod>(&pod.metadata))?).then_some(pod))
     })?;
     let stuck = |at: usize| -> Vec<&Pod> {
         let of_it = opened.seen.iter().filter(|((of, _), _)| *of == at);
-        of_it.filter_map(|((_, event), pod)| pod.filter(|pod| is_stuck(event, pod, facts.now()))).collect()
+        of_it.filter_map(|(_, pod)| *pod).collect()
     };
     let stuck: Vec<Vec<&Pod>> = (0..groups.len()).map(stuck).collect();
     let groups = groups.into_iter().zip(stuck).map(|(group, pods)| Failure { pods, ..group });
@@ -197,10 +202,9 @@ pub(crate) fn failures<'s>(facts: &Facts<'s>) -> Result<Failures<'s>, Gap> {
 }
 
 /// A newer pod with the same name (from a StatefulSet) is a different pod. A failure that a retry fixes does not count.
-fn is_stuck(event: &Event, pod: &Pod, now: Timestamp) -> bool {
+fn is_stuck(event: &Event, pod: &Pod) -> bool {
     let uid = &event.involved_object.uid;
-    (pod.unready_since().is_none_or(|since| now.duration_since(since) >= time::POD_START) || is_definite(event))
-        && (uid.is_empty() || pod.metadata.uid == *uid)
+    (uid.is_empty() || pod.metadata.uid == *uid)
         && pod.metadata.deletion_timestamp.is_none()
         && !pod.is_ready()
         && !pod.has_sandbox()

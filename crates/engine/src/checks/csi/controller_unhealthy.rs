@@ -1,7 +1,7 @@
 use std::collections::BTreeSet;
 
 use super::support::refused_pods;
-use super::{driver_object, is_auxiliary, may_pass, not_ready, not_ready_since};
+use super::{driver_object, is_auxiliary, not_ready, not_ready_since};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::common::csi_plugins::{Plugin, plugins};
@@ -11,6 +11,8 @@ use crate::facts::{Facts, Gap, Settled, both};
 use crate::lang::listed;
 use crate::objects::kube::{Lease, Pod};
 use crate::say;
+use crate::status::{self, Phase};
+use crate::subject::Subject;
 
 check! {
     /// # What it looks at
@@ -56,7 +58,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         let lacks_pods = bad.is_empty() && (of_it.is_empty() || of_it.len() < controller.wanted.max(0) as usize);
 
         let crashing: Vec<(&PodRow, &Pod)> =
-            pods.seen.iter().copied().filter(|(_, pod)| !may_pass(facts, pod)).collect();
+            status::select(facts, Phase::Failed, pods.seen.iter().copied(), |(row, _)| Subject::pod(row), &mut gaps)?;
         if let Some(refused) = refused_pods::finding(facts, controller, &crashing)? {
             findings.push(refused.also([driver_object(controller.driver())]));
         } else if lacks_pods || !crashing.is_empty() {

@@ -4,18 +4,21 @@ use super::support::errors::Cause;
 use super::support::events::{UNMOUNTED, current, is_of, subject, unmounted, volume_of};
 use super::support::{by_hand, kernel_client, mount_options, old_address, rbd_image, used_twice, way};
 use super::{ceph_classes, driver_object, filesystem};
-use crate::activity::{is_mount_error_over, operation_progresses};
+use crate::activity::is_mount_error_over;
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Severity};
+use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::common::csi_plugins::is_ceph_driver;
+use crate::checks::common::failed;
 use crate::checks::common::findings::{about, class_objects, grouped, name_some};
 use crate::checks::common::rules;
 use crate::facts::tables::{AttachmentRow, VolumeRow};
-use crate::facts::{Cluster, Facts, Gap, OPEN_AT_MOST, Unknown, both};
+use crate::facts::{Cluster, Facts, Gap, OPEN_AT_MOST, Select, Unknown, both, optional};
 use crate::knowledge::{self, Versions};
 use crate::lang;
-use crate::objects::kube::{Claim, Event, Pod};
-use crate::say;
+use crate::objects::kube::{Claim, Event, Pod, StorageClass};
+use crate::status::{self, Phase};
+use crate::subject::Subject;
+use crate::{say, time};
 
 check! {
     /// # What it looks at
@@ -60,8 +63,7 @@ pub(crate) struct Failing<'s> {
 /// The pods that wait for volumes of Ceph now, by node and cause; how many could not be looked at, and why.
 pub(crate) struct Mounts<'s> {
     pub groups: BTreeMap<(&'s str, Cause), Vec<Failing<'s>>>,
-    /// Pods that still get time.
-    pub progressing: Vec<&'s Pod>,
+
     pub blind: Vec<Unknown>,
     unopened: usize,
     /// Drivers of the volumes that no StorageClass describes.
@@ -97,10 +99,11 @@ pub(crate) fn failing_mounts<'s>(facts: &Facts<'s>) -> Result<Mounts<'s>, Gap> {
         let is_free = !named.is_empty() || kept.seen.is_empty() || kept.seen.iter().any(|(_, is_kept)| !is_kept);
         let rows = unique(named.into_iter().chain(waited_for));
         let is_ceph = !rows.is_empty() || events.iter().any(|event| names_driver(&event.message));
-        Ok((is_ceph && is_free).then_some((pod, rows)))
+        Ok((is_ceph && is_free && !status::is_in_progress(facts, &Subject::of::<Pod>(&pod.metadata))?)
+            .then_some((pod, rows)))
     })?;
     let mut groups: BTreeMap<(&str, Cause), Vec<Failing<'_>>> = BTreeMap::new();
-    let mut progressing = Vec::new();
+
     for ((_, events), found) in pods.seen {
         let Some((pod, volumes)) = found else { continue };
         let events: Vec<&Event> = events
@@ -108,20 +111,16 @@ pub(crate) fn failing_mounts<'s>(facts: &Facts<'s>) -> Result<Mounts<'s>, Gap> {
             .copied()
             .filter(|it| is_of(it, &pod.metadata) && !is_mount_error_over(pod, it, events.iter().copied()))
             .collect();
-        // While the driver's plugin starts, after a boot or in a roll-out, the first tries fail.
-        let first = events.iter().filter_map(|event| event.first_seen()).min();
+
         if events.is_empty() {
             continue;
         }
-        if operation_progresses(facts, first, events.iter().copied().filter(|_| !pod.has_sandbox())) {
-            progressing.push(pod);
-            continue;
-        }
+
         let cause = events.iter().map(|event| Cause::of(&event.message)).min().unwrap_or(Cause::Other);
         groups.entry((&pod.spec.node_name, cause)).or_default().push(Failing { pod, events, volumes });
     }
     gaps.extend(pods.blind);
-    Ok(Mounts { groups, progressing, blind: gaps, unopened, of_hand })
+    Ok(Mounts { groups, blind: gaps, unopened, of_hand })
 }
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
@@ -184,6 +183,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         explained = both(explained, explain(key, group)).map(|((), finding)| findings.extend(finding));
     }
     explained?;
+    findings.extend(unanswered(&facts.fresh())?);
     Ok(Answered::judged(findings).blind(gaps))
 }
 
@@ -259,4 +259,32 @@ fn known_error(failing: &Failing<'_>) -> Option<&'static str> {
         .iter()
         .flat_map(|it| knowledge::all().meanings(&it.message, &[&it.reason], &Versions::default()));
     meanings.map(|it| it.message).filter(|it| !it.weak).map(|it| it.id.as_str()).min()
+}
+
+/// Pods that are on a node and wait for a Ceph volume, within the two minutes in which a mount that hangs has no Event.
+pub(super) fn mounting<'s>(facts: &Facts<'s>) -> Result<Vec<(&'s Pod, &'s StorageClass)>, Gap> {
+    let pods = facts.list::<Pod>(None, Select::field("status.phase=Pending,spec.nodeName!="));
+    let (pods, (volumes, classes)) = both(pods, both(facts.volumes(), ceph_classes(facts)))?;
+    let class_of = |pod: &Pod| {
+        let pvcs: Vec<String> = pod.claims().map(|it| format!("{}/{it}", pod.metadata.namespace)).collect();
+        let mut bound = volumes.iter().filter(|it| pvcs.contains(&it.claim));
+        bound.find_map(|it| classes.get(it.storage_class.as_str()).copied())
+    };
+    let waiting = pods.iter().filter(|it| !it.has_sandbox() && time::is_young(facts, it.unready_since()));
+    Ok(waiting.filter_map(|pod| Some((pod, class_of(pod)?))).take(OPEN_AT_MOST).collect())
+}
+
+/// Those of them that have failed without an error. CSI028 reports what cannot be read of them.
+fn unanswered(facts: &Facts<'_>) -> Result<Vec<Finding>, Gap> {
+    let pods = optional(mounting(facts))?.unwrap_or_default();
+    let read = facts.each(pods, |facts, (pod, _)| status::status(facts, &Subject::of::<Pod>(&pod.metadata)))?;
+    let silent = read.seen.into_iter().filter(|(_, it)| it.phase == Phase::Failed && it.error.is_none());
+    let findings = silent.map(|((pod, class), status)| {
+        let (object, node) = (ObjectRef::pod(pod), &pod.spec.node_name);
+        let summary = say!("{} on {} waits for its Ceph volume", object, node);
+        let remedy = Remedy::open(say!("test the path from {} to Ceph", node));
+        let finding = Finding { summary, remedy, ..failed::finding(object, status) };
+        finding.also([driver_object(&class.provisioner)]).also(class_objects([class])).at([Place::node(node)])
+    });
+    Ok(findings.collect())
 }

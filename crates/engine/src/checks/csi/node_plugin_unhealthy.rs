@@ -1,5 +1,5 @@
 use super::support::refused_pods;
-use super::{is_auxiliary, may_pass, not_ready, not_ready_since};
+use super::{is_auxiliary, not_ready, not_ready_since};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Place, Remedy, Severity};
 use crate::checks::common::csi_plugins::{Plugin, plugins};
@@ -11,6 +11,8 @@ use crate::facts::{Facts, Gap, both};
 use crate::lang::listed;
 use crate::objects::kube::Pod;
 use crate::say;
+use crate::status::{self, Phase};
+use crate::subject::Subject;
 
 check! {
     /// # What it looks at
@@ -51,9 +53,10 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let all = own.chain(others_rows.filter(|(plugin, row)| plugin.owns(row)));
     let suspects: Vec<(Plugin<'_>, &PodRow)> =
         all.filter(|(_, row)| !row.is_well() && !is_lost(nodes, &row.node)).collect();
-    let pods = facts.each(suspects, |facts, (plugin, row)| facts.pod(&plugin.metadata.namespace, &row.name))?;
+    let mut pods = facts.each(suspects, |facts, (plugin, row)| facts.pod(&plugin.metadata.namespace, &row.name))?;
+    let failing = pods.seen.into_iter().filter(|((_, row), pod)| !is_lost(nodes, node_of(row, pod)));
     let failing =
-        pods.seen.into_iter().filter(|((_, row), pod)| !is_lost(nodes, node_of(row, pod)) && !may_pass(facts, pod));
+        status::select(facts, Phase::Failed, failing, |((_, row), _)| Subject::pod(row), &mut pods.blind)?.into_iter();
     let failing = failing.map(|((it, row), pod)| ((&it.metadata.namespace, &it.metadata.name), (it, (row, pod))));
     let mut findings = Vec::new();
     for group in grouped(failing).into_values() {

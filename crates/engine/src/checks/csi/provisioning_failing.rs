@@ -5,7 +5,7 @@ use super::support::events::{is_of, pvcs_named};
 use super::support::pending_pvcs::{is_provisioner_denied, is_waiting};
 use super::support::{class_missing, copied, old_provisioner, pool_tags, provisioner_unknown, rejected_key, way};
 use super::{ceph_classes, claim_place, driver_object, filesystem};
-use crate::activity::{operation_progresses, recovering};
+use crate::activity::recovering;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::common::findings::{about, class_objects, grouped, name_some};
@@ -14,11 +14,14 @@ use crate::checks::common::rules;
 use crate::facts::{Cluster, Facts, Gap, OPEN_AT_MOST, Select, Unknown, both, optional};
 use crate::lang;
 use crate::objects::kube::{Claim, Event, StorageClass};
+use crate::status::{Phase, status};
+use crate::subject::Subject;
 use crate::{say, time};
 
 check! {
     /// # What it looks at
-    /// PersistentVolumeClaims that have been Pending for more than two minutes and whose StorageClass belongs to a Ceph
+    /// PersistentVolumeClaims that have been Pending for two minutes, or for 15 seconds with an error,
+    /// and whose StorageClass belongs to a Ceph
     /// CSI driver, and their events. A PVC of a class with `WaitForFirstConsumer` counts only once the scheduler has
     /// chosen a node for it. Classes of the FlexVolume driver, which CSI replaced, also count, as do classes that do
     /// not exist or whose provisioner does not. After a change on its dependency path a PVC gets only 15 seconds.
@@ -51,19 +54,10 @@ pub(crate) struct Waiting<'s> {
     pub claim: &'s Claim,
     pub class: &'s StorageClass,
     events: Vec<&'s Event>,
-    /// The API server denies requests of its provisioner, which then may not even create an Event.
-    is_provisioner_denied: bool,
 }
 
-impl Waiting<'_> {
-    pub(super) fn progresses(&self, facts: &Facts<'_>) -> bool {
-        !self.is_provisioner_denied
-            && operation_progresses(facts, self.claim.metadata.creation_timestamp, failures(&self.events))
-    }
-}
-
-/// The Pending PVCs of Ceph, how many more were not read, and the failed reads.
-pub(super) fn pending<'s>(facts: &Facts<'s>) -> Result<(Vec<Waiting<'s>>, usize, Vec<Unknown>), Gap> {
+/// The PVCs of Ceph that fail to be provisioned, how many more were not read, and the failed reads.
+fn pending<'s>(facts: &Facts<'s>) -> Result<(Vec<Waiting<'s>>, usize, Vec<Unknown>), Gap> {
     let (rows, classes) = both(facts.claims(), ceph_classes(facts))?;
     let pending = rows.iter().filter(|row| row.status == "Pending" && classes.contains_key(row.storage_class.as_str()));
 
@@ -75,16 +69,17 @@ pub(super) fn pending<'s>(facts: &Facts<'s>) -> Result<(Vec<Waiting<'s>>, usize,
     let waiting = waiting.filter(|(pvc, class)| is_waiting(pvc, class));
     let read = facts.each(waiting, |facts, (pvc, class)| {
         let about = format!("involvedObject.kind=PersistentVolumeClaim,involvedObject.name={}", pvc.metadata.name);
-        both(
-            facts.list::<Event>(Some(&pvc.metadata.namespace), Select::field(about)),
-            is_provisioner_denied(facts, pvc, class),
-        )
+        let events = facts.list::<Event>(Some(&pvc.metadata.namespace), Select::field(about));
+        let (events, status) = both(events, status(facts, &Subject::of::<Claim>(&pvc.metadata)))?;
+        // A provisioner that the API server denies may not even create an Event.
+        Ok((
+            events,
+            status.phase == Phase::Failed
+                || (status.phase == Phase::InProgress && is_provisioner_denied(facts, pvc, class)?),
+        ))
     })?;
-    let all = read.seen.into_iter().map(|((pvc, class), (events, is_provisioner_denied))| Waiting {
-        is_provisioner_denied,
-        claim: pvc,
-        class,
-        events: events.iter().filter(|event| is_of(event, &pvc.metadata)).collect(),
+    let all = read.seen.into_iter().filter(|(_, (_, has_failed))| *has_failed).map(|((pvc, class), (events, _))| {
+        Waiting { claim: pvc, class, events: events.iter().filter(|event| is_of(event, &pvc.metadata)).collect() }
     });
     Ok((all.collect(), unopened, [opened.blind, read.blind].concat()))
 }
@@ -93,7 +88,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let (rows, (pending, unopened, mut gaps)) = both(facts.claims(), pending(facts))?;
     // Claims of one driver that fail for one reason share a finding.
     let mut groups: BTreeMap<(&str, Option<Cause>), Vec<Waiting<'_>>> = BTreeMap::new();
-    for waiting in pending.into_iter().filter(|it| !it.progresses(facts)) {
+    for waiting in pending {
         let cause = failures(&waiting.events).map(|event| Cause::of(&event.message)).min();
         groups.entry((&waiting.class.provisioner, cause)).or_default().push(waiting);
     }
@@ -135,24 +130,6 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         findings.push(finding.also(filesystems));
     }
     Ok(Answered::judged(findings).blind(gaps))
-}
-
-/// The findings for PVCs that still get time, but wait longer than an empty volume takes.
-pub(crate) fn overdue(facts: &Facts<'_>) -> Result<Vec<Finding>, Gap> {
-    let (cluster, (mut pending, ..)) = (facts.cluster()?, pending(facts)?);
-    pending.retain(|it| {
-        let is_empty = it.claim.spec.data_source.name.is_empty();
-        is_empty
-            && it.progresses(facts)
-            && time::older(facts, it.claim.metadata.creation_timestamp, time::FIRST_RETRIES)
-    });
-    let by_driver = grouped(pending.into_iter().map(|it| (it.class.provisioner.as_str(), it)));
-    let findings = by_driver.iter().filter_map(|(driver, group)| {
-        let found = finding(cluster, driver, None, group, 0)?;
-        let pvcs: Vec<ObjectRef> = group.iter().map(|it| ObjectRef::of::<Claim>(&it.claim.metadata)).collect();
-        Some(Finding { summary: say!("{} stays Pending", name_some(&pvcs, 0)), ..found }.symptom())
-    });
-    Ok(findings.collect())
 }
 
 fn failures<'s>(events: &[&'s Event]) -> impl Iterator<Item = &'s Event> {

@@ -5,15 +5,19 @@ use super::{ceph_classes, claim_place, driver_object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::common::age::older;
+use crate::checks::common::failed;
 use crate::checks::common::findings::{about, name_some};
 use crate::facts::{Cluster, Facts, Gap, Select, Unknown, Why, both, kinds};
 use crate::lang;
 use crate::objects::snapshot::VolumeSnapshot;
 use crate::say;
+use crate::status::{self, Phase};
+use crate::subject::Subject;
 
 check! {
     /// # What it looks at
-    /// VolumeSnapshots of Ceph volumes that are not ready and have an error in their status.
+    /// VolumeSnapshots of Ceph volumes that are not ready and have had an error in their status for 15 seconds; also those that
+    /// take half an hour to be created or deleted.
     ///
     /// # Why it matters
     /// Snapshot-based backups stop, usually unnoticed: the volumes themselves keep working.
@@ -32,50 +36,47 @@ check! {
     breaks: Bound,
 }
 
-/// The snapshotter tries again within minutes; an error that is so young may be over with the next try.
-const YOUNG: jiff::SignedDuration = jiff::SignedDuration::from_mins(5);
-/// A snapshot of Ceph is taken at once.
-const SILENT: jiff::SignedDuration = jiff::SignedDuration::from_mins(30);
-
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     if !facts.installed(kinds::VOLUME_SNAPSHOT)? {
         return Err(Gap::NotInstalled(kinds::VOLUME_SNAPSHOT));
     }
     let snapshots = snapshots(facts)?;
-    let failing: Vec<&VolumeSnapshot> = snapshots.iter().filter(|snapshot| fails(facts, snapshot)).collect();
+    let (subject, mut gaps) = (|it: &&VolumeSnapshot| Subject::of::<VolumeSnapshot>(&it.metadata), Vec::new());
+    let unfinished = snapshots.iter().filter(|it| !it.is_ready() || it.metadata.deletion_timestamp.is_some());
+    let failing = status::select(facts, Phase::Failed, unfinished, subject, &mut gaps)?;
     if failing.is_empty() {
-        return Ok(Answered::passed());
+        return Ok(Answered::passed().blind(gaps));
     }
+    let mut deleted = Vec::new();
     let (volumes, classes) = both(facts.volumes(), ceph_classes(facts))?;
     let mut groups: BTreeMap<(&str, Cause), Vec<&VolumeSnapshot>> = BTreeMap::new();
     for snapshot in failing {
         let pvc = format!("{}/{}", snapshot.metadata.namespace, snapshot.spec.source.persistent_volume_claim_name);
         let row = volumes.iter().find(|row| row.claim == pvc);
         let Some(class) = row.and_then(|row| classes.get(row.storage_class.as_str())) else { continue };
-        groups.entry((&class.provisioner, Cause::of(snapshot.error()))).or_default().push(snapshot);
+        match snapshot.metadata.deletion_timestamp {
+            Some(_) => deleted.push(subject(&snapshot)),
+            None => groups.entry((&class.provisioner, Cause::of(snapshot.error()))).or_default().push(snapshot),
+        }
     }
     let cluster = facts.cluster()?;
     let findings = groups.iter().filter_map(|((driver, cause), group)| finding(cluster, driver, *cause, group));
-    Ok(Answered::judged(findings.collect()))
+    let findings = findings.chain(failed::findings(facts, deleted, &mut gaps)?).collect();
+    Ok(Answered::judged(findings).blind(gaps))
 }
 
 /// Those of all namespaces. Recordings seldom hold them.
 pub(super) fn snapshots<'s>(facts: &Facts<'s>) -> Result<&'s [VolumeSnapshot], Gap> {
     match facts.as_recorded(|facts| facts.list(None, Select::all())) {
-        Err(Gap::Unknown(Unknown { why: Why::NotCaptured, .. })) => Ok(&[]),
+        Err(Gap::Unknown(Unknown { why: Why::NotCaptured, .. })) => {
+            Err(Gap::NotOffered("the bundle has no VolumeSnapshots".into()))
+        }
         read => read,
     }
 }
 
 pub(super) fn source(snapshot: &VolumeSnapshot) -> Place {
     claim_place(&snapshot.metadata.namespace, &snapshot.spec.source.persistent_volume_claim_name)
-}
-
-fn fails(facts: &Facts<'_>, snapshot: &VolumeSnapshot) -> bool {
-    let meta = &snapshot.metadata;
-    let is_old = older(facts, meta.creation_timestamp, YOUNG) && meta.deletion_timestamp.is_none();
-    let waits_long = older(facts, meta.creation_timestamp, SILENT);
-    is_old && !snapshot.is_ready() && (!snapshot.error().is_empty() || waits_long)
 }
 
 fn finding(cluster: &Cluster, driver: &str, cause: Cause, group: &[&VolumeSnapshot]) -> Option<Finding> {

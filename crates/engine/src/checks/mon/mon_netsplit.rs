@@ -1,4 +1,4 @@
-use super::{Lost, Mon, Quorum, deployment, is_joining, list, majority, mons, outside, own, places, quorum};
+use super::{Lost, Mon, Quorum, deployment, list, majority, mons, outside, own, places, quorum};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, FixKind, ObjectRef, Place, Remedy, Severity, Text};
 use crate::checks::common::health::unless_muted;
@@ -8,6 +8,9 @@ use crate::lang::clauses;
 use crate::objects::ceph::{HealthCheck, MonStatus};
 use crate::say;
 use crate::shell::Command;
+use crate::status::status;
+use crate::subject::Subject;
+use crate::time;
 
 check! {
     /// # What it looks at
@@ -92,9 +95,14 @@ fn settled<'m, 's>(
     gaps: &mut Vec<Unknown>,
 ) -> Result<Vec<&'m Mon<'s>>, Gap> {
     let running = mons.iter().filter(|mon| mon.runs() && ids.contains(&mon.id));
-    let opened = facts.each(running, |facts, mon| facts.pod(&mon.pod.ns, &mon.pod.name))?;
+    let opened = facts.each(running, |facts, mon| status(facts, &Subject::pod(mon.pod)))?;
     gaps.extend(opened.blind);
-    Ok(opened.seen.into_iter().filter(|(_, pod)| !is_joining(facts, pod)).map(|(mon, _)| mon).collect())
+    Ok(opened
+        .seen
+        .into_iter()
+        .filter(|(_, pod)| !pod.is_starting(facts, time::POD_START))
+        .map(|(mon, _)| mon)
+        .collect())
 }
 
 /// It looks for others; one that synchronizes has found one.

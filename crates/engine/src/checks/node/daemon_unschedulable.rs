@@ -17,6 +17,8 @@ use crate::objects::kube::{Condition, Pod};
 use crate::say;
 use crate::shell::Command;
 use crate::state::State;
+use crate::status;
+use crate::subject::Subject;
 
 /// Name prefix of the OSD prepare job pods.
 const PREPARE: &str = "rook-ceph-osd-prepare-";
@@ -29,7 +31,7 @@ check! {
     /// nested under OSD012.
     ///
     /// # Why it matters
-    /// A pod that has been Pending for a minute will not start on its own: the message shows what would have to change,
+    /// A pod that stays unschedulable will not start on its own: the message shows what would have to change,
     /// and each rejected node is counted once. An update can block itself: the new pod needs the place (node, port,
     /// capacity) of the old one, which stays until the new one is Ready.
     ///
@@ -53,19 +55,17 @@ check! {
     breaks: Placed,
 }
 
-/// The scheduler is given this long.
-const PATIENCE: i64 = 60;
-
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let (pods, nodes) = both(unplaced(facts), facts.nodes())?;
     let planned = in_maintenance(facts)?;
     let mut findings = Vec::new();
     for (row, pod) in &pods.seen {
         let Some(words) = unschedulable(pod).filter(|words| !is_owned(row, &words.message)) else { continue };
-        let age = pod.metadata.creation_timestamp.map(|created| facts.now().duration_since(created).as_secs());
+        let host = bound_to(pod).and_then(|host| node_of(host, nodes));
+        let waits = host.is_some_and(|node| planned.contains(node.name.as_str()));
         // Waiting does not remove a taint.
         let tainted = taints::on_bound_node(facts, pod, &words.message)?;
-        if tainted.is_some() || age.is_none_or(|age| age >= PATIENCE) {
+        if tainted.is_some() || waits || !status::is_in_progress(facts, &Subject::pod(row))? {
             let named = taints::named(facts, pod, &words.message)?;
             let reason = reason(pod, &named, nodes);
             let asks_for_labels = reason.field == "affinity" && named.contains("node affinity/selector");
@@ -94,8 +94,6 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
                 true => found.denies(State::Disks),
                 false => found,
             };
-            let waits = bound_to(pod).and_then(|host| node_of(host, nodes));
-            let waits = waits.is_some_and(|node| planned.contains(node.name.as_str()));
             findings.push(if waits { Finding { severity: Severity::Info, ..found } } else { found });
         }
     }

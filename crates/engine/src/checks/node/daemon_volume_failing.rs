@@ -1,7 +1,9 @@
 use std::collections::BTreeMap;
 
 use super::{daemon_of, rook_pods};
-use crate::activity::is_definite;
+use crate::status::{self, Phase};
+use crate::subject::Subject;
+
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::common::csi_plugins::is_ceph_driver;
@@ -55,11 +57,13 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         return Ok(Answered::passed().blind(gaps));
     }
     let events = known(facts.cluster_events().settled()?, &mut gaps).unwrap_or_default();
-    let told = suspects.into_iter().flat_map(|row| {
-        let about = events.iter().filter(|event| event.is_about("Pod", &row.ns, &row.name));
-        let about = about.filter(|event| !row.is_new() || is_definite(event));
-        about.filter_map(move |event| Some((row, event, volume(facts, event)?)))
-    });
+    let told = status::select(facts, Phase::Failed, suspects, |row| Subject::pod(row), &mut gaps)?
+        .into_iter()
+        .flat_map(|row| {
+            let about = events.iter().filter(|event| event.is_about("Pod", &row.ns, &row.name));
+
+            about.filter_map(move |event| Some((row, event, volume(facts, event)?)))
+        });
     let opened = facts.each(told, |facts, (row, _, volume)| claim_of(facts, row, volume))?;
     gaps.extend(opened.blind);
     let waiting = opened.seen.iter().filter_map(|((row, event, _), pvc)| Some(Waiting { row, event, claim: (*pvc)? }));

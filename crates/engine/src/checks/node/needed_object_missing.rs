@@ -1,6 +1,6 @@
 use std::collections::BTreeMap;
 
-use super::pod_failing::other_pods;
+use super::other_pods;
 use super::{daemon_of, is_of_rook, rook_pods};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, named};
@@ -12,6 +12,8 @@ use crate::lang::listed;
 use crate::objects::kube::{Claim, ConfigMap, Event, Pod};
 use crate::say;
 use crate::shell::{Command, quoted};
+use crate::status::{self, Phase};
+use crate::subject::Subject;
 use crate::time;
 
 check! {
@@ -69,9 +71,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         facts.pod(&row.ns, &row.name)
     })?;
     let mut missing: BTreeMap<String, (ObjectRef, Vec<Waiting<'_>>)> = BTreeMap::new();
-    for (row, pod) in &opened.seen {
+    for (row, pod) in status::select(facts, Phase::Failed, &opened.seen, |(row, _)| Subject::pod(row), &mut gaps)? {
         for said in words(pod, &events) {
-            for object in named::objects(&said.excerpt, &row.ns).into_iter().filter(|it| lasts(facts, pod, it)) {
+            for object in named::objects(&said.excerpt, &row.ns) {
                 let waiting = &mut missing.entry(object.to_string()).or_insert((object, Vec::new())).1;
                 if waiting.iter().all(|other| other.row != *row) {
                     waiting.push(Waiting { row, pod, said: said.clone() });
@@ -89,12 +91,6 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 fn may_wait(row: &PodRow) -> bool {
     let waits = ["Pending", "ContainerCreating", "PodInitializing", "ConfigError"];
     !row.is_replaced() && (waits.iter().any(|word| row.status.ends_with(word)) || row.status.starts_with("Init:0/"))
-}
-
-/// Rook creates a ConfigMap before the pods that use it, but some Secrets and PVCs after them.
-fn lasts(facts: &Facts<'_>, pod: &Pod, object: &ObjectRef) -> bool {
-    let deadline = if object.kind == "ConfigMap" { time::FIRST_RETRIES } else { time::POD_START };
-    pod.unready_since().is_none_or(|since| facts.now().duration_since(since) >= deadline)
 }
 
 /// Messages on why a pod is waiting.

@@ -1,21 +1,24 @@
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{daemon_of, is_of_rook, rook_pods};
+use super::{daemon_of, is_of_rook, other_pods};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
-use crate::checks::common::pods::status_evidence;
+use crate::checks::common::failed;
+use crate::checks::common::pods::is_lost;
+use crate::components::daemons::all_pods;
 use crate::facts::tables::PodRow;
-use crate::facts::{Each, Facts, Gap, PodRowTable, Why, both, kinds, optional};
-use crate::objects::kube::{ContainerStatus, Event, Pod};
+use crate::facts::{Facts, Gap, OPEN_AT_MOST, Unknown, both, kinds, optional};
+use crate::say;
 use crate::state::State;
-use crate::{say, time};
+use crate::status::{Phase, status};
+use crate::subject::Subject;
 
 check! {
     /// # What it looks at
     /// Every Rook pod whose containers have been failing for more than five minutes and that no other check covers:
     /// jobs for keys, removals and replacements, the exporter, device discovery, the crash collector. In pasted
-    /// text, every pod that is not Ready and that no other check reports. After someone has changed its template or
-    /// something that it depends on, or with an error that retries do not end, any Rook pod that fails gets only 15 seconds.
+    /// text, every pod that is not Ready and that no other check reports. Also any other pod of Rook whose status is
+    /// failed, such as one with an error that has lasted 15 seconds, unless another finding is about it.
     ///
     /// # Why it matters
     /// Something was requested and is not happening, although nothing else complains about it.
@@ -33,18 +36,6 @@ check! {
     shows: PodStarts,
 }
 
-/// The server leaves out what other checks follow, most of the pods of a large cluster.
-const OTHERS: &str = "app notin (rook-ceph-operator,rook-ceph-mon,rook-ceph-floating-mon,rook-ceph-mgr,rook-ceph-osd,rook-ceph-osd-prepare,rook-ceph-mds,rook-ceph-rgw,rook-ceph-detect-version,rook-ceph-csi-detect-version)";
-
-/// The pods that no table of a daemon has: exporters, crash collectors, jobs.
-pub(super) fn other_pods<'s>(facts: &Facts<'s>) -> Result<Each<&'s str, PodRowTable<'s>>, Gap> {
-    let cluster = facts.cluster()?;
-    let mut spaces = BTreeSet::from([cluster.ns.as_str(), cluster.operator_ns.as_str()]);
-    // Without Rook there are only the drivers.
-    spaces.retain(|_| !cluster.without_rook);
-    facts.each(spaces, |facts, ns| facts.pods_where(ns, OTHERS))
-}
-
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let rows = other_pods(facts)?;
     let all = || rows.seen.iter().flat_map(|(_, rows)| rows.iter());
@@ -56,41 +47,29 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     for row in all().filter(|row| is_forgotten(row) && !is_left(row)) {
         failing.entry(workload(row)).or_default().push(row);
     }
-    Ok(Answered::judged(failing.into_values().filter_map(finding).collect()).blind(rows.blind))
+    let mut findings: Vec<Finding> = failing.into_values().filter_map(finding).collect();
+    let mut gaps = rows.blind.clone();
+    findings.extend(failed_pods(&facts.fresh(), &mut gaps)?);
+    Ok(Answered::judged(findings).blind(gaps))
 }
 
-/// The findings for Rook's pods that still get time, although they have failed since their first retries.
-pub(crate) fn overdue(facts: &Facts<'_>) -> Result<Vec<Finding>, Gap> {
-    let ((daemons, others), operators) =
-        both(both(rook_pods(facts), other_pods(facts)), optional(facts.operator_pods()))?;
-    let others = others.seen.iter().flat_map(|(_, rows)| rows.iter()).chain(operators.into_iter().flatten());
-    let rows = daemons.rows.into_iter().chain(others.filter(|row| is_of_rook(&row.name)));
-    let rows = rows.filter(|row| !row.is_well() && !row.is_replaced() && !row.is_done() && row.is_new());
-    let pods = facts.each(rows, |facts, row| both(facts.pod(&row.ns, &row.name), optional(facts.mount_events())))?;
-    let unread = pods.blind.into_iter().find(|it| it.why != Why::pod_is_gone());
-    let findings = pods.seen.into_iter().filter_map(|(row, (pod, events))| {
-        let since = pod.unready_since().filter(|it| time::older(facts, Some(*it), time::FIRST_RETRIES))?;
-        let evidence = failure(pod, events.unwrap_or_default())?;
-        let (daemon, remedy) =
-            (daemon_of(row), Remedy::open(say!("fix the quoted error; the pod then starts automatically")));
-        let finding = Finding::warning(ObjectRef::pod(pod), say!("pod {} does not start", row.name), remedy);
-        Some(finding.denies(state_of(daemon.as_ref())).at(daemon).since(Some(since)).evidence([evidence]).symptom())
-    });
-    match (findings.collect::<Vec<_>>(), unread) {
-        (findings, Some(unknown)) if findings.is_empty() => Err(Gap::Unknown(unknown)),
-        (findings, _) => Ok(findings),
-    }
-}
-
-/// The sign that a pod fails, and is not merely slow.
-fn failure(pod: &Pod, mount_events: &[Event]) -> Option<Evidence> {
-    let fails = |it: &&ContainerStatus| {
-        let has_exited = it.terminated().is_some_and(|end| end.exit_code != 0 && end.reason != "Unknown");
-        !it.ready && (has_exited || !["", "ContainerCreating", "PodInitializing"].contains(&it.waiting_reason()))
+/// A pod that has exited for good has a successor, or its Job has failed; and one on a lost node has no state of its own.
+fn failed_pods(facts: &Facts<'_>, gaps: &mut Vec<Unknown>) -> Result<Vec<Finding>, Gap> {
+    let (pods, nodes) = both(all_pods(facts), optional(facts.nodes()))?;
+    let has_exited = |row: &PodRow| {
+        row.is_replaced() || (row.restarts == 0 && ["Error", "OOMKilled"].contains(&row.status.as_str()))
     };
-    let is_its = |it: &&Event| !pod.has_sandbox() && it.is_about("Pod", &pod.metadata.namespace, &pod.metadata.name);
-    let status = pod.statuses().find(fails).map(|it| status_evidence(pod, it));
-    status.or_else(|| mount_events.iter().find(is_its).map(Evidence::event))
+    let rows = pods
+        .rows
+        .into_iter()
+        .filter(|it| !it.is_well() && !has_exited(it) && !is_lost(nodes.unwrap_or_default(), &it.node));
+    let read = facts.each(rows.take(OPEN_AT_MOST), |facts, row| status(facts, &Subject::pod(row)))?;
+    gaps.extend(read.blind);
+    let failed = read.seen.into_iter().filter(|(_, it)| it.phase == Phase::Failed).map(|(row, status)| {
+        let (object, daemon) = (ObjectRef::pod(facts.pod(&row.ns, &row.name)?), daemon_of(row));
+        Ok(failed::finding(object, status).denies(state_of(daemon.as_ref())).at(daemon).at([Place::node(&row.node)]))
+    });
+    failed.collect()
 }
 
 fn state_of(daemon: Option<&Place>) -> State {

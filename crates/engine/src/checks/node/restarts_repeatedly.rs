@@ -8,18 +8,23 @@ use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::common::age::older;
 use crate::checks::common::operator::OPERATOR;
+use crate::components::daemons::deployment_name;
+use crate::facts::kinds;
 use crate::facts::tables::PodRow;
-use crate::facts::{Cluster, Facts, Gap, Select, Settled, both};
+use crate::facts::{Cluster, Facts, Gap, Select, Settled, both, optional};
 use crate::lang::listed;
-use crate::objects::kube::{ContainerStatus, Event, Pod, Terminated};
+use crate::objects::kube::{ContainerStatus, Deployment, Event, Pod, Terminated};
 use crate::say;
 use crate::shell::Command;
+use crate::status::repeated_starts;
+use crate::subject::Subject;
 use crate::time;
 
 check! {
     /// # What it looks at
     /// Containers of Rook pods that are Ready now but keep restarting: five times or more, with a last run that lasted
     /// less than two hours and ended less than two hours ago. Those that were OOM-killed are covered by NODE009.
+    /// Also a daemon that has started in three new pods within five minutes.
     ///
     /// # Why it matters
     /// Between restarts everything looks healthy, even to Ceph. Clients of an MDS or a gateway lose their connection
@@ -51,7 +56,12 @@ const NAMED: usize = 4;
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let pods = rook_pods(facts)?;
-    let suspects = pods.rows.into_iter().filter(|row| row.is_well() && restarted_lately(row) && row.restarts >= OFTEN);
+    let replaced = facts
+        .each(pods.rows.iter().filter(|row| row.has_started_within(time::RECOVERY)), |facts, row| {
+            in_new_pods(facts, row)
+        })?;
+    let suspects =
+        pods.rows.iter().copied().filter(|row| row.is_well() && restarted_lately(row) && row.restarts >= OFTEN);
     let opened = facts.each(suspects, |facts, row| {
         let events = Select::field(format!("involvedObject.name={},reason=Unhealthy", row.name));
         // Events only give the reason; the finding holds without them.
@@ -76,8 +86,27 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         }
     }
     let findings = alike.values().filter_map(|alike| finding(cluster, alike));
-    let findings = findings.chain(shot.iter().map(|(_, finding)| finding.clone())).collect();
+    let findings = findings.chain(shot.iter().map(|(_, finding)| finding.clone()));
+    let findings = findings.chain(replaced.seen.into_iter().filter_map(|(_, it)| it)).collect();
     Ok(Answered::judged(findings).blind(opened.blind).blind(pods.blind))
+}
+
+/// A daemon whose pod is replaced again and again.
+fn in_new_pods(facts: &Facts<'_>, row: &PodRow) -> Result<Option<Finding>, Gap> {
+    let Some(Subject::Daemon { kind, id }) = daemon_of(row).as_ref().and_then(Subject::of_place) else {
+        return Ok(None);
+    };
+    let Some(status) = repeated_starts(facts, &kind, &id)? else { return Ok(None) };
+    let object = ObjectRef::new(kinds::DEPLOYMENT, &row.ns, &deployment_name(&kind, &id));
+    let deployment = optional(facts.object::<Deployment>(&row.ns, &object.name))?.flatten();
+    let write =
+        deployment.and_then(|it| it.metadata.written_by(&["f:spec", "f:template"])).filter(|it| it.time > status.since);
+    let author = write
+        .map(|it| Evidence::field(&object, "spec.template", format!("last written by {}", it.manager)).at(it.time));
+    let summary = say!("{} keeps restarting: it has {}", format!("{kind}.{id}"), status.state);
+    let remedy = Remedy::advice(say!("find out what restarts its Deployment or deletes its pod, and stop that"));
+    let finding = Finding::warning(object, summary, remedy).at(daemon_of(row)).at([Place::node(&row.node)]);
+    Ok(Some(finding.since(status.since).evidence(status.error).evidence(author)))
 }
 
 /// The end of a short run, if there were many.

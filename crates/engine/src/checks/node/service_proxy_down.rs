@@ -6,6 +6,8 @@ use crate::facts::{Facts, Gap, both};
 use crate::objects::kube::Pod;
 use crate::say;
 use crate::shell::Command;
+use crate::status::{self, Phase};
+use crate::subject::Subject;
 use crate::time;
 
 check! {
@@ -49,12 +51,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     if down.is_empty() {
         return Ok(Answered::passed());
     }
-    let (opened, rook) = both(facts.each(down, |facts, row| facts.pod(&row.ns, &row.name)), rook_pods(facts))?;
-    let findings = opened.seen.iter().filter(|(_, pod)| {
-        let since = pod.unready_since();
-        !pod.is_ready() && since.is_some_and(|since| facts.now().duration_since(since) >= time::POD_START)
-    });
-    let findings = findings.filter_map(|(row, pod)| {
+    let (mut opened, rook) = both(facts.each(down, |facts, row| facts.pod(&row.ns, &row.name)), rook_pods(facts))?;
+    let failed = status::select(facts, Phase::Failed, &opened.seen, |(row, _)| Subject::pod(row), &mut opened.blind)?;
+    let findings = failed.into_iter().filter_map(|(row, pod)| {
         let served = rook.rows.iter().filter(|it| it.node == row.node && !it.is_done()).count();
         (served > 0).then(|| finding(row, pod, served))
     });

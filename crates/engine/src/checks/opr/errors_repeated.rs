@@ -3,15 +3,17 @@ use std::collections::BTreeMap;
 use jiff::SignedDuration;
 
 use super::support::failed_modules;
-use crate::activity::{ObcState, OperatorLog, obc_state, shape};
+use crate::activity::{OperatorLog, shape};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Remedy};
 use crate::checks::common::age::older;
 use crate::checks::common::failures::{CONFLICT, innermost, still_failing};
 use crate::checks::common::operator::{OPERATOR, operator_log, operator_object};
 use crate::facts::{Facts, Gap, LogLine, Settled, known};
+use crate::facts::{kinds, optional};
 use crate::knowledge;
 use crate::say;
+use crate::subject::{metadata, of_message};
 
 check! {
     /// # What it looks at
@@ -73,10 +75,11 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let told = still_failing(facts, events)?;
     let mut of_operator = Vec::new();
     for row in rows {
-        // CEPH018 reports an OBC that is still Pending.
-        let last = row.last().and_then(|line| Some((&line.text, line.at?)));
-        let obc = last.map(|(error, at)| obc_state(facts, error, at)).transpose()?.flatten();
-        of_operator.extend(obc.is_none_or(|obc| obc == ObcState::Failing).then_some(row));
+        // CEPH018 reports an OBC that is being created or deleted.
+        let obc = row.last().and_then(|line| of_message::owner(&line.text)).filter(|it| it.is(kinds::BUCKET_CLAIM));
+        let obc = obc.map(|it| optional(metadata::find(facts, &it))).transpose()?.flatten();
+        let is_bound = |it: metadata::Listed<'_>| it.phase == Some("Bound") && it.meta.deletion_timestamp.is_none();
+        of_operator.extend(obc.is_none_or(|obc| obc.is_some_and(is_bound)).then_some(row));
     }
     let mut rows = of_operator;
     let is_reported = |line: &LogLine| told.iter().any(|said| said.words.contains(innermost(&line.text)));

@@ -1,23 +1,29 @@
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Lack, ObjectRef, Remedy};
 use crate::checks::ceph::support::rule_limit;
+use crate::checks::common::failed;
 use crate::checks::common::failures::failing_from;
 use crate::checks::common::failures::{CONFLICT, Said, innermost, still_failing};
 use crate::checks::common::operator::operator_log;
 use crate::facts::{Facts, Gap, Settled, known};
+use crate::facts::{Unknown, Why, kinds};
 use crate::knowledge::{Failure, Step, first_complaints};
 use crate::lang::cause;
 use crate::objects::kube::condition;
 use crate::objects::rook::CephCluster;
+use crate::reads::Reads;
 use crate::say;
 use crate::state::State;
+use crate::status::READY;
+use crate::subject::{Subject, metadata};
 
 check! {
     /// # What it looks at
     /// Reconciles of Rook's custom resources that failed in the last hour, according to `ReconcileFailed` events and
     /// the operator's log, with no later `ReconcileSucceeded` for the same resource, and the Progressing=False
     /// condition that a failed CephCluster reconcile leaves. A conflict (`the object has been modified`) is retried
-    /// immediately and is not a fault.
+    /// immediately and is not a fault. Also any resource of Rook or of the CSI operator that is not Ready after 15 minutes, or not
+    /// deleted after ten.
     ///
     /// # Why it matters
     /// A failed reconcile is retried from its first step, forever: whatever comes after the failing step is never done,
@@ -55,7 +61,23 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     if !findings.iter().any(is_cluster) {
         findings.extend(cluster.and_then(failed_condition));
     }
+    findings.extend(failed_resources(&facts.fresh(), &mut gaps)?);
     Ok(Answered::judged(findings).blind(gaps))
+}
+
+/// The resources that stay unfinished, with or without an error.
+fn failed_resources(facts: &Facts<'_>, gaps: &mut Vec<Unknown>) -> Result<Vec<Finding>, Gap> {
+    let (cluster, mut reads, mut unfinished) = (facts.cluster()?, Reads::default(), Vec::new());
+    for &kind in kinds::ALL.iter().filter(|it| it.group.contains("ceph") && **it != kinds::CEPH_CLUSTER) {
+        let ns = if kind.group == kinds::DRIVER.group { &cluster.operator_ns } else { &cluster.ns };
+        let all = reads.take(metadata::list(facts, kind, ns)).into_iter().flatten();
+        let all =
+            all.filter(|it| it.meta.deletion_timestamp.is_some() || it.phase.is_some_and(|it| !READY.contains(&it)));
+        unfinished.extend(all.map(|it| Subject::object(kind, ns, &it.meta.name)));
+    }
+    // Bundles of other tools hold only the kinds that are in use.
+    gaps.extend(reads.failed.drain(..).filter(|it| it.why != Why::NotCaptured));
+    failed::findings(facts, reads.finish(unfinished)?, gaps)
 }
 
 /// The operator's own error for why it currently cannot reconcile the CephCluster.

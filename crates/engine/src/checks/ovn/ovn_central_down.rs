@@ -1,12 +1,13 @@
 use super::{central, central_object, namespace, scale_up};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Text};
-use crate::checks::common::pods::is_starting;
 use crate::facts::{Facts, Gap};
 use crate::lang::{Words, listed};
 use crate::objects::kube::{Deployment, Pod};
 use crate::say;
 use crate::shell::Command;
+use crate::status::{self, Phase};
+use crate::subject::Subject;
 
 check! {
     /// # What it looks at
@@ -46,7 +47,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         return Ok(Answered::NotApplicable("ovn-central is not running in this cluster"));
     }
     // A restart of the pods, or of the only one, is over in a moment.
-    if pods.iter().any(|pod| is_starting(pod, facts.now())) {
+    if !status::select(facts, Phase::InProgress, pods, |it| Subject::of::<Pod>(&it.metadata), &mut Vec::new())?
+        .is_empty()
+    {
         return Ok(Answered::passed());
     }
     let faults = faults(pods);

@@ -9,12 +9,14 @@ use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severi
 use crate::checks::common::age::older;
 use crate::checks::common::known::remedy_of;
 use crate::checks::common::networks::network;
-use crate::checks::common::pods::{daemon_place, delete, is_starting};
+use crate::checks::common::pods::{daemon_place, delete};
 use crate::facts::{Facts, Gap, Log, LogLine, Select, Unknown, both};
 use crate::knowledge::{Failure, Step};
 use crate::lang::listed;
 use crate::objects::kube::{Event, Pod};
 use crate::say;
+use crate::status::{self, Phase};
+use crate::subject::Subject;
 use crate::time;
 
 check! {
@@ -66,7 +68,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let ns = namespace(facts)?;
     let (pods, leader) = both(central(facts, ns), leader_log(facts, ns))?;
     let leaderless = !pods.is_empty() && !faults(pods).is_empty();
-    let starting = pods.iter().any(|pod| is_starting(pod, facts.now()));
+    let starting =
+        !status::select(facts, Phase::InProgress, pods, |it| Subject::of::<Pod>(&it.metadata), &mut Vec::new())?
+            .is_empty();
     let suspects: Vec<&Pod> = pods.iter().filter(|pod| !starting && (leaderless || !pod.is_ready())).collect();
     let lost = leader.map(|(_, log)| lost_ports(facts, log)).transpose();
     let (broken, lost) = both(broken(facts, &central_object(ns, pods).namespace, &suspects), lost)?;

@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
-use crate::checks::common::pods::{crashing, daemon_place, is_down, status_evidence};
+use crate::checks::common::pods::{crashing, daemon_place, status_evidence};
 use crate::checks::node::daemon_of;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Unknown, kinds, optional};
@@ -12,6 +12,8 @@ use crate::lang::{Listed, listed};
 use crate::objects::kube::{Deployment, Pod};
 use crate::say;
 use crate::shell::Command;
+use crate::status::{self, Phase};
+use crate::subject::Subject;
 
 /// The pods of one service that has no substitute.
 #[derive(Default)]
@@ -45,11 +47,11 @@ pub(crate) fn serving<'s>(
             suspects.push((name, row));
         }
     }
-    let opened = facts.each(suspects, |facts, (_, row)| facts.pod(&row.ns, &row.name))?;
-    for ((name, row), pod) in opened.seen {
-        if is_down(pod, facts.now()) {
-            services.entry(name).or_default().down.push((row, pod));
-        }
+    let mut opened = facts.each(suspects, |facts, (_, row)| facts.pod(&row.ns, &row.name))?;
+    for ((name, row), pod) in
+        status::select(facts, Phase::Failed, opened.seen, |((_, row), _)| Subject::pod(row), &mut opened.blind)?
+    {
+        services.entry(name).or_default().down.push((row, pod));
     }
     Ok((services, opened.blind))
 }

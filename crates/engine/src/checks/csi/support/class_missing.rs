@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use super::pv_parameters::deleted_class;
 use crate::check::{Evidence, Finding, ObjectRef, Remedy, Severity};
 use crate::checks::common::age::is_young;
-use crate::checks::common::findings::{about, name_some};
+use crate::checks::common::findings::{about, grouped, name_some};
 use crate::checks::csi::support::events::pvcs_named;
 use crate::checks::csi::{ceph_classes, claim_place, class_with};
 use crate::facts::tables::ClaimRow;
@@ -13,13 +13,15 @@ use crate::facts::{Facts, Gap, Unknown, both, kinds, optional};
 use crate::lang::listed;
 use crate::objects::kube::Claim;
 use crate::shell::{Command, quoted};
+use crate::status::{self, Phase};
+use crate::subject::Subject;
 use crate::{say, time};
 
 pub(crate) fn findings(facts: &Facts<'_>, rows: &[ClaimRow], gaps: &mut Vec<Unknown>) -> Result<Vec<Finding>, Gap> {
     let (missing, ceph) = both(missing(facts, rows, gaps), ceph_classes(facts))?;
     let ceph: Vec<&str> = ceph.into_keys().collect();
     let mut found = Vec::new();
-    for it in missing.iter().filter(|it| !it.overdue.is_empty()) {
+    for it in &missing {
         let count = rows.iter().filter(|row| row.status == "Pending" && row.storage_class == it.class).count();
         let remedy = optional(recreate(&facts.fresh(), &it.class))?.flatten();
         found.extend(finding(&it.class, &it.overdue, count, remedy.unwrap_or_else(|| replace(&it.class, &ceph))));
@@ -27,15 +29,9 @@ pub(crate) fn findings(facts: &Facts<'_>, rows: &[ClaimRow], gaps: &mut Vec<Unkn
     Ok(found)
 }
 
-/// The PVCs whose StorageClass may still be applied.
-pub(crate) fn young(facts: &Facts<'_>) -> Result<Vec<ObjectRef>, Gap> {
-    let missing = missing(facts, facts.claims()?, &mut Vec::new())?;
-    Ok(missing.iter().flat_map(|it| &it.young).map(|pvc| ObjectRef::of::<Claim>(&pvc.metadata)).collect())
-}
-
 struct Missing<'s> {
     class: String,
-    young: Vec<&'s Claim>,
+
     overdue: Vec<&'s Claim>,
 }
 
@@ -58,17 +54,14 @@ fn missing<'s>(facts: &Facts<'s>, rows: &[ClaimRow], gaps: &mut Vec<Unknown>) ->
     let waits = |pvc: &&Claim| {
         pvc.status.phase == "Pending" && pvc.metadata.namespace != *ns && pvc.spec.volume_name.is_empty()
     };
-    let found = read.seen.into_iter().map(|((class, _), pvcs)| {
-        // A class that has provisioned volumes was deleted: it is not about to be installed.
-        let was_deleted = volumes.iter().any(|it| it.storage_class == class);
-        let (young, overdue) =
-            pvcs.iter().filter(waits).filter(|it| it.spec.storage_class_name == class).partition(|pvc| {
-                let created = pvc.metadata.creation_timestamp;
-                is_young(facts, created) && !(was_deleted && time::older(facts, created, time::FIRST_RETRIES))
-            });
-        Missing { class: class.to_owned(), young, overdue }
-    });
-    Ok(found.collect())
+    let waiting = read
+        .seen
+        .into_iter()
+        .flat_map(|((class, _), pvcs)| pvcs.iter().filter(move |it| it.spec.storage_class_name == class));
+    let failed =
+        status::select(facts, Phase::Failed, waiting.filter(waits), |it| Subject::of::<Claim>(&it.metadata), gaps)?;
+    let by_class = grouped(failed.into_iter().map(|it| (it.spec.storage_class_name.clone(), it)));
+    Ok(by_class.into_iter().map(|(class, overdue)| Missing { class, overdue }).collect())
 }
 
 fn finding(class: &str, pvcs: &[&Claim], count: usize, remedy: Remedy) -> Option<Finding> {

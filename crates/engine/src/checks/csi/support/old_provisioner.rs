@@ -8,6 +8,8 @@ use crate::facts::{Facts, Gap, Unknown};
 use crate::objects::kube::{Claim, StorageClass};
 use crate::say;
 use crate::shell::{Command, quoted};
+use crate::status::{self, Phase};
+use crate::subject::Subject;
 
 /// Rook 1.4 stopped starting it by default, and 1.8 removed it.
 const FLEX: &[&str] = &["ceph.rook.io/block", "rook.io/block"];
@@ -19,10 +21,18 @@ pub(crate) fn findings(facts: &Facts<'_>, pvcs: &[ClaimRow], gaps: &mut Vec<Unkn
     let waits =
         |class: &StorageClass, row: &&ClaimRow| row.status == "Pending" && row.storage_class == class.metadata.name;
     let waiting = old.filter_map(|class| Some((class, pvcs.iter().find(|row| waits(class, row))?)));
-    let read = facts.each(waiting, |facts, (_, row)| pvcs_named(facts, &row.name))?;
+    let read = facts.each(waiting, |facts, (_, row)| {
+        status::select(
+            facts,
+            Phase::Failed,
+            pvcs_named(facts, &row.name)?,
+            |it| Subject::of::<Claim>(&it.metadata),
+            &mut Vec::new(),
+        )
+    })?;
     gaps.extend(read.blind);
-    let is_old = |pvc: &Claim| !is_young(facts, pvc.metadata.creation_timestamp);
-    let found = read.seen.iter().filter(|(_, pvcs)| pvcs.iter().any(is_old));
+
+    let found = read.seen.iter().filter(|(_, pvcs)| !pvcs.is_empty());
     Ok(found
         .map(|((class, first), _)| finding(ns, class, first, pvcs.iter().filter(|row| waits(class, row)).count()))
         .collect())

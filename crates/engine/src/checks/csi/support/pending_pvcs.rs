@@ -34,7 +34,7 @@ pub(crate) fn is_waiting(pvc: &Claim, class: &StorageClass) -> bool {
 /// Whether the provisioner has logged a denial since the PVC was created. Only read for a PVC that would otherwise get more time.
 pub(crate) fn is_provisioner_denied(facts: &Facts<'_>, pvc: &Claim, class: &StorageClass) -> Result<bool, Gap> {
     let (facts, created) = (facts.fresh(), pvc.metadata.creation_timestamp);
-    if !time::is_young(&facts, created) || !time::older(&facts, created, time::FIRST_RETRIES) {
+    if !time::older(&facts, created, time::FIRST_RETRIES) {
         return Ok(false);
     }
     let Some((plugins, rows)) = optional(both(plugins(&facts), facts.csi_pods()))? else { return Ok(false) };

@@ -1,6 +1,8 @@
 //! A monitor's exit: its status and last log lines.
 
-use crate::activity::is_blocked;
+use crate::status::{self, Phase};
+use crate::subject::Subject;
+
 use crate::check::Evidence;
 use crate::checks::common::age::older;
 use crate::checks::mon::{Mon, deployment, mons};
@@ -19,14 +21,9 @@ pub(crate) struct Failed<'s> {
 pub(crate) fn failed<'s>(facts: &Facts<'s>) -> Result<Each<&'s str, Failed<'s>>, Gap> {
     let ns = facts.cluster()?.ns.as_str();
     let suspects = mons(facts)?.into_iter().filter(|mon| !mon.pod.is_well() && mon.pod.placed);
-    let Each { seen, blind: gaps } = facts.each(suspects, |facts, mon| facts.pod(ns, &mon.pod.name))?;
-    let mut failed = Vec::new();
-    for (mon, pod) in seen {
-        if has_failed(facts, pod) || is_blocked(facts, mon.pod)? {
-            failed.push((mon.id, Failed { mon, pod }));
-        }
-    }
-    Ok(Each { seen: failed, blind: gaps })
+    let Each { seen, blind: mut gaps } = facts.each(suspects, |facts, mon| facts.pod(ns, &mon.pod.name))?;
+    let failed = status::select(facts, Phase::Failed, seen, |(mon, _)| Subject::pod(mon.pod), &mut gaps)?;
+    Ok(Each { seen: failed.into_iter().map(|(mon, pod)| (mon.id, Failed { mon, pod })).collect(), blind: gaps })
 }
 
 /// The monitors that failed with one of these texts in their last log lines.
@@ -72,13 +69,4 @@ impl Failed<'_> {
         };
         reasons.find_map(|reason| told(reason).transpose()).transpose()
     }
-}
-
-/// Not one that only starts: it has ended before, or had its time.
-fn has_failed(facts: &Facts<'_>, pod: &Pod) -> bool {
-    let now = facts.now();
-    let crashes = pod.statuses().any(|status| status.is_down_again(now));
-    let created = pod.metadata.deletion_timestamp.or(pod.metadata.creation_timestamp);
-    let had_its_time = older(facts, created, time::POD_START) && !pod.statuses().any(|status| status.is_back(now));
-    (crashes && pod.metadata.deletion_timestamp.is_none()) || had_its_time
 }

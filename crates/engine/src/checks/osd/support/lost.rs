@@ -2,12 +2,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::checks::common::osds::{cannot_start, crush_name};
+use crate::checks::common::osds::{crush_name, is_osd_starting};
 use crate::checks::common::pods::is_lost;
 use crate::checks::osd::{OsdPods, by_osd};
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Settled, Unknown, both, known, optional};
 use crate::objects::ceph::{OsdTree, Status, TreeNode};
+use crate::status;
+use crate::subject::Subject;
 
 /// An OSD that is not healthy.
 pub(crate) struct Lost<'s> {
@@ -17,8 +19,7 @@ pub(crate) struct Lost<'s> {
     pub pods: Option<OsdPods<'s>>,
     /// Its node; the CRUSH host of an OSD that lives elsewhere; empty if unknown.
     pub host: String,
-    /// Its node is not Ready, or its new pod cannot start.
-    is_blocked: bool,
+    is_in_progress: bool,
 }
 
 impl Lost<'_> {
@@ -27,14 +28,8 @@ impl Lost<'_> {
         self.pods.is_none() && self.ceph.is_some_and(|osd| osd.reweight == 0.0 || osd.status == "destroyed")
     }
 
-    /// Its pod was created minutes ago and has not failed: an OSD takes a while to come up.
     pub fn is_starting(&self) -> bool {
-        let calm = ["Running", "Pending", "ContainerCreating", "PodInitializing", "Terminating"];
-        self.pods.as_ref().is_some_and(|pods| {
-            let new = pods.rows.iter().any(|row| row.is_new() && row.restarts == 0);
-            new && !self.is_blocked
-                && pods.rows.iter().all(|row| calm.contains(&row.status.as_str()) || row.is_initializing())
-        })
+        self.is_in_progress
     }
 
     /// The process runs, and Ceph does not hear it.
@@ -69,19 +64,9 @@ pub(crate) fn look<'s>(facts: &Facts<'s>) -> Result<Sight<'s>, Gap> {
     let mut sight = Sight { lost: Vec::new(), pods, status, tree, blind: gaps };
     sight.find();
     sight.find_hosts(facts)?;
-    for osd in sight.lost.iter_mut().filter(|osd| osd.is_starting()) {
-        osd.is_blocked = optional(facts.nodes())?.is_some_and(|nodes| is_lost(nodes, &osd.host));
-        for row in osd.pods.iter().flat_map(|pods| pods.rows.iter()) {
-            osd.is_blocked |= cannot_start(facts, row)? || is_cut_off(facts, row)?;
-        }
-    }
+    let starting = facts.each(&mut sight.lost, |facts, osd| is_osd_starting(facts, osd.id))?;
+    starting.seen.into_iter().for_each(|(osd, is_starting)| osd.is_in_progress = is_starting);
     Ok(sight)
-}
-
-/// Whether an OSD that runs has joined already, and has since lost its peers.
-fn is_cut_off(facts: &Facts<'_>, row: &PodRow) -> Result<bool, Gap> {
-    let log = if row.is_well() { optional(facts.log(&row.ns, &row.name, "osd"))? } else { None };
-    Ok(log.is_some_and(|log| log.last_of(&["heartbeat_check: no reply", "wrongly marked me down"]).is_some()))
 }
 
 impl<'s> Sight<'s> {
@@ -94,7 +79,7 @@ impl<'s> Sight<'s> {
             let pods = self.pods.get(&id).cloned();
             let by_pod = pods.as_ref().and_then(OsdPods::node);
             let host = by_pod.or_else(|| self.tree?.host_of(id)).unwrap_or_default().to_owned();
-            Lost { id, ceph: ceph.get(&id).copied(), pods, host, is_blocked: false }
+            Lost { id, ceph: ceph.get(&id).copied(), pods, host, is_in_progress: false }
         });
         self.lost = lost.filter(|osd| !osd.is_retired()).collect();
     }

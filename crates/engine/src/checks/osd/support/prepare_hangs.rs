@@ -21,7 +21,7 @@ const STARTS: &str = "exec: Running command: ";
 pub(crate) fn hanging(facts: &Facts<'_>, pods: &[PodRow]) -> Result<Vec<Finding>, Gap> {
     let cluster = facts.cluster()?;
     // A pod that is younger than some minutes has had no time to hang.
-    let running = pods.iter().filter(|pod| pod.status == "Running" && !is_new(&pod.age));
+    let running = pods.iter().filter(|pod| pod.status == "Running" && !pod.has_started_within(PATIENCE));
     let logs = facts.each(running, |facts, pod| facts.log(&cluster.ns, &pod.name, "provision"))?;
     let stands = logs.seen.iter().filter_map(|(pod, log)| {
         let last = log.lines.last().filter(|line| older(facts, line.at, PATIENCE))?;
@@ -32,10 +32,6 @@ pub(crate) fn hanging(facts: &Facts<'_>, pods: &[PodRow]) -> Result<Vec<Finding>
         groups.entry(command).or_default().push((pod, line));
     }
     Ok(groups.iter().filter_map(|(command, group)| finding(facts, cluster, command, group)).collect())
-}
-
-fn is_new(age: &str) -> bool {
-    !age.contains(['d', 'h', 'y']) && age.split('m').next().and_then(|it| it.parse().ok()).is_none_or(|it: i64| it < 20)
 }
 
 fn finding(facts: &Facts<'_>, cluster: &Cluster, command: &str, group: &[(&PodRow, &LogLine)]) -> Option<Finding> {

@@ -3,18 +3,37 @@
 //! Pods are listed before Ceph is asked, so a daemon that is stopped in between is down while its pod is Ready. The operator's
 //! log is read after both.
 
-use jiff::SignedDuration;
+use jiff::{SignedDuration, Timestamp};
 
-use super::operator_log::CONTAINER;
+use super::operator::OPERATOR;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, LogLine, optional};
+use crate::objects::kube::{Condition, condition};
+use crate::objects::rook::CephCluster;
 use crate::time;
 
 /// The OSDs of one batch are announced within this time, by the operator's clock.
 const BATCH: SignedDuration = SignedDuration::from_secs(5);
+pub(crate) const RECONCILE_ENDS: &str = "done reconciling ceph cluster";
 const OSDS_DONE: &str = "finished running OSDs";
 /// A line from further in the future is of a node with a wrong clock, and its age is unknown.
 const CLOCK_SKEW: SignedDuration = SignedDuration::from_mins(2);
+
+/// Whether the operator is at work: progressing, and heard of within the hour. Its health check sets the phase to Ready every
+/// minute, also during a reconcile, but leaves the condition.
+pub(crate) fn is_rolling(cluster: &CephCluster, now: Timestamp) -> bool {
+    let heard = progressing(cluster).and_then(|it| it.last_heartbeat_time.max(it.last_transition_time));
+    let within = match cluster.status.phase.as_str() {
+        "Progressing" => time::ROLLOUT,
+        "Ready" => time::STAGE,
+        _ => return false,
+    };
+    heard.is_some_and(|at| now.duration_since(at) < within)
+}
+
+pub(crate) fn progressing(cluster: &CephCluster) -> Option<&Condition> {
+    condition(&cluster.status.conditions, "Progressing").filter(|it| it.status == "True")
+}
 
 pub(crate) struct Replaced(Vec<Update>);
 
@@ -29,7 +48,7 @@ impl Replaced {
     pub fn read(facts: &Facts<'_>) -> Result<Self, Gap> {
         let operator = optional(facts.operator_pods())?.unwrap_or_default().iter().find(|pod| pod.is_well());
         let Some(operator) = operator else { return Ok(Self(Vec::new())) };
-        let log = optional(facts.log(&operator.ns, &operator.name, CONTAINER))?;
+        let log = optional(facts.log(&operator.ns, &operator.name, OPERATOR))?;
         let age = |line: &LogLine| Some(facts.now().duration_since(line.at?));
         let (ns, is_only) = (&facts.cluster()?.ns, facts.as_recorded(Facts::ceph_clusters)?.len() == 1);
         let lines = log.iter().flat_map(|log| &log.lines).filter(|line| is_of(&line.text, ns, is_only));
@@ -40,17 +59,9 @@ impl Replaced {
         self.0.iter().any(|update| update.may_stop && pod.is_of_deployment(&update.deployment))
     }
 
-    /// Whether it is an old pod that has exited, or a new one that is not placed yet. Neither lasts more than seconds.
-    pub fn is_between(&self, pod: &PodRow) -> bool {
-        let has_exited = ["Completed", "Error"].contains(&pod.status.as_str()) && !pod.has_just_restarted();
-        let is_created = pod.is_pending() && pod.is_new() && !pod.age.contains('m');
-        (has_exited || is_created) && self.0.iter().any(|update| pod.is_of_deployment(&update.deployment))
-    }
-
-    /// The Deployments with this prefix whose old pod has stopped, and whose new one has not started.
-    pub fn between_pods(&self, prefix: &str, pods: &[PodRow]) -> Vec<&str> {
-        let names = self.0.iter().map(|update| update.deployment.as_str()).filter(|name| name.starts_with(prefix));
-        names.filter(|name| pods.iter().all(|pod| !pod.is_of_deployment(name) || self.is_between(pod))).collect()
+    /// The Deployments that it has updated within the time that a pod takes to start.
+    pub fn deployments(&self) -> impl Iterator<Item = &str> {
+        self.0.iter().map(|update| update.deployment.as_str())
     }
 
     pub fn is_under_way(&self) -> bool {

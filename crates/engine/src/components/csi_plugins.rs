@@ -1,7 +1,7 @@
 //! The workloads of the Ceph CSI drivers.
 
+use super::standalone_csi::served_family;
 use crate::check::ObjectRef;
-use crate::checks::common::standalone_csi::served_family;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Kind, both, kinds};
 use crate::objects::kube::{Container, DaemonSet, Meta, Template};

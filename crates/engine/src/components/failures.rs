@@ -8,7 +8,6 @@ use std::collections::BTreeMap;
 
 use jiff::Timestamp;
 
-use super::age::older;
 use super::operator::{OPERATOR, operator_log};
 use crate::check::Evidence;
 use crate::check::ObjectRef;
@@ -17,6 +16,7 @@ use crate::facts::{Facts, Gap, Select, Settled};
 use crate::objects::kube::Event;
 use crate::objects::rook::{ObjectZone, ObjectZoneGroup};
 use crate::time;
+use crate::time::older;
 
 /// A write conflict; Rook rereads and continues.
 pub(crate) const CONFLICT: &str = "the object has been modified";

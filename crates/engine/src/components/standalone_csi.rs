@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::checks::common::csi_plugins::Plugin;
-use crate::checks::common::operator::OPERATOR;
+use super::csi_plugins::Plugin;
+use super::operator::OPERATOR;
 use crate::facts::{Each, Facts, Gap, PodRowTable, Settled, both};
 use crate::objects::kube::{DaemonSet, Template};
 use crate::products::ceph_csi::{FAMILIES, family};

@@ -14,18 +14,6 @@ pub(crate) fn is_lost(nodes: &[NodeRow], name: &str) -> bool {
     nodes.iter().any(|node| node.name == name && !node.is_ready())
 }
 
-/// Crashes, or is not Ready for longer than a start takes.
-pub(crate) fn is_down(pod: &Pod, now: Timestamp) -> bool {
-    let long = pod.unready_since().is_some_and(|since| now.duration_since(since) >= time::POD_START);
-    !pod.is_ready() && pod.metadata.deletion_timestamp.is_none() && (long || crashing(pod).is_some())
-}
-
-/// Made or restarted a moment ago, and not Ready yet.
-pub(crate) fn is_starting(pod: &Pod, now: Timestamp) -> bool {
-    let lately = pod.unready_since().is_some_and(|since| now.duration_since(since) < time::POD_START);
-    !pod.is_ready() && lately && crashing(pod).is_none()
-}
-
 /// The container that keeps this pod from running, by its own end and not because it waits for another.
 pub(crate) fn crashing(pod: &Pod) -> Option<&ContainerStatus> {
     pod.statuses().find(|status| {

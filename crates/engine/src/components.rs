@@ -1,0 +1,12 @@
+//! Finds the parts of a cluster among what was read: the operator, Ceph's daemons, the CSI drivers, and the nodes that have booted.
+
+pub(crate) mod boots;
+pub(crate) mod csi_plugins;
+pub(crate) mod daemons;
+pub(crate) mod failures;
+pub(crate) mod gateway_logs;
+pub(crate) mod maintenance;
+pub mod operator;
+pub(crate) mod pods;
+pub(crate) mod rollout;
+pub(crate) mod standalone_csi;

@@ -1,0 +1,184 @@
+//! The status of Ceph's daemons, pools and PGs.
+
+use std::collections::BTreeMap;
+
+use jiff::{SignedDuration, Timestamp};
+
+use super::{OfPart, Phase, Status, worst_part};
+use crate::check::{Evidence, ObjectRef};
+use crate::components::daemons::{daemon_of_pod, deployment_name, pods_of_daemon};
+use crate::components::pods::is_lost;
+use crate::components::rollout::Replaced;
+use crate::facts::tables::{PodRow, is_new_age};
+use crate::facts::{Facts, Gap, Select, both, kinds, optional};
+use crate::objects::ceph::{PgState, Pool};
+use crate::objects::kube::Event;
+use crate::subject::Subject;
+use crate::{say, time};
+
+/// An upgrade of Rook and one of Ceph start a daemon twice.
+const STARTS: usize = 3;
+
+/// From its pod and from Ceph, which are read at different moments.
+pub(super) fn daemon(facts: &Facts<'_>, kind: &str, id: &str, of_part: OfPart) -> Result<Status, Gap> {
+    let (rows, is_up) = both(pods_of_daemon(facts, kind, id), optional(is_up(facts, kind, id)))?;
+    let (is_up, state) = match (is_up.flatten(), kind) {
+        (Some(true), "mon") => (Some(true), "in quorum"),
+        (Some(false), "mon") => (Some(false), "out of quorum"),
+        (Some(is_up), _) => (Some(is_up), if is_up { "up" } else { "down" }),
+        (None, _) => (None, "Running"),
+    };
+    let row = rows.first().filter(|it| !it.is_replaced() || it.status == "Terminating");
+    let is_settled = row.is_some_and(|it| it.is_well() && !it.has_started_within(time::RECOVERY));
+    if let Some(row) = row
+        && optional(facts.nodes())?.is_some_and(|nodes| is_lost(nodes, &row.node))
+    {
+        return Ok(Status {
+            state: say!("its node {} is not Ready", row.node),
+            ..of_part(facts, &Subject::node(&row.node))?
+        });
+    }
+    if is_up != Some(false) && (is_settled || (is_up.is_some() && facts.cluster()?.external)) {
+        return Ok(Status::current(state, None));
+    }
+    let pod = row.filter(|_| !is_settled).map(|it| of_part(facts, &Subject::pod(it))).transpose();
+    let ((pod, replaced), starts) = both(both(pod, Replaced::read(facts)), repeated_starts(facts, kind, id))?;
+    let is_updated = replaced.deployments().any(|it| it == deployment_name(kind, id));
+    let in_progress = |state, since| Status::new(Phase::InProgress, state, since);
+    let down = Status { is_own_fault: kind == "osd", ..Status::failed(say!("{}", state), None) };
+    Ok(match (starts, row, pod.filter(|it| it.phase != Phase::NotFound)) {
+        (Some(starts), ..) => starts,
+        (_, Some(row), Some(pod)) if pod.phase != Phase::Current => {
+            match is_up == Some(true) && row.status == "Running" {
+                // Ceph has it again, and the probe has yet to pass.
+                true if row.has_started_within(time::RECOVERY) => in_progress(pod.state, pod.since),
+                _ => pod,
+            }
+        }
+        (_, _, Some(pod)) if is_up != Some(false) => Status::current(state, pod.since),
+        (_, Some(row), _) if replaced.has(row) => in_progress(say!("the operator is replacing its pod"), None),
+        (_, Some(row), Some(pod)) if pod.is_starting(facts, time::POD_START) => match lost_peers(facts, kind, row)? {
+            None => in_progress(down.state, pod.since),
+            error => Status { error, ..down },
+        },
+        (_, Some(_), _) => down,
+        (_, None, _) if is_updated => in_progress(say!("the operator is replacing its pod"), None),
+        (_, None, _) => {
+            match of_part(facts, &Subject::object(kinds::DEPLOYMENT, &facts.cluster()?.ns, &deployment_name(kind, id)))?
+            {
+                Status { phase: Phase::NotFound, .. } if is_up.is_none() => Status::not_found(),
+                Status { phase: Phase::InProgress, since, .. } => in_progress(say!("has no pod"), since),
+                Status { error, .. } => Status::failed(say!("has no pod"), error),
+            }
+        }
+    })
+}
+
+/// `None` if Ceph does not say.
+fn is_up(facts: &Facts<'_>, kind: &str, id: &str) -> Result<Option<bool>, Gap> {
+    let status = facts.ceph_status()?;
+    Ok(match kind {
+        "mon" if status.quorum_names.iter().any(|it| it == id) => Some(true),
+        "mon" => facts.quorum_status()?.monmap.mons.iter().any(|it| it.name == id).then_some(false),
+        "mgr" => (!status.mgrmap.available).then_some(false),
+        "osd" => facts.osd_tree()?.osds().find(|it| id.parse() == Ok(it.id)).map(|it| !it.is_down()),
+        _ => None,
+    })
+}
+
+/// The sign that an OSD has joined already, and has since lost its peers.
+fn lost_peers(facts: &Facts<'_>, kind: &str, row: &PodRow) -> Result<Option<Evidence>, Gap> {
+    let log = if kind == "osd" { optional(facts.log(&row.ns, &row.name, kind))? } else { None };
+    let line = log.and_then(|it| it.last_of(&["heartbeat_check: no reply", "wrongly marked me down"]));
+    Ok(line.map(|it| Evidence::log(&row.ns, &row.name, kind, it)))
+}
+
+/// The status of a daemon that keeps starting in new pods, which no restart count shows. It is over once the next start is overdue.
+pub(crate) fn repeated_starts(facts: &Facts<'_>, kind: &str, id: &str) -> Result<Option<Status>, Gap> {
+    let (facts, ns) = (&facts.fresh(), &facts.cluster()?.ns);
+    let rows = pods_of_daemon(facts, kind, id)?;
+    // The replicas of a gateway share one name.
+    if !rows.iter().any(|it| it.is_new()) || rows.iter().filter(|it| !it.is_replaced()).count() > 1 {
+        return Ok(None);
+    }
+    let events = optional(facts.list::<Event>(Some(ns), Select::field("reason=Started")))?.unwrap_or_default().iter();
+    let deployment = deployment_name(kind, id);
+    let own = events.filter(|it| {
+        it.involved_object.name.starts_with(&deployment) && time::is_within(facts, it.first_seen(), time::RECOVERY)
+    });
+    let own = own.filter(|it| daemon_of_pod(&it.involved_object.name).is_some_and(|it| it.as_daemon(kind) == Some(id)));
+    let pods: BTreeMap<&str, Timestamp> =
+        own.filter_map(|it| Some((it.involved_object.name.as_str(), it.first_seen()?))).collect();
+    let mut times: Vec<Timestamp> = pods.values().copied().collect();
+    times.sort_unstable();
+    let (true, [.., before, last]) = (times.len() >= STARTS, &times[..]) else { return Ok(None) };
+    let listed: Vec<String> = times.iter().map(|it| it.strftime("%TZ").to_string()).collect();
+    let evidence =
+        Evidence::field(&ObjectRef::new(kinds::DEPLOYMENT, ns, &deployment), "Events Started", listed.join(", "));
+    let status =
+        Status::failed(say!("started {} times in five minutes, each time in a new pod", times.len()), Some(evidence));
+    let goes_on = time::is_within(facts, Some(*last), last.duration_since(*before) * 2);
+    Ok(goes_on.then(|| Status { since: times.first().copied(), ..status }))
+}
+
+/// As the worst of them. The mons are current since their last election.
+pub(super) fn daemons(facts: &Facts<'_>, kind: &str, of_part: OfPart) -> Result<Status, Gap> {
+    let worst = worst_part(facts, &Subject::daemons(kind), of_part)?.unwrap_or_else(|| Status::current("up", None));
+    let Some(ceph) = optional(facts.ceph_status())? else { return Ok(worst) };
+    Ok(match kind {
+        "mon" => {
+            let elected = ceph.whole["quorum_age"]
+                .as_i64()
+                .and_then(|it| facts.now().checked_sub(SignedDuration::from_secs(it)).ok());
+            let state = say!("{} of {} in quorum", ceph.quorum_names.len(), ceph.monmap.num_mons);
+            Status { state, since: worst.since.max(elected), ..worst }
+        }
+        "osd" => Status { state: say!("{} of {} up", ceph.osdmap.num_up_osds, ceph.osdmap.num_osds), ..worst },
+        _ => worst,
+    })
+}
+
+/// They are in progress while they peer or recover for OSDs that are starting.
+pub(super) fn pgs(facts: &Facts<'_>, of_part: OfPart) -> Result<Status, Gap> {
+    let (ceph, health) = both(facts.ceph_status(), facts.ceph_health())?;
+    let is_unhealthy =
+        |it: &&PgState| it.is_inactive() || it.has_any(&["degraded", "undersized", "inconsistent", "stale"]);
+    let unhealthy: Vec<&PgState> = ceph.pgmap.pgs_by_state.iter().filter(is_unhealthy).collect();
+    let code = ["PG_AVAILABILITY", "PG_DAMAGED", "PG_DEGRADED"].iter().find_map(|it| health.checks.get(*it));
+    let state = match (unhealthy.iter().max_by_key(|it| (it.is_inactive(), it.count)), code) {
+        (Some(worst), _) => say!("{}", format!("{} {}", worst.count, worst.state_name)),
+        (None, Some(code)) => say!("{}", code.summary.message),
+        (None, None) => return Ok(Status::current("active", None)),
+    };
+    let (osds, tree) = both(of_part(facts, &Subject::daemons("osd")), facts.osd_tree())?;
+    // "remapped" alone lasts until the mons have published the PG's temporary mapping.
+    let is_soon_active =
+        |it: &&PgState| it.state_name == "remapped" || it.has_any(&["active", "peering", "activating", "unknown"]);
+    let is_stuck_since_before = health.checks.values().flat_map(|it| it.details()).any(|line| {
+        let stuck = line.split_once("stuck undersized for ").and_then(|(_, rest)| rest.split_once(", current state "));
+        stuck.is_some_and(|(age, state)| !is_new_age(age) && !state.contains("backfill") && !state.contains("recover"))
+    });
+    let takes = if unhealthy.iter().any(|it| it.is_inactive()) { time::POD_START } else { time::RECOVERY };
+    let recovers = osds.is_starting(facts, takes)
+        && !(is_stuck_since_before && !osds.is_starting(facts, time::FIRST_RETRIES))
+        && unhealthy.iter().all(|it| is_soon_active(it) && !it.has_any(&["inconsistent"]))
+        && tree.osds().all(|it| it.reweight > 0.0 || it.is_down() && it.crush_weight == 0.0);
+    Ok(if recovers { Status::new(Phase::InProgress, state, osds.since) } else { Status::failed(state, None) })
+}
+
+pub(super) fn pool(facts: &Facts<'_>, pool: &Pool, of_part: OfPart) -> Result<Status, Gap> {
+    let details = || {
+        Ok::<_, Gap>(facts.ceph_health()?.checks.iter().flat_map(|(code, it)| it.details().map(move |it| (code, it))))
+    };
+    let (name, pg) = (format!("pool '{}' ", pool.pool_name), format!("pg {}.", pool.pool));
+    let full = details()?.find(|(code, it)| *code == "POOL_FULL" && it.starts_with(&name));
+    if full.is_some() || pool.flags_names.split(',').any(|it| it == "full") {
+        return Ok(Status::failed(say!("{}", "full"), full.map(|(_, it)| Evidence::ceph("health detail", it))));
+    }
+    match details()?.find(|(code, it)| !code.contains("SCRUB") && it.starts_with(&pg)) {
+        Some((_, detail)) => {
+            Ok(Status { error: Some(Evidence::ceph("health detail", detail)), ..pgs(facts, of_part)? })
+        }
+        None => Ok(Status::current("exists", None)),
+    }
+}

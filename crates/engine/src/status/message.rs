@@ -1,0 +1,56 @@
+//! Whether an error of the operator still holds. It retries after up to 17 minutes, so its last error often outlives the fault.
+
+use jiff::{SignedDuration, Timestamp};
+
+use super::{Phase, alone, resources};
+use crate::check::Activity;
+use crate::facts::{Facts, Gap, kinds};
+use crate::reads::Reads;
+use crate::subject::{Subject, metadata, of_message};
+use crate::time;
+
+/// A request that began before a daemon was back may still fail this much later.
+const IN_FLIGHT: SignedDuration = SignedDuration::from_secs(20);
+
+/// An error is over if it has not recurred since its subject was deleted, succeeded or was edited, or since what it blames was repaired.
+pub(crate) fn activity(facts: &Facts<'_>, owner: Option<Subject>, error: &str, at: Timestamp) -> Result<Activity, Gap> {
+    let (facts, mut reads) = (&facts.fresh(), Reads::default());
+    let own = owner.or_else(|| of_message::owner(error)).and_then(|it| reads.take(by_owner(facts, &it, at)));
+    let blamed = reads.take(by_blamed(facts, error, Some(at)));
+    reads.finish(own.max(blamed).unwrap_or_default())
+}
+
+fn by_owner(facts: &Facts<'_>, owner: &Subject, at: Timestamp) -> Result<Activity, Gap> {
+    let Some(own) = metadata::find(facts, owner)? else { return Ok(Activity::Over) };
+    // `managedFields` has whole seconds.
+    let is_since = |it: Option<Timestamp>| it.is_some_and(|it| it.as_second() >= at.as_second());
+    let is_bound = own.phase == Some("Bound") && own.meta.deletion_timestamp.is_none();
+    let edited = metadata::edited_at(facts, owner)?;
+    Ok(if is_bound && is_since(own.meta.written_by(&["f:status"]).and_then(|it| it.time)) {
+        Activity::Over
+    } else if edited > Some(at) && time::is_within(facts, edited, time::STAGE) {
+        // An edit starts a reconcile at once.
+        Activity::Recovering
+    } else {
+        Activity::Current
+    })
+}
+
+pub(super) fn by_blamed(facts: &Facts<'_>, error: &str, at: Option<Timestamp>) -> Result<Activity, Gap> {
+    let mut reads = Reads::default();
+    let each = of_message::blamed(facts.cluster()?, error).into_iter().map(|subject| {
+        // The CephCluster's own errors are not asked for: they may blame it too.
+        let status = if subject.is(kinds::CEPH_CLUSTER) { resources::reconcile(facts) } else { alone(facts, &subject) };
+        let Some(status) = reads.take(status) else { return Activity::Current };
+        let slack =
+            if subject.kind().is_none_or(|it| it == kinds::DEPLOYMENT) { IN_FLIGHT } else { SignedDuration::ZERO };
+        match (status.phase, at.zip(status.since).is_some_and(|(at, since)| at.duration_since(since) <= slack)) {
+            (Phase::InProgress, _) => Activity::Recovering,
+            (Phase::Current, true) if status.is_starting(facts, time::RECOVERY) => Activity::Recovering,
+            (Phase::Current, true) => Activity::Over,
+            _ => Activity::Current,
+        }
+    });
+    let most_current = each.min().unwrap_or_default();
+    reads.finish(most_current)
+}

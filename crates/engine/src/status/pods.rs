@@ -1,0 +1,109 @@
+//! The status of a pod.
+
+use jiff::Timestamp;
+
+use super::Status;
+use super::error::Error;
+use crate::check::{Evidence, ObjectRef};
+use crate::components::maintenance::in_maintenance;
+use crate::components::pods::{bound_to, status_evidence, unschedulable};
+use crate::facts::{Facts, Gap};
+use crate::objects::kube::{Condition, ContainerStatus, Pod};
+use crate::reads::Reads;
+use crate::{say, time};
+
+/// The reasons for which a container waits although nothing is wrong. A back-off is judged by the exit before it.
+const STARTING: [&str; 4] = ["", "ContainerCreating", "PodInitializing", "CrashLoopBackOff"];
+
+pub(super) fn pod(facts: &Facts<'_>, pod: &Pod) -> Result<Status, Gap> {
+    let since = pod.unready_since();
+    let unfinished = |state, since, error| Ok(Status::unfinished(facts, state, since, time::POD_START, error));
+    // The timestamp is the end of the grace period.
+    if pod.metadata.deletion_timestamp.is_some() {
+        return unfinished("Terminating", pod.metadata.deletion_timestamp, None);
+    }
+    if pod.is_ready() || pod.status.phase == "Succeeded" {
+        return Ok(Status::current(&pod.status.phase, pod.ready_since().max(started_at(pod))));
+    }
+    if let Some(condition) = unschedulable(pod) {
+        return unscheduled(facts, pod, condition);
+    }
+    if let Some(container) = pod.statuses().find(|it| keeps_exiting(facts, it)) {
+        return Ok(Status {
+            since,
+            ..Status::failed(say!("{}", "CrashLoopBackOff"), Some(status_evidence(pod, container)))
+        });
+    }
+    if let Some((container, waiting)) = pod
+        .statuses()
+        .find_map(|it| Some((it, it.state.waiting.as_ref().filter(|it| !STARTING.contains(&&*it.reason))?)))
+    {
+        let error = Evidence::field(
+            &ObjectRef::pod(pod),
+            format!("container {}", container.name),
+            format!("{} {}", waiting.reason, waiting.message),
+        );
+        return unfinished(&waiting.reason, since, Some(Error::standing(facts, error, since)));
+    }
+    if pod.status.phase == "Failed" {
+        let exit = pod
+            .statuses()
+            .find(|it| it.terminated().is_some_and(|end| end.exit_code != 0))
+            .map(|it| status_evidence(pod, it));
+        let error =
+            exit.unwrap_or_else(|| Evidence::field(&ObjectRef::pod(pod), "status.message", &pod.status.message));
+        return unfinished("Failed", since, Some(Error::standing(facts, error, since)));
+    }
+    if pod.has_sandbox() && !pod.is_restarting_after_boot() {
+        // A pod that waited long for its node or its image still needs the time to start.
+        let first_run = started_at(pod)
+            .filter(|_| pod.statuses().all(|it| it.ready || it.restart_count == 0 || it.is_back(facts.now())));
+        return unfinished(
+            if pod.status.phase == "Running" { "NotReady" } else { "PodInitializing" },
+            since.max(first_run),
+            None,
+        );
+    }
+    let mut reads = Reads::default();
+    let events = [facts.mount_events(), facts.attach_events(), facts.sandbox_events()]
+        .map(|it| reads.take(it).unwrap_or_default());
+    // The kubelet reports a volume that another node is still releasing.
+    let events = reads.finish(events)?.into_iter().flatten().filter(|it| !it.message.contains("Multi-Attach error"));
+    let state = if pod.spec.node_name.is_empty() { "Pending" } else { "ContainerCreating" };
+    unfinished(state, since, Error::of_events(facts, &pod.metadata, events))
+}
+
+fn started_at(pod: &Pod) -> Option<Timestamp> {
+    pod.statuses().filter_map(|it| it.state.running.as_ref()?.started_at).max()
+}
+
+/// One exit is no loop: a sidecar may exit while its driver starts. Nor is the exit that a boot leaves, whose reason is Unknown.
+fn keeps_exiting(facts: &Facts<'_>, container: &ContainerStatus) -> bool {
+    let exit = container.terminated();
+    let was_short = exit.is_some_and(|it| it.exit_code != 0 && time::is_young(facts, it.started_at));
+    let repeats = container.waiting_reason() == "CrashLoopBackOff" || (container.restart_count >= 2 && was_short);
+    !container.ready && repeats && exit.is_none_or(|it| it.reason != "Unknown")
+}
+
+/// It is no error while the pod's node is drained, or while the pod that it replaces still has its place.
+fn unscheduled(facts: &Facts<'_>, pod: &Pod, condition: &Condition) -> Result<Status, Gap> {
+    let (since, drained) =
+        (condition.last_transition_time.max(pod.metadata.creation_timestamp), in_maintenance(facts)?);
+    let has = |signs: &[&str]| signs.iter().any(|it| condition.message.contains(it));
+    let is_drained = match bound_to(pod) {
+        Some(host) => drained.iter().any(|it| *it == host || it.split('.').next() == Some(host)),
+        None => !drained.is_empty() && has(&["unschedulable"]),
+    };
+    let is_leaving =
+        || facts.pods_at_hand().iter().any(|it| it.ns == pod.metadata.namespace && it.status == "Terminating");
+    let waits = is_drained || (has(&["anti-affinity", "free ports"]) && is_leaving());
+    let evidence = Evidence::field(&ObjectRef::pod(pod), "status.conditions[PodScheduled]", &condition.message);
+    let error = if waits { Error { evidence, lasts: false } } else { Error::standing(facts, evidence, since) };
+    Ok(Status::unfinished(
+        facts,
+        "Pending",
+        since,
+        if is_drained { time::MAINTENANCE } else { time::POD_START },
+        Some(error),
+    ))
+}

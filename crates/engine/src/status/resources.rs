@@ -1,0 +1,105 @@
+//! The status of the resources of Rook and of the CSI operator, and of objects that only have to exist.
+
+use super::error::Error;
+use super::{OfPart, Phase, Status, message, worst_part};
+use crate::check::{Activity, Evidence};
+use crate::components::failures::still_failing;
+use crate::components::operator::operator_log;
+use crate::components::rollout::{RECONCILE_ENDS, is_rolling, progressing};
+use crate::facts::{Facts, Gap, Kind, kinds, optional};
+use crate::needs::settings;
+use crate::objects::kube::Meta;
+use crate::reads::Reads;
+use crate::subject::Subject;
+use crate::subject::metadata::{self, Listed};
+use crate::{say, time};
+
+/// The phases of a resource that is reconciled.
+pub(crate) const READY: [&str; 3] = ["Ready", "Connected", "Created"];
+
+/// A resource can stay Ready while its reconcile fails, and while its daemons are down.
+pub(super) fn resource(
+    facts: &Facts<'_>,
+    kind: Kind,
+    Listed { meta, phase, .. }: Listed<'_>,
+    of_part: OfPart,
+) -> Result<Status, Gap> {
+    let subject = Subject::object(kind, &meta.namespace, &meta.name);
+    let (error, state) =
+        (reconcile_error(facts, &subject)?, phase.map_or("exists", |it| if it.is_empty() { "Pending" } else { it }));
+    let written = meta.managed_fields.iter().filter_map(|it| it.time).max().max(meta.creation_timestamp);
+    let own = match error {
+        _ if meta.deletion_timestamp.is_some() => {
+            Status::unfinished(facts, "Terminating", meta.deletion_timestamp, time::STAGE, error)
+        }
+        Some(error) => Status::unfinished(facts, state, error.evidence.at, time::RECONCILE, Some(error)),
+        None if kind == kinds::CEPH_CLUSTER && meta.namespace == facts.cluster()?.ns => reconcile(facts)?,
+        None if phase.is_none_or(|it| READY.contains(&it)) => Status::current(state, meta.creation_timestamp),
+        // Other resources wait for the CephCluster.
+        None if reconcile(facts)?.phase == Phase::InProgress => {
+            Status::new(Phase::InProgress, say!("{}", state), written)
+        }
+        None => Status::unfinished(facts, state, written, time::RECONCILE, None),
+    };
+    let offline = if kind == kinds::FILESYSTEM { offline(facts, &subject, &meta.name, of_part)? } else { None };
+    Ok(Status { is_own_fault: true, ..offline.filter(|it| it.phase > own.phase).unwrap_or(own) })
+}
+
+fn reconcile_error(facts: &Facts<'_>, subject: &Subject) -> Result<Option<Error>, Gap> {
+    let mut failing = still_failing(facts, facts.cluster_events()?)?.into_iter();
+    let Some(own) = failing.find(|it| Subject::named(it.kind, it.ns, it.name).as_ref() == Some(subject)) else {
+        return Ok(None);
+    };
+    let activity = own.last.map(|at| message::activity(facts, Some(subject.clone()), own.words, at)).transpose()?;
+    Ok((activity.unwrap_or_default() == Activity::Current).then(|| Error::standing(facts, own.evidence, own.since)))
+}
+
+/// The progress of the CephCluster's reconcile. Its phase is no help: the health check sets it to Ready every minute. That check can
+/// also restore a Progressing condition that the reconcile has removed, so the operator's log decides.
+pub(crate) fn reconcile(facts: &Facts<'_>) -> Result<Status, Gap> {
+    let (cluster, log) = (facts.ceph_cluster()?, optional(operator_log(facts))?.flatten());
+    let end = format!("{RECONCILE_ENDS} in namespace \"{}\"", cluster.metadata.namespace);
+    let is_end = |text: &str| {
+        text.contains(&end)
+            || (text.contains(RECONCILE_ENDS) && text.contains(&format!("[{}]", cluster.metadata.namespace)))
+    };
+    let ended = log.and_then(|(_, log)| log.lines.iter().rfind(|it| is_end(&it.text))?.at);
+    let step = progressing(cluster)
+        .filter(|it| is_rolling(cluster, facts.now()) && it.last_heartbeat_time.max(it.last_transition_time) > ended);
+    let is_unseen = cluster.status.observed_generation.is_some_and(|it| it < cluster.metadata.generation);
+    let edited = metadata::edits(&cluster.metadata).filter_map(|it| it.time).max();
+    let phase = cluster.status.phase.as_str();
+    Ok(match step {
+        Some(step) => Status::new(Phase::InProgress, say!("{}", step.message), step.last_transition_time),
+        None if is_unseen && edited > ended && time::is_young(facts, edited) => {
+            Status::new(Phase::InProgress, say!("{}", "Progressing"), edited)
+        }
+        None if READY.contains(&phase) => Status::current(phase, ended),
+        None => Status::unfinished(facts, phase, cluster.metadata.creation_timestamp, time::RECONCILE, None),
+    })
+}
+
+/// A filesystem that lacks a rank is in progress while an MDS takes over.
+fn offline(facts: &Facts<'_>, filesystem: &Subject, name: &str, of_part: OfPart) -> Result<Option<Status>, Gap> {
+    let health = optional(facts.ceph_health())?;
+    let codes = ["MDS_ALL_DOWN", "FS_DEGRADED"].into_iter().filter_map(|it| health?.checks.get(it));
+    let Some(detail) = codes.flat_map(|it| it.details()).find(|it| it.starts_with(&format!("fs {name} "))) else {
+        return Ok(None);
+    };
+    let failed = Status::failed(say!("{}", detail), Some(Evidence::ceph("health detail", detail)));
+    Ok(Some(match worst_part(facts, filesystem, of_part)?.filter(|it| it.is_starting(facts, time::POD_START)) {
+        Some(mds) => Status { phase: Phase::InProgress, since: mds.since, ..failed },
+        None => failed,
+    }))
+}
+
+/// It is current since it was created; a ServiceAccount, since it got its newest binding.
+pub(super) fn plain(facts: &Facts<'_>, subject: &Subject, meta: &Meta) -> Result<Status, Gap> {
+    if meta.deletion_timestamp.is_some() {
+        return Ok(Status::unfinished(facts, "Terminating", meta.deletion_timestamp, time::STAGE, None));
+    }
+    let mut reads = Reads::default();
+    let bindings = if subject.is(kinds::SERVICE_ACCOUNT) { settings(facts, subject, &mut reads) } else { Vec::new() };
+    let bound = bindings.iter().filter_map(|it| reads.take(metadata::find(facts, it))??.meta.creation_timestamp).max();
+    reads.finish(Status::current("exists", bound.max(meta.creation_timestamp)))
+}

@@ -1,0 +1,120 @@
+//! The status of PVCs, PVs, attachments and snapshots.
+
+use super::error::{Error, is_copying, reports_progress};
+use super::{Phase, Status};
+use crate::check::{Evidence, ObjectRef};
+use crate::facts::tables::{AttachmentRow, VolumeRow};
+use crate::facts::{Facts, Gap, Select, both, kinds, optional};
+use crate::objects::kube::{Claim, Meta, Pod, VolumeAttachment};
+use crate::objects::snapshot::VolumeSnapshot;
+use crate::subject::Subject;
+use crate::{say, time};
+
+const SELECTED_NODE: &str = "volume.kubernetes.io/selected-node";
+
+pub(super) fn pvc(facts: &Facts<'_>, pvc: &Claim) -> Result<Status, Gap> {
+    let Claim { metadata: meta, spec, status } = pvc;
+    let written = |path: &[&str]| meta.written_by(path).and_then(|it| it.time).max(meta.creation_timestamp);
+    match status.phase.as_str() {
+        _ if meta.deletion_timestamp.is_some() => {
+            Ok(Status::unfinished(facts, "Terminating", meta.deletion_timestamp, time::RECONCILE, None))
+        }
+        "Bound" => {
+            let is_resized = spec.resources.requests.get("storage") != status.capacity.get("storage");
+            let error = if is_resized { Error::of_events(facts, meta, facts.resize_events()?) } else { None };
+            Ok(match error {
+                Some(error) => Status::unfinished(facts, "Resizing", error.evidence.at, time::POD_START, Some(error)),
+                None => Status::current("Bound", written(&["f:status"])),
+            })
+        }
+        "Lost" => Ok(Status::failed(say!("{}", "Lost"), None)),
+        _ => {
+            let (classes, events) = both(facts.storage_classes(), optional(facts.provision_events()))?;
+            let class = classes.iter().find(|it| it.metadata.name == spec.storage_class_name);
+            if class.is_some_and(|it| it.volume_binding_mode == "WaitForFirstConsumer")
+                && !meta.annotations.contains_key(SELECTED_NODE)
+            {
+                return Ok(Status::new(Phase::Current, say!("waiting for its first pod"), None));
+            }
+            let since = written(&["f:metadata", "f:annotations", &format!("f:{SELECTED_NODE}")]);
+            let error = Error::of_events(facts, meta, events.unwrap_or_default());
+            let takes = if error.as_ref().is_some_and(|it| is_copying(&it.evidence.excerpt)) {
+                time::MAINTENANCE
+            } else {
+                time::POD_START
+            };
+            Ok(Status::unfinished(facts, "Pending", since, takes, error))
+        }
+    }
+}
+
+/// A Released PV without an error is retained on purpose.
+pub(super) fn pv(facts: &Facts<'_>, pv: &VolumeRow) -> Result<Status, Gap> {
+    let events = if ["Bound", "Available"].contains(&pv.status.as_str()) { &[] } else { facts.delete_events()? };
+    Ok(
+        match (Error::of_events(facts, &Meta { name: pv.name.clone(), ..Meta::default() }, events), pv.status.as_str())
+        {
+            (Some(error), state) => Status::unfinished(facts, state, error.evidence.at, time::POD_START, Some(error)),
+            (None, "Failed") => Status::failed(say!("{}", pv.status), None),
+            (None, "Terminating" | "Pending") => Status::new(Phase::InProgress, say!("{}", pv.status), None),
+            (None, state) => Status::current(state, None),
+        },
+    )
+}
+
+/// Its errors are also Events of the pod that waits for it.
+pub(super) fn attachment(facts: &Facts<'_>, row: &AttachmentRow) -> Result<Status, Gap> {
+    let named = facts.list::<VolumeAttachment>(None, Select::field(format!("metadata.name={}", row.name)))?;
+    let Some(VolumeAttachment { metadata: meta, status, .. }) = named.first() else { return Ok(Status::not_found()) };
+    if meta.deletion_timestamp.is_some() {
+        return Ok(Status::unfinished(facts, "Terminating", meta.deletion_timestamp, time::POD_START, None));
+    }
+    if status.attached {
+        return Ok(Status::current("attached", None));
+    }
+    let errors = facts
+        .attach_events()?
+        .iter()
+        .filter(|it| it.message.contains(&row.volume) && it.first_seen() >= meta.creation_timestamp);
+    let error =
+        errors.max_by_key(|it| it.last_seen()).map(|it| Error::standing(facts, Evidence::event(it), it.first_seen()));
+    Ok(Status::unfinished(facts, "Pending", meta.creation_timestamp, time::POD_START, error))
+}
+
+pub(super) fn snapshot(facts: &Facts<'_>, snapshot: &VolumeSnapshot) -> Status {
+    let (meta, message) = (&snapshot.metadata, snapshot.error());
+    let since = meta.deletion_timestamp.or(meta.creation_timestamp);
+    let evidence = Evidence::field(&ObjectRef::of::<VolumeSnapshot>(meta), "status.error", message);
+    let error = (!message.is_empty()).then(|| match reports_progress(message) {
+        true => Error { evidence, lasts: false },
+        false => Error::standing(facts, evidence, since),
+    });
+    match (meta.deletion_timestamp, &snapshot.status) {
+        // It stays until the PVCs that are restored from it are Bound.
+        (Some(_), _) => Status::unfinished(facts, "Terminating", since, time::MAINTENANCE, error),
+        _ if snapshot.is_ready() => {
+            Status::current("readyToUse", meta.written_by(&["f:status"]).and_then(|it| it.time))
+        }
+        _ => Status::unfinished(
+            facts,
+            "Pending",
+            since,
+            if error.is_some() { time::RECOVERY } else { time::MAINTENANCE },
+            error,
+        ),
+    }
+}
+
+/// Whether it asks for an empty volume, a bucket or a mount, which take seconds.
+pub(super) fn is_request(facts: &Facts<'_>, subject: &Subject) -> Result<bool, Gap> {
+    let Subject::Object { kind, ns, name } = subject else { return Ok(false) };
+    Ok(match kind.kind {
+        "PersistentVolumeClaim" => facts
+            .object::<Claim>(ns, name)?
+            .is_some_and(|it| it.status.phase == "Pending" && it.spec.data_source.name.is_empty()),
+        "Pod" if *ns != facts.cluster()?.ns => facts
+            .object::<Pod>(ns, name)?
+            .is_some_and(|it| it.is_starting() && !it.has_sandbox() && it.claims().next().is_some()),
+        _ => *kind == kinds::BUCKET_CLAIM,
+    })
+}
