@@ -37,6 +37,7 @@ const OPENED: &[(Kind, Where)] = &[
     (kinds::BLOCK_POOL, Where::OfCluster),
     (kinds::FILESYSTEM, Where::OfCluster),
     (kinds::OBJECT_STORE, Where::OfCluster),
+    (kinds::NFS, Where::OfCluster),
     (kinds::OBJECT_ZONE, Where::OfCluster),
     (kinds::OBJECT_ZONE_GROUP, Where::OfCluster),
     (kinds::CEPH_CONNECTION, Where::OfOperator),

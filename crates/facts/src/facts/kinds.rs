@@ -195,11 +195,19 @@ kinds! {
         "ceph.rook.io" "v1" "cephfilesystemsubvolumegroups" "CephFilesystemSubVolumeGroup" true;
     CEPH_CLIENT: rook::CephClient = "ceph.rook.io" "v1" "cephclients" "CephClient" true;
     STORE_USER: rook::StoreUser = "ceph.rook.io" "v1" "cephobjectstoreusers" "CephObjectStoreUser" true;
+    OBJECT_REALM: rook::ObjectRealm = "ceph.rook.io" "v1" "cephobjectrealms" "CephObjectRealm" true;
+    STORE_ACCOUNT: rook::StoreAccount = "ceph.rook.io" "v1" "cephobjectstoreaccounts" "CephObjectStoreAccount" true;
+    BUCKET_TOPIC: rook::BucketTopic = "ceph.rook.io" "v1" "cephbuckettopics" "CephBucketTopic" true;
+    BUCKET_NOTIFICATION: rook::BucketNotification = "ceph.rook.io" "v1" "cephbucketnotifications" "CephBucketNotification" true;
+    COSI_DRIVER: rook::CosiDriver = "ceph.rook.io" "v1" "cephcosidrivers" "CephCOSIDriver" true;
+    NVMEOF_GATEWAY: rook::NvmeofGateway = "ceph.rook.io" "v1" "cephnvmeofgateways" "CephNVMeOFGateway" true;
     BUCKET_CLAIM: object_bucket::BucketClaim = "objectbucket.io" "v1alpha1" "objectbucketclaims" "ObjectBucketClaim" true;
     VOLUME_SNAPSHOT: snapshot::VolumeSnapshot = "snapshot.storage.k8s.io" "v1" "volumesnapshots" "VolumeSnapshot" true;
     DRIVER: ceph_csi::Driver = "csi.ceph.io" "v1" "drivers" "Driver" true;
     CEPH_CONNECTION: ceph_csi::CephConnection = "csi.ceph.io" "v1" "cephconnections" "CephConnection" true;
     CLIENT_PROFILE: ceph_csi::ClientProfile = "csi.ceph.io" "v1" "clientprofiles" "ClientProfile" true;
+    OPERATOR_CONFIG: ceph_csi::OperatorConfig = "csi.ceph.io" "v1" "operatorconfigs" "OperatorConfig" true;
+    CLIENT_PROFILE_MAPPING: ceph_csi::ClientProfileMapping = "csi.ceph.io" "v1" "clientprofilemappings" "ClientProfileMapping" true;
     NETWORK_FENCE: csi_addons::NetworkFence = "csiaddons.openshift.io" "v1alpha1" "networkfences" "NetworkFence" false;
     CSI_ADDONS_NODE: csi_addons::CsiAddonsNode = "csiaddons.openshift.io" "v1alpha1" "csiaddonsnodes" "CSIAddonsNode" true;
     NETWORK_ATTACHMENT: multus::NetworkAttachment = "k8s.cni.cncf.io" "v1" "network-attachment-definitions" "NetworkAttachmentDefinition" true;
@@ -211,6 +219,10 @@ kinds! {
     VPC: kube_ovn::Vpc = "kubeovn.io" "v1" "vpcs" "Vpc" false;
     PROVIDER_NETWORK: kube_ovn::ProviderNetwork = "kubeovn.io" "v1" "provider-networks" "ProviderNetwork" false;
 }
+
+/// The kinds that roles of earlier versions do not cover. A denied read of one does not change the exit status.
+#[doc(hidden)]
+pub const OPTIONAL: &[Kind] = &[OBJECT_REALM, STORE_ACCOUNT, BUCKET_TOPIC, BUCKET_NOTIFICATION, COSI_DRIVER, NVMEOF_GATEWAY, OPERATOR_CONFIG, CLIENT_PROFILE_MAPPING];
 
 /// The kind of the object that an operation names.
 #[doc(hidden)]

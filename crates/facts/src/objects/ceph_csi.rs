@@ -49,3 +49,19 @@ pub struct ProfileStatus {
     pub phase: String,
     pub message: String,
 }
+
+/// The defaults of all drivers.
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(default)]
+#[non_exhaustive]
+pub struct OperatorConfig {
+    pub metadata: Meta,
+}
+
+/// Maps the IDs of a mirrored cluster to local ones.
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(default)]
+#[non_exhaustive]
+pub struct ClientProfileMapping {
+    pub metadata: Meta,
+}

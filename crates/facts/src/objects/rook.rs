@@ -490,9 +490,10 @@ pub struct PhaseStatus {
 }
 
 macro_rules! phased {
-    ($($name:ident)+) => {$(
+    ($($(#[$attribute:meta])* $name:ident)+) => {$(
         #[derive(Clone, Debug, Default, Deserialize)]
         #[serde(default)]
+        $(#[$attribute])*
         pub struct $name {
             pub metadata: Meta,
             pub spec: Value,
@@ -511,6 +512,14 @@ macro_rules! phased {
 }
 
 phased! { RbdMirror FilesystemMirror RadosNamespace SubvolumeGroup CephClient StoreUser }
+phased! {
+    #[non_exhaustive] ObjectRealm
+    #[non_exhaustive] StoreAccount
+    #[non_exhaustive] BucketTopic
+    #[non_exhaustive] BucketNotification
+    #[non_exhaustive] CosiDriver
+    #[non_exhaustive] NvmeofGateway
+}
 
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default)]

@@ -7,6 +7,7 @@ use crate::facts::{Fact, Facts, Gap, Unknown, kinds};
 use crate::products::kubernetes::EXEC_VERBS;
 use crate::say;
 use crate::shell::Command;
+use crate::subject::metadata::is_optional;
 
 check! {
     /// # What it looks at
@@ -135,7 +136,11 @@ fn finding(object: ObjectRef, refused: &[Unknown]) -> Finding {
     let remedy = roles.iter().enumerate().fold(remedy, |remedy, (number, ((ns, verbs), resources))| {
         remedy.steps(commands(ns, verbs, resources, number + 1).map(Command::changes))
     });
-    Finding::warning(object, summary, remedy).evidence(refused.iter().map(Evidence::unknown))
+    let finding = match refused.iter().all(is_optional) {
+        true => Finding::info(object, summary, remedy),
+        false => Finding::warning(object, summary, remedy),
+    };
+    finding.evidence(refused.iter().map(Evidence::unknown))
 }
 
 fn commands(ns: &str, verbs: &str, resources: &BTreeSet<String>, number: usize) -> [String; 2] {

@@ -6,7 +6,7 @@ use crate::checks::common::failures::failing_from;
 use crate::checks::common::failures::{CONFLICT, Said, innermost, still_failing};
 use crate::checks::common::operator::operator_log;
 use crate::facts::{Facts, Gap, Settled, known};
-use crate::facts::{Unknown, Why, kinds};
+use crate::facts::{Select, Unknown, Why, kinds};
 use crate::knowledge::{Failure, Step, first_complaints};
 use crate::lang::cause;
 use crate::objects::kube::condition;
@@ -69,14 +69,18 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 fn failed_resources(facts: &Facts<'_>, gaps: &mut Vec<Unknown>) -> Result<Vec<Finding>, Gap> {
     let (cluster, mut reads, mut unfinished) = (facts.cluster()?, Reads::default(), Vec::new());
     for &kind in kinds::ALL.iter().filter(|it| it.group.contains("ceph") && **it != kinds::CEPH_CLUSTER) {
-        let ns = if kind.group == kinds::DRIVER.group { &cluster.operator_ns } else { &cluster.ns };
-        let all = reads.take(metadata::list(facts, kind, ns)).into_iter().flatten();
+        let is_of_operator = kind.group == kinds::DRIVER.group || kind == kinds::COSI_DRIVER;
+        let all = match metadata::OF_APPLICATIONS.contains(&kind) {
+            true => metadata::select(facts, kind, None, Select::all()),
+            false => metadata::list(facts, kind, if is_of_operator { &cluster.operator_ns } else { &cluster.ns }),
+        };
+        let all = reads.take(all).into_iter().flatten();
         let all =
             all.filter(|it| it.meta.deletion_timestamp.is_some() || it.phase.is_some_and(|it| !READY.contains(&it)));
-        unfinished.extend(all.map(|it| Subject::object(kind, ns, &it.meta.name)));
+        unfinished.extend(all.map(|it| Subject::object(kind, &it.meta.namespace, &it.meta.name)));
     }
     // Bundles of other tools hold only the kinds that are in use.
-    gaps.extend(reads.failed.drain(..).filter(|it| it.why != Why::NotCaptured));
+    gaps.extend(reads.failed.drain(..).filter(|it| it.why != Why::NotCaptured && !metadata::is_optional(it)));
     failed::findings(facts, reads.finish(unfinished)?, gaps)
 }
 
