@@ -22,6 +22,7 @@ use crate::capture::{Captured, Plan, capture};
 use crate::clean::clean;
 use crate::cli::{Capture, Cli};
 use crate::exit::{Exit, Failed};
+use crate::facts::kinds;
 use crate::facts::live::Options;
 use crate::report::ApiVersion;
 use crate::report::words::bytes;
@@ -133,7 +134,10 @@ fn record(cli: &Cli, flags: &Capture, runtime: &Runtime, progress: &Progress) ->
         None
     };
     let missing: Vec<Missing> = captured.missing().map(|(what, why)| missing(what, why)).collect();
-    let exit = if missing.is_empty() { Exit::Healthy } else { Exit::Unknown };
+    let is_optional = |(what, why): (&str, &str)| {
+        why.starts_with("forbidden") && kinds::OPTIONAL.iter().any(|it| what.contains(&it.resource()))
+    };
+    let exit = if captured.missing().all(is_optional) { Exit::Healthy } else { Exit::Unknown };
     let summary = Summary {
         api_version: ApiVersion::V1,
         kind: "Capture",

@@ -28,13 +28,14 @@ use crate::preflight::with_discovered_disks;
 const A_MINUTE: Duration = Duration::from_secs(60);
 
 /// Scenarios that trigger reads that no bundle triggers.
-const SCENARIOS: [&str; 27] = [
+const SCENARIOS: [&str; 28] = [
     "ACC004-cephcluster-missing-near-miss",
     "ACC005-ceph-command-unavailable-near-miss",
     "ACC006-no-endpoints",
     "ACC006-webhook-dead",
     "CEPH012-realm-not-pulled",
     "CEPH012-zone-absent",
+    "CEPH017-nfs-and-nvmeof",
     "CSI001-service-account-missing",
     "CSI002-standby-crashes",
     "CSI003-template-changed",

@@ -30,7 +30,8 @@ pub(crate) struct Listed<'s> {
 /// The objects of a kind in a namespace.
 pub(crate) fn list<'s>(facts: &Facts<'s>, kind: Kind, ns: &str) -> Result<Vec<Listed<'s>>, Gap> {
     // The checks have these lists for all namespaces.
-    let everywhere = [kinds::DAEMON_SET, kinds::BUCKET_CLAIM, kinds::NETWORK_ATTACHMENT].contains(&kind) || OF_APPLICATIONS.contains(&kind);
+    let everywhere = [kinds::DAEMON_SET, kinds::BUCKET_CLAIM, kinds::NETWORK_ATTACHMENT].contains(&kind)
+        || OF_APPLICATIONS.contains(&kind);
     let scope = if kind == kinds::CEPH_CLUSTER {
         facts.namespace()
     } else {
@@ -52,11 +53,12 @@ pub(crate) fn list<'s>(facts: &Facts<'s>, kind: Kind, ns: &str) -> Result<Vec<Li
 
 /// Whether it is a denied read that roles of earlier versions do not cover.
 pub(crate) fn is_optional(Unknown { fact, why }: &Unknown) -> bool {
-    matches!(why, Why::Forbidden(_)) && match fact {
-        Fact::List { kind, .. } => kinds::OPTIONAL.contains(kind),
-        Fact::Whole { kind, .. } => PHASE_NOT_IN_VIEW.contains(kind) || kinds::OPTIONAL.contains(kind),
-        _ => false,
-    }
+    matches!(why, Why::Forbidden(_))
+        && match fact {
+            Fact::List { kind, .. } => kinds::OPTIONAL.contains(kind),
+            Fact::Whole { kind, .. } => PHASE_NOT_IN_VIEW.contains(kind) || kinds::OPTIONAL.contains(kind),
+            _ => false,
+        }
 }
 
 impl Subject {
@@ -67,7 +69,12 @@ impl Subject {
     }
 }
 
-pub(crate) fn select<'s>(facts: &Facts<'s>, kind: Kind, ns: Option<&str>, select: Select) -> Result<Vec<Listed<'s>>, Gap> {
+pub(crate) fn select<'s>(
+    facts: &Facts<'s>,
+    kind: Kind,
+    ns: Option<&str>,
+    select: Select,
+) -> Result<Vec<Listed<'s>>, Gap> {
     macro_rules! views {
         (|$it:ident| $phase:expr, $spec:expr; $($view:ty),+) => {$(
             if kind == <$view>::KIND {

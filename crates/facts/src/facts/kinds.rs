@@ -222,7 +222,16 @@ kinds! {
 
 /// The kinds that roles of earlier versions do not cover. A denied read of one does not change the exit status.
 #[doc(hidden)]
-pub const OPTIONAL: &[Kind] = &[OBJECT_REALM, STORE_ACCOUNT, BUCKET_TOPIC, BUCKET_NOTIFICATION, COSI_DRIVER, NVMEOF_GATEWAY, OPERATOR_CONFIG, CLIENT_PROFILE_MAPPING];
+pub const OPTIONAL: &[Kind] = &[
+    OBJECT_REALM,
+    STORE_ACCOUNT,
+    BUCKET_TOPIC,
+    BUCKET_NOTIFICATION,
+    COSI_DRIVER,
+    NVMEOF_GATEWAY,
+    OPERATOR_CONFIG,
+    CLIENT_PROFILE_MAPPING,
+];
 
 /// The kind of the object that an operation names.
 #[doc(hidden)]
