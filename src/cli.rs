@@ -21,7 +21,7 @@ pub use commands::{
 };
 use fits::contradiction;
 pub(crate) use fits::formats;
-use order::{program, put_command_first};
+use order::{join_kind_and_name, program, put_command_first};
 pub use shared::{Choice, Connection, Format, Output, Shell, Source};
 pub(crate) use time::NO_LIMIT;
 
@@ -114,10 +114,10 @@ impl Cli {
 pub enum Command {
     /// Diagnose a cluster (the default command)
     Diagnose,
-    /// Explain why a pod, PVC, node or daemon is unhealthy, or why an alert fires
+    /// Explain why an object or a Ceph daemon is unhealthy, or why an alert fires
     Why {
-        /// A pod, PVC, node or daemon: web-0, pvc/data, shop/data, osd.3; or alert/NAME, alert/all. -n is the pod or PVC namespace
-        #[arg(value_name = "POD|PVC|NODE|DAEMON")]
+        /// web-0, pvc/shop/data, deploy/web, ns/shop, cephfs/NAME, pool/NAME, osd.3; or alert/NAME, alert/all. -n is its namespace
+        #[arg(value_name = "OBJECT")]
         object: String,
     },
     /// Trace a volume from pod to disks, or show the impact of losing an OSD, node or pool
@@ -213,6 +213,7 @@ pub fn parse(args: impl IntoIterator<Item = OsString>) -> Result<Cli, clap::Erro
     let mut args: Vec<OsString> = args.into_iter().collect();
     let mut command = help::shortened(Cli::command().bin_name(program(args.first())));
     put_command_first(&mut args, &command);
+    join_kind_and_name(&mut args, &command);
     let matches = command.try_get_matches_from_mut(args)?;
     let mut cli = Cli::from_arg_matches(&matches).map_err(|error| error.format(&mut command))?;
     if let Some(line) = matches.subcommand_matches("explain").and_then(|explain| explain.get_one::<String>(MESSAGE)) {

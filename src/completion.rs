@@ -29,6 +29,7 @@ const DESCRIPTION: usize = 120;
 
 /// Tells kubectl how to treat the candidates: one bit each, as in its completion library.
 const FILES_TOO: u8 = 0;
+const NO_SPACE: u8 = 2;
 const NO_FILES: u8 = 4;
 
 /// Responds to a shell's script, if that is the caller.
@@ -58,7 +59,13 @@ pub fn answer(words: &[OsString]) -> anyhow::Result<String> {
     candidates.retain(|candidate| is_flag || !candidate.get_value().to_string_lossy().starts_with('-'));
     let wants_file = candidates.is_empty() && wants_file.load(Ordering::Relaxed);
     let mut answer: String = candidates.iter().map(line).collect();
-    answer.push_str(&format!(":{}\n", if wants_file { FILES_TOO } else { NO_FILES }));
+    // A name follows `pvc/`.
+    let space = if matches!(&candidates[..], [only] if only.get_value().to_string_lossy().ends_with('/')) {
+        NO_SPACE
+    } else {
+        0
+    };
+    answer.push_str(&format!(":{}\n", if wants_file { FILES_TOO } else { NO_FILES | space }));
     Ok(answer)
 }
 

@@ -1,20 +1,28 @@
 //! `why`: resolves the user's query to an existing object and follows it up to its root cause.
 
 pub(crate) mod consumer;
+pub(crate) mod details;
+mod drain;
+pub(crate) mod events;
+mod find;
 pub mod human;
+mod path;
+pub(crate) mod target;
 
 use std::collections::BTreeSet;
 
-use self::consumer::{Conclusion, or_unchecked};
-use crate::checks::common::namespaces::system_namespaces;
-use crate::facts::{Facts, Gap, Select, Settled, both, kinds};
+use self::consumer::{Conclusion, Outcome};
+use self::path::Path;
+use self::target::Target;
+use crate::check::Place;
+use crate::facts::{Facts, Gap, Settled, both, kinds, optional};
 use crate::lookup;
-use crate::objects::kube::{Claim, Pod};
-use crate::objects::object_bucket::BucketClaim;
+use crate::objects::kube::Event;
 use crate::report::{Finding, Report};
+use crate::subject::Subject as Part;
 
 /// Daemons of Ceph, as `osd.3` names them.
-const DAEMONS: &[&str] = &["mon", "mgr", "osd", "mds", "rgw"];
+pub(crate) const DAEMONS: &[&str] = &["mon", "mgr", "osd", "mds", "rgw", "nfs", "nvmeof", "rbd-mirror"];
 /// Kinds that may prefix a name, as in kubectl.
 pub(crate) const KINDS: &[(&str, Kind)] = &[
     ("po", Kind::Pod),
@@ -51,6 +59,8 @@ pub struct Wanted {
     /// Of the object; none for that of `-n`, or any.
     pub(crate) ns: Option<String>,
     pub(crate) name: String,
+    /// The kind, namespace and name, if the first word is a kind that `why` takes.
+    pub(crate) target: Option<(Target, Option<String>, String)>,
 }
 
 impl Wanted {
@@ -64,11 +74,15 @@ impl Wanted {
             |word: &str| kinds.iter().find(|(known, _)| known.eq_ignore_ascii_case(word)).map(|(_, kind)| *kind);
         let (before, name) = typed.split_once('/').map_or((None, typed), |(before, name)| (Some(before), name));
         let kind = before.and_then(known);
+        let target = before.and_then(Target::parse).map(|target| {
+            let (ns, name) = name.split_once('/').map_or((ns, name), |(ns, name)| (Some(ns), name));
+            (target, ns.map(str::to_owned), name.to_owned())
+        });
         let (named, name) = match (kind, name.split_once('/')) {
             (Some(_), Some((ns, name))) => (Some(ns), name),
             _ => (before.filter(|_| kind.is_none()), name),
         };
-        Self { typed: typed.to_owned(), kind, ns: named.or(ns).map(str::to_owned), name: name.to_owned() }
+        Self { typed: typed.to_owned(), kind, ns: named.or(ns).map(str::to_owned), name: name.to_owned(), target }
     }
 
     pub(crate) fn may_be(&self, kind: Kind) -> bool {
@@ -87,8 +101,10 @@ pub struct Subject {
     names: Vec<(Option<String>, String)>,
     /// Where its own damage is: `daemon:osd.3`, `node:w1`, `volume:shop/data`.
     at: BTreeSet<String>,
-    /// Dependencies: its node and volumes.
-    needs: BTreeSet<String>,
+    /// The object and its members, where their kinds are known.
+    own: BTreeSet<Part>,
+    path: Path,
+    warning: Option<Event>,
     /// The result of following it, if it is a consumer of storage.
     pub(crate) conclusion: Option<Conclusion>,
 }
@@ -97,26 +113,56 @@ impl Subject {
     /// The subject, based on its name alone.
     pub fn by_name(wanted: &Wanted) -> Self {
         let daemon = daemon(&wanted.name).map(|name| format!("daemon:{name}"));
+        let (names, own) = match &wanted.target {
+            Some((Target::Pool, _, name)) => (Vec::new(), Some(Part::Pool(name.clone()))),
+            Some((Target::Object(kind), Some(ns), name)) if wanted.kind.is_none() => {
+                (Vec::new(), Some(Part::object(*kind, ns, name)))
+            }
+            _ => (vec![(wanted.ns.clone(), wanted.name.clone())], None),
+        };
         Self {
-            title: wanted.typed.clone(),
             is_there: None,
-            names: vec![(wanted.ns.clone(), wanted.name.clone())],
-            at: daemon.into_iter().collect(),
-            needs: BTreeSet::new(),
-            conclusion: None,
+            own: own.into_iter().collect(),
+            ..Self::known(&wanted.typed, names, daemon.into_iter().collect())
         }
     }
 
     /// A subject known to exist: its objects and the locations of its damage.
     pub(crate) fn known(title: &str, names: Vec<(Option<String>, String)>, at: BTreeSet<String>) -> Self {
-        Self { title: title.to_owned(), is_there: Some(true), names, at, needs: BTreeSet::new(), conclusion: None }
+        Self {
+            title: title.to_owned(),
+            is_there: Some(true),
+            names,
+            at,
+            own: BTreeSet::new(),
+            path: Path::default(),
+            warning: None,
+            conclusion: None,
+        }
     }
 
-    /// A finding about other volumes does not concern it, even on its node.
+    fn outcome(&self) -> Option<Outcome> {
+        self.conclusion.as_ref().map(|it| it.outcome)
+    }
+
+    /// Whether it or something that it needs has failed, with or without a finding.
+    pub(crate) fn has_fault(&self) -> bool {
+        self.outcome() == Some(Outcome::Storage) || self.path.fault().is_some()
+    }
+
+    pub(crate) fn is_unknown(&self) -> bool {
+        self.outcome() == Some(Outcome::Unknown) || self.path.is_unknown()
+    }
+
+    /// A finding about other volumes or buckets does not concern it, even on its node, unless it is also about its pool.
     fn depends_on(&self, finding: &Finding) -> bool {
-        let is_volume = |place: &String| place.starts_with("volume:");
-        let has_volumes = finding.at.iter().any(is_volume);
-        finding.at.iter().any(|place| self.needs.contains(place) && is_volume(place) == has_volumes)
+        let is_volume =
+            |it: &Part| [kinds::CLAIM, kinds::PERSISTENT_VOLUME, kinds::BUCKET_CLAIM].iter().any(|kind| it.is(*kind));
+        let mut named = parts_of(finding);
+        if named.iter().any(is_volume) {
+            named.retain(|it| is_volume(it) || matches!(it, Part::Pool(_)));
+        }
+        self.path.parts().filter_map(|it| it.subject.as_ref()).any(|it| named.contains(it))
     }
 
     fn is_met_by(&self, finding: &Finding) -> bool {
@@ -126,7 +172,22 @@ impl Subject {
         };
         finding.objects.iter().any(|object| is_it(&object.namespace, &object.name))
             || finding.at.iter().any(|place| self.at.contains(place))
+            || parts_of(finding).iter().any(|it| self.own.contains(it))
     }
+}
+
+/// The objects and places that a finding names.
+fn parts_of(finding: &Finding) -> Vec<Part> {
+    let objects = finding
+        .objects
+        .iter()
+        .filter_map(|it| Part::named(&it.kind, it.namespace.as_deref().unwrap_or_default(), &it.name));
+    let places = finding.at.iter().filter_map(|text| {
+        let (_, name) = text.split_once(':')?;
+        let places = [Place::Node, Place::Daemon, Place::Pool, Place::Volume].map(|place| place(name.to_owned()));
+        Part::of_place(places.iter().find(|it| it.to_string() == *text)?)
+    });
+    objects.chain(places).collect()
 }
 
 /// Returns `osd.3` for that name, or for its Rook pod.
@@ -140,50 +201,24 @@ fn daemon(name: &str) -> Option<String> {
     is_daemon(kind).then(|| format!("{kind}.{id}"))
 }
 
-/// Looks it up among pods, PVCs, nodes and OBCs.
+/// Finds it, and reads its status and its path.
 pub fn subject(facts: &Facts<'_>, wanted: &Wanted) -> Result<Subject, Gap> {
     let mut subject = Subject::by_name(wanted);
-    if wanted.name.contains('.') && !subject.at.is_empty() {
-        return of_daemon(facts, subject, &wanted.name);
+    let Some(mut found) = optional(find::find(facts, wanted))? else { return Ok(subject) };
+    let events = facts.each(0..found.len(), |facts, at| events::newest(facts, &found[*at]));
+    if let (Some(first), Ok(events)) = (found.first_mut(), &events) {
+        first.gaps.extend(events.blind.iter().cloned().map(Gap::Unknown));
     }
-    let named = || Select::field(format!("metadata.name={}", wanted.name));
-    let ns = wanted.ns.as_deref();
-    let pods = facts.list::<Pod>(ns, named()).settled();
-    let (pods, (pvcs, nodes)) = both(pods, both(facts.list::<Claim>(ns, named()).settled(), facts.nodes().settled()))?;
-    let mut gaps = pods.is_err() || pvcs.is_err() || nodes.is_err();
-    let (mut found, mut conclusions) = (false, Vec::new());
-    for pod in pods.unwrap_or_default().iter().filter(|_| wanted.may_be(Kind::Pod)) {
-        found = true;
-        let ns = &pod.metadata.namespace;
-        if pod.claims().next().is_some() || !system_namespaces(facts)?.contains(ns.as_str()) {
-            conclusions.push(consumer::of_pod(facts, pod)?);
-        }
-        subject.needs.extend(pod.claims().map(|name| format!("volume:{ns}/{name}")));
-        subject
-            .names
-            .extend(consumer::obcs_of(facts, pod)?.iter().map(|it| (Some(ns.clone()), it.metadata.name.clone())));
-        subject.needs.insert(format!("node:{}", pod.spec.node_name));
-    }
-    for pvc in pvcs.unwrap_or_default().iter().filter(|_| wanted.may_be(Kind::Claim)) {
-        found = true;
-        conclusions.push(or_unchecked(consumer::of_pvc(facts, pvc), pvc.status.phase == "Bound")?);
-        subject.at.insert(format!("volume:{}/{}", pvc.metadata.namespace, pvc.metadata.name));
-    }
-    if wanted.may_be(Kind::Node) && nodes.unwrap_or_default().iter().any(|node| node.name == wanted.name) {
-        found = true;
-        subject.at.insert(format!("node:{}", wanted.name));
-    }
-    if !found && wanted.may_be(Kind::Bucket) && facts.installed(kinds::BUCKET_CLAIM).settled()?.unwrap_or(false) {
-        let obcs = facts.list::<BucketClaim>(ns, named()).settled()?;
-        gaps |= obcs.is_err() && wanted.kind.is_some();
-        for obc in obcs.unwrap_or_default() {
-            found = true;
-            conclusions.push(or_unchecked(consumer::of_obc(facts, obc), obc.status.phase == "Bound")?);
-        }
-    }
-    subject.conclusion = conclusions.into_iter().max_by_key(|it| it.outcome);
-    subject.is_there = (found || !gaps).then_some(found);
-    Ok(subject)
+    let conclusions = facts.each(&found, |facts, it| consumer::of_found(facts, it));
+    let (path, (events, conclusions)) = both(Path::read(facts, &found), both(events, conclusions))?;
+    subject.own.extend(found.iter().flat_map(|it| it.subject.iter().chain(&it.members)).cloned());
+    Ok(Subject {
+        is_there: Some(!found.is_empty()),
+        path,
+        warning: events.seen.into_iter().filter_map(|(_, it)| it).max_by_key(|it| it.last_seen()).cloned(),
+        conclusion: conclusions.seen.into_iter().filter_map(|(_, it)| it).max_by_key(|it| it.outcome),
+        ..subject
+    })
 }
 
 /// Pod, PVC and node names similar to one that was not found.
@@ -195,24 +230,6 @@ pub fn near(facts: &Facts<'_>, wanted: &Wanted) -> Result<Vec<String>, Gap> {
     let names: BTreeSet<&str> =
         pods.chain(pvcs).chain(nodes.unwrap_or_default().iter().map(|row| row.name.as_str())).collect();
     Ok(lookup::near(&wanted.name, names))
-}
-
-/// A daemon is there if it has a pod; its node is what it needs.
-fn of_daemon(facts: &Facts<'_>, mut subject: Subject, name: &str) -> Result<Subject, Gap> {
-    let Some((kind, id)) = name.split_once('.') else { return Ok(subject) };
-    let pods = match kind {
-        "mon" => facts.mon_pods(),
-        "mgr" => facts.mgr_pods(),
-        "mds" => facts.mds_pods(),
-        "rgw" => facts.rgw_pods(),
-        _ => facts.osd_pods(),
-    };
-    if let Ok(pods) = pods.settled()? {
-        let pod = pods.iter().find(|pod| pod.daemon_id(&format!("rook-ceph-{kind}-")) == Some(id));
-        subject.is_there = Some(pod.is_some());
-        subject.needs.extend(pod.map(|pod| format!("node:{}", pod.node)));
-    }
-    Ok(subject)
 }
 
 /// The same diagnosis, focused on one object.

@@ -19,7 +19,7 @@ const GROUPS: &[(&str, &[&str])] = &[
 /// Lines to be typed as they are.
 const EXAMPLES: &[(&str, &[&str])] = &[
     ("rookdoctor", &["--example kubeovn-after-reboot", "fix OVN007 --dry-run"]),
-    ("why", &["why osd.3", "why pvc/data", "why alert/CephHealthWarning"]),
+    ("why", &["why osd.3", "why pvc/data", "why deploy/web -n shop", "why alert/CephHealthWarning"]),
     ("trace", &["trace data-postgres-0 -n shop", "trace osd.7"]),
     ("watch", &["watch", "watch --follow", "watch --timeout 20m -o json"]),
     (

@@ -3,6 +3,8 @@
 use std::ffi::OsString;
 use std::path::Path;
 
+use crate::why::target::Target;
+
 /// What the user typed to get here: kubectl runs `kubectl-rookdoctor` for `kubectl rookdoctor`.
 pub(super) fn program(name: Option<&OsString>) -> String {
     let stem = name.and_then(|name| Path::new(name).file_stem()).map(|stem| stem.to_string_lossy().into_owned());
@@ -17,7 +19,7 @@ pub(super) fn program(name: Option<&OsString>) -> String {
 /// place, and what may be repeated adds up wherever it stands.
 pub(super) fn put_command_first(args: &mut [OsString], command: &clap::Command) {
     let mut path = vec![command];
-    while let Some(at) = first_word(args, &path) {
+    while let Some(at) = first_word(args, &path, path.len()) {
         let word = args[at].to_string_lossy().into_owned();
         let Some(next) = path[path.len() - 1].find_subcommand(&word) else { return };
         args[path.len()..=at].rotate_right(1);
@@ -25,9 +27,21 @@ pub(super) fn put_command_first(args: &mut [OsString], command: &clap::Command) 
     }
 }
 
-/// The first argument behind these commands that is neither a flag nor its value.
-fn first_word(args: &[OsString], path: &[&clap::Command]) -> Option<usize> {
-    let mut at = path.len();
+/// Turns `why pvc data` into `why pvc/data`.
+pub(super) fn join_kind_and_name(args: &mut Vec<OsString>, command: &clap::Command) {
+    if args.get(1).is_some_and(|it| it == "why")
+        && let Some(why) = command.find_subcommand("why")
+        && let Some(kind) = first_word(args, &[command, why], 2)
+        && let Some(name) = first_word(args, &[command, why], kind + 1)
+        && args[kind].to_str().and_then(Target::parse).is_some()
+    {
+        let name = args.remove(name);
+        args[kind].extend([OsString::from("/"), name]);
+    }
+}
+
+/// The first argument from here on that is neither a flag of these commands nor its value.
+fn first_word(args: &[OsString], path: &[&clap::Command], mut at: usize) -> Option<usize> {
     loop {
         let arg = args.get(at)?.to_string_lossy();
         if arg == "--" {

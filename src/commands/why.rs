@@ -1,11 +1,13 @@
 //! `why`: the whole cluster's diagnosis, from one object's point of view.
 
 mod alert;
+mod source;
 
 use std::time::{Duration, Instant};
 
 use serde::Serialize;
 
+use self::source::AfterDiagnosis;
 use super::opening::{Opened, Target, interruptible, open, target};
 use super::progress::Progress;
 use super::question::Question;
@@ -15,6 +17,7 @@ use crate::clean;
 use crate::cli::Cli;
 use crate::diagnosis::{Diagnosis, ask};
 use crate::exit::{Exit, Failed};
+use crate::lang::Lang;
 use crate::lookup;
 use crate::report::degraded::Degraded;
 use crate::report::human::Look;
@@ -22,6 +25,7 @@ use crate::report::{ApiVersion, CheckStatus, Report};
 use crate::screen::Screen;
 use crate::shell::Aim;
 use crate::why::consumer::Outcome;
+use crate::why::details::Details;
 use crate::why::human::why;
 use crate::why::{Answer, Subject, Wanted, near, subject};
 
@@ -55,6 +59,8 @@ struct Item {
     reason: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     degraded: Option<Degraded>,
+    #[serde(flatten)]
+    details: Details,
 }
 
 pub(super) fn run(cli: &Cli, typed: &str, screen: &Screen) -> Result<Exit, Failed> {
@@ -132,16 +138,20 @@ pub(super) async fn look(
             None => Ok(Vec::new()),
         };
         let hint = lookup::hint(&near.unwrap_or_default());
+        let target = wanted.target.as_ref().filter(|_| wanted.kind.is_none());
+        let (kind, typed, hint) =
+            target.map_or(("pod, PVC, node or daemon", typed, &*hint), |(it, _, name)| (it.kind(), name, ""));
         return Err(Failed::unseen(anyhow::anyhow!(
-            "no pod, PVC, node or daemon is called \"{typed}\"{place}; write it as web-0, shop/web-0, pvc/shop/data, node/w1 or osd.3{hint}"
+            "no {kind} is called \"{typed}\"{place}; write it as web-0, shop/web-0, pvc/shop/data, deploy/web, node/w1 or osd.3{hint}"
         )));
     }
     Ok(looks)
 }
 
 async fn find(opened: &Opened, diagnosis: &Diagnosis, wanted: &Wanted) -> Subject {
+    let source = AfterDiagnosis::new(opened.source(), diagnosis);
     let found = match &diagnosis.cluster {
-        Some(cluster) => ask(opened.source(), cluster, SEARCH_AT_MOST, |facts| subject(facts, wanted)).await.ok(),
+        Some(cluster) => ask(&source, cluster, SEARCH_AT_MOST, |facts| subject(facts, wanted)).await.ok(),
         None => None,
     };
     found.unwrap_or_else(|| Subject::by_name(wanted))
@@ -155,12 +165,11 @@ fn of_it(looks: Vec<(Subject, Report)>) -> Vec<(Subject, Report)> {
 }
 
 fn exit(report: &Report, subject: &Subject) -> Exit {
-    let outcome = subject.conclusion.as_ref().map(|it| it.outcome);
     match Answer::new(report, subject).about.first().map(|finding| finding.severity) {
         Some(Severity::Critical) => Exit::Critical,
         Some(_) => Exit::Warning,
-        None if outcome == Some(Outcome::Storage) || report.degraded.is_some() => Exit::Warning,
-        None if outcome == Some(Outcome::Unknown) => Exit::Unknown,
+        None if subject.has_fault() || report.degraded.is_some() => Exit::Warning,
+        None if subject.is_unknown() => Exit::Unknown,
         None if blind(report).is_empty() && subject.is_there.is_some() => Exit::Healthy,
         None => Exit::Unknown,
     }
@@ -175,6 +184,7 @@ fn item(report: &Report, subject: &Subject) -> Item {
         because: ids(&answer.way),
         blind: blind(report),
         degraded: report.degraded.clone(),
+        details: Details::new(subject, Lang::English, true),
         outcome: subject.conclusion.as_ref().map(|it| it.outcome),
         reason: subject.conclusion.as_ref().map(|it| clean::sentence(it.reason.english())),
     }

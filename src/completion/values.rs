@@ -17,6 +17,8 @@ use crate::facts::{Answer, Fact, Kind, Source, Table, kinds};
 use crate::fix::journal::{Journal, Run};
 use crate::fix::plans;
 use crate::fix::reach::Reach;
+use crate::why::DAEMONS;
+use crate::why::target::Target;
 
 /// Nobody waits longer for a word to be completed.
 const PATIENCE: Duration = Duration::from_secs(2);
@@ -50,12 +52,37 @@ pub(super) fn added(command: Command, source: Arc<Option<Flags>>, name: Option<S
     let command = add(command, "output", completer(move |_| formats(name.as_deref())));
     command
         .mut_subcommand("explain", |explain| add(explain, "check", completer(checks)))
-        .mut_subcommand("why", |why| add(why, "object", live(kinds::CLAIM)))
+        .mut_subcommand("why", |why| {
+            let source = Arc::clone(&source);
+            add(why, "object", completer(move |typed| unnamed(objects(source.as_ref().as_ref(), typed))))
+        })
         .mut_subcommand("trace", |trace| add(trace, "object", live(kinds::CLAIM)))
         .mut_subcommand("suppress", |suppress| add(suppress, "finding", completer(checks)))
         .mut_subcommand("guard", |guard| add(guard, "guard", completer(guarded)))
         .mut_subcommand("manifests", |manifests| add(manifests, "guard", completer(guarded)))
         .mut_subcommand("fix", |fix| add(fix, "check", completer(checks)).mut_subcommands(past))
+}
+
+/// For `why`: the names after `kind/` or a type of daemon; otherwise PVCs, and the kinds once something is typed.
+fn objects(flags: Option<&Flags>, typed: &str) -> Vec<String> {
+    let names = |kind| read(flags, kind).unwrap_or_default().into_iter();
+    if let Some((word, _)) = typed.split_once('/') {
+        let names: Vec<String> = match Target::parse(word) {
+            Some(Target::Object(kind)) => names(kind).collect(),
+            Some(Target::Pool) => names(kinds::BLOCK_POOL).collect(),
+            _ => Vec::from_iter((word == "alert").then(|| "all".to_owned())),
+        };
+        return names.iter().map(|name| format!("{word}/{name}")).collect();
+    }
+    if let Some(kind) = typed.split('.').next().filter(|it| DAEMONS.contains(it)) {
+        let prefix = format!("rook-ceph-{kind}-");
+        return names(kinds::DEPLOYMENT)
+            .filter_map(|it| Some(format!("{kind}.{}", it.strip_prefix(&prefix)?)))
+            .collect();
+    }
+    let words =
+        Target::all().flat_map(|it| [it.kind()].into_iter().chain(it.short_names().iter().copied())).chain(["alert"]);
+    names(kinds::CLAIM).chain(words.filter(|_| !typed.is_empty()).map(|it| format!("{}/", it.to_lowercase()))).collect()
 }
 
 /// `fix undo` and `fix finish` take the fixes applied from here.

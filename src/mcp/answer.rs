@@ -14,6 +14,7 @@ use crate::report::{
 };
 use crate::shell::Effect;
 use crate::vitals::Vitals;
+use crate::why::details::Details;
 use crate::why::{Answer, Subject};
 
 /// In a short answer: root causes, quotes of each, commands of each, things that were not seen, other findings.
@@ -225,6 +226,7 @@ pub(crate) fn why(looks: &[(Subject, Report)], full: bool) -> anyhow::Result<Val
             "cluster": name(report),
             "about": subject.title,
             "isThere": subject.is_there,
+            "object": Details::new(subject, report.lang, full),
             "rootCause": answer.way.first().map(|root| serde_json::to_value(cause(report, root))).transpose()?,
             "whatLedToIt": answer.way.iter().map(said).collect::<Vec<_>>(),
             "foundAboutIt": answer.about.iter().take(most).map(said).collect::<Vec<_>>(),

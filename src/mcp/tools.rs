@@ -21,7 +21,7 @@ pub(crate) struct Arguments {
     /// Only CephClusters in this namespace
     #[schemars(with = "String")]
     pub namespace: Option<String>,
-    /// A pod, PVC, node or daemon: web-0, shop/web-0, pvc/shop/data, node/w1, osd.3
+    /// [KIND/][NAMESPACE/]NAME: web-0, pvc/shop/data, deploy/web, ns/shop, cephfs/myfs, pool/rbd, osd.3
     pub object: String,
     /// The code or name of a check, such as OVN007, or a Ceph health code, such as POOL_APP_NOT_ENABLED
     pub code: String,
@@ -62,7 +62,7 @@ impl Tool {
                 "Find the root causes of problems in a Rook-Ceph cluster: cause, evidence, remedy, and what could not \
                  be read. Start here."
             }
-            Self::Why => "Explain why a pod, PVC, node or Ceph daemon is unhealthy, starting from the root cause.",
+            Self::Why => "Show an object's state, newest Warning Event, dependencies and root cause.",
             Self::Explain => {
                 "Show a check's documentation: what it inspects, why it matters, how to confirm it by hand and fix it."
             }
@@ -101,7 +101,7 @@ impl Tool {
         };
         let mut properties: Map<String, Value> = names.map(property).collect();
         if let Some(namespace) = properties.get_mut("namespace").filter(|_| self == Self::Why) {
-            namespace["description"] = "Namespace of the pod or PVC".into();
+            namespace["description"] = "Namespace of the object".into();
         }
         let schema = json!({"type": "object", "properties": properties, "required": needs,
             "additionalProperties": false});

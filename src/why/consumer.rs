@@ -1,19 +1,28 @@
-//! Follows one pod, PVC or OBC to its storage. Unlike a diagnosis, it grants no time and takes no sample.
+//! Inspects the mounts, logs and endpoints of one pod, PVC or OBC. Unlike a diagnosis, it grants no time and takes no sample.
 
 use serde::Serialize;
 
+use super::events::warnings;
+use super::find::{Found, label};
 use crate::check::Text;
 use crate::checks::ceph::support::gateways::{ready_gateway, store_of};
 use crate::checks::ceph::{bucket_quota_reached, endpoint_unreachable};
 use crate::checks::common::inspections::is_unavailable;
+use crate::checks::common::namespaces::system_namespaces;
 use crate::checks::csi::support::mounts;
 use crate::facts::{Facts, Gap, Select, Unknown, both, kinds, optional};
 use crate::lang::phrase;
-use crate::objects::kube::{Claim, Event, Meta, PersistentVolume, Pod, condition};
+use crate::needs::needs;
+use crate::objects::kube::{Claim, PersistentVolume, Pod};
 use crate::objects::object_bucket::BucketClaim;
 use crate::objects::rook::ObjectStore;
 use crate::products::ceph_csi::family;
 use crate::say;
+use crate::status::{Phase, Status, status};
+use crate::subject::Subject;
+
+/// The members of a workload or namespace that are inspected.
+const MEMBERS: usize = 8;
 
 /// From the least to the most important.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
@@ -38,7 +47,7 @@ fn concluded(outcome: Outcome, reason: Text) -> Result<Conclusion, Gap> {
 }
 
 /// Turns a failed read into the link that could not be checked.
-pub(super) fn or_unchecked(followed: Result<Conclusion, Gap>, is_ready: bool) -> Result<Conclusion, Gap> {
+fn or_unchecked(followed: Result<Conclusion, Gap>, is_ready: bool) -> Result<Conclusion, Gap> {
     let (reason, is_optional) = match followed {
         Err(Gap::Unknown(Unknown { fact, why })) => (say!("{}: {}", fact.text(), why.text()), is_unavailable(&why)),
         Err(Gap::NotOffered(why)) => (phrase(&why), true),
@@ -47,53 +56,106 @@ pub(super) fn or_unchecked(followed: Result<Conclusion, Gap>, is_ready: bool) ->
     concluded(if is_ready && is_optional { Outcome::Works } else { Outcome::Unknown }, say!("not checked: {}", reason))
 }
 
-pub(super) fn is_ready(pod: &Pod) -> bool {
-    pod.is_ready() || pod.status.phase == "Succeeded"
+/// `None` if it is no consumer of storage. Of a namespace, only what has failed is inspected: something there is always new.
+pub(super) fn of_found(facts: &Facts<'_>, found: &Found) -> Result<Option<Conclusion>, Gap> {
+    let each = facts.each(found.subject.iter().chain(found.members.iter().take(MEMBERS)), |facts, it| {
+        if found.is_namespace() && status(facts, it)?.phase != Phase::Failed {
+            return Ok(None);
+        }
+        let is_member = found.subject.as_ref() != Some(*it);
+        let named = |own: Conclusion| {
+            if is_member && it.is(kinds::POD) {
+                Conclusion { reason: say!("{}: {}", label(it), own.reason), ..own }
+            } else {
+                own
+            }
+        };
+        Ok(of_subject(facts, it)?.map(named))
+    })?;
+    let unknown = each.blind.into_iter().filter_map(|it| or_unchecked(Err(Gap::Unknown(it)), false).ok());
+    Ok(each.seen.into_iter().filter_map(|(_, it)| it).chain(unknown).max_by_key(|it| it.outcome))
+}
+
+fn of_subject(facts: &Facts<'_>, subject: &Subject) -> Result<Option<Conclusion>, Gap> {
+    let Subject::Object { kind, ns, name } = subject else { return Ok(None) };
+    let followed = match kind.kind {
+        "Pod" => {
+            let is_system = system_namespaces(facts)?.contains(ns.as_str());
+            facts
+                .object::<Pod>(ns, name)?
+                .filter(|it| !is_system || it.claims().next().is_some())
+                .map(|it| of_pod(facts, it))
+        }
+        "PersistentVolumeClaim" => Some(of_pvc(facts, ns, name)),
+        "ObjectBucketClaim" => Some(of_named_obc(facts, ns, name)),
+        _ => None,
+    };
+    followed.map(|it| or_unchecked(it, is_current(facts, subject)?)).transpose()
+}
+
+fn is_current(facts: &Facts<'_>, subject: &Subject) -> Result<bool, Gap> {
+    Ok(status(facts, subject)?.phase == Phase::Current)
+}
+
+/// The conclusion for a PVC or OBC that is not current.
+fn unusable(facts: &Facts<'_>, subject: &Subject) -> Result<Option<Conclusion>, Gap> {
+    let own = Some(status(facts, subject)?).filter(|it| it.phase != Phase::Current);
+    Ok(own.map(|it| Conclusion { outcome: Outcome::Storage, reason: say!("{}: {}", label(subject), describe(it)) }))
+}
+
+fn describe(Status { state, error, .. }: Status) -> Text {
+    error.map_or(state.clone(), |it| say!("{}: {}", state, it.excerpt))
 }
 
 /// The conclusion for the worst of its Ceph volumes and buckets.
-pub(super) fn of_pod(facts: &Facts<'_>, pod: &Pod) -> Result<Conclusion, Gap> {
-    let each = facts.each(pod.claims(), |facts, name| {
-        let followed = facts.object::<Claim>(&pod.metadata.namespace, name).and_then(|pvc| match pvc {
-            Some(pvc) => of_volume(facts, pod, pvc),
-            None => concluded(Outcome::Storage, say!("{} {} does not exist", "PVC", name)),
-        });
-        or_unchecked(followed, is_ready(pod))
+fn of_pod(facts: &Facts<'_>, pod: &Pod) -> Result<Conclusion, Gap> {
+    let subject = Subject::of::<Pod>(&pod.metadata);
+    let (own, needs) = both(status(facts, &subject), needs(facts, &subject))?;
+    let each = facts.each(&needs.services, |facts, service| {
+        let followed = match service {
+            Subject::Object { name, .. } if service.is(kinds::CLAIM) => of_volume(facts, pod, name),
+            Subject::Object { ns, name, .. } if service.is(kinds::BUCKET_CLAIM) => of_named_obc(facts, ns, name),
+            _ => return Ok(None),
+        };
+        or_unchecked(followed, own.phase == Phase::Current).map(Some)
     })?;
-    let buckets = facts.each(obcs_of(facts, pod)?, |facts, obc| or_unchecked(of_obc(facts, obc), is_ready(pod)))?;
-    let worst = buckets
-        .seen
-        .into_iter()
-        .map(|(_, it)| it)
-        .chain(each.seen.into_iter().map(|(_, it)| it))
-        .max_by_key(|it| it.outcome);
+    let worst = each.seen.into_iter().filter_map(|(_, it)| it).max_by_key(|it| it.outcome);
     match worst.unwrap_or(Conclusion { outcome: Outcome::Works, reason: say!("it uses no PVC or OBC") }) {
-        Conclusion { outcome: Outcome::Works, reason } if !is_ready(pod) => {
-            concluded(Outcome::NotStorage, say!("{}; {}", status(pod), reason))
+        Conclusion { outcome: Outcome::Works, reason } if own.phase != Phase::Current => {
+            concluded(Outcome::NotStorage, say!("{}; {}", last_exit(pod).unwrap_or_else(|| describe(own)), reason))
         }
         conclusion => Ok(conclusion),
     }
 }
 
 /// The conclusion for the worst of its mounts.
-pub(super) fn of_pvc(facts: &Facts<'_>, pvc: &Claim) -> Result<Conclusion, Gap> {
-    let pods = facts.list::<Pod>(Some(&pvc.metadata.namespace), Select::all())?.iter();
-    let pods = pods.filter(|pod| pod.claims().any(|name| name == pvc.metadata.name));
-    let each = facts.each(pods, |facts, pod| or_unchecked(of_volume(facts, pod, pvc), is_ready(pod)))?;
-    let waits_for_pod = facts
-        .storage_classes()?
-        .iter()
-        .any(|it| it.metadata.name == pvc.spec.storage_class_name && it.volume_binding_mode == "WaitForFirstConsumer");
-    match each.seen.into_iter().map(|(_, it)| it).max_by_key(|it| it.outcome) {
-        Some(conclusion) => Ok(conclusion),
-        None if pvc.status.phase == "Bound" || waits_for_pod => concluded(Outcome::Works, say!("no pod uses it")),
-        None => unbound(facts, kinds::CLAIM.kind, &pvc.metadata),
+fn of_pvc(facts: &Facts<'_>, ns: &str, name: &str) -> Result<Conclusion, Gap> {
+    if let Some(conclusion) = unusable(facts, &Subject::object(kinds::CLAIM, ns, name))? {
+        return Ok(conclusion);
     }
+    let pods = facts.list::<Pod>(Some(ns), Select::all())?.iter().filter(|pod| pod.claims().any(|it| it == name));
+    let each = facts.each(pods, |facts, pod| {
+        let is_ready = optional(is_current(facts, &Subject::of::<Pod>(&pod.metadata)))?;
+        or_unchecked(of_volume(facts, pod, name), is_ready == Some(true))
+    })?;
+    let worst = each.seen.into_iter().map(|(_, it)| it).max_by_key(|it| it.outcome);
+    worst.map_or_else(|| concluded(Outcome::Works, say!("no pod uses it")), Ok)
+}
+
+fn of_named_obc(facts: &Facts<'_>, ns: &str, name: &str) -> Result<Conclusion, Gap> {
+    let obc = facts.list::<BucketClaim>(Some(ns), Select::all())?.iter().find(|it| it.metadata.name == name);
+    obc.map_or_else(|| concluded(Outcome::Storage, say!("{} {} does not exist", "OBC", name)), |it| of_obc(facts, it))
 }
 
 pub(crate) fn of_obc(facts: &Facts<'_>, obc: &BucketClaim) -> Result<Conclusion, Gap> {
-    if obc.status.phase != "Bound" {
-        return unbound(facts, kinds::BUCKET_CLAIM.kind, &obc.metadata);
+    if let Some(conclusion) = unusable(facts, &Subject::of::<BucketClaim>(&obc.metadata))? {
+        // A quota is also enforced with 403.
+        let quota = if obc.status.phase == "Bound" {
+            optional(bucket_quota_reached::of_obc(facts, obc))?.flatten()
+        } else {
+            None
+        };
+        return quota.map_or(Ok(conclusion), |it| concluded(Outcome::Storage, it.summary));
     }
     let store = store_of(facts, obc)?
         .map(|name| facts.object::<ObjectStore>(&facts.cluster()?.ns, name))
@@ -117,23 +179,21 @@ pub(crate) fn of_obc(facts: &Facts<'_>, obc: &BucketClaim) -> Result<Conclusion,
     }
 }
 
-/// The OBCs whose credentials a pod has.
-pub(crate) fn obcs_of<'s>(facts: &Facts<'s>, pod: &Pod) -> Result<Vec<&'s BucketClaim>, Gap> {
-    let all = optional(facts.list::<BucketClaim>(Some(&pod.metadata.namespace), Select::all()))?.unwrap_or_default();
-    Ok(all.iter().filter(|it| pod.uses_secret(&it.metadata.name)).collect())
-}
-
-fn of_volume(facts: &Facts<'_>, pod: &Pod, pvc: &Claim) -> Result<Conclusion, Gap> {
-    let (name, node, volume) = (&pvc.metadata.name, &pod.spec.node_name, &pvc.spec.volume_name);
-    if pvc.status.phase != "Bound" {
-        return unbound(facts, kinds::CLAIM.kind, &pvc.metadata);
+fn of_volume(facts: &Facts<'_>, pod: &Pod, name: &str) -> Result<Conclusion, Gap> {
+    let (ns, node) = (&pod.metadata.namespace, &pod.spec.node_name);
+    if let Some(conclusion) = unusable(facts, &Subject::object(kinds::CLAIM, ns, name))? {
+        return Ok(conclusion);
     }
+    let Some(volume) = facts.object::<Claim>(ns, name)?.map(|it| &it.spec.volume_name).filter(|it| !it.is_empty())
+    else {
+        return concluded(Outcome::Works, say!("PVC {} is provisioned once the pod is scheduled", name));
+    };
     let Some(pv) = facts.object::<PersistentVolume>("", volume)?.filter(|it| family(&it.spec.csi.driver).is_some())
     else {
         return concluded(Outcome::Works, say!("PVC {} is not a Ceph volume", name));
     };
     if node.is_empty() || pod.status.phase == "Succeeded" {
-        return concluded(Outcome::Works, say!("PVC {}/{} is Bound", pvc.metadata.namespace, name));
+        return concluded(Outcome::Works, say!("PVC {}/{} is Bound", ns, name));
     }
     let (read, logged) = (mounts::on_node(facts, node), logged_error(facts, pod, name));
     let events = warnings(facts, kinds::POD.kind, &pod.metadata);
@@ -188,34 +248,9 @@ fn logged_error<'s>(facts: &Facts<'s>, pod: &Pod, pvc: &str) -> Result<Option<&'
     Ok(None)
 }
 
-fn unbound(facts: &Facts<'_>, kind: &str, object: &Meta) -> Result<Conclusion, Gap> {
-    let waits = say!("{} {} is not Bound", kind, object.name);
-    concluded(
-        Outcome::Storage,
-        warnings(facts, kind, object)?.last().map_or(waits.clone(), |it| say!("{}: {}", waits, it.message)),
-    )
-}
-
-/// The Warning Events of an object, the newest last.
-pub(crate) fn warnings<'s>(facts: &Facts<'s>, kind: &str, object: &Meta) -> Result<Vec<&'s Event>, Gap> {
-    let events = facts.list::<Event>(Some(&object.namespace), Select::field("type!=Normal"))?.iter();
-    let is_its =
-        |it: &&Event| it.is_about(kind, &object.namespace, &object.name) && it.last_seen() >= object.creation_timestamp;
-    let mut events: Vec<&Event> = events.filter(is_its).collect();
-    events.sort_by_key(|it| it.last_seen());
-    Ok(events)
-}
-
-/// The reason that Kubernetes gives for a pod that is not Ready.
-fn status(pod: &Pod) -> Text {
-    let unscheduled = condition(&pod.status.conditions, "PodScheduled").filter(|it| it.status == "False");
-    match (unscheduled, pod.statuses().find(|it| !it.ready)) {
-        (Some(condition), _) => say!("{}", condition.message),
-        (_, Some(container)) => match (container.terminated(), container.waiting_reason()) {
-            (Some(end), _) => say!("container {} exited with code {} ({})", container.name, end.exit_code, end.reason),
-            (None, "") => say!("container {} is not Ready", container.name),
-            (None, reason) => say!("{}: {}", container.name, reason),
-        },
-        (None, None) => say!("{}", pod.status.phase),
-    }
+fn last_exit(pod: &Pod) -> Option<Text> {
+    let container = pod.statuses().find(|it| !it.ready)?;
+    container
+        .terminated()
+        .map(|end| say!("container {} exited with code {} ({})", container.name, end.exit_code, end.reason))
 }

@@ -1,6 +1,9 @@
 //! The diagnosis of one object for a person: its root cause, the way from there, and what to do.
 
+mod details;
+
 use super::consumer::{Conclusion, Outcome};
+use super::path::Phase;
 use super::{Answer, Subject};
 use crate::clean;
 use crate::page::{Ink, Page};
@@ -19,13 +22,14 @@ pub fn why(report: &Report, subject: &Subject, look: Look) -> String {
     let mut page = Page::new(look.width);
     let answer = Answer::new(report, subject);
     let Some(root) = answer.way.first() else {
-        nothing(&mut page, report, subject);
+        nothing(&mut page, report, subject, look);
         return page.finish();
     };
     let (ink, mark) = severity(answer.about.first().map_or(root.severity, |first| first.severity));
     let first = [(ink, mark), (Ink::Plain, " "), (Ink::Bold, subject.title.as_str()), (Ink::Plain, ": ")];
     page.hang_below(&first, &[(Ink::Plain, "  ")], Ink::Bold, &brief::brief(&root.summary, page.room(3)));
     signs(&mut page, report);
+    details::draw(&mut page, subject, report.lang, look.verbose);
     if answer.way.len() > 1 {
         page.heading(&say!("WHAT LED TO WHAT").told(report.lang));
     }
@@ -54,23 +58,33 @@ pub fn why(report: &Report, subject: &Subject, look: Look) -> String {
 }
 
 /// Only where every check could look is nothing found the same as nothing wrong.
-fn nothing(page: &mut Page, report: &Report, subject: &Subject) {
+fn nothing(page: &mut Page, report: &Report, subject: &Subject, look: Look) {
     let gaps = count(report, CheckStatus::Unknown);
     let title = &subject.title;
-    let (ink, mark, text) = match (subject.conclusion.as_ref().map(|it| it.outcome), &report.degraded) {
-        (Some(Outcome::Storage), _) => (Ink::Warning, "▲", say!("{} has a storage problem", title)),
-        (_, Some(degraded)) => (Ink::Warning, "▲", say!("{}: Ceph is degraded: {}", title, degraded.summary())),
-        (Some(Outcome::NotStorage), _) => {
+    let phase = subject.path.roots.first().map(|it| it.phase);
+    let fault = subject.path.fault().map(|it| match std::ptr::eq(it, &subject.path.roots[0]) {
+        true => say!("{}: {}", title, it.state),
+        false => say!("{}: {}", title, say!("{}: {}", it.label, it.state)),
+    });
+    let is_complete = gaps == 0 && subject.is_there == Some(true) && !headline::is_partial(report);
+    let unchecked =
+        || (Ink::Unknown, "?", say!("nothing was found for {}, but not everything could be checked", title));
+    let (ink, mark, text) = match (subject.outcome(), &report.degraded, fault) {
+        (Some(Outcome::Storage), ..) => (Ink::Warning, "▲", say!("{} has a storage problem", title)),
+        (_, Some(degraded), _) => (Ink::Warning, "▲", say!("{}: Ceph is degraded: {}", title, degraded.summary())),
+        (.., Some(fault)) => (Ink::Warning, "▲", fault),
+        _ if subject.is_unknown() => unchecked(),
+        (Some(Outcome::NotStorage), ..) if phase == Some(Phase::Current) => {
+            (Ink::Info, "i", say!("a pod of {} is not Ready, and nothing points to storage", title))
+        }
+        (outcome, ..) if outcome == Some(Outcome::NotStorage) || phase == Some(Phase::Failed) => {
             (Ink::Info, "i", say!("{} is not Ready, and nothing points to storage", title))
         }
-        (Some(Outcome::Works) | None, _)
-            if gaps == 0 && subject.is_there == Some(true) && !headline::is_partial(report) =>
-        {
-            (Ink::Good, "✔", say!("no known problems with {}", title))
-        }
-        _ => (Ink::Unknown, "?", say!("nothing was found for {}, but not everything could be checked", title)),
+        _ if phase == Some(Phase::InProgress) => (Ink::Info, "i", say!("{} is in progress", title)),
+        _ if is_complete => (Ink::Good, "✔", say!("no known problems with {}", title)),
+        _ => unchecked(),
     };
-    page.hang(&[(ink, mark), (Ink::Plain, " ")], Ink::Bold, &text.told(report.lang));
+    page.hang(&[(ink, mark), (Ink::Plain, " ")], Ink::Bold, &clean::sentence(text.told(report.lang)));
     if let Some(Conclusion { reason, .. }) = &subject.conclusion {
         page.hang(&[(Ink::Plain, "  ")], Ink::Plain, &clean::sentence(reason.told(report.lang)));
     }
@@ -81,7 +95,11 @@ fn nothing(page: &mut Page, report: &Report, subject: &Subject) {
     if let Some(unseen) = unseen::brief(report) {
         page.hang(&[(Ink::Unknown, "? ")], Ink::Plain, &unseen.told(report.lang));
     }
+    details::draw(page, subject, report.lang, look.verbose);
     if let Some(root) = headline::first_root(report) {
+        if phase.is_some() {
+            page.blank();
+        }
         let text = say!("the cluster itself is unhealthy: {}", brief::gist(&root.summary, page.room(1)));
         page.hang(&[(Ink::Warning, "▲ ")], Ink::Plain, &text.told(report.lang));
         last(page, report, root);

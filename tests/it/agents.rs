@@ -245,7 +245,10 @@ fn an_object_is_asked_for_with_its_namespace() {
     }
     let elsewhere = agent.call("why", json!({"object": "data-ledger-0", "namespace": "shop"})).unwrap_err();
     assert!(elsewhere.contains("in the namespace shop;") && elsewhere.contains("mean data-ledger-0"), "{elsewhere}");
-    let other_kind = agent.call("why", json!({"object": "deployment/ledger"})).unwrap_err();
+    let workload = &agent.data("why", json!({"object": "deployment/ledger"}))["clusters"][0];
+    assert!(workload["rootCause"]["finding"].as_str().unwrap().starts_with("CSI004/"), "{workload}");
+    assert_eq!(workload["object"]["status"]["phase"], "failed");
+    let other_kind = agent.call("why", json!({"object": "ingress/ledger"})).unwrap_err();
     assert!(other_kind.contains("write it as web-0, shop/web-0"), "{other_kind}");
     let flags = ["why", "data-ledger-0", "--example", "story2-csiaddons-9070-pending", "-n"];
     for ns in ["apps", "rook-ceph"] {

@@ -145,6 +145,9 @@ fn kubectl_itself_completes_what_the_cluster_holds() {
     assert_eq!(ask(&["explain", "NET007"]), ["NET007\tnad-default-route", ":4"]);
     assert_eq!(ask(&["--context", "double", "-n", "kube-s"]), ["kube-system", ":4"]);
     assert_eq!(ask(&["diagnose", "--cluster-name", ""]), ["larch-ceph", ":4"]);
+    assert_eq!(ask(&["why", "cephclu"]), ["cephcluster/", ":6"]);
+    assert_eq!(ask(&["why", "cephcluster/"]), ["cephcluster/larch-ceph", ":4"]);
+    assert_eq!(ask(&["why", "mon.a"]), ["mon.a", ":4"]);
     assert_eq!(ask(&["serve", ""]), [":0"]);
     // The context on the command line is the one queried.
     assert_eq!(ask(&["--context", "no-such", "-n", "kube-s"]), [":4"]);

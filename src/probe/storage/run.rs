@@ -15,7 +15,7 @@ use crate::facts::live::{Live, Write, Written};
 use crate::facts::{Answer, Cluster, Fact, Kind, Source, Why, kinds};
 use crate::objects::kube::Meta;
 use crate::say;
-use crate::why::consumer::warnings;
+use crate::why::events::warnings;
 
 const POLL: Duration = Duration::from_millis(500);
 /// The kubelet resizes a mounted filesystem at the pod's next sync, at most this much later.

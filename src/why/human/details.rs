@@ -1,0 +1,77 @@
+//! The sections of the screen that show the object's state and its path.
+
+use crate::clean::{clean, telling};
+use crate::lang::Lang;
+use crate::page::{Ink, Page};
+use crate::say;
+use crate::why::Subject;
+use crate::why::details::{Details, Line};
+use crate::why::path::Phase;
+
+/// Columns for a VolumeAttachment, whose name is a long hash.
+const ATTACHMENT: usize = 29;
+const SETTINGS: usize = 2;
+
+pub(super) fn draw(page: &mut Page, subject: &Subject, lang: Lang, verbose: bool) {
+    let Details { status: Some(status), warning_event, path, path_omitted, settings } =
+        Details::new(subject, lang, verbose)
+    else {
+        return;
+    };
+    page.heading(&say!("STATE").told(lang));
+    line(page, &status, true);
+    let is_new = |error: &&String| warning_event.as_ref().is_none_or(|it| it.message != **error);
+    if let Some(error) = status.error.as_ref().filter(is_new) {
+        page.hang(&[(Ink::Plain, "    ")], Ink::Plain, error);
+    }
+    if let Some(event) = &warning_event {
+        let at = event.at.map(|it| it.strftime(" · %F %TZ").to_string()).unwrap_or_default();
+        page.hang(&[(Ink::Plain, "  ")], Ink::Dim, &format!("Warning {} · {}{at}", event.reason, event.object));
+        page.hang(&[(Ink::Plain, "    ")], Ink::Plain, &event.message);
+    }
+    if !path.is_empty() || !settings.is_empty() {
+        page.heading(&say!("WHAT IT NEEDS").told(lang));
+    }
+    let mut quoted = vec![status.error.as_ref()];
+    for part in &path {
+        line(page, part, verbose);
+        if let Some(error) = part.error.as_ref().filter(|it| is_new(it) && !quoted.contains(&Some(it))) {
+            quoted.push(Some(error));
+            let error = if verbose { error.clone() } else { telling(error, page.room(2)) };
+            page.hang(&[(Ink::Plain, &indent(part)), (Ink::Plain, "  ")], Ink::Dim, &error);
+        }
+    }
+    if path_omitted > 0 {
+        let more = if verbose { say!("and {} more", path_omitted) } else { say!("and {} more (-v)", path_omitted) };
+        page.line("  ", Ink::Dim, &more.told(lang));
+    }
+    if !settings.is_empty() {
+        let shown = if verbose { settings.len() } else { SETTINGS.min(settings.len()) };
+        let names = match (settings[..shown].join(", "), subject.path.settings.len() - shown) {
+            (names, 0) => say!("{}", names),
+            (names, more) => say!("{} and {} more", names, more),
+        };
+        page.hang(&[(Ink::Plain, "  ")], Ink::Dim, &say!("settings: {}", names).told(lang));
+    }
+}
+
+fn indent(part: &Line) -> String {
+    "  ".repeat(part.depth.max(1))
+}
+
+fn line(page: &mut Page, part: &Line, full: bool) {
+    let mark = match part.phase {
+        Phase::Current => (Ink::Good, "✔ "),
+        Phase::Unknown => (Ink::Unknown, "? "),
+        Phase::InProgress => (Ink::Info, "→ "),
+        Phase::NotFound | Phase::Failed => (Ink::Critical, "✖ "),
+    };
+    let text = match part.object.as_str() {
+        "" => part.state.clone(),
+        name if !full && name.starts_with("VolumeAttachment ") => {
+            format!("{} · {}", clean(name, ATTACHMENT), part.state)
+        }
+        name => format!("{name} · {}", part.state),
+    };
+    page.hang(&[(Ink::Plain, &indent(part)), mark], Ink::Plain, &text);
+}
