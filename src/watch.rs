@@ -11,7 +11,7 @@ mod estimate;
 pub mod line;
 mod nodes;
 pub mod picture;
-mod stage;
+pub(crate) mod stage;
 mod upgrade;
 
 use jiff::Timestamp;

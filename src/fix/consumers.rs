@@ -13,6 +13,9 @@ use crate::diagnosis::Placed;
 use crate::facts::{Facts, Gap, OPEN_AT_MOST, kinds, optional};
 use crate::objects::kube::{Claim, Pod, StorageClass};
 use crate::say;
+use crate::status::{Phase, status};
+use crate::subject::Subject;
+use crate::watch::stage::all;
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema)]
 #[serde(tag = "kind", rename_all = "camelCase")]
@@ -40,24 +43,29 @@ impl Consumer {
 
     /// Its name and status if it does not work. One that its user has deleted waits for nothing.
     fn failure(&self, facts: &Facts<'_>) -> Result<Option<Text>, Gap> {
-        let status = |ns: &str, name: &str, status: &str| say!("{}/{}: {}", ns, name, status);
-        Ok(match self {
-            Self::Pvc { ns, name } => facts
-                .object::<Claim>(ns, name)?
-                .filter(|it| it.status.phase != "Bound")
-                .map(|it| status(ns, name, &it.status.phase)),
-            Self::Pod { ns, name, selector } => match facts.object::<Pod>(ns, name)? {
-                Some(pod) if pod.metadata.deletion_timestamp.is_none() => {
-                    (!pod.is_ready() && pod.status.phase != "Succeeded").then(|| status(ns, name, "Ready=False"))
-                }
-                _ if selector.is_empty() => None,
-                _ => facts
-                    .pods_where(ns, selector)?
-                    .iter()
-                    .find(|row| !row.is_well() && !row.is_replaced())
-                    .map(|row| status(ns, &row.name, &row.status)),
+        let failure = |kind, ns: &str, name: &str| {
+            let own = status(facts, &Subject::object(kind, ns, name))?;
+            Ok((own.phase != Phase::Current).then(|| say!("{}/{}: {}", ns, name, own.state)))
+        };
+        match self {
+            Self::Pvc { ns, name } => match facts.object::<Claim>(ns, name)? {
+                // One that waits for its first pod is current, but proves nothing.
+                Some(pvc) if pvc.status.phase != "Bound" => Ok(Some(say!("{}/{}: {}", ns, name, pvc.status.phase))),
+                Some(pvc) if pvc.metadata.deletion_timestamp.is_none() => failure(kinds::CLAIM, ns, name),
+                _ => Ok(None),
             },
-        })
+            Self::Pod { ns, name, selector } => match facts.object::<Pod>(ns, name)? {
+                Some(pod) if pod.metadata.deletion_timestamp.is_none() => failure(kinds::POD, ns, name),
+                _ if selector.is_empty() => Ok(None),
+                _ => {
+                    let mut rows: Vec<_> =
+                        facts.pods_where(ns, selector)?.iter().filter(|it| !it.is_replaced()).collect();
+                    rows.sort_by_key(|it| it.is_well());
+                    let failures = all(rows.iter().take(OPEN_AT_MOST).map(|it| failure(kinds::POD, ns, &it.name)))?;
+                    Ok(failures.into_iter().flatten().next())
+                }
+            },
+        }
     }
 }
 

@@ -6,13 +6,16 @@ use super::data;
 use super::find::Seed;
 use super::sight::{Asking, Known, Sight};
 use super::{Link, NAME, Part, State, Volume};
-use crate::check::{Place, Severity};
+use crate::check::{Place, Severity, Text};
 use crate::checks::csi::{Plugin, is_ceph_driver};
 use crate::clean::clean;
 use crate::facts::tables::{AttachmentRow, PodRow};
-use crate::facts::{Facts, Select};
+use crate::facts::{Facts, Gap, Select, kinds};
+use crate::needs::needs;
 use crate::objects::kube::{Claim, CsiNode, Lease, PersistentVolume, Pod, StorageClass};
 use crate::say;
+use crate::status::{Phase, status};
+use crate::subject::Subject;
 
 pub(super) const BROKEN: State = State::NotWell(Severity::Critical);
 pub(super) const WEAK: State = State::NotWell(Severity::Warning);
@@ -40,16 +43,16 @@ pub(super) fn volume<'s>(facts: &Facts<'s>, sight: &Sight<'s>, seed: &Seed<'s>, 
         (None, Some(volume)) => volume.metadata.name.clone(),
         (None, None) => String::new(),
     };
-    let mut links = vec![pod(&known, &name)];
-    links.extend(claim(&known, seed));
+    let mut links = vec![pod(facts, &known, &name, asking)];
+    links.extend(claim(facts, &known, seed, asking));
     links.extend(class(&known));
     if is_ceph_driver(known.driver) {
         let (is_bound, pod) = (matches!(known.volume, Ok(Some(_)) | Err(_)), pods.first().copied());
-        links.push(provisioner(facts, sight, known.driver, is_bound, asking));
+        links.push(provisioner(facts, known.driver, is_bound, asking));
         links.push(persistent_volume(&known));
         if let Some(pod) = pod.filter(|pod| is_bound && !pod.spec.node_name.is_empty()) {
             links.extend(attachment(sight, &known, pod));
-            links.push(node(sight, pod));
+            links.push(node(facts, sight, pod, asking));
             links.push(node_plugin(facts, sight, known.driver, pod, asking));
         }
         let mounted = pod.filter(|pod| pod.status.phase == "Running").map(|pod| pod.spec.node_name.as_str());
@@ -69,7 +72,9 @@ fn known<'s>(facts: &Facts<'s>, sight: &Sight<'s>, seed: &Seed<'s>, asking: &mut
         (None, Some((ns, name))) => asking.ask(facts.list::<Pod>(Some(ns), Select::all())).map(|pods| {
             let mut pods: Vec<&Pod> =
                 pods.iter().filter(|pod| is_under_way(pod) && pod.claims().any(|it| it == *name)).collect();
-            pods.sort_by_key(|pod| std::cmp::Reverse(state(pod)));
+            pods.sort_by_key(|pod| {
+                (pod.status.phase == "Running", pod.is_ready() && pod.metadata.deletion_timestamp.is_none())
+            });
             pods
         }),
     };
@@ -99,15 +104,15 @@ pub(super) fn is_under_way(pod: &Pod) -> bool {
     !matches!(pod.status.phase.as_str(), "Succeeded" | "Failed")
 }
 
-fn state(pod: &Pod) -> State {
-    match pod.status.phase.as_str() {
-        "Running" if pod.is_ready() && pod.metadata.deletion_timestamp.is_none() => State::Well,
-        "Running" => WEAK,
-        _ => BROKEN,
+/// The status as the state of a link, which is `otherwise` unless the subject is current.
+fn state(facts: &Facts<'_>, subject: &Subject, otherwise: State, asking: &mut Asking) -> (State, Text) {
+    match asking.ask(status(facts, subject)) {
+        Ok(it) => (if it.phase == Phase::Current { State::Well } else { otherwise }, it.state),
+        Err(why) => (State::Unknown, why),
     }
 }
 
-fn pod(known: &Parts<'_>, claim: &str) -> Link {
+fn pod(facts: &Facts<'_>, known: &Parts<'_>, claim: &str, asking: &mut Asking) -> Link {
     let pods = match &known.pods {
         Ok(pods) => pods,
         Err(why) => return Link::new(Part::Pod, "", State::Unknown, why.clone()),
@@ -115,40 +120,26 @@ fn pod(known: &Parts<'_>, claim: &str) -> Link {
     let Some(pod) = pods.first() else {
         return Link::new(Part::Pod, "", State::Well, say!("no pod uses it"));
     };
-    let waits = pod.statuses().map(|status| status.waiting_reason()).find(|reason| !reason.is_empty());
-    let said = match (pod.status.phase.as_str(), waits) {
-        _ if pod.metadata.deletion_timestamp.is_some() => say!("is being deleted"),
-        ("Running", None) if pod.is_ready() => say!("Running on {}", pod.spec.node_name),
-        ("Running", None) => say!("not Ready"),
-        (_, Some(reason)) => say!("{}", reason),
-        _ if pod.spec.node_name.is_empty() => say!("Pending, not scheduled yet"),
-        (phase, None) => say!("{}", phase),
+    let broken = if pod.status.phase == "Running" { WEAK } else { BROKEN };
+    let (state, text) = state(facts, &Subject::of::<Pod>(&pod.metadata), broken, asking);
+    let said = match state {
+        State::Well if pod.is_ready() => say!("Running on {}", pod.spec.node_name),
+        BROKEN if pod.spec.node_name.is_empty() => say!("Pending, not scheduled yet"),
+        _ => text,
     };
     let said = if pods.len() > 1 { say!("{}; 1 of {} pods", said, pods.len()) } else { said };
     let Pod { metadata, .. } = pod;
-    Link::new(Part::Pod, format!("{}/{}", metadata.namespace, metadata.name), state(pod), said)
+    Link::new(Part::Pod, format!("{}/{}", metadata.namespace, metadata.name), state, said)
         .object(&metadata.namespace, &metadata.name)
         .at(Place::Volume(claim.to_owned()))
 }
 
-fn claim(known: &Parts<'_>, seed: &Seed<'_>) -> Option<Link> {
+fn claim(facts: &Facts<'_>, known: &Parts<'_>, seed: &Seed<'_>, asking: &mut Asking) -> Option<Link> {
     let (ns, name) = seed.claim.as_ref()?;
     let full = format!("{ns}/{name}");
-    let is_used = !known.pods.as_ref().is_ok_and(Vec::is_empty);
-    let waits_for_pod = || {
-        let class = known.class.as_ref().and_then(|(_, class)| class.as_ref().ok().copied().flatten());
-        class.is_some_and(|class| class.volume_binding_mode == "WaitForFirstConsumer") && !is_used
-    };
-    let (state, said) = match known.claim.as_ref()? {
-        Err(why) => (State::Unknown, why.clone()),
-        Ok(None) => (BROKEN, say!("does not exist")),
-        Ok(Some(claim)) if claim.metadata.deletion_timestamp.is_some() => (WEAK, say!("is being deleted")),
-        Ok(Some(claim)) => match claim.status.phase.as_str() {
-            "Bound" => (State::Well, say!("Bound")),
-            "Pending" if waits_for_pod() => (State::Well, say!("waiting for its first pod")),
-            phase => (BROKEN, say!("{}", phase)),
-        },
-    };
+    let is_bound = matches!(known.claim, Some(Ok(Some(pvc))) if pvc.status.phase == "Bound");
+    let (state, said) =
+        state(facts, &Subject::object(kinds::CLAIM, ns, name), if is_bound { WEAK } else { BROKEN }, asking);
     Some(Link::new(Part::Claim, &full, state, said).object(ns, name).at(Place::Volume(full)))
 }
 
@@ -173,37 +164,37 @@ fn owned<'r>(plugin: &'r Plugin<'_>, rows: &'r [PodRow]) -> impl Iterator<Item =
 }
 
 /// The pod that creates, attaches and expands volumes: the leader, if there are several.
-fn provisioner(facts: &Facts<'_>, sight: &Sight<'_>, driver: &str, is_bound: bool, asking: &mut Asking) -> Link {
+fn provisioner(facts: &Facts<'_>, driver: &str, is_bound: bool, asking: &mut Asking) -> Link {
     // An attached volume does not need it until it is moved or expanded.
     let broken = if is_bound { WEAK } else { BROKEN };
     let unknown = |why| Link::new(Part::Provisioner, driver, State::Unknown, why);
-    let (plugins, rows) = match (&sight.plugins, &sight.csi_pods) {
-        (Ok(plugins), Ok(rows)) => (plugins, rows),
-        (Err(why), _) | (_, Err(why)) => return unknown(why.clone()),
+    let mut services = |of: &Subject| {
+        asking.ask(needs(facts, of).and_then(|mut it| match it.unknown.pop() {
+            Some(unknown) if it.services.is_empty() => Err(Gap::Unknown(unknown)),
+            _ => Ok(it.services),
+        }))
     };
-    let Some(plugin) = plugins.iter().find(|plugin| plugin.is_controller() && plugin.driver() == driver) else {
+    let controller = match services(&Subject::object(kinds::CSI_DRIVER, "", driver)) {
+        Ok(all) => all.into_iter().next(),
+        Err(why) => return unknown(why),
+    };
+    let Some(controller @ Subject::Object { ns, name, .. }) = &controller else {
         return Link::new(Part::Provisioner, driver, broken, say!("nothing serves this driver")).object("", driver);
     };
-    // The sidecar elects its leader under the name of the driver.
-    let lease = facts.object::<Lease>(&plugin.metadata.namespace, &driver.replace(['.', '/'], "-"));
-    let lease = asking.ask(lease).ok().flatten();
-    let leads = |row: &&PodRow| lease.is_some_and(|lease| lease.spec.holder_identity == row.name);
-    let healthy = || owned(plugin, rows).filter(|row| sight.serves(row));
-    let link = match healthy().find(leads).or_else(|| healthy().next()) {
-        Some(row) => Link::new(Part::Provisioner, &row.name, State::Well, say!("")),
-        None => match owned(plugin, rows).next() {
-            Some(row) => {
-                let said = if sight.is_lost(&row.node) {
-                    say!("{} is not Ready", row.node)
-                } else {
-                    say!("{}, {} of {} ready", row.status, row.ready.0, row.ready.1)
-                };
-                Link::new(Part::Provisioner, &row.name, broken, said).object(&row.ns, &row.name)
-            }
-            None => Link::new(Part::Provisioner, &plugin.metadata.name, broken, say!("has no pod")),
-        },
+    let pods = match services(controller) {
+        Ok(pods) => pods,
+        Err(why) => return unknown(why),
     };
-    link.object(&plugin.metadata.namespace, &plugin.metadata.name).object("", driver)
+    // The sidecar elects its leader under the name of the driver.
+    let lease = asking.ask(facts.object::<Lease>(ns, &driver.replace(['.', '/'], "-"))).ok().flatten();
+    let pods = pods.iter().filter_map(|it| Some((it.to_object()?.name, state(facts, it, broken, asking))));
+    let link =
+        match pods.min_by_key(|(pod, (state, _))| (*state, lease.is_none_or(|it| it.spec.holder_identity != *pod))) {
+            Some((pod, (State::Well, _))) => Link::new(Part::Provisioner, pod, State::Well, say!("")),
+            Some((pod, (state, text))) => Link::new(Part::Provisioner, &pod, state, text).object(ns, &pod),
+            None => Link::new(Part::Provisioner, name, broken, say!("has no pod")),
+        };
+    link.object(ns, name).object("", driver)
 }
 
 fn persistent_volume(known: &Parts<'_>) -> Link {
@@ -250,14 +241,10 @@ fn attachment(sight: &Sight<'_>, known: &Parts<'_>, pod: &Pod) -> Option<Link> {
     }
 }
 
-fn node(sight: &Sight<'_>, pod: &Pod) -> Link {
+fn node(facts: &Facts<'_>, sight: &Sight<'_>, pod: &Pod, asking: &mut Asking) -> Link {
     let name = &pod.spec.node_name;
-    let (state, said) = match sight.nodes.as_ref().map(|rows| rows.iter().find(|row| row.name == *name)) {
-        Err(why) => (State::Unknown, why.clone()),
-        Ok(None) => (BROKEN, say!("is gone")),
-        Ok(Some(row)) if row.is_ready() => (State::Well, say!("Ready")),
-        Ok(Some(_)) => (BROKEN, say!("not Ready")),
-    };
+    let is_up = sight.nodes.as_ref().is_ok_and(|rows| rows.iter().any(|it| it.name == *name && it.is_ready()));
+    let (state, said) = state(facts, &Subject::node(name), if is_up { WEAK } else { BROKEN }, asking);
     Link::new(Part::Node, name, state, said).object("", name).at(Place::node(name))
 }
 
@@ -284,9 +271,9 @@ fn node_plugin(facts: &Facts<'_>, sight: &Sight<'_>, driver: &str, pod: &Pod, as
     if sight.is_lost(node) {
         return link(&row.name, State::Unknown, say!("its node is not Ready"));
     }
-    if !row.is_well() {
-        let said = say!("{}, {} of {} ready", row.status, row.ready.0, row.ready.1);
-        return link(&row.name, broken, said).object(&row.ns, &row.name);
+    let (state, text) = state(facts, &Subject::pod(row), broken, asking);
+    if state != State::Well {
+        return link(&row.name, state, text).object(&row.ns, &row.name);
     }
     match csi_node {
         Ok(Some(known)) if !known.spec.drivers.iter().any(|known| known.name == driver) => {

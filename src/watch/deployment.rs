@@ -12,12 +12,14 @@ use super::{Journey, Trip};
 use crate::checks::csi::{ceph_classes, is_plugin};
 use crate::checks::osd::by_osd;
 use crate::facts::tables::PodRow;
-use crate::facts::{Facts, Gap, Select, both, kinds};
+use crate::facts::{Facts, Gap, Select, View, both, kinds};
 use crate::lang::listed;
 use crate::objects::ceph::Status;
-use crate::objects::kube::condition;
-use crate::objects::rook::{BlockPool, CephCluster, ObjectStore};
+use crate::objects::kube::{Meta, condition};
+use crate::objects::rook::{BlockPool, CephCluster, Filesystem, ObjectStore};
 use crate::say;
+use crate::status::{self, Phase};
+use crate::subject::Subject;
 
 /// How long a cluster counts as new: what is missing later is another matter.
 const NEW: SignedDuration = SignedDuration::from_hours(1);
@@ -76,9 +78,9 @@ fn stages(facts: &Facts<'_>, object: &CephCluster) -> Result<Vec<Stage>, Gap> {
         ]);
     }
     parts.extend([
-        (&POOLS, pools(facts)),
-        (&FILESYSTEMS, filesystems(facts)),
-        (&OBJECT_STORES, object_stores(facts)),
+        (&POOLS, resources::<BlockPool>(facts, &POOLS, |it| &it.metadata)),
+        (&FILESYSTEMS, resources::<Filesystem>(facts, &FILESYSTEMS, |it| &it.metadata)),
+        (&OBJECT_STORES, resources::<ObjectStore>(facts, &OBJECT_STORES, |it| &it.metadata)),
         (&CSI, csi(facts)),
         (&CLAIM, claim(facts)),
     ]);
@@ -232,35 +234,20 @@ fn osds(facts: &Facts<'_>) -> Result<Option<Stage>, Gap> {
     Ok(Some(stage.for_pods(facts, current(pods).into_iter().filter(|pod| !pod.is_well()))))
 }
 
-/// Resources of Rook that the operator gets ready: name and phase.
-fn resources<'r>(kind: &'static Kind, all: impl Iterator<Item = (&'r str, &'r str)>) -> Option<Stage> {
-    let all: Vec<(&str, &str)> = all.collect();
-    let is_ready = |phase: &str| ["Ready", "Connected"].contains(&phase);
-    let open: Vec<&(&str, &str)> = all.iter().filter(|(_, phase)| !is_ready(phase)).collect();
-    let ready = all.len() - open.len();
-    let stage = Stage::counted(kind, (ready, all.len()), say!("{} of {} ready", ready, all.len()));
-    let name = |(name, phase): &&(&str, &str)| match phase.is_empty() {
-        true => (*name).to_owned(),
-        false => format!("{name} ({phase})"),
-    };
-    let waits_for = open.iter().map(name).collect();
-    let fails = open.iter().any(|(_, phase)| phase.contains("Fail"));
-    (!all.is_empty()).then_some(Stage { waits_for, fails, ..stage })
-}
-
-fn pools(facts: &Facts<'_>) -> Result<Option<Stage>, Gap> {
-    let pools = facts.list::<BlockPool>(Some(&facts.cluster()?.ns), Select::all())?;
-    Ok(resources(&POOLS, pools.iter().map(|pool| (&*pool.metadata.name, &*pool.status.phase))))
-}
-
-fn filesystems(facts: &Facts<'_>) -> Result<Option<Stage>, Gap> {
-    let all = facts.filesystems()?;
-    Ok(resources(&FILESYSTEMS, all.iter().map(|one| (&*one.metadata.name, &*one.status.phase))))
-}
-
-fn object_stores(facts: &Facts<'_>) -> Result<Option<Stage>, Gap> {
-    let all = facts.list::<ObjectStore>(Some(&facts.cluster()?.ns), Select::all())?;
-    Ok(resources(&OBJECT_STORES, all.iter().map(|one| (&*one.metadata.name, &*one.status.phase))))
+/// Rook's resources of one kind. Their status comes from lists that all of them share.
+fn resources<T: View>(facts: &Facts<'_>, kind: &'static Kind, meta: fn(&T) -> &Meta) -> Result<Option<Stage>, Gap> {
+    let listed = facts.list::<T>(Some(&facts.cluster()?.ns), Select::all())?;
+    let mut open =
+        all(listed.iter().map(meta).map(|it| Ok((&it.name, status::status(facts, &Subject::of::<T>(it))?))))?;
+    open.retain(|(_, it)| it.phase != Phase::Current);
+    let ready = listed.len() - open.len();
+    let stage = Stage::counted(kind, (ready, listed.len()), say!("{} of {} ready", ready, listed.len()));
+    let waits_for = open.iter().map(|(name, it)| format!("{name} ({})", it.state.english())).collect();
+    // A stage has its own deadline, which starts only after the stages before it.
+    let fails = open
+        .iter()
+        .any(|(_, it)| (it.phase == Phase::Failed && it.error.is_some()) || it.state.english().contains("Fail"));
+    Ok((!listed.is_empty()).then_some(Stage { waits_for, fails, ..stage }))
 }
 
 fn csi(facts: &Facts<'_>) -> Result<Option<Stage>, Gap> {

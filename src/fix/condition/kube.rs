@@ -11,13 +11,16 @@ use crate::checks::net::storage_networks;
 use crate::checks::node::boots;
 use crate::checks::ovn::kube_ovn_controller_unhealthy::LEADERLESS;
 use crate::checks::ovn::{self, ovn_central_down};
-use crate::facts::tables::NodeRow;
+use crate::facts::tables::{NodeRow, PodRow};
 use crate::facts::{Facts, Gap, Select, both};
 use crate::fix::restart::OPERATOR_LABEL;
 use crate::lang::clauses;
 use crate::lookup;
 use crate::objects::kube::{DaemonSet, Deployment, Lease, Namespace, Pod};
 use crate::say;
+use crate::status::{Phase, status};
+use crate::subject::Subject;
+use crate::watch::stage::all;
 
 /// Rook's annotations on an OSD that is being replaced.
 const REPLACED: &str = "osd.rook.io/replace";
@@ -62,6 +65,12 @@ fn is_failed_over(facts: &Facts<'_>, ns: &str, name: &str) -> Result<bool, Gap> 
     Ok(writer.is_some_and(|it| it.manager == "rook"))
 }
 
+/// Counts until there are enough. A row can rule a pod out, but still looks healthy after its node is lost.
+fn count_current<'r>(facts: &Facts<'_>, rows: impl Iterator<Item = &'r PodRow>, enough: usize) -> Result<usize, Gap> {
+    let statuses = rows.filter(|it| it.is_well()).map(|it| status(facts, &Subject::pod(it)));
+    Ok(all(statuses.filter(|it| !it.as_ref().is_ok_and(|it| it.phase != Phase::Current)).take(enough))?.len())
+}
+
 pub(super) fn pod_well(
     facts: &Facts<'_>,
     ns: &str,
@@ -75,7 +84,7 @@ pub(super) fn pod_well(
     if let Some(old) = old.first() {
         return Ok(Held::No(say!("{} still exists ({})", old.name, old.status)));
     }
-    Ok(Held::when(new.iter().any(|row| row.is_well()), || match new.first() {
+    Ok(Held::when(count_current(facts, new.iter().copied(), 1)? > 0, || match new.first() {
         Some(row) => say!("{} is {} {}/{}", row.name, row.status, row.ready.0, row.ready.1),
         None => say!("there is no pod yet"),
     }))
@@ -92,7 +101,7 @@ pub(super) fn pods_healthy(
     if let Some(old) = rows.iter().find(|row| instead_of.contains(&row.name)) {
         return Ok(Held::No(say!("{} still exists ({})", old.name, old.status)));
     }
-    let healthy = rows.iter().filter(|row| row.is_well()).count();
+    let healthy = count_current(facts, rows.iter(), at_least)?;
     Ok(Held::when(healthy >= at_least, || say!("{} of {} are healthy", healthy, at_least)))
 }
 
