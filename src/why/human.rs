@@ -28,6 +28,11 @@ pub fn why(report: &Report, subject: &Subject, look: Look) -> String {
     let (ink, mark) = severity(answer.about.first().map_or(root.severity, |first| first.severity));
     let first = [(ink, mark), (Ink::Plain, " "), (Ink::Bold, subject.title.as_str()), (Ink::Plain, ": ")];
     page.hang_below(&first, &[(Ink::Plain, "  ")], Ink::Bold, &brief::brief(&root.summary, page.room(3)));
+    // A finding about something that it needs may not be the reason why it fails.
+    let is_named = answer.about.iter().any(|it| subject.is_met_by(it));
+    if let Some(it) = subject.conclusion.as_ref().filter(|it| !is_named && it.outcome != Outcome::Works) {
+        page.hang(&[(Ink::Plain, "  ")], Ink::Plain, &clean::sentence(it.reason.told(report.lang)));
+    }
     signs(&mut page, report);
     details::draw(&mut page, subject, report.lang, look.verbose);
     if answer.way.len() > 1 {

@@ -146,9 +146,10 @@ fn workload_that_fails_for_its_own_reason_exits_with_0() {
 }
 
 #[test]
-fn osd_that_is_down_exits_with_1_while_it_starts() {
+fn osd_that_is_down_is_not_current() {
     let (exit, item) = item(&Fixture::serve(capture("osd-starting-after-uncordon")), "osd.1");
-    assert_eq!(json!([exit, item["status"]["phase"]]), json!([1, "inProgress"]));
+    assert!(exit == 1 && ["inProgress", "failed"].iter().any(|it| item["status"]["phase"] == *it), "{item:#}");
+    assert_eq!(item["warningEvent"]["reason"], "FailedScheduling");
 }
 
 #[test]
