@@ -134,9 +134,6 @@ fn record(cli: &Cli, flags: &Capture, runtime: &Runtime, progress: &Progress) ->
         None
     };
     let missing: Vec<Missing> = captured.missing().map(|(what, why)| missing(what, why)).collect();
-    let is_optional = |(what, why): (&str, &str)| {
-        why.starts_with("forbidden") && kinds::OPTIONAL.iter().any(|it| what.contains(&it.resource()))
-    };
     let exit = if captured.missing().all(is_optional) { Exit::Healthy } else { Exit::Unknown };
     let summary = Summary {
         api_version: ApiVersion::V1,
@@ -263,6 +260,11 @@ fn human(summary: &Summary) -> String {
     text
 }
 
+/// Whether it is a denied read that roles of earlier versions do not cover.
+fn is_optional((what, why): (&str, &str)) -> bool {
+    why.starts_with("forbidden") && kinds::OPTIONAL.iter().any(|it| what.contains(&it.resource()))
+}
+
 /// Missing items, one line per reason.
 fn by_reason(missing: &[Missing]) -> BTreeMap<&str, Vec<&str>> {
     let mut reasons: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
@@ -288,6 +290,13 @@ fn shortly(missing: &[Missing]) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn only_a_denied_optional_kind_keeps_the_exit_status() {
+        assert!(is_optional(("cephobjectrealms.ceph.rook.io", "forbidden")));
+        assert!(!is_optional(("cephobjectrealms.ceph.rook.io", "timeout")));
+        assert!(!is_optional(("cephblockpools.ceph.rook.io", "forbidden")));
+    }
 
     #[test]
     fn files_are_named_after_cluster_and_time() {
