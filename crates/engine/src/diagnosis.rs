@@ -27,7 +27,7 @@ use futures::future::{join, join_all};
 use jiff::Timestamp;
 
 use crate::causes;
-use crate::check::{Check, Evidence, Finding, FixKind, Place, Severity};
+use crate::check::{Check, Finding, FixKind, Place, Severity};
 use crate::degraded::{Degraded, degraded};
 use crate::facts::pieces::Pieces;
 use crate::facts::{Cluster, Fact, Facts, Gap, Source, Store, Unknown, Why};

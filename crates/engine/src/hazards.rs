@@ -4,8 +4,8 @@
 
 use serde_json::{Value, json};
 
-use crate::checks::common::inspections::is_unavailable;
 use crate::check::Remedy;
+use crate::checks::common::inspections::is_unavailable;
 use crate::checks::common::operator::OPERATOR;
 use crate::facts::{Facts, Gap, kinds};
 use crate::hazard::{Hazard, Replaced};
@@ -21,7 +21,10 @@ const CEPH_IMAGE: [&str; 3] = ["spec", "cephVersion", "image"];
 pub(crate) fn review(facts: &Facts<'_>, remedy: &mut Remedy) {
     remedy.edit_steps(|steps| {
         for step in steps.iter_mut() {
-            let compared = match step.operations() { [] => step.clone(), _ => step.clone().compared_with(&|replaced| current(facts, step, replaced)), };
+            let compared = match step.operations() {
+                [] => step.clone(),
+                _ => step.clone().compared_with(&|replaced| current(facts, step, replaced)),
+            };
             let creates_osds = starts_reconcile(step) && has_blank_disks(facts);
             *step = if creates_osds { compared.with_hazard(Hazard::NewOsds) } else { compared };
         }
@@ -87,29 +90,29 @@ pub fn is_running(image: &str, cluster: &CephCluster) -> bool {
 }
 
 fn starts_reconcile(step: &Command) -> bool {
-if step.operations().is_empty() {
-    let is_target = |word: &str| word.starts_with("cephcluster") || word.contains(OPERATOR);
-    return !step.only_reads() && !step.text.contains(" exec ") && step.text.split(' ').any(is_target);
-}
-step.operations().iter().any(|operation| match operation {
+    if step.operations().is_empty() {
+        let is_target = |word: &str| word.starts_with("cephcluster") || word.contains(OPERATOR);
+        return !step.only_reads() && !step.text.contains(" exec ") && step.text.split(' ').any(is_target);
+    }
+    step.operations().iter().any(|operation| match operation {
         Operation::Edit(_, Edit::Scale(0)) => false,
         Operation::Edit(target, _) | Operation::Restart(target) | Operation::RollBack(target) => {
             target.resource == Resource::CephCluster || target.name.starts_with(OPERATOR)
         }
-        Operation::Create(..) | Operation::Recreate(..) | Operation::Ceph(_) => false, })
+        Operation::Create(..) | Operation::Recreate(..) | Operation::Ceph(_) => false,
+    })
 }
 
 /// A disk that could not be read may be blank.
 fn has_blank_disks(facts: &Facts<'_>) -> bool {
     facts.ceph_cluster().is_ok_and(|it| takes_blank_disks(&it.spec.storage))
-        && devices::blank(facts).is_ok_and(|(blank, gaps)| !blank.is_empty() || gaps.iter().any(|it| !is_unavailable(&it.why)))
+        && devices::blank(facts)
+            .is_ok_and(|(blank, gaps)| !blank.is_empty() || gaps.iter().any(|it| !is_unavailable(&it.why)))
 }
 
 /// Requests the reads that show blank disks, if a step of the remedy could turn them into OSDs.
 pub(crate) fn read_disks(facts: &Facts<'_>, remedy: impl FnOnce() -> Remedy) -> Result<(), Gap> {
-    if takes_blank_disks(&facts.ceph_cluster()?.spec.storage)
-        && remedy().steps.iter().any(starts_reconcile)
-    {
+    if takes_blank_disks(&facts.ceph_cluster()?.spec.storage) && remedy().steps.iter().any(starts_reconcile) {
         // Without a quorum the OSDs' metadata would wait for its timeout.
         facts.ceph_status()?;
         devices::blank(facts)?;

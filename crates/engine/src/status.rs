@@ -81,6 +81,11 @@ impl Status {
         Self { error: error.map(|it| it.evidence), ..Self::new(phase, say!("{}", state), since) }
     }
 
+    /// Whether it has begun to start, or become current, within this time. One that waits for a drained node has not.
+    pub(crate) fn has_just_started(&self, facts: &Facts<'_>, within: SignedDuration) -> bool {
+        self.is_starting(facts, within) && !time::older(facts, self.since, within)
+    }
+
     /// Whether it is in progress, or has become current within this time.
     pub(crate) fn is_starting(&self, facts: &Facts<'_>, within: SignedDuration) -> bool {
         self.phase == Phase::InProgress || (self.phase == Phase::Current && time::is_within(facts, self.since, within))
@@ -190,12 +195,18 @@ fn awaited(facts: &Facts<'_>, subject: &Subject, own: &Status) -> Result<Option<
         false => follow(facts, std::slice::from_ref(subject), services, &mut reads).split_off(1),
     };
     let tried = own.error.as_ref().and_then(|it| it.at).or(own.since);
-    let is_awaited =
-        |it: &Status| it.is_starting(facts, time::POD_START) && (it.phase == Phase::InProgress || it.since > tried);
-    // An attachment is a step of the pod's own start.
-    let needs = needs.into_iter().filter(|it| !it.is(kinds::VOLUME_ATTACHMENT));
+    let is_awaited = |need: &Subject, it: &Status| match it.phase {
+        Phase::InProgress => it.has_just_started(facts, time::RECOVERY),
+        // The connections to a node that has lost power take minutes to time out.
+        _ => {
+            it.has_just_started(facts, if need.is(kinds::NODE) { time::RECOVERY } else { time::POD_START })
+                && it.since > tried
+        }
+    };
+    // An attachment is a step of the pod's own start, and the members of a group are on the path themselves.
+    let needs = needs.into_iter().filter(|it| !it.is(kinds::VOLUME_ATTACHMENT) && !matches!(it, Subject::Daemons(_)));
     let awaited: Vec<Subject> =
-        needs.filter(|it| reads.take(alone(facts, it)).is_some_and(|it| is_awaited(&it))).collect();
+        needs.filter(|need| reads.take(alone(facts, need)).is_some_and(|it| is_awaited(need, &it))).collect();
     reads.finish(awaited.into_iter().next())
 }
 
@@ -218,10 +229,13 @@ fn is_unanswered(facts: &Facts<'_>, subject: &Subject, own: &Status) -> Result<b
         other => !other.is(kinds::CEPH_CLUSTER),
     });
     let edited = settings.filter_map(|it| reads.take(metadata::edited_at(facts, it))?).max();
-    let named = path
-        .iter()
-        .filter(|it| it.is(kinds::STORAGE_CLASS) || it.is(kinds::OBJECT_STORE))
-        .filter(|_| !subject.is(kinds::POD));
+    let named = path.iter().filter(|it| match it {
+        // A class that has no volumes yet may be about to be installed.
+        Subject::Object { name, .. } if it.is(kinds::STORAGE_CLASS) => {
+            subject.is(kinds::CLAIM) && facts.volumes().is_ok_and(|all| all.iter().any(|it| it.storage_class == *name))
+        }
+        _ => it.is(kinds::OBJECT_STORE) && subject.is(kinds::BUCKET_CLAIM),
+    });
     let lacks_one = named.filter_map(|it| reads.take(metadata::find(facts, it))).any(|it| it.is_none());
     let unknown = std::mem::take(&mut reads.failed)
         .into_iter()

@@ -11,5 +11,5 @@ add:
 write:
   rookdoctor/exec/rook-ceph/rook-ceph-mon-a-wt489lnbzf-ql2g7/mon/inspect_history.stdout: '[{"at": "2024-07-09T07:51:50Z", "kind": "config", "name": "osd", "field": "osd_scrub_begin_hour", "old": null, "new": "1", "by": "client.admin at 10.244.1.6"}, {"at": "2024-07-09T07:51:50Z", "kind": "user", "name": "client.csi-rbd-provisioner", "field": "mon caps", "old": null, "new": "allow r", "by": "client.admin at 10.244.1.6"}]'
 expect:
-  finds: [{code: CSI010, reason: field-changed, confidence: medium, says: [stays Pending, auth caps client.csi-rbd-provisioner mon], never: [osd_scrub_begin_hour]}]
+  finds: [{code: CSI010, reason: field-changed, confidence: medium, says: ["Pending, with no error", auth caps client.csi-rbd-provisioner mon], never: [osd_scrub_begin_hour]}]
   silent: [CSI028]

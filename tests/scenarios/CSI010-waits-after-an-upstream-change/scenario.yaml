@@ -1,4 +1,4 @@
-about: A PVC has waited 30 seconds without an error, and only a pool was changed just before.
+about: A PVC has waited 30 seconds without an error, and only its pool was changed just before.
 base: healthy-classic-podnet
 add:
 - path: namespaces/apps/core/persistentvolumeclaims.yaml
@@ -9,6 +9,6 @@ add:
     spec: {storageClassName: rook-ceph-block}
     status: {phase: Pending}
 write:
-  rookdoctor/exec/rook-ceph/rook-ceph-mon-a-wt489lnbzf-ql2g7/mon/inspect_history.stdout: '[{"at": "2024-07-09T07:51:50Z", "kind": "config", "name": "osd", "field": "osd_scrub_begin_hour", "old": null, "new": "1", "by": "client.admin at 10.244.1.6"}, {"at": "2024-07-09T07:51:50Z", "kind": "pool", "name": ".mgr", "field": "min_size", "old": "3", "new": "2", "by": "client.admin at 10.244.1.6"}]'
+  rookdoctor/exec/rook-ceph/rook-ceph-mon-a-wt489lnbzf-ql2g7/mon/inspect_history.stdout: '[{"at": "2024-07-09T07:51:50Z", "kind": "config", "name": "osd", "field": "osd_scrub_begin_hour", "old": null, "new": "1", "by": "client.admin at 10.244.1.6"}, {"at": "2024-07-09T07:51:50Z", "kind": "pool", "name": "replicapool", "field": "min_size", "old": "3", "new": "2", "by": "client.admin at 10.244.1.6"}]'
 expect:
-  finds: [{code: CSI010, reason: field-changed, confidence: medium, says: [osd pool set .mgr min_size 3]}]
+  finds: [{code: CSI010, reason: field-changed, confidence: medium, says: [osd pool set replicapool min_size 3]}]

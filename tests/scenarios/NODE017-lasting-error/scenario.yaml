@@ -19,6 +19,7 @@ add:
     involvedObject: {kind: Pod, namespace: rook-ceph, name: rook-ceph-discover-x2lkp}
     type: Warning
     reason: FailedMount
+    firstTimestamp: "2024-07-09T07:51:51Z"
     lastTimestamp: "2024-07-09T07:52:20Z"
     message: 'MountVolume.SetUp failed for volume "config" : configmap references non-existent config key: config'
 expect:

@@ -1,43 +1,73 @@
 //! Findings that are only the trace of something in progress: a daemon that restarts, a node that boots, a reconcile.
 
 use crate::check::Finding;
-use crate::facts::{Facts, Gap, kinds};
+use crate::facts::{Facts, Gap, kinds, optional};
 use crate::reads::Reads;
 use crate::state::State::{self, *};
-use crate::status::{Phase, status};
+use crate::status::{Phase, Status, status};
 use crate::subject::Subject;
 use crate::subject::of_finding::subjects;
 use crate::time;
 
-/// Whether one of the subjects that this state is about is starting, and none has failed.
+/// Whether one of the subjects that this state depends on is starting, and none has failed.
 pub(super) fn explains(facts: &Facts<'_>, state: State, finding: &Finding) -> Result<bool, Gap> {
-    let is_deciding: fn(&Subject) -> bool = match (state, finding.detail.as_deref()) {
+    let own =
+        |is_meant: fn(&Subject) -> bool| subjects(state, finding).into_iter().filter(is_meant).collect::<Vec<_>>();
+    let all = |kinds: &[&str]| kinds.iter().copied().map(Subject::daemons).collect::<Vec<_>>();
+    let in_progress = |_: &Subject, it: &Status| it.phase == Phase::InProgress;
+    // Ceph's answers and the pods are read at different moments.
+    let restarts = |_: &Subject, it: &Status| it.is_starting(facts, time::FIRST_RETRIES);
+    let has_just_stopped =
+        |_: &Subject, it: &Status| it.phase == Phase::InProgress && it.has_just_started(facts, time::POD_START);
+    match (state, finding.detail.as_deref()) {
         // Ceph counts "stuck peering" from a PG's last report, so a new OSD makes idle PGs look stuck.
-        (Data, _) => |it| *it == Subject::Pgs,
+        (Data, _) => any(facts, &[Subject::Pgs], &in_progress),
         // The operator ends an upgrade with this step.
-        (_, Some("OSD_UPGRADE_FINISHED")) => |it| it.is(kinds::CEPH_CLUSTER),
-        _ if finding.remedy.is_proved => return Ok(false),
-        (Replicas, _) => |it| *it == Subject::Pgs,
-        (MonRuns | MonHeard | InQuorum | OsdRuns | OsdHeard | Mgr, _) | (MonSpare, Some("missing")) => is_daemon,
-        (Mds | Service, _) => |it| is_daemon(it) || it.is(kinds::FILESYSTEM),
+        (_, Some("OSD_UPGRADE_FINISHED")) => any(facts, &own(|it| it.is(kinds::CEPH_CLUSTER)), &in_progress),
+        _ if finding.remedy.is_proved => Ok(false),
+        (Replicas, _) => any(facts, &[Subject::Pgs], &in_progress),
+        // An election, while the others are Ready.
+        (Quorum | CephAnswers | MonHeard, _) if facts.ceph_status().is_err() => {
+            let is_one = optional(facts.mon_pods())?
+                .is_some_and(|all| all.iter().filter(|it| it.is_well()).count() * 2 > all.len());
+            Ok(is_one && any(facts, &all(&["mon"]), &has_just_stopped)?)
+        }
+        (MonRuns | MonHeard | InQuorum | OsdRuns | Mgr, _) | (MonSpare, Some("missing")) => {
+            any(facts, &own(is_daemon), &restarts)
+        }
+        (Mds | Service, _) => any(facts, &own(|it| is_daemon(it) || it.is(kinds::FILESYSTEM)), &restarts),
+        // Requests wait while a mon or an OSD is replaced, and Ceph is degraded meanwhile.
+        (Requests | MdsKeepsUp, _) | (MonStore, None)
+            if finding.evidence.iter().all(|it| it.source().is_ceph() && it.excerpt.contains("slow")) =>
+        {
+            any(facts, &all(&["mon", "osd"]), &has_just_stopped)
+        }
         (
             Ovs | KubeOvnCni | PodNetwork | NodeReady | MultusInstalled | Multus | Sandbox | Paths | NodePlugin
             | Registered,
             _,
-        ) => |it| it.is(kinds::NODE) || it.is(kinds::POD),
-        _ => return Ok(false),
-    };
-    let (mut reads, mut is_starting) = (Reads::default(), false);
-    for subject in subjects(state, finding).into_iter().filter(is_deciding) {
-        match reads.take(status(facts, &subject)) {
+        ) => {
+            let boots = |subject: &Subject, it: &Status| subject.is(kinds::NODE) && it.phase == Phase::InProgress;
+            let nodes = own(|it| it.is(kinds::NODE));
+            Ok(nodes.len() == 1
+                && any(facts, &nodes, &boots)?
+                && any(facts, &own(|it| it.is(kinds::NODE) || it.is(kinds::POD)), &boots)?)
+        }
+        _ => Ok(false),
+    }
+}
+
+fn any(facts: &Facts<'_>, subjects: &[Subject], is_starting: &dyn Fn(&Subject, &Status) -> bool) -> Result<bool, Gap> {
+    let (mut reads, mut has_one) = (Reads::default(), false);
+    for subject in subjects {
+        match reads.take(status(facts, subject)) {
             Some(it) if it.phase >= Phase::Failed => return Ok(false),
-            // Ceph's answers and the pods are read at different moments.
-            Some(it) => is_starting |= it.is_starting(facts, time::FIRST_RETRIES),
+            Some(it) => has_one |= is_starting(subject, &it),
             None => {}
         }
     }
     let is_known = reads.failed.is_empty();
-    reads.finish(is_starting && is_known)
+    reads.finish(has_one && is_known)
 }
 
 fn is_daemon(subject: &Subject) -> bool {

@@ -30,7 +30,11 @@ impl Rollback {
         match forbidding.iter().map(|(hazard, _)| *hazard).min() {
             Some(hazard) => Self::Unsafe(hazard),
             None if fields.iter().any(|it| it.values.is_none()) => Self::Unknown,
-            None => match (command, doubtful.first()) { (Some(command), _) => Self::Steps(vec![command]), (None, Some((hazard, _))) => Self::Unsafe(*hazard), (None, None) => Self::Manual, },
+            None => match (command, doubtful.first()) {
+                (Some(command), _) => Self::Steps(vec![command]),
+                (None, Some((hazard, _))) => Self::Unsafe(*hazard),
+                (None, None) => Self::Manual,
+            },
         }
     }
 

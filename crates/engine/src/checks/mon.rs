@@ -25,7 +25,7 @@ use crate::checks::common::operator::OPERATOR;
 use crate::facts::tables::PodRow;
 use crate::facts::{CephCommand, Cluster, Fact, Facts, Gap, MonPod, Settled, Unknown, Why, kinds};
 use crate::objects::ceph::{Mon as MapMon, MonStatus};
-use crate::objects::kube::{ConfigMap, ContainerStatus, Deployment, Pod, PodSpec};
+use crate::objects::kube::{ConfigMap, Deployment, PodSpec};
 use crate::objects::rook::CephCluster;
 use crate::shell::{Command, quoted};
 use crate::status;

@@ -1,13 +1,10 @@
 //! The state of a pod and its containers.
 
-use jiff::Timestamp;
-
 use crate::check::{Evidence, ObjectRef, Place, quote};
 use crate::facts::tables::NodeRow;
 use crate::facts::{Facts, Gap, Log, Settled, both};
 use crate::objects::kube::{Condition, ContainerStatus, Pod, Terminated, condition};
 use crate::shell::Command;
-use crate::time;
 
 /// The row of a pod on a node that is lost still says Running.
 pub(crate) fn is_lost(nodes: &[NodeRow], name: &str) -> bool {

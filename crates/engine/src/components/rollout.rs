@@ -51,7 +51,9 @@ impl Replaced {
         let log = optional(facts.log(&operator.ns, &operator.name, OPERATOR))?;
         let age = |line: &LogLine| Some(facts.now().duration_since(line.at?));
         let (ns, is_only) = (&facts.cluster()?.ns, facts.as_recorded(Facts::ceph_clusters)?.len() == 1);
-        let lines = log.iter().flat_map(|log| &log.lines).filter(|line| is_of(&line.text, ns, is_only));
+        let recent =
+            log.iter().flat_map(|log| &log.lines).filter(|line| age(line).is_some_and(|it| it < time::POD_START));
+        let lines = recent.filter(|line| is_of(&line.text, ns, is_only));
         Ok(Self(updates(lines.filter_map(|line| Some((line.text.as_str(), age(line)?))).rev())))
     }
 

@@ -4,14 +4,12 @@ use std::collections::BTreeSet;
 
 use jiff::Timestamp;
 
-use crate::checks::common::budgets::{covers, pods_on, tight};
 use super::{Degradation, Kind};
-use crate::activity::{is_rolling, progressing};
 use crate::check::outcome::Placed;
 use crate::check::{Place, Text};
+use crate::checks::common::budgets::{covers, pods_on, tight};
 use crate::checks::common::maintenance::cordoned_at;
 use crate::facts::Facts;
-use crate::facts::tables::is_new_age;
 use crate::lang::listed;
 use crate::objects::kube::Node;
 use crate::state::State;
@@ -53,8 +51,14 @@ fn drain(facts: &Facts<'_>, nodes: &BTreeSet<&str>) -> Option<Work> {
     let since = cordoned.iter().filter_map(|name| cordoned_at(facts.object::<Node>("", name).ok()??)).min();
     (!cordoned.is_empty()).then(|| Work {
         summary: Some(match blocked_drain(facts, &cordoned) {
-Some((node, budget)) => say!("the drain of {}, for which PodDisruptionBudget {} blocks that of {}", listed(&cordoned), budget, node),
-None => say!("the drain of {}", listed(&cordoned)), }),
+            Some((node, budget)) => say!(
+                "the drain of {}, for which PodDisruptionBudget {} blocks that of {}",
+                listed(&cordoned),
+                budget,
+                node
+            ),
+            None => say!("the drain of {}", listed(&cordoned)),
+        }),
         since,
         waits_for: Some(say!("{} uncordoned", listed(&cordoned))),
     })

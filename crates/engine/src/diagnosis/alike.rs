@@ -133,8 +133,9 @@ fn cause(Placed { id, check, finding, .. }: &Placed, analyses: &Analyses) -> Opt
     }
     fix.extend(remedy.commands.iter().cloned());
     let is_complete = has_cure(remedy) && remedy.commands.iter().all(|it| !it.contains(" edit ") && !it.contains('<'));
-    is_complete.then(|| Cause {
-        reason: format!("{} {}", check.code, finding.summary.template),
+    let error = evidence.first().filter(|_| !is_complete && remedy.is_proved && at.is_empty()).map(|it| &it.excerpt);
+    (is_complete || error.is_some()).then(|| Cause {
+        reason: format!("{} {} {error:?}", check.code, finding.summary.template),
         places: at.clone(),
         fix,
     })

@@ -2,7 +2,7 @@
 
 use crate::check::{Activity, Check, Finding, ObjectRef, Place, Severity};
 use crate::checks::common::failed;
-use crate::state::State;
+use crate::state::{Reach, State};
 
 type Found = (&'static Check, Finding);
 
@@ -10,11 +10,19 @@ type Found = (&'static Check, Finding);
 pub(super) fn indices(findings: &[Found]) -> Vec<usize> {
     let others: Vec<&Finding> =
         findings.iter().filter(|it| !is_status(it) && it.1.severity > Severity::Info).map(|(_, it)| it).collect();
+    // A fault of a node or of its network accounts for the pods there.
+    let of_nodes = findings.iter().filter(|(check, it)| {
+        it.severity == Severity::Critical
+            && it.denies.unwrap_or(check.state) <= State::Sandbox
+            && it.denies.unwrap_or(check.state).reach() != Reach::Thing
+    });
+    let nodes: Vec<&str> = of_nodes.flat_map(|(_, it)| &it.at).filter_map(Place::as_node).collect();
     let is_covered = |own: &Finding| {
-        let objects = own.objects.iter().take(if own.severity == Severity::Info { usize::MAX } else { 1 });
+        let mut objects = own.objects.iter().take(if own.severity == Severity::Info { usize::MAX } else { 1 });
         let mut daemons = own.at.iter().filter(|it| matches!(it, Place::Daemon(_)));
         daemons.any(|daemon| others.iter().any(|it| it.at.contains(daemon)))
-            || objects.into_iter().all(|object| others.iter().any(|it| is_about(it, object)))
+            || own.at.iter().filter_map(Place::as_node).any(|it| nodes.contains(&it))
+            || objects.all(|object| others.iter().any(|it| is_about(it, object)))
     };
     (0..findings.len()).filter(|&at| is_status(&findings[at]) && is_covered(&findings[at].1)).collect()
 }

@@ -30,7 +30,11 @@ fn loss(placed: &Placed) -> Loss {
         (_, Severity::Critical) | (Bucket, _) => Loss::Unavailable,
         (Bound, _) if is_request => Loss::Unavailable,
         _ if check.is_risk => Loss::Housekeeping,
-        (Replicas | InQuorum | MonRuns | MonStore | OsdRuns | OsdHeard | Space | PoolSpace | NodeUp, _) => Loss::AtRisk,
+        (
+            Replicas | InQuorum | MonRuns | MonStore | OsdRuns | OsdHeard | Space | PoolSpace | NodeUp | NodeRoom
+            | Schedulable,
+            _,
+        ) => Loss::AtRisk,
         (Advised, _) => Loss::Housekeeping,
         _ => Loss::Degraded,
     }

@@ -17,10 +17,8 @@ use super::clusters::discover;
 use crate::check::Check;
 use crate::facts::{Cluster, Fact, Facts, Gap, Reading, Row, Source, Store, Unknown, Why};
 
-/// The tree is at most this deep; a check that still wants something then is unknown.
-pub(super) const ROUNDS: u32 = 12;
-/// A single question run on its own prefetches nothing, so it descends one level at a time.
-const ROUNDS_OF_ONE: u32 = 24;
+/// A path and the search for a cause are at most this deep; a check that still wants something then is unknown.
+pub(super) const ROUNDS: u32 = 24;
 /// Requests under way at once.
 const CONCURRENCY: usize = 24;
 /// How long a silence may last before what has arrived is judged without the rest.
@@ -108,7 +106,7 @@ pub(super) async fn answered<T>(
     loop {
         let facts = Facts::new(&reader.store, cluster, reader.source.now(), namespace);
         match question(&facts) {
-            Err(Gap::Wanted(wanted)) if reader.rounds < ROUNDS_OF_ONE => reader.read_all(wanted).await,
+            Err(Gap::Wanted(wanted)) if reader.rounds < ROUNDS => reader.read_all(wanted).await,
             Err(Gap::Wanted(wanted)) => {
                 let left = wanted.into_iter().next();
                 let unknown = left.map(|fact| Gap::Unknown(Unknown { fact, why: Why::OverBudget }));

@@ -12,7 +12,7 @@ use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Kind, Select, both, kinds};
 use crate::objects::kube::{Claim, Deployment, PersistentVolume, Pod};
 use crate::objects::object_bucket::BucketClaim;
-use crate::objects::rook::{ObjectStore, ObjectZone};
+use crate::objects::rook::{BlockPool, ObjectStore, ObjectZone, ObjectZoneGroup};
 use crate::objects::snapshot::VolumeSnapshot;
 use crate::reads::Reads;
 use crate::subject::{Subject, metadata};
@@ -84,7 +84,14 @@ fn of_object(facts: &Facts<'_>, kind: Kind, ns: &str, name: &str, reads: &mut Re
         "CephCluster" => {
             [operator()?].into_iter().chain(["mon", "mgr", "osd"].map(Subject::daemons)).chain([Subject::Pgs]).collect()
         }
-        "CephBlockPool" => vec![Subject::Pool(name.to_owned())],
+        "CephBlockPool" => {
+            let own = facts.list::<BlockPool>(Some(ns), Select::all())?.iter().filter(|it| it.metadata.name == name);
+            own.map(|it| Subject::Pool(pool_name(it).to_owned())).collect()
+        }
+        "CephObjectZoneGroup" => Vec::from_iter(
+            facts.object::<ObjectZoneGroup>(ns, name)?.map(|it| beside(kinds::OBJECT_REALM, &it.spec.realm)),
+        ),
+        "CephNVMeOFGateway" => daemons(facts, "nvmeof", name)?,
         "CephFilesystem" => [
             daemons(facts, "mds", name)?,
             pools(facts, reads, |it| it["cephfs"].as_object().is_some_and(|tags| tags.values().any(|it| it == name))),
@@ -111,6 +118,10 @@ fn of_object(facts: &Facts<'_>, kind: Kind, ns: &str, name: &str, reads: &mut Re
         }
         _ => Vec::new(),
     })
+}
+
+pub(super) fn pool_name(pool: &BlockPool) -> &str {
+    if pool.spec.name.is_empty() { &pool.metadata.name } else { &pool.spec.name }
 }
 
 fn of_pod(facts: &Facts<'_>, pod: &Pod, reads: &mut Reads) -> Vec<Subject> {

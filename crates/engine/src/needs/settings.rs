@@ -5,6 +5,7 @@ use crate::components::daemons::deployment_name;
 use crate::components::operator::{OPERATOR, OPERATOR_CONFIG};
 use crate::facts::{Cluster, Facts, Gap, Kind, Select, both, kinds};
 use crate::objects::kube::{self, Claim, ClusterRoleBinding, Pod, RoleBinding};
+use crate::objects::rook::BlockPool;
 use crate::products::ceph_csi::family;
 use crate::products::rook::MON_ENDPOINTS;
 use crate::reads::Reads;
@@ -17,10 +18,13 @@ pub(crate) fn settings(facts: &Facts<'_>, subject: &Subject, reads: &mut Reads) 
         Subject::Daemons(kind) => Ok(vec![Subject::Config(kind.clone()), ceph_cluster(cluster)]),
         Subject::Pool(name) => {
             let (block, filesystems) =
-                both(metadata::list(facts, kinds::BLOCK_POOL, &cluster.ns), facts.filesystems())?;
+                both(facts.list::<BlockPool>(Some(&cluster.ns), Select::all()), facts.filesystems())?;
             let is_of = |owner: &str| name.strip_prefix(owner).is_some_and(|it| it.starts_with('-'));
             let owners = [
-                block.iter().find(|it| it.meta.name == *name).map(|_| (kinds::BLOCK_POOL, name.as_str())),
+                block
+                    .iter()
+                    .find(|it| super::services::pool_name(it) == name)
+                    .map(|it| (kinds::BLOCK_POOL, it.metadata.name.as_str())),
                 filesystems
                     .iter()
                     .find(|it| is_of(&it.metadata.name))

@@ -1,19 +1,16 @@
 //! A change shortly before a fault, on its dependency path, as a candidate for its cause. The remedy is its rollback, if that is safe.
 
 use std::cmp::Reverse;
-use std::collections::BTreeSet;
 
 use jiff::SignedDuration;
 
 use super::candidate::{Candidate, Cause, Proximity};
 use super::{Analysis, date, only_looks};
 use crate::changes::{Change, Field, Rollback, Subject};
-use crate::check::{Confidence, Finding, ObjectRef, Place, RecentChange, Remedy};
+use crate::check::{Confidence, Finding, RecentChange, Remedy};
 use crate::facts::query::SettingKind;
 use crate::facts::{Facts, kinds};
 use crate::needs::{follow, path, services, settings};
-use crate::products::ceph_csi::family;
-use crate::products::rook_users;
 use crate::reads::Reads;
 use crate::state::State;
 use crate::subject;

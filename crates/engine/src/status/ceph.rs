@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use jiff::{SignedDuration, Timestamp};
 
+use super::pods::started_at;
 use super::{OfPart, Phase, Status, worst_part};
 use crate::check::{Evidence, ObjectRef};
 use crate::components::daemons::{daemon_of_pod, deployment_name, pods_of_daemon};
@@ -16,8 +17,8 @@ use crate::objects::kube::Event;
 use crate::subject::Subject;
 use crate::{say, time};
 
-/// An upgrade of Rook and one of Ceph start a daemon twice.
-const STARTS: usize = 3;
+/// In ten minutes. Three count if each is stopped within the time that a start may take; an upgrade and a drain leave more between them.
+const STARTS: usize = 5;
 
 /// From its pod and from Ceph, which are read at different moments.
 pub(super) fn daemon(facts: &Facts<'_>, kind: &str, id: &str, of_part: OfPart) -> Result<Status, Gap> {
@@ -30,7 +31,8 @@ pub(super) fn daemon(facts: &Facts<'_>, kind: &str, id: &str, of_part: OfPart) -
     };
     let row = rows.first().filter(|it| !it.is_replaced() || it.status == "Terminating");
     let is_settled = row.is_some_and(|it| it.is_well() && !it.has_started_within(time::RECOVERY));
-    if let Some(row) = row
+    // A new pod waits for the node of the old one.
+    if let Some(row) = rows.iter().find(|it| it.placed).filter(|_| row.is_some())
         && optional(facts.nodes())?.is_some_and(|nodes| is_lost(nodes, &row.node))
     {
         return Ok(Status {
@@ -38,11 +40,14 @@ pub(super) fn daemon(facts: &Facts<'_>, kind: &str, id: &str, of_part: OfPart) -
             ..of_part(facts, &Subject::node(&row.node))?
         });
     }
-    if is_up != Some(false) && (is_settled || (is_up.is_some() && facts.cluster()?.external)) {
+    let replaced = Replaced::read(facts)?;
+    // OSDs are announced in every reconcile, also if nothing changes.
+    let may_stop = row.is_some_and(|it| replaced.has(it)) && (kind != "osd" || is_up == Some(false));
+    if is_up != Some(false) && ((is_settled && !may_stop) || (is_up.is_some() && facts.cluster()?.external)) {
         return Ok(Status::current(state, None));
     }
-    let pod = row.filter(|_| !is_settled).map(|it| of_part(facts, &Subject::pod(it))).transpose();
-    let ((pod, replaced), starts) = both(both(pod, Replaced::read(facts)), repeated_starts(facts, kind, id))?;
+    let (pod, starts) =
+        both(row.map(|it| of_part(facts, &Subject::pod(it))).transpose(), repeated_starts(facts, kind, id))?;
     let is_updated = replaced.deployments().any(|it| it == deployment_name(kind, id));
     let in_progress = |state, since| Status::new(Phase::InProgress, state, since);
     let down = Status { is_own_fault: kind == "osd", ..Status::failed(say!("{}", state), None) };
@@ -51,12 +56,14 @@ pub(super) fn daemon(facts: &Facts<'_>, kind: &str, id: &str, of_part: OfPart) -
         (_, Some(row), Some(pod)) if pod.phase != Phase::Current => {
             match is_up == Some(true) && row.status == "Running" {
                 // Ceph has it again, and the probe has yet to pass.
-                true if row.has_started_within(time::RECOVERY) => in_progress(pod.state, pod.since),
+                true if time::is_young(facts, started_at(facts.pod(&row.ns, &row.name)?)) => {
+                    in_progress(pod.state, pod.since)
+                }
                 _ => pod,
             }
         }
-        (_, _, Some(pod)) if is_up != Some(false) => Status::current(state, pod.since),
-        (_, Some(row), _) if replaced.has(row) => in_progress(say!("the operator is replacing its pod"), None),
+        (_, _, Some(pod)) if is_up != Some(false) && !is_settled => Status::current(state, pod.since),
+        _ if may_stop => in_progress(say!("the operator is replacing its pod"), None),
         (_, Some(row), Some(pod)) if pod.is_starting(facts, time::POD_START) => match lost_peers(facts, kind, row)? {
             None => in_progress(down.state, pod.since),
             error => Status { error, ..down },
@@ -98,25 +105,29 @@ pub(crate) fn repeated_starts(facts: &Facts<'_>, kind: &str, id: &str) -> Result
     let (facts, ns) = (&facts.fresh(), &facts.cluster()?.ns);
     let rows = pods_of_daemon(facts, kind, id)?;
     // The replicas of a gateway share one name.
-    if !rows.iter().any(|it| it.is_new()) || rows.iter().filter(|it| !it.is_replaced()).count() > 1 {
+    if !rows.iter().any(|it| it.is_new() && it.restarts == 0) || rows.iter().filter(|it| !it.is_replaced()).count() > 1
+    {
         return Ok(None);
     }
     let events = optional(facts.list::<Event>(Some(ns), Select::field("reason=Started")))?.unwrap_or_default().iter();
     let deployment = deployment_name(kind, id);
     let own = events.filter(|it| {
-        it.involved_object.name.starts_with(&deployment) && time::is_within(facts, it.first_seen(), time::RECOVERY)
+        it.involved_object.name.starts_with(&deployment) && time::is_within(facts, it.first_seen(), time::STAGE)
     });
     let own = own.filter(|it| daemon_of_pod(&it.involved_object.name).is_some_and(|it| it.as_daemon(kind) == Some(id)));
     let pods: BTreeMap<&str, Timestamp> =
         own.filter_map(|it| Some((it.involved_object.name.as_str(), it.first_seen()?))).collect();
     let mut times: Vec<Timestamp> = pods.values().copied().collect();
     times.sort_unstable();
-    let (true, [.., before, last]) = (times.len() >= STARTS, &times[..]) else { return Ok(None) };
+    let [.., third_last, before, last] = &times[..] else { return Ok(None) };
+    if times.len() < STARTS && last.duration_since(*before).max(before.duration_since(*third_last)) >= time::POD_START {
+        return Ok(None);
+    }
     let listed: Vec<String> = times.iter().map(|it| it.strftime("%TZ").to_string()).collect();
     let evidence =
         Evidence::field(&ObjectRef::new(kinds::DEPLOYMENT, ns, &deployment), "Events Started", listed.join(", "));
     let status =
-        Status::failed(say!("started {} times in five minutes, each time in a new pod", times.len()), Some(evidence));
+        Status::failed(say!("started {} times in ten minutes, each time in a new pod", times.len()), Some(evidence));
     let goes_on = time::is_within(facts, Some(*last), last.duration_since(*before) * 2);
     Ok(goes_on.then(|| Status { since: times.first().copied(), ..status }))
 }

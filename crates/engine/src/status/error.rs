@@ -41,10 +41,13 @@ impl Error {
         let errors = || events.iter().filter(|it| it.reason == newest.reason && !reports_progress(&it.message));
         let (first, last) =
             (errors().filter_map(|it| it.first_seen()).min(), errors().filter_map(|it| it.last_seen()).max());
-        let repeats = first
+        // The first try began with a new object, and may have taken a minute to fail.
+        let began = object.creation_timestamp.filter(|it| time::is_young(facts, Some(*it))).or(first);
+        let repeats = began
             .zip(last)
             .is_some_and(|(first, last)| facts.now().duration_since(last) <= last.duration_since(first) * 2);
-        let stands = repeats || errors().any(|it| is_driver_error(&it.message));
+        let stands =
+            repeats || errors().any(|it| it.reason != "FailedCreatePodSandBox" && is_driver_error(&it.message));
         Some(Self {
             evidence: Evidence::event(newest),
             lasts: stands && time::older(facts, first, time::FIRST_RETRIES),

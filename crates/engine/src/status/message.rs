@@ -21,7 +21,10 @@ pub(crate) fn activity(facts: &Facts<'_>, owner: Option<Subject>, error: &str, a
 }
 
 fn by_owner(facts: &Facts<'_>, owner: &Subject, at: Timestamp) -> Result<Activity, Gap> {
-    let Some(own) = metadata::find(facts, owner)? else { return Ok(Activity::Over) };
+    let Some(own) = metadata::find(facts, owner)? else {
+        // Rook reports the deletion of its own resources as a success.
+        return Ok(if owner.is(kinds::BUCKET_CLAIM) { Activity::Over } else { Activity::Current });
+    };
     // `managedFields` has whole seconds.
     let is_since = |it: Option<Timestamp>| it.is_some_and(|it| it.as_second() >= at.as_second());
     let is_bound = own.phase == Some("Bound") && own.meta.deletion_timestamp.is_none();
@@ -45,7 +48,10 @@ pub(super) fn by_blamed(facts: &Facts<'_>, error: &str, at: Option<Timestamp>) -
         let slack =
             if subject.kind().is_none_or(|it| it == kinds::DEPLOYMENT) { IN_FLIGHT } else { SignedDuration::ZERO };
         match (status.phase, at.zip(status.since).is_some_and(|(at, since)| at.duration_since(since) <= slack)) {
-            (Phase::InProgress, _) => Activity::Recovering,
+            (Phase::InProgress, _) if subject.kind().is_none() || status.has_just_started(facts, time::STAGE) => {
+                Activity::Recovering
+            }
+            (Phase::Current, true) if error.contains("not found") => Activity::Over,
             (Phase::Current, true) if status.is_starting(facts, time::RECOVERY) => Activity::Recovering,
             (Phase::Current, true) => Activity::Over,
             _ => Activity::Current,

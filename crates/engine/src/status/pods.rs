@@ -8,7 +8,7 @@ use crate::check::{Evidence, ObjectRef};
 use crate::components::maintenance::in_maintenance;
 use crate::components::pods::{bound_to, status_evidence, unschedulable};
 use crate::facts::{Facts, Gap};
-use crate::objects::kube::{Condition, ContainerStatus, Pod};
+use crate::objects::kube::{Condition, ContainerStatus, Pod, Terminated};
 use crate::reads::Reads;
 use crate::{say, time};
 
@@ -22,8 +22,12 @@ pub(super) fn pod(facts: &Facts<'_>, pod: &Pod) -> Result<Status, Gap> {
     if pod.metadata.deletion_timestamp.is_some() {
         return unfinished("Terminating", pod.metadata.deletion_timestamp, None);
     }
-    if pod.is_ready() || pod.status.phase == "Succeeded" {
-        return Ok(Status::current(&pod.status.phase, pod.ready_since().max(started_at(pod))));
+    // After a boot the condition lags behind the containers.
+    if (pod.is_ready() && pod.status.container_statuses.iter().all(|it| it.ready)) || pod.status.phase == "Succeeded" {
+        return Ok(Status::current(
+            &pod.status.phase,
+            pod.ready_since().max(started_at(pod)).max(pod.metadata.creation_timestamp),
+        ));
     }
     if let Some(condition) = unschedulable(pod) {
         return unscheduled(facts, pod, condition);
@@ -56,12 +60,17 @@ pub(super) fn pod(facts: &Facts<'_>, pod: &Pod) -> Result<Status, Gap> {
     }
     if pod.has_sandbox() && !pod.is_restarting_after_boot() {
         // A pod that waited long for its node or its image still needs the time to start.
-        let first_run = started_at(pod)
-            .filter(|_| pod.statuses().all(|it| it.ready || it.restart_count == 0 || it.is_back(facts.now())));
+        let first_run = started_at(pod).filter(|_| pod.statuses().all(|it| it.ready || own_exit(it).is_none()));
+        // A sidecar exits for as long as the image of its driver is being pulled.
+        let is_created = pod.statuses().all(|it| it.waiting_reason() != "ContainerCreating");
+        let exit = pod.statuses().filter(|_| is_created).find_map(|it| {
+            let at = own_exit(it).filter(|it| it.exit_code != 0)?.finished_at.or(since);
+            (at >= since).then(|| Error::standing(facts, status_evidence(pod, it), at))
+        });
         return unfinished(
             if pod.status.phase == "Running" { "NotReady" } else { "PodInitializing" },
             since.max(first_run),
-            None,
+            exit,
         );
     }
     let mut reads = Reads::default();
@@ -73,7 +82,13 @@ pub(super) fn pod(facts: &Facts<'_>, pod: &Pod) -> Result<Status, Gap> {
     unfinished(state, since, Error::of_events(facts, &pod.metadata, events))
 }
 
-fn started_at(pod: &Pod) -> Option<Timestamp> {
+/// The last exit that a restart follows, unless a boot caused it.
+fn own_exit(container: &ContainerStatus) -> Option<&Terminated> {
+    let failure = container.state.terminated.as_ref().filter(|it| it.exit_code != 0);
+    failure.or(container.last_state.terminated.as_ref()).filter(|it| it.reason != "Unknown")
+}
+
+pub(super) fn started_at(pod: &Pod) -> Option<Timestamp> {
     pod.statuses().filter_map(|it| it.state.running.as_ref()?.started_at).max()
 }
 

@@ -28,6 +28,8 @@ pub(super) fn resource(
     let (error, state) =
         (reconcile_error(facts, &subject)?, phase.map_or("exists", |it| if it.is_empty() { "Pending" } else { it }));
     let written = meta.managed_fields.iter().filter_map(|it| it.time).max().max(meta.creation_timestamp);
+    // Its phase stays behind an error that is over, until the next try.
+    let (has_error, error) = (error.is_some(), error.flatten());
     let own = match error {
         _ if meta.deletion_timestamp.is_some() => {
             Status::unfinished(facts, "Terminating", meta.deletion_timestamp, time::STAGE, error)
@@ -35,6 +37,9 @@ pub(super) fn resource(
         Some(error) => Status::unfinished(facts, state, error.evidence.at, time::RECONCILE, Some(error)),
         None if kind == kinds::CEPH_CLUSTER && meta.namespace == facts.cluster()?.ns => reconcile(facts)?,
         None if phase.is_none_or(|it| READY.contains(&it)) => Status::current(state, meta.creation_timestamp),
+        None if state.contains("Fail") && !has_error => {
+            Status::unfinished(facts, state, written, time::FIRST_RETRIES, None)
+        }
         // Other resources wait for the CephCluster.
         None if reconcile(facts)?.phase == Phase::InProgress => {
             Status::new(Phase::InProgress, say!("{}", state), written)
@@ -45,13 +50,16 @@ pub(super) fn resource(
     Ok(Status { is_own_fault: true, ..offline.filter(|it| it.phase > own.phase).unwrap_or(own) })
 }
 
-fn reconcile_error(facts: &Facts<'_>, subject: &Subject) -> Result<Option<Error>, Gap> {
+/// `None` if its last reconcile has not failed; inside that, `None` if the error is over.
+fn reconcile_error(facts: &Facts<'_>, subject: &Subject) -> Result<Option<Option<Error>>, Gap> {
     let mut failing = still_failing(facts, facts.cluster_events()?)?.into_iter();
     let Some(own) = failing.find(|it| Subject::named(it.kind, it.ns, it.name).as_ref() == Some(subject)) else {
         return Ok(None);
     };
     let activity = own.last.map(|at| message::activity(facts, Some(subject.clone()), own.words, at)).transpose()?;
-    Ok((activity.unwrap_or_default() == Activity::Current).then(|| Error::standing(facts, own.evidence, own.since)))
+    Ok(Some(
+        (activity.unwrap_or_default() == Activity::Current).then(|| Error::standing(facts, own.evidence, own.since)),
+    ))
 }
 
 /// The progress of the CephCluster's reconcile. Its phase is no help: the health check sets it to Ready every minute. That check can

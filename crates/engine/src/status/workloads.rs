@@ -29,7 +29,15 @@ pub(super) fn deployment(facts: &Facts<'_>, deployment: &Deployment, of_part: Of
     let failure = failure::<Deployment>(facts, metadata, &status.conditions, "ReplicaFailure");
     let since = status.conditions.iter().filter_map(|it| it.last_transition_time).max().or(metadata.creation_timestamp);
     let without_pod = Status::unfinished(facts, "", since, time::POD_START, failure);
-    replicas::<Deployment>(facts, metadata, (status.ready_replicas, spec.replicas.unwrap_or(1)), without_pod, of_part)
+    let own = replicas::<Deployment>(
+        facts,
+        metadata,
+        (status.ready_replicas, spec.replicas.unwrap_or(1)),
+        without_pod,
+        of_part,
+    )?;
+    let rolls_out = status.observed_generation < metadata.generation || status.updated_replicas < status.replicas;
+    Ok(Status { phase: own.phase.max(if rolls_out { Phase::InProgress } else { Phase::Current }), ..own })
 }
 
 pub(super) fn daemon_set(facts: &Facts<'_>, set: &DaemonSet, of_part: OfPart) -> Result<Status, Gap> {

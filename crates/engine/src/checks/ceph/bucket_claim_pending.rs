@@ -1,11 +1,8 @@
 use std::collections::BTreeMap;
 
-use jiff::SignedDuration;
-
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Text};
-use crate::checks::common::age::{is_young, older};
-use crate::checks::common::failed;
+
 use crate::checks::common::failures::innermost;
 use crate::checks::common::findings::{class_objects, name_some};
 use crate::checks::common::known::is_name;
@@ -21,7 +18,6 @@ use crate::say;
 use crate::shell::{Command, quoted};
 use crate::status::{self, Phase};
 use crate::subject::Subject;
-use crate::time;
 
 check! {
     /// # What it looks at
@@ -29,7 +25,7 @@ check! {
     /// whether the operator handles its provisioner (`ROOK_OBC_PROVISIONER_NAME_PREFIX`,
     /// `ROOK_OBC_WATCH_OPERATOR_NAMESPACE`), whether the CephObjectStore that it names exists, and the operator's last
     /// `error syncing` for the OBC. OBCs of other provisioners and other clusters are ignored. After a change on its
-    /// dependency path, or with an error, an OBC gets only 15 seconds. Also an OBC whose deletion fails.
+    /// dependency path, or with an error, an OBC gets only 15 seconds.
     ///
     /// # Why it matters
     /// A pending OBC produces neither a Secret nor a ConfigMap, and the application that mounts them does not start.
@@ -67,9 +63,7 @@ struct Waiting<'s> {
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let mut gaps = Vec::new();
-    let deleted = of_cluster(facts, |it| it.metadata.deletion_timestamp.is_some())?;
-    let (deleted, pending) = both(failed::findings(facts, deleted, &mut gaps), findings(facts, &mut gaps))?;
-    Ok(Answered::judged([pending, deleted].concat()).blind(gaps))
+    Ok(Answered::judged(findings(facts, &mut gaps)?).blind(gaps))
 }
 
 fn findings(facts: &Facts<'_>, gaps: &mut Vec<Unknown>) -> Result<Vec<Finding>, Gap> {
@@ -130,7 +124,7 @@ pub(crate) fn unbound(facts: &Facts<'_>) -> Result<Vec<Subject>, Gap> {
 }
 
 /// These OBCs, unless their StorageClass is of another cluster or provisioner.
-fn of_cluster(facts: &Facts<'_>, is_meant: fn(&BucketClaim) -> bool) -> Result<Vec<Subject>, Gap> {
+pub(crate) fn of_cluster(facts: &Facts<'_>, is_meant: fn(&BucketClaim) -> bool) -> Result<Vec<Subject>, Gap> {
     let (ns, (obcs, classes)) =
         (&facts.cluster()?.ns, both(facts.list::<BucketClaim>(None, Select::all()), facts.storage_classes())?);
     let is_foreign = |name: &str| classes.iter().any(|it| it.metadata.name == name && !is_of_cluster(it, ns));

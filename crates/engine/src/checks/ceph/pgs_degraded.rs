@@ -3,7 +3,6 @@ use std::collections::BTreeSet;
 use super::pool_unplaceable::{resize, room};
 use super::support::out_of_service;
 use super::{old_pg_states, pg_of, pg_states, places, pool_names, pools_of};
-use crate::activity::is_rolling;
 use crate::check;
 use crate::check::FixKind;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity, Text};
@@ -12,7 +11,7 @@ use crate::checks::common::commands::ceph_command;
 use crate::checks::common::health::unless_muted;
 use crate::checks::common::maintenance::in_maintenance;
 use crate::checks::common::operator::restart;
-use crate::checks::common::osds::{crush_name, id_of, names};
+use crate::checks::common::osds::{crush_name, names};
 use crate::facts::{Facts, Gap, Settled, both, known, optional};
 use crate::objects::ceph::{HealthCheck, OsdTree, PgMap, Pool, Status};
 use crate::say;
@@ -39,7 +38,7 @@ check! {
     /// # References
     /// Ceph: health code PG_DEGRADED, "Monitoring OSDs and PGs".
     "CEPH004" "pgs-degraded" Ceph,
-    needs: [Discovery, CephClusters, CephHealth, CephStatus, Pools, Nodes, OsdPods, OsdTree, CrushRules, Objects],
+    needs: [Discovery, CephClusters, CephHealth, CephStatus, Pools, Nodes,  OsdTree, CrushRules, Objects],
     breaks: Replicas,
 }
 

@@ -27,7 +27,8 @@ pub(crate) fn finding(object: ObjectRef, Status { state, since, error, .. }: Sta
     let (summary, remedy) = match &error {
         Some(error) => {
             let words = error.excerpt.split(", requeuing").next().unwrap_or_default().replace('\\', "");
-            let words = say!("{}", if error.source().is_message() { innermost(&words) } else { &words });
+            let words = words.trim_start_matches(&state.english()).trim_start_matches([',', ' ']);
+            let words = say!("{}", if error.source().is_message() { innermost(words) } else { words });
             (
                 say!("{} stays {}: {}", object, state, cause(&words)),
                 say!("fix the quoted error; Kubernetes and Rook retry automatically"),

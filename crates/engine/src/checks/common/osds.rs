@@ -6,7 +6,7 @@ use crate::status;
 use crate::subject::Subject;
 
 use crate::facts::tables::PodRow;
-use crate::facts::{Facts, Gap, both, optional};
+use crate::facts::{Facts, Gap};
 
 /// The worst first.
 pub(crate) const CAPACITY_CODES: &[&str] = &["OSD_FULL", "OSD_BACKFILLFULL", "OSD_NEARFULL"];

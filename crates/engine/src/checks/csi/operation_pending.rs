@@ -12,9 +12,9 @@ use crate::checks::node::rook_pods;
 use crate::facts::{Facts, Gap, OPEN_AT_MOST, both};
 use crate::objects::kube::{Claim, Pod};
 use crate::reads::Reads;
-use crate::say;
 use crate::status::{Phase, status};
 use crate::subject::Subject;
+use crate::{say, time};
 
 check! {
     /// # What it looks at
@@ -45,7 +45,11 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         pvcs(facts),
         mounting(aside).map(|all| all.iter().map(|(it, _)| Subject::of::<Pod>(&it.metadata)).collect()),
         unbound(aside),
-        Ok(pods.into_iter().filter(|it| !it.is_well() && !it.is_replaced()).map(Subject::pod).collect()),
+        Ok(pods
+            .into_iter()
+            .filter(|it| !it.is_well() && !it.is_replaced() && it.has_started_within(time::RECOVERY))
+            .map(Subject::pod)
+            .collect()),
     ];
     let waiting: Vec<Subject> =
         waiting.into_iter().filter_map(|it| reads.take(it)).flatten().take(OPEN_AT_MOST).collect();

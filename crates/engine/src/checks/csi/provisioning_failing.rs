@@ -8,7 +8,7 @@ use super::{ceph_classes, claim_place, driver_object, filesystem};
 use crate::activity::recovering;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
-use crate::checks::common::findings::{about, class_objects, grouped, name_some};
+use crate::checks::common::findings::{about, class_objects, name_some};
 use crate::checks::common::refusal::{granted, refusal, unbound};
 use crate::checks::common::rules;
 use crate::facts::{Cluster, Facts, Gap, OPEN_AT_MOST, Select, Unknown, both, optional};

@@ -4,7 +4,6 @@ use super::support::errors::Cause;
 use super::{ceph_classes, claim_place, driver_object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
-use crate::checks::common::age::older;
 use crate::checks::common::failed;
 use crate::checks::common::findings::{about, name_some};
 use crate::facts::{Cluster, Facts, Gap, Select, Unknown, Why, both, kinds};

@@ -56,20 +56,21 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 /// A pod that has exited for good has a successor, or its Job has failed; and one on a lost node has no state of its own.
 fn failed_pods(facts: &Facts<'_>, gaps: &mut Vec<Unknown>) -> Result<Vec<Finding>, Gap> {
     let (pods, nodes) = both(all_pods(facts), optional(facts.nodes()))?;
-    let has_exited = |row: &PodRow| {
-        row.is_replaced() || (row.restarts == 0 && ["Error", "OOMKilled"].contains(&row.status.as_str()))
-    };
+
     let rows = pods
         .rows
         .into_iter()
-        .filter(|it| !it.is_well() && !has_exited(it) && !is_lost(nodes.unwrap_or_default(), &it.node));
+        .filter(|it| !it.is_well() && !it.is_replaced() && !is_lost(nodes.unwrap_or_default(), &it.node));
     let read = facts.each(rows.take(OPEN_AT_MOST), |facts, row| status(facts, &Subject::pod(row)))?;
     gaps.extend(read.blind);
     let failed = read.seen.into_iter().filter(|(_, it)| it.phase == Phase::Failed).map(|(row, status)| {
-        let (object, daemon) = (ObjectRef::pod(facts.pod(&row.ns, &row.name)?), daemon_of(row));
-        Ok(failed::finding(object, status).denies(state_of(daemon.as_ref())).at(daemon).at([Place::node(&row.node)]))
+        let pod = facts.pod(&row.ns, &row.name)?;
+        let (object, daemon) = (ObjectRef::pod(pod), daemon_of(row));
+        let finding =
+            failed::finding(object, status).denies(state_of(daemon.as_ref())).at(daemon).at([Place::node(&row.node)]);
+        Ok(Some(finding).filter(|_| pod.status.phase != "Failed"))
     });
-    failed.collect()
+    failed.filter_map(Result::transpose).collect()
 }
 
 fn state_of(daemon: Option<&Place>) -> State {

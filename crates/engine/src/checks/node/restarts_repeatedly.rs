@@ -18,13 +18,14 @@ use crate::say;
 use crate::shell::Command;
 use crate::status::repeated_starts;
 use crate::subject::Subject;
+use crate::subject::metadata::is_controller;
 use crate::time;
 
 check! {
     /// # What it looks at
     /// Containers of Rook pods that are Ready now but keep restarting: five times or more, with a last run that lasted
     /// less than two hours and ended less than two hours ago. Those that were OOM-killed are covered by NODE009.
-    /// Also a daemon that has started in three new pods within five minutes.
+    /// Also a daemon that has started in three new pods less than two minutes apart, or in five within ten minutes.
     ///
     /// # Why it matters
     /// Between restarts everything looks healthy, even to Ceph. Clients of an MDS or a gateway lose their connection
@@ -105,7 +106,14 @@ fn in_new_pods(facts: &Facts<'_>, row: &PodRow) -> Result<Option<Finding>, Gap> 
         .map(|it| Evidence::field(&object, "spec.template", format!("last written by {}", it.manager)).at(it.time));
     let summary = say!("{} keeps restarting: it has {}", format!("{kind}.{id}"), status.state);
     let remedy = Remedy::advice(say!("find out what restarts its Deployment or deletes its pod, and stop that"));
-    let finding = Finding::warning(object, summary, remedy).at(daemon_of(row)).at([Place::node(&row.node)]);
+    let finding = match write.filter(|it| !is_controller(&it.manager)) {
+        Some(write) => {
+            Finding::warning(object, say!("{}; {} has last changed its pod template", summary, write.manager), remedy)
+                .inferred()
+        }
+        None => Finding::warning(object, summary, remedy),
+    };
+    let finding = finding.at(daemon_of(row)).at([Place::node(&row.node)]);
     Ok(Some(finding.since(status.since).evidence(status.error).evidence(author)))
 }
 

@@ -8,7 +8,6 @@ use crate::say;
 use crate::shell::Command;
 use crate::status::{self, Phase};
 use crate::subject::Subject;
-use crate::time;
 
 check! {
     /// # What it looks at

@@ -6,12 +6,15 @@ use super::support::failed_modules;
 use crate::activity::{OperatorLog, shape};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Remedy};
+use crate::checks::ceph::bucket_claim_pending::of_cluster;
 use crate::checks::common::age::older;
+use crate::checks::common::failed;
 use crate::checks::common::failures::{CONFLICT, innermost, still_failing};
 use crate::checks::common::operator::{OPERATOR, operator_log, operator_object};
-use crate::facts::{Facts, Gap, LogLine, Settled, known};
+use crate::facts::{Facts, Gap, LogLine, Settled, both, known};
 use crate::facts::{kinds, optional};
 use crate::knowledge;
+use crate::reads::Reads;
 use crate::say;
 use crate::subject::{metadata, of_message};
 
@@ -19,7 +22,8 @@ check! {
     /// # What it looks at
     /// Errors that repeat in the operator's log: the same one four times or more within the last few hours, the latest
     /// no older than half an hour, and the first older than 90 seconds. Once the retries have stopped, it counts as
-    /// over. Also mgr modules that it could not configure, which it logs only once. Errors about a resource that OPR004
+    /// over. Also mgr modules that it could not configure, which it logs only once,
+    /// and an OBC whose deletion has failed for 15 seconds. Errors about a resource that OPR004
     /// names, errors that mean Ceph is not responding, and the usual errors of a healthy cluster do not count.
     ///
     /// # Why it matters
@@ -50,11 +54,16 @@ const BURST: SignedDuration = SignedDuration::from_secs(90);
 const RETRIED: SignedDuration = SignedDuration::from_mins(30);
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
-    let mut gaps = Vec::new();
-    let Some((pod, log)) = known(operator_log(facts).settled()?, &mut gaps).flatten() else {
-        return Ok(Answered::passed().blind(gaps));
+    let (mut gaps, mut reads) = (Vec::new(), Reads::default());
+    // CEPH018 reports it if the OBCs cannot be read.
+    let deleted =
+        reads.take(of_cluster(&facts.fresh(), |it| it.metadata.deletion_timestamp.is_some())).unwrap_or_default();
+    let (deleted, log) = both(reads.finish(deleted), operator_log(facts).settled())?;
+    let mut others = failed::findings(facts, deleted, &mut gaps)?;
+    let Some((pod, log)) = known(log, &mut gaps).flatten() else {
+        return Ok(Answered::judged(others).blind(gaps));
     };
-    let modules = failed_modules::findings(facts, pod, log)?;
+    others.extend(failed_modules::findings(facts, pod, log)?);
     let mut rows: BTreeMap<String, Vec<&LogLine>> = BTreeMap::new();
     for line in &log.lines {
         let is_other = |error: &&str| !ELSEWHERE.iter().any(|words| error.contains(words));
@@ -69,13 +78,13 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let mut rows: Vec<Vec<&LogLine>> = rows.into_values().filter(repeats).collect();
     rows.retain(|row| row.last().is_some_and(|line| !knowledge::all().is_normal(&line.text)));
     if rows.is_empty() {
-        return Ok(Answered::judged(modules).blind(gaps));
+        return Ok(Answered::judged(others).blind(gaps));
     }
     let events = known(facts.cluster_events().settled()?, &mut gaps).unwrap_or_default();
     let told = still_failing(facts, events)?;
     let mut of_operator = Vec::new();
     for row in rows {
-        // CEPH018 reports an OBC that is being created or deleted.
+        // An OBC that is being created or deleted has a finding of its own.
         let obc = row.last().and_then(|line| of_message::owner(&line.text)).filter(|it| it.is(kinds::BUCKET_CLAIM));
         let obc = obc.map(|it| optional(metadata::find(facts, &it))).transpose()?.flatten();
         let is_bound = |it: metadata::Listed<'_>| it.phase == Some("Bound") && it.meta.deletion_timestamp.is_none();
@@ -92,7 +101,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     rows.retain(|row| current.is_empty() || row.last().is_some_and(is_current));
     // The earliest error may be the cause of the others.
     rows.sort_by_key(|row| row.first().and_then(|line| line.at));
-    let Some(last) = rows.first().and_then(|row| row.last()) else { return Ok(Answered::judged(modules).blind(gaps)) };
+    let Some(last) = rows.first().and_then(|row| row.last()) else { return Ok(Answered::judged(others).blind(gaps)) };
     let times = rows.first().map_or(0, Vec::len);
     let ns = &pod.ns;
     let summary = say!(
@@ -105,7 +114,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let finding = Finding::warning(operator_object(facts)?, summary, remedy)
         .since(rows.first().and_then(|row| row.first()).and_then(|line| line.at))
         .evidence(quoted.map(|line| Evidence::log(ns, &pod.name, OPERATOR, line)));
-    Ok(Answered::judged([finding].into_iter().chain(modules).collect()).blind(gaps))
+    Ok(Answered::judged([finding].into_iter().chain(others).collect()).blind(gaps))
 }
 
 /// The text after Rook's error marker, or that of one of its libraries.

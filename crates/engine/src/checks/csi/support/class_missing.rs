@@ -4,7 +4,6 @@ use std::collections::BTreeMap;
 
 use super::pv_parameters::deleted_class;
 use crate::check::{Evidence, Finding, ObjectRef, Remedy, Severity};
-use crate::checks::common::age::is_young;
 use crate::checks::common::findings::{about, grouped, name_some};
 use crate::checks::csi::support::events::pvcs_named;
 use crate::checks::csi::{ceph_classes, claim_place, class_with};
@@ -12,10 +11,10 @@ use crate::facts::tables::ClaimRow;
 use crate::facts::{Facts, Gap, Unknown, both, kinds, optional};
 use crate::lang::listed;
 use crate::objects::kube::Claim;
+use crate::say;
 use crate::shell::{Command, quoted};
 use crate::status::{self, Phase};
 use crate::subject::Subject;
-use crate::{say, time};
 
 pub(crate) fn findings(facts: &Facts<'_>, rows: &[ClaimRow], gaps: &mut Vec<Unknown>) -> Result<Vec<Finding>, Gap> {
     let (missing, ceph) = both(missing(facts, rows, gaps), ceph_classes(facts))?;

@@ -1,7 +1,6 @@
 //! StorageClasses for the FlexVolume driver, which Rook used before CSI: nothing provisions their volumes any more.
 
 use crate::check::{Evidence, Finding, ObjectRef, Remedy};
-use crate::checks::common::age::is_young;
 use crate::checks::csi::support::events::pvcs_named;
 use crate::facts::tables::ClaimRow;
 use crate::facts::{Facts, Gap, Unknown};

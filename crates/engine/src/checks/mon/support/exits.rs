@@ -4,12 +4,10 @@ use crate::status::{self, Phase};
 use crate::subject::Subject;
 
 use crate::check::Evidence;
-use crate::checks::common::age::older;
 use crate::checks::mon::{Mon, deployment, mons};
 use crate::facts::{Each, Facts, Gap};
 use crate::knowledge::{Failure, Step};
 use crate::objects::kube::{ContainerStatus, Pod, Terminated};
-use crate::time;
 
 /// A monitor whose pod has a node and does not run.
 pub(crate) struct Failed<'s> {

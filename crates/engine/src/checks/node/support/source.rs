@@ -62,9 +62,10 @@ pub(crate) fn roll_back(facts: &Facts<'_>, pod: &Pod, image: &str) -> Result<Opt
         let revision = deployment.and_then(|it| it.metadata.annotations.get("deployment.kubernetes.io/revision"));
         let undo = Command::disrupts(format!("kubectl -n {ns} rollout undo deployment {OPERATOR}")).when(PRECONDITION);
         // An image that has run may be missing on another node. Going back from it would be a downgrade.
-let rollout = deployment.and_then(|it| condition(&it.status.conditions, "Progressing"));
-let has_run = rollout.is_some_and(|it| it.reason == "NewReplicaSetAvailable") || pod.statuses().any(|it| it.terminated().is_some());
-return Ok(revision.is_some_and(|revision| revision != "1" && !has_run).then_some(undo));
+        let rollout = deployment.and_then(|it| condition(&it.status.conditions, "Progressing"));
+        let has_run = rollout.is_some_and(|it| it.reason == "NewReplicaSetAvailable")
+            || pod.statuses().any(|it| it.terminated().is_some());
+        return Ok(revision.is_some_and(|revision| revision != "1" && !has_run).then_some(undo));
     }
     let Some(object) = optional(facts.ceph_cluster())? else { return Ok(None) };
     let (runs, wanted) = (&object.status.version.image, &object.spec.all["cephVersion"]["image"]);

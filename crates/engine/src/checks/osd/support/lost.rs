@@ -3,13 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::checks::common::osds::{crush_name, is_osd_starting};
-use crate::checks::common::pods::is_lost;
 use crate::checks::osd::{OsdPods, by_osd};
-use crate::facts::tables::PodRow;
-use crate::facts::{Facts, Gap, Settled, Unknown, both, known, optional};
+use crate::facts::{Facts, Gap, Settled, Unknown, both, known};
 use crate::objects::ceph::{OsdTree, Status, TreeNode};
-use crate::status;
-use crate::subject::Subject;
 
 /// An OSD that is not healthy.
 pub(crate) struct Lost<'s> {
