@@ -49,8 +49,8 @@ mgr-own-image: {truth: 'The mgr was given another image, without the label do-no
 # Upgrades: Rook 1.16.3 to 1.17.0, then Ceph 18.2.7 to 20.2.4.
 upgrade-osd-stopping: {truth: 'The operator replaces osd.2. The new CSI plugin has ended a FUSE mount.', roots: [CSI024]}
 upgrade-mds-replay: {truth: 'The operator has replaced an MDS, which replays its journal. The new CSI plugin has ended a FUSE mount.', roots: [CSI024]}
-upgrade-mons: {truth: 'The operator replaces the mons, and its other controllers wait for that.', roots: []}
-upgrade-osd-left-behind: {truth: 'osd.1 has the label do-not-reconcile. Ceph 20 rejects the old keys with HEALTH_ERR.', roots: [CEPH014, IMG001], never: [mons still run]}
+upgrade-mons: {truth: 'The operator replaces the mons, and its other controllers wait for that.', roots: [], degraded: true}
+upgrade-osd-left-behind: {truth: 'osd.1 has the label do-not-reconcile. Ceph 20 rejects the old keys with HEALTH_ERR.', roots: [IMG001, CEPH014], never: [mons still run]}
 ovs-stale-after-reboot: {truth: 'Kube-OVN 1.16.2. After a reboot of node2, ovn-controller there does not reach its bridge. Ceph did not answer in time.', roots: [OVN007, ACC005], confidence: high}
 ovs-recreated: {truth: 'ovs-ovn on node2 was recreated ten minutes ago. A prepare job that waited for it has completed. Ceph did not answer in time.', roots: [ACC005], never: [cannot reach kube-ovn-cni]}
 upgrade-osd-stopped-meanwhile: {truth: 'The operator stopped osd.1 after the pods were listed. The new CSI plugin has ended a FUSE mount.', roots: [CSI024]}
@@ -62,7 +62,7 @@ csi-cluster-id-unknown: {truth: 'A StorageClass has the clusterID my-ceph. The C
 csi-attacher-permission: {truth: 'The ClusterRole of the CephFS controller lacks volumeattachments/status.', roots: [CSI011], confidence: high, remedy: add this permission to ClusterRole ceph-csi-cephfs-ctrlplugin-cr}
 mon-port-taken-between-crashes: {truth: 'Another program listens on port 3300 of node2. The mon has just started for the third time.', roots: [MON011], says: [holds its port], never: [another address]}
 node-out-of-service: {truth: 'node4 is dead and marked out of service, so its mon and OSD have new pods that are Pending.', roots: [NODE001], confidence: high, never: [starting]}
-upgrade-version-job: {truth: 'The Ceph image was changed 20 seconds ago. The controller of the pool waits for the version job.', roots: [], past: [OPR004]}
+upgrade-version-job: {truth: 'The Ceph image was changed 20 seconds ago. The controller of the pool waits for the version job.', degraded: true, roots: [], past: [OPR004]}
 upgrade-last-osd: {truth: 'The last OSD starts on Ceph 20, and the operator has yet to set require_osd_release. Ceph 20 rejects the old keys.', roots: [CEPH014], past: [CEPH001, CEPH004]}
 osd-starting-after-uncordon: {truth: 'node1 was uncordoned a second ago, and the pod of osd.1 starts.', roots: [], degraded: true}
 upgrade-mon-stopped-before-probe: {truth: 'The operator replaces the mons. It stopped mon.b after its log was read, and before the network was probed. Ceph 20 rejects the old keys.', roots: [CEPH014]}
@@ -71,10 +71,10 @@ kernel-firewalled-probed: {truth: 'As kernel-firewalled, and the probe from node
 kernel-four-mount-errors: {truth: 'Four volumes on node4: journaling, corrupt XFS, corrupt ext4, a stale watcher. Heartbeats were slow before.', roots: [CSI011, CSI011, CSI011, CSI011, OSD009], says: [archive, journaling], never: [fsconfig]}
 kernel-too-old-after-reboot: {truth: 'node4 has booted Linux 6.12, which cannot use aes256k keys. Its pods keep the phase Running.', roots: [CSI011, CSI011], says: [aes256k], never: [ms_mode, not registered, reports errors]}
 node-off-and-still-ready: {truth: 'node4 lost power a minute ago, and is still Ready.', roots: [NODE001], never: [clock]}
-five-consumer-faults: {truth: 'A bucket at its quota, a full PVC, a user of a missing store, an unserved bucket class, and a watcher on a deleted volume.', roots: [CEPH022, CSI024, OPR017, CEPH018, CSI020]}
+five-consumer-faults: {truth: 'A bucket at its quota, a full PVC, a user of a missing store, an unserved bucket class, and a watcher on a deleted volume.', roots: [CEPH022, CSI024, CEPH018, OPR017, CSI020]}
 osd-frozen: {truth: 'osd.0 is stopped with SIGSTOP.', roots: [NODE020], confidence: high, never: [firewall]}
 pvc-before-its-filesystem: {truth: 'A PVC was tried once before its filesystem existed.', roots: [CSI010], says: [exists now]}
-osd-just-listed: {truth: 'A disk was added to the CephCluster six seconds ago, and the operator has not reconciled yet.', roots: [], past: [OSD005]}
+osd-just-listed: {truth: 'A disk was added to the CephCluster six seconds ago, and the operator has not reconciled yet.', roots: [], past: [OSD005], degraded: true}
 # Installed with Helm and Flux.
 helm-rollback: {truth: 'The release was rolled back to an image that reports an older Ceph.', roots: [IMG010], confidence: high, remedy: cephImage.tag}
 helm-mgr-memory: {truth: 'The values limit the mgr to 48Mi.', roots: [NODE009], confidence: high, remedy: cephClusterSpec.resources.mgr.limits.memory}
@@ -107,5 +107,14 @@ init-container-lost:
 # A generated fault.
 class-typo-after-operator-error:
   truth: imageFeatures of a StorageClass is misspelled, and a PVC is Pending. The operator's last error, about a bucket that works, is nine minutes old.
-  roots: [CSI010, OPR004]
+  roots: [CSI010]
+  past: [OPR004]
   says: [layering → layerng]
+restore-too-small: {truth: 'A PVC is smaller than the snapshot that it restores.', roots: [CSI010], says: [less space than its snapshot]}
+placement-label-missing: {truth: 'The placement requires role=storage-node, so three Jobs have been unschedulable for 25 seconds.', roots: [NODE008], says: [storage-node]}
+namespace-terminating: {truth: 'An OBC cannot be deleted, as its StorageClass was deleted first.', roots: [OPR014], says: [shop/invoices, shop-bucket]}
+# Rook 1.16.3 and Ceph 18.2.7.
+osd-restarted-every-minute: {truth: 'The field manager reloader restarts osd.0 every 45 seconds. It is up.', roots: [NODE016], says: [3 times, reloader]}
+osd-restarted-twice: {truth: 'The same after the second restart.', roots: []}
+rollout-election: {truth: 'The operator has replaced mon.a, and all three mons elect.', roots: [], degraded: true}
+rollout-between-daemons: {truth: 'All daemons are up, and the operator has yet to restart the OSDs.', roots: [], degraded: true}

@@ -1,6 +1,7 @@
 about: The plugin of the node is being replaced, and a pod is at its first tries.
 base: healthy-classic-podnet
 happens:
+- wait: {pod: csi-cephfsplugin-wqwhk, since: 50s}
 - event: {about: Pod/apps/reader-6d9f-x2lkp, reason: FailedMount, since: 41s, last: 21s, count: 3,
     message: "MountVolume.MountDevice failed for volume \"pvc-09336ca9-1a51-4ff1-ac3c-055839ccecc0\" : kubernetes.io/csi: attacher.MountDevice failed to create newCsiDriverClient: driver name rook-ceph.cephfs.csi.ceph.com not found in the list of registered CSI drivers"}
 add:
@@ -14,6 +15,7 @@ add:
       creationTimestamp: '2024-07-09T07:51:40Z'
     spec:
       nodeName: birch-w3
+      volumes: [{name: data, persistentVolumeClaim: {claimName: media-files}}]
       containers:
       - name: reader
         image: example.org/reader:1

@@ -9,5 +9,5 @@ add:
     objects:
       - {"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "ledger", "namespace": "apps", "creationTimestamp": "2026-01-27T07:39:55Z"}, "spec": {"accessModes": ["ReadWriteOnce"], "storageClassName": "ceph-rbd", "resources": {"requests": {"storage": "1Gi"}}}, "status": {"phase": "Pending"}}
 expect:
-  roots: [NODE001, EXT003]
+  roots: [EXT003, NODE001]
   below: {CSI010: EXT003, CSI012: NODE001}

@@ -8,4 +8,4 @@ happens:
     warn:
       POOL_FULL: ["1 pool(s) full", "pool 'replicapool' is full (running out of quota)"]
 expect:
-  roots: [CEPH005, CEPH007]
+  roots: [CEPH007, CEPH005]

@@ -15,6 +15,7 @@ use super::answer::applies;
 use super::asked::Answers;
 use super::clusters::discover;
 use crate::check::Check;
+use crate::components::operator::OPERATOR;
 use crate::facts::{Cluster, Fact, Facts, Gap, Reading, Row, Source, Store, Unknown, Why};
 
 /// A path and the search for a cause are at most this deep; a check that still wants something then is unknown.
@@ -47,9 +48,9 @@ pub(super) async fn read_all(
             wanted.extend(scope.also.iter().flat_map(|also| also(&facts)));
         }
         wanted.retain(|fact| !reader.under_way.contains(fact));
-        // A log explains Ceph's answer only if it is read after it.
-        if reader.is_ahead_of_commands {
-            wanted.retain(|fact| !matches!(fact, Fact::Log { .. }));
+        // The operator's log explains Ceph's answer only if it is read after it.
+        if reader.is_ahead_of_commands && reader.under_way.iter().any(is_of_ceph) {
+            wanted.retain(|fact| !matches!(fact, Fact::Log { container, .. } if container == OPERATOR));
         }
         let is_last = wanted.is_empty() && reader.under_way.is_empty() && reader.rounds < ROUNDS;
         if is_last && asked.iter_mut().map(Answers::begin_again).filter(|begins| *begins).count() > 0 {
@@ -168,11 +169,14 @@ impl<'r> Reader<'r> {
             match tokio::time::timeout(PATIENCE, self.fetches.next()).await {
                 Ok(Some((fact, answer))) => {
                     self.under_way.remove(&fact);
-                    self.is_ahead_of_commands =
+                    let is_last_of_api =
                         !is_command(&fact) && !self.under_way.is_empty() && self.under_way.iter().all(is_command);
+                    let is_last_of_ceph =
+                        is_of_ceph(&fact) && !self.under_way.iter().any(|it| is_of_ceph(it) || !is_command(it));
+                    self.is_ahead_of_commands = is_last_of_api;
                     self.store.put(fact, answer);
                     heard = true;
-                    if self.is_ahead_of_commands {
+                    if is_last_of_api || is_last_of_ceph {
                         break;
                     }
                 }
@@ -224,6 +228,11 @@ fn is_on_lost_node(facts: &Facts<'_>, fact: &Fact) -> bool {
     let lost: BTreeSet<&str> = lost.map(|node| node.name.as_str()).collect();
     !lost.is_empty()
         && facts.pods_at_hand().iter().any(|row| row.ns == *ns && row.name == *pod && lost.contains(row.node.as_str()))
+}
+
+/// Not an inspection of a mount, a bucket or an endpoint.
+fn is_of_ceph(fact: &Fact) -> bool {
+    matches!(fact, Fact::Ceph { .. } | Fact::Inspect { .. } | Fact::Socket { command: "mon_status", .. })
 }
 
 fn is_command(fact: &Fact) -> bool {

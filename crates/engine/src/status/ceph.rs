@@ -41,8 +41,9 @@ pub(super) fn daemon(facts: &Facts<'_>, kind: &str, id: &str, of_part: OfPart) -
         });
     }
     let replaced = Replaced::read(facts)?;
-    // OSDs are announced in every reconcile, also if nothing changes.
-    let may_stop = row.is_some_and(|it| replaced.has(it)) && (kind != "osd" || is_up == Some(false));
+    // The operator announces OSDs in every reconcile, and a mon before it asks whether that may stop.
+    let lacks_mon = facts.ceph_status().is_ok_and(|it| it.quorum_names.len() < it.monmap.num_mons);
+    let may_stop = row.is_some_and(|it| replaced.has(it)) && (is_up == Some(false) || (kind != "osd" && !lacks_mon));
     if is_up != Some(false) && ((is_settled && !may_stop) || (is_up.is_some() && facts.cluster()?.external)) {
         return Ok(Status::current(state, None));
     }

@@ -16,7 +16,7 @@ use crate::{say, time};
 const STARTING: [&str; 4] = ["", "ContainerCreating", "PodInitializing", "CrashLoopBackOff"];
 
 pub(super) fn pod(facts: &Facts<'_>, pod: &Pod) -> Result<Status, Gap> {
-    let since = pod.unready_since();
+    let since = pod.unready_since().max(pod.metadata.creation_timestamp);
     let unfinished = |state, since, error| Ok(Status::unfinished(facts, state, since, time::POD_START, error));
     // The timestamp is the end of the grace period.
     if pod.metadata.deletion_timestamp.is_some() {
@@ -64,8 +64,15 @@ pub(super) fn pod(facts: &Facts<'_>, pod: &Pod) -> Result<Status, Gap> {
         // A sidecar exits for as long as the image of its driver is being pulled.
         let is_created = pod.statuses().all(|it| it.waiting_reason() != "ContainerCreating");
         let exit = pod.statuses().filter(|_| is_created).find_map(|it| {
-            let at = own_exit(it).filter(|it| it.exit_code != 0)?.finished_at.or(since);
-            (at >= since).then(|| Error::standing(facts, status_evidence(pod, it), at))
+            let at = match own_exit(it) {
+                Some(exit) => exit.finished_at.or(since).filter(|_| exit.exit_code != 0),
+                // An init container that has since succeeded keeps only its count.
+                None => pod
+                    .metadata
+                    .creation_timestamp
+                    .filter(|_| it.restart_count > 0 && it.last_state.terminated.is_none()),
+            };
+            (at.is_some() && at >= since).then(|| Error::standing(facts, status_evidence(pod, it), at))
         });
         return unfinished(
             if pod.status.phase == "Running" { "NotReady" } else { "PodInitializing" },
@@ -95,8 +102,9 @@ pub(super) fn started_at(pod: &Pod) -> Option<Timestamp> {
 /// One exit is no loop: a sidecar may exit while its driver starts. Nor is the exit that a boot leaves, whose reason is Unknown.
 fn keeps_exiting(facts: &Facts<'_>, container: &ContainerStatus) -> bool {
     let exit = container.terminated();
-    let was_short = exit.is_some_and(|it| it.exit_code != 0 && time::is_young(facts, it.started_at));
-    let repeats = container.waiting_reason() == "CrashLoopBackOff" || (container.restart_count >= 2 && was_short);
+    let was_short = exit.is_some_and(|it| it.exit_code != 0 && !time::older(facts, it.started_at, time::POD_START));
+    let exits = container.restart_count.saturating_add(container.state.terminated.is_some().into());
+    let repeats = container.waiting_reason() == "CrashLoopBackOff" || (exits >= 2 && was_short);
     !container.ready && repeats && exit.is_none_or(|it| it.reason != "Unknown")
 }
 

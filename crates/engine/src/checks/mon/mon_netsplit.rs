@@ -34,7 +34,7 @@ check! {
     /// # References
     /// Ceph: "Health checks", MON_NETSPLIT; rados/troubleshooting/troubleshooting-mon, states of a monitor.
     "MON014" "mon-netsplit" Mon,
-    needs: [Discovery, CephClusters, CephHealth, CephStatus, QuorumStatus, MonPods, MonSockets, Nodes, Objects],
+    needs: [Discovery, CephClusters, CephHealth, CephStatus, QuorumStatus, MonPods, MonSockets, Nodes],
     breaks: MonHeard,
 }
 
