@@ -15,6 +15,7 @@ use self::consumer::{Conclusion, Outcome};
 use self::path::Path;
 use self::target::Target;
 use crate::check::Place;
+use crate::check::Severity;
 use crate::facts::{Facts, Gap, Settled, both, kinds, optional};
 use crate::lookup;
 use crate::objects::kube::Event;
@@ -161,6 +162,12 @@ impl Subject {
         let mut named = parts_of(finding);
         if named.iter().any(is_volume) {
             named.retain(|it| is_volume(it) || matches!(it, Part::Pool(_)));
+        }
+        // The path lists only some of the OSDs.
+        if finding.area == "OSD"
+            && (finding.severity == Severity::Critical || named.iter().any(|it| matches!(it, Part::Daemon { .. })))
+        {
+            named.push(Part::daemons("osd"));
         }
         self.path.parts().filter_map(|it| it.subject.as_ref()).any(|it| named.contains(it))
     }

@@ -13,6 +13,8 @@ use std::collections::BTreeSet;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
+use rookdoctor_engine::status::{Phase, status};
+use rookdoctor_engine::subject::Subject;
 use serde_json::{Value, json};
 use tokio::time::Instant;
 
@@ -28,6 +30,7 @@ use crate::facts::live::{Live, Permission, Write};
 use crate::facts::{Cluster, Facts, Gap, Source, Why, kinds};
 use crate::lang::Text;
 use crate::lookup;
+use crate::objects::kube::Pod;
 use crate::products::kubernetes::exec_verbs;
 
 pub use guards::{refusals, unseen};
@@ -420,5 +423,18 @@ fn still_found(facts: &Facts<'_>, checks: &[&'static Check], ids: &[&str]) -> Re
             }
         }
     }
-    if wanted.is_empty() { Ok(left) } else { Err(Gap::Wanted(wanted)) }
+    if !wanted.is_empty() {
+        return Err(Gap::Wanted(wanted));
+    }
+    // A check is silent about a pod that is in progress, which may fail again.
+    let is_named = |name: &str| ids.iter().any(|id| id.split(['/', '@', '#']).skip(3).any(|it| it == name));
+    let pods = facts.at_hand::<Pod>().into_iter().filter(|it| it.metadata.deletion_timestamp.is_none());
+    let pods = pods.filter(|it| is_named(&it.metadata.name) || it.workload().is_some_and(|(_, name)| is_named(name)));
+    let statuses = facts.each(pods.map(|it| Subject::of::<Pod>(&it.metadata)), status)?.seen.into_iter();
+    left.extend(
+        statuses
+            .filter(|(_, it)| it.phase == Phase::InProgress)
+            .map(|(pod, it)| format!("{pod} ({})", it.state.english())),
+    );
+    Ok(left)
 }

@@ -108,9 +108,10 @@ impl Path {
     /// The first part that has failed. A daemon that is down counts even while it starts.
     pub fn fault(&self) -> Option<&Part> {
         let is_down = |it: &&Part| matches!(it.subject, Some(Subject::Daemon { .. })) && it.phase > Phase::Unknown;
-        // A class has no state of its own: it is unusable if its pool or object store does not exist.
-        let classes = self.roots.iter().filter(|it| it.subject.as_ref().is_some_and(|it| it.is(kinds::STORAGE_CLASS)));
-        let missing = classes.flat_map(|it| &it.needs).find(|it| it.phase == Phase::NotFound);
+        // A class or a PV does not show that its pool or object store is gone.
+        let is_backed = |it: &Subject| it.is(kinds::STORAGE_CLASS) || it.is(kinds::PERSISTENT_VOLUME);
+        let backed = self.parts().filter(|it| it.subject.as_ref().is_some_and(is_backed));
+        let missing = backed.flat_map(|it| &it.needs).find(|it| it.phase == Phase::NotFound);
         let failed = self.parts().find(|it| it.phase == Phase::Failed && !it.is_application);
         self.roots.iter().find(is_down).or(failed).or(missing)
     }

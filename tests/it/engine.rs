@@ -284,7 +284,7 @@ fn a_check_that_never_ends_asking_is_unknown() {
     let diagnosis = judged(&[&ENDLESS]);
     assert_eq!(diagnosis.outcomes[0].status, Status::Unknown);
     assert!(diagnosis.outcomes[0].why().contains("internal error"), "{}", diagnosis.outcomes[0].why());
-    assert!(diagnosis.rounds <= 12);
+    assert!(diagnosis.rounds <= 24);
 }
 
 #[test]

@@ -25,7 +25,7 @@ use crate::{say, time};
 pub(crate) use buckets::refused_clients;
 pub(crate) use ceph::repeated_starts;
 pub(crate) use error::is_driver_error;
-pub(crate) use resources::{READY, reconcile};
+pub(crate) use resources::{READY, only_fails_over, reconcile};
 
 /// From the best to the worst.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -78,7 +78,8 @@ impl Status {
     ) -> Self {
         let has_failed = !time::is_within(facts, since, takes) || error.as_ref().is_some_and(|it| it.lasts);
         let phase = if has_failed { Phase::Failed } else { Phase::InProgress };
-        Self { error: error.map(|it| it.evidence), ..Self::new(phase, say!("{}", state), since) }
+        let is_own_fault = error.as_ref().is_some_and(Error::is_refusal);
+        Self { error: error.map(|it| it.evidence), is_own_fault, ..Self::new(phase, say!("{}", state), since) }
     }
 
     /// Whether it has begun to start, or become current, within this time. One that waits for a drained node has not.
@@ -196,6 +197,14 @@ fn awaited(facts: &Facts<'_>, subject: &Subject, own: &Status) -> Result<Option<
     };
     let tried = own.error.as_ref().and_then(|it| it.at).or(own.since);
     let is_awaited = |need: &Subject, it: &Status| match it.phase {
+        // The subject failed before this can have stopped.
+        _ if !need.is(kinds::NODE)
+            && own
+                .since
+                .is_some_and(|since| it.since.unwrap_or(facts.now()).duration_since(since) > time::POD_START) =>
+        {
+            false
+        }
         Phase::InProgress => it.has_just_started(facts, time::RECOVERY),
         // The connections to a node that has lost power take minutes to time out.
         _ => {

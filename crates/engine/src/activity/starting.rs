@@ -4,7 +4,7 @@ use crate::check::Finding;
 use crate::facts::{Facts, Gap, kinds, optional};
 use crate::reads::Reads;
 use crate::state::State::{self, *};
-use crate::status::{Phase, Status, status};
+use crate::status::{Phase, Status, only_fails_over, status};
 use crate::subject::Subject;
 use crate::subject::of_finding::subjects;
 use crate::time;
@@ -24,6 +24,10 @@ pub(super) fn explains(facts: &Facts<'_>, state: State, finding: &Finding) -> Re
         (Data, _) => any(facts, &[Subject::Pgs], &in_progress),
         // The operator ends an upgrade with this step.
         (_, Some("OSD_UPGRADE_FINISHED")) => any(facts, &own(|it| it.is(kinds::CEPH_CLUSTER)), &in_progress),
+        // A Service or an ingress follows a new pod within seconds.
+        (Service, _) => any(facts, &own(is_daemon), &|subject, it| {
+            restarts(subject, it) && it.has_just_started(facts, time::POD_START)
+        }),
         _ if finding.remedy.is_proved => Ok(false),
         (Replicas, _) => any(facts, &[Subject::Pgs], &in_progress),
         // An election, while the others are Ready.
@@ -35,7 +39,15 @@ pub(super) fn explains(facts: &Facts<'_>, state: State, finding: &Finding) -> Re
         (MonRuns | MonHeard | InQuorum | OsdRuns | Mgr, _) | (MonSpare, Some("missing")) => {
             any(facts, &own(is_daemon), &restarts)
         }
-        (Mds | Service, _) => any(facts, &own(|it| is_daemon(it) || it.is(kinds::FILESYSTEM)), &restarts),
+        (Mds, _) if optional(only_fails_over(facts))? == Some(true) => {
+            any(facts, &own(|it| is_daemon(it) || it.is(kinds::FILESYSTEM)), &|_, it| {
+                it.has_just_started(facts, time::POD_START)
+            })
+        }
+        // The I/O of mounted volumes pauses while a daemon is replaced.
+        (Mounted, _) if finding.objects.first().is_some_and(|it| it.kind == kinds::NODE.kind) => {
+            any(facts, &[all(&["mon", "osd"]), own(|it| it.is(kinds::FILESYSTEM))].concat(), &has_just_stopped)
+        }
         // Requests wait while a mon or an OSD is replaced, and Ceph is degraded meanwhile.
         (Requests | MdsKeepsUp, _) | (MonStore, None)
             if finding.evidence.iter().all(|it| it.source().is_ceph() && it.excerpt.contains("slow")) =>

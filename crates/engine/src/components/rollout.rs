@@ -66,10 +66,6 @@ impl Replaced {
         self.0.iter().map(|update| update.deployment.as_str())
     }
 
-    pub fn is_under_way(&self) -> bool {
-        self.0.iter().any(|update| update.may_stop)
-    }
-
     pub fn has_mon(&self) -> bool {
         self.0.iter().any(|update| update.deployment.starts_with("rook-ceph-mon-"))
     }

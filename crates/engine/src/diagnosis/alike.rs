@@ -101,7 +101,13 @@ pub(super) fn incidents(
     }
     let mut roots: Vec<usize> =
         (0..findings.len()).filter(|&at| stands_for[at] == at && findings[at].is_root()).collect();
-    roots.sort_by_key(|&at| (std::cmp::Reverse(findings[at].finding.severity), findings[at].rank_in_tree()));
+    roots.sort_by_key(|&at| {
+        (
+            std::cmp::Reverse(findings[at].finding.severity),
+            findings[at].rank_in_tree(),
+            findings[at].finding.remedy.commands.is_empty(),
+        )
+    });
     let mut first = BTreeMap::new();
     for at in roots {
         let root = cause(&findings[at], analyses).map_or(at, |cause| *first.entry(cause).or_insert(at));
@@ -131,11 +137,23 @@ fn cause(Placed { id, check, finding, .. }: &Placed, analyses: &Analyses) -> Opt
         let stores = at.iter().filter(|it| ["mon", "osd"].iter().any(|kind| it.as_daemon(kind).is_some())).cloned();
         return Some(Cause { reason, places: nodes.chain(stores).collect(), fix });
     }
+    // Pods that fail alike, for a reason that is at no place.
+    if let Some(clause) = finding
+        .summary
+        .clone()
+        .cause_mut()
+        .filter(|_| remedy.is_proved && at.is_empty() && finding.objects.iter().all(|it| it.kind == "Pod"))
+    {
+        return Some(Cause {
+            reason: format!("{} {}", check.code, clause.english()),
+            places: BTreeSet::new(),
+            fix: Vec::new(),
+        });
+    }
     fix.extend(remedy.commands.iter().cloned());
     let is_complete = has_cure(remedy) && remedy.commands.iter().all(|it| !it.contains(" edit ") && !it.contains('<'));
-    let error = evidence.first().filter(|_| !is_complete && remedy.is_proved && at.is_empty()).map(|it| &it.excerpt);
-    (is_complete || error.is_some()).then(|| Cause {
-        reason: format!("{} {} {error:?}", check.code, finding.summary.template),
+    is_complete.then(|| Cause {
+        reason: format!("{} {}", check.code, finding.summary.template),
         places: at.clone(),
         fix,
     })

@@ -7,7 +7,7 @@ use serde_json::json;
 use crate::components::csi_plugins::{Plugin, is_ceph_driver, plugins};
 use crate::components::daemons::{daemon_of, deployment_name, pods_of_daemon, pods_of_type};
 use crate::components::operator::OPERATOR;
-use crate::components::pods::bound_to;
+use crate::components::pods::{bound_to, is_lost};
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Kind, Select, both, kinds};
 use crate::objects::kube::{Claim, Deployment, PersistentVolume, Pod};
@@ -23,7 +23,10 @@ pub(crate) fn services(facts: &Facts<'_>, subject: &Subject, reads: &mut Reads) 
         Subject::Object { kind, ns, name } => of_object(facts, *kind, ns, name, reads),
         Subject::Daemon { kind, id } => {
             let pods = reads.take(pods_of_daemon(facts, kind, id)).unwrap_or_default();
-            let hosts = pods.iter().map(|it| if it.is_well() { Subject::node(&it.node) } else { Subject::pod(it) });
+            let is_on_lost_node = facts.nodes().is_ok_and(|nodes| pods.iter().any(|it| is_lost(nodes, &it.node)));
+            let hosts = pods
+                .iter()
+                .map(|it| if it.is_well() || is_on_lost_node { Subject::node(&it.node) } else { Subject::pod(it) });
             let data = ["mds", "rgw", "nfs"].contains(&kind.as_str()).then_some(Subject::Pgs);
             Ok(hosts.chain([Subject::daemons("mon")]).chain(data).collect())
         }
@@ -73,6 +76,7 @@ fn of_object(facts: &Facts<'_>, kind: Kind, ns: &str, name: &str, reads: &mut Re
             .filter(|it| it.driver() == name)
             .map(|it| beside(it.kind, &it.metadata.name))
             .collect(),
+
         "Deployment" => {
             facts.object::<Deployment>(ns, name)?.map_or(Ok(Vec::new()), |it| pods(&it.spec.selector.query()))?
         }
@@ -175,7 +179,14 @@ fn backend(facts: &Facts<'_>, driver: &str, parameters: &BTreeMap<String, String
     if let Some(name) = parameters.get("fsName").filter(|_| !cluster.external) {
         all.extend([Subject::object(kinds::FILESYSTEM, &cluster.ns, name), Subject::daemons("mgr")]);
     }
-    all.extend(["pool", "dataPool"].iter().filter_map(|it| parameters.get(*it).cloned()).map(Subject::Pool));
+    // A clusterID that is no namespace may be that of a Ceph elsewhere.
+    let is_here = |pool: &String| {
+        parameters.get("clusterID") == Some(&cluster.ns)
+            || facts.pools().is_ok_and(|all| all.iter().any(|it| it.pool_name == *pool))
+    };
+    all.extend(
+        ["pool", "dataPool"].iter().filter_map(|it| parameters.get(*it).cloned()).filter(is_here).map(Subject::Pool),
+    );
     Ok(all)
 }
 

@@ -41,7 +41,8 @@ pub(super) fn daemon(kind: &str, id: &str) -> Vec<String> {
 /// Whether a text has this name, and not only one that begins with it: `osd.1` is not `osd.10`.
 pub(super) fn has_word(text: &str, name: &str) -> bool {
     let goes_on = |rest: &str| rest.starts_with(|c: char| c.is_ascii_alphanumeric());
-    text.match_indices(name).any(|(at, _)| !goes_on(&text[at + name.len()..]))
+    text.match_indices(name)
+        .any(|(at, _)| !goes_on(&text[at + name.len()..]) && !text[..at].ends_with(|c: char| c.is_ascii_alphanumeric()))
 }
 
 #[cfg(test)]

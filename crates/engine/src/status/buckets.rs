@@ -48,17 +48,20 @@ pub(crate) fn refused_clients<'s>(facts: &Facts<'s>) -> Result<Vec<(&'s Pod, Sta
     let (facts, mut by_address) = (facts.fresh(), BTreeMap::<_, Vec<_>>::new());
     for (gateway, line) in optional(gateway_logs::lines(&facts))?.into_iter().flatten() {
         if let Some(request) = Request::parse(&line.text).filter(|it| it.address.parse::<std::net::IpAddr>().is_ok()) {
-            by_address.entry(request.address).or_default().push((gateway, line, request.status));
+            by_address.entry(request.address).or_default().push((gateway, line, request));
         }
     }
     let refused = by_address.into_iter().filter_map(|(address, mut requests)| {
         requests.sort_by_key(|(_, line, _)| line.at);
-        let [(_, first, _), .., (gateway, last, _)] = requests.rsplit(|(.., status)| *status != 403).next()? else {
+        let [(_, first, _), .., (gateway, last, request)] = requests.rsplit(|(.., it)| it.status != 403).next()? else {
             return None;
         };
         let lasts = last.at?.duration_since(first.at?) >= time::FIRST_RETRIES
             && time::is_within(&facts, last.at, time::RECOVERY);
-        lasts.then(|| (address, first.at, Evidence::log(&gateway.ns, &gateway.name, "rgw", last)))
+        // A client whose key is valid may only have tried something that it is not allowed.
+        let accepted = requests.iter().rfind(|(.., it)| it.status != 403).and_then(|(_, line, _)| line.at);
+        let is_always = request.user == "-" || !time::is_within(&facts, accepted, time::RECOVERY);
+        (lasts && is_always).then(|| (address, first.at, Evidence::log(&gateway.ns, &gateway.name, "rgw", last)))
     });
     let mut read = facts.each(refused.take(SAMPLE), |facts, (address, ..)| {
         facts.list::<Pod>(None, Select::field(format!("status.podIP={address}")))

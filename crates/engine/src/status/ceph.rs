@@ -170,8 +170,19 @@ pub(super) fn pgs(facts: &Facts<'_>, of_part: OfPart) -> Result<Status, Gap> {
         let stuck = line.split_once("stuck undersized for ").and_then(|(_, rest)| rest.split_once(", current state "));
         stuck.is_some_and(|(age, state)| !is_new_age(age) && !state.contains("backfill") && !state.contains("recover"))
     });
-    let takes = if unhealthy.iter().any(|it| it.is_inactive()) { time::POD_START } else { time::RECOVERY };
-    let recovers = osds.is_starting(facts, takes)
+    // Once all OSDs are back, only the PGs of an OSD that has just started still peer.
+    let has_started = |id: &str| {
+        pods_of_daemon(facts, "osd", id).is_ok_and(|rows| rows.iter().any(|it| it.has_started_within(time::POD_START)))
+    };
+    let mut unavailable = health.checks.get("PG_AVAILABILITY").into_iter().flat_map(|it| it.details());
+    let is_of_new_osds = unavailable.all(|line| {
+        line.rsplit_once('[').is_none_or(|(_, acting)| acting.trim_end_matches(']').split(',').any(has_started))
+    });
+    let is_timely = match unhealthy.iter().any(|it| it.is_inactive()) {
+        true => osds.has_just_started(facts, time::POD_START) && (is_of_new_osds || osds.phase == Phase::InProgress),
+        false => osds.is_starting(facts, time::RECOVERY),
+    };
+    let recovers = is_timely
         && !(is_stuck_since_before && !osds.is_starting(facts, time::FIRST_RETRIES))
         && unhealthy.iter().all(|it| is_soon_active(it) && !it.has_any(&["inconsistent"]))
         && tree.osds().all(|it| it.reweight > 0.0 || it.is_down() && it.crush_weight == 0.0);
@@ -186,6 +197,12 @@ pub(super) fn pool(facts: &Facts<'_>, pool: &Pool, of_part: OfPart) -> Result<St
     let full = details()?.find(|(code, it)| *code == "POOL_FULL" && it.starts_with(&name));
     if full.is_some() || pool.flags_names.split(',').any(|it| it == "full") {
         return Ok(Status::failed(say!("{}", "full"), full.map(|(_, it)| Evidence::ceph("health detail", it))));
+    }
+    let stops_io =
+        |code: &str, message: &str| code == "OSD_FULL" || (code == "OSDMAP_FLAGS" && message.contains("pause"));
+    if let Some((_, check)) = facts.ceph_health()?.checks.iter().find(|(code, it)| stops_io(code, &it.summary.message))
+    {
+        return Ok(Status::failed(say!("{}", check.summary.message), None));
     }
     match details()?.find(|(code, it)| !code.contains("SCRUB") && it.starts_with(&pg)) {
         Some((_, detail)) => {

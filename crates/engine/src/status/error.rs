@@ -3,6 +3,7 @@
 use jiff::Timestamp;
 
 use crate::check::Evidence;
+use crate::components::failures::CONFLICT;
 use crate::facts::Facts;
 use crate::objects::kube::{Event, Meta};
 use crate::time;
@@ -20,6 +21,13 @@ impl Error {
     /// One that stays in the status until it is over.
     pub fn standing(facts: &Facts<'_>, evidence: Evidence, since: Option<Timestamp>) -> Self {
         Self { evidence, lasts: !time::is_within(facts, since, time::FIRST_RETRIES) }
+    }
+
+    /// Whether the request was understood and refused, which nothing that is starting accounts for.
+    pub fn is_refusal(&self) -> bool {
+        ["code = InvalidArgument", "code = PermissionDenied", "ermission denied", "not permitted"]
+            .iter()
+            .any(|it| self.evidence.excerpt.contains(it))
     }
 
     /// From the Warning Events of a step that an object has not passed. No Event reports a success, so they count while the next
@@ -57,14 +65,21 @@ impl Error {
 
 /// Whether a warning says that the work goes on.
 pub(super) fn reports_progress(message: &str) -> bool {
-    is_copying(message) || (message.contains("rpc error: code = ") && !is_driver_error(message))
+    is_copying(message)
+        || message.contains(CONFLICT)
+        || (message.contains("rpc error: code = ") && !is_driver_error(message))
 }
 
 /// ceph-csi's answers while it clones a subvolume or flattens an image.
 pub(super) fn is_copying(message: &str) -> bool {
-    ["clone from snapshot is already in progress", "flatten in progress", "flatten is in progress"]
-        .iter()
-        .any(|it| message.contains(it))
+    [
+        "clone from snapshot is pending",
+        "clone from snapshot is already in progress",
+        "flatten in progress",
+        "flatten is in progress",
+    ]
+    .iter()
+    .any(|it| message.contains(it))
 }
 
 /// The driver has handled the call, and returned an error.

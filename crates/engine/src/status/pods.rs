@@ -8,6 +8,8 @@ use crate::check::{Evidence, ObjectRef};
 use crate::components::maintenance::in_maintenance;
 use crate::components::pods::{bound_to, status_evidence, unschedulable};
 use crate::facts::{Facts, Gap};
+use crate::facts::{Select, optional};
+use crate::objects::kube::Event;
 use crate::objects::kube::{Condition, ContainerStatus, Pod, Terminated};
 use crate::reads::Reads;
 use crate::{say, time};
@@ -58,6 +60,13 @@ pub(super) fn pod(facts: &Facts<'_>, pod: &Pod) -> Result<Status, Gap> {
             exit.unwrap_or_else(|| Evidence::field(&ObjectRef::pod(pod), "status.message", &pod.status.message));
         return unfinished("Failed", since, Some(Error::standing(facts, error, since)));
     }
+    if pod.status.phase == "Pending"
+        && time::older(facts, since, time::POD_START)
+        && time::is_within(facts, since, time::STAGE)
+        && is_pulling(facts, pod)?
+    {
+        return Ok(Status::unfinished(facts, "Pulling", since, time::STAGE, None));
+    }
     if pod.has_sandbox() && !pod.is_restarting_after_boot() {
         // A pod that waited long for its node or its image still needs the time to start.
         let first_run = started_at(pod).filter(|_| pod.statuses().all(|it| it.ready || own_exit(it).is_none()));
@@ -87,6 +96,15 @@ pub(super) fn pod(facts: &Facts<'_>, pod: &Pod) -> Result<Status, Gap> {
     let events = reads.finish(events)?.into_iter().flatten().filter(|it| !it.message.contains("Multi-Attach error"));
     let state = if pod.spec.node_name.is_empty() { "Pending" } else { "ContainerCreating" };
     unfinished(state, since, Error::of_events(facts, &pod.metadata, events))
+}
+
+/// The kubelet reports nothing while it pulls an image.
+fn is_pulling(facts: &Facts<'_>, pod: &Pod) -> Result<bool, Gap> {
+    let own = Select::field(format!("involvedObject.name={}", pod.metadata.name));
+    let events = optional(facts.list::<Event>(Some(&pod.metadata.namespace), own))?.unwrap_or_default();
+    let newest = events.iter().filter_map(Event::last_seen).max();
+    let has = |reason: &str| events.iter().any(|it| it.reason == reason && it.last_seen() == newest);
+    Ok(has("Pulling") && started_at(pod).is_none())
 }
 
 /// The last exit that a restart follows, unless a boot caused it.
@@ -120,13 +138,16 @@ fn unscheduled(facts: &Facts<'_>, pod: &Pod, condition: &Condition) -> Result<St
     let is_leaving =
         || facts.pods_at_hand().iter().any(|it| it.ns == pod.metadata.namespace && it.status == "Terminating");
     let waits = is_drained || (has(&["anti-affinity", "free ports"]) && is_leaving());
+    // Any other pod, such as the only gateway, should find another node.
+    let is_pinned =
+        bound_to(pod).is_some() || ["mon", "ceph-osd-id"].iter().any(|it| pod.metadata.labels.contains_key(*it));
     let evidence = Evidence::field(&ObjectRef::pod(pod), "status.conditions[PodScheduled]", &condition.message);
     let error = if waits { Error { evidence, lasts: false } } else { Error::standing(facts, evidence, since) };
     Ok(Status::unfinished(
         facts,
         "Pending",
         since,
-        if is_drained { time::MAINTENANCE } else { time::POD_START },
+        if is_drained && is_pinned { time::MAINTENANCE } else { time::POD_START },
         Some(error),
     ))
 }

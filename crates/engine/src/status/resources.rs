@@ -5,7 +5,7 @@ use super::{OfPart, Phase, Status, message, worst_part};
 use crate::check::{Activity, Evidence};
 use crate::components::failures::still_failing;
 use crate::components::operator::operator_log;
-use crate::components::rollout::{RECONCILE_ENDS, is_rolling, progressing};
+use crate::components::rollout::{RECONCILE_ENDS, Replaced, is_rolling, progressing};
 use crate::facts::{Facts, Gap, Kind, kinds, optional};
 use crate::needs::settings;
 use crate::objects::kube::Meta;
@@ -95,9 +95,22 @@ fn offline(facts: &Facts<'_>, filesystem: &Subject, name: &str, of_part: OfPart)
         return Ok(None);
     };
     let failed = Status::failed(say!("{}", detail), Some(Evidence::ceph("health detail", detail)));
-    Ok(Some(match worst_part(facts, filesystem, of_part)?.filter(|it| it.is_starting(facts, time::POD_START)) {
+    if !only_fails_over(facts)? {
+        return Ok(Some(failed));
+    }
+    Ok(Some(match worst_part(facts, filesystem, of_part)?.filter(|it| it.has_just_started(facts, time::POD_START)) {
         Some(mds) => Status { phase: Phase::InProgress, since: mds.since, ..failed },
         None => failed,
+    }))
+}
+
+/// Whether Ceph reports no more than an MDS that takes over. Only an update by the operator stops the standbys too.
+pub(crate) fn only_fails_over(facts: &Facts<'_>) -> Result<bool, Gap> {
+    let is_updated = Replaced::read(facts)?.deployments().any(|it| it.starts_with("rook-ceph-mds-"))
+        || reconcile(facts)?.phase == Phase::InProgress;
+    let mut codes = facts.ceph_health()?.checks.keys().filter(|it| it.starts_with("MDS_") || it.starts_with("FS_"));
+    Ok(codes.all(|it| {
+        ["FS_DEGRADED", "MDS_INSUFFICIENT_STANDBY"].contains(&it.as_str()) || (it == "MDS_ALL_DOWN" && is_updated)
     }))
 }
 

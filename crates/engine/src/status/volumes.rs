@@ -62,23 +62,24 @@ pub(super) fn pv(facts: &Facts<'_>, pv: &VolumeRow) -> Result<Status, Gap> {
     )
 }
 
-/// Its errors are also Events of the pod that waits for it.
 pub(super) fn attachment(facts: &Facts<'_>, row: &AttachmentRow) -> Result<Status, Gap> {
     let named = facts.list::<VolumeAttachment>(None, Select::field(format!("metadata.name={}", row.name)))?;
     let Some(VolumeAttachment { metadata: meta, status, .. }) = named.first() else { return Ok(Status::not_found()) };
-    if meta.deletion_timestamp.is_some() {
-        return Ok(Status::unfinished(facts, "Terminating", meta.deletion_timestamp, time::POD_START, None));
-    }
-    if status.attached {
-        return Ok(Status::current("attached", None));
-    }
-    let errors = facts
-        .attach_events()?
-        .iter()
-        .filter(|it| it.message.contains(&row.volume) && it.first_seen() >= meta.creation_timestamp);
-    let error =
-        errors.max_by_key(|it| it.last_seen()).map(|it| Error::standing(facts, Evidence::event(it), it.first_seen()));
-    Ok(Status::unfinished(facts, "Pending", meta.creation_timestamp, time::POD_START, error))
+    let (state, since, field) = match meta.deletion_timestamp {
+        None if status.attached => return Ok(Status::current("attached", None)),
+        None => ("Pending", meta.creation_timestamp, "attachError"),
+        deleted => ("Terminating", deleted, "detachError"),
+    };
+    let is_late = time::older(facts, since, time::FIRST_RETRIES);
+    let whole = if is_late { optional(facts.whole(kinds::VOLUME_ATTACHMENT, "", &row.name))?.flatten() } else { None };
+    let error = whole.and_then(|it| it["status"][field]["message"].as_str()).map(|message| {
+        Error::standing(
+            facts,
+            Evidence::field(&ObjectRef::of::<VolumeAttachment>(meta), format!("status.{field}"), message),
+            since,
+        )
+    });
+    Ok(Status::unfinished(facts, state, since, time::POD_START, error))
 }
 
 pub(super) fn snapshot(facts: &Facts<'_>, snapshot: &VolumeSnapshot) -> Status {

@@ -56,7 +56,9 @@ pub(crate) fn is_optional(Unknown { fact, why }: &Unknown) -> bool {
     matches!(why, Why::Forbidden(_))
         && match fact {
             Fact::List { kind, .. } => kinds::OPTIONAL.contains(kind),
-            Fact::Whole { kind, .. } => PHASE_NOT_IN_VIEW.contains(kind) || kinds::OPTIONAL.contains(kind),
+            Fact::Whole { kind, .. } => {
+                PHASE_NOT_IN_VIEW.contains(kind) || *kind == kinds::VOLUME_ATTACHMENT || kinds::OPTIONAL.contains(kind)
+            }
             _ => false,
         }
 }

@@ -2,6 +2,7 @@
 
 use super::Subject;
 use crate::check::Finding;
+use crate::components::daemons::deployment_name;
 use crate::facts::kinds;
 use crate::state::State::{self, *};
 
@@ -12,6 +13,14 @@ pub(crate) fn subjects(state: State, finding: &Finding) -> Vec<Subject> {
     let (cluster, mut own): (Vec<_>, Vec<_>) =
         objects.chain(finding.at.iter().filter_map(Subject::of_place)).partition(|it| it.is(kinds::CEPH_CLUSTER));
     let has_daemon = own.iter().any(|it| matches!(it, Subject::Daemon { .. }));
+    // Each daemon stands for its Deployment, which is one of its settings.
+    let deployments: Vec<String> = own
+        .iter()
+        .filter_map(|it| if let Subject::Daemon { kind, id } = it { Some(deployment_name(kind, id)) } else { None })
+        .collect();
+    own.retain(|it| {
+        !(it.is(kinds::DEPLOYMENT) && matches!(it, Subject::Object { name, .. } if deployments.contains(name)))
+    });
     own.extend(of_state(state).filter(|it| !has_daemon || *it == Subject::Pgs));
     if own.is_empty() { cluster } else { own }
 }

@@ -129,6 +129,9 @@ pub(crate) fn of_cluster(facts: &Facts<'_>, is_meant: fn(&BucketClaim) -> bool) 
         (&facts.cluster()?.ns, both(facts.list::<BucketClaim>(None, Select::all()), facts.storage_classes())?);
     let is_foreign = |name: &str| classes.iter().any(|it| it.metadata.name == name && !is_of_cluster(it, ns));
     let own = obcs.iter().filter(|it| is_meant(it) && !is_foreign(&it.spec.storage_class_name));
+    // Its class may be gone.
+    let own =
+        own.filter(|it| it.metadata.labels.get("bucket-provisioner").is_none_or(|it| it.contains("ceph.rook.io")));
     Ok(own.map(|it| Subject::of::<BucketClaim>(&it.metadata)).collect())
 }
 

@@ -1,18 +1,17 @@
 use super::support::gateways::{SAMPLE, ready_gateway};
-use crate::activity::recovering;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Text};
-use crate::checks::common::age::older;
 use crate::checks::common::inspections;
 use crate::checks::common::known::is_name;
 use crate::checks::common::operator::restart;
+use crate::checks::node::daemon_of_pod;
 use crate::facts::query::HttpResult;
 use crate::facts::{Facts, Gap, Select, both};
 use crate::objects::kube::{Pod, Service};
 use crate::objects::rook::ObjectStore;
 use crate::shell::Command;
 use crate::state::State;
-use crate::{lang, say, time};
+use crate::{lang, say};
 
 check! {
     /// # What it looks at
@@ -109,10 +108,5 @@ fn finding(facts: &Facts<'_>, store: &ObjectStore, gateway: &Pod, url: &str, err
         facts.operator_pods()?.iter().map(|row| &row.node).chain([&gateway.spec.node_name]).filter(|_| remedy.is_open);
     let finding =
         Finding::critical(object, summary, remedy.clone()).lacks(lacks).at(nodes.map(Place::node)).evidence([evidence]);
-    // The Service follows a new pod within seconds.
-    Ok(if gateway.is_ready() && older(facts, gateway.ready_since(), time::FIRST_RETRIES) {
-        finding
-    } else {
-        recovering(finding)
-    })
+    Ok(finding.at(daemon_of_pod(&gateway.metadata.name)))
 }

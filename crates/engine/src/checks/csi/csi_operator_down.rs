@@ -1,6 +1,5 @@
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
-use crate::checks::common::age::is_young;
 use crate::checks::common::age::older;
 use crate::checks::common::pods::status_evidence;
 use crate::checks::common::refusal::newest;
@@ -11,6 +10,8 @@ use crate::objects::kube::{Deployment, Pod, condition};
 use crate::products::ceph_csi::MANAGER;
 use crate::say;
 use crate::shell::Command;
+use crate::status;
+use crate::subject::Subject;
 use crate::time;
 
 check! {
@@ -64,7 +65,10 @@ fn down(facts: &Facts<'_>, manager: &Deployment, rows: &[&PodRow]) -> Result<Opt
     let available = condition(&manager.status.conditions, "Available");
     let since = available.filter(|it| it.status != "True").and_then(|it| it.last_transition_time);
     let is_off = manager.spec.replicas == Some(0);
-    if !is_off && (manager.status.ready_replicas > 0 || is_young(facts, since)) {
+    if !is_off
+        && (manager.status.ready_replicas > 0
+            || status::is_in_progress(facts, &Subject::of::<Deployment>(&manager.metadata))?)
+    {
         return Ok(None);
     }
     let ns = &manager.metadata.namespace;
@@ -88,10 +92,7 @@ fn down(facts: &Facts<'_>, manager: &Deployment, rows: &[&PodRow]) -> Result<Opt
     } else {
         Remedy::open(say!("fix what keeps its pod from becoming Ready; running drivers continue to work"))
     };
-    let summary = say!(
-        "the ceph-csi-operator has had no Ready pod for more than {} minutes: changes to drivers and monitors do not reach CSI",
-        time::POD_START.as_mins()
-    );
+    let summary = say!("the ceph-csi-operator has no Ready pod: changes to drivers and monitors do not reach CSI");
     let pods = rows.iter().map(|row| ObjectRef::pod_row(row, ns, format!("{MANAGER}@{}", row.node)));
     let finding = Finding::warning(object.clone(), summary, remedy)
         .also(pods)

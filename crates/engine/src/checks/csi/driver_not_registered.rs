@@ -7,7 +7,6 @@ use super::support::settings::KUBELET_DIRECTORY;
 use super::{ceph_classes, driver_object, list_processes};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, quote};
-use crate::checks::common::age::is_young;
 use crate::checks::common::csi_plugins::{Plugin, is_ceph_driver, plugins};
 use crate::checks::common::inspections::is_unavailable;
 use crate::facts::tables::PodRow;
@@ -16,6 +15,8 @@ use crate::lang::listed;
 use crate::objects::kube::{CsiNode, Event, Node};
 use crate::say;
 use crate::shell::Command;
+use crate::status;
+use crate::subject::Subject;
 
 check! {
     /// # What it looks at
@@ -76,7 +77,14 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             // It has learnt of the driver since.
             Some(row) => !knows && row.is_well(),
             // A driver registered by a deleted pod stays in the list.
-            None if knows && is_young(facts, event.and_then(Event::first_seen)) => false,
+            None if knows
+                && status::is_in_progress(
+                    facts,
+                    &Subject::object(plugin.kind, &plugin.metadata.namespace, &plugin.metadata.name),
+                )? =>
+            {
+                false
+            }
             None => !awaited(facts, plugin, rows)?.contains(node),
         };
         if is_lost {

@@ -261,7 +261,7 @@ fn known_error(failing: &Failing<'_>) -> Option<&'static str> {
     meanings.map(|it| it.message).filter(|it| !it.weak).map(|it| it.id.as_str()).min()
 }
 
-/// Pods that are on a node and wait for a Ceph volume, within the two minutes in which a mount that hangs has no Event.
+/// Pods that are on a node and wait for a Ceph volume, and may still be in progress.
 pub(super) fn mounting<'s>(facts: &Facts<'s>) -> Result<Vec<(&'s Pod, &'s StorageClass)>, Gap> {
     let pods = facts.list::<Pod>(None, Select::field("status.phase=Pending,spec.nodeName!="));
     let (pods, (volumes, classes)) = both(pods, both(facts.volumes(), ceph_classes(facts)))?;
@@ -270,15 +270,20 @@ pub(super) fn mounting<'s>(facts: &Facts<'s>) -> Result<Vec<(&'s Pod, &'s Storag
         let mut bound = volumes.iter().filter(|it| pvcs.contains(&it.claim));
         bound.find_map(|it| classes.get(it.storage_class.as_str()).copied())
     };
-    let waiting = pods.iter().filter(|it| !it.has_sandbox() && time::is_young(facts, it.unready_since()));
+    let waiting =
+        pods.iter().filter(|it| !it.has_sandbox() && time::is_within(facts, it.unready_since(), time::RECOVERY));
     Ok(waiting.filter_map(|pod| Some((pod, class_of(pod)?))).take(OPEN_AT_MOST).collect())
 }
 
-/// Those of them that have failed without an error. CSI028 reports what cannot be read of them.
+/// Those of them that have failed within the two minutes in which a mount that hangs has no Event.
+/// CSI028 reports what cannot be read of them.
 fn unanswered(facts: &Facts<'_>) -> Result<Vec<Finding>, Gap> {
     let pods = optional(mounting(facts))?.unwrap_or_default();
     let read = facts.each(pods, |facts, (pod, _)| status::status(facts, &Subject::of::<Pod>(&pod.metadata)))?;
-    let silent = read.seen.into_iter().filter(|(_, it)| it.phase == Phase::Failed && it.error.is_none());
+    let silent = read
+        .seen
+        .into_iter()
+        .filter(|(_, it)| it.phase == Phase::Failed && it.error.is_none() && time::is_young(facts, it.since));
     let findings = silent.map(|((pod, class), status)| {
         let (object, node) = (ObjectRef::pod(pod), &pod.spec.node_name);
         let summary = say!("{} on {} waits for its Ceph volume", object, node);

@@ -2,7 +2,6 @@ use std::collections::BTreeSet;
 
 use super::support::mounts;
 use super::{ceph_classes, claim_place};
-use crate::activity::{Replaced, recovering};
 use crate::check;
 use crate::check::{Answered, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::common::findings::name_some;
@@ -39,10 +38,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let nodes = mounts::sample(facts)?;
     let mut findings = Vec::new();
     for (node, mounts) in &nodes.seen {
-        if let Some(finding) = finding(facts, node, mounts)? {
-            // I/O pauses while an OSD or an MDS is replaced.
-            findings.push(if Replaced::read(&facts.fresh())?.is_under_way() { recovering(finding) } else { finding });
-        }
+        findings.extend(finding(facts, node, mounts)?);
     }
     let has_mounts = nodes.seen.iter().any(|(_, mounts)| !mounts.is_empty());
     let skipped = "no volume is mounted, or a node's mounts cannot be inspected";

@@ -46,21 +46,28 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     if failing.is_empty() {
         return Ok(Answered::passed().blind(gaps));
     }
-    let mut deleted = Vec::new();
+    let mut others = Vec::new();
     let (volumes, classes) = both(facts.volumes(), ceph_classes(facts))?;
     let mut groups: BTreeMap<(&str, Cause), Vec<&VolumeSnapshot>> = BTreeMap::new();
     for snapshot in failing {
         let pvc = format!("{}/{}", snapshot.metadata.namespace, snapshot.spec.source.persistent_volume_claim_name);
         let row = volumes.iter().find(|row| row.claim == pvc);
-        let Some(class) = row.and_then(|row| classes.get(row.storage_class.as_str())) else { continue };
+        let Some(class) = row.and_then(|row| classes.get(row.storage_class.as_str())) else {
+            // Without its PVC it is known to be of Ceph only where nothing else provides volumes.
+            others.extend(
+                (row.is_none() && volumes.iter().all(|it| classes.contains_key(it.storage_class.as_str())))
+                    .then(|| subject(&snapshot)),
+            );
+            continue;
+        };
         match snapshot.metadata.deletion_timestamp {
-            Some(_) => deleted.push(subject(&snapshot)),
+            Some(_) => others.push(subject(&snapshot)),
             None => groups.entry((&class.provisioner, Cause::of(snapshot.error()))).or_default().push(snapshot),
         }
     }
     let cluster = facts.cluster()?;
     let findings = groups.iter().filter_map(|((driver, cause), group)| finding(cluster, driver, *cause, group));
-    let findings = findings.chain(failed::findings(facts, deleted, &mut gaps)?).collect();
+    let findings = findings.chain(failed::findings(facts, others, &mut gaps)?).collect();
     Ok(Answered::judged(findings).blind(gaps))
 }
 

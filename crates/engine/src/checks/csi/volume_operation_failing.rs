@@ -1,15 +1,20 @@
 use super::support::errors::Cause;
-use super::support::events::{current, newest_by, subject};
+use super::support::events::{current, newest_by, pvcs_named, subject};
 use super::support::{by_hand, lingering_pvc, rbd_image};
 use super::{ceph_classes, driver_object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Severity};
+use crate::checks::common::failed;
 use crate::checks::common::findings::{about, class_objects, grouped, name_some};
+use crate::facts::Select;
 use crate::facts::tables::VolumeRow;
 use crate::facts::{Cluster, Facts, Gap, both, kinds};
 use crate::lang;
+use crate::objects::kube::VolumeAttachment;
 use crate::objects::kube::{Claim, Event, StorageClass};
+use crate::reads::Reads;
 use crate::say;
+use crate::subject::Subject;
 
 const DELETED: &str = "deleted";
 const RESIZED: &str = "resized";
@@ -20,7 +25,8 @@ check! {
     /// exist unbound (Released or Failed), and for PVCs whose capacity is still not what they request; the kubelet
     /// reports such events on the pod that uses the volume. PVCs that were deleted more than fifteen minutes ago and
     /// still exist, with the pods that reference them. Failing snapshots report their reason in the VolumeSnapshot's
-    /// status; a failing clone is a PVC that stays Pending, which CSI010 reports.
+    /// status; a failing clone is a PVC that stays Pending, which CSI010 reports. Also PVCs that are Lost, PVs that
+    /// are Failed, and VolumeAttachments whose deletion fails.
     ///
     /// # Why it matters
     /// A volume that cannot be deleted keeps using space in the pool, with no PVC to show it. A PVC that cannot be
@@ -99,7 +105,39 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         Some(Failing { object: ObjectRef::of::<Claim>(meta), driver, class: Some(class), event, claim: Some(name) })
     });
     findings.extend(by_cause(facts.cluster()?, growing, RESIZED));
+    findings.extend(failed::findings(facts, unfinished(&facts.fresh())?, &mut gaps)?);
     Ok(Answered::judged(findings).blind(pvcs.blind).blind(gaps))
+}
+
+/// The volumes of Ceph that may have failed without an Event. Other checks report it if their tables cannot be read.
+fn unfinished(facts: &Facts<'_>) -> Result<Vec<Subject>, Gap> {
+    /// A row does not show that an attachment is being deleted, and more are too many to read whole.
+    const ATTACHMENTS: usize = 500;
+    const SHOWN: usize = 8;
+    let (classes, mut reads, mut all) = (ceph_classes(facts)?, Reads::default(), Vec::new());
+    let is_own = |class: &str| classes.contains_key(class);
+    let pvcs = reads.take(facts.claims()).into_iter().flatten();
+    for row in
+        pvcs.filter(|it| ["Lost", "Terminating"].contains(&it.status.as_str()) && is_own(&it.storage_class)).take(SHOWN)
+    {
+        let named = reads.take(pvcs_named(facts, &row.name)).into_iter().flatten();
+        all.extend(named.filter(|it| it.spec.volume_name == row.volume).map(|it| Subject::of::<Claim>(&it.metadata)));
+    }
+    let pvs = reads
+        .take(facts.volumes())
+        .into_iter()
+        .flatten()
+        .filter(|it| it.status == "Failed" && is_own(&it.storage_class));
+    all.extend(pvs.take(SHOWN).map(|it| Subject::object(kinds::PERSISTENT_VOLUME, "", &it.name)));
+    if reads.take(facts.attachments()).is_some_and(|rows| (1..=ATTACHMENTS).contains(&rows.len())) {
+        let attachments = reads.take(facts.list::<VolumeAttachment>(None, Select::all())).into_iter().flatten();
+        let deleted = attachments.filter(|it| {
+            it.metadata.deletion_timestamp.is_some()
+                && classes.values().any(|class| class.provisioner == it.spec.attacher)
+        });
+        all.extend(deleted.take(SHOWN).map(|it| Subject::of::<VolumeAttachment>(&it.metadata)));
+    }
+    reads.finish(all)
 }
 
 fn of_pod(event: &Event) -> bool {

@@ -7,7 +7,6 @@ use super::support::events::{UNMOUNTED, current, pod_of, unmounted};
 use super::support::{kept_mount, used_twice};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
-use crate::checks::common::age::is_young;
 use crate::checks::common::csi_plugins::is_ceph_driver;
 use crate::facts::tables::{AttachmentRow, NodeRow, VolumeRow};
 use crate::facts::{Facts, Gap, Select, Settled, Unknown, both, kinds};
@@ -15,6 +14,8 @@ use crate::lang::listed;
 use crate::objects::kube::{Claim, Event, Node, Pod, VolumeAttachment, condition};
 use crate::say;
 use crate::shell::Command;
+use crate::status;
+use crate::subject::Subject;
 use crate::time;
 
 check! {
@@ -135,7 +136,9 @@ fn held<'s>(
             && pod.spec.node_name != attachment.node
     };
     // A volume moving to another node is requested shortly before it is free.
-    let event = event.filter(|event| !is_young(facts, event.first_seen()));
+    let is_moving =
+        pod.flatten().map(|it| status::is_in_progress(facts, &Subject::of::<Pod>(&it.metadata))).transpose()?;
+    let event = event.filter(|_| is_moving != Some(true));
     let waits = pod.flatten().filter(waits).zip(event);
     let single = |pvc: &&Claim| pvc.spec.access_modes.iter().all(|mode| mode.starts_with("ReadWriteOnce"));
     let users = if waits.is_some() { users(facts, ns, name, &attachment.node)? } else { None };

@@ -6,16 +6,18 @@ use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::common::failed;
 use crate::checks::common::pods::is_lost;
 use crate::components::daemons::all_pods;
+use crate::facts::Select;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, OPEN_AT_MOST, Unknown, both, kinds, optional};
+use crate::objects::kube::Job;
 use crate::say;
 use crate::state::State;
-use crate::status::{Phase, status};
+use crate::status::{Phase, is_in_progress, status};
 use crate::subject::Subject;
 
 check! {
     /// # What it looks at
-    /// Every Rook pod whose containers have been failing for more than five minutes and that no other check covers:
+    /// Every Rook pod whose containers keep failing and that no other check covers:
     /// jobs for keys, removals and replacements, the exporter, device discovery, the crash collector. In pasted
     /// text, every pod that is not Ready and that no other check reports. Also any other pod of Rook whose status is
     /// failed, such as one with an error that has lasted 15 seconds, unless another finding is about it.
@@ -44,12 +46,16 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let is_left =
         |row: &PodRow| ["Error", "OOMKilled"].contains(&row.status.as_str()) && healthy.contains(&workload(row));
     let mut failing: BTreeMap<(&str, &str), Vec<&PodRow>> = BTreeMap::new();
-    for row in all().filter(|row| is_forgotten(row) && !is_left(row)) {
+    let suspects = facts.each(all().filter(|row| is_forgotten(row) && !is_left(row)), |facts, row| {
+        is_in_progress(facts, &Subject::pod(row))
+    })?;
+    for (row, _) in suspects.seen.into_iter().filter(|(_, is_in_progress)| !is_in_progress) {
         failing.entry(workload(row)).or_default().push(row);
     }
     let mut findings: Vec<Finding> = failing.into_values().filter_map(finding).collect();
     let mut gaps = rows.blind.clone();
-    findings.extend(failed_pods(&facts.fresh(), &mut gaps)?);
+    let (pods, jobs) = both(failed_pods(&facts.fresh(), &mut gaps), jobs_without_pods(&facts.fresh()))?;
+    findings.extend(pods.into_iter().chain(failed::findings(facts, jobs, &mut gaps)?));
     Ok(Answered::judged(findings).blind(gaps))
 }
 
@@ -73,6 +79,21 @@ fn failed_pods(facts: &Facts<'_>, gaps: &mut Vec<Unknown>) -> Result<Vec<Finding
     failed.filter_map(Result::transpose).collect()
 }
 
+/// Rook's Jobs that have given up, and whose pods are gone. Those that prepare OSDs are OSD002's.
+fn jobs_without_pods(facts: &Facts<'_>) -> Result<Vec<Subject>, Gap> {
+    let jobs = facts.list::<Job>(Some(&facts.cluster()?.ns), Select::label("app!=rook-ceph-osd-prepare"));
+    let (jobs, pods) = both(optional(jobs), all_pods(facts))?;
+    let failed = jobs
+        .into_iter()
+        .flatten()
+        .filter(|it| it.status.failed > 0 && it.status.active == 0 && it.status.succeeded == 0);
+    // A CronJob keeps its last failure, however often it has succeeded since.
+    let own = failed
+        .map(|it| &it.metadata)
+        .filter(|it| is_of_rook(&it.name) && it.controller().is_none_or(|it| it.kind != "CronJob"));
+    Ok(own.filter(|it| !pods.rows.iter().any(|row| row.is_of_daemon_set(&it.name))).map(Subject::of::<Job>).collect())
+}
+
 fn state_of(daemon: Option<&Place>) -> State {
     let states = [
         ("mon", State::MonRuns),
@@ -94,7 +115,7 @@ fn workload(row: &PodRow) -> (&str, &str) {
 /// node, network or volume are reported by those checks.
 fn is_forgotten(row: &PodRow) -> bool {
     const FAILS: &[&str] = &["Error", "CrashLoopBackOff", "OOMKilled"];
-    let is_broken = !row.is_new() && FAILS.iter().any(|word| row.status.contains(word));
+    let is_broken = FAILS.iter().any(|word| row.status.contains(word));
     let has_check = daemon_of(row).is_some() || row.name.contains("csi") || row.name.contains("-canary");
     is_broken && is_of_rook(&row.name) && !has_check
 }

@@ -1,14 +1,16 @@
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
-use crate::checks::common::age::{ago, older};
+use crate::checks::common::age::ago;
 use crate::checks::common::operator::{OPERATOR, operator, operator_object};
 use crate::checks::common::scaled::ScaledToZero;
 use crate::checks::img::rook_versions_mixed::LABEL;
 use crate::facts::{Facts, Gap, Settled, kinds, optional};
+use crate::objects::kube::Deployment;
 use crate::objects::kube::condition;
 use crate::say;
 use crate::shell::{Command, quoted};
-use crate::time;
+use crate::status;
+use crate::subject::Subject;
 
 check! {
     /// # What it looks at
@@ -52,7 +54,10 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         // Nothing has reconciled this Deployment since it was created.
         None => operator.metadata.creation_timestamp,
     };
-    if operator.status.ready_replicas > 0 || !older(facts, since, time::POD_START) {
+    if operator.status.ready_replicas > 0
+        || since.is_none()
+        || status::is_in_progress(facts, &Subject::of::<Deployment>(&operator.metadata))?
+    {
         return Ok(Answered::passed());
     }
     // The finding holds without the pod rows; it just cannot name the node.

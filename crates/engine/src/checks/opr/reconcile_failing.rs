@@ -71,6 +71,8 @@ fn failed_resources(facts: &Facts<'_>, gaps: &mut Vec<Unknown>) -> Result<Vec<Fi
     for &kind in kinds::ALL.iter().filter(|it| it.group.contains("ceph") && **it != kinds::CEPH_CLUSTER) {
         let is_of_operator = kind.group == kinds::DRIVER.group || kind == kinds::COSI_DRIVER;
         let all = match metadata::OF_APPLICATIONS.contains(&kind) {
+            // They may belong to another cluster.
+            true if facts.ceph_clusters().is_ok_and(|all| all.len() > 1) => continue,
             true => metadata::select(facts, kind, None, Select::all()),
             false => metadata::list(facts, kind, if is_of_operator { &cluster.operator_ns } else { &cluster.ns }),
         };

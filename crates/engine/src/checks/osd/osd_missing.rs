@@ -1,6 +1,5 @@
-use crate::activity::is_rolling;
 use crate::activity::recovering;
-use crate::time::is_young;
+use crate::status::{Phase, reconcile};
 use std::collections::BTreeMap;
 
 use super::support::interrupted_prepare;
@@ -64,10 +63,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let object = facts.ceph_cluster()?;
     let osds = by_osd(pods);
     // While the operator is at work the OSDs are still on their way.
-    let changed = object.metadata.written_by(&["f:spec", "f:storage"]).and_then(|it| it.time);
-    let is_unreconciled =
-        object.status.observed_generation < Some(object.metadata.generation) && is_young(facts, changed);
-    let at_work = is_unreconciled || is_new(object, facts.now()) || is_rolling(object, facts.now());
+    let at_work = is_new(object, facts.now()) || reconcile(&facts.fresh())?.phase == Phase::InProgress;
     let is_awaited = at_work && prepare.iter().all(|pod| pod.is_well() || pod.is_starting() || pod.is_initializing());
     let severity = if at_work && !is_awaited { Severity::Info } else { Severity::Warning };
     let few = too_few(cluster, &object.spec.storage, deployed.len(), &osds.values().collect::<Vec<_>>(), severity);

@@ -1,4 +1,6 @@
 use crate::activity::is_rolling;
+use crate::status::{self, Phase};
+use crate::subject::Subject;
 use std::collections::BTreeSet;
 
 use super::support::interrupted_prepare;
@@ -77,9 +79,19 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let deployed = deployed(deployments);
     let object = facts.ceph_cluster()?;
     // Between the preparing of a disk and its Deployment an OSD is in the map alone.
+    let unready = |phase| {
+        status::select(
+            facts,
+            phase,
+            prepare.iter().filter(|pod| !pod.is_well()),
+            |it| Subject::pod(it),
+            &mut Vec::new(),
+        )
+    };
     let at_work = is_new(object, facts.now())
         || is_rolling(object, facts.now())
-        || prepare.iter().any(|pod| !pod.is_done() && (pod.status == "Running" || pod.is_new()));
+        || prepare.iter().any(|pod| pod.status == "Running")
+        || !unready(Phase::InProgress)?.is_empty();
     let orphaned = orphans.map(osds_of).unwrap_or_default();
     let known: BTreeSet<i64> = tree.osds().chain(&tree.stray).map(|osd| osd.id).collect();
     let idle = tree.osds().chain(&tree.stray).filter(|osd| osd.is_down() && !orphaned.contains(&osd.id));
@@ -99,7 +111,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let left = if at_work { Vec::new() } else { left };
     let (unstarted, left) = unexplained(facts, left, prepare, &pods)?;
     // While a job fails on a requested OSD's disk, the apparent leftover is that OSD.
-    let failing: Vec<&PodRow> = prepare.iter().filter(|pod| !pod.is_well() && !pod.is_new()).collect();
+    let failing: Vec<&PodRow> = unready(Phase::Failed)?;
     let kind = if failing.is_empty() { Kind::Left } else { Kind::Unmade };
     let nodes = failing.iter().map(|pod| Place::node(&pod.node));
     let findings = [

@@ -18,7 +18,9 @@ pub(crate) fn of_placement(facts: &Facts<'_>, pod: &Pod) -> Result<Option<Comman
     let Some((kind, name)) = pod.workload() else { return Ok(None) };
     let label = |key: &str| pod.metadata.labels.get(key).map(String::as_str);
     let object = match (label("app").unwrap_or_default(), name.split_once(DRIVER)) {
-        ("rook-ceph-mgr" | "rook-ceph-osd" | "rook-ceph-osd-prepare", _) => Some(("cephcluster", cluster.name.clone())),
+        ("rook-ceph-mgr" | "rook-ceph-osd" | "rook-ceph-osd-prepare" | "rook-ceph-detect-version", _) => {
+            Some(("cephcluster", cluster.name.clone()))
+        }
         ("rook-ceph-mds", _) => label("rook_file_system").map(|name| ("cephfilesystem", name.to_owned())),
         ("rook-ceph-rgw", _) => label("rook_object_store").map(|name| ("cephobjectstore", name.to_owned())),
         ("rook-ceph-nfs", _) => label("ceph_nfs").map(|name| ("cephnfs", name.to_owned())),
