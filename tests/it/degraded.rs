@@ -121,3 +121,10 @@ fn without_exec_the_pods_show_what_rook_has_not_seen_yet() {
     assert!(ran.code == Some(1) && ran.says("not safe to take down a node: mon."), "{ran:?}");
     assert_eq!(Fixture::of(HEALTHY).run("--no-exec").code, Some(0));
 }
+
+#[test]
+fn a_drain_that_waits_for_another_is_named() {
+    let report = serde_json::to_value(report(capture("pdb-blocks-drain"))).unwrap();
+    let work = report["degraded"]["inProgress"].to_string();
+    assert!(work.contains("PodDisruptionBudget rook-ceph-osd-host-node3 blocks that of node3"), "{work}");
+}

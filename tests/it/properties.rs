@@ -75,10 +75,10 @@ fn mangled(fact: &Fact) -> Reading {
 }
 
 /// Whether the complete diagnosis has a fault of this object or daemon too. A symptom may stand in for a cause that was lost,
-/// but must not claim another one.
+/// but must not claim another one, except from the failed object's own error.
 fn was_explained(finding: &Finding, whole: &Diagnosis) -> bool {
     let mut known = whole.findings.iter().map(|it| &it.finding).filter(|it| it.severity >= finding.severity);
-    finding.explanation.confidence == Confidence::Low
+    (finding.explanation.confidence == Confidence::Low || finding.detail.as_deref() == Some("status"))
         && known.any(|known| {
             finding.objects.first().is_some_and(|it| it.kind != "CephCluster" && known.objects.contains(it))
                 || finding.at.iter().any(|it| matches!(it, Place::Daemon(_)) && known.at.contains(it))

@@ -220,7 +220,7 @@ fn observe(
         outcomes.push(outcome);
         findings.extend(found.into_iter().map(|finding| (*check, finding)));
     }
-    for at in covered::indices(&findings).into_iter().rev() {
+    for at in covered::indices(&findings, checks).into_iter().rev() {
         let (check, _) = findings.remove(at);
         let is_silent = findings.iter().all(|(other, _)| *other != check);
         outcomes.iter_mut().filter(|it| is_silent && it.check == check).for_each(answer::without_findings);

@@ -130,3 +130,20 @@ pub fn takes_blank_disks(storage: &Storage) -> bool {
             .iter()
             .any(|node| by_filter(node.use_all_devices, &node.device_filter, &node.device_path_filter))
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_command_without_operations_can_start_a_reconcile() {
+        for (text, expected) in [
+            ("edit cephcluster rook-ceph", true),
+            ("delete pod -l app=rook-ceph-operator", true),
+            ("exec deploy/rook-ceph-operator -- rm /tmp/lock", false),
+            ("edit cephblockpool replicapool", false),
+        ] {
+            assert_eq!(starts_reconcile(&Command::changes(format!("kubectl -n rook-ceph {text}"))), expected, "{text}");
+        }
+    }
+}

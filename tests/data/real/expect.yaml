@@ -35,7 +35,7 @@ wrong-image-tag:
   never: [CoreDNS, got no answer]
 no-device-mapper:
   truth: The kernel has no device mapper. Unrelated, mgr modules crash, and old ciphers are allowed.
-  roots: [OSD002, CEPH014, CEPH013]
+  roots: [OSD002, CEPH013, CEPH014]
   never: [placement groups of the new pool]
 power-cycle: {truth: 'node2 is powered off, and its pods still show as Running.', roots: [NODE001], confidence: high, never: [although the pod is running]}
 cni-binary-removed: {truth: 'node3 lacks the macvlan plugin, and the pod of osd.2 is 50 seconds old.', roots: [NET014], says: [macvlan]}
@@ -90,7 +90,7 @@ ovs-unschedulable:
 node-booting:
   truth: node4 booted two minutes ago, and will return by itself. Its kubelet is too busy to serve logs.
   roots: []
-  past: [OVN003, MON004, OSD007, CEPH004]
+  past: [MON002, MON004, CEPH004]
   degraded: true
 osd-out-of-service:
   truth: The disk of the encrypted osd.2 died. The OSD was stopped and marked out, and node4 has a new disk, which no prepare job has seen yet. Unrelated, osd.1 was slow.
@@ -118,3 +118,4 @@ osd-restarted-every-minute: {truth: 'The field manager reloader restarts osd.0 e
 osd-restarted-twice: {truth: 'The same after the second restart.', roots: []}
 rollout-election: {truth: 'The operator has replaced mon.a, and all three mons elect.', roots: [], degraded: true}
 rollout-between-daemons: {truth: 'All daemons are up, and the operator has yet to restart the OSDs.', roots: [], degraded: true}
+pdb-blocks-drain: {truth: 'node2 is drained, and a PodDisruptionBudget blocks the drain of node3.', roots: [], degraded: true}

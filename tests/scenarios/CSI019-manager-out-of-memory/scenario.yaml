@@ -19,7 +19,7 @@ expect:
     - code: CSI019
       id: "CSI019/Deployment/rook-ceph/ceph-csi-controller-manager"
       severity: warning
-      says: ["has had no Ready pod", "OOMKilled with exit status 137", "--limits=memory=512Mi"]
+      says: ["has no Ready pod", "OOMKilled with exit status 137", "--limits=memory=512Mi"]
     - code: CSI019
       id: "CSI019/ClientProfile/rook-ceph/rook-ceph"
       severity: warning

@@ -1,4 +1,4 @@
-about: A pod has failed for 40 seconds, since Rook updated its Deployment.
+about: Rook updated a Deployment 40 seconds ago, and its pod has just exited for the first time.
 base: healthy-classic-podnet
 add:
 - path: namespaces/rook-ceph/core/pods.yaml
@@ -15,7 +15,7 @@ add:
     status:
       phase: Running
       conditions: [{type: Ready, status: "False", lastTransitionTime: "2024-07-09T07:51:50Z"}]
-      containerStatuses: [{name: main, ready: false, restartCount: 1, state: {terminated: {exitCode: 2, reason: Error}}}]
+      containerStatuses: [{name: main, ready: false, restartCount: 0, state: {terminated: {exitCode: 2, reason: Error, finishedAt: "2024-07-09T07:52:26Z"}}}]
 - path: namespaces/rook-ceph/apps/deployments.yaml
   objects:
   - apiVersion: apps/v1

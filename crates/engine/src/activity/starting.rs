@@ -32,10 +32,9 @@ pub(super) fn explains(facts: &Facts<'_>, state: State, finding: &Finding) -> Re
         (Replicas, _) => any(facts, &[Subject::Pgs], &in_progress),
         // An election, while the others are Ready.
         (Quorum | CephAnswers | MonHeard, _) if facts.ceph_status().is_err() => {
-            let is_one = optional(facts.mon_pods())?
-                .is_some_and(|all| all.iter().filter(|it| it.is_well()).count() * 2 > all.len());
-            Ok(is_one && any(facts, &all(&["mon"]), &has_just_stopped)?)
+            Ok(has_ready_majority(facts)? && any(facts, &all(&["mon"]), &has_just_stopped)?)
         }
+        (MonRuns, _) if !has_ready_majority(facts)? => Ok(false),
         (MonRuns | MonHeard | InQuorum | OsdRuns | Mgr, _) | (MonSpare, Some("missing")) => {
             any(facts, &own(is_daemon), &restarts)
         }
@@ -46,6 +45,9 @@ pub(super) fn explains(facts: &Facts<'_>, state: State, finding: &Finding) -> Re
         }
         // The I/O of mounted volumes pauses while a daemon is replaced.
         (Mounted, _) if finding.objects.first().is_some_and(|it| it.kind == kinds::NODE.kind) => {
+            if facts.ceph_status().is_err() {
+                return Ok(has_ready_majority(facts)? && any(facts, &all(&["mon"]), &has_just_stopped)?);
+            }
             any(facts, &[all(&["mon", "osd"]), own(|it| it.is(kinds::FILESYSTEM))].concat(), &has_just_stopped)
         }
         // Requests wait while a mon or an OSD is replaced, and Ceph is degraded meanwhile.
@@ -84,4 +86,8 @@ fn any(facts: &Facts<'_>, subjects: &[Subject], is_starting: &dyn Fn(&Subject, &
 
 fn is_daemon(subject: &Subject) -> bool {
     matches!(subject, Subject::Daemon { .. } | Subject::Daemons(_))
+}
+
+fn has_ready_majority(facts: &Facts<'_>) -> Result<bool, Gap> {
+    Ok(optional(facts.mon_pods())?.is_some_and(|all| all.iter().filter(|it| it.is_well()).count() * 2 > all.len()))
 }

@@ -52,7 +52,7 @@ impl Answers {
             }
         }
         // What is dropped later must not use up the search.
-        for at in super::covered::indices(&findings) {
+        for at in super::covered::indices(&findings, checks) {
             findings[at].1.severity = Severity::Info;
         }
         let mut wanted = reading::wants(facts, &findings, &mut ends);

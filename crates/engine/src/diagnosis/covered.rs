@@ -1,4 +1,5 @@
-//! A finding that only repeats a status is needed only if no other finding is about its objects.
+//! A finding that only repeats a status is needed only if no other finding is about its objects, and no check that
+//! could have had one was left out by `--only` or `--skip`.
 
 use crate::check::{Activity, Check, Finding, ObjectRef, Place, Severity};
 use crate::checks::common::failed;
@@ -7,7 +8,7 @@ use crate::state::{Reach, State};
 type Found = (&'static Check, Finding);
 
 /// Those that are not needed, in order.
-pub(super) fn indices(findings: &[Found]) -> Vec<usize> {
+pub(super) fn indices(findings: &[Found], checks: &[&Check]) -> Vec<usize> {
     let others: Vec<&Finding> =
         findings.iter().filter(|it| !is_status(it) && it.1.severity > Severity::Info).map(|(_, it)| it).collect();
     // A fault of a node or of its network accounts for the pods there.
@@ -24,7 +25,15 @@ pub(super) fn indices(findings: &[Found]) -> Vec<usize> {
             || own.at.iter().filter_map(Place::as_node).any(|it| nodes.contains(&it))
             || objects.all(|object| others.iter().any(|it| is_about(it, object)))
     };
-    (0..findings.len()).filter(|&at| is_status(&findings[at]) && is_covered(&findings[at].1)).collect()
+    let is_needless = |it: &Found| is_status(it) && (is_covered(&it.1) || is_skipped(&it.1, checks));
+    (0..findings.len()).filter(|&at| is_needless(&findings[at])).collect()
+}
+
+/// Whether it stands in for a state, as one about a pod does, and a check of that state or of the next one does not run.
+fn is_skipped(finding: &Finding, checks: &[&Check]) -> bool {
+    let rests_on = |upper: State, lower: State| upper.rests_on().iter().any(|(it, _)| *it == lower);
+    let mut skipped = crate::checks::ALL.iter().filter(|it| !checks.contains(it)).map(|it| it.state);
+    finding.denies.is_some_and(|own| skipped.any(|it| it == own || rests_on(it, own) || rests_on(own, it)))
 }
 
 /// Whether it reports a failed object, or lists those in progress.

@@ -71,6 +71,7 @@ fn of_daemon(cluster: &Cluster, kind: &str, id: &str) -> Vec<Subject> {
         "mon" => {
             vec![beside(kinds::SERVICE, &deployment), beside(kinds::CONFIG_MAP, MON_ENDPOINTS), ceph_cluster(cluster)]
         }
+        "osd" => vec![ceph_cluster(cluster), Subject::daemons("osd")],
         "mds" => vec![beside(kinds::FILESYSTEM, resource)],
         "rgw" => vec![beside(kinds::OBJECT_STORE, resource)],
         "nfs" => vec![beside(kinds::NFS, resource)],

@@ -80,15 +80,23 @@ mod tests {
     }
 
     #[test]
+    fn the_start_of_a_series_of_refusals_is_kept() {
+        let line = |(at, status)| format!("T{at} 1 beast: 0xa: 10.0.0.1 - anna [-] \"PUT /a HTTP/1.1\" {status} 0\n");
+        let log: String = [403, 200, 200, 403, 403, 403].into_iter().enumerate().map(line).collect();
+        let kept = String::from_utf8(summarize(log.as_bytes()).unwrap()).unwrap();
+        assert_eq!(kept.lines().map(|it| &it[..2]).collect::<Vec<_>>(), ["T2", "T3", "T5"]);
+    }
+
+    #[test]
     fn only_the_last_request_is_kept_and_not_its_path() {
         let line = |status| {
             format!(
                 "T debug 1 beast: 0x7f: 10.0.0.1 - anna [27/Dec/2026:16:00:00.1 +0000] \"PUT /canary?X-Amz-Signature=canary HTTP/1.1\" {status} 9 - \"canary\" -\n"
             )
         };
-        let kept = String::from_utf8(summarize((line(200) + &line(403)).as_bytes()).unwrap()).unwrap();
+        let kept = String::from_utf8(summarize((line(403) + &line(200)).as_bytes()).unwrap()).unwrap();
         let requests: Vec<_> = kept.lines().map(Request::parse).collect();
-        assert_eq!(requests, [Some(Request { address: "10.0.0.1", user: "anna", method: "PUT", status: 403 })]);
+        assert_eq!(requests, [Some(Request { address: "10.0.0.1", user: "anna", method: "PUT", status: 200 })]);
         assert!(!kept.contains("canary") && summarize(b"T another log").is_none());
     }
 }

@@ -86,7 +86,7 @@ fn refused_obcs(facts: &Facts<'_>) -> Result<Vec<Finding>, Gap> {
             "read the S3 error in the pod's log. If it is InvalidAccessKeyId or SignatureDoesNotMatch, put the current key of the bucket's owner into Secret {}, and restart the pod",
             obc.name
         ))
-        .step(Command::reads(format!("kubectl -n {} logs {} --tail 20", obc.namespace, pod.metadata.name)));
+        .step(Command::changes(format!("kubectl -n {} edit secret {}", obc.namespace, obc.name)).when("if the key is not valid"));
         findings.push(Finding { summary, remedy, ..failed::finding(object, status) });
     }
     Ok(findings)

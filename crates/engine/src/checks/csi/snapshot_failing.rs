@@ -74,9 +74,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 /// Those of all namespaces. Recordings seldom hold them.
 pub(super) fn snapshots<'s>(facts: &Facts<'s>) -> Result<&'s [VolumeSnapshot], Gap> {
     match facts.as_recorded(|facts| facts.list(None, Select::all())) {
-        Err(Gap::Unknown(Unknown { why: Why::NotCaptured, .. })) => {
-            Err(Gap::NotOffered("the bundle has no VolumeSnapshots".into()))
-        }
+        Err(Gap::Unknown(Unknown { why: Why::NotCaptured, .. })) => Ok(&[]),
         read => read,
     }
 }

@@ -117,9 +117,7 @@ fn unfinished(facts: &Facts<'_>) -> Result<Vec<Subject>, Gap> {
     let (classes, mut reads, mut all) = (ceph_classes(facts)?, Reads::default(), Vec::new());
     let is_own = |class: &str| classes.contains_key(class);
     let pvcs = reads.take(facts.claims()).into_iter().flatten();
-    for row in
-        pvcs.filter(|it| ["Lost", "Terminating"].contains(&it.status.as_str()) && is_own(&it.storage_class)).take(SHOWN)
-    {
+    for row in pvcs.filter(|it| it.status == "Lost" && is_own(&it.storage_class)).take(SHOWN) {
         let named = reads.take(pvcs_named(facts, &row.name)).into_iter().flatten();
         all.extend(named.filter(|it| it.spec.volume_name == row.volume).map(|it| Subject::of::<Claim>(&it.metadata)));
     }

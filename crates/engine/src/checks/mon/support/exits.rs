@@ -2,6 +2,7 @@
 
 use crate::status::{self, Phase};
 use crate::subject::Subject;
+use crate::time;
 
 use crate::check::Evidence;
 use crate::checks::mon::{Mon, deployment, mons};
@@ -15,13 +16,21 @@ pub(crate) struct Failed<'s> {
     pub pod: &'s Pod,
 }
 
-/// The monitors that failed, by id; not those that only start.
+/// The monitors that failed, by id; not those that only start, unless the quorum has lost them.
 pub(crate) fn failed<'s>(facts: &Facts<'s>) -> Result<Each<&'s str, Failed<'s>>, Gap> {
     let ns = facts.cluster()?.ns.as_str();
-    let suspects = mons(facts)?.into_iter().filter(|mon| !mon.pod.is_well() && mon.pod.placed);
+    let all = mons(facts)?;
+    let has_no_majority = all.iter().filter(|mon| mon.pod.is_well()).count() * 2 <= all.len();
+    let suspects = all.into_iter().filter(|mon| !mon.pod.is_well() && mon.pod.placed);
     let Each { seen, blind: mut gaps } = facts.each(suspects, |facts, mon| facts.pod(ns, &mon.pod.name))?;
-    let failed = status::select(facts, Phase::Failed, seen, |(mon, _)| Subject::pod(mon.pod), &mut gaps)?;
-    Ok(Each { seen: failed.into_iter().map(|(mon, pod)| (mon.id, Failed { mon, pod })).collect(), blind: gaps })
+    let read = facts.each(seen, |facts, (mon, _)| status::status(facts, &Subject::pod(mon.pod)))?;
+    gaps.extend(read.blind);
+    let failed = read.seen.into_iter().filter(|((mon, _), it)| {
+        it.phase == Phase::Failed
+            || it.waits_for.is_some()
+            || (has_no_majority && mon.pod.is_starting() && !mon.pod.has_started_within(time::STAGE))
+    });
+    Ok(Each { seen: failed.map(|((mon, pod), _)| (mon.id, Failed { mon, pod })).collect(), blind: gaps })
 }
 
 /// The monitors that failed with one of these texts in their last log lines.
