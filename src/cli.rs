@@ -90,7 +90,7 @@ const LAYOUT: &str = "\
 /// `kubectl rookdoctor`
 #[derive(Clone, Parser)]
 #[command(version, about = ABOUT, long_about = None, after_help = EXIT_STATUS, help_template = LAYOUT)]
-#[command(args_override_self = true, max_term_width = 100)]
+#[command(args_override_self = true, max_term_width = 100, arg = baseline())]
 pub struct Cli {
     #[command(flatten)]
     pub source: Source,
@@ -208,8 +208,32 @@ fn message_flag() -> Arg {
     Arg::new(MESSAGE).long(MESSAGE).value_name("LINE").allow_hyphen_values(true).conflicts_with("check").help(help)
 }
 
+const BASELINE: &str = "baseline";
+
+fn baseline() -> Arg {
+    let help = "An earlier capture of this cluster: what differs from it counts as a change (diagnose, fix)";
+    Arg::new(BASELINE)
+        .long(BASELINE)
+        .value_name("CAPTURE")
+        .value_parser(clap::value_parser!(PathBuf))
+        .global(true)
+        .help(help)
+}
+
+/// A command line, with the flags that [`Cli`] cannot get a field for.
+#[non_exhaustive]
+pub struct Invocation {
+    pub cli: Cli,
+    pub baseline: Option<PathBuf>,
+}
+
 /// Reads the command line; the first argument is the program's own name.
 pub fn parse(args: impl IntoIterator<Item = OsString>) -> Result<Cli, clap::Error> {
+    parse_invocation(args).map(|it| it.cli)
+}
+
+/// As [`parse`], with all flags.
+pub fn parse_invocation(args: impl IntoIterator<Item = OsString>) -> Result<Invocation, clap::Error> {
     let mut args: Vec<OsString> = args.into_iter().collect();
     let mut command = help::shortened(Cli::command().bin_name(program(args.first())));
     put_command_first(&mut args, &command);
@@ -232,9 +256,15 @@ pub fn parse(args: impl IntoIterator<Item = OsString>) -> Result<Cli, clap::Erro
     if cli.choice.wait && is_default {
         cli.source.timeout = WAIT_TIME;
     }
+    let baseline = matches.get_one::<PathBuf>(BASELINE).cloned();
+    let takes_baseline = matches!(cli.command, None | Some(Command::Diagnose | Command::Fix(_)))
+        && cli.source.connection.contexts.is_empty();
+    if baseline.is_some() && !takes_baseline {
+        return Err(command.error(ErrorKind::ArgumentConflict, "--baseline is for diagnose and fix, in one context"));
+    }
     match contradiction(&cli, matches.subcommand_name()) {
         Some(message) => Err(command.error(ErrorKind::ArgumentConflict, message)),
-        None => Ok(cli),
+        None => Ok(Invocation { cli, baseline }),
     }
 }
 

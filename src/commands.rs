@@ -1,5 +1,6 @@
 //! One file a command, thin: what each prints, and how it ends.
 
+mod baseline;
 mod capture;
 pub mod checks;
 mod diagnose;
@@ -27,7 +28,8 @@ mod why;
 
 use serde::Serialize;
 
-use crate::cli::{Cli, Command, Format};
+use self::baseline::Baseline;
+use crate::cli::{Cli, Command, Format, Invocation};
 use crate::exit::{Exit, Failed};
 use crate::knowledge;
 use crate::report::json;
@@ -35,13 +37,22 @@ use crate::screen::Screen;
 
 /// Runs the command that the command line names; without one, diagnoses.
 pub fn run(cli: &Cli, screen: &Screen) -> Result<Exit, Failed> {
+    dispatch(cli, None, screen)
+}
+
+/// As [`run`], with all flags.
+pub fn run_invocation(Invocation { cli, baseline }: &Invocation, screen: &Screen) -> Result<Exit, Failed> {
+    dispatch(cli, baseline.as_deref().map(Baseline::open).transpose()?, screen)
+}
+
+fn dispatch(cli: &Cli, baseline: Option<Baseline>, screen: &Screen) -> Result<Exit, Failed> {
     load_site_facts(cli)?;
     match &cli.command {
-        None | Some(Command::Diagnose) => return diagnose::run(cli, screen),
+        None | Some(Command::Diagnose) => return diagnose::run(cli, baseline, screen),
         Some(Command::Why { object }) => return why::run(cli, object, screen),
         Some(Command::Trace { object }) => return trace::run(cli, object, screen),
         Some(Command::Watch(flags)) => return watch::run(cli, flags, screen),
-        Some(Command::Fix(flags)) => return fix::run(cli, flags, screen),
+        Some(Command::Fix(flags)) => return fix::run(cli, flags, baseline, screen),
         Some(Command::Guard(flags)) => return guard::run(cli, flags, screen),
         Some(Command::Capture(flags)) => return capture::run(cli, flags, screen),
         Some(Command::Serve(flags)) => return serve::run(cli, flags, screen),

@@ -18,6 +18,8 @@ use crate::check::Severity;
 use crate::exit::Exit;
 use crate::report::{ApiVersion, CheckStatus, FailOn};
 
+const CONFIGURATION: &str = "configuration";
+
 /// The output of `diff -o json`.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
@@ -115,7 +117,7 @@ pub struct Sight {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Change {
-    /// `versions`, `nodes`, `daemons`, `ceph`
+    /// `versions`, `nodes`, `daemons`, `ceph`, `configuration`
     pub area: &'static str,
     pub what: String,
     /// `status`, `image`, `restarts`, …; empty if the thing itself came or went.
@@ -272,6 +274,18 @@ fn states(difference: &mut Difference, old: &Look, new: &Look) {
                 difference.not_compared.extend(why);
             }
         }
+    }
+    if let Some((before, now)) = before.configuration.as_ref().zip(now.configuration.as_ref()) {
+        let comparison = before.compare(now);
+        let changes = comparison.differences().into_iter();
+        difference.changes.extend(changes.map(|it| Change {
+            area: CONFIGURATION,
+            what: it.what,
+            attribute: "",
+            old: it.old,
+            new: it.new,
+        }));
+        difference.not_compared.extend(comparison.not_compared.iter().map(|why| format!("{CONFIGURATION}: {why}")));
     }
 }
 

@@ -5,7 +5,7 @@ use std::panic::{self, PanicHookInfo};
 use std::process::ExitCode;
 
 use mimalloc::MiMalloc;
-use rookdoctor::cli::{self, Cli};
+use rookdoctor::cli::{self, Invocation};
 use rookdoctor::commands;
 use rookdoctor::completion;
 use rookdoctor::exit::Exit;
@@ -23,8 +23,8 @@ fn main() -> ExitCode {
     if completion::answered_shell() {
         return ExitCode::SUCCESS;
     }
-    let exit = match cli::parse(env::args_os()) {
-        Ok(cli) => panic::catch_unwind(|| run(&cli)).unwrap_or(Exit::Internal),
+    let exit = match cli::parse_invocation(env::args_os()) {
+        Ok(invocation) => panic::catch_unwind(|| run(&invocation)).unwrap_or(Exit::Internal),
         Err(answer) => {
             // Help and version arrive as errors. A closed pipe is not a failure.
             let _ = answer.print();
@@ -34,13 +34,13 @@ fn main() -> ExitCode {
     exit.into()
 }
 
-fn run(cli: &Cli) -> Exit {
-    let screen = Screen::new(cli.output.color);
+fn run(invocation: &Invocation) -> Exit {
+    let screen = Screen::new(invocation.cli.output.color);
     if let Err(error) = start_log() {
         screen.complain(&format!("error: {error}"));
         return Exit::Usage;
     }
-    commands::run(cli, &screen).unwrap_or_else(|failed| {
+    commands::run_invocation(invocation, &screen).unwrap_or_else(|failed| {
         screen.complain(&format!("error: {failed}"));
         failed.exit
     })

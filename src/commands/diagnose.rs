@@ -13,6 +13,7 @@ use futures::FutureExt;
 use futures::future::BoxFuture;
 
 use self::wait::Waiting;
+use super::baseline::Baseline;
 use super::opening::{Target, interruptible, open_all, target, to_diagnose};
 use super::progress::Progress;
 use super::question::Question;
@@ -28,12 +29,13 @@ use crate::report::sarif::sarif;
 use crate::report::{Document, json};
 use crate::screen::Screen;
 
-pub(super) fn run(cli: &Cli, screen: &Screen) -> Result<Exit, Failed> {
+pub(super) fn run(cli: &Cli, baseline: Option<Baseline>, screen: &Screen) -> Result<Exit, Failed> {
     // Told at once, and not after a minute of reading.
     if let Some(path) = &cli.output.output_file {
         has_directory(path).map_err(Failed::usage)?;
     }
     let mut question = Question::of(cli)?;
+    question.baseline = baseline;
     // A page has room for all of it.
     let whole = cli.output.output == Format::Html;
     if cli.output.verbose || whole {

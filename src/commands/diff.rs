@@ -5,7 +5,8 @@ use std::io::{self, Read};
 use std::path::Path;
 use std::time::Instant;
 
-use futures::future::join_all;
+use futures::future::{join, join_all};
+use rookdoctor_engine::configuration::Configuration;
 use serde_json::Value;
 
 use super::opening::{Target, open, or_interrupt, recording, target};
@@ -125,7 +126,11 @@ async fn looks(
     let (source, timeout) = (opened.source(), question.scope.timeout);
     let states = join_all(diagnoses.iter().map(async |diagnosis| {
         let cluster = diagnosis.cluster.as_ref().ok_or("no CephCluster was seen")?;
-        ask(source, cluster, timeout, state).await.map_err(|gap| unseen(&gap).to_string())
+        let (state, configuration) =
+            join(ask(source, cluster, timeout, state), Configuration::read(source, cluster, timeout)).await;
+        let mut state = state.map_err(|gap| unseen(&gap).to_string())?;
+        state.configuration = Some(configuration);
+        Ok(state)
     }));
     let states = states.await;
     let seen = reports.iter().zip(states).map(|(report, state)| {

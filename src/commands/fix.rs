@@ -6,6 +6,8 @@ mod guided;
 mod listing;
 mod past;
 mod repo;
+mod retry;
+mod rollback;
 mod running;
 mod walk;
 
@@ -22,13 +24,14 @@ use self::answers::{Assigned, accepted};
 use self::guided::{Guided, guide};
 pub(super) use self::running::answer;
 use self::running::{Going, apply};
+use super::baseline::Baseline;
 use super::opening::{Opened, Reach, is_there, open, or_interrupt, scope, target};
 use super::progress::Progress;
 use crate::check::{Check, FixKind};
 use crate::checks;
 use crate::clean::{self, clean};
 use crate::cli::{Cli, Command, DryRun, Fix, FixAction, Format};
-use crate::diagnosis::{Diagnosis, Placed, Scope, Status, diagnose};
+use crate::diagnosis::{Diagnosis, Placed, Scope, Status, diagnose_since};
 use crate::exit::{Exit, Failed};
 use crate::facts::live::Permission;
 use crate::facts::{Cluster, Source};
@@ -49,14 +52,14 @@ use crate::say;
 use crate::screen::Screen;
 use crate::shell::Aim;
 
-pub(super) fn run(cli: &Cli, flags: &Fix, screen: &Screen) -> Result<Exit, Failed> {
+pub(super) fn run(cli: &Cli, flags: &Fix, baseline: Option<Baseline>, screen: &Screen) -> Result<Exit, Failed> {
     let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build()?;
     let ended = runtime.block_on(async {
         match &flags.action {
             Some(FixAction::History) => past::history(cli, screen).await,
             Some(FixAction::Undo { id, yes }) => past::undo(cli, screen, id, *yes).await,
             Some(FixAction::Finish { id, yes }) => past::finish(cli, screen, id, *yes).await,
-            None => fix(cli, flags, screen).await,
+            None => fix(cli, flags, baseline, screen).await,
         }
     });
     runtime.shutdown_background();
@@ -79,10 +82,20 @@ pub(super) struct Session<'s> {
     /// Observations may be saved for the next run.
     remembers: bool,
     started: Instant,
+    baseline: Option<Baseline>,
 }
 
 impl<'s> Session<'s> {
     async fn open(cli: &'s Cli, screen: &'s Screen, with_checks: bool) -> Result<Self, Failed> {
+        Self::open_since(cli, None, screen, with_checks).await
+    }
+
+    async fn open_since(
+        cli: &'s Cli,
+        baseline: Option<Baseline>,
+        screen: &'s Screen,
+        with_checks: bool,
+    ) -> Result<Self, Failed> {
         let (progress, started) = (Progress::start(screen), Instant::now());
         let session = or_interrupt(async {
             let opened = open(target(cli)?, cli.source.timeout).await?;
@@ -92,8 +105,12 @@ impl<'s> Session<'s> {
             }
             let checks = if with_checks { checks::ALL } else { &[] };
             let tell = |round, facts| progress.round(round, facts);
-            let diagnoses = diagnose(opened.source(), checks, &scope, &tell).await;
+            let diagnoses =
+                diagnose_since(opened.source(), baseline.as_ref().map(Baseline::source), checks, &scope, &tell).await;
             is_there(&scope, &diagnoses)?;
+            if let Some(baseline) = &baseline {
+                baseline.check(opened.source(), &diagnoses).await?;
+            }
             let (journal, lang) = (Journal::of_user()?, cli.output.language(screen));
             let aim = Reach::of(&cli.source.connection).aim(opened.context.as_deref());
             Ok(Self {
@@ -107,6 +124,7 @@ impl<'s> Session<'s> {
                 collected: Mutex::default(),
                 remembers: true,
                 started,
+                baseline,
             })
         });
         let session = session.await;
@@ -176,7 +194,7 @@ impl Session<'_> {
     }
 
     async fn diagnose_again(&mut self) -> Result<(), Failed> {
-        self.diagnoses = Self::open(self.cli, self.screen, true).await?.diagnoses;
+        self.diagnoses = Self::open_since(self.cli, self.baseline.clone(), self.screen, true).await?.diagnoses;
         Ok(())
     }
 
@@ -188,12 +206,12 @@ impl Session<'_> {
     }
 }
 
-async fn fix(cli: &Cli, flags: &Fix, screen: &Screen) -> Result<Exit, Failed> {
+async fn fix(cli: &Cli, flags: &Fix, baseline: Option<Baseline>, screen: &Screen) -> Result<Exit, Failed> {
     let check = flags.check.as_deref().map(check_of).transpose()?;
     if let Some(missing) = flags.repo.as_ref().filter(|it| !it.exists()) {
         return Err(Failed::usage(anyhow::anyhow!("--repo {}: no such directory or file", missing.display())));
     }
-    let mut session = Session::open(cli, screen, true).await?;
+    let mut session = Session::open_since(cli, baseline, screen, true).await?;
     if flags.repo.is_none()
         && let Some(exit) = past::first(&session, flags).await?
     {
@@ -356,10 +374,16 @@ async fn one(
     answers: Answers,
 ) -> Result<Went, Failed> {
     let mut accepted = accepted(&answers)?;
-    let (mut proposal, mut needs) = (or_interrupt(session.propose(diagnosis, placed)).await?, None);
+    let rollback =
+        or_interrupt(async { Ok(rollback::plan(session, flags, diagnosis, placed, &answers).await) }).await?;
+    let (is_rollback, mut needs) = (rollback.is_some(), None);
+    let mut proposal = match rollback {
+        Some(plan) => Proposal::Plan(plan),
+        None => or_interrupt(session.propose(diagnosis, placed)).await?,
+    };
     let mut has_reason = plans::fix(placed.check).is_some();
     if matches!(proposal, Proposal::Guided(_)) && placed.finding.remedy.fix != FixKind::Auto {
-        match or_interrupt(guide(session, flags, diagnosis, placed, answers, &mut accepted)).await? {
+        match or_interrupt(guide(session, flags, diagnosis, placed, answers.clone(), &mut accepted)).await? {
             Guided::Proposed(proposed) => (proposal, has_reason) = (proposed, true),
             Guided::Needs(needed) => needs = Some(needed),
             Guided::Runbook => {}
@@ -395,13 +419,19 @@ async fn one(
         session.screen.write(&session.aim.aimed(&script(&placed.id, &plan, cluster)))?;
         return Ok(Went::Fixed);
     }
+    if is_rollback && is_interactive(session, flags) {
+        // The diff shows these, so one confirmation is enough.
+        accepted.extend(plan.hazards.iter().map(|it| it.accept).filter(|it| !it.is_harm()));
+    }
+    let retry = retry::command(session, flags, placed, &answers, &plan);
     let unaccepted: BTreeSet<Accept> =
         plan.hazards.iter().map(|it| it.accept).filter(|it| !accepted.contains(it)).collect();
     if let Some(root) = &flags.repo {
-        return Ok(repo::run(session, (flags, root), (diagnosis, placed), &plan, &unaccepted).await?.into());
+        return Ok(repo::run(session, (flags, root), (diagnosis, placed), &plan, (&unaccepted, &retry)).await?.into());
     }
     let mut shown = or_interrupt(shown(session, flags, cluster, placed, &plan)).await?;
-    let holds = shown.refusals.is_empty() && (unaccepted.is_empty() || !flags.yes);
+    let is_possible = shown.refusals.is_empty();
+    let holds = is_possible && (unaccepted.is_empty() || !flags.yes);
     if !unaccepted.is_empty() && !is_interactive(session, flags) {
         let names: Vec<String> = unaccepted.iter().map(|it| it.name()).collect();
         let owner = if flags.all { format!("{}:", placed.id) } else { String::new() };
@@ -418,6 +448,9 @@ async fn one(
     }
     let refused = |why: Text| {
         session.complain(&say!("nothing was changed: {}", why));
+        if is_possible && session.opened.live().is_some() {
+            retry::show(session, flags, &retry);
+        }
         Ok(Went::Stopped(Exit::FixNotApplied))
     };
     if !holds {

@@ -8,12 +8,13 @@ use std::time::{Duration, Instant};
 
 use jiff::Timestamp;
 
+use super::baseline::Baseline;
 use super::opening::{Opened, Reach, is_there, scope};
 use super::progress::Progress;
 use crate::check::Check;
 use crate::cli::{Cli, Source};
 use crate::decode::decoded;
-use crate::diagnosis::{Diagnosis, Scope, diagnose};
+use crate::diagnosis::{Diagnosis, Scope, diagnose_since};
 use crate::exit::Failed;
 use crate::facts::redacted::Redacted;
 use crate::facts::{Source as FactSource, Why};
@@ -44,6 +45,7 @@ pub(super) struct Question {
     reach: Reach,
     /// Secrets are taken out of all that is read.
     pub redacted: bool,
+    pub baseline: Option<Baseline>,
 }
 
 /// The result: one report per diagnosis.
@@ -65,6 +67,7 @@ impl Question {
             again: again(cli),
             reach: Reach::of(&cli.source.connection),
             redacted: false,
+            baseline: None,
         })
     }
 
@@ -72,6 +75,9 @@ impl Question {
     pub async fn ask(&self, opened: &Opened, started: Instant, progress: &Progress) -> Result<Diagnosed, Failed> {
         let asked = self.ask_whatever_is_there(opened, started, progress).await;
         is_there(&self.scope, &asked.diagnoses)?;
+        if let Some(baseline) = &self.baseline {
+            baseline.check(opened.source(), &asked.diagnoses).await?;
+        }
         Ok(asked)
     }
 
@@ -88,7 +94,8 @@ impl Question {
         let clean = Redacted(opened.source());
         let source: &dyn FactSource = if self.redacted { &clean } else { opened.source() };
         let tell = |round, facts| progress.round(round, facts);
-        let mut diagnoses = diagnose(source, &self.checks, &scope, &tell).await;
+        let baseline = self.baseline.as_ref().map(Baseline::source);
+        let mut diagnoses = diagnose_since(source, baseline, &self.checks, &scope, &tell).await;
         // In a rollout, pods are deleted between the list and the read. A new list has their successors.
         for _ in 0..RETRIES {
             let has_time = started.elapsed() < self.scope.timeout / 3;
@@ -96,7 +103,7 @@ impl Question {
                 break;
             }
             scope.timeout = self.scope.timeout.saturating_sub(started.elapsed());
-            diagnoses = diagnose(source, &self.checks, &scope, &tell).await;
+            diagnoses = diagnose_since(source, baseline, &self.checks, &scope, &tell).await;
         }
         let run = Run {
             generated_at: Timestamp::now(),
@@ -129,7 +136,7 @@ fn has_missed_a_pod(diagnosis: &Diagnosis) -> bool {
 }
 
 /// The request, as flags.
-fn again(cli: &Cli) -> String {
+pub(super) fn again(cli: &Cli) -> String {
     let Source { bundle, cluster_name, .. } = &cli.source;
     let flags = [
         ("--example", cli.choice.example.clone()),

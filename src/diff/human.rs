@@ -152,6 +152,7 @@ fn changes(page: &mut Page, changes: &[Change], verbose: bool) {
     areas.dedup();
     for area in areas {
         page.heading(&area.to_uppercase());
+        let verbose = verbose || area == super::CONFIGURATION;
         let mut alike: BTreeMap<String, Vec<&str>> = BTreeMap::new();
         let mut order = Vec::new();
         for change in changes.iter().filter(|change| change.area == area) {

@@ -3,6 +3,8 @@
 use std::collections::BTreeMap;
 use std::fmt::Write;
 
+use rookdoctor_engine::configuration::Configuration;
+
 use crate::clean::{self, clean};
 use crate::facts::tables::{DeploymentRow, PodRow};
 use crate::facts::{Facts, Gap, Select, Unknown, both};
@@ -26,6 +28,7 @@ pub struct State {
     daemons: Known,
     ceph: Known,
     versions: Known,
+    pub(crate) configuration: Option<Configuration>,
 }
 
 impl State {
@@ -46,6 +49,7 @@ pub fn state(facts: &Facts<'_>) -> Result<State, Gap> {
         daemons: known(daemons),
         ceph: known(status.map(health)),
         versions: known(versions.map(running)),
+        configuration: None,
     })
 }
 

@@ -1,17 +1,18 @@
 //! The risk of a plan, derived from what its steps write, and the effects that `--yes` does not cover.
 
 use clap::ValueEnum;
-use rookdoctor_engine::hazards::is_running;
+use rookdoctor_engine::hazards::{effective, is_running};
 use rookdoctor_knowledge::hazard::{Hazard as Harm, Safeguard, of_ceph, of_field};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
+use super::propose::Origin;
 use super::{Act, Object, Plan, Risk, pause};
 use crate::check::Text;
 use crate::checks::common::operator::OPERATOR;
 use crate::clean::clean;
-use crate::facts::{Kind, kinds};
+use crate::facts::{Facts, Kind, kinds};
 use crate::objects::rook::CephCluster;
 use crate::operation::CephChange;
 use crate::operation::allowlist::{is_allowed_in_ceph, may_create};
@@ -30,6 +31,7 @@ pub enum Accept {
     Unfence,
     NewOsds,
     Irreversible,
+    LoggedValue,
 }
 
 impl Accept {
@@ -38,8 +40,8 @@ impl Accept {
     }
 
     /// Whether a printed command is commented out for it. The others only keep `--yes` from making a person's decision.
-    pub(super) fn is_harm(self) -> bool {
-        !matches!(self, Self::UnconfirmedCause | Self::OverrideSetting)
+    pub(crate) fn is_harm(self) -> bool {
+        !matches!(self, Self::UnconfirmedCause | Self::OverrideSetting | Self::LoggedValue)
     }
 
     fn of(harm: Harm) -> Self {
@@ -55,7 +57,7 @@ impl Accept {
 
     fn risk(self) -> Risk {
         match self {
-            Self::UnconfirmedCause => Risk::Safe,
+            Self::UnconfirmedCause | Self::LoggedValue => Risk::Safe,
             Self::OverrideSetting | Self::LowerRedundancy | Self::LoosenSecurity | Self::Unfence => Risk::Disruptive,
             Self::NewOsds | Self::Irreversible => Risk::Irreversible,
         }
@@ -85,9 +87,9 @@ impl Plan {
 }
 
 /// Adds the risk and the hazards of each step. An error names a write that is not on the allowlist.
-pub(super) fn assess(plan: &mut Plan) -> Result<(), Text> {
+pub(super) fn assess(facts: &Facts<'_>, plan: &mut Plan, origin: Origin) -> Result<(), Text> {
     const DELETABLE: [Kind; 3] = [kinds::IP_RESERVATION, kinds::VALIDATING_WEBHOOKS, kinds::MUTATING_WEBHOOKS];
-    let steps = plan.steps.clone();
+    let (steps, is_rollback) = (plan.steps.clone(), matches!(origin, Origin::Rollback(_)));
     for (at, step) in steps.iter().enumerate() {
         let end = pause::end(&steps, at).map(|end| &steps[end].act);
         if end.is_some() {
@@ -95,14 +97,14 @@ pub(super) fn assess(plan: &mut Plan) -> Result<(), Text> {
         }
         match (&step.act, end) {
             (Act::Wait { .. }, _) => {}
-            (Act::Patch { object, before, after }, _) => patch(plan, object, before, after)?,
+            (Act::Patch { object, before, after }, _) => patch(facts, plan, object, [before, after], is_rollback)?,
             (Act::Delete { object, .. } | Act::Evict { object }, _) if object.kind == kinds::POD.kind => {
                 plan.disrupts()
             }
             (Act::Delete { object, saved: Some(before) }, Some(Act::Create { whole, .. })) => {
                 let mut after = whole.clone();
                 after["metadata"] = before["metadata"].clone();
-                patch(plan, object, before, &after)?;
+                patch(facts, plan, object, [before, &after], is_rollback)?;
             }
             (Act::Create { .. }, _) if pause::around(&steps, at).iter().any(|pause| pause.end == at) => {}
             (Act::Delete { object, saved: Some(_) }, _) if object.known().is_some_and(|it| DELETABLE.contains(&it)) => {
@@ -113,7 +115,10 @@ pub(super) fn assess(plan: &mut Plan) -> Result<(), Text> {
                 }
             }
             (Act::Ceph { words, inverse }, _) => {
-                let change = CephChange::parse(words).filter(is_allowed_in_ceph).ok_or_else(|| unlisted(&step.does))?;
+                let is_allowed = |it: &CephChange| {
+                    is_allowed_in_ceph(it) || (is_rollback && matches!(it, CephChange::Config { value: None, .. }))
+                };
+                let change = CephChange::parse(words).filter(is_allowed).ok_or_else(|| unlisted(&step.does))?;
                 ceph(plan, &change, inverse.as_deref().and_then(CephChange::parse).as_ref());
             }
             _ => return Err(unlisted(&step.does)),
@@ -126,7 +131,13 @@ fn unlisted(change: &Text) -> Text {
     say!("this change is left to a person: {}", change)
 }
 
-fn patch(plan: &mut Plan, object: &Object, before: &Value, after: &Value) -> Result<(), Text> {
+fn patch(
+    facts: &Facts<'_>,
+    plan: &mut Plan,
+    object: &Object,
+    [before, after]: [&Value; 2],
+    is_rollback: bool,
+) -> Result<(), Text> {
     let fields = changes(&[], before, after);
     if let Some([old, new]) = renamed(&fields).filter(|[old, new]| corrects_option(&old.path, &new.path)) {
         let effect = say!("the value of {} takes effect as {}", old.path.join("."), new.path.join("."));
@@ -137,7 +148,8 @@ fn patch(plan: &mut Plan, object: &Object, before: &Value, after: &Value) -> Res
         let shown =
             |value: &Value| if value.is_null() { say!("not set") } else { say!("{}", clean(&value.to_string(), 120)) };
         let effect = say!("{} of {}: {} → {}", field.path.join("."), object, shown(field.before), shown(field.after));
-        let class = object.known().and_then(|kind| field.class(kind)).ok_or_else(|| unlisted(&effect))?;
+        let class = |kind| if is_rollback { field.class_in_rollback(kind) } else { field.class(kind) };
+        let class = object.known().and_then(class).ok_or_else(|| unlisted(&effect))?;
         let is_scaled_down = field.path == ["spec", "replicas"] && count(field.after) < count(field.before);
         let harm = match class {
             Class::CephImage if !is_running_image(field.after, before) => {
@@ -148,6 +160,7 @@ fn patch(plan: &mut Plan, object: &Object, before: &Value, after: &Value) -> Res
             Class::CephImage => None,
             Class::Guarded => Safeguard::at(&field.path).map(|it| it.hazard),
             Class::Routine => (is_scaled_down && object.name != OPERATOR).then_some(Harm::LowerRedundancy),
+            _ if is_rollback => of_field(&field.path, Some(&effective(facts, &field.path, field.before)), field.after),
             _ => of_field(&field.path, Some(field.before), field.after),
         };
         match (harm, class) {

@@ -16,6 +16,7 @@ use crate::facts::{Facts, Gap, Source, both};
 use crate::lang::Text;
 use crate::operation::RemedyStep;
 use crate::say;
+use crate::shell::Recorded;
 
 impl ClusterId {
     /// The cluster that was diagnosed.
@@ -80,6 +81,8 @@ pub(crate) enum Origin {
     Remedy,
     /// They complete what a person has just done by hand.
     Person,
+    /// They restore the values from before the trigger.
+    Rollback(Recorded),
 }
 
 /// Proposes the typed steps of a remedy as a plan.
@@ -111,7 +114,7 @@ async fn reviewed(
         ask(source, cluster, at_most, |facts| match both(draft(facts), consumers_work(facts, diagnosis, placed))? {
             (Proposal::Plan(plan), work) => {
                 let wait = work.map(|until| Step::wait(say!("wait until {}", until.text()), until, READY_WITHIN));
-                review(facts, &placed.finding, plan.steps(wait))
+                review(facts, &placed.finding, plan.steps(wait), origin)
             }
             (other, _) => Ok(other),
         });
@@ -119,6 +122,8 @@ async fn reviewed(
         Proposal::Plan(plan) => plan,
         other => return other,
     };
+    // A rollback is not among the steps that the check itself gives.
+    let steps = if matches!(origin, Origin::Rollback(_)) { &[] } else { steps };
     match trust::is_independent(source, cluster, placed, (&plan, steps), at_most).await {
         Ok(true) => {}
         _ if origin == Origin::Person => {}

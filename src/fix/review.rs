@@ -4,6 +4,7 @@ use rookdoctor_engine::hazards::takes_blank_disks;
 
 use super::hazard::{self, Accept};
 use super::pause::{Pause, in_effect};
+use super::propose::Origin;
 use super::restart::reconcile_warnings;
 use super::{Act, Condition, Plan, Proposal, Step};
 use crate::check::{Confidence, Explanation, Finding, FixKind, Support, Text};
@@ -13,13 +14,24 @@ use crate::lang::listed;
 use crate::operation::CephChange;
 use crate::overview::devices;
 use crate::say;
+use crate::shell::Recorded;
 
 /// The plan with its risk, hazards and warnings, or why it must not be applied.
-pub(super) fn review(facts: &Facts<'_>, finding: &Finding, mut plan: Plan) -> Result<Proposal, Gap> {
-    if let Err(why) = can_complete(&plan).and_then(|()| hazard::assess(&mut plan)) {
+pub(super) fn review(facts: &Facts<'_>, finding: &Finding, mut plan: Plan, origin: Origin) -> Result<Proposal, Gap> {
+    if matches!(origin, Origin::Rollback(_)) {
+        // It shows how many mons a lower count would remove.
+        optional(facts.ceph_status())?;
+    }
+    if let Err(why) = can_complete(&plan).and_then(|()| hazard::assess(facts, &mut plan, origin)) {
         return Ok(Proposal::Guided(why));
     }
-    if !is_confirmed(finding, &plan) {
+    if let Origin::Rollback(recorded) = origin {
+        plan.does = say!("roll back that change");
+        plan.add_hazard(Accept::UnconfirmedCause, say!("the change came before the fault, but may be intended"));
+        if recorded == Recorded::InLog {
+            plan.add_hazard(Accept::LoggedValue, say!("only the operator's log records the old value"));
+        }
+    } else if !is_confirmed(finding, &plan) {
         plan.add_hazard(Accept::UnconfirmedCause, say!("the cause is probable, not proven: read the evidence first"));
     }
     if starts_reconcile(&plan) {

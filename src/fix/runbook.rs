@@ -79,7 +79,8 @@ pub fn runbook(id: &str, finding: &Finding, cluster: Option<&Cluster>, why_by_ha
     let changed = cluster.filter(|_| !steps.iter().all(Command::only_reads));
     let code = id.split('/').next().unwrap_or_default();
     let mut before = vec![say!("read the documentation: kubectl rookdoctor explain {}", code)];
-    if let Some(cluster) = changed {
+    let endangered = changed.filter(|cluster| steps.iter().any(|it| can_affect_daemons(it, cluster)));
+    if let Some(cluster) = endangered {
         before.push(say!("make sure no one else is working on this cluster: kubectl -n {} get deployments -o name shows no name ending in -maintenance", cluster.ns));
         before.push(say!(
             "check what is already lost: kubectl rookdoctor diagnose -n {} --only MON001,MON002,CEPH003 -q",
@@ -87,8 +88,8 @@ pub fn runbook(id: &str, finding: &Finding, cluster: Option<&Cluster>, why_by_ha
         ));
     }
     let mut stop_when = vec![say!("a command fails, or its output is not what is expected here")];
+    stop_when.extend(endangered.map(|_| say!("more monitors drop out of quorum, or more PGs become inactive")));
     if let Some(cluster) = changed {
-        stop_when.push(say!("more monitors drop out of quorum, or more PGs become inactive"));
         stop_when.push(say!(
             "all steps are done and the finding remains: kubectl rookdoctor diagnose -n {} --only {}",
             cluster.ns,
@@ -109,6 +110,16 @@ pub fn runbook(id: &str, finding: &Finding, cluster: Option<&Cluster>, why_by_ha
         stop_when,
         needs: None,
     }
+}
+
+/// Whether mons or OSDs may notice it. A change of an application, of its volumes or of their class is known not to reach them.
+fn can_affect_daemons(step: &Command, cluster: &Cluster) -> bool {
+    let is_elsewhere = match step.text.split(' ').collect::<Vec<_>>()[..] {
+        ["kubectl", "-n", ns, ..] => ns != cluster.ns && ns != cluster.operator_ns && !ns.starts_with("kube-"),
+        ["kubectl", _, kind, ..] => ["storageclass", "volumesnapshotclass", "csidriver"].contains(&kind),
+        _ => false,
+    };
+    !step.only_reads() && !is_elsewhere
 }
 
 /// Whether a line without a declaration may change something: any but a single, plain read. Ask [`Command::effect`] instead.

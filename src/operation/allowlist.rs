@@ -4,7 +4,7 @@ pub(crate) use rookdoctor_knowledge::operation::allowlist::{is_allowed_in_ceph, 
 use serde_json::Value;
 
 use super::fields::{Changed, corrects_option};
-use super::{Edit, Operation, Resource, Target, kind};
+use super::{CephChange, Edit, Operation, Resource, Target, kind};
 use crate::facts::kinds::is_name;
 
 /// Name prefixes of the workloads that may be restarted. CSI node plugins and Open vSwitch are not among them: their restart
@@ -22,6 +22,22 @@ pub(super) fn is_allowed(operation: &Operation) -> bool {
         Operation::Recreate(target, patch) => (target, may_set(target, &Edit::Merge(patch.clone()))),
     };
     is_allowed && is_name(&target.name) && (target.ns.is_empty() || is_name(&target.ns))
+}
+
+/// A rollback may do more, since it returns to values that the cluster has run with.
+pub(super) fn may_restore(operation: &Operation) -> bool {
+    match operation {
+        Operation::Edit(target, edit)
+            if target.resource != Resource::ConfigMap || target.name == "rook-ceph-operator-config" =>
+        {
+            let mut fields =
+                edit.fields().into_iter().map(|(path, after)| Changed { path, before: &Value::Null, after });
+            is_allowed(operation)
+                || (kind(target).group != "apps" && fields.all(|it| it.class_in_rollback(kind(target)).is_some()))
+        }
+        Operation::Ceph(CephChange::Config { value: None, .. }) => true,
+        _ => is_allowed(operation),
+    }
 }
 
 /// Only Rook's own objects are created, and only its roles are granted, to its accounts.

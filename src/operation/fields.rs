@@ -119,6 +119,45 @@ const FIELDS: &[(&[Kind], Class, &[&str])] = &[
     ),
 ];
 
+/// The further fields that may get back a recorded value. None selects disks, a network or keys, or removes a pool.
+const RESTORABLE: &[(&[Kind], &[&str])] = &[
+    (&[kinds::CONFIG_MAP], &["data CSI_*", "data ROOK_CSI_*", "data ROOK_OBC_*"]),
+    (
+        &[kinds::CEPH_CLUSTER],
+        &[
+            "spec cephConfig * *",
+            "spec annotations",
+            "spec labels",
+            "spec csi cephfs",
+            "spec dashboard urlPrefix",
+            "spec cephVersion imagePullPolicy",
+            "spec storage *ullRatio",
+        ],
+    ),
+    (&[kinds::BLOCK_POOL], &["spec deviceClass", "spec crushRoot", "spec parameters compression_*"]),
+    (
+        &[kinds::FILESYSTEM, kinds::OBJECT_STORE],
+        &[
+            "spec * priorityClassName",
+            "spec * annotations",
+            "spec * labels",
+            "spec *Pool deviceClass",
+            "spec *Pool quotas",
+        ],
+    ),
+    (&[kinds::FILESYSTEM], &["spec metadataServer active*", "spec dataPools * deviceClass", "spec dataPools * quotas"]),
+    (
+        &[kinds::OBJECT_STORE],
+        &[
+            "spec gateway *Ref",
+            "spec gateway rgwCommandFlags",
+            "spec gateway hostNetwork",
+            "spec hosting",
+            "spec protocols",
+        ],
+    ),
+];
+
 /// A field that differs. Null stands for a field that is not set.
 pub(crate) struct Changed<'v> {
     pub path: Vec<String>,
@@ -127,23 +166,30 @@ pub(crate) struct Changed<'v> {
 }
 
 impl Changed<'_> {
+    fn matches(&self, pattern: &str) -> bool {
+        pattern.split(' ').enumerate().all(|(at, wanted)| {
+            self.path.get(at).is_some_and(|key| match wanted.split_once('*') {
+                Some((start, end)) => key.starts_with(start) && key.ends_with(end),
+                None => key == wanted,
+            })
+        })
+    }
+
+    pub fn class_in_rollback(&self, kind: Kind) -> Option<Class> {
+        let mut patterns = RESTORABLE.iter().filter(|(kinds, _)| kinds.contains(&kind)).flat_map(|(_, it)| *it);
+        self.class(kind).or_else(|| patterns.any(|it| self.matches(it)).then_some(Setting))
+    }
+
     /// `None` if `fix` must not make this change.
     pub fn class(&self, kind: Kind) -> Option<Class> {
-        let matches = |pattern: &&str| {
-            pattern.split(' ').enumerate().all(|(at, wanted)| {
-                self.path.get(at).is_some_and(|key| match wanted.split_once('*') {
-                    Some((start, end)) => key.starts_with(start) && key.ends_with(end),
-                    None => key == wanted,
-                })
-            })
-        };
         if let ([_, config, _, option], true) = (&self.path[..], kind == kinds::CEPH_CLUSTER)
             && config == "cephConfig"
         {
             return super::allowlist::is_listed_option(option).then_some(Setting);
         }
-        let (_, class, _) =
-            FIELDS.iter().find(|(kinds, _, patterns)| kinds.contains(&kind) && patterns.iter().any(matches))?;
+        let (_, class, _) = FIELDS
+            .iter()
+            .find(|(kinds, _, patterns)| kinds.contains(&kind) && patterns.iter().any(|it| self.matches(it)))?;
         match class {
             Count if count(self.after) < Some(2) => None,
             Marker if !self.after.is_null() => None,

@@ -2,11 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use super::allowlist::is_allowed;
+use super::allowlist::{is_allowed, may_restore};
 use super::{Operation, Procedure, RemedyStep, Resource};
 use crate::check::{Check, Confidence, Finding, FixKind};
 use crate::diagnosis::Placed;
-use crate::shell::Command;
+use crate::shell::{Command, Recorded};
 
 /// Checks whose own plan refuses for safety. Their commands are not applied behind its back, unless a more specific cause has
 /// replaced them.
@@ -70,8 +70,20 @@ fn procedure_of(finding: &Finding, may_apply: impl Fn(&Operation) -> bool) -> Pr
         remedy.fix == FixKind::Guided && !remedy.is_open && finding.explanation.confidence > Confidence::Low;
     Procedure::new(&remedy.current_steps(), |command| {
         let answered = command.clone().filled(|name| example(name).map(str::to_owned));
-        has_cause && answered.placeholders().is_empty() && answered.operations().iter().all(&may_apply)
+        has_cause
+            && command.restores().is_none()
+            && answered.placeholders().is_empty()
+            && answered.operations().iter().all(&may_apply)
     })
+}
+
+/// The patch that rolls back the trigger and the steps that complete it, if `fix` may apply them all.
+pub(crate) fn rollback_steps(finding: &Finding) -> Option<(Recorded, Vec<RemedyStep>)> {
+    let procedure = Procedure::new(&finding.remedy.current_steps(), |it| it.operations().iter().all(may_restore));
+    let mut rest = procedure.steps().skip_while(|it| it.command.restores().is_none()).cloned();
+    let steps: Vec<RemedyStep> = rest.next().into_iter().chain(rest.take_while(|it| it.completes)).collect();
+    let recorded = steps.first()?.command.restores()?;
+    steps.iter().all(|it| !it.is_manual).then_some((recorded, steps))
 }
 
 /// A value that shows whether a command is allowed before the user has answered. `--set` takes no name with a space.
@@ -101,6 +113,7 @@ pub(crate) fn can_apply(placed: &Placed) -> bool {
     let procedure = procedure(placed.check, &placed.finding);
     let is_typed = |chosen: &[usize]| procedure.select(chosen).first().is_some_and(|first| !first.is_manual);
     placed.finding.remedy.fix == FixKind::Auto
+        || rollback_steps(&placed.finding).is_some()
         || is_typed(&[])
         || procedure.options().iter().any(|it| is_typed(&[it.number]))
 }

@@ -1,51 +1,58 @@
-//! Recent changes of Kubernetes objects and of Ceph's settings: the field, its old and new value, the author, and the way back.
+//! Recent changes of Kubernetes objects and of Ceph's settings: the field, its old and new value, the author, and the rollback.
 //!
 //! What cannot be read is left out, and listed in [`Reads`].
 
+pub(crate) mod baseline;
 mod ceph;
 mod classes;
-mod fields;
+pub(crate) mod fields;
+mod go_cmp;
+mod logged;
 mod objects;
 mod revisions;
+mod rewind;
 mod rollback;
+mod secrets;
 
 use std::cmp::Reverse;
 
 use jiff::Timestamp;
 
 use crate::check::{Evidence, ObjectRef, Text};
-use crate::checks::common::known::is_name;
 use crate::clean::clean;
+use crate::components::operator::OPERATOR;
 use crate::facts::query::SettingKind;
-use crate::facts::{Facts, Kind, kinds};
+use crate::facts::{Facts, Kind, LogLine};
 use crate::lang::listed;
 use crate::objects::kube::Meta;
 use crate::reads::Reads;
-use crate::redact::{self, REDACTED};
 use crate::say;
+use crate::subject::metadata::is_controller;
 
+pub(crate) use fields::Field;
 pub(crate) use objects::removed_fields;
 pub(crate) use rollback::Rollback;
 
 /// In a write of more fields, as in an upgrade, none stands out.
-const FIELDS: usize = 3;
+pub(crate) const FIELDS: usize = 3;
 const VALUE_LENGTH: usize = 80;
+const UNSET: &str = "(unset)";
 
 /// One write.
 #[derive(Clone, Debug)]
 pub(crate) struct Change {
     pub at: Timestamp,
-    pub by: String,
-    /// A controller has passed on a change of one of its resources.
-    pub is_by_controller: bool,
+    pub by: Option<String>,
     /// A number was set to zero, or changed at least tenfold.
     pub is_drastic: bool,
     pub subject: Subject,
+    pub record: Record,
     pub fields: Vec<Field>,
-    pub rollback: Rollback,
+    /// That of the whole write. `None` if each field can be patched.
+    pub whole_rollback: Option<Rollback>,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Subject {
     Object(ObjectRef),
     /// The pod template of this Deployment or DaemonSet.
@@ -53,45 +60,44 @@ pub(crate) enum Subject {
     Setting(SettingKind, String),
 }
 
-/// The values are fit to be shown.
+/// Where a change is recorded.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Field {
-    pub path: String,
-    /// `None` if nothing has recorded it.
-    pub old: Option<String>,
-    pub new: String,
-    /// `None` for a setting of Ceph, and if the old value is not known.
-    values: Option<fields::Values>,
+pub(crate) enum Record {
+    /// The log of this operator.
+    Log { ns: String, pod: String },
+    /// An earlier pod template.
+    Revision,
+    /// A PV from before its StorageClass was recreated.
+    Volume,
+    /// Ceph's own history.
+    Ceph,
+    /// An earlier capture. The change was made at any time after it.
+    Baseline,
+    /// The only field of a manager, so that its time is that of this field.
+    OnlyManagedField,
+    /// The fields of a manager, which were written at its time or before.
+    ManagedFields,
 }
 
-const UNSET: &str = "(unset)";
-
-fn may_be_secret(text: &str) -> bool {
-    let text = text.to_lowercase();
-    ["pass", "secret", "token", "key", "@"].iter().any(|word| text.contains(word))
-}
-
-impl Field {
-    fn new(path: &str, old: Option<&str>, new: &str) -> Self {
-        let shown = |value: &str| {
-            // The name of a Secret is no secret.
-            let is_reference = ["secret-name", "secret-namespace", "Secret.name", "Secret.namespace", "secretName"];
-            let is_reference = is_reference.iter().any(|it| path.ends_with(it)) && is_name(value);
-            let text = if is_reference { String::new() } else { format!("{path}{value}") };
-            let mut value = value.to_owned();
-            redact::string(&mut value);
-            if may_be_secret(&text) && value != UNSET { REDACTED.to_owned() } else { clean(&value, VALUE_LENGTH) }
-        };
-        Self { path: clean(path, 2 * VALUE_LENGTH), old: old.map(shown), new: shown(new), values: None }
-    }
-
-    /// `path: old → new`
-    pub fn text(&self) -> String {
-        format!("{}: {} → {}", self.path, self.old.as_deref().unwrap_or("?"), self.new)
+impl Subject {
+    pub fn text(&self) -> Text {
+        match self {
+            Self::Object(object) | Self::Template(object) => say!("{} {}", object.kind, object.name),
+            Self::Setting(SettingKind::Config, section) => say!("the configuration of {}", section),
+            Self::Setting(SettingKind::Map, _) => say!("the OSD map"),
+            Self::Setting(SettingKind::Pool, name) => say!("pool {}", name),
+            Self::Setting(SettingKind::Filesystem, name) => say!("filesystem {}", name),
+            Self::Setting(SettingKind::Osd | SettingKind::User, name) => say!("{}", name),
+        }
     }
 }
 
 impl Change {
+    fn new(at: Timestamp, by: Option<&str>, subject: Subject, record: Record, fields: Vec<Field>) -> Self {
+        let by = by.map(|it| clean(it, VALUE_LENGTH));
+        Self { at, by, is_drastic: false, subject, record, fields, whole_rollback: None }
+    }
+
     pub fn object(&self) -> Option<&ObjectRef> {
         match &self.subject {
             Subject::Object(object) | Subject::Template(object) => Some(object),
@@ -99,32 +105,55 @@ impl Change {
         }
     }
 
+    /// Whether a controller has passed on a change of one of its resources.
+    pub fn is_by_controller(&self) -> bool {
+        matches!(self.subject, Subject::Template(_)) && self.by.as_deref().is_some_and(is_controller)
+    }
+
+    pub fn rollback(&self, facts: &Facts<'_>) -> Rollback {
+        match (&self.whole_rollback, self.object()) {
+            (Some(rollback), _) => rollback.clone(),
+            (None, Some(object)) => Rollback::by_patch(facts, object, &self.record, &self.fields),
+            (None, None) => Rollback::Unknown,
+        }
+    }
+
     /// `Service rook-ceph-mon-a was changed by kubectl-edit (spec.selector.mon: a → b)`
     pub fn text(&self) -> Text {
-        let subject = match &self.subject {
-            Subject::Object(object) | Subject::Template(object) => say!("{} {}", object.kind, object.name),
-            Subject::Setting(SettingKind::Config, section) => say!("the configuration of {}", section),
-            Subject::Setting(SettingKind::Map, _) => say!("the OSD map"),
-            Subject::Setting(SettingKind::Pool, name) => say!("pool {}", name),
-            Subject::Setting(SettingKind::Filesystem, name) => say!("filesystem {}", name),
-            Subject::Setting(SettingKind::Osd | SettingKind::User, name) => say!("{}", name),
-        };
-        say!("{} was changed by {} ({})", subject, self.by, listed(self.fields.iter().map(Field::text)))
+        let (subject, fields) = (self.subject.text(), listed(self.field_texts()));
+        match (&self.record, &self.by) {
+            _ if self.fields.is_empty() => say!("{} was deleted", subject),
+            (Record::Baseline, _) => say!("{} was changed since the baseline ({})", subject, fields),
+            (_, Some(by)) => say!("{} was changed by {} ({})", subject, by, fields),
+            (_, None) => say!("{} was changed ({})", subject, fields),
+        }
+    }
+
+    fn field_texts(&self) -> Vec<String> {
+        let more = (self.fields.len() > FIELDS).then(|| "…".to_owned());
+        self.fields.iter().take(FIELDS).map(Field::text).chain(more).collect()
     }
 
     pub fn evidence(&self) -> Evidence {
-        let fields: Vec<String> = self.fields.iter().map(Field::text).collect();
-        let excerpt = format!("{}, by {} at {}", fields.join("; "), self.by, self.at.strftime("%TZ"));
+        let fields = if self.fields.is_empty() { "deleted".to_owned() } else { self.field_texts().join("; ") };
+        let by = self.by.as_ref().map(|it| format!(" by {it}")).unwrap_or_default();
+        let when = if self.record == Record::Baseline { "after" } else { "at" };
+        let text = format!("{fields},{by} {when} {}", self.at.strftime("%TZ"));
+        let place = match (&self.record, &self.subject) {
+            (Record::Log { ns, pod }, _) => {
+                return Evidence::log(ns, pod, OPERATOR, &LogLine { at: Some(self.at), text });
+            }
+            (Record::Revision, Subject::Template(_)) => "spec.template",
+            (Record::Revision, _) => "compared with an older pod template",
+            (Record::Volume, _) => "compared with an older PV",
+            (Record::Baseline, _) => "compared with the baseline",
+            (Record::Ceph, Subject::Setting(SettingKind::Config, _)) => "config log",
+            (Record::Ceph, _) => "log last audit",
+            (Record::OnlyManagedField | Record::ManagedFields, _) => "metadata.managedFields",
+        };
         let evidence = match &self.subject {
-            Subject::Object(object) if object.kind == kinds::STORAGE_CLASS.kind => {
-                Evidence::field(object, "compared with an older PV", excerpt)
-            }
-            Subject::Object(object) => Evidence::field(object, "metadata.managedFields", excerpt),
-            Subject::Template(object) => Evidence::field(object, "spec.template", excerpt),
-            Subject::Setting(kind, name) => {
-                let command = if *kind == SettingKind::Config { "config log" } else { "log last audit" };
-                Evidence::ceph(command, format!("{name} {excerpt}").trim_start())
-            }
+            Subject::Object(object) | Subject::Template(object) => Evidence::field(object, place, text),
+            Subject::Setting(_, name) => Evidence::ceph(place, format!("{name} {text}").trim_start()),
         };
         evidence.at(Some(self.at))
     }
@@ -133,9 +162,12 @@ impl Change {
 /// The changes that are known so far, the newest first, and the reads that may show more.
 pub(crate) fn read(facts: &Facts<'_>) -> (Vec<Change>, Reads) {
     let (facts, mut reads) = (facts.fresh(), Reads::default());
-    let mut all = objects::changes(&facts, &mut reads);
+    let objects = objects::objects(&facts, &mut reads);
+    let mut all = logged::changes(&facts, &objects, &mut reads);
+    all.extend(objects::changes(&facts, &objects, &all, &mut reads));
     all.extend(classes::changes(&facts, &mut reads));
     all.extend(reads.take(ceph::changes(&facts)).unwrap_or_default());
+    all.retain(|it| !it.fields.is_empty());
     all.sort_by_key(|it| Reverse(it.at));
     (all, reads)
 }

@@ -28,6 +28,7 @@ use jiff::Timestamp;
 
 use crate::causes;
 use crate::check::{Check, Finding, FixKind, Place, Severity};
+use crate::configuration::{Comparison, Configuration};
 use crate::degraded::{Degraded, degraded};
 use crate::facts::pieces::Pieces;
 use crate::facts::{Cluster, Fact, Facts, Gap, Source, Store, Unknown, Why};
@@ -153,6 +154,17 @@ pub async fn diagnose(
     scope: &Scope,
     progress: Progress<'_>,
 ) -> Vec<Diagnosis> {
+    diagnose_since(source, None, checks, scope, progress).await
+}
+
+/// As [`diagnose`]. Each difference in configuration from the baseline, an earlier capture of the cluster, counts as a change.
+pub async fn diagnose_since(
+    source: &dyn Source,
+    baseline: Option<&dyn Source>,
+    checks: &[&'static Check],
+    scope: &Scope,
+    progress: Progress<'_>,
+) -> Vec<Diagnosis> {
     knowledge::prepare();
     if let Some(bundle) = source.recorded() {
         bundle.prepare();
@@ -164,7 +176,15 @@ pub async fn diagnose(
         if clusters.is_empty() { vec![None] } else { clusters.iter().map(Some).collect() };
     // These belong to no check: a user who cannot read them is not missing data, and nothing is hidden.
     let decided: Vec<_> = clusters.iter().map(|cluster| reader.fetch(decisions::fact(cluster))).collect();
-    let (decided, ()) = join(join_all(decided), rounds::read_all(&mut reader, &views, &namespace, checks, scope)).await;
+    let compared = clusters.iter().map(|cluster| async move {
+        let [old, new] = [baseline?, source].map(|it| Configuration::read(it, cluster, scope.timeout));
+        let (old, new) = join(old, new).await;
+        old.is_of_same_cluster(&new).then(|| old.compare(&new))
+    });
+    let beside = join(join_all(decided), join_all(compared.collect::<Vec<_>>()));
+    let ((decided, compared), ()) =
+        join(beside, rounds::read_all(&mut reader, &views, &namespace, checks, scope)).await;
+    let mut compared = compared.into_iter();
     let fragment = source.recorded().and_then(|bundle| bundle.fragment()).filter(|_| !scope.as_written);
     for cluster in views.iter().filter(|_| fragment.is_some()) {
         // The search for the causes of what a fragment states has reads of its own.
@@ -183,7 +203,7 @@ pub async fn diagnose(
         let facts = Facts::new(&basis.store, *cluster, basis.now, basis.namespace.as_deref());
         let overviews = scope.overviews.iter().filter_map(|overview| listing(&facts, overview));
         let suppressions = decided.next().unwrap_or(Ok(None));
-        let diagnosis = conclude(&facts, *cluster, checks, scope, fragment);
+        let diagnosis = conclude(&facts, *cluster, checks, scope, fragment, compared.next().flatten().as_ref());
         Diagnosis {
             overviews: overviews.collect(),
             suppressions,
@@ -238,6 +258,7 @@ fn conclude(
     checks: &[&'static Check],
     scope: &Scope,
     fragment: Option<&Pieces>,
+    baseline: Option<&Comparison>,
 ) -> Diagnosis {
     let operator_version = operator_version(facts, cluster);
 
@@ -245,7 +266,7 @@ fn conclude(
     let (mut findings, mut analyses) = search(facts, findings, scope);
     let keys = alike::keys(&findings);
     link(facts, &mut findings, &outcomes, &analyses);
-    explain::roots(facts, &mut findings, &mut analyses);
+    explain::roots(facts, &mut findings, &mut analyses, baseline);
     let mut findings = alike::incidents(findings, &keys, &analyses, scope.apart);
     present(facts, &mut findings, &outcomes, scope, operator_version.as_deref());
     let roots = rank::rank(&mut findings);

@@ -34,13 +34,22 @@ pub(crate) fn review(facts: &Facts<'_>, remedy: &mut Remedy) {
 fn current(facts: &Facts<'_>, step: &Command, replaced: Replaced<'_>) -> Option<Value> {
     match replaced {
         Replaced::Field(_, path) if path == CEPH_IMAGE => running_image(facts, step).cloned(),
-        Replaced::Field(target, path) => field(facts, target, path),
+        Replaced::Field(target, path) => Some(effective(facts, path, &field(facts, target, path)?)),
         Replaced::Ceph(CephChange::Pool { pool, field, .. }) => pool_field(facts, pool, field),
         Replaced::Ceph(CephChange::Config { section, name, .. }) => {
             let mut options = facts.ceph_options().ok()?.iter();
             Some(options.find(|it| it.section == *section && it.name == *name).map(|it| it.value.as_str()).into())
         }
         _ => None,
+    }
+}
+
+/// The value that a field has in effect. Mons that were never created add no redundancy.
+pub fn effective(facts: &Facts<'_>, path: &[String], value: &Value) -> Value {
+    let created = facts.ceph_status().ok().map(|it| it.monmap.num_mons as u64);
+    match created.filter(|it| *it >= 3 && path == ["spec", "mon", "count"]).zip(value.as_u64()) {
+        Some((created, wanted)) => created.min(wanted).into(),
+        None => value.clone(),
     }
 }
 

@@ -19,6 +19,7 @@
 //! - [`overview`]: tables of what there is, for `-v`.
 //! - [`hazards`]: the hazards of a remedy's commands, given the values that they replace.
 //! - `changes`: what was changed, by whom and when, and the way back.
+//! - [`configuration`]: all settings of a cluster, and their differences between two moments.
 //! - [`reading`]: from the status, Events and logs of broken objects to a cause and its confidence.
 //! - [`causes`]: which finding explains which.
 //! - [`degraded`]: mons and OSDs that are down and PGs that lack replicas, with or without a finding.
@@ -32,6 +33,7 @@ mod changes;
 pub mod check;
 pub mod checks;
 mod components;
+pub mod configuration;
 pub mod degraded;
 pub mod diagnosis;
 pub mod hazards;

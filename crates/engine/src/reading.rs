@@ -30,6 +30,7 @@ mod of_check;
 mod of_message;
 mod of_release;
 mod onset;
+mod origin;
 pub mod pasted;
 mod redundant;
 mod references;
@@ -56,11 +57,12 @@ use crate::state::State;
 use crate::subject::of_finding::subjects;
 
 pub(crate) use candidate::Candidate;
-pub(crate) use changes::Related;
+pub(crate) use changes::add_changes;
 #[doc(hidden)]
 pub use compat::{Read, read_on};
 pub use looks::{has_cure, only_looks, shows_what_is_read};
 pub(crate) use onset::date;
+pub(crate) use origin::narrow_to_origin;
 pub(crate) use redundant::drop_redundant_steps;
 pub(crate) use tailor::tailor;
 
@@ -85,6 +87,8 @@ pub(crate) struct Analysis {
     by_hand: Vec<Command>,
     /// Further steps of the remedy.
     recovery: Vec<Command>,
+    /// The change that set the fault off.
+    pub trigger: Option<crate::lang::Text>,
 }
 
 impl Analysis {
@@ -98,6 +102,7 @@ impl Analysis {
             measured: Vec::new(),
             by_hand: Vec::new(),
             recovery: Vec::new(),
+            trigger: None,
         }
     }
 

@@ -6,7 +6,7 @@ pub(crate) mod placeholder;
 use std::fmt;
 
 pub(crate) use command::{AFTER_THAT, Order};
-pub use command::{Command, Effect, RunsOn, lines, lines_in};
+pub use command::{Command, Effect, Recorded, RunsOn, lines, lines_in};
 
 /// A word as a shell takes it.
 pub fn quoted(word: &str) -> String {

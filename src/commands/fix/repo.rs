@@ -57,7 +57,7 @@ pub(super) async fn run(
     (flags, root): (&Fix, &Path),
     (diagnosis, placed): (&Diagnosis, &Placed),
     plan: &Plan,
-    unaccepted: &BTreeSet<Accept>,
+    (unaccepted, retry): (&BTreeSet<Accept>, &str),
 ) -> Result<Exit, Failed> {
     let mut checkout = Checkout::read(root).map_err(Failed::usage)?;
     let mut document = Document {
@@ -99,7 +99,7 @@ pub(super) async fn run(
                 [] => say!("add --yes, or confirm in a terminal"),
                 names => say!("--yes alone does not apply this plan: add --set {}accept={}", "", names.join(",")),
             };
-            return refuse(session, document, why.into());
+            return refuse(session, document, why.into()).inspect(|_| super::retry::show(session, flags, retry));
         }
         checkout.write().map_err(|error| Failed { exit: Exit::FixFailed, error })?;
         document.ended = Ended::Written;

@@ -66,7 +66,11 @@ pub(super) fn steps(facts: &Facts<'_>, change: &CephChange, plan: &mut Plan) -> 
         CephChange::Config { section, name, value } => {
             facts.ceph_cluster()?;
             // Rook does not remove an option from Ceph when it is removed from the CephCluster.
-            if let Some((cluster, edit)) = in_ceph_config(facts, change) {
+            let is_removed = plan.steps.iter().any(|step| {
+matches!(&step.act, Act::Patch { object, after, .. }
+                    if object.kind == kinds::CEPH_CLUSTER.kind && after["spec"]["cephConfig"][section].get(name).is_none())
+});
+            if let Some((cluster, edit)) = in_ceph_config(facts, change).filter(|_| !is_removed) {
                 return if value.is_some() {
                     edited(facts, &cluster, &edit, plan)
                 } else {

@@ -4,10 +4,14 @@ mod rollback;
 
 use std::collections::BTreeMap;
 
-use super::{Change, Field, Rollback, Subject, UNSET, VALUE_LENGTH};
+use serde_json::Value;
+
+use super::fields::Path;
+use super::{Change, Field, Record, Rollback, Subject, UNSET, VALUE_LENGTH};
 use crate::clean::clean;
 use crate::facts::query::{SettingChange, SettingKind};
 use crate::facts::{Cluster, Facts, Gap};
+use crate::hazard::Hazard;
 use crate::products::rook_users;
 
 /// The last change of each setting, unless it only reverts the one before.
@@ -48,7 +52,8 @@ pub(super) fn changes(facts: &Facts<'_>) -> Result<Vec<Change>, Gap> {
 fn change(cluster: &Cluster, it: &SettingChange, all: &[SettingChange]) -> Change {
     let unset = (it.kind == SettingKind::Config).then(|| UNSET.to_owned());
     let old = it.old.clone().or(default(it).map(|value| format!("{value} (default)"))).or(unset);
-    let field = Field::new(&it.field, old.as_deref(), it.new.as_deref().unwrap_or(UNSET));
+    let before = old.as_deref().map(|it| Value::from(Some(it).filter(|it| *it != UNSET)));
+    let field = Field::of(&Path::new(&it.field), before.as_ref(), &it.new.as_deref().into());
     let rollback = match rollback::of(cluster, it, all) {
         // The old value was redacted or shortened.
         Rollback::Steps(_) if it.kind != SettingKind::User && field.old != old => Rollback::Manual,
@@ -56,8 +61,8 @@ fn change(cluster: &Cluster, it: &SettingChange, all: &[SettingChange]) -> Chang
     };
     Change {
         at: it.at,
-        by: clean(&it.by, VALUE_LENGTH),
-        is_by_controller: false,
+        by: Some(clean(&it.by, VALUE_LENGTH)),
+        record: Record::Ceph,
         is_drastic: it
             .old
             .as_deref()
@@ -66,7 +71,26 @@ fn change(cluster: &Cluster, it: &SettingChange, all: &[SettingChange]) -> Chang
             .is_some_and(|(old, new)| is_drastic(old, new)),
         subject: Subject::Setting(it.kind, clean(&it.name, VALUE_LENGTH)),
         fields: vec![field],
-        rollback,
+        whole_rollback: Some(rollback),
+    }
+}
+
+/// The rollback of a field that Ceph's history does not have.
+pub(super) fn rollback_of(facts: &Facts<'_>, kind: SettingKind, name: &str, field: &Field) -> Rollback {
+    let [old, new] = [&field.values.old, &field.values.new]
+        .map(|it| it.as_str().map(str::to_owned).or_else(|| it.as_number().map(ToString::to_string)));
+    // Other fields have no command of their name, or hold an ID.
+    let is_settable = kind == SettingKind::Config
+        || ["size", "_mode", "_ratio", "weight", "max_bytes", "max_objects", "max_mds"]
+            .iter()
+            .any(|it| field.path.ends_with(it));
+    let is_shown = field.old.as_deref() == Some(old.as_deref().unwrap_or(UNSET));
+
+    match facts.cluster() {
+        Ok(cluster) if is_settable && is_shown && !field.path.contains('.') => {
+            rollback::of(cluster, &SettingChange::new(facts.now(), kind, name, &field.path, [old, new]), &[])
+        }
+        _ => Rollback::Unsafe(Hazard::Unlisted),
     }
 }
 

@@ -4,11 +4,11 @@ use serde_json::{Value, json};
 
 use super::fields::{Path, differences};
 use super::objects::{OLDEST, OPENED};
-use super::{Change, FIELDS, Field, Reads, Rollback, Subject, UNSET, VALUE_LENGTH};
+use super::{Change, FIELDS, Field, Reads, Record, Rollback, Subject, UNSET};
 use crate::check::ObjectRef;
 use crate::checks::csi::support::pv_parameters::former;
 use crate::checks::csi::{ceph_classes, recreate_class};
-use crate::clean::clean;
+
 use crate::facts::{Facts, Gap, kinds};
 use crate::objects::kube::StorageClass;
 use crate::time::older;
@@ -42,13 +42,13 @@ fn change(facts: &Facts<'_>, class: &StorageClass) -> Result<Option<Change>, Gap
     });
     let fields: Vec<Field> = fields.collect();
     let is_shown = fields.iter().zip(former.values()).all(|(it, old)| it.old.as_deref() == Some(old.unwrap_or(UNSET)));
+    let by = class.metadata.written_by(&["f:parameters"]).map(|it| it.manager.as_str());
     Ok((1..=FIELDS).contains(&fields.len()).then(|| Change {
-        at,
-        by: clean(class.metadata.written_by(&["f:parameters"]).map_or("?", |it| it.manager.as_str()), VALUE_LENGTH),
-        is_by_controller: false,
-        is_drastic: false,
-        subject: Subject::Object(ObjectRef::of::<StorageClass>(&class.metadata)),
-        rollback: Rollback::of(facts, &fields, is_shown.then(|| recreate_class(name, &json!({"parameters": former})))),
-        fields,
+        whole_rollback: Some(Rollback::of(
+            facts,
+            &fields,
+            is_shown.then(|| recreate_class(name, &json!({"parameters": former}))),
+        )),
+        ..Change::new(at, by, Subject::Object(ObjectRef::of::<StorageClass>(&class.metadata)), Record::Volume, fields)
     }))
 }

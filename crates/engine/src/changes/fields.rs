@@ -4,18 +4,62 @@ use std::collections::BTreeSet;
 
 use serde_json::Value;
 
-use super::{Field, UNSET};
+use super::secrets::may_hold_secret;
+use super::{UNSET, VALUE_LENGTH};
+use crate::clean::clean;
+use crate::redact::{self, REDACTED};
+
+/// The endings of fields that are set or removed as a whole: an empty one is not valid, or means something else than none.
+const WHOLE: [&str; 5] = ["Affinity", "stretchCluster", "volumeClaimTemplate", "hybridStorage", "addressRanges"];
+
+/// The texts are fit to be shown.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Field {
+    pub path: String,
+    /// `None` if nothing has recorded it.
+    pub old: Option<String>,
+    pub new: String,
+    pub values: Values,
+}
+
+impl Field {
+    pub(super) fn of(path: &Path, old: Option<&Value>, new: &Value) -> Self {
+        let shown = |value: &Value| {
+            let mut text = text(value);
+            redact::string(&mut text);
+            if may_hold_secret(&path.shown, value) { REDACTED.to_owned() } else { clean(&text, VALUE_LENGTH) }
+        };
+        let values = Values { path: path.clone(), old: old.cloned().unwrap_or_default(), new: new.clone() };
+        Self { path: clean(&path.shown, 2 * VALUE_LENGTH), old: old.map(shown), new: shown(new), values }
+    }
+
+    /// This edit and an earlier one as one. `None` if they cancel out.
+    pub(super) fn after(&self, earlier: &Self) -> Option<Self> {
+        let old = earlier.old.as_ref().map(|_| &earlier.values.old);
+        (old != Some(&self.values.new)).then(|| Self::of(&self.values.path, old, &self.values.new))
+    }
+
+    /// Whether it was not set before.
+    pub fn is_added(&self) -> bool {
+        self.old.is_some() && self.values.old.is_null()
+    }
+
+    /// `path: old → new`
+    pub fn text(&self) -> String {
+        format!("{}: {} → {}", self.path, self.old.as_deref().unwrap_or("?"), self.new)
+    }
+}
 
 /// A field's place and its exact values. Null is a field that is not set.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Values {
+pub(crate) struct Values {
     pub path: Path,
     pub old: Value,
     pub new: Value,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) struct Path {
+pub(crate) struct Path {
     /// `spec.containers[osd].image`
     shown: String,
     /// In the newer version, with the index of an item.
@@ -25,7 +69,7 @@ pub(super) struct Path {
 
 /// The way in which a patch reaches a field.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Address {
+pub(crate) enum Address {
     #[default]
     Keys,
     Indexed,
@@ -43,7 +87,7 @@ impl Path {
         Self { shown, keys: [&self.keys[..], &[key.to_owned()]].concat(), address: self.address }
     }
 
-    fn index(&self, at: Option<usize>) -> Self {
+    pub fn index(&self, at: Option<usize>) -> Self {
         let address = self.address.max(if at.is_some() { Address::Indexed } else { Address::None });
         Self { address, ..self.key(&at.unwrap_or_default().to_string()) }
     }
@@ -54,12 +98,13 @@ impl Path {
 }
 
 /// The fields that differ. Items of a list are matched by name, or by position if one was renamed.
-pub(super) fn differences(path: &Path, before: &Value, after: &Value) -> Vec<Field> {
+pub(crate) fn differences(path: &Path, before: &Value, after: &Value) -> Vec<Field> {
     let pair = [before, after];
     if before == after {
         return Vec::new();
     }
-    if pair.iter().all(|it| it.is_object() || it.is_null()) {
+    let is_whole = pair.contains(&&Value::Null) && WHOLE.iter().any(|it| path.shown.ends_with(it));
+    if !is_whole && pair.iter().all(|it| it.is_object() || it.is_null()) {
         let keys: BTreeSet<&String> = pair.iter().filter_map(|it| it.as_object()).flat_map(|it| it.keys()).collect();
         let keys = keys.into_iter().filter(|key| *key != "name" || !path.shown.ends_with(']'));
         return keys.flat_map(|key| differences(&path.key(key), &before[key], &after[key])).collect();
@@ -82,23 +127,23 @@ pub(super) fn differences(path: &Path, before: &Value, after: &Value) -> Vec<Fie
             })
             .collect();
     }
-    let values = Some(Values { path: path.clone(), old: before.clone(), new: after.clone() });
+    let values = Values { path: path.clone(), old: before.clone(), new: after.clone() };
     let [before, after] = [(before, new), (after, old)].map(|(value, others)| {
         // An item may occur twice, as `--id` in a command line.
         let mut others: Vec<&Value> = others.iter().collect();
         let mut is_shared =
             |item: &Value| others.iter().position(|it| *it == item).map(|at| others.remove(at)).is_some();
         let own = value.as_array().map(|items| items.iter().filter(|it| !is_shared(it)).cloned().collect::<Value>());
-        text(own.as_ref().unwrap_or(value))
+        own.unwrap_or_else(|| value.clone())
     });
-    vec![Field { values, ..Field::new(&path.shown, Some(&before), &after) }]
+    vec![Field { values, ..Field::of(path, Some(&before), &after) }]
 }
 
 /// The fields of `object` that a manager owns. `applied` is an earlier version; a field that equals it is left out.
 pub(super) fn owned(path: &Path, managed: &Value, object: &Value, applied: &Value) -> Vec<Field> {
     let children: Vec<_> = managed.as_object().into_iter().flatten().filter(|(key, _)| *key != ".").collect();
     if children.is_empty() {
-        let unrecorded = || vec![Field::new(&path.shown, None, &text(object))];
+        let unrecorded = || vec![Field::of(path, None, object)];
         return if applied.is_null() { unrecorded() } else { differences(path, applied, object) };
     }
     let fields = children.into_iter().flat_map(|(key, managed)| match key.split_once(':') {
@@ -115,7 +160,7 @@ pub(super) fn owned(path: &Path, managed: &Value, object: &Value, applied: &Valu
                 path.item(&name.join("/"), object.as_array().and_then(|all| all.iter().position(|it| it == item)));
             // The owner of a new item owns all its fields, also if only a key of an old item was changed.
             match managed.get(".") {
-                Some(_) => vec![Field::new(&path.shown, None, &text(item))],
+                Some(_) => vec![Field::of(&path, None, item)],
                 None => owned(&path, managed, item, applied),
             }
         }
@@ -128,10 +173,18 @@ fn text(value: &Value) -> String {
     match value {
         Value::Null => UNSET.to_owned(),
         Value::String(text) if !text.is_empty() => text.clone(),
-        other => other.to_string(),
+        other => requirements(other).unwrap_or_else(|| other.to_string()),
     }
 }
 
+/// `role In ["storage"]`, if a value holds nothing but one such term.
+fn requirements(value: &Value) -> Option<String> {
+    match value {
+        Value::Array(items) if items.len() == 1 => requirements(&items[0]),
+        Value::Object(fields) if fields.len() == 1 => requirements(fields.values().next()?),
+        _ => Some(format!("{} {} {}", value["key"].as_str()?, value["operator"].as_str()?, value.get("values")?)),
+    }
+}
 #[cfg(test)]
 mod tests {
     use serde_json::json;

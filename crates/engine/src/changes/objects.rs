@@ -1,5 +1,5 @@
-//! Changes of the objects that storage depends on. `managedFields` has the author, the time and the fields of an edit or a
-//! patch; the annotation of `kubectl apply` may have the old values.
+//! Changes of objects that the operator has not logged. `managedFields` names the fields of each author; their old values are in
+//! the annotation of `kubectl apply`, or in a pod template that a controller has written from them.
 
 use std::cmp::Reverse;
 
@@ -7,11 +7,10 @@ use jiff::SignedDuration;
 use serde_json::{Value, json};
 
 use super::fields::Path;
-use super::{Change, FIELDS, Field, Reads, Rollback, Subject, UNSET, VALUE_LENGTH, fields, revisions};
+use super::{Change, FIELDS, Field, Reads, Record, Subject, UNSET, fields, logged, revisions};
 use crate::check::ObjectRef;
 use crate::checks::common::namespaces::system_namespaces;
-use crate::checks::common::operator::restart;
-use crate::clean::clean;
+
 use crate::facts::{Facts, Gap, Kind, Select, View, kinds};
 use crate::objects::ceph_csi::{CephConnection, ClientProfile, Driver};
 use crate::objects::kube::{
@@ -29,11 +28,20 @@ pub(super) const OLDEST: SignedDuration = SignedDuration::from_hours(24);
 const EMPTY: [&str; 4] = ["false", "0", "\"\"", "[]"];
 const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
 
-pub(super) fn changes(facts: &Facts<'_>, reads: &mut Reads) -> Vec<Change> {
-    let objects = objects(facts, reads);
+pub(super) fn changes<'s>(
+    facts: &Facts<'s>,
+    objects: &[(Kind, &'s Meta)],
+    logged: &[Change],
+    reads: &mut Reads,
+) -> Vec<Change> {
     let mut writes: Vec<_> =
         objects.iter().flat_map(|&(kind, meta)| edits(meta).map(move |it| (kind, meta, it))).collect();
-    writes.retain(|(.., write)| !time::older(facts, write.time, OLDEST));
+    writes.retain(|(kind, meta, write)| {
+        let object = Subject::Object(ObjectRef::new(*kind, &meta.namespace, &meta.name));
+        let is_logged =
+            |it: &Change| it.subject == object && write.time.is_some_and(|at| at.duration_since(it.at) < logged::DELAY);
+        !time::older(facts, write.time, OLDEST) && !logged.iter().any(is_logged)
+    });
     writes.sort_by_key(|(.., write)| Reverse(write.time));
     writes.truncate(OPENED);
     let is_template = |kind: Kind, write: &ManagedFields| {
@@ -49,10 +57,34 @@ pub(super) fn changes(facts: &Facts<'_>, reads: &mut Reads) -> Vec<Change> {
     }
     templates.sort_by_key(|(kind, it)| (*kind, &it.namespace, &it.name));
     templates.dedup_by_key(|(kind, it)| (*kind, it.namespace.clone(), it.name.clone()));
-    changes.extend(
-        templates.into_iter().filter_map(|(kind, it)| reads.take(revisions::change(facts, kind, it)).flatten()),
-    );
-    changes
+    let revised = templates.into_iter().filter_map(|(kind, it)| reads.take(revisions::change(facts, kind, it)));
+    let revised: Vec<Change> = revised.flatten().collect();
+    for change in &mut changes {
+        let others = logged.iter().filter(|it| it.subject == change.subject).flat_map(|it| &it.fields);
+        change.fields.retain(|field| others.clone().all(|it| it.path != field.path));
+        complete_from_templates(change, &revised);
+    }
+    changes.retain(|it| it.fields.len() <= FIELDS);
+    [changes, revised].concat()
+}
+
+/// If a controller has passed a write on to a pod template, that shows which fields it changed, and their old values.
+fn complete_from_templates(change: &mut Change, revised: &[Change]) {
+    let follows = |it: &&Change| (SignedDuration::ZERO..=time::RECOVERY).contains(&it.at.duration_since(change.at));
+    let passed_on = revised.iter().filter(|it| it.is_by_controller()).filter(follows).flat_map(|it| &it.fields);
+    let sources = passed_on.filter(|it| it.values.new.is_string()).filter_map(|copy| {
+        match change.fields.iter().filter(|it| it.values.new == copy.values.new).collect::<Vec<_>>()[..] {
+            [source] => source.after(copy),
+            _ => None,
+        }
+    });
+    let mut sources: Vec<Field> = sources.collect();
+    sources.sort_by(|one, other| one.path.cmp(&other.path));
+    sources.dedup();
+    // Templates that had different values do not show which one the source had.
+    if !sources.is_empty() && sources.windows(2).all(|it| it[0].path != it[1].path) {
+        (change.fields, change.record) = (sources, Record::Revision);
+    }
 }
 
 /// Of the OSDs' Deployments, which may be thousands, only those that a check has opened.
@@ -123,14 +155,18 @@ fn failing_workloads<'s>(facts: &Facts<'s>, reads: &mut Reads) -> Vec<(Kind, &'s
     owners.collect()
 }
 
-fn change(facts: &Facts<'_>, kind: Kind, meta: &Meta, write: &ManagedFields) -> Result<Option<Change>, Gap> {
-    let Meta { namespace: ns, name, annotations, .. } = meta;
+pub(super) fn content(facts: &Facts<'_>, kind: Kind, meta: &Meta) -> Result<Value, Gap> {
     // The role for reading may list CephClusters and bindings, but not get one.
-    let object = match bindings(facts).into_iter().find(|(_, it, _)| std::ptr::eq(*it, meta)) {
+    Ok(match bindings(facts).into_iter().find(|(_, it, _)| std::ptr::eq(*it, meta)) {
         Some((.., subjects)) => json!({"subjects": subjects.iter().map(subject).collect::<Value>()}),
         None if kind == kinds::CEPH_CLUSTER => json!({"spec": facts.ceph_cluster()?.spec.all}),
-        None => facts.whole(kind, ns, name)?.cloned().unwrap_or_default(),
-    };
+        None => facts.whole(kind, &meta.namespace, &meta.name)?.cloned().unwrap_or_default(),
+    })
+}
+
+fn change(facts: &Facts<'_>, kind: Kind, meta: &Meta, write: &ManagedFields) -> Result<Option<Change>, Gap> {
+    let Meta { namespace: ns, name, annotations, .. } = meta;
+    let object = content(facts, kind, meta)?;
     let applied = annotations.get(LAST_APPLIED).and_then(|it| serde_json::from_str(it).ok()).unwrap_or(Value::Null);
     let fields = CONTENT.into_iter().filter_map(|key| {
         Some(fields::owned(&Path::new(key), write.fields_v1.get(format!("f:{key}"))?, &object[key], &applied[key]))
@@ -143,32 +179,17 @@ fn change(facts: &Facts<'_>, kind: Kind, meta: &Meta, write: &ManagedFields) -> 
     if !fields.iter().all(is_filled_in) {
         fields.retain(|it| !is_filled_in(it));
     }
-    let rollback = rollback(facts, kind, meta, &fields)?;
-    Ok(write.time.filter(|_| (1..=FIELDS).contains(&fields.len())).map(|at| Change {
-        at,
-        by: clean(&write.manager, VALUE_LENGTH),
-        is_by_controller: false,
-        is_drastic: false,
-        subject: Subject::Object(ObjectRef::new(kind, ns, name)),
-        fields,
-        rollback,
-    }))
+    let record = match &fields[..] {
+        [only] if only.old.is_some() || !logged::is_logged(kind) => Record::OnlyManagedField,
+        _ => Record::ManagedFields,
+    };
+    let subject = Subject::Object(ObjectRef::new(kind, ns, name));
+    Ok(write.time.map(|at| Change::new(at, Some(&write.manager), subject, record, fields)))
 }
 
 fn subject(it: &kube::Subject) -> Value {
     let fields = [("kind", &it.kind), ("name", &it.name), ("namespace", &it.namespace)];
     fields.into_iter().filter(|(_, value)| !value.is_empty()).map(|(key, value)| (key, value.as_str())).collect()
-}
-
-fn rollback(facts: &Facts<'_>, kind: Kind, meta: &Meta, fields: &[Field]) -> Result<Rollback, Gap> {
-    let is_of_rook = meta.owner_references.iter().any(|it| it.kind.starts_with("Ceph"));
-    Ok(match Rollback::to_last_applied(facts, (kind, &meta.namespace, &meta.name), fields) {
-        // Rook writes its Services in every reconcile.
-        Rollback::Unknown if kind == kinds::SERVICE && is_of_rook => {
-            Rollback::Steps(vec![restart(&facts.cluster()?.operator_ns)])
-        }
-        rollback => rollback,
-    })
 }
 
 /// The fields of the last apply that the spec lacks. A removal leaves no author and no time in `managedFields`.

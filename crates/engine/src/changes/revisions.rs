@@ -3,15 +3,14 @@
 use serde_json::Value;
 
 use super::fields::Path;
-use super::{Change, FIELDS, Field, Rollback, Subject, VALUE_LENGTH, fields};
+use super::{Change, FIELDS, Field, Record, Rollback, Subject, fields};
 use crate::check::ObjectRef;
 use crate::checks::common::operator::OPERATOR;
-use crate::clean::clean;
+
 use crate::facts::{Facts, Gap, Kind, Select, both, kinds};
 use crate::hazard::{Hazard, is_daemon};
 use crate::objects::kube::{ControllerRevision, Meta, Pod, ReplicaSet};
 use crate::shell::Command;
-use crate::subject::metadata::is_controller;
 
 struct Revision<'s> {
     number: Option<u64>,
@@ -37,23 +36,17 @@ pub(super) fn change(facts: &Facts<'_>, kind: Kind, workload: &Meta) -> Result<O
         return Ok(None);
     };
     let Meta { namespace: ns, name, .. } = workload;
-    let manager = workload.written_by(&["f:spec", "f:template"]).map_or("?", |it| it.manager.as_str());
-    let undo = old.number.filter(|_| manager.starts_with("kubectl")).map(|number| {
+    let manager = workload.written_by(&["f:spec", "f:template"]).map(|it| it.manager.as_str());
+    let undo = old.number.filter(|_| manager.is_some_and(|it| it.starts_with("kubectl"))).map(|number| {
         let kind = kind.kind.to_lowercase();
         Command::disrupts(format!("kubectl -n {ns} rollout undo {kind} {name} --to-revision={number}"))
     });
-    Ok(Some(Change {
-        at,
-        by: clean(manager, VALUE_LENGTH),
-        is_by_controller: is_controller(manager),
-        is_drastic: false,
-        subject: Subject::Template(ObjectRef::new(kind, ns, name)),
-        rollback: match is_versioned(name) && fields.iter().any(|it| is_image_that_has_run(facts, it)) {
-            true => Rollback::Unsafe(Hazard::Downgrade),
-            false => Rollback::of(facts, &fields, undo),
-        },
-        fields,
-    }))
+    let rollback = match is_versioned(name) && fields.iter().any(|it| is_image_that_has_run(facts, it)) {
+        true => Rollback::Unsafe(Hazard::Downgrade),
+        false => Rollback::of(facts, &fields, undo),
+    };
+    let subject = Subject::Template(ObjectRef::new(kind, ns, name));
+    Ok(Some(Change { whole_rollback: Some(rollback), ..Change::new(at, manager, subject, Record::Revision, fields) }))
 }
 
 /// Ceph's daemons and Rook's operator convert what they store when a new version starts.
@@ -64,11 +57,13 @@ fn is_versioned(workload: &str) -> bool {
 /// Only an image that every container which has it fails to pull is known not to have run.
 fn is_image_that_has_run(facts: &Facts<'_>, field: &Field) -> bool {
     const NOT_PULLED: [&str; 4] = ["ErrImagePull", "ImagePullBackOff", "InvalidImageName", "ErrImageNeverPull"];
-    let Some(values) = field.values.as_ref().filter(|_| field.path.ends_with(".image")) else { return false };
+    if !field.path.ends_with(".image") {
+        return false;
+    }
     let pods = facts.at_hand::<Pod>();
     let statuses =
         pods.iter().flat_map(|it| it.status.init_container_statuses.iter().chain(&it.status.container_statuses));
-    let own: Vec<_> = statuses.filter(|it| values.new == it.image).collect();
+    let own: Vec<_> = statuses.filter(|it| field.values.new == it.image).collect();
     let fails_to_pull =
         own.iter().filter_map(|it| it.state.waiting.as_ref()).any(|it| NOT_PULLED.contains(&&*it.reason));
     !fails_to_pull || own.iter().any(|it| !it.image_id.is_empty())

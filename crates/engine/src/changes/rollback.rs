@@ -3,12 +3,16 @@
 use serde_json::{Value, json};
 
 use super::fields::{Address, Values};
-use super::{Field, may_be_secret};
-use crate::facts::{Facts, Kind};
+use super::secrets::may_hold_secret;
+use super::{Field, Record};
+use crate::check::ObjectRef;
+use crate::checks::common::operator::restart;
+use crate::components::options::remove_from_database;
+use crate::facts::{Facts, kinds};
 use crate::hazard::{self, Hazard, Safeguard};
-use crate::hazards::{is_running, pointer};
+use crate::hazards::{effective, is_running, pointer};
 use crate::redact::{self, REDACTED};
-use crate::shell::{Command, quoted};
+use crate::shell::{Command, Recorded, quoted};
 
 #[derive(Clone, Debug)]
 pub(crate) enum Rollback {
@@ -24,12 +28,16 @@ pub(crate) enum Rollback {
 impl Rollback {
     /// Judges the return of these fields to their old values, which `command` would do.
     pub(super) fn of(facts: &Facts<'_>, fields: &[Field], command: Option<Command>) -> Self {
-        let hazards = fields.iter().filter_map(|it| it.values.as_ref()).filter_map(|it| Some((hazard(facts, it)?, it)));
+        let hazards = fields
+            .iter()
+            .filter(|it| it.old.is_some())
+            .map(|it| &it.values)
+            .filter_map(|it| Some((hazard(facts, it)?, it)));
         let (forbidding, doubtful): (Vec<_>, Vec<_>) = hazards.partition(|(hazard, it)| forbids_rollback(*hazard, it));
         let command = command.map(|it| doubtful.iter().map(|(hazard, _)| *hazard).fold(it, Command::with_hazard));
         match forbidding.iter().map(|(hazard, _)| *hazard).min() {
             Some(hazard) => Self::Unsafe(hazard),
-            None if fields.iter().any(|it| it.values.is_none()) => Self::Unknown,
+            None if fields.iter().any(|it| it.old.is_none()) => Self::Unknown,
             None => match (command, doubtful.first()) {
                 (Some(command), _) => Self::Steps(vec![command]),
                 (None, Some((hazard, _))) => Self::Unsafe(*hazard),
@@ -38,21 +46,49 @@ impl Rollback {
         }
     }
 
-    /// A patch of only these fields. The last apply may be older than their last good value, so it has a precondition.
-    pub fn to_last_applied(facts: &Facts<'_>, (kind, ns, name): (Kind, &str, &str), fields: &[Field]) -> Self {
+    /// A patch of only these fields. Only a person knows whether the old values are still wanted, so it has a precondition.
+    pub fn by_patch(facts: &Facts<'_>, object: &ObjectRef, record: &Record, fields: &[Field]) -> Self {
+        let (Some(kind), Ok(cluster)) = (kinds::ALL.iter().find(|it| it.kind == object.kind), facts.cluster()) else {
+            return Self::Unknown;
+        };
         let values: Option<Vec<&Values>> = fields.iter().map(printable).collect();
         let command = values.and_then(|it| patch(&it)).map(|(patch_type, patch)| {
-            let ns = if ns.is_empty() { String::new() } else { format!(" -n {ns}") };
-            let (resource, name, patch) = (kind.resource(), quoted(name), quoted(&patch.to_string()));
-            Command::disrupts(format!("kubectl{ns} patch {resource} {name} --type {patch_type} -p {patch}"))
-                .when("to roll back to the last applied value")
+            let ns = if kind.namespaced { format!(" -n {}", quoted(&object.namespace)) } else { String::new() };
+            let (resource, name, patch) = (kind.resource(), quoted(&object.name), quoted(&patch.to_string()));
+            let command =
+                Command::disrupts(format!("kubectl{ns} patch {resource} {name} --type {patch_type} -p {patch}"));
+            match record {
+                Record::Log { .. } => command.when("to roll back the change").restoring(Recorded::InLog),
+                Record::OnlyManagedField | Record::ManagedFields => {
+                    command.when("to roll back to the last applied value").restoring(Recorded::InObject)
+                }
+                _ => command.when("to roll back the change").restoring(Recorded::InObject),
+            }
         });
-        Self::of(facts, fields, command)
+        // Rook leaves an option in Ceph's database when it is removed from the spec.
+        let left = fields.iter().filter(|it| it.is_added()).filter_map(|it| match &it.values.path.keys[..] {
+            [_, config, section, name] if config == "cephConfig" => remove_from_database(cluster, section, name),
+            _ => None,
+        });
+        match Self::of(facts, fields, command) {
+            Self::Steps(patch) => Self::Steps(patch.into_iter().chain(left.map(Command::after_that)).collect()),
+            // Rook writes its Services in every reconcile.
+            Self::Unknown if is_service_of_rook(facts, object) => Self::Steps(vec![restart(&cluster.operator_ns)]),
+            rollback => rollback,
+        }
     }
 
     pub fn steps(&self) -> &[Command] {
         if let Self::Steps(steps) = self { steps } else { &[] }
     }
+}
+
+fn is_service_of_rook(facts: &Facts<'_>, object: &ObjectRef) -> bool {
+    let mut services = super::metadata(facts).into_iter().filter(|(kind, _)| *kind == kinds::SERVICE);
+    services.any(|(kind, it)| {
+        ObjectRef::new(kind, &it.namespace, &it.name) == *object
+            && it.owner_references.iter().any(|it| it.kind.starts_with("Ceph"))
+    })
 }
 
 fn hazard(facts: &Facts<'_>, Values { path, old, new }: &Values) -> Option<Hazard> {
@@ -61,7 +97,8 @@ fn hazard(facts: &Facts<'_>, Values { path, old, new }: &Values) -> Option<Hazar
             .zip(facts.ceph_cluster().ok())
             .is_some_and(|(old, it)| it.status.version.image == old && is_running(old, it))
     };
-    hazard::of_field(&path.keys, Some(new), old).filter(|it| *it != Hazard::Downgrade || !still_runs())
+    hazard::of_field(&path.keys, Some(&effective(facts, &path.keys, new)), old)
+        .filter(|it| *it != Hazard::Downgrade || !still_runs())
 }
 
 /// Another selection of disks, or another address of a KMS, is no move towards safety: its rollback is only commented out.
@@ -71,11 +108,11 @@ fn forbids_rollback(hazard: Hazard, Values { path, old, new }: &Values) -> bool 
 
 /// The values of a field, unless one may be or hold a secret.
 fn printable(field: &Field) -> Option<&Values> {
-    let values = field.values.as_ref()?;
+    let values = &field.values;
     let mut text = format!("{} {}", values.old, values.new);
     redact::string(&mut text);
     // Of a list, the field shows only the items that differ, and a patch has all.
-    let hides_secret = [&values.old, &values.new].iter().any(|it| it.is_array()) && may_be_secret(&text);
+    let hides_secret = [&values.old, &values.new].iter().any(|it| may_hold_secret(&field.path, it));
     (!field.text().contains(REDACTED) && !text.contains(REDACTED) && !hides_secret).then_some(values)
 }
 

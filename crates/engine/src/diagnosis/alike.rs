@@ -129,6 +129,9 @@ struct Cause {
 /// `None` if neither a specific cause nor a complete fix is known.
 fn cause(Placed { id, check, finding, .. }: &Placed, analyses: &Analyses) -> Option<Cause> {
     let Finding { remedy, evidence, at, .. } = finding;
+    if let Some(trigger) = &analyses.get(id)?.trigger {
+        return Some(Cause { reason: trigger.english(), places: BTreeSet::new(), fix: Vec::new() });
+    }
     let mut fix = vec![remedy.summary.english()];
     if let Some(reason) = analyses.get(id)?.best().identity() {
         let nodes = evidence.iter().filter_map(|it| {

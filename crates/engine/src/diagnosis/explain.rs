@@ -4,9 +4,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::{Outcome, Placed, Status};
 use crate::check::{Confidence, Finding, RuledOut, Severity};
+use crate::configuration::Comparison;
 use crate::facts::Facts;
 use crate::facts::kinds;
-use crate::reading::{self, Analysis, Related};
+use crate::reading::{self, Analysis};
 use crate::shell::Command;
 use crate::state::State;
 use crate::subject::of_finding::subjects;
@@ -19,8 +20,14 @@ const NAMED: usize = 5;
 pub(super) type Analyses = BTreeMap<String, Analysis>;
 
 /// Writes the best candidate into each root cause.
-pub(super) fn roots(facts: &Facts<'_>, findings: &mut [Placed], analyses: &mut Analyses) {
-    let (changes, _) = changes::read(facts);
+pub(super) fn roots(
+    facts: &Facts<'_>,
+    findings: &mut [Placed],
+    analyses: &mut Analyses,
+    baseline: Option<&Comparison>,
+) {
+    let (mut changes, _) = changes::read(facts);
+    changes.extend(baseline.map(|it| changes::baseline::changes(facts, it, &changes)).unwrap_or_default());
     for at in 0..findings.len() {
         let placed = &findings[at];
         let Some(mut analysis) = analyses.get(&placed.id).cloned() else { continue };
@@ -37,13 +44,13 @@ pub(super) fn roots(facts: &Facts<'_>, findings: &mut [Placed], analyses: &mut A
         for effect in effects.filter_map(|effect| analyses.get(&effect.id)) {
             analysis.inherit(&placed.finding, effect);
         }
-        let related = Related::new(facts, &changes, placed.state(), &placed.finding, &analysis);
-        related.add_candidate(&placed.finding, &mut analysis);
+        let (state, onset) = (placed.state(), analysis.onset(facts, &placed.finding));
         let Placed { id, finding, .. } = &mut findings[at];
         tracing::debug_span!("root cause", id).in_scope(|| analysis.explain(facts, finding));
         reading::date(facts, finding);
         reading::tailor(facts, finding);
-        related.annotate(finding);
+        reading::narrow_to_origin(facts, finding);
+        reading::add_changes(facts, &changes, (state, onset), finding, &mut analysis);
         analyses.insert(id.clone(), analysis);
     }
 }

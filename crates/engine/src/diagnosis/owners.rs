@@ -42,7 +42,7 @@ impl<'f, 's> Owners<'f, 's> {
         step.operations().iter().find_map(|operation| match operation {
             Operation::Edit(target, edit) => self.note(target, Some(edit)),
             Operation::Recreate(target, patch) => self.note(target, Some(&Edit::Merge(patch.clone()))),
-            Operation::Ceph(change) => {
+            Operation::Ceph(change) if !step.is_continuation() => {
                 let (target, edit) = in_ceph_config(self.facts, change)?;
                 let note = say!("Rook sets this option from the CephCluster: {}", instruction(&edit, in_manifest)?);
                 self.note(&target, Some(&edit)).or(Some(note))

@@ -2,9 +2,9 @@
 
 use super::candidate::{Candidate, Cause, Proximity};
 use crate::check::{Confidence, Evidence, Finding, ObjectRef, Remedy};
-use crate::checks::common::commands::ceph_command;
 use crate::checks::common::known::is_name;
 use crate::checks::common::limit_range::{self, DefaultLimit, default_limit, too_small};
+use crate::components::options::removal;
 use crate::facts::{Facts, Gap, optional};
 use crate::objects::kube::Pod;
 use crate::say;
@@ -66,12 +66,8 @@ pub(super) fn ceph_option(facts: &Facts<'_>, finding: &Finding, best: &Candidate
     let Some(option) = sizes.find(|it| it.value.parse::<u64>().is_ok_and(|bytes| bytes < 1 << 20)) else {
         return Ok(None);
     };
-    let (cluster, section, name) = (facts.cluster()?, &option.section, &option.name);
-    let command = match facts.ceph_cluster()?.spec.all["cephConfig"][section].get(name) {
-        Some(_) => format!("kubectl -n {} edit cephcluster {}", cluster.ns, cluster.name),
-        None => ceph_command(cluster, &format!("config rm {section} {name}")),
-    };
-    let remedy = Remedy::proved(say!("remove {}, or give it a unit", name)).step(Command::changes(command));
+    let (section, name, (place, steps)) = (&option.section, &option.name, removal(facts, option)?);
+    let remedy = Remedy::proved(say!("remove {} from {}, or give it a unit", name, place)).steps(steps);
     let cause = say!("{} is set to {} bytes for {}", name, option.value, section);
     let evidence = Evidence::ceph("config dump", format!("{section} {name} {}", option.value));
     Ok(Some(Candidate::specific(

@@ -1,10 +1,10 @@
 //! Writes the chosen candidate into a finding: the cause, its evidence, its remedy and how sure that is.
 
 use super::candidate::{Candidate, Cause, Specificity};
-use super::changes::TEMPLATE_CHANGED;
+
 use super::of_message::PERMISSION_DENIED;
 use super::{Analysis, only_looks};
-use crate::check::{Alternative, Confidence, Evidence, Explanation, Finding, FixKind, Remedy, RuledOut, Severity};
+use crate::check::{Alternative, Confidence, Evidence, Explanation, Finding, Remedy, RuledOut, Severity};
 use crate::checks::common::commands::ceph_command;
 use crate::checks::common::known::{NOT_SET, remedy_by};
 use crate::checks::common::refusal::refusal;
@@ -12,7 +12,7 @@ use crate::checks::node::pasted_error;
 use crate::facts::{Cluster, Facts};
 use crate::knowledge::{Change, Subject};
 use crate::lang::Text;
-use crate::operation::{Operation, Resource};
+
 use crate::say;
 use crate::shell::{Command, quoted};
 
@@ -114,13 +114,7 @@ impl Candidate {
                     !self.is_specific() && remedy.commands.is_empty() && !finding.remedy.commands.is_empty();
                 drops_steps || (meaning.message.restart_cures && !only_looks(&finding.remedy))
             }
-            // The change has no way back of its own.
-            Cause::Rule { id: TEMPLATE_CHANGED, .. }
-                if remedy.fix == FixKind::Advice && edits_source(&finding.remedy) =>
-            {
-                finding.remedy.summary = say!("roll back that change");
-                true
-            }
+
             // The check already reported this.
             Cause::Missing(..) if remedy.summary == finding.remedy.summary => return,
             _ => false,
@@ -160,14 +154,8 @@ impl Candidate {
     }
 }
 
-/// Whether a step changes the CephCluster, from which the templates of Rook's pods come.
-fn edits_source(remedy: &Remedy) -> bool {
-    let mut operations = remedy.steps.iter().flat_map(Command::operations);
-    operations.any(|it| matches!(it, Operation::Edit(target, _) if target.resource == Resource::CephCluster))
-}
-
 /// States what is broken and why. The cause replaces the check's own guess or bare error, if the summary has one.
-fn because(mut broken: Text, cause: &Text, confidence: Confidence) -> Text {
+pub(super) fn because(mut broken: Text, cause: &Text, confidence: Confidence) -> Text {
     let is_sure = confidence == Confidence::High;
     if broken == pasted_error::unattributed() {
         return say!("probable cause: {}", cause);
@@ -193,7 +181,7 @@ impl Remedy {
     }
 
     /// Keeps the final actions of an open remedy, for after the cause is fixed.
-    fn followed_by(self, open: &Self) -> Self {
+    pub(super) fn followed_by(self, open: &Self) -> Self {
         let known = self.current_steps().into_owned();
         let steps = open.current_steps();
         let acts = steps.iter().filter(|step| open.is_open && step.acts_now() && !known.contains(step));

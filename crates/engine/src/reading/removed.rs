@@ -2,7 +2,7 @@
 
 use super::candidate::{Candidate, Cause, Proximity, Specificity};
 use super::changes::has_word;
-use crate::changes::{Field, Rollback, removed_fields};
+use crate::changes::{Field, Record, Rollback, removed_fields};
 use crate::check::{Confidence, Evidence, Finding, Remedy};
 use crate::facts::{Facts, Gap, optional};
 use crate::lang::listed;
@@ -18,7 +18,7 @@ pub(super) fn candidates(facts: &Facts<'_>, finding: &Finding, best: &Candidate)
         let key = field.path.rsplit('.').next().unwrap_or_default();
         finding.evidence.iter().any(|it| it.source().is_message() && has_word(&it.excerpt, key))
     };
-    let candidates = optional(read)?.into_iter().flat_map(|it| it.seen).filter_map(|((kind, object), whole)| {
+    let candidates = optional(read)?.into_iter().flat_map(|it| it.seen).filter_map(|((_, object), whole)| {
         let mut fields = removed_fields(whole?);
         fields.retain(|it| best.rank.specificity < Specificity::Check || is_named(it));
         let evidence = Evidence::field(object, "compared with the last apply", fields.first()?.text());
@@ -27,7 +27,7 @@ pub(super) fn candidates(facts: &Facts<'_>, finding: &Finding, best: &Candidate)
             object,
             listed(fields.iter().map(|it| it.path.clone()))
         );
-        let remedy = match Rollback::to_last_applied(facts, (kind, &object.namespace, &object.name), &fields) {
+        let remedy = match Rollback::by_patch(facts, object, &Record::ManagedFields, &fields) {
             Rollback::Unsafe(_) => return None,
             rollback => Remedy::guided(say!("set the field again. If it stays away, the CRD does not know it"))
                 .steps(rollback.steps().to_vec()),

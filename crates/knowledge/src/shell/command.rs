@@ -46,6 +46,15 @@ impl RunsOn {
     }
 }
 
+/// Where the old value is recorded that a command restores.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Recorded {
+    InObject,
+    InLog,
+}
+
 /// The place of a command among the others of its remedy.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Order {
@@ -85,6 +94,7 @@ pub struct Command {
     hazard: Option<Hazard>,
     /// Known only from its context.
     added_hazard: Option<Hazard>,
+    restores: Option<Recorded>,
 }
 
 impl Command {
@@ -115,6 +125,7 @@ impl Command {
             is_from_untrusted_text: false,
             hazard: None,
             added_hazard: None,
+            restores: None,
         }
         .compared_with(&|_| None)
     }
@@ -242,6 +253,17 @@ impl Command {
             .into_iter()
             .flatten()
             .min()
+    }
+
+    /// Marks the patch that rolls back a change.
+    #[doc(hidden)]
+    pub fn restoring(self, recorded: Recorded) -> Self {
+        Self { restores: Some(recorded), ..self }
+    }
+
+    #[doc(hidden)]
+    pub fn restores(&self) -> Option<Recorded> {
+        self.restores
     }
 
     pub fn note(self, note: impl Into<String>) -> Self {

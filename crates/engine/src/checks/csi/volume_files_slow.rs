@@ -62,13 +62,20 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         grouped(pods.seen.into_iter().filter_map(|(((ns, _), event), pod)| {
             Some(((event.reason != OWNERS, pod?.workload(), ns), (pod?, event)))
         }));
-    Ok(Answered::judged(groups.values().filter_map(|pods| finding(pods)).collect()).blind(pods.blind))
+    Ok(Answered::judged(groups.values().filter_map(|pods| finding(pods, &facts.at_hand())).collect()).blind(pods.blind))
 }
 
 /// The command that merges this into the specification of a pod, if its workload has a template that can be changed.
-pub(super) fn patch_template(pod: &Pod, spec: &str) -> Option<Command> {
+pub(super) fn patch_template(pod: &Pod, spec: &str, pvcs: &[&Claim]) -> Option<Command> {
     let (kind, name) = pod.workload().filter(|(kind, _)| ["Deployment", "StatefulSet", "DaemonSet"].contains(kind))?;
-    let patch = quoted(&format!(r#"{{"spec":{{"template":{{"spec":{spec}}}}}}}"#));
+    // A rolling update would wait for the volume, which the old pod holds until the new one is Ready.
+    let is_exclusive = |pvc: &&Claim| pvc.spec.access_modes.iter().all(|it| it.starts_with("ReadWriteOnce"));
+    let is_its = |pvc: &&&Claim| {
+        pvc.metadata.namespace == pod.metadata.namespace && pod.claims().any(|it| it == pvc.metadata.name)
+    };
+    let would_stall = kind == "Deployment" && pvcs.iter().filter(is_its).any(is_exclusive);
+    let strategy = if would_stall { r#""strategy":{"type":"Recreate","rollingUpdate":null},"# } else { "" };
+    let patch = quoted(&format!(r#"{{"spec":{{{strategy}"template":{{"spec":{spec}}}}}}}"#));
     Some(Command::disrupts(format!(
         "kubectl -n {} patch {} {name} -p {patch}",
         pod.metadata.namespace,
@@ -77,7 +84,7 @@ pub(super) fn patch_template(pod: &Pod, spec: &str) -> Option<Command> {
 }
 
 /// Of the pods of one workload, to whose files the same is done.
-fn finding(pods: &[(&Pod, &Event)]) -> Option<Finding> {
+fn finding(pods: &[(&Pod, &Event)], pvcs: &[&Claim]) -> Option<Finding> {
     let (pod, event) = pods.first()?;
     let objects: Vec<ObjectRef> = pods.iter().map(|(pod, _)| ObjectRef::pod(pod)).collect();
     let names = name_some(&objects, 0);
@@ -90,14 +97,14 @@ fn finding(pods: &[(&Pod, &Event)]) -> Option<Finding> {
                 "{} is waiting while the kubelet changes ownership of every file in its volume to the pod's fsGroup",
                 names
             ),
-            remedy.steps(patch_template(pod, ON_ROOT_MISMATCH)),
+            remedy.steps(patch_template(pod, ON_ROOT_MISMATCH, pvcs)),
         )
     } else {
         const WHEN: &str = "with seLinuxMount in the CSIDriver, the feature gate SELinuxMount, and a level in the pod's seLinuxOptions";
         let remedy = Remedy::proved(say!(
             "mount the whole volume with one label: set seLinuxMount to true in the CSIDriver and seLinuxChangePolicy to MountOption in the pod (Kubernetes 1.33 or later), or mount it with the context=... option in the StorageClass. With CRI-O, a RuntimeClass with the annotation io.kubernetes.cri-o.TrySkipVolumeSELinuxLabel skips files that are already labeled"
         ));
-        let patch = patch_template(pod, r#"{"securityContext":{"seLinuxChangePolicy":"MountOption"}}"#);
+        let patch = patch_template(pod, r#"{"securityContext":{"seLinuxChangePolicy":"MountOption"}}"#, pvcs);
         (
             say!(
                 "{} does not start: the container runtime relabels every file in its volume for SELinux, and does not finish in time",

@@ -23,6 +23,13 @@ pub struct SettingChange {
     pub default: Option<String>,
 }
 
+impl SettingChange {
+    /// One whose author is not known.
+    pub fn new(at: Timestamp, kind: SettingKind, name: &str, field: &str, [old, new]: [Option<String>; 2]) -> Self {
+        Self { at, by: String::new(), kind, name: name.to_owned(), field: field.to_owned(), old, new, default: None }
+    }
+}
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum SettingKind {

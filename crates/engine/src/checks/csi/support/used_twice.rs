@@ -63,7 +63,7 @@ fn remedy(pvc: &str, node: &str, pod: &Pod, user: Option<&Pod>) -> Remedy {
         ));
         let there = serde_json::json!({"nodeSelector": {"kubernetes.io/hostname": node}}).to_string();
         let can_move = pod.workload().is_some_and(|(kind, _)| kind != "DaemonSet");
-        let Some(patch) = patch_template(pod, &there).filter(|_| can_move) else {
+        let Some(patch) = patch_template(pod, &there, &[]).filter(|_| can_move) else {
             return match kind {
                 "Deployment" | "StatefulSet" => remedy.step(
                     Command::disrupts(format!("kubectl -n {ns} scale {} {owner} --replicas=0", kind.to_lowercase()))

@@ -196,7 +196,7 @@ impl Use<'_> {
 
     /// A change of the pod's template, where its workload has one.
     fn patched(&self, summary: Text, spec: &str) -> Remedy {
-        match patch_template(self.pod, spec) {
+        match patch_template(self.pod, spec, &[self.claim]) {
             Some(patch) => Remedy::proved(summary).step(patch),
             None => self.edited(summary),
         }

@@ -1,0 +1,181 @@
+//! How closely a changed field is connected to a finding.
+
+use serde_json::Value;
+
+use super::has_word;
+use crate::changes::{Change, Field, Subject};
+use crate::check::Finding;
+use crate::facts::query::SettingKind;
+use crate::facts::{Facts, kinds};
+use crate::needs::{follow, path, services, settings};
+use crate::reads::Reads;
+use crate::state::State;
+use crate::subject;
+use crate::subject::of_finding::subjects;
+
+/// From loose to close.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Link {
+    /// On the dependency path, and nothing more: a lead.
+    Remote,
+    /// The finding depends on what was changed, as on much else.
+    Upstream,
+    /// It is shared with others: an option, or the settings of a daemon that serves the subject.
+    Component,
+    /// The finding is about the object, daemon or pool that was changed, or that is one of its own settings.
+    Subject,
+    /// The finding names the field.
+    Field,
+    /// The finding quotes the changed option, or its new value.
+    Value,
+}
+
+/// The keys of a CephCluster that stand for one kind of pod, and a part of the names of those pods.
+const DAEMON_KEYS: [(&str, &str); 12] = [
+    ("mon", "mon"),
+    ("mgr", "mgr"),
+    ("mgr-sidecar", "mgr"),
+    ("dashboard", "mgr"),
+    ("osd", "osd"),
+    ("storage", "osd"),
+    ("prepareosd", "osd-prepare"),
+    ("mds", "mds"),
+    ("crashcollector", "crashcollector"),
+    ("crashCollector", "crashcollector"),
+    ("exporter", "exporter"),
+    ("cleanup", "cleanup"),
+];
+
+/// What a finding says, and what it needs, in three rings.
+pub(super) struct Nearby {
+    text: String,
+    /// The same in lower case, without separators, so that "node affinity" has `nodeAffinity`.
+    letters: String,
+    /// Its subjects and their settings.
+    own: Vec<subject::Subject>,
+    /// Also what serves them directly, with its settings.
+    direct: Vec<subject::Subject>,
+    all: Vec<subject::Subject>,
+    is_health_warning: bool,
+    is_about_cluster: bool,
+}
+
+impl Nearby {
+    pub fn new(facts: &Facts<'_>, state: State, finding: &Finding) -> Self {
+        let (from, reads) = (subjects(state, finding), &mut Reads::default());
+        let direct: Vec<_> = from.iter().flat_map(|it| services(&facts.fresh(), it, reads)).collect();
+        let quoted = finding.evidence.iter().flat_map(|it| [it.from.as_str(), &it.field, &it.excerpt]);
+        let text = format!("{} {}", finding.summary.english(), quoted.collect::<Vec<_>>().join(" "));
+        let mut all = path(facts, &from, reads);
+        all.extend(facts.cluster().map(|it| subject::Subject::object(kinds::CEPH_CLUSTER, &it.ns, &it.name)));
+        Self {
+            letters: letters(&text),
+            text,
+            own: follow(facts, &from, settings, reads),
+            direct: follow(facts, &direct, settings, reads),
+            all,
+            is_about_cluster: from.iter().any(|it| it.is(kinds::CEPH_CLUSTER)),
+            is_health_warning: finding.evidence.iter().all(|it| it.source().is_ceph()),
+        }
+    }
+
+    /// The link of a whole object or setting. `None` if it is not on the path.
+    pub fn of_subject(&self, facts: &Facts<'_>, change: &Change) -> Option<Link> {
+        let changed = changed(facts, change)?;
+        let rings = [(&self.own, Link::Subject), (&self.direct, Link::Component), (&self.all, Link::Upstream)];
+        let link = rings.into_iter().find(|(ring, _)| ring.contains(&changed)).map(|(_, link)| link);
+        match &change.subject {
+            // Everything depends on it.
+            Subject::Setting(SettingKind::Map, _) => link.min(Some(Link::Upstream)),
+            Subject::Setting(SettingKind::Config, _) if !change.is_drastic => link.min(Some(Link::Remote)),
+            // Ceph's health warnings compare with options.
+            Subject::Setting(SettingKind::Config, _) if !self.is_health_warning => link.min(Some(Link::Component)),
+            _ => link,
+        }
+    }
+
+    pub fn of_field(&self, facts: &Facts<'_>, change: &Change, field: &Field) -> Option<Link> {
+        let (link, keys) = (self.of_subject(facts, change), &field.values.path.keys);
+        let [quotes_old, quotes_new] = self.quotes(field);
+        let Some(object) = change.object() else {
+            let is_named = field.path.len() >= DISTINCT && has_word(&self.text, &field.path);
+            return if is_named || quotes_new { Some(Link::Value) } else { link };
+        };
+        // The edit has cut the edge: a denial quotes the ServiceAccount that the binding had.
+        if object.kind.ends_with("RoleBinding") {
+            return (quotes_old && field.path.ends_with(".name")).then_some(Link::Subject);
+        }
+        let (link, is_cluster) = (link?, object.kind == kinds::CEPH_CLUSTER.kind);
+        let component = keys
+            .iter()
+            .find_map(|key| DAEMON_KEYS.iter().find(|(it, _)| it == key))
+            .filter(|_| is_cluster && !self.is_about_cluster);
+        let is_its_component = component.map(|(_, name)| self.is_about(name));
+        let is_resource = changed(facts, change)?.is_resource() || is_cluster;
+        let is_metadata = is_resource && keys.iter().any(|it| it == "annotations" || it == "labels");
+        Some(match () {
+            () if quotes_new || has_word(&self.text, &field.path) => Link::Value,
+            // The edit was the fix.
+            () if quotes_old && is_resource && !field.values.new.is_null() => return None,
+            // Of the other daemons, only mons and OSDs serve everything.
+            () if component.is_some_and(|(_, it)| !["mon", "osd"].contains(it) && !self.is_about(it)) => return None,
+            () if is_metadata || is_its_component == Some(false) => Link::Remote,
+            () if (is_cluster || link > Link::Upstream) && self.names(keys) => Link::Field,
+            () if is_cluster && is_its_component.is_none() => Link::Remote,
+            () => link,
+        })
+    }
+
+    /// Whether it quotes a text that only the old value has, and one that only the new value has.
+    fn quotes(&self, field: &Field) -> [bool; 2] {
+        let [old, new] = [&field.values.old, &field.values.new].map(texts);
+        let is_quoted = |it: &str| it.len() >= DISTINCT && !it.starts_with('<') && has_word(&self.text, it);
+        [(&old, &new), (&new, &old)].map(|(own, other)| own.iter().any(|it| !other.contains(it) && is_quoted(it)))
+    }
+
+    /// Whether it has the last key of a field, or a key of several words.
+    fn names(&self, keys: &[String]) -> bool {
+        const COMMON: [&str; 5] = ["name", "value", "enabled", "disabled", "config"];
+        // The section under `spec` only says whose field it is.
+        let mut compound =
+            keys.iter().skip(2).chain(keys.last()).filter(|it| it.contains(|c: char| c.is_uppercase() || c == '_'));
+        compound.any(|it| it.len() >= DISTINCT && self.letters.contains(&letters(it)))
+            || keys.last().is_some_and(|it| {
+                !COMMON.contains(&it.as_str())
+                    && DAEMON_KEYS.iter().all(|(key, _)| key != it)
+                    && has_word(&self.text, it)
+            })
+    }
+
+    fn is_about(&self, component: &str) -> bool {
+        let prefix = format!("rook-ceph-{component}");
+        self.own.iter().any(|it| match it {
+            subject::Subject::Daemon { kind, .. } | subject::Subject::Daemons(kind) => kind == component,
+            subject::Subject::Object { name, .. } => name.starts_with(&prefix),
+            _ => false,
+        })
+    }
+}
+
+/// Shorter words and numbers occur in any message.
+const DISTINCT: usize = 6;
+
+fn letters(text: &str) -> String {
+    text.chars().filter(char::is_ascii_alphanumeric).map(|it| it.to_ascii_lowercase()).collect()
+}
+
+fn texts(value: &Value) -> Vec<String> {
+    match value {
+        Value::Array(items) => items.iter().flat_map(texts).collect(),
+        Value::Object(fields) => fields.values().flat_map(texts).collect(),
+        Value::String(text) => vec![text.clone()],
+        other => vec![other.to_string()],
+    }
+}
+
+pub(super) fn changed(facts: &Facts<'_>, change: &Change) -> Option<subject::Subject> {
+    match &change.subject {
+        Subject::Object(object) | Subject::Template(object) => subject::Subject::of_object(object),
+        Subject::Setting(kind, name) => Some(subject::Subject::of_setting(&facts.cluster().ok()?.ns, *kind, name)),
+    }
+}

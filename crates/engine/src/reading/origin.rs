@@ -1,0 +1,42 @@
+//! Narrows a remedy that lists the places of an option to the one that sets the value which the error quotes.
+
+use super::changes::has_word;
+use crate::check::{Finding, Remedy, Text};
+use crate::components::options::removal;
+use crate::facts::Facts;
+use crate::operation::{Operation, Resource, opened_in_editor};
+use crate::say;
+use crate::shell::Command;
+
+pub(crate) fn narrow_to_origin(facts: &Facts<'_>, finding: &mut Finding) {
+    let lists_places = finding.remedy.steps.iter().any(|it| opened_in_editor(&it.text).is_some());
+    if let Some((summary, steps)) = lists_places.then(|| at_origin(facts, finding)).flatten() {
+        let restarts = finding.remedy.steps.iter().filter(|it| matches!(it.operations(), [Operation::Restart(_)]));
+        finding.remedy = Remedy::guided(summary).steps(steps).steps(restarts.cloned().map(Command::after_that));
+    }
+}
+
+fn at_origin(facts: &Facts<'_>, Finding { remedy, evidence, .. }: &Finding) -> Option<(Text, Vec<Command>)> {
+    let is_quoted = |value: &str| evidence.iter().any(|it| it.source().is_message() && has_word(&it.excerpt, value));
+    let advice = remedy.summary.english();
+    let named = facts.ceph_options().ok()?.iter().filter(|it| it.mask.is_empty() && has_word(&advice, &it.name));
+    let [option] = named.filter(|it| it.value.len() > 2 && is_quoted(&it.value)).collect::<Vec<_>>()[..] else {
+        return None;
+    };
+    let network = &facts.ceph_cluster().ok()?.spec.all["network"];
+    if has_word(&network["addressRanges"].to_string(), &option.value) {
+        // Nothing records the right range.
+        let is_of_cluster =
+            |it: &&Command| opened_in_editor(&it.text).is_some_and(|it| it.resource == Resource::CephCluster);
+        let place = "spec.network.addressRanges";
+        let summary = say!("{} {} is set in {}: correct it there, if it is wrong", option.name, option.value, place);
+        return Some((summary, vec![remedy.steps.iter().find(is_of_cluster)?.clone()]));
+    }
+    // Rook detects the ranges of these networks, and writes them to the database.
+    if network["provider"] == "multus" && option.section == "global" {
+        return None;
+    }
+    let (place, mut steps) = removal(facts, option).ok()?;
+    steps[0] = steps.first()?.clone().when("if the option is not needed");
+    Some((say!("{} {} is set in {}: correct it there, if it is wrong", option.name, option.value, place), steps))
+}
