@@ -2,13 +2,17 @@
 
 use std::path::Path;
 use std::sync::Arc;
+use std::time::Duration;
 
 use anyhow::anyhow;
+use rookdoctor_engine::configuration::Configuration;
 
 use crate::diagnosis::Diagnosis;
 use crate::exit::Failed;
 use crate::facts::bundle::Bundle;
 use crate::facts::{Answer, Fact, Select, Source, kinds};
+use crate::lang::Text;
+use crate::say;
 use crate::shell::Aim;
 
 #[derive(Clone)]
@@ -30,6 +34,17 @@ impl Baseline {
     /// The flag, for a command that is printed.
     pub fn flag(&self) -> String {
         Aim::new([("--baseline", self.path.clone())]).to_string()
+    }
+
+    /// A note for each cluster whose configuration it holds only in part.
+    pub async fn gaps(&self, diagnoses: &[Diagnosis], timeout: Duration) -> Vec<Text> {
+        let mut notes = Vec::new();
+        for cluster in diagnoses.iter().filter_map(|it| it.cluster.as_ref()) {
+            let read = Configuration::read(self.source(), cluster, timeout).await;
+            let gaps = read.compare(&read).not_compared;
+            notes.extend(gaps.first().map(|it| say!("the baseline is incomplete (see diff): {}", it)));
+        }
+        notes
     }
 
     /// An error if it is newer than the source, or has none of the CephClusters that were diagnosed.

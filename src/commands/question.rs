@@ -116,12 +116,16 @@ impl Question {
             duration: started.elapsed(),
         };
         let aim = self.reach.aim(opened.context.as_deref());
-        let again = format!("{}{aim}", self.again);
+        let again = format!("{}{}{aim}", self.again, self.baseline.as_ref().map(Baseline::flag).unwrap_or_default());
+        let mut notes = opened.notes.clone();
+        if let Some(baseline) = &self.baseline {
+            notes.extend(baseline.gaps(&diagnoses, self.scope.timeout).await);
+        }
         let report = |diagnosis: &Diagnosis| {
             let report = Report::told(diagnosis, &run, &self.suppressions, self.lang);
             let report = if self.timeline { report.with_story(&timeline::story(diagnosis)) } else { report };
             report
-                .recorded_as(opened.format(), &opened.notes)
+                .recorded_as(opened.format(), &notes)
                 .pasted(opened.pieces(), diagnosis)
                 .named_by(again.clone())
                 .aimed(&aim)

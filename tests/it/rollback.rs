@@ -1,5 +1,7 @@
 //! Rollbacks and other printed commands: none that can be pasted lowers redundancy or security.
 
+mod baseline;
+mod logged;
 mod property;
 
 use jiff::{SignedDuration, Timestamp};
@@ -66,6 +68,11 @@ fn crashing_osd() -> Tree {
     after(tree(HEALTHY), json!([{"crash": {"pod": "rook-ceph-osd-5-dx55gg29t6-ltrtg", "since": "5m"}}]))
 }
 
+fn with_error(tree: Tree, error: &str) -> Tree {
+    let line = format!("debug -1 osd.5 error: {error}\n");
+    after(tree, json!([{"log": {"pod": "rook-ceph-osd-5-dx55gg29t6-ltrtg", "container": "osd", "ends": line}}]))
+}
+
 /// Each change is a kind, a name, a field, and the old and the new value.
 fn with_history(mut tree: Tree, age: i64, changes: &[[&str; 5]]) -> Tree {
     let changes = changes.iter().map(|[kind, name, field, old, new]| {
@@ -75,13 +82,14 @@ fn with_history(mut tree: Tree, age: i64, changes: &[[&str; 5]]) -> Tree {
     tree
 }
 
-/// A patch of the CephCluster's spec, after an apply with the old value. `path` has its keys, joined by dots.
+/// A patch of the CephCluster's spec, after an apply with the old value. `path` has its keys, joined by dots. The OSD's
+/// error names the field.
 fn with_patch(tree: Tree, age: i64, path: &str, old: &Value, new: &Value) -> Tree {
     const APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
     let nested = |prefix: &str, value: &Value| {
         path.rsplit('.').chain(["spec"]).fold(value.clone(), |inner, key| json!({format!("{prefix}{key}"): inner}))
     };
-    edited(tree, CLUSTERS, "*", |cluster| {
+    edited(with_error(tree, &format!("spec.{path} is not met")), CLUSTERS, "*", |cluster| {
         let applied = cluster["metadata"]["annotations"][APPLIED].as_str().map(|it| serde_json::from_str(it).unwrap());
         let mut applied = applied.unwrap_or_else(|| json!({"spec": cluster["spec"]}));
         merge_patch(&mut applied, &nested("", old));
@@ -252,4 +260,12 @@ fn replacing_the_ceph_image_must_be_accepted() {
 fn fix_plans_for_a_new_pvc_whose_class_was_changed() {
     let plan = Fixture::serve(capture("class-typo-after-operator-error")).run("fix CSI010 --dry-run -o json").json();
     assert_eq!(plan["kind"], "Plan", "{plan:#}");
+}
+
+#[test]
+fn a_runbook_warns_of_the_quorum_only_if_a_step_can_reach_it() {
+    let runbook = |tree, code: &str| Fixture::serve(tree).run(&format!("fix {code} --dry-run"));
+    let of_application = runbook(tree("CSI024-deployment-with-rwo-volume"), "CSI024");
+    assert!(of_application.says("patch deployment blog") && !of_application.says("out of quorum"));
+    assert!(runbook(capture("mon-store-corrupt"), "MON004").says("out of quorum"));
 }

@@ -119,3 +119,6 @@ osd-restarted-twice: {truth: 'The same after the second restart.', roots: []}
 rollout-election: {truth: 'The operator has replaced mon.a, and all three mons elect.', roots: [], degraded: true}
 rollout-between-daemons: {truth: 'All daemons are up, and the operator has yet to restart the OSDs.', roots: [], degraded: true}
 pdb-blocks-drain: {truth: 'node2 is drained, and a PodDisruptionBudget blocks the drain of node3.', roots: [], degraded: true}
+mon-count-5: {truth: spec.mon.count went from 3 to 5 on three nodes., roots: [OPR004], says: ['spec.mon.count: 3 → 5'], remedy: roll back}
+cure-blamed: {truth: 'An MDS crashed for an unknown reason, after a mistyped request of the mgr was corrected.', roots: [CEPH013], never: [was changed]}
+cephconfig-cluster-network: {truth: 'spec.cephConfig.osd sets a wrong network, and the operator has not logged that edit.', roots: [OSD006], remedy: spec.cephConfig.osd}

@@ -57,7 +57,11 @@ fn changed((kind, name, field, _): Setting, [old, new]: [&str; 2], delay: i64, i
     let error = format!("debug -1 osd.5 error: {field} is not met\n");
     let log = json!([{"log": {"pod": "rook-ceph-osd-5-dx55gg29t6-ltrtg", "container": "osd", "ends": error}}]);
     match kind {
-        "spec" => with_patch(crashing_osd(), 300 + delay, field, &value(old), &value(new)),
+        "spec" => {
+            let mons = if field == "mon.count" { value(new) } else { 3.into() };
+            let tree = after(crashing_osd(), json!([{"answer": {"to": "status", "set": {"/monmap/num_mons": mons}}}]));
+            with_patch(tree, 300 + delay, field, &value(old), &value(new))
+        }
         "pool" => with_history(after(tree(HEALTHY), pgs), 120 + delay, &[[kind, name, field, old, new]]),
         "map" if new == "true" => {
             let flag = json!([{"health": {"warn": {"OSDMAP_FLAGS": [format!("{field} flag(s) set")]}}}]);

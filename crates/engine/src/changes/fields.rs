@@ -20,17 +20,24 @@ pub(crate) struct Field {
     pub old: Option<String>,
     pub new: String,
     pub values: Values,
+    /// It reverts the edit before it, or follows that soon.
+    pub is_correction: bool,
 }
 
 impl Field {
     pub(super) fn of(path: &Path, old: Option<&Value>, new: &Value) -> Self {
-        let shown = |value: &Value| {
-            let mut text = text(value);
-            redact::string(&mut text);
+        let shown = |value: &Value, other: Option<&Value>| {
+            let text = own_part(&redacted(value), &other.map(redacted).unwrap_or_default());
             if may_hold_secret(&path.shown, value) { REDACTED.to_owned() } else { clean(&text, VALUE_LENGTH) }
         };
         let values = Values { path: path.clone(), old: old.cloned().unwrap_or_default(), new: new.clone() };
-        Self { path: clean(&path.shown, 2 * VALUE_LENGTH), old: old.map(shown), new: shown(new), values }
+        Self {
+            path: clean(&path.shown, 2 * VALUE_LENGTH),
+            old: old.map(|it| shown(it, Some(new))),
+            new: shown(new, old),
+            values,
+            is_correction: false,
+        }
     }
 
     /// This edit and an earlier one as one. `None` if they cancel out.
@@ -169,6 +176,28 @@ pub(super) fn owned(path: &Path, managed: &Value, object: &Value, applied: &Valu
     fields.collect()
 }
 
+fn redacted(value: &Value) -> String {
+    let mut text = text(value);
+    redact::string(&mut text);
+    text
+}
+
+/// Of a text that is too long to show, the lines that the other lacks, or what follows their common start.
+fn own_part(text: &str, other: &str) -> String {
+    const CONTEXT: usize = 24;
+    if text.len().max(other.len()) <= VALUE_LENGTH {
+        return text.to_owned();
+    }
+    if text.contains('\n') && other.contains('\n') {
+        let others: BTreeSet<&str> = other.lines().collect();
+        return format!("… {}", text.lines().filter(|it| !others.contains(it)).collect::<Vec<_>>().join("; "));
+    }
+    match text.chars().zip(other.chars()).take_while(|(own, other)| own == other).count().saturating_sub(CONTEXT) {
+        0 => text.to_owned(),
+        shared => format!("…{}", text.chars().skip(shared).collect::<String>()),
+    }
+}
+
 fn text(value: &Value) -> String {
     match value {
         Value::Null => UNSET.to_owned(),
@@ -203,6 +232,16 @@ mod tests {
             texts(differences(&Path::new("c"), &before, &after)),
             [r#"c[osd].args: [] → ["-x"]"#, "c[osd].env[VAULT_TOKEN].value: (unset) → <redacted>"]
         );
+    }
+
+    #[test]
+    fn of_a_long_text_the_part_that_differs_is_shown() {
+        let shown = |end: &str| {
+            let [old, new] = [3, 1].map(|it| json!(format!("{}{end}size = {it}", "a".repeat(90))));
+            Field::of(&Path::new("config"), Some(&old), &new)
+        };
+        assert_eq!(shown("\n").text(), "config: … size = 3 → … size = 1");
+        assert!(shown(" ").new.ends_with("aaa size = 1"));
     }
 
     #[test]

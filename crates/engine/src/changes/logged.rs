@@ -53,7 +53,7 @@ pub(super) fn changes(facts: &Facts<'_>, objects: &[(Kind, &Meta)], reads: &mut 
         let mut own: Vec<&Entry<'_>> = entries.iter().filter(is_its).collect();
         own.dedup_by(|older, newer| older.diff == newer.diff && newer.at.duration_since(older.at) < DELAY);
         let Some(object) = own.first().and_then(|_| reads.take(content(facts, kind, meta))) else { continue };
-        changes.extend(net(object["spec"].clone(), &own).into_iter().map(|(at, fields)| {
+        changes.extend(last_edits(object["spec"].clone(), &own).into_iter().map(|(at, fields)| {
             let subject = Subject::Object(ObjectRef::new(kind, &meta.namespace, &meta.name));
             let record = Record::Log { ns: pod.ns.clone(), pod: pod.name.clone() };
             Change::new(at, author(meta, at), subject, record, fields)
@@ -62,22 +62,19 @@ pub(super) fn changes(facts: &Facts<'_>, objects: &[(Kind, &Meta)], reads: &mut 
     changes
 }
 
-/// The last edit of each field, unless it only reverts the one before. A value that was soon replaced is
-/// not one to return to, so the old value is then the one before that.
-fn net(mut spec: Value, newest_first: &[&Entry<'_>]) -> Vec<(Timestamp, Vec<Field>)> {
+/// The last edit of each field.
+fn last_edits(mut spec: Value, newest_first: &[&Entry<'_>]) -> Vec<(Timestamp, Vec<Field>)> {
     let all: Vec<_> = newest_first.iter().map(|it| (it.at, rewind(&mut spec, &it.diff))).collect();
     let mut edits: Vec<(Timestamp, Vec<Field>)> = Vec::new();
-    for (at, fields) in all.into_iter().rev() {
-        let fields = fields.into_iter().filter_map(|field| {
+    for (at, mut fields) in all.into_iter().rev() {
+        for field in &mut fields {
             let earlier = edits.iter_mut().find_map(|(then, fields)| {
                 Some((*then, fields.remove(fields.iter().position(|it| it.path == field.path)?)))
             });
-            match earlier.map(|(then, earlier)| (then, field.after(&earlier))) {
-                Some((then, both)) if both.is_none() || at.duration_since(then) < time::STAGE => both,
-                _ => Some(field),
-            }
-        });
-        let fields = fields.collect();
+            field.is_correction = earlier.is_some_and(|(then, it)| {
+                !it.is_correction && (field.after(&it).is_none() || at.duration_since(then) < time::MAINTENANCE)
+            });
+        }
         edits.push((at, fields));
     }
     edits

@@ -8,9 +8,10 @@ use super::{Field, Record};
 use crate::check::ObjectRef;
 use crate::checks::common::operator::restart;
 use crate::components::options::remove_from_database;
-use crate::facts::{Facts, kinds};
+use crate::facts::{Facts, Kind, kinds};
 use crate::hazard::{self, Hazard, Safeguard};
 use crate::hazards::{effective, is_running, pointer};
+use crate::objects::kube::{Deployment, Meta};
 use crate::redact::{self, REDACTED};
 use crate::shell::{Command, Recorded, quoted};
 
@@ -51,7 +52,15 @@ impl Rollback {
         let (Some(kind), Ok(cluster)) = (kinds::ALL.iter().find(|it| it.kind == object.kind), facts.cluster()) else {
             return Self::Unknown;
         };
-        let values: Option<Vec<&Values>> = fields.iter().map(printable).collect();
+        // Ceph keeps a pool's parameter when it is removed from the spec, and the spec does not record the value that it had.
+        if fields.iter().any(|it| it.is_added() && it.values.path.keys.iter().any(|it| it == "parameters")) {
+            return match Self::of(facts, fields, None) {
+                Self::Manual => Self::Unknown,
+                other => other,
+            };
+        }
+        let values: Option<Vec<Values>> =
+            fields.iter().map(|it| Some(with_explicit_default(*kind, printable(it)?))).collect();
         let command = values.and_then(|it| patch(&it)).map(|(patch_type, patch)| {
             let ns = if kind.namespaced { format!(" -n {}", quoted(&object.namespace)) } else { String::new() };
             let (resource, name, patch) = (kind.resource(), quoted(&object.name), quoted(&patch.to_string()));
@@ -62,6 +71,10 @@ impl Rollback {
                 Record::OnlyManagedField | Record::ManagedFields => {
                     command.when("to roll back to the last applied value").restoring(Recorded::InObject)
                 }
+                Record::Revision => command
+                    .when("to roll back the change")
+                    .restoring(Recorded::InObject)
+                    .note("the value is that of the earlier pods: if it was the default, remove the field instead"),
                 _ => command.when("to roll back the change").restoring(Recorded::InObject),
             }
         });
@@ -70,8 +83,10 @@ impl Rollback {
             [_, config, section, name] if config == "cephConfig" => remove_from_database(cluster, section, name),
             _ => None,
         });
+        // Rook waits up to ten minutes for an MDS or RGW that it has updated, and applies no other edit of the resource until then.
+        let further = left.chain(has_unready_daemon(facts, object).then(|| restart(&cluster.operator_ns)));
         match Self::of(facts, fields, command) {
-            Self::Steps(patch) => Self::Steps(patch.into_iter().chain(left.map(Command::after_that)).collect()),
+            Self::Steps(patch) => Self::Steps(patch.into_iter().chain(further.map(Command::after_that)).collect()),
             // Rook writes its Services in every reconcile.
             Self::Unknown if is_service_of_rook(facts, object) => Self::Steps(vec![restart(&cluster.operator_ns)]),
             rollback => rollback,
@@ -81,6 +96,35 @@ impl Rollback {
     pub fn steps(&self) -> &[Command] {
         if let Self::Steps(steps) = self { steps } else { &[] }
     }
+}
+
+/// Rook applies a quota or a ratio only while it is set, so removing it would change nothing in Ceph.
+fn with_explicit_default(kind: Kind, values: &Values) -> Values {
+    const WITH_POOLS: [Kind; 4] = [kinds::CEPH_CLUSTER, kinds::BLOCK_POOL, kinds::FILESYSTEM, kinds::OBJECT_STORE];
+    let keys: Vec<&str> = values.path.keys.iter().map(String::as_str).collect();
+    let old = match keys[..] {
+        // Other kinds have other quotas: that of an S3 user allows nothing at 0.
+        _ if !values.old.is_null() || !WITH_POOLS.contains(&kind) => values.old.clone(),
+        [.., "quotas", "maxSize"] => json!("0"),
+        [.., "quotas", "maxBytes" | "maxObjects"] => json!(0),
+        [_, "storage", "fullRatio"] => json!(0.95),
+        [_, "storage", "backfillFullRatio"] => json!(0.9),
+        [_, "storage", "nearFullRatio"] => json!(0.85),
+        _ => Value::Null,
+    };
+    Values { old, ..values.clone() }
+}
+
+fn has_unready_daemon(facts: &Facts<'_>, resource: &ObjectRef) -> bool {
+    let is_owned = |meta: &Meta| {
+        meta.namespace == resource.namespace
+            && meta.owner_references.iter().any(|it| it.kind == resource.kind && it.name == resource.name)
+    };
+    [kinds::FILESYSTEM, kinds::OBJECT_STORE].iter().any(|it| it.kind == resource.kind)
+        && facts
+            .at_hand::<Deployment>()
+            .iter()
+            .any(|it| is_owned(&it.metadata) && it.status.ready_replicas < it.status.replicas)
 }
 
 fn is_service_of_rook(facts: &Facts<'_>, object: &ObjectRef) -> bool {
@@ -99,6 +143,27 @@ fn hazard(facts: &Facts<'_>, Values { path, old, new }: &Values) -> Option<Hazar
     };
     hazard::of_field(&path.keys, Some(&effective(facts, &path.keys, new)), old)
         .filter(|it| *it != Hazard::Downgrade || !still_runs())
+        .or(is_layout(&path.keys).then_some(Hazard::Unlisted))
+}
+
+/// Whether daemons or data may have moved because of the field, so that its old value would not simply bring them back.
+fn is_layout(keys: &[String]) -> bool {
+    const LAYOUT: [&str; 11] = [
+        "network",
+        "dataDirHostPath",
+        "storageClassDeviceSets",
+        "nodes",
+        "devices",
+        "stretchCluster",
+        "zones",
+        "zone",
+        "erasureCoded",
+        "sharedPools",
+        "external",
+    ];
+    let has = |names: &[&str]| keys.iter().take(3).any(|it| names.contains(&it.as_str()));
+    let is_pool = has(&["dataPools"]) && (keys.len() == 2 || keys.last().is_some_and(|it| it == "name"));
+    (has(&LAYOUT) && keys.iter().all(|it| it != "resources" && it != "connections")) || is_pool
 }
 
 /// Another selection of disks, or another address of a KMS, is no move towards safety: its rollback is only commented out.
@@ -117,7 +182,7 @@ fn printable(field: &Field) -> Option<&Values> {
 }
 
 /// A merge patch would replace a whole list, so an item gets a JSON patch that first tests its value.
-fn patch(fields: &[&Values]) -> Option<(&'static str, Value)> {
+fn patch(fields: &[Values]) -> Option<(&'static str, Value)> {
     match fields.iter().map(|it| it.path.address).max()? {
         Address::Keys => {
             let mut patch = Value::Null;

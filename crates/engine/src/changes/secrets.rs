@@ -11,6 +11,8 @@ const REFERENCES: [&str; 6] =
 const SELECTORS: [&str; 7] =
     ["Affinity", "tolerations", "Selector", "selector", "topologySpreadConstraints", "_AFFINITY", "_TOLERATIONS"];
 
+const HARMLESS: [&str; 4] = ["@sha256:", "keystone", "keyrotation", "keytype"];
+
 pub(super) fn may_hold_secret(path: &str, value: &Value) -> bool {
     match value {
         Value::Null | Value::Bool(_) | Value::Number(_) => false,
@@ -19,8 +21,11 @@ pub(super) fn may_hold_secret(path: &str, value: &Value) -> bool {
         Value::Object(fields) => fields.iter().any(|(key, it)| may_hold_secret(&format!("{path}.{key}"), it)),
         Value::String(name) if REFERENCES.iter().any(|it| path.ends_with(it)) && is_name(name) => false,
         Value::String(text) => {
-            let text = format!("{path} {}", text.replace("@sha256:", "")).to_lowercase();
-            ["pass", "secret", "token", "key", "@"].iter().any(|word| text.contains(word))
+            // The path of a webhook is its password.
+            let is_webhook = path.contains("annotations") && text.contains("://");
+            let text = HARMLESS.iter().fold(format!("{path} {text}").to_lowercase(), |text, it| text.replace(it, ""));
+            is_webhook
+                || ["pass", "secret", "token", "key", "@", " basic ", " bearer "].iter().any(|word| text.contains(word))
         }
     }
 }
@@ -36,6 +41,7 @@ mod tests {
         let key = json!([{"key": "role"}]);
         assert!(!may_hold_secret("spec.placement.all", &json!({"tolerations": key, "nodeAffinity": {"terms": key}})));
         assert!(may_hold_secret("spec.users", &key));
+        assert!(["Basic YQ==", "https://a/b"].iter().all(|it| may_hold_secret("spec.annotations.a", &json!(it))));
         assert!(may_hold_secret("env", &json!([{"name": "VAULT_TOKEN", "value": "a"}])));
         assert!(!may_hold_secret("image", &json!("ceph@sha256:ab")) && may_hold_secret("url", &json!("a:b@c")));
     }

@@ -22,7 +22,7 @@ const SHOWN: usize = 3;
 pub(crate) fn add_changes(
     facts: &Facts<'_>,
     all: &[Change],
-    (state, onset): (State, Timestamp),
+    (state, onset): (State, Option<Timestamp>),
     finding: &mut Finding,
     analysis: &mut Analysis,
 ) {
@@ -31,15 +31,11 @@ pub(crate) fn add_changes(
     }
     let nearby = Nearby::new(facts, state, finding);
     let mut linked: Vec<(Link, Change)> = all.iter().filter_map(|it| linked(facts, &nearby, onset, it)).collect();
-    // A pod template that has the new value of a resource only passes that change on.
-    let sources: Vec<Field> = linked
-        .iter()
-        .filter(|(link, it)| *link > Link::Remote && !is_template(it))
-        .flat_map(|(_, it)| it.fields.clone())
-        .collect();
-    linked.retain(|(_, it)| {
-        !is_template(it) || !it.fields.iter().any(|it| sources.iter().any(|source| source.new == it.new))
-    });
+    // A pod template or a setting of Ceph that has the new value of a resource only passes that change on.
+    let is_source = |it: &Change| matches!(it.subject, Subject::Object(_));
+    let sources = linked.iter().filter(|(link, it)| *link > Link::Remote && is_source(it));
+    let values: Vec<String> = sources.flat_map(|(_, it)| &it.fields).map(|it| it.new.clone()).collect();
+    linked.retain(|(_, it)| is_source(it) || !it.fields.iter().any(|it| values.contains(&it.new)));
     let rank = |(link, it): &(Link, Change)| {
         (it.is_by_controller() && *link < Link::Field, Reverse(*link), it.is_by_controller())
     };
@@ -61,18 +57,18 @@ pub(crate) fn add_changes(
         _ => Link::Component,
     };
     if *link >= least && others.iter().all(|it| rank(it) != rank(closest)) {
-        write(facts, change, has_cause, finding);
+        write(facts, closest, has_cause, finding);
         analysis.trigger = Some(change.text());
     }
 }
 
 impl Analysis {
     /// When the fault began. Once a finding is explained it may also quote the last line of a log, which dates nothing.
-    pub fn onset(&self, facts: &Facts<'_>, finding: &Finding) -> Timestamp {
+    pub fn onset(&self, facts: &Facts<'_>, finding: &Finding) -> Option<Timestamp> {
         let mut finding = finding.clone();
         finding.evidence.extend(self.best().evidence.iter().cloned());
         super::date(facts, &mut finding);
-        finding.since.unwrap_or(facts.now())
+        finding.since
     }
 }
 
@@ -81,15 +77,21 @@ fn is_template(change: &Change) -> bool {
 }
 
 /// The change with only its closest fields. `None` if it is not on the path, or was made after the onset.
-fn linked(facts: &Facts<'_>, nearby: &Nearby, onset: Timestamp, change: &Change) -> Option<(Link, Change)> {
-    let links: Vec<Option<Link>> = change.fields.iter().map(|it| nearby.of_field(facts, change, it)).collect();
+fn linked(facts: &Facts<'_>, nearby: &Nearby, onset: Option<Timestamp>, change: &Change) -> Option<(Link, Change)> {
+    let delay = onset.unwrap_or(facts.now()).duration_since(change.at);
+    // A second edit of a field is most often the fix of the first.
+    let link_of = |it: &Field| {
+        nearby
+            .of_field(facts, change, it)
+            .filter(|link| !it.is_correction || (*link == Link::Value && delay.is_positive()))
+    };
+    let links: Vec<Option<Link>> = change.fields.iter().map(link_of).collect();
     let link = links.iter().copied().max().unwrap_or_else(|| nearby.of_subject(facts, change))?;
     let closest = change.fields.iter().zip(&links).filter(|(_, it)| **it == Some(link)).map(|(field, _)| field);
     let is_kept =
         |field: &&Field| change.whole_rollback.is_some() || closest.clone().any(|it| belong_together(it, field));
     let change = Change { fields: change.fields.iter().filter(is_kept).cloned().collect(), ..change.clone() };
 
-    let delay = onset.duration_since(change.at);
     let is_named = link >= Link::Field;
     let counts = match change.record {
         // The clocks of the API server and of a node may differ a little.
@@ -116,10 +118,10 @@ fn belong_together(one: &Field, other: &Field) -> bool {
 
 /// Only the order of events connects a change to the fault, so it leaves the confidence of a cause alone, and is no more than
 /// probable without one.
-fn write(facts: &Facts<'_>, change: &Change, has_cause: bool, finding: &mut Finding) {
+fn write(facts: &Facts<'_>, (link, change): &(Link, Change), has_cause: bool, finding: &mut Finding) {
     let rollback = change.rollback(facts);
     if has_cause {
-        finding.remedy = remedy::beside_cause(change, &rollback, finding);
+        finding.remedy = remedy::beside_cause(change, &rollback, finding, *link == Link::Value);
         finding.summary = say!("{}; before that, {}", finding.summary, change.text());
     } else {
         let id = if is_template(change) { "template-changed" } else { "field-changed" };

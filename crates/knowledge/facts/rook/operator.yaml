@@ -667,7 +667,7 @@ messages:
 - id: rook-unable-find-any-ipv4-address-networks
   says: 'unable to find any IPv4 address in networks ''{range}'''
   means: this pod has no address in {range}, the network that Ceph is told to use
-  cure: 'Set spec.network.addressRanges of the CephCluster to the network that the nodes or the Multus interface really have, and correct a wrong public_network in rook-config-override or "ceph config dump". Then delete the pod.'
+  cure: 'Set spec.network.addressRanges of the CephCluster to the network that the nodes or the Multus interface really have, and correct a wrong public_network or cluster_network in rook-config-override or "ceph config dump". Then delete the pod.'
   look: ['CephCluster spec.network.addressRanges', 'Setting public_network']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if spec.network.addressRanges is wrong'}

@@ -4,7 +4,8 @@ use serde_json::Value;
 
 use super::has_word;
 use crate::changes::{Change, Field, Subject};
-use crate::check::Finding;
+use crate::check::{Finding, Place};
+use crate::checks::common::quantity::bytes;
 use crate::facts::query::SettingKind;
 use crate::facts::{Facts, kinds};
 use crate::needs::{follow, path, services, settings};
@@ -51,6 +52,8 @@ pub(super) struct Nearby {
     text: String,
     /// The same in lower case, without separators, so that "node affinity" has `nodeAffinity`.
     letters: String,
+    /// Names that it has anyway: of its objects, their namespaces and its nodes.
+    names: Vec<String>,
     /// Its subjects and their settings.
     own: Vec<subject::Subject>,
     /// Also what serves them directly, with its settings.
@@ -64,11 +67,16 @@ impl Nearby {
     pub fn new(facts: &Facts<'_>, state: State, finding: &Finding) -> Self {
         let (from, reads) = (subjects(state, finding), &mut Reads::default());
         let direct: Vec<_> = from.iter().flat_map(|it| services(&facts.fresh(), it, reads)).collect();
-        let quoted = finding.evidence.iter().flat_map(|it| [it.from.as_str(), &it.field, &it.excerpt]);
+        let quoted = finding.evidence.iter().flat_map(|it| [it.field.as_str(), &it.excerpt]);
         let text = format!("{} {}", finding.summary.english(), quoted.collect::<Vec<_>>().join(" "));
         let mut all = path(facts, &from, reads);
         all.extend(facts.cluster().map(|it| subject::Subject::object(kinds::CEPH_CLUSTER, &it.ns, &it.name)));
+        let objects = finding.objects.iter().filter(|it| it.kind.starts_with("Ceph")).map(|it| it.name.as_str());
+        let namespaces =
+            finding.objects.iter().map(|it| it.namespace.as_str()).chain(facts.cluster().map(|it| it.ns.as_str()));
+        let nodes = finding.at.iter().filter_map(Place::as_node);
         Self {
+            names: objects.chain(namespaces).chain(nodes).map(str::to_owned).collect(),
             letters: letters(&text),
             text,
             own: follow(facts, &from, settings, reads),
@@ -106,30 +114,52 @@ impl Nearby {
             return (quotes_old && field.path.ends_with(".name")).then_some(Link::Subject);
         }
         let (link, is_cluster) = (link?, object.kind == kinds::CEPH_CLUSTER.kind);
-        let component = keys
-            .iter()
-            .find_map(|key| DAEMON_KEYS.iter().find(|(it, _)| it == key))
-            .filter(|_| is_cluster && !self.is_about_cluster);
+        let component = keys.iter().find_map(|key| DAEMON_KEYS.iter().find(|(it, _)| it == key)).filter(|_| is_cluster);
         let is_its_component = component.map(|(_, name)| self.is_about(name));
         let is_resource = changed(facts, change)?.is_resource() || is_cluster;
-        let is_metadata = is_resource && keys.iter().any(|it| it == "annotations" || it == "labels");
+        let is_below = |key: &str| is_resource && keys.iter().any(|it| it == key);
         Some(match () {
-            () if quotes_new || has_word(&self.text, &field.path) => Link::Value,
-            // The edit was the fix.
-            () if quotes_old && is_resource && !field.values.new.is_null() => return None,
+            // The edit was the fix, or a step towards it.
+            () if is_resource
+                && ((quotes_old && !quotes_new && !field.values.new.is_null()) || self.is_relief(field)) =>
+            {
+                return None;
+            }
+            () if has_word(&self.text, &field.path) => Link::Value,
             // Of the other daemons, only mons and OSDs serve everything.
             () if component.is_some_and(|(_, it)| !["mon", "osd"].contains(it) && !self.is_about(it)) => return None,
-            () if is_metadata || is_its_component == Some(false) => Link::Remote,
+            () if is_below("tolerations") && self.text.contains("taint") && !field.is_added() => Link::Field,
+            // These break something only if the API server refuses them.
+            () if ["annotations", "labels", "tolerations"].into_iter().any(is_below)
+                && !self.text.contains("Invalid value") =>
+            {
+                Link::Remote
+            }
+            () if quotes_new => Link::Value,
+            () if is_its_component == Some(false) => Link::Remote,
             () if (is_cluster || link > Link::Upstream) && self.names(keys) => Link::Field,
-            () if is_cluster && is_its_component.is_none() => Link::Remote,
+            () if is_cluster && (self.is_about_cluster || is_its_component.is_none()) => Link::Remote,
             () => link,
         })
+    }
+
+    /// Whether a limit or a quota was raised, or a request lowered. A limit is also the default of its request.
+    fn is_relief(&self, Field { values, old, .. }: &Field) -> bool {
+        let [before, after] = [&values.old, &values.new].map(|it| it.as_f64().or_else(|| bytes(it.as_str()?)));
+        let is_below = |key: &str| old.is_some() && before.is_some() && values.path.keys.iter().any(|it| it == key);
+        let is_limit = is_below("quotas") || (is_below("limits") && !self.text.contains("Insufficient"));
+        (is_limit && (after.is_none() || after > before)) || (is_below("requests") && after.is_some() && after < before)
     }
 
     /// Whether it quotes a text that only the old value has, and one that only the new value has.
     fn quotes(&self, field: &Field) -> [bool; 2] {
         let [old, new] = [&field.values.old, &field.values.new].map(texts);
-        let is_quoted = |it: &str| it.len() >= DISTINCT && !it.starts_with('<') && has_word(&self.text, it);
+        let is_quoted = |it: &str| {
+            it.len() >= DISTINCT
+                && !it.starts_with('<')
+                && self.names.iter().all(|name| name != it)
+                && has_word(&self.text, it)
+        };
         [(&old, &new), (&new, &old)].map(|(own, other)| own.iter().any(|it| !other.contains(it) && is_quoted(it)))
     }
 
@@ -149,11 +179,12 @@ impl Nearby {
 
     fn is_about(&self, component: &str) -> bool {
         let prefix = format!("rook-ceph-{component}");
-        self.own.iter().any(|it| match it {
-            subject::Subject::Daemon { kind, .. } | subject::Subject::Daemons(kind) => kind == component,
-            subject::Subject::Object { name, .. } => name.starts_with(&prefix),
-            _ => false,
-        })
+        (self.is_about_cluster && has_word(&self.text, component))
+            || self.own.iter().any(|it| match it {
+                subject::Subject::Daemon { kind, .. } | subject::Subject::Daemons(kind) => kind == component,
+                subject::Subject::Object { name, .. } => name.starts_with(&prefix),
+                _ => false,
+            })
     }
 }
 

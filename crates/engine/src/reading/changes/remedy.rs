@@ -5,40 +5,36 @@ use crate::check::{Confidence, Finding, FixKind, Remedy};
 use crate::facts::kinds;
 use crate::operation::{Operation, opened_in_editor};
 use crate::say;
-use crate::shell::Command;
+use crate::shell::{Command, Recorded};
 
-/// For a fault whose cause is known. A confirmed cause keeps its own fix, and the rollback is another way.
-pub(super) fn beside_cause(change: &Change, rollback: &Rollback, finding: &Finding) -> Remedy {
+/// For a fault whose cause is known. The rollback replaces only the guesses for a probable cause that quotes the change. Otherwise
+/// it comes last, so that the other steps keep the numbers by which scripts choose them.
+pub(super) fn beside_cause(change: &Change, rollback: &Rollback, finding: &Finding, is_quoted: bool) -> Remedy {
     let mut own = finding.remedy.clone();
-    let Rollback::Steps(steps) = rollback else { return own };
-    let Some((first, rest)) = steps.split_first() else { return own };
-    let is_its_own =
+    let Some((first, rest)) = rollback.steps().split_first() else { return own };
+    let is_same =
         |it: &Command| it.text == first.text || (!it.operations().is_empty() && it.operations() == first.operations());
-    if own.steps.iter().any(|it| it.acts_now() && is_its_own(it)) {
+    if let Some(at) = own.steps.iter().position(is_same) {
+        if first.restores().is_some() && !own.steps[at].acts_now() {
+            own.edit_steps(|steps| steps[at] = steps[at].clone().restoring(Recorded::InObject));
+        }
         return own;
     }
     let is_editor = |it: &Command| opened_in_editor(&it.text).is_some();
-    let has_fix = own.steps.iter().any(|it| it.acts_now() && !is_editor(it) && it.placeholders().is_empty());
-    if own.fix != FixKind::Auto && finding.explanation.confidence < Confidence::High {
+    let only_edits = own.steps.iter().all(|it| it.only_reads() || it.follows() || is_editor(it));
+    let is_guess = own.fix != FixKind::Auto && finding.explanation.confidence < Confidence::High;
+    if is_guess && is_quoted {
         return instead_of_cause(change, rollback, &own);
     }
-    let first = first.clone().or_when("to roll back the change");
-    let rollback = [first].into_iter().chain(rest.iter().cloned().map(Command::after_that));
-    own.edit_steps(|steps| {
-        let mut is_dropped = false;
-        steps.retain(|it| {
-            is_dropped = (is_editor(it) && !has_fix) || is_its_own(it) || (is_dropped && it.follows());
-            !is_dropped
-        });
-        steps.splice(..0, rollback);
-    });
-    let fix = if own.fix == FixKind::Advice { FixKind::Guided } else { own.fix };
-    Remedy {
-        summary: say!("roll back that change. Or, if it is intended: {}", own.summary),
-        fix,
-        is_open: false,
-        ..own
+    let summary = match own.fix == FixKind::Auto || (!only_edits && own.steps.iter().any(Command::acts_now)) {
+        true => say!("{}. Or roll back that change", own.summary),
+        false => say!("roll back that change. Or, if it is intended: {}", own.summary),
+    };
+    if only_edits && own.fix != FixKind::Auto {
+        return Remedy { summary, ..instead_of_cause(change, rollback, &own) };
     }
+    let rest = rest.iter().cloned().map(Command::after_that);
+    Remedy { summary, ..own }.step(first.clone().or_when("to roll back the change")).steps(rest)
 }
 
 /// Without a rollback, the finding keeps the reading steps of its own remedy.
