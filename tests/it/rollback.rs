@@ -122,7 +122,8 @@ fn ceph_image_is_rolled_back_only_if_it_has_not_run() {
 
 #[test]
 fn rollback_patches_only_the_changed_field() {
-    let upgraded = with_patch(crashing_osd(), 720_000, "cephVersion.image", &image("17.2.6"), &image("18.2.2"));
+    let failing = with_error(crashing_osd(), "invalid periodicity");
+    let upgraded = with_patch(failing, 720_000, "cephVersion.image", &image("17.2.6"), &image("18.2.2"));
     let advice = Advice::of(with_patch(upgraded, 360, "logCollector.periodicity", &"weekly".into(), &"daily".into()));
     assert!(advice.offers(r#"-p '{"spec":{"logCollector":{"periodicity":"weekly"}}}'"#), "{advice:#?}");
     assert!(!advice.offers("apply") && !advice.offers("17.2.6"), "{advice:#?}");
@@ -131,7 +132,8 @@ fn rollback_patches_only_the_changed_field() {
 #[test]
 fn item_of_a_list_is_tested_before_it_is_restored() {
     let modules = |enabled: bool| json!([{"name": "rook", "enabled": true}, {"name": "stats", "enabled": enabled}]);
-    let advice = Advice::of(with_patch(crashing_osd(), 360, "mgr.modules", &modules(false), &modules(true)));
+    let failing = with_error(crashing_osd(), "spec.mgr.modules[stats].enabled is not met");
+    let advice = Advice::of(with_patch(failing, 360, "mgr.modules", &modules(false), &modules(true)));
     let step = |op: &str, value: bool| json!({"op": op, "path": "/spec/mgr/modules/1/enabled", "value": value});
     assert!(advice.offers(&json!([step("test", true), step("replace", false)]).to_string()), "{advice:#?}");
 }
@@ -176,7 +178,8 @@ fn list_that_may_hold_a_secret_is_not_printed() {
         let [old, new] = ["a", "b"].map(|it| json!([it, other]));
         Advice::of(with_patch(crashing_osd(), 360, "csi.readAffinity.crushLocationLabels", &old, &new))
     };
-    assert!(advice("canary").offers("canary") && !advice("token canary").offers("canary"));
+    let [plain, secret] = ["canary", "token canary"].map(advice);
+    assert!(plain.offers("canary") && !secret.offers("canary"), "{plain:#?} {secret:#?}");
 }
 
 #[test]

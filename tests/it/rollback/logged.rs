@@ -79,7 +79,11 @@ fn a_logged_value_needs_an_answer_and_the_refusal_has_the_whole_command() {
     assert_eq!(fixture.changes_made(), [""; 0]);
     let command =
         refused.stderr.lines().find_map(|it| it.strip_prefix("  kubectl rookdoctor ")).expect(&refused.stdout);
-    assert!(command.contains("logged-value") && refused.says(r#""count":3"#), "{}", refused.stdout);
+    assert!(
+        command.contains("logged-value") && refused.says(r#""path":"/spec/mon/count","value":3"#),
+        "{}",
+        refused.stdout
+    );
     let arguments = command.replace('\'', "");
     assert_eq!(fixture.run(&format!("{arguments} --dry-run -o json")).json()["refusals"], json!([]));
 }

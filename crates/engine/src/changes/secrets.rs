@@ -8,8 +8,17 @@ use crate::checks::common::known::is_name;
 const REFERENCES: [&str; 6] =
     ["secret-name", "secret-namespace", "Secret.name", "Secret.namespace", "ecretName", "KeyRef.name"];
 /// All below these is about labels and taints.
-const SELECTORS: [&str; 7] =
-    ["Affinity", "tolerations", "Selector", "selector", "topologySpreadConstraints", "_AFFINITY", "_TOLERATIONS"];
+const SELECTORS: [&str; 9] = [
+    "nodeAffinity",
+    "podAffinity",
+    "podAntiAffinity",
+    "tolerations",
+    "Selector",
+    "selector",
+    "topologySpreadConstraints",
+    "_AFFINITY",
+    "_TOLERATIONS",
+];
 
 const HARMLESS: [&str; 4] = ["@sha256:", "keystone", "keyrotation", "keytype"];
 

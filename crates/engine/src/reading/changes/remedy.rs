@@ -17,6 +17,7 @@ pub(super) fn beside_cause(change: &Change, rollback: &Rollback, finding: &Findi
     if let Some(at) = own.steps.iter().position(is_same) {
         if first.restores().is_some() && !own.steps[at].acts_now() {
             own.edit_steps(|steps| steps[at] = steps[at].clone().restoring(Recorded::InObject));
+            own.summary = say!("roll back that change. Or, if it is intended: {}", own.summary);
         }
         return own;
     }
