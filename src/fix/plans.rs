@@ -20,6 +20,7 @@ pub mod restart_node_plugin;
 pub mod restart_operator;
 pub mod restart_ovs;
 pub mod rewrite_csi_config;
+mod roll_back_daemon;
 mod roll_back_operator;
 pub mod unset_flags;
 pub mod update_toolbox;

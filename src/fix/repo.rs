@@ -10,6 +10,7 @@ mod releases;
 mod shared;
 mod yaml_edit;
 
+use rookdoctor_knowledge::hazard::is_stateless_daemon;
 use serde_json::Value;
 
 pub(crate) use self::checkout::Checkout;
@@ -54,7 +55,7 @@ pub(crate) fn edit(checkout: &mut Checkout, plan: &Plan, rook: Option<Version>) 
             (_, Some(_)) => {
                 return Err(say!("a commit cannot keep the order of these steps: run fix without --repo").into());
             }
-            (Act::Patch { object, before, after }, _) => (object, before, after),
+            (Act::Patch { object, before, after }, _) if !is_stateless_daemon(&object.name) => (object, before, after),
             _ => {
                 left.extend(pause::around(&plan.steps, at).is_empty().then(|| step.does.clone()));
                 continue;
@@ -66,10 +67,25 @@ pub(crate) fn edit(checkout: &mut Checkout, plan: &Plan, rook: Option<Version>) 
         has_field |= !fields.is_empty();
         match renamed(&fields) {
             Some([old, new]) => subject.change(checkout, old, new.path.last())?,
-            None => fields.iter().try_for_each(|field| subject.change(checkout, field, None))?,
+            None => whole_removals(fields, before, after)
+                .iter()
+                .try_for_each(|field| subject.change(checkout, field, None))?,
         }
     }
     if has_field { Ok(left) } else { Err(say!("this fix changes no manifest: run it without --repo").into()) }
+}
+
+/// Removing only the fields of a removed map would leave an empty one, which may not be valid.
+fn whole_removals<'v>(mut fields: Vec<Changed<'v>>, before: &'v Value, after: &Value) -> Vec<Changed<'v>> {
+    for field in fields.iter_mut().filter(|it| it.after.is_null()) {
+        let Some(depth) = (1..field.path.len()).find(|&depth| at(after, &field.path[..depth]).is_none()) else {
+            continue;
+        };
+        field.path.truncate(depth);
+        field.before = at(before, &field.path).unwrap_or(field.before);
+    }
+    fields.dedup_by(|one, other| one.path == other.path);
+    fields
 }
 
 struct Subject<'p> {

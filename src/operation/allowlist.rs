@@ -1,5 +1,6 @@
 //! The operations that `fix` may apply. Any other is left to a person.
 
+use rookdoctor_knowledge::hazard::is_stateless_daemon;
 pub(crate) use rookdoctor_knowledge::operation::allowlist::{is_allowed_in_ceph, is_listed_option};
 use serde_json::Value;
 
@@ -36,6 +37,7 @@ pub(super) fn may_restore(operation: &Operation) -> bool {
                 || (kind(target).group != "apps" && fields.all(|it| it.class_in_rollback(kind(target)).is_some()))
         }
         Operation::Ceph(CephChange::Config { value: None, .. }) => true,
+        Operation::RollBack(target) if is_stateless_daemon(&target.name) => true,
         _ => is_allowed(operation),
     }
 }

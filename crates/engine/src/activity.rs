@@ -20,7 +20,7 @@ use crate::status::message;
 
 pub(crate) use crate::components::rollout::{Replaced, is_rolling, progressing};
 pub(crate) use daemons::of_crashes;
-pub(crate) use events::{is_mount_error_over, of_event};
+pub(crate) use events::{is_mount_error_over, last_edit_or_success, of_event};
 pub(crate) use onset::predates;
 pub(crate) use operator_log::{OperatorLog, failed_resource, shape};
 pub(crate) use retries::still_retried;

@@ -31,6 +31,7 @@ use crate::subject::metadata::is_controller;
 
 pub(crate) use fields::Field;
 pub(crate) use objects::removed_fields;
+pub use revisions::safe_previous_template;
 pub(crate) use rollback::Rollback;
 
 /// In a write of more fields, as in an upgrade, none stands out.
@@ -113,7 +114,9 @@ impl Change {
     pub fn rollback(&self, facts: &Facts<'_>) -> Rollback {
         match (&self.whole_rollback, self.object()) {
             (Some(rollback), _) => rollback.clone(),
-            (None, Some(object)) => Rollback::by_patch(facts, object, &self.record, &self.fields),
+            (None, Some(object)) => {
+                Rollback::by_patch(facts, object, &self.record, &self.fields).with_deployments(facts, object, self.at)
+            }
             (None, None) => Rollback::Unknown,
         }
     }

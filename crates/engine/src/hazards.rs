@@ -16,6 +16,8 @@ use crate::products::charts::split_image;
 use crate::products::version::{image_version, parse_version};
 use crate::shell::Command;
 
+pub use crate::changes::safe_previous_template;
+
 const CEPH_IMAGE: [&str; 3] = ["spec", "cephVersion", "image"];
 
 pub(crate) fn review(facts: &Facts<'_>, remedy: &mut Remedy) {
@@ -35,6 +37,7 @@ fn current(facts: &Facts<'_>, step: &Command, replaced: Replaced<'_>) -> Option<
     match replaced {
         Replaced::Field(_, path) if path == CEPH_IMAGE => running_image(facts, step).cloned(),
         Replaced::Field(target, path) => Some(effective(facts, path, &field(facts, target, path)?)),
+        Replaced::Template(target) => safe_previous_template(facts, &target.ns, &target.name).ok()?.cloned(),
         Replaced::Ceph(CephChange::Pool { pool, field, .. }) => pool_field(facts, pool, field),
         Replaced::Ceph(CephChange::Config { section, name, .. }) => {
             let mut options = facts.ceph_options().ok()?.iter();

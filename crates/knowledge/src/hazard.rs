@@ -68,6 +68,8 @@ impl Hazard {
 pub enum Replaced<'o> {
     Field(&'o Target, &'o [String]),
     Ceph(&'o CephChange),
+    /// The pod template that a rollback restores. It is known only if that is safe.
+    Template(&'o Target),
 }
 
 /// Looks up a current value: null if it is not set, `None` if it is not known.
@@ -95,7 +97,9 @@ fn of_operation(operation: &Operation, current: Current<'_>) -> Option<Hazard> {
         }
         Operation::Edit(target, edit) => of_edit(target, edit),
         Operation::Recreate(target, patch) => of_edit(target, &Edit::Merge(patch.clone())),
-        Operation::RollBack(target) => is_daemon(&target.name).then_some(Hazard::Downgrade),
+        Operation::RollBack(target) => {
+            (is_daemon(&target.name) && current(Replaced::Template(target)).is_none()).then_some(Hazard::Downgrade)
+        }
         Operation::Create(_, object) => object.get("roleRef").map(|_| Hazard::LoosenSecurity),
         Operation::Restart(_) => None,
     }
@@ -105,6 +109,11 @@ fn of_operation(operation: &Operation, current: Current<'_>) -> Option<Hazard> {
 pub fn is_daemon(name: &str) -> bool {
     let kind = name.strip_prefix("rook-ceph-").and_then(|it| it.split('-').next());
     kind.is_some_and(|it| ["mon", "mgr", "osd", "mds", "rgw", "nfs"].contains(&it))
+}
+
+/// Whether it is that of an MDS or RGW, which stores nothing on its node.
+pub fn is_stateless_daemon(name: &str) -> bool {
+    ["rook-ceph-mds-", "rook-ceph-rgw-"].iter().any(|it| name.starts_with(it))
 }
 
 /// `current` is the value that the change replaces, if that is known.

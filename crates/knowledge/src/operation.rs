@@ -48,7 +48,7 @@ pub enum Operation {
     Edit(Target, Edit),
     /// Deletes a pod that its owner recreates, or the pods of a workload.
     Restart(Target),
-    /// Gives a workload its previous image.
+    /// Gives a workload its previous image or pod template.
     RollBack(Target),
     Create(Target, Value),
     /// Deletes a StorageClass, whose parameters are immutable, and creates it again with this merge patch.

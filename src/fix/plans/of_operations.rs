@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::{of_ceph_change, of_restart, roll_back_operator};
+use super::{of_ceph_change, of_restart, roll_back_daemon, roll_back_operator};
 use crate::check::{Finding, Text};
 use crate::checks::common::operator::OPERATOR;
 use crate::facts::{Facts, Gap, kinds};
@@ -32,7 +32,8 @@ pub(crate) fn plan(facts: &Facts<'_>, finding: &Finding, steps: &[RemedyStep]) -
             }
             Operation::Edit(target, edit) => edited(facts, target, edit, &mut plan)?,
             Operation::Restart(target) => of_restart::steps(facts, target, &mut plan)?,
-            Operation::RollBack(target) => roll_back_operator::steps(facts, target)?,
+            Operation::RollBack(target) if target.name == OPERATOR => roll_back_operator::steps(facts, target)?,
+            Operation::RollBack(target) => roll_back_daemon::steps(facts, target)?,
             Operation::Create(target, object) => created(facts, target, object)?,
             Operation::Recreate(target, patch) => recreated(facts, target, patch)?,
             Operation::Ceph(change) => of_ceph_change::steps(facts, change, &mut plan)?,

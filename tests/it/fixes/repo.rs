@@ -116,3 +116,15 @@ fn correcting_a_name_does_not_bypass_the_allowlist() {
     assert!(ran.code != Some(0) && ran.says("auth_client_required"), "{ran:?}");
     assert_eq!(fixture.changes_made(), before);
 }
+
+#[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
+fn added_affinity_is_removed_whole() {
+    let terms = "{nodeSelectorTerms: [{matchExpressions: [{key: role, operator: In, values: [infra]}]}]}";
+    let file = format!(
+        "cephClusterSpec:\n  placement:\n    mgr:\n      nodeAffinity:\n        requiredDuringSchedulingIgnoredDuringExecution: {terms}\n"
+    );
+    let arguments = "NODE008 --yes --set accept=unconfirmed-cause,override-setting,logged-value";
+    let (ran, after) = fix(&Fixture::serve(capture("helm-mgr-affinity")), arguments, &[&file]);
+    assert_eq!(after, ["cephClusterSpec:\n  placement:\n    mgr: {}\n"], "{ran:?}");
+}

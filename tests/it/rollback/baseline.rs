@@ -61,7 +61,10 @@ fn diff_shows_settings_and_deletions_but_no_order_counter_or_secret() {
 #[test]
 fn a_difference_is_the_trigger_only_if_the_fault_names_it() {
     let mut before = with_class(tree(HEALTHY), "storage");
-    before.write("rookdoctor/manifest.yaml", json!({"schemaVersion": 1, "captureTime": ago(3600)}).to_string().into_bytes());
+    before.write(
+        "rookdoctor/manifest.yaml",
+        json!({"schemaVersion": 1, "captureTime": ago(3600)}).to_string().into_bytes(),
+    );
     let now = |error| with_class(with_error(crashing_osd(), error), "storgae");
     let named = compare(&before, now("storgae is not known"), "--baseline");
     assert!(named.says("since the baseline (spec.priorityClassNames.osd: storage → storgae)"), "{}", named.stdout);

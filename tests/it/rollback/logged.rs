@@ -110,3 +110,22 @@ fn an_added_ratio_gets_its_default_because_ceph_would_keep_it() {
     let advice = Advice::of(with_edit(tree, 360, "storage.fullRatio", [Value::Null, json!(0.5)]));
     assert!(advice.offers(r#"{"storage":{"fullRatio":0.95}}"#), "{advice:#?}");
 }
+
+#[test]
+fn an_mds_that_is_down_is_rolled_back_too_unless_its_image_changed() {
+    let tree = capture("mds-request-too-large");
+    let advice = Advice::of(tree.clone());
+    assert!(
+        advice.offers("rollout undo deployment rook-ceph-mds-shared-a --to-revision=1") && !advice.offers("downgrade"),
+        "{advice:#?}"
+    );
+    let plan = Fixture::serve(tree.clone()).run("fix NODE008 --dry-run");
+    assert!(plan.says("2. roll back Deployment rook-ceph/rook-ceph-mds-shared-a"), "{}", plan.stdout);
+
+    let upgraded =
+        edited(tree, "namespaces/rook-ceph/apps/replicasets.yaml", "rook-ceph-mds-shared-a-6f4c4d4c46", |it| {
+            it["spec"]["template"]["spec"]["containers"][0]["image"] = "quay.io/ceph/ceph:v21.2.0".into();
+        });
+    let advice = Advice::of(upgraded);
+    assert!(advice.offers("patch cephfilesystems") && !advice.offers("rollout undo"), "{advice:#?}");
+}

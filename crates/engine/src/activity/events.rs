@@ -2,11 +2,12 @@
 
 use jiff::Timestamp;
 
-use crate::check::Activity;
-use crate::facts::{Facts, Gap, Select, optional};
+use crate::check::{Activity, ObjectRef};
+use crate::facts::{Facts, Gap, Select, both, optional};
 use crate::objects::kube::{Event, Pod};
 use crate::status::message;
 use crate::subject::Subject;
+use crate::subject::metadata::edited_at;
 
 /// The pod has run since, or a driver that was not registered has answered for that volume.
 pub(crate) fn is_mount_error_over<'e>(pod: &Pod, event: &Event, mut others: impl Iterator<Item = &'e Event>) -> bool {
@@ -64,6 +65,14 @@ pub(super) fn of_reconcile_error(
     } else {
         message::activity(facts, Subject::named(kind, &facts.cluster()?.ns, name), error, at)
     }
+}
+
+/// When a resource was last edited or reconciled. An error from before that explains nothing.
+pub(crate) fn last_edit_or_success(facts: &Facts<'_>, object: &ObjectRef) -> Result<Option<Timestamp>, Gap> {
+    let Some(subject) = Subject::of_object(object).filter(Subject::is_resource) else { return Ok(None) };
+    let (edited, successes) = both(optional(edited_at(facts, &subject)), successes(facts))?;
+    let own = successes.iter().filter(|it| it.is_about(&object.kind, "", &object.name));
+    Ok(own.filter_map(Event::last_seen).chain(edited.flatten()).max())
 }
 
 /// Whether the resource has a later `ReconcileSucceeded`.

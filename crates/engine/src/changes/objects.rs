@@ -110,16 +110,26 @@ pub(super) fn objects<'s>(facts: &Facts<'s>, reads: &mut Reads) -> Vec<(Kind, &'
     add!(NetworkAttachment, facts.network_attachments());
     add!(DaemonSet, facts.daemon_sets());
     add!(Deployment, facts.csi_deployments());
-    add!(
-        Deployment,
-        facts.list::<Deployment>(ns, Select::label("app in (rook-ceph-mon,rook-ceph-mgr,rook-ceph-mds,rook-ceph-rgw)"))
-    );
+    add!(Deployment, daemon_deployments(facts));
     add!(Deployment, Ok(facts.at_hand::<Deployment>()));
     all.retain(|(_, meta)| [ns, operator_ns].contains(&Some(meta.namespace.as_str())));
     all.extend(bindings(facts).into_iter().map(|(kind, meta, _)| (kind, meta)));
     all.sort_by_key(|(kind, meta)| (*kind, &meta.namespace, &meta.name));
     all.dedup_by(|one, other| (one.0, &one.1.namespace, &one.1.name) == (other.0, &other.1.namespace, &other.1.name));
     all
+}
+
+pub(super) fn daemon_deployments<'s>(facts: &Facts<'s>) -> Result<&'s [Deployment], Gap> {
+    facts.list(
+        Some(&facts.cluster()?.ns),
+        Select::label("app in (rook-ceph-mon,rook-ceph-mgr,rook-ceph-mds,rook-ceph-rgw)"),
+    )
+}
+
+/// The Deployments of daemons and of CSI that have no Ready pod. They may have no pod at all.
+pub(super) fn unavailable_deployments<'s>(facts: &Facts<'s>) -> Vec<&'s Meta> {
+    let all = daemon_deployments(facts).into_iter().flatten().chain(facts.csi_deployments().into_iter().flatten());
+    all.filter(|it| it.status.ready_replicas == 0 && it.spec.replicas != Some(0)).map(|it| &it.metadata).collect()
 }
 
 /// The bindings that a denial has led to. Nothing is read for them.
@@ -152,7 +162,7 @@ fn failing_workloads<'s>(facts: &Facts<'s>, reads: &mut Reads) -> Vec<(Kind, &'s
             _ => None,
         }
     });
-    owners.collect()
+    owners.chain(unavailable_deployments(facts).into_iter().take(OPENED).map(|it| (kinds::DEPLOYMENT, it))).collect()
 }
 
 pub(super) fn content(facts: &Facts<'_>, kind: Kind, meta: &Meta) -> Result<Value, Gap> {

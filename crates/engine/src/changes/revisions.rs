@@ -1,14 +1,19 @@
 //! The change of a pod template: from a Deployment's last two ReplicaSets, or a DaemonSet's last two ControllerRevisions.
 
+use std::collections::BTreeSet;
+
+use jiff::Timestamp;
 use serde_json::Value;
 
 use super::fields::Path;
+use super::logged::DELAY;
+use super::objects::{daemon_deployments, unavailable_deployments};
 use super::{Change, FIELDS, Field, Record, Rollback, Subject, fields};
 use crate::check::ObjectRef;
 use crate::checks::common::operator::OPERATOR;
 
 use crate::facts::{Facts, Gap, Kind, Select, both, kinds};
-use crate::hazard::{Hazard, is_daemon};
+use crate::hazard::{Hazard, is_daemon, is_stateless_daemon};
 use crate::objects::kube::{ControllerRevision, Meta, Pod, ReplicaSet};
 use crate::shell::Command;
 
@@ -16,6 +21,18 @@ struct Revision<'s> {
     number: Option<u64>,
     metadata: &'s Meta,
     template: &'s Value,
+}
+
+impl Revision<'_> {
+    fn undo(&self, kind: Kind, Meta { namespace: ns, name, .. }: &Meta) -> Option<Command> {
+        let (kind, number) = (kind.kind.to_lowercase(), self.number?);
+        Some(Command::disrupts(format!("kubectl -n {ns} rollout undo {kind} {name} --to-revision={number}")))
+    }
+
+    fn images(&self) -> BTreeSet<Option<&str>> {
+        let lists = ["initContainers", "containers"].into_iter().filter_map(|it| self.template["spec"][it].as_array());
+        lists.flatten().map(|it| it["image"].as_str()).collect()
+    }
 }
 
 pub(super) fn change(facts: &Facts<'_>, kind: Kind, workload: &Meta) -> Result<Option<Change>, Gap> {
@@ -37,16 +54,46 @@ pub(super) fn change(facts: &Facts<'_>, kind: Kind, workload: &Meta) -> Result<O
     };
     let Meta { namespace: ns, name, .. } = workload;
     let manager = workload.written_by(&["f:spec", "f:template"]).map(|it| it.manager.as_str());
-    let undo = old.number.filter(|_| manager.is_some_and(|it| it.starts_with("kubectl"))).map(|number| {
-        let kind = kind.kind.to_lowercase();
-        Command::disrupts(format!("kubectl -n {ns} rollout undo {kind} {name} --to-revision={number}"))
-    });
+    let undo = match manager.is_some_and(|it| it.starts_with("kubectl")) {
+        true => old.undo(kind, workload),
+        false => undo_stalled(facts, workload, at)
+            .map(|it| it.when("after its resource is corrected, if Rook does not update it")),
+    };
     let rollback = match is_versioned(name) && fields.iter().any(|it| is_image_that_has_run(facts, it)) {
         true => Rollback::Unsafe(Hazard::Downgrade),
         false => Rollback::of(facts, &fields, undo),
     };
     let subject = Subject::Template(ObjectRef::new(kind, ns, name));
     Ok(Some(Change { whole_rollback: Some(rollback), ..Change::new(at, manager, subject, Record::Revision, fields) }))
+}
+
+/// The rollback of an MDS or RGW that an update since then has taken down. Correcting its resource is not enough: Rook waits ten
+/// minutes for the Deployment, and updates no MDS while a filesystem is degraded.
+pub(super) fn undo_stalled(facts: &Facts<'_>, deployment: &Meta, since: Timestamp) -> Option<Command> {
+    let is_down =
+        unavailable_deployments(facts).iter().any(|it| it.uid == deployment.uid && it.name == deployment.name);
+    let [old, new] = reversible_update(facts, deployment).ok()??;
+    let is_since = since.duration_since(new.metadata.creation_timestamp?) < DELAY;
+    old.undo(kinds::DEPLOYMENT, deployment).filter(|_| is_down && is_since)
+}
+
+/// The pod template of an MDS or RGW before its last update, if the return to it is neither a downgrade nor weakens a safeguard.
+pub fn safe_previous_template<'s>(facts: &Facts<'s>, ns: &str, name: &str) -> Result<Option<&'s Value>, Gap> {
+    let mut all = daemon_deployments(facts)?.iter().map(|it| &it.metadata);
+    let Some(deployment) = all.find(|it| it.namespace == ns && it.name == name) else { return Ok(None) };
+    Ok(reversible_update(facts, deployment)?.map(|[old, _]| old.template))
+}
+
+fn reversible_update<'s>(facts: &Facts<'s>, deployment: &Meta) -> Result<Option<[Revision<'s>; 2]>, Gap> {
+    if !is_stateless_daemon(&deployment.name) {
+        return Ok(None);
+    }
+    Ok(of_deployment(facts, deployment)?.filter(|[old, new]| {
+        let fields = fields::differences(&Path::new("spec"), &old.template["spec"], &new.template["spec"]);
+        old.metadata.creation_timestamp < new.metadata.creation_timestamp
+            && old.images() == new.images()
+            && matches!(Rollback::of(facts, &fields, None), Rollback::Manual)
+    }))
 }
 
 /// Ceph's daemons and Rook's operator convert what they store when a new version starts.

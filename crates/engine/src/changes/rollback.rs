@@ -1,8 +1,11 @@
 //! The commands that roll back a change, or the reason why none is offered.
 
+use jiff::Timestamp;
 use serde_json::{Value, json};
 
 use super::fields::{Address, Values};
+use super::objects::unavailable_deployments;
+use super::revisions::undo_stalled;
 use super::secrets::may_hold_secret;
 use super::{Field, Record};
 use crate::check::ObjectRef;
@@ -11,7 +14,6 @@ use crate::components::options::remove_from_database;
 use crate::facts::{Facts, Kind, kinds};
 use crate::hazard::{self, Hazard, Safeguard};
 use crate::hazards::{effective, is_running, pointer};
-use crate::objects::kube::{Deployment, Meta};
 use crate::redact::{self, REDACTED};
 use crate::shell::{Command, Recorded, quoted};
 
@@ -83,14 +85,23 @@ impl Rollback {
             [_, config, section, name] if config == "cephConfig" => remove_from_database(cluster, section, name),
             _ => None,
         });
-        // Rook waits up to ten minutes for an MDS or RGW that it has updated, and applies no other edit of the resource until then.
-        let further = left.chain(has_unready_daemon(facts, object).then(|| restart(&cluster.operator_ns)));
+
         match Self::of(facts, fields, command) {
-            Self::Steps(patch) => Self::Steps(patch.into_iter().chain(further.map(Command::after_that)).collect()),
+            Self::Steps(patch) => Self::Steps(patch.into_iter().chain(left.map(Command::after_that)).collect()),
             // Rook writes its Services in every reconcile.
             Self::Unknown if is_service_of_rook(facts, object) => Self::Steps(vec![restart(&cluster.operator_ns)]),
             rollback => rollback,
         }
+    }
+
+    /// Adds the rollback of the resource's Deployments that its change at this time has taken down.
+    pub(super) fn with_deployments(self, facts: &Facts<'_>, resource: &ObjectRef, at: Timestamp) -> Self {
+        let Self::Steps(mut steps) = self else { return self };
+        let owned = unavailable_deployments(facts)
+            .into_iter()
+            .filter(|it| it.owner_references.iter().any(|it| it.kind == resource.kind && it.name == resource.name));
+        steps.extend(owned.filter_map(|it| undo_stalled(facts, it, at)).map(Command::after_that));
+        Self::Steps(steps)
     }
 
     pub fn steps(&self) -> &[Command] {
@@ -113,18 +124,6 @@ fn with_explicit_default(kind: Kind, values: &Values) -> Values {
         _ => Value::Null,
     };
     Values { old, ..values.clone() }
-}
-
-fn has_unready_daemon(facts: &Facts<'_>, resource: &ObjectRef) -> bool {
-    let is_owned = |meta: &Meta| {
-        meta.namespace == resource.namespace
-            && meta.owner_references.iter().any(|it| it.kind == resource.kind && it.name == resource.name)
-    };
-    [kinds::FILESYSTEM, kinds::OBJECT_STORE].iter().any(|it| it.kind == resource.kind)
-        && facts
-            .at_hand::<Deployment>()
-            .iter()
-            .any(|it| is_owned(&it.metadata) && it.status.ready_replicas < it.status.replicas)
 }
 
 fn is_service_of_rook(facts: &Facts<'_>, object: &ObjectRef) -> bool {

@@ -126,7 +126,10 @@ fn write(facts: &Facts<'_>, (link, change): &(Link, Change), has_cause: bool, fi
     } else {
         let id = if is_template(change) { "template-changed" } else { "field-changed" };
         finding.remedy = remedy::instead_of_cause(change, &rollback, &finding.remedy).followed_by(&finding.remedy);
-        finding.summary = because(finding.summary.clone(), &change.text(), Confidence::Medium);
+        finding.summary = match finding.has_reason {
+            true => say!("{}; before that, {}", finding.summary, change.text()),
+            false => because(finding.summary.clone(), &change.text(), Confidence::Medium),
+        };
         finding.explanation.confidence = Confidence::Medium;
         finding.explanation.reason = Some(Reason { id: id.to_owned(), source: None });
         finding.has_reason = true;

@@ -7,7 +7,7 @@ use jiff::SignedDuration;
 use super::candidate::Proximity;
 use super::faults::{is_fault, is_routine};
 use super::{mounted, related, scheduler, silence};
-use crate::activity::{OperatorLog, of_event, still_retried};
+use crate::activity::{OperatorLog, last_edit_or_success, of_event, still_retried};
 use crate::check::{Activity, Check, Evidence, Finding, ObjectRef};
 use crate::checks::common::csi_plugins::plugins;
 use crate::checks::common::operator::{OPERATOR, operator_log};
@@ -350,7 +350,9 @@ fn of_operator(facts: &Facts<'_>, object: &ObjectRef) -> Result<Vec<Observation>
     let faults = lines.into_iter().filter(|line| line.text.contains(" E | ") || line.text.contains(" W | "));
     let said = faults.filter(|line| names.iter().any(|name| name.is_empty() || related::has_word(&line.text, name)));
     let ns = &facts.cluster()?.operator_ns;
-    let said = OperatorLog::new(facts, log).current(facts, said)?;
+    // The CephCluster's health checks log errors too, which no reconcile ends.
+    let since = if object.kind == "CephCluster" { None } else { last_edit_or_success(facts, object)? };
+    let said = OperatorLog::new(facts, log).current(facts, said.filter(|line| line.at >= since))?;
     let observation = |line| Observation::of(&Evidence::log(ns, &pod.name, OPERATOR, line)).at(Proximity::Operator);
     Ok(said.into_iter().map(observation).collect())
 }

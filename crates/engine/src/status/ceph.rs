@@ -121,7 +121,11 @@ pub(crate) fn repeated_starts(facts: &Facts<'_>, kind: &str, id: &str) -> Result
     let mut times: Vec<Timestamp> = pods.values().copied().collect();
     times.sort_unstable();
     let [.., third_last, before, last] = &times[..] else { return Ok(None) };
-    if times.len() < STARTS && last.duration_since(*before).max(before.duration_since(*third_last)) >= time::POD_START {
+    let replica_set =
+        |at: &Timestamp| pods.iter().find(|(_, it)| *it == at).and_then(|(pod, _)| Some(pod.rsplit_once('-')?.0));
+    let is_rollback = replica_set(last) == replica_set(third_last) && replica_set(last) != replica_set(before);
+    let longest_run = last.duration_since(*before).max(before.duration_since(*third_last));
+    if times.len() < STARTS && (is_rollback || longest_run >= time::POD_START) {
         return Ok(None);
     }
     let listed: Vec<String> = times.iter().map(|it| it.strftime("%TZ").to_string()).collect();

@@ -7,6 +7,7 @@ use regex::Regex;
 use serde_json::{Map, Value, json};
 
 use super::{Edit, Operation, Resource, Target, UNQUOTED};
+use crate::hazard::is_stateless_daemon;
 
 impl Resource {
     /// Parses a name that kubectl takes: singular, plural or short, with or without the group.
@@ -84,7 +85,13 @@ pub(super) fn parse(words: &[&str]) -> Option<Operation> {
         "delete" => Operation::Restart(arguments.target().filter(|it| it.resource == Resource::Pod)?),
         "rollout" => match (arguments.next()?, arguments.target()?) {
             ("restart", target) => Operation::Restart(target),
-            ("undo", target) => Operation::RollBack(target),
+            ("undo", target) => {
+                // The previous revision, named so that a second paste does not undo the first.
+                if is_stateless_daemon(&target.name) {
+                    arguments.flags.remove("--to-revision");
+                }
+                Operation::RollBack(target)
+            }
             _ => return None,
         },
         "create" => create(arguments.target()?, &mut arguments)?,

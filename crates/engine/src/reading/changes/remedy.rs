@@ -34,6 +34,8 @@ pub(super) fn beside_cause(change: &Change, rollback: &Rollback, finding: &Findi
     if only_edits && own.fix != FixKind::Auto {
         return Remedy { summary, ..instead_of_cause(change, rollback, &own) };
     }
+    // The rollback names the one place that these guess at.
+    own.edit_steps(|steps| steps.truncate(steps.iter().rposition(|it| !is_editor(it)).map_or(0, |at| at + 1)));
     let rest = rest.iter().cloned().map(Command::after_that);
     Remedy { summary, ..own }.step(first.clone().or_when("to roll back the change")).steps(rest)
 }
