@@ -2,7 +2,7 @@
 
 use std::collections::HashMap;
 
-use jiff::{SignedDuration, Timestamp};
+use jiff::Timestamp;
 
 use super::{events, retries};
 use crate::check::Activity;
@@ -13,10 +13,6 @@ use crate::status::message;
 pub(super) const CONTAINER: &str = "rook-ceph-operator";
 
 const RECONCILE_BEGINS: &str = "reconciling ceph cluster";
-/// Every edit of the CephCluster does this, and starts all reconciles again.
-const RELOAD: &str = "cancelling all orchestrations";
-/// What it cancels fails within this time, with "context canceled" or a timeout. A real error recurs later.
-const CANCELLATION: SignedDuration = SignedDuration::from_secs(3);
 /// Loggers of the steps that every reconcile of the CephCluster takes.
 const STEPS: &[&str] =
     &["op-mon:", "op-mgr:", "op-osd:", "op-config:", "cluster-controller:", "ceph-cluster-controller:"];
@@ -27,7 +23,6 @@ pub(crate) struct OperatorLog {
     occurrences: HashMap<String, Vec<Timestamp>>,
     /// When the last reconcile of the CephCluster that succeeded began.
     reconciled: Option<Timestamp>,
-    reloads: Vec<Timestamp>,
     /// The last sign of life. An operator that hangs has not stopped failing.
     alive: Option<Timestamp>,
 }
@@ -35,7 +30,7 @@ pub(crate) struct OperatorLog {
 impl OperatorLog {
     pub fn new(facts: &Facts<'_>, log: &Log) -> Self {
         let mut occurrences: HashMap<String, Vec<Timestamp>> = HashMap::new();
-        let (mut began, mut reconciled, mut reloads) = (None, None, Vec::new());
+        let (mut began, mut reconciled) = (None, None);
         for line in &log.lines {
             if let Some((message, at)) = complaint(&line.text).zip(line.at) {
                 occurrences.entry(shape(message)).or_default().push(at);
@@ -43,15 +38,13 @@ impl OperatorLog {
                 reconciled = began.or(reconciled);
             } else if line.text.contains(RECONCILE_BEGINS) {
                 began = line.at;
-            } else if line.text.contains(RELOAD) {
-                reloads.extend(line.at);
             }
         }
         // With several clusters, it may have been another one's reconcile.
         let is_alone = facts.ceph_clusters().is_ok_and(|clusters| clusters.len() == 1);
         let checked = facts.ceph_cluster().ok().and_then(|cluster| cluster.status.ceph.last_checked.parse().ok());
         let alive = log.lines.iter().rev().find_map(|line| line.at).max(checked);
-        Self { occurrences, reconciled: reconciled.filter(|_| is_alone), reloads, alive }
+        Self { occurrences, reconciled: reconciled.filter(|_| is_alone), alive }
     }
 
     /// Those of these lines that still hold.
@@ -73,11 +66,10 @@ impl OperatorLog {
         let Some(message) = complaint(line) else { return Ok(Activity::Current) };
         let times = self.occurrences.get(&shape(message)).map_or(&[][..], Vec::as_slice);
         let last = times.last().copied().unwrap_or(at);
-        let ends_it = |reload: &Timestamp| *reload <= last && last.duration_since(*reload) < CANCELLATION;
-        if self.reloads.iter().any(ends_it) {
+        if STEPS.iter().any(|step| message.starts_with(step)) && self.reconciled > Some(last) {
             return Ok(Activity::Over);
         }
-        if STEPS.iter().any(|step| message.starts_with(step)) && self.reconciled > Some(last) {
+        if message::is_cancelled(facts, last)? {
             return Ok(Activity::Over);
         }
         if let Some(name) = logged_resource(message)

@@ -39,6 +39,11 @@ fn previous(path: &Path, [old, new]: [&Go; 2], current: &Value, cut: &mut Vec<Fi
     let has_members = |it: &Go| !it.members().is_empty() && !is_quantity(it);
     match (old, new, current) {
         _ if old == new => current.clone(),
+        // A duration or a port is a struct only in Go.
+        (_, _, Value::String(_) | Value::Number(_)) if has_members(new) && old != NIL => {
+            cut.push(Field::of(path, None, current));
+            current.clone()
+        }
         _ if has_members(new) && (has_members(old) || old == NIL) => of_members(path, [old, new], current, cut),
         (Go::List(old), Go::List(new), Value::Array(items))
             if old.len() == new.len()
@@ -220,6 +225,13 @@ mod tests {
             let lines = [&format!("- A: {old},"), r#"+ A: "long"...,"#];
             assert_eq!(edit(json!({"a": "longer"}), &lines), ["spec.a: ? → longer"], "{old}");
         }
+    }
+
+    #[test]
+    fn a_struct_is_no_old_value_of_a_string() {
+        let lines =
+            [r#"- Interval: &v1.Duration{Duration: s"1m0s"},"#, r#"+ Interval: &v1.Duration{Duration: s"5s"},"#];
+        assert_eq!(edit(json!({"interval": "5s"}), &lines), ["spec.interval: ? → 5s"]);
     }
 
     #[test]

@@ -73,7 +73,7 @@ impl Rollback {
                 Record::OnlyManagedField | Record::ManagedFields => {
                     command.when("to roll back to the last applied value").restoring(Recorded::InObject)
                 }
-                Record::Revision => command
+                Record::Revision if !fields.iter().all(Field::is_added) => command
                     .when("to roll back the change")
                     .restoring(Recorded::InObject)
                     .note("the value is that of the earlier pods: if it was the default, remove the field instead"),

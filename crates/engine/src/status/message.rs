@@ -1,10 +1,13 @@
 //! Whether an error of the operator still holds. It retries after up to 17 minutes, so its last error often outlives the fault.
 
+use std::ops::Range;
+
 use jiff::{SignedDuration, Timestamp};
 
 use super::{Phase, alone, resources};
 use crate::check::Activity;
-use crate::facts::{Facts, Gap, kinds};
+use crate::components::operator::operator_log;
+use crate::facts::{Facts, Gap, kinds, optional};
 use crate::reads::Reads;
 use crate::subject::{Subject, metadata, of_message};
 use crate::time;
@@ -12,12 +15,23 @@ use crate::time;
 /// A request that began before a daemon was back may still fail this much later.
 const IN_FLIGHT: SignedDuration = SignedDuration::from_secs(20);
 
+/// What the operator cancels fails within this many seconds, with "context canceled" or a timeout. A real error recurs later.
+const CANCELLATION: Range<i64> = 0..3;
+
 /// An error is over if it has not recurred since its subject was deleted, succeeded or was edited, or since what it blames was repaired.
 pub(crate) fn activity(facts: &Facts<'_>, owner: Option<Subject>, error: &str, at: Timestamp) -> Result<Activity, Gap> {
     let (facts, mut reads) = (&facts.fresh(), Reads::default());
     let own = owner.or_else(|| of_message::owner(error)).and_then(|it| reads.take(by_owner(facts, &it, at)));
     let blamed = reads.take(by_blamed(facts, error, Some(at)));
     reads.finish(own.max(blamed).unwrap_or_default())
+}
+
+/// Every edit of the CephCluster makes the operator cancel all reconciles, and start them again.
+pub(crate) fn is_cancelled(facts: &Facts<'_>, at: Timestamp) -> Result<bool, Gap> {
+    let lines = optional(operator_log(&facts.fresh()))?.flatten().into_iter().flat_map(|(_, log)| &log.lines);
+    let mut before =
+        lines.filter(|line| line.at.is_some_and(|it| CANCELLATION.contains(&(at.as_second() - it.as_second()))));
+    Ok(before.any(|line| line.text.contains("cancelling all orchestrations")))
 }
 
 fn by_owner(facts: &Facts<'_>, owner: &Subject, at: Timestamp) -> Result<Activity, Gap> {
@@ -31,7 +45,9 @@ fn by_owner(facts: &Facts<'_>, owner: &Subject, at: Timestamp) -> Result<Activit
     let edited = metadata::edited_at(facts, owner)?;
     Ok(if is_bound && is_since(own.meta.written_by(&["f:status"]).and_then(|it| it.time)) {
         Activity::Over
-    } else if edited > Some(at) && time::is_within(facts, edited, time::STAGE) {
+    } else if (edited > Some(at) && time::is_within(facts, edited, time::STAGE))
+        || (time::is_within(facts, Some(at), time::STAGE) && is_cancelled(facts, at)?)
+    {
         // An edit starts a reconcile at once.
         Activity::Recovering
     } else {
