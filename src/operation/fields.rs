@@ -121,7 +121,7 @@ const FIELDS: &[(&[Kind], Class, &[&str])] = &[
 
 /// The further fields that may get back a recorded value. None selects disks, a network or keys, or removes a pool.
 const RESTORABLE: &[(&[Kind], &[&str])] = &[
-    (&[kinds::DEPLOYMENT], &["spec template"]),
+    (&[kinds::DEPLOYMENT], &["spec template spec"]),
     (&[kinds::CONFIG_MAP], &["data CSI_*", "data ROOK_CSI_*", "data ROOK_OBC_*"]),
     (
         &[kinds::CEPH_CLUSTER],

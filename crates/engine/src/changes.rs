@@ -32,7 +32,7 @@ use crate::subject::metadata::is_controller;
 pub(crate) use fields::Field;
 pub(crate) use objects::removed_fields;
 pub use revisions::safe_previous_template;
-pub(crate) use rollback::Rollback;
+pub(crate) use rollback::{Rollback, default_ratio};
 
 /// In a write of more fields, as in an upgrade, none stands out.
 pub(crate) const FIELDS: usize = 3;

@@ -126,3 +126,4 @@ mds-request-too-large: {truth: 'The CephFilesystem requests 48 CPUs, and Rook up
 mds-label-after-outage: {truth: 'A label of the MDS is not valid. The filesystem was degraded minutes before.', roots: [OPR004], says: [hot storage], never: [degraded]}
 reconciles-cancelled: {truth: 'A wrong placement was removed, which cancelled the reconciles that waited for their Jobs.', roots: [], degraded: true}
 helm-mgr-affinity: {truth: The values require a label for the mgr that no node has., roots: [NODE008], says: [spec.placement.mgr.nodeAffinity], never: [osdMaintenanceTimeout]}
+rgw-ca-bundle-missing: {truth: 'caBundleRef names a Secret that does not exist, of which Rook only warns.', roots: [OPR004], says: [corp-ca]}

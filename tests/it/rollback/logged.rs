@@ -112,7 +112,7 @@ fn an_added_ratio_gets_its_default_because_ceph_would_keep_it() {
 }
 
 #[test]
-fn an_mds_that_is_down_is_rolled_back_too_unless_its_image_changed() {
+fn an_mds_that_is_down_is_rolled_back_too_unless_its_image_or_flags_changed() {
     let tree = capture("mds-request-too-large");
     let advice = Advice::of(tree.clone());
     assert!(
@@ -122,10 +122,26 @@ fn an_mds_that_is_down_is_rolled_back_too_unless_its_image_changed() {
     let plan = Fixture::serve(tree.clone()).run("fix NODE008 --dry-run");
     assert!(plan.says("2. roll back Deployment rook-ceph/rook-ceph-mds-shared-a"), "{}", plan.stdout);
 
-    let upgraded =
-        edited(tree, "namespaces/rook-ceph/apps/replicasets.yaml", "rook-ceph-mds-shared-a-6f4c4d4c46", |it| {
-            it["spec"]["template"]["spec"]["containers"][0]["image"] = "quay.io/ceph/ceph:v21.2.0".into();
-        });
-    let advice = Advice::of(upgraded);
-    assert!(advice.offers("patch cephfilesystems") && !advice.offers("rollout undo"), "{advice:#?}");
+    for (field, value) in [("image", json!("quay.io/ceph/ceph:v21.2.0")), ("args", json!(["--password=canary"]))] {
+        let sets = "namespaces/rook-ceph/apps/replicasets.yaml";
+        let advice = Advice::of(edited(tree.clone(), sets, "rook-ceph-mds-shared-a-6f4c4d4c46", |it| {
+            it["spec"]["template"]["spec"]["containers"][0][field] = value.clone();
+        }));
+        assert!(advice.offers("patch cephfilesystems") && !advice.offers("rollout undo"), "{advice:#?}");
+    }
+}
+
+#[test]
+fn a_raised_ratio_is_no_trigger() {
+    let tree = with_error(crashing_osd(), "above the full ratio");
+    let advice = Advice::of(with_edit(tree, 360, "storage.fullRatio", [json!(0.85), json!(0.97)]));
+    assert!(!advice.text.contains("fullRatio"), "{advice:#?}");
+}
+
+#[test]
+fn two_typos_are_rolled_back_to_the_value_before_both() {
+    let (tree, path) = (with_error(crashing_osd(), "stroage is not known"), "priorityClassNames.osd");
+    let tree = with_edit(tree, 420, path, [json!("storage"), json!("storgae")]);
+    let advice = Advice::of(with_edit(tree, 360, path, [json!("storgae"), json!("stroage")]));
+    assert!(advice.offers(r#"{"osd":"storage"}"#), "{advice:#?}");
 }

@@ -69,7 +69,7 @@ impl OperatorLog {
         if STEPS.iter().any(|step| message.starts_with(step)) && self.reconciled > Some(last) {
             return Ok(Activity::Over);
         }
-        if message::is_cancelled(facts, last)? {
+        if message::is_cancelled(facts, message, last)? {
             return Ok(Activity::Over);
         }
         if let Some(name) = logged_resource(message)

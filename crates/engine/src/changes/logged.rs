@@ -71,9 +71,15 @@ fn last_edits(mut spec: Value, newest_first: &[&Entry<'_>]) -> Vec<(Timestamp, V
             let earlier = edits.iter_mut().find_map(|(then, fields)| {
                 Some((*then, fields.remove(fields.iter().position(|it| it.path == field.path)?)))
             });
-            field.is_correction = earlier.is_some_and(|(then, it)| {
-                !it.is_correction && (field.after(&it).is_none() || at.duration_since(then) < time::MAINTENANCE)
-            });
+            let Some((then, earlier)) = earlier else { continue };
+            match field.after(&earlier) {
+                None => field.is_correction = !earlier.is_correction,
+                // The value in between was probably wrong too, unless it had been restored.
+                Some(net) if at.duration_since(then) < time::MAINTENANCE && !earlier.is_correction => {
+                    *field = Field { is_correction: true, ..net }
+                }
+                Some(_) => {}
+            }
         }
         edits.push((at, fields));
     }

@@ -1,7 +1,5 @@
 //! The change of a pod template: from a Deployment's last two ReplicaSets, or a DaemonSet's last two ControllerRevisions.
 
-use std::collections::BTreeSet;
-
 use jiff::Timestamp;
 use serde_json::Value;
 
@@ -17,6 +15,18 @@ use crate::hazard::{Hazard, is_daemon, is_stateless_daemon};
 use crate::objects::kube::{ControllerRevision, Meta, Pod, ReplicaSet};
 use crate::shell::Command;
 
+/// The fields of a pod that hold no version, safeguard or secret.
+const REVERSIBLE: [&str; 8] = [
+    "resources",
+    "affinity",
+    "tolerations",
+    "topologySpreadConstraints",
+    "priorityClassName",
+    "livenessProbe",
+    "readinessProbe",
+    "startupProbe",
+];
+
 struct Revision<'s> {
     number: Option<u64>,
     metadata: &'s Meta,
@@ -27,11 +37,6 @@ impl Revision<'_> {
     fn undo(&self, kind: Kind, Meta { namespace: ns, name, .. }: &Meta) -> Option<Command> {
         let (kind, number) = (kind.kind.to_lowercase(), self.number?);
         Some(Command::disrupts(format!("kubectl -n {ns} rollout undo {kind} {name} --to-revision={number}")))
-    }
-
-    fn images(&self) -> BTreeSet<Option<&str>> {
-        let lists = ["initContainers", "containers"].into_iter().filter_map(|it| self.template["spec"][it].as_array());
-        lists.flatten().map(|it| it["image"].as_str()).collect()
     }
 }
 
@@ -72,12 +77,13 @@ pub(super) fn change(facts: &Facts<'_>, kind: Kind, workload: &Meta) -> Result<O
 pub(super) fn undo_stalled(facts: &Facts<'_>, deployment: &Meta, since: Timestamp) -> Option<Command> {
     let is_down =
         unavailable_deployments(facts).iter().any(|it| it.uid == deployment.uid && it.name == deployment.name);
-    let [old, new] = reversible_update(facts, deployment).ok()??;
-    let is_since = since.duration_since(new.metadata.creation_timestamp?) < DELAY;
+    let [old, _] = reversible_update(facts, deployment).ok()??;
+    // A mistake that is made again reuses its ReplicaSet.
+    let is_since = since.duration_since(deployment.written_by(&["f:spec", "f:template"])?.time?) < DELAY;
     old.undo(kinds::DEPLOYMENT, deployment).filter(|_| is_down && is_since)
 }
 
-/// The pod template of an MDS or RGW before its last update, if the return to it is neither a downgrade nor weakens a safeguard.
+/// The pod template of an MDS or RGW before its last update, if only its resources, placement or probes differ.
 pub fn safe_previous_template<'s>(facts: &Facts<'s>, ns: &str, name: &str) -> Result<Option<&'s Value>, Gap> {
     let mut all = daemon_deployments(facts)?.iter().map(|it| &it.metadata);
     let Some(deployment) = all.find(|it| it.namespace == ns && it.name == name) else { return Ok(None) };
@@ -91,8 +97,7 @@ fn reversible_update<'s>(facts: &Facts<'s>, deployment: &Meta) -> Result<Option<
     Ok(of_deployment(facts, deployment)?.filter(|[old, new]| {
         let fields = fields::differences(&Path::new("spec"), &old.template["spec"], &new.template["spec"]);
         old.metadata.creation_timestamp < new.metadata.creation_timestamp
-            && old.images() == new.images()
-            && matches!(Rollback::of(facts, &fields, None), Rollback::Manual)
+            && fields.iter().all(|it| it.values.path.keys.iter().take(4).any(|key| REVERSIBLE.contains(&key.as_str())))
     }))
 }
 

@@ -12,7 +12,7 @@ use crate::check::ObjectRef;
 use crate::checks::common::operator::restart;
 use crate::components::options::remove_from_database;
 use crate::facts::{Facts, Kind, kinds};
-use crate::hazard::{self, Hazard, Safeguard};
+use crate::hazard::{self, Hazard, Safeguard, is_stateless_daemon};
 use crate::hazards::{effective, is_running, pointer};
 use crate::redact::{self, REDACTED};
 use crate::shell::{Command, Recorded, quoted};
@@ -100,7 +100,11 @@ impl Rollback {
         let owned = unavailable_deployments(facts)
             .into_iter()
             .filter(|it| it.owner_references.iter().any(|it| it.kind == resource.kind && it.name == resource.name));
-        steps.extend(owned.filter_map(|it| undo_stalled(facts, it, at)).map(Command::after_that));
+        let undos: Option<Vec<Command>> =
+            owned.filter(|it| is_stateless_daemon(&it.name)).map(|it| undo_stalled(facts, it, at)).collect();
+        // A restart of the operator at least ends its wait.
+        let further = undos.unwrap_or_else(|| Vec::from_iter(facts.cluster().map(|it| restart(&it.operator_ns))));
+        steps.extend(further.into_iter().map(Command::after_that));
         Self::Steps(steps)
     }
 
@@ -118,12 +122,19 @@ fn with_explicit_default(kind: Kind, values: &Values) -> Values {
         _ if !values.old.is_null() || !WITH_POOLS.contains(&kind) => values.old.clone(),
         [.., "quotas", "maxSize"] => json!("0"),
         [.., "quotas", "maxBytes" | "maxObjects"] => json!(0),
-        [_, "storage", "fullRatio"] => json!(0.95),
-        [_, "storage", "backfillFullRatio"] => json!(0.9),
-        [_, "storage", "nearFullRatio"] => json!(0.85),
+        [_, "storage", name] => default_ratio(name).into(),
         _ => Value::Null,
     };
     Values { old, ..values.clone() }
+}
+
+pub(crate) fn default_ratio(field: &str) -> Option<f64> {
+    match field {
+        "fullRatio" => Some(0.95),
+        "backfillFullRatio" => Some(0.9),
+        "nearFullRatio" => Some(0.85),
+        _ => None,
+    }
 }
 
 fn is_service_of_rook(facts: &Facts<'_>, object: &ObjectRef) -> bool {

@@ -21,6 +21,8 @@ use crate::time::older;
 /// A write conflict; Rook rereads and continues.
 pub(crate) const CONFLICT: &str = "the object has been modified";
 const FAILED: &str = "failed to reconcile ";
+/// If an object store needs something that does not exist, Rook only logs this warning, and retries forever.
+const REQUEUED: &str = "reconcile failed, ceph may still be initializing";
 
 /// The operator's latest message about a resource.
 #[derive(Clone, Debug)]
@@ -64,7 +66,11 @@ fn about(line: &str) -> Option<(&str, &str, &str)> {
     let mut quotes = line.match_indices('"').map(|(at, _)| at);
     std::iter::from_fn(|| quotes.next().zip(quotes.next())).find_map(|(from, to)| {
         let (ns, name) = line[from + 1..to].split_once('/')?;
-        let kind = line[..from].trim_end().rsplit(' ').next()?;
+        let kind = if line.contains(REQUEUED) {
+            kinds::OBJECT_STORE.kind
+        } else {
+            line[..from].trim_end().rsplit(' ').next()?
+        };
         let is_kind =
             kind.starts_with(|c: char| c.is_ascii_uppercase()) && kind.bytes().all(|c| c.is_ascii_alphabetic());
         let is_name = |text: &str| !text.is_empty() && !text.contains([' ', '/', ':']);
@@ -74,7 +80,7 @@ fn about(line: &str) -> Option<(&str, &str, &str)> {
 
 /// Resources currently failing to reconcile: the last message for each, and when its run of failures began.
 pub(crate) fn still_failing<'s>(facts: &Facts<'s>, events: &'s [Event]) -> Result<Vec<Said<'s>>, Gap> {
-    let mut failures = said(facts, events, FAILED)?;
+    let mut failures = [said(facts, events, FAILED)?, said(facts, events, REQUEUED)?].concat();
     let by_reason = events.iter().filter(|event| event.reason == "ReconcileFailed" && !event.message.contains(FAILED));
     failures.extend(by_reason.map(|event| Said {
         kind: &event.involved_object.kind,

@@ -15,26 +15,29 @@ use crate::time;
 /// A request that began before a daemon was back may still fail this much later.
 const IN_FLIGHT: SignedDuration = SignedDuration::from_secs(20);
 
-/// What the operator cancels fails within this many seconds, with "context canceled" or a timeout. A real error recurs later.
+/// What the operator cancels fails within this many seconds. A real error recurs later.
 const CANCELLATION: Range<i64> = 0..3;
 
 /// An error is over if it has not recurred since its subject was deleted, succeeded or was edited, or since what it blames was repaired.
 pub(crate) fn activity(facts: &Facts<'_>, owner: Option<Subject>, error: &str, at: Timestamp) -> Result<Activity, Gap> {
     let (facts, mut reads) = (&facts.fresh(), Reads::default());
-    let own = owner.or_else(|| of_message::owner(error)).and_then(|it| reads.take(by_owner(facts, &it, at)));
+    let own = owner.or_else(|| of_message::owner(error)).and_then(|it| reads.take(by_owner(facts, &it, error, at)));
     let blamed = reads.take(by_blamed(facts, error, Some(at)));
     reads.finish(own.max(blamed).unwrap_or_default())
 }
 
 /// Every edit of the CephCluster makes the operator cancel all reconciles, and start them again.
-pub(crate) fn is_cancelled(facts: &Facts<'_>, at: Timestamp) -> Result<bool, Gap> {
+pub(crate) fn is_cancelled(facts: &Facts<'_>, error: &str, at: Timestamp) -> Result<bool, Gap> {
+    if !["context canceled", "timed out waiting for results"].iter().any(|it| error.contains(it)) {
+        return Ok(false);
+    }
     let lines = optional(operator_log(&facts.fresh()))?.flatten().into_iter().flat_map(|(_, log)| &log.lines);
     let mut before =
         lines.filter(|line| line.at.is_some_and(|it| CANCELLATION.contains(&(at.as_second() - it.as_second()))));
     Ok(before.any(|line| line.text.contains("cancelling all orchestrations")))
 }
 
-fn by_owner(facts: &Facts<'_>, owner: &Subject, at: Timestamp) -> Result<Activity, Gap> {
+fn by_owner(facts: &Facts<'_>, owner: &Subject, error: &str, at: Timestamp) -> Result<Activity, Gap> {
     let Some(own) = metadata::find(facts, owner)? else {
         // Rook reports the deletion of its own resources as a success.
         return Ok(if owner.is(kinds::BUCKET_CLAIM) { Activity::Over } else { Activity::Current });
@@ -46,7 +49,7 @@ fn by_owner(facts: &Facts<'_>, owner: &Subject, at: Timestamp) -> Result<Activit
     Ok(if is_bound && is_since(own.meta.written_by(&["f:status"]).and_then(|it| it.time)) {
         Activity::Over
     } else if (edited > Some(at) && time::is_within(facts, edited, time::STAGE))
-        || (time::is_within(facts, Some(at), time::STAGE) && is_cancelled(facts, at)?)
+        || (time::is_within(facts, Some(at), time::STAGE) && is_cancelled(facts, error, at)?)
     {
         // An edit starts a reconcile at once.
         Activity::Recovering

@@ -29,6 +29,9 @@ pub(crate) fn owner(error: &str) -> Option<Subject> {
             name.strip_prefix(&format!("obc-{ns}-")).unwrap_or(name),
         ));
     }
+    if let Some((ns, name)) = key("object store ").filter(|_| !error.contains("failed to reconcile ")) {
+        return Some(Subject::object(kinds::OBJECT_STORE, ns, name));
+    }
     let kind = after(error, "failed to reconcile ")?;
     key(&format!("{kind} ")).and_then(|(ns, name)| Subject::named(kind, ns, name)).filter(Subject::is_resource)
 }

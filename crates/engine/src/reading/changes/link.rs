@@ -3,7 +3,7 @@
 use serde_json::Value;
 
 use super::has_word;
-use crate::changes::{Change, Field, Subject};
+use crate::changes::{Change, Field, Subject, default_ratio};
 use crate::check::{Finding, Place};
 use crate::checks::common::quantity::bytes;
 use crate::facts::query::SettingKind;
@@ -143,11 +143,19 @@ impl Nearby {
         })
     }
 
-    /// Whether a limit or a quota was raised, or a request lowered. A limit is also the default of its request.
+    /// Whether a limit, a ratio or a quota was raised, or a request lowered. A limit is also the default of its request.
     fn is_relief(&self, Field { values, old, .. }: &Field) -> bool {
         let [before, after] = [&values.old, &values.new].map(|it| it.as_f64().or_else(|| bytes(it.as_str()?)));
+        if let Some(default) = values.path.keys.last().and_then(|it| default_ratio(it)) {
+            // Ceph also objects to ratios that are out of order.
+            return after.unwrap_or(default) >= before.unwrap_or(default) && !self.letters.contains("outoforder");
+        }
+        if values.path.keys.iter().any(|it| it == "quotas") {
+            let [before, after] = [before, after].map(|it| it.filter(|it| *it > 0.0).unwrap_or(f64::INFINITY));
+            return after >= before;
+        }
         let is_below = |key: &str| old.is_some() && before.is_some() && values.path.keys.iter().any(|it| it == key);
-        let is_limit = is_below("quotas") || (is_below("limits") && !self.text.contains("Insufficient"));
+        let is_limit = is_below("limits") && !self.text.contains("Insufficient");
         (is_limit && (after.is_none() || after > before)) || (is_below("requests") && after.is_some() && after < before)
     }
 
