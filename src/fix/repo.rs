@@ -10,7 +10,7 @@ mod releases;
 mod shared;
 mod yaml_edit;
 
-use rookdoctor_knowledge::hazard::is_stateless_daemon;
+use rookdoctor_knowledge::operation::is_stateless_daemon;
 use serde_json::Value;
 
 pub(crate) use self::checkout::Checkout;

@@ -1,7 +1,7 @@
 //! The operations that `fix` may apply. Any other is left to a person.
 
-use rookdoctor_knowledge::hazard::is_stateless_daemon;
 pub(crate) use rookdoctor_knowledge::operation::allowlist::{is_allowed_in_ceph, is_listed_option};
+use rookdoctor_knowledge::operation::is_stateless_daemon;
 use serde_json::Value;
 
 use super::fields::{Changed, corrects_option};

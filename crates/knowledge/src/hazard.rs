@@ -111,11 +111,6 @@ pub fn is_daemon(name: &str) -> bool {
     kind.is_some_and(|it| ["mon", "mgr", "osd", "mds", "rgw", "nfs"].contains(&it))
 }
 
-/// Whether it is that of an MDS or RGW, which stores nothing on its node.
-pub fn is_stateless_daemon(name: &str) -> bool {
-    ["rook-ceph-mds-", "rook-ceph-rgw-"].iter().any(|it| name.starts_with(it))
-}
-
 /// `current` is the value that the change replaces, if that is known.
 pub fn of_ceph(change: &CephChange, current: Option<&Value>) -> Option<Hazard> {
     use CephChange::*;

@@ -34,6 +34,12 @@ pub enum Resource {
     CephObjectStore,
 }
 
+/// Whether a Deployment is that of an MDS or RGW, which stores nothing on its node.
+#[doc(hidden)]
+pub fn is_stateless_daemon(name: &str) -> bool {
+    ["rook-ceph-mds-", "rook-ceph-rgw-"].iter().any(|it| name.starts_with(it))
+}
+
 /// An object by name.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Target {

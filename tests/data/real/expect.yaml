@@ -123,7 +123,7 @@ mon-count-5: {truth: spec.mon.count went from 3 to 5 on three nodes., roots: [OP
 cure-blamed: {truth: 'An MDS crashed for an unknown reason, after a mistyped request of the mgr was corrected.', roots: [CEPH013], never: [was changed]}
 cephconfig-cluster-network: {truth: 'spec.cephConfig.osd sets a wrong network, and the operator has not logged that edit.', roots: [OSD006], remedy: spec.cephConfig.osd}
 mds-request-too-large: {truth: 'The CephFilesystem requests 48 CPUs, and Rook updates no MDS while it is down.', roots: [NODE008], says: ['requests.cpu: (unset) → 48'], never: [statusCheck]}
-mds-label-after-outage: {truth: 'A label of the MDS is not valid. The filesystem was degraded minutes before.', roots: [OPR004], says: [hot storage], never: [degraded]}
+mds-label-after-outage: {truth: 'A label of the MDS is not valid. The filesystem was degraded minutes before. The last reconcile of the object store has failed too.', roots: [OPR004, OPR004], says: [hot storage], never: [degraded]}
 reconciles-cancelled: {truth: 'A wrong placement was removed, which cancelled the reconciles that waited for their Jobs.', roots: [], degraded: true}
 helm-mgr-affinity: {truth: The values require a label for the mgr that no node has., roots: [NODE008], says: [spec.placement.mgr.nodeAffinity], never: [osdMaintenanceTimeout]}
 rgw-ca-bundle-missing: {truth: 'caBundleRef names a Secret that does not exist, of which Rook only warns.', roots: [OPR004], says: [corp-ca]}

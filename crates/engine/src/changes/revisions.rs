@@ -11,8 +11,9 @@ use crate::check::ObjectRef;
 use crate::checks::common::operator::OPERATOR;
 
 use crate::facts::{Facts, Gap, Kind, Select, both, kinds};
-use crate::hazard::{Hazard, is_daemon, is_stateless_daemon};
+use crate::hazard::{Hazard, is_daemon};
 use crate::objects::kube::{ControllerRevision, Meta, Pod, ReplicaSet};
+use crate::operation::is_stateless_daemon;
 use crate::shell::Command;
 
 /// The fields of a pod that hold no version, safeguard or secret.

@@ -12,8 +12,9 @@ use crate::check::ObjectRef;
 use crate::checks::common::operator::restart;
 use crate::components::options::remove_from_database;
 use crate::facts::{Facts, Kind, kinds};
-use crate::hazard::{self, Hazard, Safeguard, is_stateless_daemon};
+use crate::hazard::{self, Hazard, Safeguard};
 use crate::hazards::{effective, is_running, pointer};
+use crate::operation::is_stateless_daemon;
 use crate::redact::{self, REDACTED};
 use crate::shell::{Command, Recorded, quoted};
 

@@ -6,8 +6,7 @@ use std::sync::LazyLock;
 use regex::Regex;
 use serde_json::{Map, Value, json};
 
-use super::{Edit, Operation, Resource, Target, UNQUOTED};
-use crate::hazard::is_stateless_daemon;
+use super::{Edit, Operation, Resource, Target, UNQUOTED, is_stateless_daemon};
 
 impl Resource {
     /// Parses a name that kubectl takes: singular, plural or short, with or without the group.
