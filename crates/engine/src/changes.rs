@@ -2,8 +2,7 @@
 //!
 //! What cannot be read is left out, and listed in [`Reads`].
 
-pub(crate) mod baseline;
-mod ceph;
+pub(crate) mod ceph;
 mod classes;
 pub(crate) mod fields;
 mod go_cmp;
@@ -94,7 +93,7 @@ impl Subject {
 }
 
 impl Change {
-    fn new(at: Timestamp, by: Option<&str>, subject: Subject, record: Record, fields: Vec<Field>) -> Self {
+    pub fn new(at: Timestamp, by: Option<&str>, subject: Subject, record: Record, fields: Vec<Field>) -> Self {
         let by = by.map(|it| clean(it, VALUE_LENGTH));
         Self { at, by, is_drastic: false, subject, record, fields, whole_rollback: None }
     }

@@ -7,7 +7,6 @@ pub(crate) mod failures;
 pub(crate) mod gateway_logs;
 pub(crate) mod maintenance;
 pub mod operator;
-pub(crate) mod options;
 pub(crate) mod pods;
 pub(crate) mod rollout;
 pub(crate) mod standalone_csi;

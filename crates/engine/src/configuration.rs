@@ -2,6 +2,8 @@
 
 mod ceph;
 
+pub(crate) mod baseline;
+
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 

@@ -338,7 +338,9 @@ fn present(facts: &Facts<'_>, findings: &mut [Placed], outcomes: &[Outcome], sco
             hosts::adapt(facts, finding);
             owners.annotate(&mut finding.remedy);
         }
-        hazards::review(facts, &mut finding.remedy);
+        hazards::review(facts, &mut finding.remedy, |it| {
+            crate::changes::safe_previous_template(facts, &it.ns, &it.name).ok()?.cloned()
+        });
         // Logs and messages were redacted when they were read. Evidence also quotes fields, such as arguments and settings.
         finding.evidence.iter_mut().for_each(|it| redact::string(&mut it.excerpt));
     }

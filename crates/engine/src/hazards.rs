@@ -16,16 +16,17 @@ use crate::products::charts::split_image;
 use crate::products::version::{image_version, parse_version};
 use crate::shell::Command;
 
-pub use crate::changes::safe_previous_template;
-
 const CEPH_IMAGE: [&str; 3] = ["spec", "cephVersion", "image"];
 
-pub(crate) fn review(facts: &Facts<'_>, remedy: &mut Remedy) {
+pub(crate) fn review(facts: &Facts<'_>, remedy: &mut Remedy, previous_template: impl Fn(&Target) -> Option<Value>) {
     remedy.edit_steps(|steps| {
         for step in steps.iter_mut() {
             let compared = match step.operations() {
                 [] => step.clone(),
-                _ => step.clone().compared_with(&|replaced| current(facts, step, replaced)),
+                _ => step.clone().compared_with(&|replaced| match replaced {
+                    Replaced::Template(target) => previous_template(target),
+                    _ => current(facts, step, replaced),
+                }),
             };
             let creates_osds = starts_reconcile(step) && has_blank_disks(facts);
             *step = if creates_osds { compared.with_hazard(Hazard::NewOsds) } else { compared };
@@ -37,7 +38,7 @@ fn current(facts: &Facts<'_>, step: &Command, replaced: Replaced<'_>) -> Option<
     match replaced {
         Replaced::Field(_, path) if path == CEPH_IMAGE => running_image(facts, step).cloned(),
         Replaced::Field(target, path) => Some(effective(facts, path, &field(facts, target, path)?)),
-        Replaced::Template(target) => safe_previous_template(facts, &target.ns, &target.name).ok()?.cloned(),
+
         Replaced::Ceph(CephChange::Pool { pool, field, .. }) => pool_field(facts, pool, field),
         Replaced::Ceph(CephChange::Config { section, name, .. }) => {
             let mut options = facts.ceph_options().ok()?.iter();

@@ -50,5 +50,7 @@ mod time;
 pub mod timeline;
 pub mod vitals;
 
+#[doc(hidden)]
+pub use changes::safe_previous_template;
 use rookdoctor_facts::{clean, facts, json_text, objects, products, redact};
 use rookdoctor_knowledge::{hazard, knowledge, lang, operation, plural, say, shell, state};

@@ -1,6 +1,6 @@
 //! `rollout undo` of an MDS or RGW, after the rollback of its resource.
 
-use rookdoctor_engine::hazards::safe_previous_template;
+use rookdoctor_engine::safe_previous_template;
 
 use super::of_operations::{Steps, missing};
 use crate::facts::{Facts, both};

@@ -76,7 +76,7 @@ fn change(cluster: &Cluster, it: &SettingChange, all: &[SettingChange]) -> Chang
 }
 
 /// The rollback of a field that Ceph's history does not have.
-pub(super) fn rollback_of(facts: &Facts<'_>, kind: SettingKind, name: &str, field: &Field) -> Rollback {
+pub(crate) fn rollback_of(facts: &Facts<'_>, kind: SettingKind, name: &str, field: &Field) -> Rollback {
     let [old, new] = [&field.values.old, &field.values.new]
         .map(|it| it.as_str().map(str::to_owned).or_else(|| it.as_number().map(ToString::to_string)));
     // Other fields have no command of their name, or hold an ID.

@@ -10,7 +10,7 @@ use super::secrets::may_hold_secret;
 use super::{Field, Record};
 use crate::check::ObjectRef;
 use crate::checks::common::operator::restart;
-use crate::components::options::remove_from_database;
+use crate::checks::common::options::remove_from_database;
 use crate::facts::{Facts, Kind, kinds};
 use crate::hazard::{self, Hazard, Safeguard};
 use crate::hazards::{effective, is_running, pointer};
@@ -31,7 +31,7 @@ pub(crate) enum Rollback {
 
 impl Rollback {
     /// Judges the return of these fields to their old values, which `command` would do.
-    pub(super) fn of(facts: &Facts<'_>, fields: &[Field], command: Option<Command>) -> Self {
+    pub fn of(facts: &Facts<'_>, fields: &[Field], command: Option<Command>) -> Self {
         let hazards = fields
             .iter()
             .filter(|it| it.old.is_some())

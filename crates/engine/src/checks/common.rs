@@ -21,6 +21,7 @@ pub mod namespaces;
 pub(crate) mod networks;
 pub(crate) mod node_access;
 pub(crate) mod node_mounts;
+pub(crate) mod options;
 pub(crate) mod osd_removal;
 pub(crate) mod osds;
 pub mod placement;

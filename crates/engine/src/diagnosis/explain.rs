@@ -27,7 +27,7 @@ pub(super) fn roots(
     baseline: Option<&Comparison>,
 ) {
     let (mut changes, _) = changes::read(facts);
-    changes.extend(baseline.map(|it| changes::baseline::changes(facts, it, &changes)).unwrap_or_default());
+    changes.extend(baseline.map(|it| crate::configuration::baseline::changes(facts, it, &changes)).unwrap_or_default());
     for at in 0..findings.len() {
         let placed = &findings[at];
         let Some(mut analysis) = analyses.get(&placed.id).cloned() else { continue };

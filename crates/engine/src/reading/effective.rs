@@ -4,7 +4,7 @@ use super::candidate::{Candidate, Cause, Proximity};
 use crate::check::{Confidence, Evidence, Finding, ObjectRef, Remedy};
 use crate::checks::common::known::is_name;
 use crate::checks::common::limit_range::{self, DefaultLimit, default_limit, too_small};
-use crate::components::options::removal;
+use crate::checks::common::options::removal;
 use crate::facts::{Facts, Gap, optional};
 use crate::objects::kube::Pod;
 use crate::say;

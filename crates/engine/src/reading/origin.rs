@@ -2,7 +2,7 @@
 
 use super::changes::has_word;
 use crate::check::{Finding, Remedy, Text};
-use crate::components::options::removal;
+use crate::checks::common::options::removal;
 use crate::facts::Facts;
 use crate::operation::{Operation, Resource, opened_in_editor};
 use crate::say;

@@ -2,9 +2,9 @@
 
 use serde_json::json;
 
-use super::{Change, Field, Record, Rollback, Subject, ceph};
+use super::{Comparison, Delta};
+use crate::changes::{Change, Field, Record, Rollback, Subject, ceph};
 use crate::checks::csi::recreate_class;
-use crate::configuration::{Comparison, Delta};
 use crate::facts::{Facts, kinds};
 use crate::redact::REDACTED;
 
