@@ -128,3 +128,24 @@ fn a_drain_that_waits_for_another_is_named() {
     let work = report["degraded"]["inProgress"].to_string();
     assert!(work.contains("PodDisruptionBudget rook-ceph-osd-host-node3 blocks that of node3"), "{work}");
 }
+
+/// A capture with one text replaced in all files.
+fn replaced(name: &str, old: &str, new: &str) -> Report {
+    let (original, mut tree) = (capture(name), capture(name));
+    for (path, file) in original.below("namespaces/") {
+        tree.write(path, String::from_utf8_lossy(&file.bytes().unwrap()).replace(old, new).into_bytes());
+    }
+    report(tree)
+}
+
+#[test]
+fn an_edit_and_its_rollback_are_no_restart_loop() {
+    let report = replaced("osd-restarted-every-minute", "osd-0-74d4f87c58-", "osd-0-58d8bd8864-");
+    assert_eq!(report.root_causes, [""; 0]);
+}
+
+#[test]
+fn a_reload_excuses_only_what_it_cancels() {
+    let report = replaced("reconciles-cancelled", "timed out waiting for results", "exceeded quota for results");
+    assert!(!report.root_causes.is_empty());
+}

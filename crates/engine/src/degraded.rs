@@ -10,7 +10,7 @@ use std::collections::BTreeSet;
 use crate::check::outcome::{Outcome, Placed};
 use crate::check::{Check, Place, Text};
 use crate::checks::ceph::{health_code, pgs_damaged, pgs_degraded, pgs_unavailable};
-use crate::checks::ceph::{mds_down, mgr_down};
+use crate::checks::ceph::{mds_down, mgr_down, rgw_down};
 use crate::checks::ext::provider_needs;
 use crate::checks::mon::mon_out_of_quorum;
 use crate::checks::opr::reconcile_stalled;
@@ -52,12 +52,14 @@ pub enum Kind {
     /// The states of the PGs are then old.
     MgrDown,
     MdsDown,
+    /// An object store has no gateway.
+    RgwDown,
     /// The operator may stop the next daemon at any moment.
     Rollout,
 }
 
 impl Kind {
-    const ALL: [Self; 8] = [
+    const ALL: [Self; 9] = [
         Self::MonDown,
         Self::OsdDown,
         Self::PgsInactive,
@@ -65,6 +67,7 @@ impl Kind {
         Self::PgsDegraded,
         Self::MgrDown,
         Self::MdsDown,
+        Self::RgwDown,
         Self::Rollout,
     ];
 
@@ -79,6 +82,7 @@ impl Kind {
             Self::PgsDegraded => &pgs_degraded::CHECK,
             Self::MgrDown => &mgr_down::CHECK,
             Self::MdsDown => &mds_down::CHECK,
+            Self::RgwDown => &rgw_down::CHECK,
             Self::Rollout => &reconcile_stalled::CHECK,
         }
     }
@@ -92,6 +96,7 @@ impl Kind {
             Self::PgsDegraded => say!("all replicas restored"),
             Self::MgrDown => say!("an active mgr"),
             Self::MdsDown => say!("an active MDS"),
+            Self::RgwDown => say!("a Ready RGW pod"),
             Self::Rollout => say!("the end of the reconcile"),
         }
     }
@@ -105,7 +110,7 @@ impl Kind {
             Self::PgsDegraded => &["PG_DEGRADED"],
             Self::MgrDown => &["MGR_DOWN"],
             Self::MdsDown => &["MDS_ALL_DOWN", "FS_DEGRADED"],
-            Self::Rollout => &[],
+            Self::RgwDown | Self::Rollout => &[],
         }
     }
 }
@@ -198,7 +203,7 @@ fn counted(status: &Status, kind: Kind) -> Option<Text> {
         Kind::PgsDegraded => {
             plural!(pgs(|it| it.has_any(&["degraded", "undersized"]))?, "1 PG is degraded", "{} PGs are degraded")
         }
-        Kind::MgrDown | Kind::MdsDown | Kind::Rollout => return None,
+        Kind::MgrDown | Kind::MdsDown | Kind::RgwDown | Kind::Rollout => return None,
     })
 }
 

@@ -127,3 +127,4 @@ mds-label-after-outage: {truth: 'A label of the MDS is not valid. The filesystem
 reconciles-cancelled: {truth: 'A wrong placement was removed, which cancelled the reconciles that waited for their Jobs.', roots: [], degraded: true}
 helm-mgr-affinity: {truth: The values require a label for the mgr that no node has., roots: [NODE008], says: [spec.placement.mgr.nodeAffinity], never: [osdMaintenanceTimeout]}
 rgw-ca-bundle-missing: {truth: 'caBundleRef names a Secret that does not exist, of which Rook only warns.', roots: [OPR004], says: [corp-ca]}
+only-gateway-starting: {truth: 'The only RGW pod was replaced, and the new one is not Ready yet.', roots: [], degraded: true}

@@ -145,3 +145,14 @@ fn two_typos_are_rolled_back_to_the_value_before_both() {
     let advice = Advice::of(with_edit(tree, 360, path, [json!("storgae"), json!("stroage")]));
     assert!(advice.offers(r#"{"osd":"storage"}"#), "{advice:#?}");
 }
+
+#[test]
+fn a_lifted_quota_is_no_trigger() {
+    let is_blamed = |old: u32, new: u32| {
+        let tree = with_error(crashing_osd(), "max_objects is reached");
+        Advice::of(with_edit(tree, 360, "storage.quotas.maxObjects", [json!(old), json!(new)]))
+            .text
+            .contains("maxObjects")
+    };
+    assert_eq!([is_blamed(0, 5), is_blamed(5, 0)], [true, false]);
+}

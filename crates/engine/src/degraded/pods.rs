@@ -13,6 +13,7 @@ pub(super) fn unready(facts: &Facts<'_>, kind: Kind) -> Option<Vec<Degradation>>
     let (daemon, pods) = match kind {
         Kind::MonDown => ("mon", facts.mon_pods().ok()?),
         Kind::OsdDown => ("osd", facts.osd_pods().ok()?),
+        Kind::RgwDown => return unready_gateways(facts),
         _ => return None,
     };
     let is_unqueried = matches!(facts.ceph_status(), Err(Gap::NotOffered(_)));
@@ -34,6 +35,17 @@ pub(super) fn unready(facts: &Facts<'_>, kind: Kind) -> Option<Vec<Degradation>>
         Some(Degradation { kind, daemon: Some(name), summary })
     });
     Some(unready.collect())
+}
+
+/// Ceph has no health code for them. All gateways of a store are in one Deployment.
+fn unready_gateways(facts: &Facts<'_>) -> Option<Vec<Degradation>> {
+    let unready = facts.daemon_deployments().ok()?.iter().filter(|it| it.ready.0 == 0 && it.ready.1 > 0);
+    let names = unready.filter_map(|it| Some(format!("rgw.{}", it.name.strip_prefix("rook-ceph-rgw-")?)));
+    Some(
+        names
+            .map(|it| Degradation { kind: Kind::RgwDown, daemon: None, summary: say!("{} has no Ready pod", it) })
+            .collect(),
+    )
 }
 
 /// A reconcile that changes nothing is no rollout. One that follows an edit may be, and so is one during which daemons have started.
