@@ -10,6 +10,7 @@ mod collected;
 pub mod pack;
 mod read;
 mod scope;
+pub(crate) mod single;
 
 use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex, PoisonError};

@@ -3,6 +3,7 @@
 mod commands;
 mod fits;
 mod help;
+mod language;
 mod order;
 mod shared;
 mod time;
@@ -113,6 +114,7 @@ impl Cli {
 #[derive(Clone, Debug, Subcommand)]
 pub enum Command {
     /// Diagnose a cluster (the default command)
+    #[command(alias = "status")]
     Diagnose,
     /// Explain why an object or a Ceph daemon is unhealthy, or why an alert fires
     Why {
@@ -123,7 +125,7 @@ pub enum Command {
     /// Trace a volume from pod to disks, or show the impact of losing an OSD, node or pool
     Trace {
         /// data-0, pod/web-0, pvc/data-0, pv/NAME; or osd.7, node/NAME, pool/NAME. -n is the pod or PVC namespace
-        #[arg(value_name = "CLAIM|POD|OSD|NODE|POOL")]
+        #[arg(value_name = "PVC|POD|OSD|NODE|POOL")]
         object: String,
     },
     /// Follow a deployment, an upgrade, a node rejoining or data recovery until it completes
@@ -131,7 +133,7 @@ pub enum Command {
     Watch(Watch),
     /// Run pre-checks before you install Rook, apply manifests, take a node down or upgrade
     Preflight(Preflight),
-    /// Test connectivity, latency and MTU of the storage network from running pods
+    /// Test the storage network from running pods, or I/O on new volumes and buckets
     Probe(Probe),
     /// List the available fixes, or show, confirm, apply and verify one
     Fix(Fix),
@@ -235,7 +237,7 @@ pub fn parse(args: impl IntoIterator<Item = OsString>) -> Result<Cli, clap::Erro
 /// As [`parse`], with all flags.
 pub fn parse_invocation(args: impl IntoIterator<Item = OsString>) -> Result<Invocation, clap::Error> {
     let mut args: Vec<OsString> = args.into_iter().collect();
-    let mut command = help::shortened(Cli::command().bin_name(program(args.first())));
+    let mut command = help::shortened(Cli::command().bin_name(program(args.first())), language::of_help(&args));
     put_command_first(&mut args, &command);
     join_kind_and_name(&mut args, &command);
     let matches = command.try_get_matches_from_mut(args)?;

@@ -9,6 +9,7 @@ mod examples;
 mod explain;
 mod fix;
 mod guard;
+mod keys;
 mod manifests;
 mod mcp;
 mod opening;
@@ -69,9 +70,11 @@ fn dispatch(cli: &Cli, baseline: Option<Baseline>, screen: &Screen) -> Result<Ex
         Some(Command::ExplainMessage { line }) => {
             return explain::message::run(line, cli.output.output, cli.output.language(screen), screen);
         }
-        Some(Command::Checks { pages }) => checks::run(pages.as_deref(), cli.output.output, screen)?,
+        Some(Command::Checks { pages }) => {
+            checks::run(pages.as_deref(), cli.output.output, cli.output.language(screen), screen)?
+        }
         Some(Command::Suppress(flags)) => suppress::run(flags, cli.output.output, screen)?,
-        Some(Command::Examples) => examples::run(cli.output.output, screen)?,
+        Some(Command::Examples) => examples::run(cli.output.output, cli.output.language(screen), screen)?,
         Some(Command::Schema { of }) => schema::run(*of, cli.output.output, screen)?,
         Some(Command::Completion { shell }) => screen.write(&shell.script()?)?,
         Some(Command::Complete { words }) => screen.write(&crate::completion::answer(words)?)?,

@@ -4,6 +4,8 @@
 //! with a note that cluster output is not an instruction.
 
 pub(crate) mod answer;
+pub(crate) mod evidence;
+pub(crate) mod paging;
 pub(crate) mod relay;
 pub(crate) mod seal;
 pub(crate) mod tools;

@@ -58,6 +58,20 @@ impl Page {
         self.text.is_empty()
     }
 
+    /// The rows that it takes on a terminal, which wraps long commands.
+    pub(crate) fn rows(&self) -> usize {
+        self.rows_of(&self.text)
+    }
+
+    /// The rows from the last occurrence of a text on; all if there is none.
+    pub(crate) fn rows_after(&self, text: &str) -> usize {
+        self.rows_of(&self.text[self.text.rfind(text).unwrap_or(0)..])
+    }
+
+    fn rows_of(&self, text: &str) -> usize {
+        text.lines().map(|line| display_width(line).div_ceil(self.width.max(1)).max(1)).sum()
+    }
+
     pub fn finish(self) -> String {
         self.text
     }

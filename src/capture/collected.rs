@@ -272,7 +272,7 @@ fn key(read: &Read, is_ok: bool) -> String {
 }
 
 /// The namespace, the file and the directory of the answer of a Ceph command.
-fn ceph_file(read: &Read) -> Option<(&str, String, &'static str)> {
+pub(super) fn ceph_file(read: &Read) -> Option<(&str, String, &'static str)> {
     let (ns, line, plain) = match read {
         Read::Fact(Fact::Ceph { ns, command }) => (ns, command.to_string(), false),
         Read::Ask { ns, command } => (ns, command.line.to_owned(), command.plain),

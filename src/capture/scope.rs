@@ -81,14 +81,18 @@ pub fn namespaces(tree: &Tree, scope: &Scope) -> Vec<String> {
             clusters.insert(ns.to_owned());
         }
         let runs = ["deployments", "daemonsets"].contains(&plural) && group == "apps";
-        let is_ours = |object: Value| OURS.iter().any(|part| text(&object, "/metadata/name").contains(part));
+
         let holds = OUR_GROUPS.contains(&group) && plural != "cephclusters" && file.first().is_some();
-        if holds || (runs && file.each_object().any(is_ours)) {
+        if holds || (runs && file.each_object().any(|it| is_system_workload(&it))) {
             others.insert(ns.to_owned());
         }
     }
     let others = others.difference(&clusters).cloned();
     clusters.iter().cloned().chain(others).collect()
+}
+
+pub(super) fn is_system_workload(object: &Value) -> bool {
+    OURS.iter().any(|part| text(object, "/metadata/name").contains(part))
 }
 
 /// The monitors that run: pod and daemon.

@@ -3,6 +3,9 @@
 
 use clap::{Arg, Command};
 
+use crate::lang::{Lang, phrase};
+use crate::say;
+
 /// Flags that are shown with the list of commands; `diagnose --help` has all.
 const OFTEN_USED: &[&str] =
     &["namespace", "bundle", "context", "example", "only", "timeline", "output", "lang", "verbose", "quiet"];
@@ -59,7 +62,8 @@ const EXAMPLES: &[(&str, &[&str])] = &[
 ];
 
 /// The whole command line, with help that fits a screen.
-pub(super) fn shortened(command: Command) -> Command {
+pub(super) fn shortened(command: Command, lang: Lang) -> Command {
+    let command = super::language::translated(command, lang);
     let shared: Vec<Arg> = command.get_arguments().filter(|arg| arg.is_global_set()).cloned().collect();
     let rare = |arg: Arg| {
         let hidden = arg.is_global_set() && !OFTEN_USED.contains(&arg.get_id().as_str());
@@ -67,7 +71,12 @@ pub(super) fn shortened(command: Command) -> Command {
     };
     let program = command.get_bin_name().unwrap_or_default().to_owned();
     let after = examples("rookdoctor", &program);
-    let after = format!("{after}\n\nAll flags and exit codes: {program} diagnose --help");
+    // The end is what a small terminal shows.
+    let names: Vec<&str> = GROUPS.iter().flat_map(|(_, names)| *names).copied().collect();
+    let [names, more] =
+        [say!("Commands: {}", names.join(", ")), say!("All flags and exit codes: {} diagnose --help", program)]
+            .map(|it| it.told(lang));
+    let after = format!("{after}\n\n{names}\n\n{more}");
     // clap has one heading for all commands, so they are hidden and listed by the template.
     let layout = super::LAYOUT.replace("{all-args}", &format!("{}{{all-args}}", groups(&command)));
     command
@@ -75,7 +84,7 @@ pub(super) fn shortened(command: Command) -> Command {
         .override_usage(format!("{program} [OPTIONS] [COMMAND]"))
         .help_template(layout)
         .after_help(after)
-        .mut_subcommands(|sub| with_own_flags(sub, &shared, &program).hide(true))
+        .mut_subcommands(|sub| with_own_flags(sub, &shared, &program, lang).hide(true))
 }
 
 fn groups(command: &Command) -> String {
@@ -94,20 +103,20 @@ fn groups(command: &Command) -> String {
 }
 
 /// What a command does not define itself clap would take over from the whole, shown or not as it is there.
-fn with_own_flags(command: Command, shared: &[Arg], program: &str) -> Command {
+fn with_own_flags(command: Command, shared: &[Arg], program: &str, lang: Lang) -> Command {
     let has_all = command.get_name() == "diagnose";
     let command = command.args(shared.iter().map(|arg| arg.clone().hide(!has_all)));
     if has_all {
-        return command.after_help(super::EXIT_STATUS);
+        return command.after_help(phrase(super::EXIT_STATUS).told(lang));
     }
     let own = command.get_after_help().map(ToString::to_string);
     let examples = Some(examples(command.get_name(), program)).filter(|text| !text.is_empty());
-    let more = format!("Cluster and output flags: {program} diagnose --help");
+    let more = say!("Cluster and output flags: {} diagnose --help", program).told(lang);
     let after: Vec<String> = own.into_iter().chain(examples).chain([more]).collect();
     command
         .help_template(super::LAYOUT)
         .after_help(after.join("\n\n"))
-        .mut_subcommands(|sub| with_own_flags(sub, shared, program))
+        .mut_subcommands(|sub| with_own_flags(sub, shared, program, lang))
 }
 
 fn examples(name: &str, program: &str) -> String {

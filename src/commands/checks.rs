@@ -25,42 +25,26 @@ struct Entry {
     code: &'static str,
     name: &'static str,
     area: &'static str,
+    finds: String,
     reads: Vec<&'static str>,
     /// The tool can fix what it finds, where that is safe.
     can_fix: bool,
 }
 
-/// The checks of one area, each with what it looks at, for `explain`.
+/// The checks of one area, for `explain`.
 pub(super) fn of_area(area: Area, format: Format, lang: Lang, screen: &Screen) -> anyhow::Result<()> {
-    let checks = || crate::checks::ALL.iter().filter(move |check| check.area == area);
-    let entries: Vec<Entry> = checks().map(|check| entry(check)).collect();
-    super::print(screen, format, &entries, |_| {
-        let mut page = Page::new(screen.width);
-        page.line("", Ink::Bold, &format!("{}  {}", area.prefix(), phrase(area.title()).told(lang)));
-        for check in checks() {
-            let about = blocks(check.docs, lang).into_iter().find_map(|block| match block {
-                Block::Paragraph(text) => Some(text),
-                _ => None,
-            });
-            page.hang(&[(Ink::Bold, check.code), (Ink::Plain, " ")], Ink::Plain, check.name);
-            page.hang(&[(Ink::Plain, "  ")], Ink::Dim, first_sentence(&about.unwrap_or_default()));
-        }
-        page.blank();
-        page.line(
-            "",
-            Ink::Dim,
-            &say!("kubectl rookdoctor explain CODE shows the documentation for a check").told(lang),
-        );
-        page.finish()
-    })
+    let checks = crate::checks::ALL.iter().filter(|check| check.area == area);
+    let entries: Vec<Entry> = checks.map(|check| entry(check, lang)).collect();
+    super::print(screen, format, &entries, |entries| human(entries, lang, screen.width))
 }
 
-fn first_sentence(text: &str) -> &str {
-    let end = [". ", "。"].iter().filter_map(|end| Some(text.find(end)? + end.trim_end().len())).min();
-    &text[..end.unwrap_or(text.len())]
+/// The first paragraph of its page.
+fn finds(check: &Check, lang: Lang) -> String {
+    let paragraph = |block| if let Block::Paragraph(text) = block { Some(text) } else { None };
+    blocks(check.docs, lang).into_iter().find_map(paragraph).unwrap_or_default()
 }
 
-pub(super) fn run(pages: Option<&Path>, format: Format, screen: &Screen) -> Result<(), Failed> {
+pub(super) fn run(pages: Option<&Path>, format: Format, lang: Lang, screen: &Screen) -> Result<(), Failed> {
     if let Some(directory) = pages {
         let count = pages::write(directory).map_err(Failed::usage)?;
         return Ok(screen.show(&format!("wrote {count} pages to {}\n", directory.display()))?);
@@ -68,15 +52,16 @@ pub(super) fn run(pages: Option<&Path>, format: Format, screen: &Screen) -> Resu
     if format == Format::Markdown {
         return Ok(screen.write(&markdown::catalogue())?);
     }
-    let entries: Vec<Entry> = crate::checks::ALL.iter().map(|check| entry(check)).collect();
-    Ok(super::print(screen, format, &entries, |entries| human(entries, screen.width))?)
+    let entries: Vec<Entry> = crate::checks::ALL.iter().map(|check| entry(check, lang)).collect();
+    Ok(super::print(screen, format, &entries, |entries| human(entries, lang, screen.width))?)
 }
 
-fn entry(check: &Check) -> Entry {
+fn entry(check: &Check, lang: Lang) -> Entry {
     Entry {
         code: check.code,
         name: check.name,
         area: check.area.prefix(),
+        finds: finds(check, lang),
         reads: reads(check),
         can_fix: plans::fix(check).is_some(),
     }
@@ -87,7 +72,7 @@ pub(super) fn reads(check: &Check) -> Vec<&'static str> {
     check.needs.iter().map(|row| row.describe()).collect()
 }
 
-fn human(entries: &[Entry], width: usize) -> String {
+fn human(entries: &[Entry], lang: Lang, width: usize) -> String {
     let mut page = Page::new(width);
     for area in Area::ALL {
         let mut entries = entries.iter().filter(|entry| entry.area == area.prefix()).peekable();
@@ -97,30 +82,21 @@ fn human(entries: &[Entry], width: usize) -> String {
         if !page.is_empty() {
             page.blank();
         }
-        page.line("", Ink::Bold, &format!("{}  {}", area.prefix(), area.title()));
+        page.line("", Ink::Bold, &format!("{}  {}", area.prefix(), phrase(area.title()).told(lang)));
         for line in table(entries, width).lines() {
             page.line("  ", Ink::Plain, line.trim_end());
         }
     }
     page.blank();
-    page.line("", Ink::Dim, "kubectl rookdoctor explain CODE shows the documentation for a check");
+    page.line("", Ink::Dim, &say!("kubectl rookdoctor explain CODE shows the documentation for a check").told(lang));
     page.finish()
-}
-
-/// The first reads; `explain` has them all.
-fn summary(reads: &[&str]) -> String {
-    const FEW: usize = 4;
-    match reads.len().checked_sub(FEW) {
-        None | Some(0) => reads.join(", "),
-        Some(more) => format!("{} and {more} more", reads[..FEW].join(", ")),
-    }
 }
 
 fn table<'e>(entries: impl Iterator<Item = &'e Entry>, width: usize) -> Table {
     let mut table = Table::new();
     table.load_style(presets::NOTHING).set_content_arrangement(ContentArrangement::Dynamic);
     table.set_width(u16::try_from(width).unwrap_or(120).saturating_sub(2));
-    table.add_rows(entries.map(|entry| [entry.code.to_owned(), entry.name.to_owned(), summary(&entry.reads)]));
+    table.add_rows(entries.map(|entry| [entry.code.to_owned(), entry.name.to_owned(), entry.finds.clone()]));
     let fixed = |width| ColumnConstraint::Absolute(Width::Fixed(width));
     table.set_constraints([fixed(9), fixed(31)]);
     for column in table.column_iter_mut() {

@@ -10,6 +10,7 @@ use futures::FutureExt;
 use futures::future::BoxFuture;
 use jiff::Timestamp;
 
+use super::progress::Progress;
 use crate::cli::{Cli, Connection, Source as SourceFlags};
 use crate::diagnosis::{Diagnosis, Scope};
 use crate::examples;
@@ -23,6 +24,7 @@ use crate::facts::{Cost, Fact, Reading, Source, Why};
 use crate::lang::Text;
 use crate::lookup;
 use crate::report::SourceKind;
+use crate::screen::Screen;
 use crate::shell::Aim;
 
 /// The target to diagnose.
@@ -306,6 +308,19 @@ pub(super) async fn interruptible<T: Send + 'static>(
             Err(Failed::interrupted())
         }
     }
+}
+
+/// Runs a command's work to its end or to Ctrl-C, and shows its progress.
+pub(super) fn block_on<T: Send + 'static, W: Future<Output = Result<T, Failed>> + Send + 'static>(
+    screen: &Screen,
+    work: impl FnOnce(Progress) -> W,
+) -> Result<T, Failed> {
+    let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build()?;
+    let progress = Progress::start(screen);
+    let done = runtime.block_on(interruptible(work(progress.clone())));
+    runtime.shutdown_background();
+    progress.clear();
+    done
 }
 
 /// A cluster with no connection: every query gets the same answer, which the report shows.

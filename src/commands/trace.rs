@@ -6,7 +6,7 @@ use std::time::Instant;
 
 use serde::Serialize;
 
-use super::opening::{interruptible, open, target};
+use super::opening::{Target, block_on, open, target};
 use super::progress::Progress;
 use super::question::Question;
 use crate::check::Severity;
@@ -85,38 +85,13 @@ pub(super) fn run(cli: &Cli, typed: &str, screen: &Screen) -> Result<Exit, Faile
     let wanted = Wanted::new(typed, cli.source.namespace.as_deref());
     let mut question = Question::of(cli)?;
     question.lang = cli.output.language(screen);
-    let also = wanted.clone();
-    question.scope.also.push(Arc::new(move |facts| wants(facts, &also)));
     let target = target(cli)?;
-    let progress = Progress::start(screen);
-    let told = progress.clone();
-    let work = async move {
-        let started = Instant::now();
-        let opened = open(target, question.scope.timeout).await?;
-        question.ask(&opened, started, &told).await
-    };
-    let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build()?;
-    let asked = runtime.block_on(interruptible(work));
-    runtime.shutdown_background();
-    progress.clear();
-    let asked = asked?;
-    let traces = asked.diagnoses.iter().map(|diagnosis| {
-        diagnosis.cluster.as_ref()?;
-        trace(&diagnosis.facts(), &wanted).ok()
-    });
-    let mut seen: Vec<(Report, Trace)> =
-        asked.reports.iter().cloned().zip(traces).filter_map(|(report, trace)| Some((report, trace?))).collect();
-    for (report, trace) in &mut seen {
-        if let Trace::Volumes(volumes) = trace {
-            volumes.iter_mut().for_each(|volume| volume.add_findings(report));
-            volumes.sort_by_key(|volume| std::cmp::Reverse(volume.state()));
-        }
-    }
+    let (reports, seen) = block_on(screen, |progress| read(target, question, wanted.clone(), progress))?;
     let look = Look { width: screen.width, verbose: cli.output.verbose, quiet: cli.output.quiet };
     if seen.is_empty() {
         // No CephCluster was seen: the report says why.
         let document = Document::new(typed, Exit::Unknown, None);
-        let page = |_: &Document<'_>| asked.reports.iter().map(|report| why(report, &wanted.unseen(), look)).collect();
+        let page = |_: &Document<'_>| reports.iter().map(|report| why(report, &wanted.unseen(), look)).collect();
         super::print(screen, cli.output.output, &document, page)?;
         return Ok(Exit::Unknown);
     }
@@ -130,6 +105,48 @@ pub(super) fn run(cli: &Cli, typed: &str, screen: &Screen) -> Result<Exit, Faile
     };
     super::print(screen, cli.output.output, &document, page)?;
     Ok(exit)
+}
+
+/// As `-o json` prints it.
+pub(super) async fn json(
+    target: Target,
+    question: Question,
+    typed: &str,
+    ns: Option<&str>,
+) -> Result<serde_json::Value, Failed> {
+    let (_, seen) = read(target, question, Wanted::new(typed, ns), Progress::hidden()).await?;
+    if seen.is_empty() {
+        return Err(Failed::unseen(anyhow::anyhow!("no CephCluster was seen; diagnose says why")));
+    }
+    let (report, trace) = chosen(&seen).ok_or_else(|| nothing(typed, &seen))?;
+    Ok(serde_json::to_value(Document::new(typed, exit(trace), Some((report, trace))))?)
+}
+
+/// All reports, and those of a CephCluster with their trace.
+async fn read(
+    target: Target,
+    mut question: Question,
+    wanted: Wanted,
+    progress: Progress,
+) -> Result<(Vec<Report>, Vec<(Report, Trace)>), Failed> {
+    let also = wanted.clone();
+    question.scope.also.push(Arc::new(move |facts| wants(facts, &also)));
+    let started = Instant::now();
+    let opened = open(target, question.scope.timeout).await?;
+    let asked = question.ask(&opened, started, &progress).await?;
+    let traces = asked.diagnoses.iter().map(|diagnosis| {
+        diagnosis.cluster.as_ref()?;
+        trace(&diagnosis.facts(), &wanted).ok()
+    });
+    let mut seen: Vec<(Report, Trace)> =
+        asked.reports.iter().cloned().zip(traces).filter_map(|(report, trace)| Some((report, trace?))).collect();
+    for (report, trace) in &mut seen {
+        if let Trace::Volumes(volumes) = trace {
+            volumes.iter_mut().for_each(|volume| volume.add_findings(report));
+            volumes.sort_by_key(|volume| std::cmp::Reverse(volume.state()));
+        }
+    }
+    Ok((asked.reports, seen))
 }
 
 /// Of several CephClusters the one that holds the volume, else the first that found something.

@@ -6,10 +6,12 @@ use crate::check::Severity;
 use std::time::Duration;
 
 use anyhow::Context;
+use tokio::signal::ctrl_c;
 use tokio::task::JoinHandle;
 use tokio::time::{Instant, sleep, sleep_until};
 
 use self::show::Show;
+use super::keys;
 use super::opening::{Opened, Target, interruptible, open, target, to_diagnose};
 use super::progress::Progress;
 use super::question::Question;
@@ -26,6 +28,8 @@ use crate::watch::{Trip, look};
 
 /// The time of one diagnosis, and of one look.
 const LOOK: Duration = Duration::from_secs(60);
+/// The time of the diagnosis after `q` or Ctrl-C.
+const LAST_LOOK: Duration = Duration::from_secs(10);
 /// Changes that occur together are handled together.
 const TOGETHER: Duration = Duration::from_millis(300);
 /// Lifetime of a result while nothing changes: time passes, and Ceph is queried again.
@@ -53,7 +57,7 @@ pub(super) fn run(cli: &Cli, flags: &Watch, screen: &Screen) -> Result<Exit, Fai
     let show = Show::new(cli, question.lang, *screen);
     let watching = Watching { question, time, follows: flags.follow, progress: progress.clone(), show };
     let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build()?;
-    let exit = runtime.block_on(interruptible(watching.run(target)));
+    let exit = runtime.block_on(watching.run(target));
     runtime.shutdown_background();
     progress.clear();
     exit
@@ -76,24 +80,39 @@ enum End {
     /// The rest has long been unchanged.
     Still,
     Timeout,
+    Interrupted,
 }
 
 impl Watching {
     async fn run(mut self, target: Target) -> Result<Exit, Failed> {
         let deadline = Instant::now() + self.time;
-        let opened = open(target, self.question.scope.timeout).await?;
-        let (end, document) = match opened.live() {
+        let opened = interruptible(open(target, self.question.scope.timeout)).await?;
+        let end = match opened.live() {
             Some(live) => {
                 let followed = Followed::new(live.reopened());
-                let end = self.follow(&followed, &opened, deadline).await?;
-                (end, self.diagnose(&opened).await?)
+                tokio::select! {
+                    end = self.follow(&followed, &opened, deadline) => end?,
+                    () = keys::quit() => End::Interrupted,
+                    Ok(()) = ctrl_c() => End::Interrupted,
+                }
             }
-            None => (End::Over, self.once(&opened).await?),
+            None => End::Over,
+        };
+        if end == End::Interrupted {
+            self.show.clear();
+            self.question.scope.timeout = self.question.scope.timeout.min(LAST_LOOK);
+        }
+        let last =
+            async { if opened.live().is_some() { self.diagnose(&opened).await } else { self.once(&opened).await } };
+        let document = tokio::select! {
+            document = last => document?,
+            Ok(()) = ctrl_c() => return Err(Failed::interrupted()),
         };
         self.progress.clear();
         self.show.verdict(&document)?;
         // A user waiting for something that does not exist must not see a healthy result.
         Ok(match (document.exit(), end) {
+            (_, End::Interrupted) => Failed::interrupted().exit,
             (Exit::Healthy, End::Timeout) => Exit::Warning,
             (exit, _) => exit,
         })

@@ -1,6 +1,6 @@
 //! `why`: the whole cluster's diagnosis, from one object's point of view.
 
-mod alert;
+pub(super) mod alert;
 mod source;
 
 use std::time::{Duration, Instant};
@@ -8,7 +8,7 @@ use std::time::{Duration, Instant};
 use serde::Serialize;
 
 use self::source::AfterDiagnosis;
-use super::opening::{Opened, Target, interruptible, open, target};
+use super::opening::{Opened, Target, block_on, open, target};
 use super::progress::Progress;
 use super::question::Question;
 use crate::alerts::rules::Rule;
@@ -63,10 +63,15 @@ struct Item {
     details: Details,
 }
 
+/// Objects have no capitals in their names, so `alert/web-0` is still a pod in the namespace `alert`.
+pub(super) fn alert_name(typed: &str) -> Option<&str> {
+    typed
+        .strip_prefix("alert/")
+        .filter(|name| *name == "all" || name.contains(char::is_uppercase) || Rule::named(name).is_some())
+}
+
 pub(super) fn run(cli: &Cli, typed: &str, screen: &Screen) -> Result<Exit, Failed> {
-    // Objects have no capitals in their names, so `alert/web-0` is still a pod in the namespace `alert`.
-    let is_alert = |name: &&str| *name == "all" || name.contains(char::is_uppercase) || Rule::named(name).is_some();
-    if let Some(name) = typed.strip_prefix("alert/").filter(is_alert) {
+    if let Some(name) = alert_name(typed) {
         return alert::run(cli, name, screen);
     }
     let mut question = Question::of(cli)?;
@@ -77,14 +82,9 @@ pub(super) fn run(cli: &Cli, typed: &str, screen: &Screen) -> Result<Exit, Faile
         // Where someone who may not look into all namespaces looks for the CephCluster.
         options.namespace.clone_from(&ns);
     }
-    let progress = Progress::start(screen);
-    let (told, object) = (progress.clone(), typed.to_owned());
-    let work = async move { look(target, question, &object, ns.as_deref(), &told).await };
-    let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build()?;
-    let looks = runtime.block_on(interruptible(work));
-    runtime.shutdown_background();
-    progress.clear();
-    let looks = looks?;
+    let object = typed.to_owned();
+    let looks =
+        block_on(screen, |progress| async move { look(target, question, &object, ns.as_deref(), &progress).await })?;
     let exit = looks.iter().fold(Exit::Healthy, |worst, (subject, report)| worst.worse(exit(report, subject)));
     let document = Document {
         api_version: ApiVersion::V1,

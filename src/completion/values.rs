@@ -7,6 +7,7 @@ use std::time::Duration;
 use clap::{Command, ValueEnum};
 use clap_complete::engine::{ArgValueCompleter, CompletionCandidate};
 
+use crate::alerts::rules::Rule;
 use crate::check::{Area, Check};
 use crate::checks;
 use crate::clean::clean;
@@ -60,17 +61,21 @@ pub(super) fn added(command: Command, source: Arc<Option<Flags>>, name: Option<S
         .mut_subcommand("suppress", |suppress| add(suppress, "finding", completer(checks)))
         .mut_subcommand("guard", |guard| add(guard, "guard", completer(guarded)))
         .mut_subcommand("manifests", |manifests| add(manifests, "guard", completer(guarded)))
-        .mut_subcommand("fix", |fix| add(fix, "check", completer(checks)).mut_subcommands(past))
+        .mut_subcommand("fix", |fix| add(fix, "check", completer(fixable)).mut_subcommands(past))
+        .mut_subcommand("preflight", |preflight| add(preflight, "node", live(kinds::NODE)))
 }
 
-/// For `why`: the names after `kind/` or a type of daemon; otherwise PVCs, and the kinds once something is typed.
+const COMMON_KINDS: [&str; 5] = ["Pod", "pvc", "deploy", "Node", "alert"];
+
+/// For `why`: the names after `kind/` or a type of daemon; otherwise PVCs and kinds.
 fn objects(flags: Option<&Flags>, typed: &str) -> Vec<String> {
     let names = |kind| read(flags, kind).unwrap_or_default().into_iter();
     if let Some((word, _)) = typed.split_once('/') {
         let names: Vec<String> = match Target::parse(word) {
             Some(Target::Object(kind)) => names(kind).collect(),
             Some(Target::Pool) => names(kinds::BLOCK_POOL).collect(),
-            _ => Vec::from_iter((word == "alert").then(|| "all".to_owned())),
+            _ if word == "alert" => Rule::all().map(|it| it.name).chain(["all"]).map(str::to_owned).collect(),
+            _ => Vec::new(),
         };
         return names.iter().map(|name| format!("{word}/{name}")).collect();
     }
@@ -82,7 +87,13 @@ fn objects(flags: Option<&Flags>, typed: &str) -> Vec<String> {
     }
     let words =
         Target::all().flat_map(|it| [it.kind()].into_iter().chain(it.short_names().iter().copied())).chain(["alert"]);
-    names(kinds::CLAIM).chain(words.filter(|_| !typed.is_empty()).map(|it| format!("{}/", it.to_lowercase()))).collect()
+    names(kinds::CLAIM)
+        .chain(
+            words
+                .filter(|it| !typed.is_empty() || COMMON_KINDS.contains(it))
+                .map(|it| format!("{}/", it.to_lowercase())),
+        )
+        .collect()
 }
 
 /// `fix undo` and `fix finish` take the fixes applied from here.
@@ -121,6 +132,18 @@ fn checks(typed: &str) -> Names {
     let codes = checks::ALL.iter().map(|check| (check.code, check.name));
     let names = checks::ALL.iter().map(|check| (check.name, check.code)).filter(|_| !typed.is_empty());
     codes.chain(names).map(|(name, about)| (name.to_owned(), about.to_owned())).collect()
+}
+
+/// The checks that have a fix of their own, until something is typed.
+fn fixable(typed: &str) -> Names {
+    if !typed.is_empty() {
+        return checks(typed);
+    }
+    checks::ALL
+        .iter()
+        .filter(|it| plans::fix(it).is_some())
+        .map(|it| (it.code.to_owned(), it.name.to_owned()))
+        .collect()
 }
 
 /// Checks whose findings may be fixed unattended.

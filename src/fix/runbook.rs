@@ -112,14 +112,14 @@ pub fn runbook(id: &str, finding: &Finding, cluster: Option<&Cluster>, why_by_ha
     }
 }
 
-/// Whether mons or OSDs may notice it. A change of an application, of its volumes or of their class is known not to reach them.
+/// Whether mons or OSDs may notice it. A change of an application, of its volumes, buckets or their class is known not to reach them.
 fn can_affect_daemons(step: &Command, cluster: &Cluster) -> bool {
     let is_elsewhere = match step.text.split(' ').collect::<Vec<_>>()[..] {
         ["kubectl", "-n", ns, ..] => ns != cluster.ns && ns != cluster.operator_ns && !ns.starts_with("kube-"),
         ["kubectl", _, kind, ..] => ["storageclass", "volumesnapshotclass", "csidriver"].contains(&kind),
         _ => false,
     };
-    !step.only_reads() && !is_elsewhere
+    !step.only_reads() && !is_elsewhere && !step.text.contains(" radosgw-admin ")
 }
 
 /// Whether a line without a declaration may change something: any but a single, plain read. Ask [`Command::effect`] instead.
@@ -163,7 +163,7 @@ pub fn human(runbook: &Runbook, width: usize, lang: Lang) -> String {
     page.hang(&[], Ink::Bold, &clean(&runbook.finding, clean::SENTENCE));
     page.hang(&[(Ink::Plain, "  ")], Ink::Plain, &clean(&runbook.summary.told(lang), clean::SENTENCE));
     if let Some(why) = &runbook.why_by_hand {
-        page.label(&say!("Why this is not automated").told(lang));
+        page.label(&say!("Why it was not applied").told(lang));
         said(&mut page, "", why, lang);
     }
     page.label(&say!("Manual fix").told(lang));

@@ -19,7 +19,7 @@ use crate::why::{Answer, Subject};
 
 /// In a short answer: root causes, quotes of each, commands of each, things that were not seen, other findings.
 const CAUSES: usize = 3;
-const QUOTES: usize = 3;
+const QUOTES: usize = 4;
 const COMMANDS: usize = 10;
 const UNSEEN: usize = 5;
 const OTHERS: usize = 5;

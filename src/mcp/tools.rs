@@ -7,6 +7,8 @@ use schemars::JsonSchema;
 use serde::Deserialize;
 use serde_json::{Map, Value, json};
 
+use crate::capture::single::ceph_commands;
+
 /// All possible call arguments. Each tool takes a subset.
 #[derive(Clone, Debug, Default, Deserialize, JsonSchema)]
 #[serde(default)]
@@ -27,6 +29,29 @@ pub(crate) struct Arguments {
     pub code: String,
     /// The finding to plan for: a code, or an id returned by `diagnose`
     pub finding: String,
+    /// A kind as kubectl takes it: pods, pvc, cephcluster, configmap
+    pub kind: String,
+    /// The name of one object
+    #[schemars(with = "String")]
+    pub name: Option<String>,
+    /// The full name of a pod
+    pub pod: String,
+    /// One container; by default all of the pod
+    #[schemars(with = "String")]
+    pub container: Option<String>,
+    /// Read the log of the run before the last restart
+    pub previous: bool,
+    /// A Ceph command, without `ceph`
+    pub command: String,
+    /// A log line or an error message
+    pub message: String,
+    /// The name of an alert; by default all that fire
+    #[schemars(with = "String")]
+    pub alert: Option<String>,
+    /// Only the items that contain this text, in any case
+    pub search: String,
+    /// The `nextOffset` of the page before
+    pub offset: usize,
     /// Return the detailed response
     pub full: bool,
 }
@@ -39,12 +64,34 @@ pub(crate) enum Tool {
     Explain,
     Timeline,
     Plan,
+    Objects,
+    Events,
+    Logs,
+    Ceph,
+    Changes,
+    Trace,
+    Alerts,
+    Message,
 }
 
 const PLACE: [&str; 3] = ["bundle", "context", "namespace"];
 
 impl Tool {
-    pub const ALL: [Self; 5] = [Self::Diagnose, Self::Why, Self::Explain, Self::Timeline, Self::Plan];
+    pub const ALL: [Self; 13] = [
+        Self::Diagnose,
+        Self::Why,
+        Self::Explain,
+        Self::Timeline,
+        Self::Plan,
+        Self::Objects,
+        Self::Events,
+        Self::Logs,
+        Self::Ceph,
+        Self::Changes,
+        Self::Trace,
+        Self::Alerts,
+        Self::Message,
+    ];
 
     pub fn name(self) -> &'static str {
         match self {
@@ -53,6 +100,14 @@ impl Tool {
             Self::Explain => "explain",
             Self::Timeline => "timeline",
             Self::Plan => "plan_fix",
+            Self::Objects => "objects",
+            Self::Events => "events",
+            Self::Logs => "logs",
+            Self::Ceph => "ceph",
+            Self::Changes => "changes",
+            Self::Trace => "trace",
+            Self::Alerts => "alerts",
+            Self::Message => "explain_message",
         }
     }
 
@@ -71,17 +126,43 @@ impl Tool {
                 "Show a fix plan as a dry run: steps, commands, risks, and current blockers. Nothing is \
                  changed; a person applies it with `kubectl rookdoctor fix`."
             }
+            Self::Objects => "List the objects of a kind, or get one by name. Never Secrets.",
+            Self::Events => {
+                "List Events with their whole message, the newest first: all, or those of a kind or an object."
+            }
+            Self::Logs => "Read or search the logs of a pod of Rook, CSI or the network, the newest line first.",
+            Self::Ceph => "Get the JSON output of one of a fixed list of read-only Ceph commands.",
+            Self::Changes => {
+                "List recent changes of objects and Ceph settings, with old and new values, the newest first."
+            }
+            Self::Trace => "Follow a PVC or pod to its disks, or show who suffers if an OSD, node or pool is lost.",
+            Self::Alerts => "List Rook's Prometheus alerts that fire, whether each is real, and its causes.",
+            Self::Message => "Show what a log line or an error message is known to mean.",
         }
+    }
+
+    /// Whether `namespace` is that of an object, and not that of a CephCluster.
+    pub fn is_about_object(self) -> bool {
+        matches!(self, Self::Why | Self::Objects | Self::Events | Self::Logs | Self::Trace)
     }
 
     /// Its required and optional arguments.
     fn takes(self) -> (&'static [&'static str], Vec<&'static str>) {
         let place_and = |more: &[&'static str]| [&PLACE, more].concat();
+        let paged = |more: &[&'static str]| [&PLACE, more, &["search", "offset", "full"]].concat();
         match self {
             Self::Diagnose | Self::Timeline => (&[], place_and(&["full"])),
             Self::Why => (&["object"], place_and(&["full"])),
             Self::Explain => (&["code"], Vec::new()),
             Self::Plan => (&["finding"], place_and(&["full"])),
+            Self::Objects => (&["kind"], paged(&["name"])),
+            Self::Events => (&[], paged(&["kind", "name"])),
+            Self::Logs => (&["namespace", "pod"], paged(&["container", "previous"])),
+            Self::Ceph => (&["command"], paged(&[])),
+            Self::Changes => (&[], paged(&[])),
+            Self::Trace => (&["object"], paged(&[])),
+            Self::Alerts => (&[], paged(&["alert"])),
+            Self::Message => (&["message"], Vec::new()),
         }
     }
 
@@ -100,8 +181,11 @@ impl Tool {
             (name.to_owned(), property)
         };
         let mut properties: Map<String, Value> = names.map(property).collect();
-        if let Some(namespace) = properties.get_mut("namespace").filter(|_| self == Self::Why) {
+        if let Some(namespace) = properties.get_mut("namespace").filter(|_| self.is_about_object()) {
             namespace["description"] = "Namespace of the object".into();
+        }
+        if let Some(command) = properties.get_mut("command") {
+            command["enum"] = ceph_commands().into();
         }
         let schema = json!({"type": "object", "properties": properties, "required": needs,
             "additionalProperties": false});

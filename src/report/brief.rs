@@ -7,14 +7,11 @@ use textwrap::core::display_width;
 
 use crate::clean::telling;
 
+const BECAUSE: &[&str] =
+    &[", because ", ", probably because ", ": probably because ", "，因为", "，可能因为", "：可能因为"];
+
 /// Separators that end a self-contained clause, strongest first.
-const ENDS: &[&[&str]] = &[
-    &[". ", "。"],
-    &["; ", "；"],
-    &[", because ", ", probably because ", "，因为", "，可能因为"],
-    &[": ", "：", " ("],
-    &[", ", "，"],
-];
+const ENDS: &[&[&str]] = &[&[". ", "。"], &["; ", "；"], BECAUSE, &[": ", "：", " ("], &[", ", "，"]];
 
 /// At most so many columns: whole, or up to an end that leaves more than a third of the room filled.
 pub(crate) fn brief(text: &str, room: usize) -> String {
@@ -22,6 +19,14 @@ pub(crate) fn brief(text: &str, room: usize) -> String {
         return text.to_owned();
     }
     format!("{} …", clause(text, room.saturating_sub(2)).unwrap_or_else(|| words(text, room.saturating_sub(2))))
+}
+
+/// The same, but the symptom is shortened before its reason.
+pub(crate) fn with_reason(text: &str, room: usize) -> String {
+    let start = BECAUSE.iter().filter_map(|it| text.find(it)).min().filter(|_| display_width(text) > room);
+    let Some((symptom, reason)) = start.map(|at| text.split_at(at)) else { return brief(text, room) };
+    let symptom = brief(symptom, room.saturating_sub(display_width(reason)).max(room / 3));
+    format!("{symptom}{}", brief(reason, room.saturating_sub(display_width(&symptom))))
 }
 
 /// The longest self-contained prefix.
@@ -48,10 +53,7 @@ fn beginning(text: &str, room: usize) -> &str {
 
 /// Only the first thing that a sentence says, to name it among others.
 pub(crate) fn gist(text: &str, room: usize) -> String {
-    let end = ["; ", "；", ", because ", ", probably because ", ": probably because ", "，因为", "，可能因为"]
-        .iter()
-        .filter_map(|end| text.find(end))
-        .min();
+    let end = ["; ", "；"].iter().chain(BECAUSE).filter_map(|end| text.find(end)).min();
     let first = &text[..end.unwrap_or(text.len())];
     if display_width(first) <= room {
         return first.to_owned();
@@ -62,7 +64,7 @@ pub(crate) fn gist(text: &str, room: usize) -> String {
 /// Log line prefixes of klog, Rook and Ceph.
 static LOGGERS: LazyLock<Option<Regex>> = LazyLock::new(|| {
     Regex::new(
-        r"(?-u)^(?:[IWEF]\d{4} [\d:.]+ +\d+ [\w.-]+:\d+\] |\d{4}-\d\d-\d\d[T ][\d:.]+(?:Z|[+-]\d+)? (?:[IWEDC] \| [\w-]+: |[0-9a-f]{8,} +-?\d+ )?)",
+        r"(?-u)^(?:[IWEF]\d{4} [\d:.]+ +\d+ [\w.-]+:\d+\] |(?:debug )?\d{4}-\d\d-\d\d[T ][\d:.]+(?:Z|[+-]\d+)? (?:[IWEDC] \| [\w-]+: |[0-9a-f]{8,} +-?\d+ )?)",
     )
     .ok()
 });
@@ -72,7 +74,18 @@ pub(super) fn excerpt(text: &str, room: usize) -> String {
     let message = LOGGERS.as_ref().map_or(text.into(), |loggers| loggers.replace(text, ""));
     // The scheduler says it once more, as seen by preemption.
     let message = message.split(" preemption: ").next().unwrap_or_default();
-    telling(message, room)
+    let message = message.trim_end_matches(" no new claims to deallocate,");
+    match message.split_once(" nodes are available: ").filter(|_| display_width(message) > room) {
+        Some((_, reasons)) => scheduler_reasons(reasons, room),
+        None => telling(message, room),
+    }
+}
+
+/// A pod that is bound to one node never matches the others, so that clause comes last.
+fn scheduler_reasons(reasons: &str, room: usize) -> String {
+    let mut reasons: Vec<&str> = reasons.trim_end_matches('.').split(", ").collect();
+    reasons.sort_by_key(|it| it.ends_with("node affinity/selector"));
+    format!("… {}", brief(&reasons.join(", "), room.saturating_sub(2)))
 }
 
 #[cfg(test)]
@@ -86,6 +99,15 @@ mod tests {
         assert_eq!(brief("delete the pod, wait; the rest comes by itself", 40), "delete the pod, wait …");
         assert_eq!(brief("一二三四五六；七八九十一二三四五", 20), "一二三四五六 …");
         assert_eq!(gist("osd.1 is down, because its pod waits", 80), "osd.1 is down");
+    }
+
+    #[test]
+    fn the_reason_stays() {
+        let sentence = "osd.1 and osd.2 are down on two of the three nodes, because their disks are gone";
+        assert_eq!(with_reason(sentence, 57), "osd.1 and osd.2 are down …, because their disks are gone");
+        let message =
+            "0/3 nodes are available: 2 node(s) didn't match Pod's node affinity/selector, 1 Insufficient memory.";
+        assert_eq!(excerpt(message, 40), "… 1 Insufficient memory …");
     }
 
     #[test]

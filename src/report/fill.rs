@@ -196,7 +196,7 @@ fn finding(diagnosis: &Diagnosis, at: usize, decided: &mut Decided, lang: Lang) 
         consequences: consequences.iter().map(|&at| id_at(at)).collect(),
         unexplained: check.is_symptom && diagnosis.is_root(at) && !finding.has_reason,
         not_ruled_out: not_ruled_out.iter().map(|code| (*code).to_owned()).collect(),
-        remedy: remedy(&diagnosis.findings[at], lang),
+        remedy: remedy(&diagnosis.findings[at], diagnosis.is_unexplained(at), lang),
         suppressed: decided.suppressed.remove(&at),
         expired_suppression: decided.expired.remove(&at),
     }
@@ -211,9 +211,14 @@ pub(super) fn evidence(evidence: &check::Evidence) -> Evidence {
     }
 }
 
-fn remedy(placed: &Placed, lang: Lang) -> Remedy {
+fn remedy(placed: &Placed, is_unexplained: bool, lang: Lang) -> Remedy {
     let remedy = &placed.finding.remedy;
-    let steps = remedy.current_steps();
+    let mut steps = remedy.current_steps().into_owned();
+    // Without a cause, a change is a guess. `fix` still has these steps, and asks first.
+    if is_unexplained && let Some(change) = steps.iter().position(|it| !it.only_reads()) {
+        let rest = steps.split_off(change);
+        steps.extend(rest.into_iter().filter(|it| it.only_reads() && it.precondition.is_none()));
+    }
     let lines = crate::shell::lines_in(&steps, lang);
     let whole = lines.iter().zip(steps.iter()).filter(|(line, _)| line.chars().count() <= clean::COMMAND);
     let (commands, steps) = whole.map(|(line, step)| (clean(line, clean::COMMAND), Step::from(step))).unzip();

@@ -3,7 +3,7 @@
 use super::words::{ago, blindness, full_name, left, nothing_seen};
 use super::{Declaration, Finding, Remedy, Report, SourceKind, Step, Verdict};
 use crate::check::Activity;
-use crate::check::{Check, Confidence, FixKind};
+use crate::check::{Check, Confidence, FixKind, Severity};
 use crate::checks::ALL;
 
 use crate::lang::{Text, listed};
@@ -104,22 +104,35 @@ pub(super) fn shows_commands(remedy: &Remedy) -> bool {
     remedy.fix != FixKind::Auto && remedy.commands.len() <= COMMANDS
 }
 
-/// The one command to run next: the fix if the cause is known, or else the check that decides.
-pub(super) fn next(report: &Report, finding: &Finding) -> String {
+/// The one command to run next: `fix` if it has a plan for a known cause, or else the check that decides.
+fn next(report: &Report, finding: &Finding) -> String {
     let is_live = report.cluster.as_ref().is_some_and(|cluster| cluster.source == SourceKind::Live);
     let (remedy, is_known) = (&finding.remedy, finding.confidence > Confidence::Low);
-    let has_change = remedy.steps.iter().any(|it| it.declaration.effect != Effect::Reads);
+    let is_in_progress =
+        remedy.commands.is_empty() && report.degraded.as_ref().is_some_and(|it| it.in_progress.is_some());
     match deciding_check(remedy) {
-        _ if finding.area == "ACC" || !shows_commands(remedy) => fix_command(report, finding),
-        _ if is_live && remedy.can_apply => fix_command(report, finding),
+        _ if finding.area == "ACC" || (is_known && remedy.can_apply) => fix_command(report, finding),
         _ if is_live && needs_probe(finding) => PROBE.to_owned(),
-        _ if is_known && has_change => fix_command(report, finding),
         Some(check) => check.to_owned(),
+        None if !shows_commands(remedy) => "kubectl rookdoctor -v".to_owned(),
         None if !is_known && report.timeline.is_none() => "kubectl rookdoctor -v --timeline".to_owned(),
-        // After the remedy: it ends when the cluster is healthy.
-        None if is_known && is_live => "kubectl rookdoctor --wait --timeout 10m".to_owned(),
+        None if is_live && is_in_progress => "kubectl rookdoctor --wait --timeout 10m".to_owned(),
         None => format!("kubectl rookdoctor explain {}", finding.code),
     }
+}
+
+/// `why` for the first of its objects that has a path.
+pub(super) fn why_command(report: &Report, finding: &Finding) -> Option<String> {
+    const KINDS: [&str; 6] = ["Pod", "Deployment", "DaemonSet", "Node", "PersistentVolumeClaim", "ObjectBucketClaim"];
+    let object =
+        finding.objects.iter().find(|it| KINDS.contains(&&*it.kind) || it.api_version.starts_with("ceph.rook.io/"))?;
+    let ns = object.namespace.as_ref().map(|it| format!("{it}/")).unwrap_or_default();
+    let name = quoted(&format!("{}/{ns}{}", object.kind.to_lowercase(), object.name));
+    (!is_pasted(report)).then(|| format!("kubectl rookdoctor why {name} -v{}", report.again))
+}
+
+fn is_pasted(report: &Report) -> bool {
+    report.recording.as_ref().is_some_and(|recording| !recording.pieces.is_empty())
 }
 
 /// The first step that only reads, can be pasted here as it is, and is short enough for the last line.
@@ -131,7 +144,13 @@ fn deciding_check(remedy: &Remedy) -> Option<&str> {
             && !step.command.starts_with("kubectl rookdoctor");
         *effect == Effect::Reads && host.is_none() && precondition.is_none() && is_complete
     };
-    remedy.steps.iter().find(is_ready).map(|it| it.command.as_str())
+    // A read after a change verifies that change.
+    remedy
+        .steps
+        .iter()
+        .take_while(|it| it.declaration.effect == Effect::Reads)
+        .find(is_ready)
+        .map(|it| it.command.as_str())
 }
 
 /// Whether only a network test can reveal more.
@@ -145,7 +164,7 @@ fn needs_probe(finding: &Finding) -> bool {
 }
 
 /// The command that shows what to do, and asks before it changes anything.
-pub(super) fn fix_command(report: &Report, finding: &Finding) -> String {
+fn fix_command(report: &Report, finding: &Finding) -> String {
     let remedy = &finding.remedy;
     if finding.code == "ACC002" {
         return "kubectl rookdoctor rbac --check".to_owned();
@@ -154,6 +173,9 @@ pub(super) fn fix_command(report: &Report, finding: &Finding) -> String {
     let first = remedy.commands.first().filter(|_| finding.area == "ACC");
     if let Some(first) = first {
         return first.clone();
+    }
+    if finding.confidence == Confidence::Low && finding.severity > Severity::Info {
+        return "kubectl rookdoctor -v".to_owned();
     }
     if remedy.fix == FixKind::Advice && remedy.commands.is_empty() {
         return format!("kubectl rookdoctor explain {}", finding.code);
@@ -174,7 +196,7 @@ pub(super) fn fix_command_here(report: &Report, finding: &Finding) -> String {
 
 fn here(report: &Report, finding: &Finding, next: String) -> String {
     // Pasted input cannot be fixed from here, and is not read twice.
-    if report.recording.as_ref().is_some_and(|recording| !recording.pieces.is_empty()) {
+    if is_pasted(report) {
         return format!("kubectl rookdoctor explain {}", finding.code);
     }
     let reads_cluster =

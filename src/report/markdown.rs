@@ -65,7 +65,7 @@ fn verdict(text: &mut String, report: &Report) {
         line!(text, "\n> {}", plain(note));
     }
     if let Some(root) = headline::first_root(report) {
-        line!(text, "\n{}", say!("**Next:** {}", code(&headline::next(report, root))).told(lang));
+        line!(text, "\n{}", say!("**Next:** {}", code(&headline::next_here(report, root))).told(lang));
     }
 }
 
@@ -88,7 +88,7 @@ fn root_cause(text: &mut String, report: &Report, root: &Finding) {
     }
     line!(text, "\n{}", say!("**What to do:** {}", plain(&root.remedy.summary)).told(lang));
     if root.remedy.fix == FixKind::Auto {
-        fenced(text, "sh", &headline::fix_command(report, root));
+        fenced(text, "sh", &headline::fix_command_here(report, root));
         line!(text, "\n{}", say!("or manually").told(lang));
     }
     if !root.remedy.commands.is_empty() {

@@ -8,8 +8,7 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::Object;
-use crate::clean::sentence;
-use crate::clean::{self, clean};
+use crate::clean::{self, sentence};
 use crate::lang::{Lang, Text};
 use crate::say;
 pub use crate::timeline::MarkKind;
@@ -56,12 +55,23 @@ fn mark(moment: &Moment, lang: Lang) -> Mark {
     Mark {
         at: moment.at,
         kind: moment.kind,
-        what: clean(&moment.what.told(lang), clean::EXCERPT),
+        what: start_and_reason(&moment.what.told(lang), clean::EXCERPT),
         about: moment.about.as_ref().map(Object::of),
         from: sentence(&moment.from),
         bad: moment.bad,
         first_bad: moment.first_bad,
     }
+}
+
+/// A long message keeps its start, which says what failed, and its end, which says why.
+pub(super) fn start_and_reason(message: &str, at_most: usize) -> String {
+    let message = clean::clean(message, 64 * 1024);
+    let short = clean::telling(&message, at_most);
+    if !short.starts_with('…') {
+        return short;
+    }
+    let start: String = message.split(": ").take(2).collect::<Vec<_>>().join(": ").chars().take(at_most / 4).collect();
+    format!("{start} {}", clean::telling(&message, at_most - at_most / 4 - 3))
 }
 
 /// Lines before and after the first bad one that are always shown.
@@ -107,6 +117,11 @@ pub(crate) fn chosen(lines: &[Line<'_>], most: usize) -> Vec<usize> {
     let distance = |at: usize| first.map_or(lines.len() - at, |first| at.abs_diff(first));
     let is_near = |at: usize| first.is_some() && distance(at) <= AROUND;
     let mut ranked: Vec<usize> = (0..lines.len()).collect();
+    // Of the time before, a change may be the trigger; an error belongs to an earlier fault.
+    let is_earlier = |at: usize| first.is_some_and(|first| at < first) && !is_near(at);
+    ranked.retain(|&at| {
+        most >= lines.len() || !is_earlier(at) || matches!(lines[at].mark.kind, MarkKind::Change | MarkKind::Boot)
+    });
     ranked.sort_by_key(|&at| (Reverse(is_near(at)), !lines[at].mark.bad, distance(at)));
     let kept: BTreeSet<usize> = ranked.into_iter().take(most).collect();
     kept.into_iter().collect()

@@ -5,6 +5,7 @@ mod details;
 use super::consumer::{Conclusion, Outcome};
 use super::path::Phase;
 use super::{Answer, Subject};
+use crate::check::Confidence;
 use crate::clean;
 use crate::page::{Ink, Page};
 use crate::report::human::format::severity;
@@ -26,8 +27,8 @@ pub fn why(report: &Report, subject: &Subject, look: Look) -> String {
         return page.finish();
     };
     let (ink, mark) = severity(answer.about.first().map_or(root.severity, |first| first.severity));
-    let first = [(ink, mark), (Ink::Plain, " "), (Ink::Bold, subject.title.as_str()), (Ink::Plain, ": ")];
-    page.hang_below(&first, &[(Ink::Plain, "  ")], Ink::Bold, &brief::brief(&root.summary, page.room(3)));
+    let summary = brief::with_reason(&root.summary, page.room(4));
+    page.hang(&[(ink, mark), (Ink::Plain, " ")], Ink::Bold, &format!("{}: {summary}", subject.title));
     // A finding about something that it needs may not be the reason why it fails.
     let is_named = answer.about.iter().any(|it| subject.is_met_by(it));
     if let Some(it) = subject.conclusion.as_ref().filter(|it| !is_named && it.outcome != Outcome::Works) {
@@ -44,7 +45,11 @@ pub fn why(report: &Report, subject: &Subject, look: Look) -> String {
         let summary = brief::gist(&step.summary, page.room(1));
         page.hang(&[(Ink::Dim, arrow), (ink, mark), (Ink::Plain, " ")], Ink::Plain, &summary);
     }
-    page.heading(&say!("WHAT TO DO").told(report.lang));
+    if look.verbose || root.confidence < Confidence::High {
+        page.blank();
+        cause::observed(&mut page, report, root, look);
+    }
+    page.heading(&cause::remedy_heading(root).told(report.lang));
     cause::brief_remedy(&mut page, report, root);
     let others: Vec<_> = answer.about.iter().filter(|it| answer.way.iter().all(|step| step.id != it.id)).collect();
     if !others.is_empty() {

@@ -1,5 +1,7 @@
 //! `mcp`: an agent talks to the real program over pipes.
 
+mod evidence;
+
 use std::collections::BTreeMap;
 use std::fs;
 use std::io::{BufRead, BufReader, Read, Write};
@@ -94,7 +96,24 @@ fn all_tools_only_read_and_say_what_they_take() {
     let tools = agent.ask("tools/list", &json!({}));
     let tools = tools["result"]["tools"].as_array().unwrap();
     let names: Vec<&str> = tools.iter().map(|tool| tool["name"].as_str().unwrap()).collect();
-    assert_eq!(names, ["diagnose", "why", "explain", "timeline", "plan_fix"]);
+    assert_eq!(
+        names,
+        [
+            "diagnose",
+            "why",
+            "explain",
+            "timeline",
+            "plan_fix",
+            "objects",
+            "events",
+            "logs",
+            "ceph",
+            "changes",
+            "trace",
+            "alerts",
+            "explain_message"
+        ]
+    );
     for tool in tools {
         assert_eq!(tool["annotations"]["readOnlyHint"], true, "{tool}");
         jsonschema::meta::validate(&tool["inputSchema"]).unwrap();
@@ -323,7 +342,6 @@ fn a_live_cluster_is_quoted_without_secrets_and_left_as_it_is() {
 
 /// The client that agents are built on.
 #[test]
-#[cfg_attr(not(feature = "nightly"), ignore = "nightly")]
 fn the_public_python_client_is_served() {
     let own = Path::new(env!("CARGO_MANIFEST_DIR")).join("target/mcp/bin/python");
     let needed = std::env::var_os(PYTHON).map(PathBuf::from);
@@ -337,15 +355,16 @@ fn the_public_python_client_is_served() {
     let mut command = Command::new(python);
     command.arg(script).args([env!("CARGO_BIN_EXE_kubectl-rookdoctor"), "mcp", "--example", STORY]);
     let mut client = command.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().unwrap();
-    let calls = json!([["diagnose", {}], ["explain", {"code": "OVN007"}], ["why", {"object": "nobody-0"}]]);
+    let mut calls = json!([["diagnose", {}], ["explain", {"code": "OVN007"}], ["why", {"object": "nobody-0"}]]);
+    calls.as_array_mut().unwrap().extend(evidence::calls().map(|it| json!(it)));
     client.stdin.take().unwrap().write_all(calls.to_string().as_bytes()).unwrap();
     let output = client.wait_with_output().unwrap();
     assert!(output.status.success(), "{output:?}");
     let said: Value = serde_json::from_slice(&output.stdout).unwrap();
-    assert_eq!(said["tools"].as_array().unwrap().len(), 5);
+    assert_eq!(said["tools"].as_array().unwrap().len(), 13);
     let answers = said["answers"].as_array().unwrap();
     let errors: Vec<bool> = answers.iter().map(|answer| answer["isError"] == true).collect();
-    assert_eq!(errors, [false, false, true], "{said}");
+    assert_eq!(errors, Vec::from_iter((0..11).map(|at| at == 2)), "{said}");
     let diagnosed = data(answers[0]["content"][0]["text"].as_str().unwrap());
     assert!(diagnosed["clusters"][0]["rootCauses"][0]["finding"].as_str().unwrap().starts_with("OVN007/"));
 }

@@ -80,11 +80,20 @@ fn told() -> BTreeSet<String> {
             collect(&placed.finding.remedy.summary, &mut texts);
         }
     }
+    texts.extend(rookdoctor::examples::ALL.iter().map(|it| it.about.to_owned()));
+    texts.extend(help(&<rookdoctor::cli::Cli as clap::CommandFactory>::command()));
     texts.extend(State::ALL.iter().flat_map(|state| [state.words(), state.reach().words()]).map(str::to_owned));
     texts
 }
 
 /// The templates of a text, its phrases, and those of its arguments.
+fn help(command: &clap::Command) -> Vec<String> {
+    let own = [command.get_about(), command.get_after_help()]
+        .into_iter()
+        .chain(command.get_arguments().map(clap::Arg::get_help));
+    own.flatten().map(ToString::to_string).chain(command.get_subcommands().flat_map(help)).collect()
+}
+
 fn collect(text: &Text, texts: &mut BTreeSet<String>) {
     fn within(arg: &Arg, texts: &mut BTreeSet<String>) {
         match arg {

@@ -62,6 +62,7 @@ mod resources;
 mod rollback;
 mod saved;
 mod scenarios;
+mod screens;
 mod secret_fixtures;
 mod serve;
 mod suite;

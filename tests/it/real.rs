@@ -151,3 +151,9 @@ fn every_file_of_a_capture_is_opened() {
     });
     assert_eq!(dropped.concat(), [""; 0]);
 }
+
+#[test]
+fn a_capture_that_was_repacked_in_part_is_reported_as_damaged() {
+    let (_, screen) = diagnose("csi-cluster-id-unknown", &[]);
+    assert!(screen.contains("a directory has content"), "{screen}");
+}

@@ -31,7 +31,7 @@ fn codes_and_names_are_unique_and_in_order() {
 
 #[test]
 fn every_page_has_its_five_headings_with_text() {
-    let headings = ["What it looks at", "Why it matters", "Confirm by hand", "Fix", "References"];
+    let headings = ["What it finds", "What it looks at", "Why it matters", "Confirm by hand", "Fix", "References"];
     for check in checks::ALL {
         let sections: Vec<&str> = check.docs.split("\n # ").collect();
         let found: Vec<&str> = sections.iter().map(|s| s.lines().next().unwrap().trim_matches(['#', ' '])).collect();

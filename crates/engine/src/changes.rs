@@ -17,11 +17,11 @@ use std::cmp::Reverse;
 
 use jiff::Timestamp;
 
-use crate::check::{Evidence, ObjectRef, Text};
+use crate::check::{Evidence, ObjectRef, RecentChange, Text};
 use crate::clean::clean;
 use crate::components::operator::OPERATOR;
 use crate::facts::query::SettingKind;
-use crate::facts::{Facts, Kind, LogLine};
+use crate::facts::{Facts, Gap, Kind, LogLine, Unknown};
 use crate::lang::listed;
 use crate::objects::kube::Meta;
 use crate::reads::Reads;
@@ -172,6 +172,13 @@ pub(crate) fn read(facts: &Facts<'_>) -> (Vec<Change>, Reads) {
     all.retain(|it| !it.fields.is_empty());
     all.sort_by_key(|it| Reverse(it.at));
     (all, reads)
+}
+
+/// All recorded changes, the newest first, and the records that could not be read.
+pub fn recent_changes(facts: &Facts<'_>) -> Result<(Vec<RecentChange>, Vec<Unknown>), Gap> {
+    let (all, mut reads) = read(facts);
+    let unread = std::mem::take(&mut reads.failed);
+    reads.finish((all.iter().map(|it| RecentChange { at: it.at, what: it.text() }).collect(), unread))
 }
 
 /// The metadata of the objects that are searched for changes, as far as they have been read.

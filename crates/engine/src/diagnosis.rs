@@ -27,7 +27,7 @@ use futures::future::{join, join_all};
 use jiff::Timestamp;
 
 use crate::causes;
-use crate::check::{Check, Finding, FixKind, Place, Severity};
+use crate::check::{Check, Confidence, Finding, FixKind, Place, Severity};
 use crate::configuration::{Comparison, Configuration};
 use crate::degraded::{Degraded, degraded};
 use crate::facts::pieces::Pieces;
@@ -115,6 +115,8 @@ pub struct Basis {
     namespace: Option<String>,
     /// Always kept. It is here because [`Diagnosis`] can get no new field.
     degraded: Degraded,
+    /// Without a search for causes, `low` is only the default confidence.
+    is_searched: bool,
 }
 
 impl fmt::Debug for Basis {
@@ -139,6 +141,13 @@ impl Diagnosis {
     /// A warning or critical finding that no other warning or critical finding explains.
     pub fn is_root(&self, at: usize) -> bool {
         self.roots.contains(&at)
+    }
+
+    /// Whether a search has left the cause of this fault not established.
+    #[doc(hidden)]
+    pub fn is_unexplained(&self, at: usize) -> bool {
+        let Finding { severity, explanation, .. } = &self.findings[at].finding;
+        self.basis.is_searched && *severity > Severity::Info && explanation.confidence == Confidence::Low
     }
 
     /// All findings below this one, each once.
@@ -198,7 +207,7 @@ pub async fn diagnose_since(
     let mut decided = decided.into_iter().map(|(_, answer)| decisions::text(answer));
     // It is large, and most have no use for it.
     let kept = |basis: &Basis| if scope.also.is_empty() { Basis::default() } else { basis.clone() };
-    let basis = Basis { store: Arc::new(reader.store), now: source.now(), namespace, degraded: Degraded::default() };
+    let basis = Basis { store: Arc::new(reader.store), now: source.now(), namespace, ..Basis::default() };
     let conclude_one = |cluster: &Option<&Cluster>| {
         let facts = Facts::new(&basis.store, *cluster, basis.now, basis.namespace.as_deref());
         let overviews = scope.overviews.iter().filter_map(|overview| listing(&facts, overview));
@@ -208,7 +217,7 @@ pub async fn diagnose_since(
             overviews: overviews.collect(),
             suppressions,
             rounds: reader.rounds,
-            basis: Basis { degraded: diagnosis.basis.degraded, ..kept(&basis) },
+            basis: Basis { degraded: diagnosis.basis.degraded, is_searched: !scope.as_written, ..kept(&basis) },
             ..diagnosis
         }
     };

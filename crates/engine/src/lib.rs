@@ -51,6 +51,6 @@ pub mod timeline;
 pub mod vitals;
 
 #[doc(hidden)]
-pub use changes::safe_previous_template;
+pub use changes::{recent_changes, safe_previous_template};
 use rookdoctor_facts::{clean, facts, json_text, objects, products, redact};
 use rookdoctor_knowledge::{hazard, knowledge, lang, operation, plural, say, shell, state};

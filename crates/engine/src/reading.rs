@@ -32,6 +32,7 @@ mod of_release;
 mod onset;
 mod origin;
 pub mod pasted;
+mod peers;
 mod redundant;
 mod references;
 mod related;
@@ -47,7 +48,7 @@ mod trust;
 use std::collections::BTreeSet;
 
 use crate::check::confidence::is_looked_for;
-use crate::check::{Area, Check, Evidence, Finding, FixKind, RuledOut, Severity};
+use crate::check::{Area, Check, Confidence, Evidence, Finding, FixKind, RuledOut, Severity};
 use crate::facts::{Fact, Facts, Gap, both};
 use crate::hazards;
 use crate::needs;
@@ -83,6 +84,8 @@ pub(crate) struct Analysis {
     error: Option<Evidence>,
     /// Measurements from the node.
     measured: Vec<Evidence>,
+    /// The failed pod's own errors, and its differences from healthy peers.
+    compared: Vec<Evidence>,
     /// Commands that show a person what could not be read on the node.
     by_hand: Vec<Command>,
     /// Further steps of the remedy.
@@ -100,6 +103,7 @@ impl Analysis {
             ruled_out: Vec::new(),
             error: None,
             measured: Vec::new(),
+            compared: Vec::new(),
             by_hand: Vec::new(),
             recovery: Vec::new(),
             trigger: None,
@@ -108,6 +112,17 @@ impl Analysis {
 
     pub fn best(&self) -> &Candidate {
         candidate::choose(&self.own, &self.others)
+    }
+
+    /// Adds the evidence that needs no rule, unless the cause is confirmed.
+    pub fn add_comparison(&self, finding: &mut Finding) {
+        if finding.explanation.confidence == Confidence::High {
+            return;
+        }
+        let is_new = |new: &&Evidence| finding.evidence.iter().all(|it| it.excerpt != new.excerpt);
+        let new: Vec<Evidence> = self.compared.iter().filter(is_new).cloned().collect();
+        let at = finding.evidence.len().min(if finding.explanation.confidence == Confidence::Low { 1 } else { 2 });
+        finding.evidence.splice(at..at, new);
     }
 
     fn rule_out(&mut self, cause: Option<RuledOut>) {

@@ -204,9 +204,7 @@ impl Source for Live {
         async move {
             match (self.answer(fact).await, fact) {
                 // A capture has the pods of some namespaces only.
-                (Err(Why::Malformed(why)), Fact::List { kind, ns: None, select })
-                    if *kind == kinds::POD && why == Why::NotCaptured.to_string() =>
-                {
+                (Err(Why::NotCaptured), Fact::List { kind, ns: None, select }) if *kind == kinds::POD => {
                     self.captured_part(*kind, select).await
                 }
                 (answer, _) => answer.map(Reading::from),

@@ -60,6 +60,10 @@ pub(in crate::commands) fn run(line: &str, format: Format, lang: Lang, screen: &
     Ok(if is_known { Exit::Healthy } else { Exit::Unknown })
 }
 
+pub(in crate::commands) fn json(line: &str) -> serde_json::Result<serde_json::Value> {
+    serde_json::to_value(explain(&clean(line, MAX_LENGTH)))
+}
+
 fn explain(line: &str) -> Explanation {
     let (all, versions) = (knowledge::all(), Versions::new());
     let mut ranked = all.meanings(line, &[], &versions);

@@ -44,6 +44,8 @@ impl Walk<'_> {
         })
         .await;
         let consumers = consumers.unwrap_or_default();
+        tell(session, &say!("{}: {}", placed.check.code, placed.finding.summary));
+        tell(session, &say!("remedy: {}", placed.finding.remedy.summary));
         let prompt = say!("Run it, then press Enter; or type q to stop:").told(session.lang);
         for (at, step) in steps.iter().enumerate().filter(|(_, step)| step.is_manual) {
             if step.number > done {

@@ -138,6 +138,11 @@ impl Show {
         Ok(())
     }
 
+    /// Removes the picture.
+    pub fn clear(&self) {
+        self.bar.iter().for_each(ProgressBar::finish_and_clear);
+    }
+
     /// Leaves the last picture where it is.
     pub fn end(&self, course: &Course, now: Timestamp, is_over: bool) -> anyhow::Result<()> {
         if let Some(bar) = &self.bar {

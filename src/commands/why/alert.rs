@@ -13,7 +13,7 @@ use crate::alerts::trends::Trend;
 use crate::alerts::{Answer, Observed, State, Verdict, human};
 use crate::clean::sentence;
 use crate::cli::Cli;
-use crate::commands::opening::{interruptible, open, target};
+use crate::commands::opening::{block_on, open, target};
 use crate::commands::progress::Progress;
 use crate::commands::question::{Diagnosed, Question};
 use crate::exit::{Exit, Failed};
@@ -52,8 +52,33 @@ struct Alert<'d> {
 }
 
 pub(super) fn run(cli: &Cli, name: &str, screen: &Screen) -> Result<Exit, Failed> {
-    let rule = (name != "all").then(|| Rule::named(name).ok_or_else(|| no_such_alert(name))).transpose()?;
-    let (Diagnosed { diagnoses, reports }, metrics) = read(cli, screen)?;
+    let (rule, mut question) = (rule(name)?, Question::of(cli)?);
+    question.lang = cli.output.language(screen);
+    let read = block_on(screen, |progress| read(cli.clone(), question, progress))?;
+    answer(cli, rule, read, screen.width, |document, page, exit| {
+        crate::commands::print(screen, cli.output.output, document, |_| page)?;
+        Ok(exit)
+    })
+}
+
+/// As `-o json` prints it.
+pub(in crate::commands) async fn json(cli: &Cli, question: Question, name: &str) -> Result<serde_json::Value, Failed> {
+    let rule = rule(name)?;
+    let read = read(cli.clone(), question, Progress::hidden()).await?;
+    answer(cli, rule, read, 0, |document, _, _| Ok(serde_json::to_value(document)?))
+}
+
+fn rule(name: &str) -> Result<Option<Rule>, Failed> {
+    (name != "all").then(|| Rule::named(name).ok_or_else(|| no_such_alert(name))).transpose()
+}
+
+fn answer<T>(
+    cli: &Cli,
+    rule: Option<Rule>,
+    (Diagnosed { diagnoses, reports }, metrics): (Diagnosed, Result<Metrics, Text>),
+    width: usize,
+    deliver: impl FnOnce(&Document<'_>, String, Exit) -> Result<T, Failed>,
+) -> Result<T, Failed> {
     let namespaces = Vec::from_iter(diagnoses.iter().filter_map(|it| Some(it.cluster.as_ref()?.ns.as_str())));
     let chosen = cli.source.namespace.as_deref().filter(|it| namespaces.contains(it));
     let observed = Vec::from_iter(diagnoses.iter().zip(&reports).filter_map(|(diagnosis, report)| {
@@ -74,40 +99,34 @@ pub(super) fn run(cli: &Cli, name: &str, screen: &Screen) -> Result<Exit, Failed
             .then_some(Exit::Unknown);
         exit = answers.iter().map(Answer::exit).chain(unread).fold(exit, Exit::worse);
         pages.push(match rule {
-            Some(_) => human::one(&answers[0], observed, screen.width),
-            None => human::all(&answers, observed, screen.width),
+            Some(_) => human::one(&answers[0], observed, width),
+            None => human::all(&answers, observed, width),
         });
         items.push(item(observed, answers));
     }
     let document = Document { api_version: ApiVersion::V1, kind: "Alerts", exit_code: exit.code(), items };
-    crate::commands::print(screen, cli.output.output, &document, |_| pages.join("\n"))?;
-    Ok(exit)
+    deliver(&document, pages.join("\n"), exit)
 }
 
-fn read(cli: &Cli, screen: &Screen) -> Result<(Diagnosed, Result<Metrics, Text>), Failed> {
-    let (mut question, target, url) = (Question::of(cli)?, target(cli)?, cli.choice.prometheus.clone());
-    question.lang = cli.output.language(screen);
+async fn read(
+    cli: Cli,
+    mut question: Question,
+    progress: Progress,
+) -> Result<(Diagnosed, Result<Metrics, Text>), Failed> {
+    let (target, url) = (target(&cli)?, &cli.choice.prometheus);
     // With this the diagnosis keeps its facts, and so Ceph's health.
     question.scope.also.push(Arc::new(|_| BTreeSet::new()));
-    let progress = Progress::start(screen);
-    let shown = progress.clone();
-    let work = async move {
-        let (started, opened) = (Instant::now(), open(target, question.scope.timeout).await?);
-        if let Some(why) = opened.unconnected() {
-            return Err(Failed::unseen(anyhow::anyhow!("{why}")));
-        }
-        // First, so that a diagnosis that keeps the thread busy does not use up the time of the queries.
-        let metrics = match opened.source().recorded().filter(|_| url.is_none()) {
-            Some(bundle) => Metrics::recorded(bundle),
-            None => Metrics::read(opened.live(), url.as_ref()).await,
-        };
-        Ok((question.ask(&opened, started, &shown).await?, metrics))
+
+    let (started, opened) = (Instant::now(), open(target, question.scope.timeout).await?);
+    if let Some(why) = opened.unconnected() {
+        return Err(Failed::unseen(anyhow::anyhow!("{why}")));
+    }
+    // First, so that a diagnosis that keeps the thread busy does not use up the time of the queries.
+    let metrics = match opened.source().recorded().filter(|_| url.is_none()) {
+        Some(bundle) => Metrics::recorded(bundle),
+        None => Metrics::read(opened.live(), url.as_ref()).await,
     };
-    let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build()?;
-    let read = runtime.block_on(interruptible(work));
-    runtime.shutdown_background();
-    progress.clear();
-    read
+    Ok((question.ask(&opened, started, &progress).await?, metrics))
 }
 
 /// The alerts that Prometheus has, and those whose condition Ceph reports: their rules may not be loaded.

@@ -64,7 +64,7 @@ fn summary(part: &Part<'_>) -> Markup {
             @for sign in headline::vitals(report) { " · " (sign) }
         }
         @if let Some(root) = headline::first_root(report) {
-            p.next { (told(&say!("Next: "))) code { (headline::next(report, root)) } }
+            p.next { (told(&say!("Next: "))) code { (headline::next_here(report, root)) } }
         }
         @for line in headline::degraded(report) {
             p.next { (line) }

@@ -8,7 +8,8 @@ use crate::check::{Confidence, FixKind};
 use crate::lang::Text;
 use crate::page::{Ink, Page};
 use crate::report::words::when;
-use crate::report::{Finding, Report, brief, headline};
+use crate::report::{Finding, Report, Step, brief, headline};
+use crate::shell::Effect;
 use crate::{plural, say};
 
 /// Consequences that are named, of different areas first.
@@ -18,16 +19,60 @@ const NOTICED: &[&str] = &["MON", "OSD", "CEPH", "CSI"];
 
 /// The first root cause, whose summary is the headline of the page.
 pub(super) fn brief<'r>(page: &mut Page, report: &'r Report, root: &'r Finding, look: Look) {
-    page.heading(&say!("WHAT TO DO").told(report.lang));
-    brief_remedy(page, report, root);
-    page.heading_with(&say!("HOW WE KNOW").told(report.lang), &format!(" · {}", title(report, root)));
-    doubts(page, report, root);
-    evidence::brief(page, report, root, look);
-    let leads = if root.confidence == Confidence::Low { root.leads(1) } else { Vec::new() };
-    leads.iter().for_each(|lead| {
-        page.hang(&[(Ink::Unknown, "  ? ")], Ink::Plain, &headline::near(report, &lead.told(report.lang)))
-    });
+    if root.confidence == Confidence::High {
+        page.heading(&say!("WHAT TO DO").told(report.lang));
+        brief_remedy(page, report, root);
+        observed(page, report, root, look);
+    } else {
+        page.blank();
+        observed(page, report, root, look);
+        hypothesis(page, report, root);
+    }
     effects(page, report, root);
+}
+
+/// The evidence, and the doubts.
+pub(crate) fn observed(page: &mut Page, report: &Report, root: &Finding, look: Look) {
+    let heading = if root.confidence == Confidence::High { say!("HOW WE KNOW") } else { say!("WHAT WAS OBSERVED") };
+    page.heading_with(&heading.told(report.lang), &format!(" · {}", title(report, root)));
+    if look.verbose {
+        evidence::whole(page, report, root, look)
+    } else {
+        evidence::brief(page, report, root, look)
+    }
+    doubts(page, report, root);
+    for lead in root.leads(1).iter().filter(|_| root.confidence == Confidence::Low) {
+        page.hang(&[(Ink::Unknown, "  ? ")], Ink::Plain, &headline::near(report, &lead.told(report.lang)));
+    }
+}
+
+/// The check that decides, before the remedy that depends on it.
+fn hypothesis(page: &mut Page, report: &Report, root: &Finding) {
+    let is_check = |it: &Step| {
+        it.declaration.effect == Effect::Reads && it.declaration.precondition.is_none() && !it.command.contains('>')
+    };
+    let mut rest = root.clone();
+    let check = match root.confidence {
+        Confidence::Low => None,
+        _ if root.remedy.steps.first().is_some_and(is_check) && headline::shows_commands(&root.remedy) => {
+            Some(rest.remedy.commands.remove(0))
+        }
+        _ => headline::why_command(report, root),
+    };
+    if let Some(check) = check {
+        page.line("", Ink::Bold, &say!("CHECK FIRST").told(report.lang));
+        page.line("    ", Ink::Command, &check);
+    }
+    page.line("", Ink::Bold, &remedy_heading(root).told(report.lang));
+    brief_remedy(page, report, &rest);
+}
+
+pub(crate) fn remedy_heading(root: &Finding) -> Text {
+    match root.confidence {
+        Confidence::High => say!("WHAT TO DO"),
+        Confidence::Medium => say!("WHAT TO DO IF THAT IS THE CAUSE"),
+        Confidence::Low => say!("WHAT TO CHECK"),
+    }
 }
 
 /// Another root cause, in few lines.
@@ -36,7 +81,7 @@ pub(super) fn short(page: &mut Page, report: &Report, root: &Finding) {
     page.hang(
         &[(ink, mark), (Ink::Plain, " ")],
         Ink::Plain,
-        &brief::brief(&headline::near(report, &root.summary), page.room(4)),
+        &brief::with_reason(&headline::near(report, &root.summary), page.room(4)),
     );
     page.hang(&[(Ink::Plain, "  → ")], Ink::Plain, &root.remedy.summary);
     page.line("    ", Ink::Command, &headline::fix_command_here(report, root));
@@ -88,6 +133,14 @@ pub(super) fn remedy(page: &mut Page, report: &Report, finding: &Finding) {
         page.line("    ", Ink::Dim, &say!("or manually").told(report.lang));
     }
     finding.remedy.commands.iter().for_each(|command| page.line("      ", Ink::Command, command));
+    if finding.confidence == Confidence::Low && finding.counts() && finding.remedy.fix == FixKind::Guided {
+        page.hang(
+            &[(Ink::Plain, "    ")],
+            Ink::Dim,
+            &say!("once you know the cause, `fix {} --dry-run` lists the possible steps", finding.code)
+                .told(report.lang),
+        );
+    }
 }
 
 /// Doubts that it is the root cause, and decisions about it.

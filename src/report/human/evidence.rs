@@ -12,6 +12,8 @@ use crate::report::{Evidence, Finding, Report, brief, headline};
 
 /// Quotations of a finding that are shown without `-v`.
 const SHOWN: usize = 2;
+/// The same where the reader has to find or confirm the cause.
+const SHOWN_IN_DOUBT: usize = 4;
 
 /// The first of them, each cut to the relevant part: on the same line as its source, or the next.
 pub(super) fn brief(page: &mut Page, report: &Report, finding: &Finding, look: Look) {
@@ -23,13 +25,15 @@ pub(super) fn brief(page: &mut Page, report: &Report, finding: &Finding, look: L
     };
     let all = alike(&finding.evidence, look);
     let telling = all.iter().filter(|(one, _)| reason(one).is_none_or(|reason| reasons.insert(reason)));
-    for (at, (one, _)) in telling.take(SHOWN).enumerate() {
+    let shown = if finding.confidence == Confidence::High { SHOWN } else { SHOWN_IN_DOUBT };
+    for (at, (one, _)) in telling.take(shown).enumerate() {
         let from = headline::near(report, &from(one));
         // The first one carries the cause; where that is not established, it is all that the reader has.
         let room = match (at, finding.confidence) {
             (0, Confidence::Low) => usize::MAX,
             (0, Confidence::Medium) => page.room(4),
-            _ => page.room(1),
+            (_, Confidence::High) => page.room(2),
+            _ => page.room(3),
         };
         let excerpt = brief::excerpt(&one.excerpt, room);
         if 6 + display_width(&from) + display_width(&excerpt) <= page.width() {

@@ -10,7 +10,7 @@ use crate::report::{Cluster, Report, SourceKind, Verdict, brief, headline};
 use crate::say;
 
 /// Lines shown of the cause; `-v` shows all.
-const LINES: usize = 6;
+pub(crate) const LINES: usize = 6;
 
 pub(super) fn draw(page: &mut Page, report: &Report, look: Look) {
     let (ink, mark, _) = verdict_of(report);
@@ -18,7 +18,8 @@ pub(super) fn draw(page: &mut Page, report: &Report, look: Look) {
     let is_partial = report.verdict == Verdict::Healthy && headline::is_partial(report);
     let (ink, mark) = if is_partial { (Ink::Info, "i") } else { (ink, mark) };
     let cause = headline::headline(report);
-    let cause = if look.verbose { cause } else { brief::brief(&headline::near(report, &cause), page.room(LINES)) };
+    let cause =
+        if look.verbose { cause } else { brief::with_reason(&headline::near(report, &cause), page.room(LINES)) };
     page.hang(&[(ink, mark), (Ink::Plain, " ")], Ink::Bold, &cause);
     // A sentence that names the cluster has just done so.
     if report.verdict == Verdict::Healthy && !is_partial {

@@ -4,9 +4,9 @@ use jiff::Timestamp;
 use textwrap::core::display_width;
 
 use super::{Ink, Look, Page};
-use crate::clean::clean;
 use crate::lang::Text;
-use crate::report::timeline::{Line, chosen, folded, label};
+use crate::report::brief::with_reason;
+use crate::report::timeline::{Line, chosen, folded, label, start_and_reason};
 use crate::report::{Mark, MarkKind, Object, Report};
 use crate::say;
 
@@ -100,7 +100,10 @@ fn draw_line(page: &mut Page, report: &Report, line: &Line<'_>, look: Look) {
 fn brief(mark: &Mark, look: Look) -> String {
     let named = |about: &&Object| !mark.what.contains(&about.name) && mark.kind != MarkKind::Finding;
     let about = mark.about.as_ref().filter(named).filter(|_| !mark.from.starts_with("log of "));
-    let whole =
-        about.map_or_else(|| mark.what.clone(), |about| format!("{} {}: {}", about.kind, about.name, mark.what));
-    if look.verbose { whole } else { clean(&whole, LENGTH) }
+    let what = match mark.kind {
+        _ if look.verbose => mark.what.clone(),
+        MarkKind::Finding | MarkKind::Change => with_reason(&mark.what, LENGTH),
+        _ => start_and_reason(&mark.what, LENGTH),
+    };
+    about.map_or_else(|| what.clone(), |about| format!("{} {}: {what}", about.kind, about.name))
 }

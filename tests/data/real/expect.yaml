@@ -79,7 +79,7 @@ osd-just-listed: {truth: 'A disk was added to the CephCluster six seconds ago, a
 helm-rollback: {truth: 'The release was rolled back to an image that reports an older Ceph.', roots: [IMG010], confidence: high, remedy: cephImage.tag}
 helm-mgr-memory: {truth: 'The values limit the mgr to 48Mi.', roots: [NODE009], confidence: high, remedy: cephClusterSpec.resources.mgr.limits.memory}
 helm-image-tag: {truth: 'The values have a mistyped Ceph tag.', roots: [NODE010], remedy: roll back that change}
-five-alerts: {truth: 'A pool at its quota, a failed filesystem, low full ratios, an OSD scaled to 0 and a taint on a mon. Prometheus has their alerts.', roots: [OSD008, CEPH011, CEPH007, MON006, OSD007]}
+five-alerts: {truth: 'A pool at its quota, a failed filesystem, low full ratios, an OSD scaled to 0 and a taint on a mon. Prometheus has their alerts.', roots: [CEPH011, CEPH007, OSD008, MON006, OSD007]}
 osd-frozen-behind-gateway: {truth: 'osd.2 was stopped with SIGSTOP 20 s ago. Ceph is HEALTH_OK, and uploads hang.', roots: [NODE020], confidence: high}
 # Kube-OVN 1.16.2 with Multus. node4 is the virtual machine.
 ovs-unschedulable:
@@ -128,3 +128,5 @@ reconciles-cancelled: {truth: 'A wrong placement was removed, which cancelled th
 helm-mgr-affinity: {truth: The values require a label for the mgr that no node has., roots: [NODE008], says: [spec.placement.mgr.nodeAffinity], never: [osdMaintenanceTimeout]}
 rgw-ca-bundle-missing: {truth: 'caBundleRef names a Secret that does not exist, of which Rook only warns.', roots: [OPR004], says: [corp-ca]}
 only-gateway-starting: {truth: 'The only RGW pod was replaced, and the new one is not Ready yet.', roots: [], degraded: true}
+mds-keyring-stale: {truth: 'The key of the MDS was rotated, and its Secret has the old one.', roots: [CEPH011], says: [different key], never: [no MDS to serve it]}
+disk-throttled: {truth: 'The disk of osd.1 is slow. All OSDs have the same osd_memory_target.', roots: [NODE020], never: [osd_memory_target]}

@@ -51,6 +51,7 @@ pub(super) fn roots(
         reading::tailor(facts, finding);
         reading::narrow_to_origin(facts, finding);
         reading::add_changes(facts, &changes, (state, onset), finding, &mut analysis);
+        analysis.add_comparison(finding);
         analyses.insert(id.clone(), analysis);
     }
 }

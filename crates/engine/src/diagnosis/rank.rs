@@ -45,7 +45,14 @@ fn loss(placed: &Placed) -> Loss {
 pub(super) fn rank(findings: &mut [Placed]) -> Vec<usize> {
     let roots: Vec<usize> = (0..findings.len()).filter(|&at| findings[at].is_root()).collect();
     let below: Vec<BTreeSet<usize>> = roots.iter().map(|&root| below(findings, root)).collect();
-    let mut ranked: Vec<_> = roots.iter().zip(&below).map(|(&at, below)| (rank_of(findings, at, below), at)).collect();
+    // An outage that a critical root cause explains does not lift a warning that shares in it.
+    let is_critical = |at: usize| findings[at].finding.severity == Severity::Critical;
+    let explained = roots.iter().zip(&below).filter(|(at, _)| is_critical(**at)).flat_map(|(_, below)| below);
+    let explained: BTreeSet<usize> = explained.copied().filter(|at| is_critical(*at)).collect();
+    let rank = |at, below| {
+        if is_critical(at) { rank_of(findings, at, below) } else { rank_of(findings, at, &(below - &explained)) }
+    };
+    let mut ranked: Vec<_> = roots.iter().zip(&below).map(|(&at, below)| (rank(at, below), at)).collect();
     ranked.sort();
     raise(findings, &roots, &below);
     ranked.into_iter().map(|(_, at)| at).collect()

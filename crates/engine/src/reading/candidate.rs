@@ -3,7 +3,7 @@
 use super::{looked, names};
 use crate::check::{Confidence, Evidence, Finding, ObjectRef, Reason, Remedy, Text};
 use crate::facts::{Facts, Gap};
-use crate::knowledge::{Fault, Meaning, Origin, Words};
+use crate::knowledge::{Fault, Meaning, Message, Origin, Words};
 
 /// A possible cause that has passed its tests.
 #[derive(Clone)]
@@ -90,6 +90,14 @@ impl Candidate {
     /// Whether it names one cause that the check did not know.
     pub fn is_specific(&self) -> bool {
         self.rank.specificity == Specificity::Specific
+    }
+
+    /// Whether it is the stock text of a health code, which restates the symptom.
+    pub(super) fn only_defines_health_code(&self) -> bool {
+        let Cause::Message { meaning, .. } = &self.cause else { return false };
+        let Message { says, conditions, releases, .. } = meaning.message;
+        let is_code = says.length() == says.anchor().len() && !says.anchor().contains(char::is_lowercase);
+        is_code && conditions.is_empty() && releases.is_empty()
     }
 
     pub(super) fn is_lasting(&self) -> bool {

@@ -124,7 +124,10 @@ impl Candidate {
         }
         // A generic message is no cause: it stays among the alternatives, and its remedy says what to check.
         if self.rank.specificity == Specificity::Specific {
-            finding.summary = because(finding.summary.clone(), &cause, self.rank.confidence);
+            finding.summary = match self.only_defines_health_code() && finding.summary != pasted_error::unattributed() {
+                true => say!("{}: {}", finding.summary, cause),
+                false => because(finding.summary.clone(), &cause, self.rank.confidence),
+            };
             finding.has_reason = true;
         }
         if self.lacks_lease() {

@@ -4,7 +4,9 @@ use std::collections::BTreeSet;
 
 use crate::check::{Evidence, Finding, ObjectRef, Place};
 use crate::checks::common::known::named_by;
+use crate::components::daemons::daemon_of_pod;
 use crate::facts::Facts;
+use crate::facts::kinds;
 use crate::knowledge::Words;
 use crate::objects::kube::Pod;
 use crate::objects::multus::wanted_networks;
@@ -36,7 +38,12 @@ pub(super) fn meant(facts: &Facts<'_>, finding: &Finding, said: &Evidence) -> Wo
         }
     }
     if let Some(object) = finding.objects.first() {
-        words.extend(workload(facts, object).map(|name| ("workload".to_owned(), name)));
+        // The finding may be about a resource, and the message from the log of one of its daemons.
+        let daemon = said.source().pod().and_then(daemon_of_pod).filter(|it| finding.at.contains(it));
+        let pod = daemon.and(said.source().pod()).map(|name| ObjectRef::new(kinds::POD, &object.namespace, name));
+        words.extend(
+            workload(facts, object).or_else(|| workload(facts, &pod?)).map(|name| ("workload".to_owned(), name)),
+        );
         words.extend(pod_name(object, said).map(|name| ("pod".to_owned(), name.to_owned())));
     }
     words

@@ -224,7 +224,7 @@ fn has_had_time(facts: &Facts<'_>, pod: &Pod) -> bool {
 }
 
 /// Whether it does not serve for having ended, or does so between two ends.
-fn has_ended(facts: &Facts<'_>, status: &ContainerStatus) -> bool {
+pub(super) fn has_ended(facts: &Facts<'_>, status: &ContainerStatus) -> bool {
     let last = status.last_state.terminated.as_ref().and_then(|end| end.finished_at);
     let is_restless = || last.is_some_and(|at| facts.now().duration_since(at) <= RESTLESS);
     let has_failed = status.state.terminated.as_ref().is_some_and(|end| end.exit_code != 0);
@@ -232,7 +232,7 @@ fn has_ended(facts: &Facts<'_>, status: &ContainerStatus) -> bool {
 }
 
 /// An application's logs belong to its owner, and show little about the underlying storage.
-fn is_an_application(facts: &Facts<'_>, pod: &Pod) -> bool {
+pub(super) fn is_an_application(facts: &Facts<'_>, pod: &Pod) -> bool {
     let ns = &pod.metadata.namespace;
     let is_ours = facts.cluster().is_ok_and(|cluster| [&cluster.ns, &cluster.operator_ns].contains(&ns));
     !is_ours && pod.spec.volumes.iter().any(|volume| !volume.persistent_volume_claim.claim_name.is_empty())
@@ -243,7 +243,7 @@ fn said_by(container: &str, object: &ObjectRef, field: &str, words: String) -> O
 }
 
 /// The log of the run that ended.
-fn last_run<'s>(facts: &Facts<'s>, ns: &str, pod: &str, status: &ContainerStatus) -> Result<&'s Log, Gap> {
+pub(super) fn last_run<'s>(facts: &Facts<'s>, ns: &str, pod: &str, status: &ContainerStatus) -> Result<&'s Log, Gap> {
     if status.state.terminated.is_some() {
         return facts.log(ns, pod, &status.name);
     }

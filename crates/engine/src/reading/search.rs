@@ -2,17 +2,20 @@
 
 use std::collections::BTreeSet;
 
-use super::candidate::{Candidate, Cause, Proximity};
+use super::candidate::{Candidate, Proximity};
 use super::faults::{behind_trace, is_fault};
 use super::observations::{self, Observation};
 use super::{
-    Analysis, Depth, Found, crashes, deaths, effective, nearer, node, of_message, of_release, only_looks, references,
-    removed, scheduler, silence, stale_token, state,
+    Analysis, Depth, Found, crashes, deaths, effective, nearer, node, of_message, of_release, only_looks, peers,
+    references, removed, scheduler, silence, stale_token, state,
 };
 use crate::check::{Confidence, Evidence, Finding, Source};
 use crate::checks::common::known::running;
+use crate::components::daemons::daemon_of_pod;
 use crate::facts::{Facts, Gap, both};
-use crate::knowledge::{self, Message, Versions};
+use crate::knowledge::{self, Versions};
+use crate::objects::kube::Pod;
+use crate::reads::Reads;
 use crate::state::State;
 
 pub(super) fn search(facts: &Facts<'_>, found: &Found, depth: Depth) -> Result<Analysis, Gap> {
@@ -32,11 +35,15 @@ pub(super) fn search(facts: &Facts<'_>, found: &Found, depth: Depth) -> Result<A
     let own = analysis.own.rank.confidence;
     let judged: Vec<Candidate> = analysis.others.iter().filter(|it| is_quoted(it)).cloned().collect();
     analysis.others.retain(|candidate| adds_to_check(candidate, own, depth, &judged));
+
     let option = effective::ceph_option(facts, finding, analysis.best())?;
     let default = effective::admission_default(facts, finding);
     analysis.others.extend(option.into_iter().chain(default));
     if depth != Depth::Objects {
         return Ok(analysis);
+    }
+    if analysis.best().rank.confidence < Confidence::High && state(check, finding) != State::Image {
+        compare(facts, found, &around, &versions, &mut analysis)?;
     }
     if analysis.best().rank.confidence < Confidence::High {
         analysis.others.extend(references::candidates(facts, finding, analysis.best())?);
@@ -53,8 +60,31 @@ pub(super) fn search(facts: &Facts<'_>, found: &Found, depth: Depth) -> Result<A
         return Ok(analysis);
     }
     let is_open = finding.remedy.is_open || only_looks(&finding.remedy) || own == Confidence::Low;
-    analysis.error = first_fault(&around).filter(|_| is_open).or_else(|| last_words(finding, &around));
+    analysis.error = first_fault(&around)
+        .filter(|_| is_open)
+        .or_else(|| last_words(finding, &around).filter(|_| analysis.compared.iter().all(|it| !it.source().is_log())));
     Ok(analysis)
+}
+
+/// Adds the evidence of the failed pod. If it is one of the finding's daemons, its errors outrank the health codes about it.
+fn compare(
+    facts: &Facts<'_>,
+    (check, finding): &Found,
+    searched: &[Observation],
+    versions: &Versions,
+    analysis: &mut Analysis,
+) -> Result<(), Gap> {
+    let mut reads = Reads::default();
+    let compared = peers::evidence(facts, state(check, finding), finding, &mut reads);
+    analysis.compared = reads.finish(compared)?;
+    let is_own =
+        |pod: &Pod| !pod.is_ready() && daemon_of_pod(&pod.metadata.name).is_some_and(|it| finding.at.contains(&it));
+    let errors =
+        analysis.compared.iter().map(Observation::of).filter(|it| it.is_of_log() && it.pod(facts).is_some_and(is_own));
+    let errors: Vec<Observation> = errors.collect();
+    analysis.others.retain(|it| errors.is_empty() || !it.only_defines_health_code());
+    let new = errors.iter().filter(|it| searched.iter().all(|old| old.evidence.from != it.evidence.from));
+    add(facts, finding, new, versions, analysis)
 }
 
 /// The evidence of the check. That other pods wait for one that crashes is a consequence, not a cause.
@@ -105,18 +135,10 @@ fn is_quoted(candidate: &Candidate) -> bool {
 fn adds_to_check(candidate: &Candidate, own: Confidence, depth: Depth, judged: &[Candidate]) -> bool {
     match (depth, candidate.rank.proximity) {
         (Depth::Nearer, _) => candidate.is_lasting() && judged.iter().all(|it| it.reason() != candidate.reason()),
-        _ if own > Confidence::Low && only_defines_health_code(candidate) => false,
+        _ if own > Confidence::Low && candidate.only_defines_health_code() => false,
         (Depth::KnownFaults, _) | (_, Proximity::Backend) => candidate.is_lasting(),
         (Depth::Objects, _) => true,
     }
-}
-
-/// The stock text of a health code repeats what a check has established.
-fn only_defines_health_code(candidate: &Candidate) -> bool {
-    let Cause::Message { meaning, .. } = &candidate.cause else { return false };
-    let Message { says, conditions, releases, .. } = meaning.message;
-    let is_code = says.length() == says.anchor().len() && !says.anchor().contains(char::is_lowercase);
-    is_code && conditions.is_empty() && releases.is_empty()
 }
 
 /// The first error in a log: later ones are usually its consequences.

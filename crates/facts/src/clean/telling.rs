@@ -10,6 +10,11 @@ static DUMPS: LazyLock<Option<Regex>> = LazyLock::new(|| {
     Regex::new(r#"(?:(?-u:\b\w+):"[^"]*"(?-u:[\s,]*)){3,}|\{"(?:[^{}]|\{(?:[^{}]|\{[^{}]*\})*\})*\}"#).ok()
 });
 
+/// What tells a reader nothing: container IDs, UIDs, gRPC's wrapper, and the names of dumps.
+static NOISE: LazyLock<Option<Regex>> = LazyLock::new(|| {
+    Regex::new(r#" \\?"[0-9a-f]{64}\\?"|\([0-9a-f-]{36}\)|rpc error: code = (?:Unknown|Internal) desc = | ?': StdinData: … *$"#).ok()
+});
+
 /// The replacement of a dump. Some programs report their error inside the JSON.
 fn error_in(dump: &str) -> String {
     let dump: Value = serde_json::from_str(dump).unwrap_or_default();
@@ -20,7 +25,7 @@ fn error_in(dump: &str) -> String {
     )
 }
 
-/// Limits a message to this many characters. A longer one loses its dumped data, then its start: errors are wrapped from
+/// Limits a message to this many characters. A longer one loses its dumped data and IDs, then its start: errors are wrapped from
 /// the outside in, so the reason is at the end.
 pub fn telling(message: &str, at_most: usize) -> String {
     if message.chars().count() <= at_most {
@@ -31,6 +36,7 @@ pub fn telling(message: &str, at_most: usize) -> String {
         .map_or(message.into(), |dumps| dumps.replace_all(message, |dump: &Captures<'_>| error_in(&dump[0])));
     // A line that is JSON as a whole is no dump.
     let bare = if bare.trim_matches(['…', ' ']).is_empty() { message.into() } else { bare };
+    let bare = NOISE.as_ref().map_or(bare.as_ref().into(), |noise| noise.replace_all(&bare, ""));
     let left = bare.chars().count();
     if left <= at_most {
         return bare.into_owned();
@@ -57,6 +63,13 @@ mod tests {
         assert_eq!(telling("short", 200), "short");
         let line = r#"{"level":"warn","msg":"leader is overloaded likely from slow disk","to":"5a1c"}"#;
         assert!(telling(line, 60).contains("slow disk"));
+    }
+
+    #[test]
+    fn ids_go_before_any_clause() {
+        let message =
+            format!("no network for sandbox \"{}\": rpc error: code = Unknown desc = no plugin", "a1".repeat(32));
+        assert_eq!(telling(&message, 40), "no network for sandbox: no plugin");
     }
 
     #[test]

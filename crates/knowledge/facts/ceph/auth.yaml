@@ -192,13 +192,13 @@ messages:
   seen: 'monclient(hunting): handle_auth_bad_method server allowed_methods [2] but i only support [2]'
   source: https://github.com/rook/rook/issues/6257
 - id: ceph-handle-auth-bad-methods-2-support-2
-  says: 'handle_auth_bad_method server allowed_methods [2] {...} support [2'
+  says: ['handle_auth_bad_method server allowed_methods [2] {...} support [2', 'handle_auth_bad_method failed to auth with my available methods']
   means: the mons do not know this user or have a different key for it
   cure: Restart the pod, which picks up the current key if it was rotated. If that does not help, compare the key in its Secret with "ceph auth get", and restart the operator to have the Secret written again.
   run:
   - {disrupts: 'kubectl -n {object_ns} rollout restart {workload}', if: 'if the pod itself talks to Ceph, and does not just mount a volume'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if that does not help'}
-  seen: 'monclient(hunting): handle_auth_bad_method server allowed_methods [2] but i only support [2]'
+  seen: ['monclient(hunting): handle_auth_bad_method server allowed_methods [2] but i only support [2]', 'monclient(hunting): handle_auth_bad_method failed to auth with my available methods: (13) Permission denied']
   source: https://github.com/rook/rook/issues/6257
 - id: ceph-invalid-cipher-true
   says: 'invalid cipher: true'

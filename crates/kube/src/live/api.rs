@@ -302,7 +302,8 @@ impl Api {
         tracing::debug!(%method, %uri, status = response.status().as_u16(), "response");
         self.note_time(response.headers());
         if let Some(message) = not_whole(response.headers()).filter(|_| needs_whole) {
-            return Err(refused(StatusCode::NOT_IMPLEMENTED, MALFORMED, message));
+            let reason = if message == Why::NotCaptured.to_string() { NOT_CAPTURED } else { MALFORMED };
+            return Err(refused(StatusCode::NOT_IMPLEMENTED, reason, message));
         }
         if response.status().is_success() {
             return Ok(response.into_body());

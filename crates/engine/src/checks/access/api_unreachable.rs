@@ -7,6 +7,9 @@ use crate::say;
 use crate::shell::Command;
 
 check! {
+    /// # What it finds
+    /// The API server cannot be reached, or rejects the credentials.
+    ///
     /// # What it looks at
     /// The first two reads of every run: which kinds the API server serves, and the CephClusters. It fires when one of
     /// them gets no response, and reports the stage: name resolution, connection, TLS, authentication, timeout.

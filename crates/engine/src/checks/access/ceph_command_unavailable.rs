@@ -13,6 +13,9 @@ use crate::shell::Command;
 use crate::time;
 
 check! {
+    /// # What it finds
+    /// Ceph cannot be queried from the toolbox, the operator, a mon or the mgr.
+    ///
     /// # What it looks at
     /// Whether `ceph status` succeeded through any step of the fallback chain: toolbox, operator, a monitor pod, the
     /// mgr's proxy. It reports how the last one failed. A bundle that contains no Ceph output is not a fault.

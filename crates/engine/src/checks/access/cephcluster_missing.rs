@@ -7,6 +7,9 @@ use crate::say;
 use crate::time;
 
 check! {
+    /// # What it finds
+    /// A Rook operator is installed, but there is no CephCluster.
+    ///
     /// # What it looks at
     /// A Rook operator without any CephCluster, in all namespaces or in the requested one.
     ///

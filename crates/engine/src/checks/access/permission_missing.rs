@@ -10,6 +10,9 @@ use crate::shell::Command;
 use crate::subject::metadata::is_optional;
 
 check! {
+    /// # What it finds
+    /// You lack permission to read something that many checks need.
+    ///
     /// # What it looks at
     /// Which of the reads that many checks depend on (CephClusters, operators, nodes, pods, DaemonSets, events, Leases,
     /// PVCs and PVs, commands in pods) the API server denied with 403.

@@ -9,6 +9,9 @@ use crate::say;
 use crate::shell::Command;
 
 check! {
+    /// # What it finds
+    /// Neither Rook's CRD nor its operator exists; the context may be wrong.
+    ///
     /// # What it looks at
     /// Whether the API server serves `cephclusters.ceph.rook.io`, and whether any namespace has a Deployment named
     /// `rook-ceph-operator`: manifests and charts label it differently. If a CephCluster exists, a missing operator is

@@ -16,6 +16,9 @@ use crate::shell::Command;
 use crate::time;
 
 check! {
+    /// # What it finds
+    /// An admission webhook cannot be called, so writes are rejected.
+    ///
     /// # What it looks at
     /// `failed calling webhook "…"` at least twice in the last twenty minutes, in the events of the cluster's and the
     /// operator's namespaces, in the operator's log, and, in all namespaces, for pods that cannot be created. Only a

@@ -20,6 +20,9 @@ use crate::status::{self, Phase};
 use crate::subject::Subject;
 
 check! {
+    /// # What it finds
+    /// An ObjectBucketClaim stays Pending and gets no bucket.
+    ///
     /// # What it looks at
     /// ObjectBucketClaims that have no bucket two minutes after they were created: whether their StorageClass exists,
     /// whether the operator handles its provisioner (`ROOK_OBC_PROVISIONER_NAME_PREFIX`,

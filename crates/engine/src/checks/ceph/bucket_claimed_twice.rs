@@ -12,6 +12,9 @@ use crate::say;
 use crate::shell::Command;
 
 check! {
+    /// # What it finds
+    /// Two ObjectBucketClaims name the same bucket, and one is denied access.
+    ///
     /// # What it looks at
     /// ObjectBucketClaims that name the same bucket in the same StorageClass, when the operator's log shows that one of
     /// them is denied access to the bucket (`AccessDenied`).

@@ -10,6 +10,9 @@ use crate::say;
 use crate::shell::Command;
 
 check! {
+    /// # What it finds
+    /// An ObjectBucketClaim has reached its quota, so uploads fail.
+    ///
     /// # What it looks at
     /// The objects and bytes in the buckets of up to eight ObjectBucketClaims that set a quota in `additionalConfig`, compared with
     /// that quota. CEPH024 covers other quotas.

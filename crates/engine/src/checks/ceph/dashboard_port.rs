@@ -9,6 +9,9 @@ use crate::say;
 use crate::shell::Command;
 
 check! {
+    /// # What it finds
+    /// A dashboard Service targets the wrong port, or not the active mgr.
+    ///
     /// # What it looks at
     /// The port on which the active mgr serves the dashboard, according to `ceph status`, and the one that the Service
     /// `rook-ceph-mgr-dashboard` targets; and whether the selectors of other dashboard Services match the active mgr.

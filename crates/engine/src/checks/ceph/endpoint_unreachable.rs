@@ -14,6 +14,9 @@ use crate::state::State;
 use crate::{lang, say};
 
 check! {
+    /// # What it finds
+    /// An object store's URL is unreachable, although its gateway is Ready.
+    ///
     /// # What it looks at
     /// One anonymous HEAD request from the operator's pod to each URL in `status.info` of a CephObjectStore whose gateway is Ready. If
     /// it fails: the Service, and `spec.hosting.advertiseEndpoint`.

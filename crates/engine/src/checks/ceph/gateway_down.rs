@@ -11,6 +11,9 @@ use crate::say;
 use crate::time;
 
 check! {
+    /// # What it finds
+    /// An NFS server or NVMe-oF gateway is down or not Ready.
+    ///
     /// # What it looks at
     /// The pods of NFS servers (`app=rook-ceph-nfs`) and NVMe-oF gateways (`app=rook-ceph-nvmeof`): not Ready for
     /// longer than a normal startup, or none at all for a CephNFS older than fifteen minutes; and Ceph's

@@ -17,6 +17,9 @@ use crate::state::State;
 use crate::time;
 
 check! {
+    /// # What it finds
+    /// Ceph raises a health warning or error that no other check covers.
+    ///
     /// # What it looks at
     /// Every code in `ceph health detail` that no other check reports: its severity, its summary and details, what it
     /// means and what to do. Codes unknown to this tool are reported with Ceph's own message; nothing is dropped. With

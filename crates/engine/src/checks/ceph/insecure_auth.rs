@@ -16,6 +16,9 @@ use crate::say;
 use crate::shell::Command;
 
 check! {
+    /// # What it finds
+    /// Ceph uses or allows the old aes cipher or insecure global_id reclaim.
+    ///
     /// # What it looks at
     /// The health codes AUTH_INSECURE_*: keys and tickets with the old aes cipher (Ceph 19.2.6, 20.2.4 and later), and
     /// clients that reclaim their ID the old way (global_id). To determine the next step: the Rook version, the

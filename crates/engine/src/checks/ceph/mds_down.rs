@@ -16,6 +16,9 @@ use crate::say;
 use crate::shell::{Command, quoted};
 
 check! {
+    /// # What it finds
+    /// A filesystem lacks an active or standby MDS, or is degraded or damaged.
+    ///
     /// # What it looks at
     /// The filesystem health codes (MDS_ALL_DOWN, FS_DEGRADED, FS_WITH_FAILED_MDS, MDS_DAMAGE, MDS_UP_LESS_THAN_MAX,
     /// MDS_INSUFFICIENT_STANDBY) with the ranks from `ceph fs dump`, and the MDS pods of every CephFilesystem. If Ceph

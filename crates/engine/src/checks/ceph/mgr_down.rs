@@ -8,6 +8,9 @@ use crate::shell::Command;
 use crate::{plural, say};
 
 check! {
+    /// # What it finds
+    /// Ceph has no active mgr, or no mgr pod is Ready.
+    ///
     /// # What it looks at
     /// Whether Ceph has an active mgr (`mgrmap.available`, MGR_DOWN), and the mgr pods: none at all although the
     /// CephCluster specifies them, or none Ready.

@@ -11,6 +11,9 @@ use crate::say;
 use crate::shell::{Command, quoted};
 
 check! {
+    /// # What it finds
+    /// A mgr module has failed or cannot be loaded.
+    ///
     /// # What it looks at
     /// The health codes MGR_MODULE_ERROR (a module of the active mgr failed with an exception) and
     /// MGR_MODULE_DEPENDENCY (it cannot even be loaded), by module, and whether there is a standby mgr.

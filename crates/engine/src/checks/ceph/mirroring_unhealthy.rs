@@ -8,6 +8,9 @@ use crate::objects::rook::{BlockPool, Filesystem};
 use crate::say;
 
 check! {
+    /// # What it finds
+    /// RBD or CephFS mirroring reports errors, or its daemon is down.
+    ///
     /// # What it looks at
     /// The pods of the mirror daemons (`app=rook-ceph-rbd-mirror`, `app=rook-ceph-fs-mirror`), and the status that the
     /// operator last saw for each mirrored CephBlockPool and CephFilesystem (`status.mirroringStatus`): daemon and

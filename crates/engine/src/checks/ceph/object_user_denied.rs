@@ -18,6 +18,9 @@ use crate::status::refused_clients;
 use crate::{say, time};
 
 check! {
+    /// # What it finds
+    /// An S3 user is suspended, has reached a quota, or keeps getting 403.
+    ///
     /// # What it looks at
     /// Up to eight S3 users: those whose last request in a gateway's log got 403, then CephObjectStoreUsers with quotas. It reads
     /// whether each is suspended, and compares its buckets with its own quota and theirs. A 403 alone is reported

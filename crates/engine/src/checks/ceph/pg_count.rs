@@ -12,6 +12,9 @@ use crate::say;
 use crate::shell::Command;
 
 check! {
+    /// # What it finds
+    /// There are too many or too few PGs, or the autoscaler cannot adjust them.
+    ///
     /// # What it looks at
     /// The health codes about the number of placement groups (TOO_MANY_PGS, TOO_FEW_PGS, POOL_TOO_MANY_PGS and similar)
     /// and about the target sizes that the autoscaler uses; and events on Rook resources in which Ceph rejects a pool

@@ -14,6 +14,9 @@ use crate::say;
 use crate::shell::Command;
 
 check! {
+    /// # What it finds
+    /// Objects are unfound, or their replicas differ or cannot be read.
+    ///
     /// # What it looks at
     /// The health codes PG_DAMAGED and OSD_SCRUB_ERRORS (replicas of an object differ or cannot be read) and
     /// OBJECT_UNFOUND (no available OSD has the newest replica), by placement group and pool.

@@ -18,6 +18,9 @@ use crate::say;
 use crate::shell::Command;
 
 check! {
+    /// # What it finds
+    /// PGs have fewer replicas than their pool requires.
+    ///
     /// # What it looks at
     /// The health code PG_DEGRADED: placement groups with fewer replicas than their pool requires, by pool, and whether
     /// Ceph is recovering them. If it is not, although all OSDs are up: which OSDs are out, and whether each pool's

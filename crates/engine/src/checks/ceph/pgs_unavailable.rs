@@ -11,6 +11,9 @@ use crate::say;
 use crate::shell::{Command, quoted};
 
 check! {
+    /// # What it finds
+    /// PGs are inactive, down, stale or incomplete, so their I/O hangs.
+    ///
     /// # What it looks at
     /// The health code PG_AVAILABILITY: placement groups that are inactive, down, stale, unknown or incomplete, by
     /// pool. PGs that are only peering, as they do for seconds after every change, are a warning.

@@ -12,6 +12,9 @@ use crate::say;
 use crate::shell::{Command, quoted};
 
 check! {
+    /// # What it finds
+    /// A pool has no application (rbd, cephfs, rgw) enabled.
+    ///
     /// # What it looks at
     /// The pools that POOL_APP_NOT_ENABLED names, and what uses them: CephBlockPools and rbd StorageClasses (`rbd`),
     /// CephFilesystems and cephfs StorageClasses (`cephfs`), CephObjectStores (`rgw`).

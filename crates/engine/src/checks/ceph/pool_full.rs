@@ -11,6 +11,9 @@ use crate::say;
 use crate::shell::{Command, quoted};
 
 check! {
+    /// # What it finds
+    /// A pool has run out of quota or OSD space, or is about to.
+    ///
     /// # What it looks at
     /// The health codes POOL_FULL, POOL_NEAR_FULL, POOL_NEARFULL and POOL_BACKFILLFULL (Ceph spells one of them in two
     /// ways) and the reason in their details: a quota, or no space on the OSDs.

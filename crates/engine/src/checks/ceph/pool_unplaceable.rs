@@ -20,6 +20,9 @@ use crate::say;
 use crate::shell::{Command, quoted};
 
 check! {
+    /// # What it finds
+    /// A pool cannot place all its replicas, or its min_size equals its size.
+    ///
     /// # What it looks at
     /// If placement groups are undersized or inactive, Ceph reports TOO_FEW_OSDS, or the daemons run several versions:
     /// for each pool, how many replicas it requires, across which type of bucket (the failure domain of its CRUSH

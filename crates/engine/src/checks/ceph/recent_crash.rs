@@ -12,6 +12,9 @@ use crate::say;
 use crate::shell::Command;
 
 check! {
+    /// # What it finds
+    /// A daemon or mgr module crashed recently, and the report is not archived.
+    ///
     /// # What it looks at
     /// The health codes RECENT_CRASH and RECENT_MGR_MODULE_CRASH: unarchived crash reports from the last two weeks, by
     /// daemon, and when the newest was written. The crashes count as over once the daemon is Ready in a new pod, or its

@@ -14,6 +14,9 @@ use crate::shell::Command;
 use crate::time;
 
 check! {
+    /// # What it finds
+    /// An object store's TLS certificate is missing, expired or rejected.
+    ///
     /// # What it looks at
     /// CephObjectStores with a `securePort`: kubelet messages that a gateway's TLS Secret does not exist or lacks a
     /// key, what a gateway that is not Ready logs about its certificate, and the operator's `x509:` errors for the

@@ -13,6 +13,9 @@ use crate::shell::Command;
 use crate::time;
 
 check! {
+    /// # What it finds
+    /// An object store has no Ready gateway, or fewer than it should.
+    ///
     /// # What it looks at
     /// The RGW pods of every CephObjectStore that Rook runs gateways for: none at all, or not Ready for longer than a
     /// normal startup; the gateway's last startup messages; and, if nothing was deployed, the CephObjectZone that the

@@ -9,6 +9,9 @@ use crate::say;
 use crate::shell::Command;
 
 check! {
+    /// # What it finds
+    /// A health code is muted, so HEALTH_OK may hide a fault.
+    ///
     /// # What it looks at
     /// The mutes in `ceph health detail`: which codes, until when, whether they are sticky, and whether the code is
     /// currently raised.

@@ -75,6 +75,10 @@ pub(crate) fn blamed(
         if choice.is_overridden_by_request() && !lacks_memory_request(facts, set, &finding.at)? {
             continue;
         }
+        // The memory of the peers is not measured: they may be the next to be killed.
+        if !complaint.contains("OOM") && is_shared_with_healthy_peers(facts, set, &finding.at)? {
+            continue;
+        }
         let in_spec = || spec.get("cephConfig").and_then(|it| it.get(&set.section)?.get(&set.name));
         let by = match in_file {
             true => By::File,
@@ -85,6 +89,13 @@ pub(crate) fn blamed(
     }
     found.truncate(SHOWN);
     if found.is_empty() { Ok(finding) } else { told(facts, broken, &found, finding) }
+}
+
+/// Whether only one of several OSDs has the complaint, and all of them have the setting.
+fn is_shared_with_healthy_peers(facts: &Facts<'_>, set: &Setting, at: &BTreeSet<Place>) -> Result<bool, Gap> {
+    let is_shared = daemon(&set.name) == "osd" && !set.section.contains('.') && set.mask.is_empty();
+    let is_one = at.iter().filter_map(|it| it.as_daemon("osd")).count() == 1;
+    Ok(is_shared && is_one && optional(facts.ceph_status())?.is_some_and(|it| it.osdmap.num_up_osds > 1))
 }
 
 /// Options slow requests down under load. A cluster that is empty, and serves and recovers nothing, has none.

@@ -14,6 +14,9 @@ use crate::shell::{Command, quoted};
 use crate::time;
 
 check! {
+    /// # What it finds
+    /// A StorageClass names a pool or filesystem that Ceph does not have.
+    ///
     /// # What it looks at
     /// StorageClasses of this CephCluster that a Pending PVC names: their `pool`, `dataPool` and `fsName` compared with
     /// the pools and filesystems that Ceph has (`ceph osd pool ls detail`, `ceph fs dump`), and, for a missing one, the

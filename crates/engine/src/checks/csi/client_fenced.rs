@@ -23,6 +23,9 @@ const FENCES: &str = "networkfences.csiaddons.openshift.io";
 const REBOOTED: &str = "when the node has rebooted";
 
 check! {
+    /// # What it finds
+    /// A node is Ready but still fenced or on Ceph's blocklist.
+    ///
     /// # What it looks at
     /// NetworkFences in state Fenced whose addresses include those of a Ready node; and FailedMount events from the
     /// last fifteen minutes, for pods that are still waiting, in which Ceph rejects a node as blocklisted. The

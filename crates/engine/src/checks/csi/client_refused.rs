@@ -14,6 +14,9 @@ use crate::say;
 use crate::shell::{Command, quoted};
 
 check! {
+    /// # What it finds
+    /// A pod or Job that uses Ceph directly, without CSI, keeps failing.
+    ///
     /// # What it looks at
     /// Programs that talk to Ceph directly, without CSI: pods alongside Rook that use a Ceph image, or mount a Rook
     /// Secret or ConfigMap, and keep exiting, and Jobs with such pods that gave up. What they log about Ceph, and what

@@ -21,6 +21,9 @@ use crate::state::State;
 pub use crate::products::rook::MON_ENDPOINTS as ENDPOINTS;
 
 check! {
+    /// # What it finds
+    /// The CSI configuration is missing, lists outdated mons or lacks a clusterID.
+    ///
     /// # What it looks at
     /// The file that the drivers mount: `csi-cluster-config-json` in ConfigMap `rook-ceph-csi-config`, or `config.json`
     /// in `ceph-csi-config` if the ceph-csi-operator deploys them. Its monitors for this CephCluster are compared with

@@ -15,6 +15,9 @@ use crate::status::{self, Phase};
 use crate::subject::Subject;
 
 check! {
+    /// # What it finds
+    /// CSI controller pods, which create and attach volumes, are not Ready.
+    ///
     /// # What it looks at
     /// The Deployments that create, delete, resize and attach volumes: `csi-*plugin-provisioner` in Rook's own layout,
     /// `<driver>-ctrlplugin` with the ceph-csi-operator; how many of their pods are ready, which nodes the others are

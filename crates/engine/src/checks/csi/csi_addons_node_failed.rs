@@ -16,6 +16,9 @@ use crate::say;
 use crate::shell::Command;
 
 check! {
+    /// # What it finds
+    /// The CSI-Addons controller has no connection to a sidecar.
+    ///
     /// # What it looks at
     /// The CSIAddonsNodes in the operator's namespace: those that are `Failed` or `Retrying`, with the controller's
     /// message decoded; those that the controller never processed; and `csi-addons` sidecars that have run for minutes

@@ -12,6 +12,9 @@ use crate::shell::Command;
 const SWITCH_OFF: &str = r#""CSI_ENABLE_CSIADDONS":"false""#;
 
 check! {
+    /// # What it finds
+    /// A CSI-Addons sidecar needs the same host port as another pod.
+    ///
     /// # What it looks at
     /// The ports that CSI pods on the host network use (declared ports, `--controller-port=`, `--metricsport=`), which
     /// nodes their pods share, the scheduler's `didn't have free ports for the requested pod ports`, and `bind: address

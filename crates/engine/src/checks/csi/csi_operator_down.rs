@@ -15,6 +15,9 @@ use crate::subject::Subject;
 use crate::time;
 
 check! {
+    /// # What it finds
+    /// The ceph-csi-operator has no Ready pod, or fails to reconcile.
+    ///
     /// # What it looks at
     /// The ceph-csi-operator's Deployment `ceph-csi-controller-manager` in the operator's namespace: scaled to 0, or
     /// without a Ready pod for more than two minutes, with its container's last termination; and ClientProfiles with

@@ -17,6 +17,9 @@ use crate::shell::Command;
 use crate::time;
 
 check! {
+    /// # What it finds
+    /// The CSI driver that a StorageClass needs is not deployed, or only partly.
+    ///
     /// # What it looks at
     /// For each StorageClass of this operator's own drivers (`<operator namespace>.rbd.csi.ceph.com` and `.cephfs.`):
     /// the controller Deployment and the node plugin DaemonSet, in either layout, and the CSIDriver; and FailedCreate

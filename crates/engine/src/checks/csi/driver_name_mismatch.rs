@@ -12,6 +12,9 @@ use crate::products::ceph_csi::family;
 use crate::say;
 
 check! {
+    /// # What it finds
+    /// A StorageClass or volume names a CSI driver that nothing provides.
+    ///
     /// # What it looks at
     /// The drivers that StorageClasses and VolumeAttachments name, and the `--drivername` of the DaemonSets in all
     /// namespaces. A driver that the operator should deploy but does not is covered by CSI001.

@@ -19,6 +19,9 @@ use crate::status;
 use crate::subject::Subject;
 
 check! {
+    /// # What it finds
+    /// A node cannot mount volumes because a CSI driver is not registered there.
+    ///
     /// # What it looks at
     /// FailedMount and FailedAttachVolume events from the last fifteen minutes reporting that a Ceph CSI driver is not
     /// registered on a node; then that node's CSINode, which must still lack it, and the node plugin pod there. A pod

@@ -9,6 +9,9 @@ use crate::say;
 use crate::shell::Command;
 
 check! {
+    /// # What it finds
+    /// A CSI pod or Ceph daemon needs the same host port as another workload.
+    ///
     /// # What it looks at
     /// The same ports as CSI004: those that CSI pods on the host network use, by template and by node, and, if the
     /// cluster is on the host network, those of its monitors (3300, 6789), mgr (9283, 8443) and object gateways,

@@ -21,6 +21,9 @@ use crate::subject::Subject;
 use crate::{say, time};
 
 check! {
+    /// # What it finds
+    /// A pod cannot start because its Ceph volume fails to attach or mount.
+    ///
     /// # What it looks at
     /// FailedMount and FailedAttachVolume events from the last fifteen minutes about Ceph CSI volumes, for pods that
     /// are still waiting for them. Their messages are decoded; pods on one node that fail for the same reason share a

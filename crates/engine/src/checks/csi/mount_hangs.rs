@@ -13,6 +13,9 @@ use crate::say;
 use crate::shell::Command;
 
 check! {
+    /// # What it finds
+    /// A mounted Ceph volume does not respond, or its I/O is stuck on an OSD.
+    ///
     /// # What it looks at
     /// Whether each mounted Ceph volume answers statfs within three seconds, from the CSI node plugin on up to eight nodes. Where
     /// debugfs is mounted, also whether a kernel client has had the same OSD request open for that long. If its pod is

@@ -15,6 +15,9 @@ use crate::status::{self, Phase};
 use crate::subject::Subject;
 
 check! {
+    /// # What it finds
+    /// The CSI pod that mounts volumes on a node is not Ready.
+    ///
     /// # What it looks at
     /// Pods of the node plugin DaemonSets (`csi-rbdplugin`, `csi-cephfsplugin`, or the ceph-csi-operator's
     /// `<driver>-nodeplugin`) that are not ready on a Ready node; this includes drivers installed alongside Rook from

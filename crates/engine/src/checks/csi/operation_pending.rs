@@ -17,6 +17,9 @@ use crate::subject::Subject;
 use crate::{say, time};
 
 check! {
+    /// # What it finds
+    /// A PVC, OBC, mount or Rook pod is still being set up; not a fault yet.
+    ///
     /// # What it looks at
     /// PVCs, OBCs, mounts and Rook's pods that are in progress: they have had less than two minutes and show no lasting error,
     /// or they need something that is still starting.

@@ -8,6 +8,9 @@ use crate::say;
 use crate::shell::Command;
 
 check! {
+    /// # What it finds
+    /// A node plugin is on the pod network, so mounts hang when it restarts.
+    ///
     /// # What it looks at
     /// The RBD and CephFS node plugin DaemonSets: whether their pods are on the host network.
     ///

@@ -14,6 +14,9 @@ use crate::say;
 use crate::shell::{Command, quoted};
 
 check! {
+    /// # What it finds
+    /// The provisioner's Ceph user lacks the caps to create volumes.
+    ///
     /// # What it looks at
     /// While a PVC waits for its provisioner: whether the caps of Rook's provisioner user allow what its StorageClass needs from
     /// the mons, the mgr and the OSDs. The caps are read in a mon pod, and the keys stay there.

@@ -19,6 +19,9 @@ use crate::subject::Subject;
 use crate::{say, time};
 
 check! {
+    /// # What it finds
+    /// A PVC stays Pending because its volume is not being created.
+    ///
     /// # What it looks at
     /// PersistentVolumeClaims that have been Pending for two minutes, or for 15 seconds with an error,
     /// and whose StorageClass belongs to a Ceph

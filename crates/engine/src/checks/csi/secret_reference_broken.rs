@@ -14,6 +14,9 @@ use crate::shell::{Command, quoted};
 use crate::{plural, say};
 
 check! {
+    /// # What it finds
+    /// A Secret that a StorageClass names is missing or lacks the expected keys.
+    ///
     /// # What it looks at
     /// ProvisioningFailed and FailedMount events from the last fifteen minutes, for Pending PVCs and waiting pods, in
     /// which the provisioner or the kubelet reports that the Secret named by a StorageClass does not exist (which

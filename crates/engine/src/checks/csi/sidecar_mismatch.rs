@@ -12,6 +12,9 @@ use crate::objects::kube::{ConfigMap, ContainerStatus, Pod};
 use crate::say;
 
 check! {
+    /// # What it finds
+    /// A CSI container keeps exiting on a flag that its image does not support.
+    ///
     /// # What it looks at
     /// Containers of the CSI controllers and node plugins that repeatedly exit with status 1 or 2, and whether their
     /// termination message or log reports an unknown argument (`flag provided but not defined`, `unknown flag`).

@@ -14,6 +14,9 @@ use crate::status::{self, Phase};
 use crate::subject::Subject;
 
 check! {
+    /// # What it finds
+    /// A VolumeSnapshot has an error, or is stuck being created or deleted.
+    ///
     /// # What it looks at
     /// VolumeSnapshots of Ceph volumes that are not ready and have had an error in their status for 15 seconds; also those that
     /// take half an hour to be created or deleted.

@@ -19,6 +19,9 @@ use crate::say;
 use crate::shell::Command;
 
 check! {
+    /// # What it finds
+    /// The CRDs, controller or sidecar that snapshots need are missing.
+    ///
     /// # What it looks at
     /// Whether the snapshot CRDs (`snapshot.storage.k8s.io`) are installed when a CSI controller runs
     /// `csi-snapshotter`, whether that container crashes because they are missing, and PVCs waiting for a

@@ -13,6 +13,9 @@ use crate::shell::Command;
 use crate::time;
 
 check! {
+    /// # What it finds
+    /// A CSI driver is deployed twice under the same name.
+    ///
     /// # What it looks at
     /// Workloads of one Ceph CSI driver in both layouts (Rook's own `csi-rbdplugin` alongside the ceph-csi-operator's
     /// `<driver>-nodeplugin`) in the operator's namespace, and DaemonSets in several namespaces that all serve the same

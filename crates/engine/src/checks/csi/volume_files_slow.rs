@@ -9,6 +9,9 @@ use crate::say;
 use crate::shell::{Command, quoted};
 
 check! {
+    /// # What it finds
+    /// A pod waits while each file in its volume gets an fsGroup or SELinux label.
+    ///
     /// # What it looks at
     /// Pods with Ceph volumes that wait although the volume is mounted, because every file in it is changed first: the
     /// kubelet changes the ownership of all files to the pod's `fsGroup`, or the container runtime applies its SELinux

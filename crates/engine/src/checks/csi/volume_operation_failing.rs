@@ -20,6 +20,9 @@ const DELETED: &str = "deleted";
 const RESIZED: &str = "resized";
 
 check! {
+    /// # What it finds
+    /// A volume cannot be deleted, expanded or detached, or a PVC is Lost.
+    ///
     /// # What it looks at
     /// VolumeFailedDelete and VolumeResizeFailed events from the last fifteen minutes, for Ceph CSI volumes that still
     /// exist unbound (Released or Failed), and for PVCs whose capacity is still not what they request; the kubelet

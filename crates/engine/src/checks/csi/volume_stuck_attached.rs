@@ -19,6 +19,9 @@ use crate::subject::Subject;
 use crate::time;
 
 check! {
+    /// # What it finds
+    /// A volume is still attached to a lost node, or held by another node.
+    ///
     /// # What it looks at
     /// VolumeAttachments of Ceph drivers on nodes that are gone, or NotReady for more than five minutes, for PVCs that
     /// only one node at a time may use; and pods waiting for a volume that is attached to another node, based on

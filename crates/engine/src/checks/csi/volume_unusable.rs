@@ -22,6 +22,9 @@ use crate::objects::kube::{Claim, ContainerStatus, CsiDriver, Event, PersistentV
 use crate::say;
 
 check! {
+    /// # What it finds
+    /// A mounted volume is full, read-only or dead, or denies its pod permission.
+    ///
     /// # What it looks at
     /// Applications with a Ceph volume that keep exiting, cannot be started or do not respond, Jobs that gave up, and
     /// what they and the kubelet report about files on it: `Permission denied`, `Read-only file system`, `No space left

@@ -18,6 +18,9 @@ use crate::say;
 use crate::shell::{Command, quoted};
 
 check! {
+    /// # What it finds
+    /// An external Ceph cluster rejects the operator's or CSI's user.
+    ///
     /// # What it looks at
     /// For an external cluster: whether Ceph rejects the operator's user, in the output of `ceph status` and in
     /// `status.ceph.details.error` alike; and ProvisioningFailed events from the last fifteen minutes, for Pending

@@ -15,6 +15,9 @@ use crate::say;
 use crate::shell::{Command, quoted};
 
 check! {
+    /// # What it finds
+    /// The mon addresses stored for an external cluster differ from its monmap.
+    ///
     /// # What it looks at
     /// The addresses in `data` of ConfigMap `rook-ceph-mon-endpoints` in an external CephCluster's namespace, compared
     /// by host with the monmap that the provider's Ceph reports (`ceph quorum_status`); and whether the operator tracks

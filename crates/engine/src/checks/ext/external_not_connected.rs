@@ -10,6 +10,9 @@ use crate::say;
 use crate::time;
 
 check! {
+    /// # What it finds
+    /// An external CephCluster does not reach the phase Connected.
+    ///
     /// # What it looks at
     /// The phase of a CephCluster with `spec.external.enable`, how long it has not been `Connected`, the ConfigMap
     /// `rook-ceph-mon-endpoints` in its namespace, and what the operator logs while it waits. The Secret

@@ -10,6 +10,9 @@ use crate::say;
 use crate::shell::Command;
 
 check! {
+    /// # What it finds
+    /// An external Ceph cluster does not respond, even if shown as Connected.
+    ///
     /// # What it looks at
     /// Whether an external Ceph cluster responds to `ceph status`; and, if that cannot be run from here, the error that
     /// the operator left in `status.ceph.details`.

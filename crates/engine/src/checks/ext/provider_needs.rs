@@ -10,6 +10,9 @@ use crate::say;
 use crate::shell::Command;
 
 check! {
+    /// # What it finds
+    /// An external cluster has too few mons, or mons out of quorum.
+    ///
     /// # What it looks at
     /// What an external Ceph cluster needs where it runs, such as on Proxmox VE: quorum, synchronized clocks, low
     /// latency, separate networks, an order for starting and for removing nodes. Each requirement is *observed* (from

@@ -13,6 +13,9 @@ use crate::shell::{Command, quoted};
 use crate::{check, say};
 
 check! {
+    /// # What it finds
+    /// The CephCluster specifies an older Ceph version than a mon already runs.
+    ///
     /// # What it looks at
     /// The version in the tag of `spec.cephVersion.image`, compared with the newest version that a monitor runs according to the
     /// CephCluster's status. If `ceph versions` cannot confirm that, the confidence is `medium`. A monitor whose image was set by hand is reported by IMG003 instead.

@@ -13,6 +13,9 @@ use crate::objects::ceph::{HealthCheck, Versions, version_number};
 use crate::say;
 
 check! {
+    /// # What it finds
+    /// Daemons run different Ceph versions, with no upgrade in progress.
+    ///
     /// # What it looks at
     /// `ceph versions` and the health code DAEMON_OLD_VERSION: more than one version while the operator is not rolling
     /// anything out. The Deployments show which daemons differ from the CephCluster's image. For an external cluster

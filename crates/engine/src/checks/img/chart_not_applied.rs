@@ -9,6 +9,9 @@ use crate::shell::Command;
 use crate::time;
 
 check! {
+    /// # What it finds
+    /// A Flux HelmRelease for Rook failed to install or upgrade.
+    ///
     /// # What it looks at
     /// Events on the HelmReleases through which Flux installs Rook and its clusters: whether the newest reports a
     /// failed install or upgrade.

@@ -13,6 +13,9 @@ use crate::say;
 use crate::shell::Command;
 
 check! {
+    /// # What it finds
+    /// A daemon's image was set by hand, or an image override has no effect.
+    ///
     /// # What it looks at
     /// Daemons whose Deployment has an image other than `spec.cephVersion.image`, set by someone other than the
     /// operator (managedFields); and fields such as `imageOverrides` that were applied to the CephCluster and dropped

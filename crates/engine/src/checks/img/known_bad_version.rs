@@ -16,6 +16,9 @@ use crate::say;
 use crate::shell::{Command, quoted};
 
 check! {
+    /// # What it finds
+    /// The Ceph version has a known bug that can lose data or crash daemons.
+    ///
     /// # What it looks at
     /// The versions that the daemons run, if a version has a known bug that loses data or OSDs, and whether the
     /// affected feature is in use. 20.2.0 with read affinity and CephFS (the CSI drivers' configuration is what counts,

@@ -13,6 +13,9 @@ use crate::say;
 use crate::shell::Command;
 
 check! {
+    /// # What it finds
+    /// The Ceph image tag is not pinned, so nodes may run different builds.
+    ///
     /// # What it looks at
     /// The tag of `spec.cephVersion.image`: one that moves with each release (`latest`, `v19`, `v19.2`, or none),
     /// without a digest. In that case, and if daemons run several versions although all Deployments have that same

@@ -7,6 +7,9 @@ use crate::knowledge::{self, Condition, Fault, Subject, Words};
 use crate::say;
 
 check! {
+    /// # What it finds
+    /// The configuration triggers a known, silent bug in the running version.
+    ///
     /// # What it looks at
     /// Version-specific bugs that no message reveals: whether the running version has the bug, and the configuration
     /// triggers it. Those that only sometimes do harm are checked when another check has found their effects. They are

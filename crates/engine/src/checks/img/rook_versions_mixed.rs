@@ -15,6 +15,9 @@ use crate::objects::rook::CephCluster;
 use crate::say;
 
 check! {
+    /// # What it finds
+    /// Some Deployments were not updated to the operator's Rook version.
+    ///
     /// # What it looks at
     /// Deployments of the CephCluster whose `rook-version` label is not the operator's version, an hour or more after
     /// the operator started and while it is not rolling anything out. The version is the tag of the operator's image;

@@ -11,6 +11,9 @@ use crate::say;
 use crate::shell::{Command, quoted};
 
 check! {
+    /// # What it finds
+    /// The toolbox runs a different Ceph image from the cluster.
+    ///
     /// # What it looks at
     /// The toolbox image (Deployment `rook-ceph-tools` in the CephCluster's namespace) compared with the CephCluster's,
     /// and its version with that of the daemons. Nothing is reported during an upgrade, or for a toolbox that is scaled

@@ -22,6 +22,9 @@ use crate::shell::Command;
 use crate::time;
 
 check! {
+    /// # What it finds
+    /// A Ceph upgrade or OSD update is held up by one of Rook's safety checks.
+    ///
     /// # What it looks at
     /// What is blocking a Ceph upgrade, or another update of the OSDs. Before the first daemon: a reconcile that has
     /// been failing at a gate (HEALTH_ERR, a version that Rook does not support, an image whose version is unknown,

@@ -8,6 +8,9 @@ use crate::say;
 use crate::shell::Command;
 
 check! {
+    /// # What it finds
+    /// An established cluster has no mon running on any Ready node.
+    ///
     /// # What it looks at
     /// Whether any monitor at all is running in an established cluster: pods with `app=rook-ceph-mon` that are Running
     /// on a Ready node. A cluster that is still being created, or is being deleted, is not evaluated here.

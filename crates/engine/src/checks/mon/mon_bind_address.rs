@@ -16,6 +16,9 @@ use crate::say;
 use crate::shell::Command;
 
 check! {
+    /// # What it finds
+    /// A mon cannot bind its address, or uses the wrong IP family.
+    ///
     /// # What it looks at
     /// Monitors that are not running and cannot bind their address, or that are running although Ceph never responded
     /// to the operator: the pod's address compared with `spec.network.ipFamily` and `dualStack` and with the monitor's

@@ -10,6 +10,9 @@ use crate::say;
 use crate::shell::Command;
 
 check! {
+    /// # What it finds
+    /// The mons are too few or even in number, or too many share a node.
+    ///
     /// # What it looks at
     /// How many monitors the CephCluster specifies (`spec.mon.count`) and has, and which nodes they are on: an even
     /// number, a single one, fewer than specified, or so many on one node that losing it loses quorum. A cluster with

@@ -11,6 +11,9 @@ use crate::say;
 use crate::shell::Command;
 
 check! {
+    /// # What it finds
+    /// A mon's disk is full or low on space, or its store is too big.
+    ///
     /// # What it looks at
     /// The disk that holds a monitor's store: Ceph's `MON_DISK_LOW` (at most 30% free), `MON_DISK_CRIT` (at most 5%)
     /// and `MON_DISK_BIG` (a store of more than 15 GiB), by monitor; and monitors that exited because there was no

@@ -17,6 +17,9 @@ use crate::say;
 use crate::shell::{Command, quoted};
 
 check! {
+    /// # What it finds
+    /// The mon endpoints ConfigMap, the monmap and the mon Services disagree.
+    ///
     /// # What it looks at
     /// Four lists of monitors that must agree: `data` in ConfigMap `rook-ceph-mon-endpoints`, Ceph's monmap, the
     /// Services `rook-ceph-mon-<id>` (not on the host network, nor with exported Services), and `maxMonId`, which must

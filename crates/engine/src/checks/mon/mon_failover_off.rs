@@ -13,6 +13,9 @@ use crate::say;
 use crate::shell::Command;
 
 check! {
+    /// # What it finds
+    /// Rook would not replace a lost mon: failover is disabled or no node fits.
+    ///
     /// # What it looks at
     /// Whether Rook would replace a lost monitor: `healthCheck.daemonHealth.mon` in the CephCluster (disabled, or a
     /// timeout of 0), the operator's `ROOK_MON_OUT_TIMEOUT`, which takes precedence, and, while a monitor is out of

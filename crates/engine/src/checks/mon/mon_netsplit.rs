@@ -13,6 +13,9 @@ use crate::subject::Subject;
 use crate::time;
 
 check! {
+    /// # What it finds
+    /// Mons are running but cannot reach each other.
+    ///
     /// # What it looks at
     /// Monitors that are running but cannot see each other: Ceph's `MON_NETSPLIT` (Ceph 20, election strategy
     /// `connectivity`); a monitor that is outside an existing quorum while its own socket reports `probing` or

@@ -13,6 +13,9 @@ use crate::say;
 use crate::shell::{Command, quoted};
 
 check! {
+    /// # What it finds
+    /// A mon's network or address does not match the host network setting.
+    ///
     /// # What it looks at
     /// Whether the monitors are on the network that the CephCluster specifies: `hostNetwork` in their Deployments
     /// compared with `spec.network` (and `ROOK_ENFORCE_HOST_NETWORK`), a monitor on the pod network that advertises a

@@ -10,6 +10,9 @@ use crate::objects::kube::Event;
 use crate::say;
 
 check! {
+    /// # What it finds
+    /// A mon crashes, cannot start on its node, or is scaled to 0.
+    ///
     /// # What it looks at
     /// Monitors whose pod is scheduled but not running: the reason from the container statuses, the last termination,
     /// the log and the pod's events; and monitors scaled to 0 with no maintenance Deployment in their place, unless

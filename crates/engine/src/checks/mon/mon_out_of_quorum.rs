@@ -12,6 +12,9 @@ use crate::say;
 use crate::shell::Command;
 
 check! {
+    /// # What it finds
+    /// Ceph still has a quorum, but some mons are not in it.
+    ///
     /// # What it looks at
     /// There is a quorum, but some monitors in the monmap are not in it: `ceph status` and `ceph quorum_status`, or the
     /// socket of a monitor that is a member. The operator's log shows how long until Rook replaces one: ten minutes out

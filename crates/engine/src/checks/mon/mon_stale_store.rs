@@ -13,6 +13,9 @@ use crate::shell::{Command, quoted};
 use crate::time;
 
 check! {
+    /// # What it finds
+    /// A mon's data directory belongs to an earlier or different Ceph cluster.
+    ///
     /// # What it looks at
     /// Monitors whose data directory belongs to another Ceph cluster: one that exits with `The keyring does not match
     /// the existing keyring` or `cluster_uuid file exists with value`, and one that runs outside the quorum and whose

@@ -20,6 +20,9 @@ use crate::say;
 use crate::shell::Command;
 
 check! {
+    /// # What it finds
+    /// A mon or its canary pod stays Pending because no node fits.
+    ///
     /// # What it looks at
     /// Monitor pods, and the canary pods that Rook uses to find a node for them, that have been unscheduled for more
     /// than a minute, with the scheduler's own message from the PodScheduled condition. For a monitor on a host path,

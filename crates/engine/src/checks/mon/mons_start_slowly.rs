@@ -10,6 +10,9 @@ use crate::say;
 use crate::time;
 
 check! {
+    /// # What it finds
+    /// A new cluster's mons are created many minutes apart, or not at all.
+    ///
     /// # What it looks at
     /// A new cluster (no quorum was ever reported, no mgr was deployed) whose monitor Deployments were created more
     /// than five minutes apart, or that has been stuck at fewer monitors than specified, or at none, for fifteen

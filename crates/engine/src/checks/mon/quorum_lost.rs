@@ -10,6 +10,9 @@ use crate::say;
 use crate::shell::Command;
 
 check! {
+    /// # What it finds
+    /// The mons cannot form a quorum, so Ceph commands and I/O hang.
+    ///
     /// # What it looks at
     /// Whether more than half of the monitors in the monmap form a quorum: `ceph status` responds only if they do. If
     /// it does not respond, each running monitor is queried on its admin socket (`mon_status`), which needs no quorum;

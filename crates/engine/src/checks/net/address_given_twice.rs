@@ -16,6 +16,9 @@ use crate::say;
 use crate::shell::Command;
 
 check! {
+    /// # What it finds
+    /// Two Ceph daemons have the same address on a Multus network.
+    ///
     /// # What it looks at
     /// Addresses in Ceph's maps that two daemons on a Multus network share (OSDs, MDS), and whether two running pods
     /// have them according to their `network-status`. Networks with `host-local` are covered by NET012.

@@ -18,6 +18,9 @@ use crate::products::whereabouts::{CONFIG, RECONCILER, RECONCILER_MANIFEST};
 use crate::{plural, say};
 
 check! {
+    /// # What it finds
+    /// Addresses in a whereabouts IPPool are held for pods that no longer exist.
+    ///
     /// # What it looks at
     /// The whereabouts IPPools behind the cluster's storage networks: allocations whose pod no longer exists. Each is
     /// reported only if all nodes are Ready, since a lost node keeps running its pods, and if neither a pod's

@@ -15,6 +15,9 @@ use crate::say;
 use crate::shell::Command;
 
 check! {
+    /// # What it finds
+    /// Ceph's address ranges do not match the NADs or OSDs, or cannot be detected.
+    ///
     /// # What it looks at
     /// The CephCluster's `spec.network.addressRanges`, which becomes Ceph's `public_network` and `cluster_network`,
     /// compared with the NADs' ranges and with the OSDs' actual addresses. Also the canary job that the operator uses

@@ -15,6 +15,9 @@ use crate::say;
 use crate::shell::Command;
 
 check! {
+    /// # What it finds
+    /// A Ceph daemon is running without its Multus network interface.
+    ///
     /// # What it looks at
     /// Running Ceph daemon pods that requested a network (annotation `k8s.v1.cni.cncf.io/networks`) and have no such
     /// interface in `k8s.v1.cni.cncf.io/network-status`. Healthy OSDs are excluded: without the interface they would

@@ -5,6 +5,9 @@ use crate::facts::{Cluster, Facts, Gap};
 use crate::say;
 
 check! {
+    /// # What it finds
+    /// Pods cannot start because their node lacks a CNI plugin binary.
+    ///
     /// # What it looks at
     /// Pods that are stuck because the container runtime or Multus could not find a CNI plugin binary on the node
     /// (`failed to find plugin … in path`), by node. The Multus plugin itself is covered by NET002.

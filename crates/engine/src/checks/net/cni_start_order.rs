@@ -16,6 +16,9 @@ use crate::products::multus;
 use crate::say;
 
 check! {
+    /// # What it finds
+    /// Multus is stuck waiting for the default CNI, or is not set to wait for it.
+    ///
     /// # What it looks at
     /// Whether Multus is waiting for the default network: sandboxes that fail, and Multus daemons that exit, with
     /// `still waiting for readinessindicatorfile`; and thin ones that exit with `cannot find valid master CNI config`.

@@ -9,6 +9,9 @@ use crate::say;
 use crate::shell::Command;
 
 check! {
+    /// # What it finds
+    /// CSI holder pods remain, although Rook no longer uses them.
+    ///
     /// # What it looks at
     /// DaemonSets `csi-*plugin-holder-<cluster>` alongside a Rook version that no longer uses them: 1.16 and later,
     /// going by the operator's image tag; or 1.14 and 1.15 with `CSI_DISABLE_HOLDER_PODS: "true"`, where the migration

@@ -19,6 +19,9 @@ use crate::say;
 use crate::shell::Command;
 
 check! {
+    /// # What it finds
+    /// Mounts hang on a node that may have no route to Ceph's public network.
+    ///
     /// # What it looks at
     /// Nodes where Ceph volume mounts hang although Ceph is serving and the node plugin is healthy, while the public
     /// network is a NAD and the node plugins use the host network. A warning if the NAD's configuration has neither the

@@ -19,6 +19,9 @@ use crate::objects::multus::{NETWORK_STATUS, NetworkAttachment, Plugin};
 use crate::say;
 
 check! {
+    /// # What it finds
+    /// OSD pods or NADs on the same network have different MTUs.
+    ///
     /// # What it looks at
     /// While heartbeats are slow or requests hang: the MTU that OSD pods on different nodes have on the same network,
     /// as reported in network-status (plugins for CNI 1.1 and later). And at all times, NADs with a different `mtu` on

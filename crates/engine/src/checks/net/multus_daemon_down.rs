@@ -17,6 +17,9 @@ use crate::say;
 use crate::time;
 
 check! {
+    /// # What it finds
+    /// A Multus pod crashes or is not Ready, or its socket is missing.
+    ///
     /// # What it looks at
     /// Multus pods whose main container crashes, runs out of memory or stays not Ready, and nodes where the shim
     /// reports that the daemon's socket is missing. If it crashes, whether its pods were replaced and how they differ

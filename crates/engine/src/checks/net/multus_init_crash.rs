@@ -14,6 +14,9 @@ use crate::say;
 use crate::shell::Command;
 
 check! {
+    /// # What it finds
+    /// The init container that installs Multus on a node keeps failing.
+    ///
     /// # What it looks at
     /// The init containers of the Multus pods, node by node: one that repeatedly exits with an error, and why, from its
     /// termination message or its log.

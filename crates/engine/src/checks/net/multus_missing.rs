@@ -14,6 +14,9 @@ use crate::say;
 use crate::shell::Command;
 
 check! {
+    /// # What it finds
+    /// The cluster needs Multus, but it is not installed, or missing on a node.
+    ///
     /// # What it looks at
     /// If the CephCluster's network provider is `multus`: the NetworkAttachmentDefinition CRD, a Multus DaemonSet
     /// (recognized by its shape, as every distribution names it differently), and one of its pods on every node that

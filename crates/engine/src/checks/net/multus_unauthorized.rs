@@ -8,6 +8,9 @@ use crate::objects::kube::Pod;
 use crate::say;
 
 check! {
+    /// # What it finds
+    /// Pods cannot start because the API server rejects the Multus token.
+    ///
     /// # What it looks at
     /// Sandboxes that fail because the API server rejects the Multus token: `error getting pod: Unauthorized` or `error
     /// waiting for pod: Unauthorized`, reported after that node's Multus pod was created.

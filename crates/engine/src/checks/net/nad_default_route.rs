@@ -12,6 +12,9 @@ use crate::objects::multus::{NETWORK_STATUS, Route, default_routes};
 use crate::say;
 
 check! {
+    /// # What it finds
+    /// A NAD gives Ceph pods a default route through the storage network.
+    ///
     /// # What it looks at
     /// The routes of the NetworkAttachmentDefinitions named in the CephCluster's `spec.network.selectors`: `0.0.0.0/0`,
     /// `::/0`, or the halves that together form one (`0.0.0.0/1` with `128.0.0.0/1`). What counts is the result of the

@@ -12,6 +12,9 @@ use crate::objects::multus::{Plugin, has_way_out};
 use crate::say;
 
 check! {
+    /// # What it finds
+    /// A NAD's gateway is the default route, off its subnet or assignable to pods.
+    ///
     /// # What it looks at
     /// Gateways in the NetworkAttachmentDefinitions that the CephCluster names: `isDefaultGateway` on a bridge, which
     /// gives every pod a default route through it, a gateway that is not in the network's own subnet, and one that

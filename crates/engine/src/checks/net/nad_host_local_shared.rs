@@ -15,6 +15,9 @@ use crate::objects::multus::NETWORK_STATUS;
 use crate::say;
 
 check! {
+    /// # What it finds
+    /// A NAD uses host-local, so pods on different nodes can get the same address.
+    ///
     /// # What it looks at
     /// Storage networks whose addresses come from `host-local` while Ceph daemons run on several nodes, and the
     /// addresses that the daemons got: any that two pods share.

@@ -8,6 +8,9 @@ use crate::objects::multus::{NetworkAttachment, Plugin};
 use crate::say;
 
 check! {
+    /// # What it finds
+    /// A NAD's config is malformed, or gives daemons no usable address.
+    ///
     /// # What it looks at
     /// The `spec.config` of the NetworkAttachmentDefinitions that the CephCluster names: valid JSON, a plugin with a
     /// type, a mode that the plugin supports, and a unique address for every daemon. With Rook before v1.12.4, also

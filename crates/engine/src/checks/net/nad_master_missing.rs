@@ -8,6 +8,9 @@ use crate::say;
 use crate::shell::Command;
 
 check! {
+    /// # What it finds
+    /// A node lacks the interface that a NAD names as its master.
+    ///
     /// # What it looks at
     /// Pods that are stuck because macvlan, ipvlan or vlan did not find the interface that the
     /// NetworkAttachmentDefinition names as `master` (`failed to lookup master … Link not found`), by node.

@@ -13,6 +13,9 @@ use crate::say;
 use crate::shell::Command;
 
 check! {
+    /// # What it finds
+    /// A NetworkAttachmentDefinition (NAD) that Ceph or a pod needs is missing.
+    ///
     /// # What it looks at
     /// The NetworkAttachmentDefinitions named in the CephCluster's `spec.network.selectors`, and those that Multus did
     /// not find for stuck pods.

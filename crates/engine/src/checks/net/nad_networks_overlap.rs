@@ -6,6 +6,9 @@ use crate::objects::multus::{Ipam, NetworkAttachment, Span};
 use crate::say;
 
 check! {
+    /// # What it finds
+    /// The public and cluster networks can assign the same address.
+    ///
     /// # What it looks at
     /// The CephCluster's public and cluster networks, if they are two NADs: whether both can hand out the same address
     /// without either knowing what the other assigned. One NAD for both is fine, and so is one whereabouts pool, which

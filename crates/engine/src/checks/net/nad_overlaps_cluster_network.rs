@@ -13,6 +13,9 @@ use crate::lang::listed;
 use crate::say;
 
 check! {
+    /// # What it finds
+    /// A storage network's range overlaps pod, Service or node addresses.
+    ///
     /// # What it looks at
     /// The ranges of the cluster's storage networks, compared with what is recorded about the cluster's own: the
     /// Service range configured for the API server or kubeadm, Service addresses, the Kube-OVN Subnets of the default

@@ -12,6 +12,9 @@ use crate::objects::multus::NetworkAttachment;
 use crate::{plural, say};
 
 check! {
+    /// # What it finds
+    /// A whereabouts or host-local range has no free address for new pods.
+    ///
     /// # What it looks at
     /// Pods that are stuck because host-local or whereabouts has no free address, with the plugin's own message, and
     /// which pods whereabouts is holding that range's addresses for: pods that are gone, or the stuck pods themselves;

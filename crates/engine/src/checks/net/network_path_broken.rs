@@ -22,6 +22,9 @@ use crate::say;
 use crate::shell::Command;
 
 check! {
+    /// # What it finds
+    /// Connections or full-size packets from a node do not reach a mon or OSD.
+    ///
     /// # What it looks at
     /// Only when a symptom points to the network: a running monitor out of quorum, a running OSD that is down, PGs that
     /// wait for a peer, slow heartbeats or slow ops. It then connects to the monitors and OSDs from a Ceph pod on each of up

@@ -19,6 +19,9 @@ use crate::say;
 use crate::shell::Command;
 
 check! {
+    /// # What it finds
+    /// A NetworkPolicy denies needed traffic to mons, OSDs, the mgr or a gateway.
+    ///
     /// # What it looks at
     /// NetworkPolicies in the cluster's and the operator's namespaces that select Rook pods and allow none of the peers
     /// that they need: everything to the monitors (3300 or 6789), and OSDs and mgr to each other (6800-7568), unless

@@ -16,6 +16,9 @@ use crate::say;
 use crate::shell::Command;
 
 check! {
+    /// # What it finds
+    /// A node's pods are unreachable: the CNI has its address or pod range wrong.
+    ///
     /// # What it looks at
     /// Nodes running monitors or OSDs that the others cannot reach. The CNI plugin's view of such a node is compared
     /// with the node and its neighbors: the address that others use for it (Calico and Flannel write it to an

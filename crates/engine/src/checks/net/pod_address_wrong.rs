@@ -18,6 +18,9 @@ use crate::say;
 use crate::shell::Command;
 
 check! {
+    /// # What it finds
+    /// A Rook pod's address is a duplicate, or outside its podCIDR or Subnet.
+    ///
     /// # What it looks at
     /// The addresses of Rook's pods on the pod network: whether two running pods have the same one, and whether they
     /// are in one of the Subnets with Kube-OVN, or otherwise in their node's `podCIDR`. The latter is checked if

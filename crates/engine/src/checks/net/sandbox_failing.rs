@@ -9,6 +9,9 @@ use crate::knowledge::Step;
 use crate::say;
 
 check! {
+    /// # What it finds
+    /// Pods stay in ContainerCreating because their sandbox cannot be created.
+    ///
     /// # What it looks at
     /// FailedCreatePodSandBox events from the last few minutes whose pod still has no sandbox, grouped by node and by
     /// the innermost error: the kubelet, the runtime, Multus and its shim each wrap the last plugin's error.

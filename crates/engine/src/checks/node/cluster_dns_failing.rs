@@ -8,6 +8,9 @@ use crate::say;
 use crate::shell::Command;
 
 check! {
+    /// # What it finds
+    /// Some or all cluster DNS pods are not Ready, or there are none.
+    ///
     /// # What it looks at
     /// The cluster DNS pods: CoreDNS or kube-dns in kube-system (`k8s-app=kube-dns` or `coredns`), or OpenShift's
     /// `dns-default`. None Ready on a Ready node is critical, and so is a Deployment without any pod; some not Ready is

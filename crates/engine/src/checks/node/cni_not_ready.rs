@@ -13,6 +13,9 @@ use crate::say;
 use crate::shell::Command;
 
 check! {
+    /// # What it finds
+    /// A node's network plugin is not ready, so new pods get no network.
+    ///
     /// # What it looks at
     /// Nodes that are not Ready because their network plugin is not (`NetworkPluginNotReady`, `cni plugin not
     /// initialized`), nodes whose NetworkUnavailable condition (set after they booted) keeps a Rook pod off them, and,

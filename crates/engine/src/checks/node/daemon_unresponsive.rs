@@ -12,6 +12,9 @@ use crate::shell::Command;
 use crate::state::State;
 
 check! {
+    /// # What it finds
+    /// An OSD, mon or MDS is frozen, or an OSD is much slower than its peers.
+    ///
     /// # What it looks at
     /// Only when I/O or an S3 request hangs, ops are slow, or Ceph misses a daemon whose pod runs: whether the admin sockets of up to eight OSDs, mons
     /// and MDSs each answer within three seconds, and each OSD's commit latency against the median of its device class.

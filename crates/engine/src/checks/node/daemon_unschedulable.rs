@@ -24,6 +24,9 @@ use crate::subject::Subject;
 const PREPARE: &str = "rook-ceph-osd-prepare-";
 
 check! {
+    /// # What it finds
+    /// A Rook pod stays Pending because no node fits.
+    ///
     /// # What it looks at
     /// Rook pods that cannot be scheduled, with the scheduler's own message: taints, affinity, node selector,
     /// resources, volumes, ports, and a node that no longer exists. Monitors are covered by MON006, and CSI pods that

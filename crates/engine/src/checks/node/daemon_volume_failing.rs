@@ -17,6 +17,9 @@ use crate::shell::Command;
 use crate::time;
 
 check! {
+    /// # What it finds
+    /// The PVC of a mon, OSD or prepare job cannot be attached or mounted.
+    ///
     /// # What it looks at
     /// Rook's own pods that are waiting for a PersistentVolumeClaim: monitors, OSDs and prepare jobs whose disks come
     /// from a cloud or other storage provider. What counts are errors in attaching, mounting or mapping the volume.

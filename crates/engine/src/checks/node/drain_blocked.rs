@@ -18,6 +18,9 @@ use crate::shell::Command;
 use crate::time;
 
 check! {
+    /// # What it finds
+    /// A node is left cordoned or tainted out-of-service, or its drain is stuck.
+    ///
     /// # What it looks at
     /// Cordoned nodes: since when, whether a Pending Rook pod would fit there, and whether a PodDisruptionBudget has
     /// been blocking a drain for an hour or more: in that case the only Rook pods left on the node are those that the

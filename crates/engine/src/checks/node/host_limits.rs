@@ -10,6 +10,9 @@ use crate::knowledge::{Failure, Step};
 use crate::say;
 
 check! {
+    /// # What it finds
+    /// A Ceph daemon hit a host limit on open files, threads or async I/O.
+    ///
     /// # What it looks at
     /// The logs of Ceph daemons that are crashing or restarted in the last two days, and of failed OSD prepare jobs,
     /// for the errors that they log when they hit a host limit: `io_setup(2) failed with EAGAIN` (fs.aio-max-nr), `Too

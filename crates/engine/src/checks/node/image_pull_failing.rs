@@ -14,6 +14,9 @@ use crate::say;
 use crate::shell::Command;
 
 check! {
+    /// # What it finds
+    /// A Rook pod cannot start because its image cannot be pulled.
+    ///
     /// # What it looks at
     /// Rook pods, including its version jobs, in ErrImagePull, ImagePullBackOff, InvalidImageName or ErrImageNeverPull;
     /// the kubelet's message, and the pod's Failed events if the message only reports a back-off.

@@ -9,6 +9,9 @@ use crate::say;
 use crate::shell::Command;
 
 check! {
+    /// # What it finds
+    /// A node's kernel is too old for msgr2, CephFS quotas or several filesystems.
+    ///
     /// # What it looks at
     /// The nodes' kernels compared with what the CephCluster requires of kernel clients: msgr2 (`requireMsgr2`,
     /// connection encryption or compression) needs Linux 5.11. A kernel older than 4.7 mounts the wrong filesystem if

@@ -17,6 +17,9 @@ use crate::say;
 use crate::shell::{Command, quoted};
 
 check! {
+    /// # What it finds
+    /// A Rook or Multus container was OOMKilled, or its memory limit is too low.
+    ///
     /// # What it looks at
     /// Containers of Rook pods and of Multus whose last termination was OOMKilled, and limits in the CephCluster's
     /// `resources` below what a daemon needs to work at all: mon 1 GiB, mgr 512 MiB, OSD 2 GiB, prepare job 50 MiB. The

@@ -17,6 +17,9 @@ use crate::subject::Subject;
 use crate::time;
 
 check! {
+    /// # What it finds
+    /// A Rook pod waits for a ConfigMap, Secret or PVC that does not exist.
+    ///
     /// # What it looks at
     /// Rook pods that have waited for two minutes (15 seconds for a ConfigMap) without a running container, and what the scheduler, the kubelet and
     /// the container statuses report as not found: a ConfigMap, a Secret, a PVC. Secrets are never read; these messages

@@ -12,6 +12,9 @@ use crate::shell::Command;
 use crate::state::State;
 
 check! {
+    /// # What it finds
+    /// A node's or mon's clock is out of sync with the others.
+    ///
     /// # What it looks at
     /// `ceph time-sync-status`, in which the leader monitor compares its clock with the others', the health code
     /// MON_CLOCK_SKEW (informational only if muted), and the Leases in kube-node-lease, which each kubelet renews using

@@ -17,6 +17,9 @@ use crate::shell::Command;
 use crate::state::State;
 
 check! {
+    /// # What it finds
+    /// A node is off or unreachable, or its kubelet is down or reports NotReady.
+    ///
     /// # What it looks at
     /// The Ready condition of every node, how long it has not been True, and which Ceph daemons the node hosts.
     ///

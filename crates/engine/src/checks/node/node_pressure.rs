@@ -13,6 +13,9 @@ use crate::say;
 use crate::shell::Command;
 
 check! {
+    /// # What it finds
+    /// A node is low on memory, disk or PIDs, or has evicted Rook pods.
+    ///
     /// # What it looks at
     /// The MemoryPressure, DiskPressure and PIDPressure conditions of nodes that have an `EvictionThresholdMet` event
     /// from the last hour (the kubelet repeats it as long as the pressure lasts), or from which a Rook pod was evicted;

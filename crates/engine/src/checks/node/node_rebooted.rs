@@ -10,6 +10,9 @@ use crate::facts::{Facts, Gap, Settled, Why, both, known};
 use crate::say;
 
 check! {
+    /// # What it finds
+    /// A node rebooted within the last day, or all did at once.
+    ///
     /// # What it looks at
     /// Which nodes booted within the last day. `Rebooted` events are kept for an hour; what lasts is the termination
     /// state of containers in host-network pods: exit code 255, reason `Unknown`, and the same time for all of them.

@@ -10,6 +10,9 @@ use crate::knowledge::{self, Versions};
 use crate::say;
 
 check! {
+    /// # What it finds
+    /// Pasted text contains an error that no other check reports.
+    ///
     /// # What it looks at
     /// Only pasted text (`--bundle -`, or a directory of saved outputs): error lines in logs, Warning Events, and errors
     /// of helm, kubectl or the kernel that no other check has reported. Messages known to be harmless are left out.

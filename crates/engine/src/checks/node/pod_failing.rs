@@ -16,6 +16,9 @@ use crate::status::{Phase, is_in_progress, status};
 use crate::subject::Subject;
 
 check! {
+    /// # What it finds
+    /// A Rook pod that no other check covers has failed or keeps failing.
+    ///
     /// # What it looks at
     /// Every Rook pod whose containers keep failing and that no other check covers:
     /// jobs for keys, removals and replacements, the exporter, device discovery, the crash collector. In pasted

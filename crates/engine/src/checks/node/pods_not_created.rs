@@ -14,6 +14,9 @@ use crate::time;
 use crate::{plural, say};
 
 check! {
+    /// # What it finds
+    /// The API server refuses to create the pods of a Rook workload.
+    ///
     /// # What it looks at
     /// `FailedCreate` events from the last twenty minutes on Rook's ReplicaSets, DaemonSets and Jobs, in the cluster's
     /// and the operator's namespaces, whose owner still has fewer pods than desired.

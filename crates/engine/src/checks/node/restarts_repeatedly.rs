@@ -22,6 +22,9 @@ use crate::subject::metadata::is_controller;
 use crate::time;
 
 check! {
+    /// # What it finds
+    /// A Rook pod is Ready now, but keeps restarting or being replaced.
+    ///
     /// # What it looks at
     /// Containers of Rook pods that are Ready now but keep restarting: five times or more, with a last run that lasted
     /// less than two hours and ended less than two hours ago. Those that were OOM-killed are covered by NODE009.

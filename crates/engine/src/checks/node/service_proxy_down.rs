@@ -10,6 +10,9 @@ use crate::status::{self, Phase};
 use crate::subject::Subject;
 
 check! {
+    /// # What it finds
+    /// A node's kube-proxy is not Ready, so Services may be unreachable from it.
+    ///
     /// # What it looks at
     /// The kube-proxy pods on Ready nodes: one that has not been Ready for more than two minutes, on a node that runs
     /// Rook pods. If Cilium replaces it, NODE007 checks Cilium; Kube-OVN has its own checks.

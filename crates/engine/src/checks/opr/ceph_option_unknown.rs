@@ -9,6 +9,9 @@ use crate::shell::{Command, quoted};
 use crate::{check, say};
 
 check! {
+    /// # What it finds
+    /// The CephCluster's cephConfig sets an option that Ceph does not have.
+    ///
     /// # What it looks at
     /// The keys in `spec.cephConfig` of the CephCluster that are neither options of Ceph 18 or 20, nor in `ceph config dump`.
     /// Options of the mgr's modules are not checked.

@@ -16,6 +16,9 @@ use crate::state::State;
 use crate::time;
 
 check! {
+    /// # What it finds
+    /// Dependents or a finalizer keep a resource from being deleted.
+    ///
     /// # What it looks at
     /// A CephCluster that has had a deletionTimestamp for ten minutes, or for one if it has the condition
     /// DeletionIsBlocked, with its finalizers; and pools, filesystems and object stores that are being deleted while the operator's events report

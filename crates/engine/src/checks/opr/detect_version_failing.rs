@@ -14,6 +14,9 @@ use crate::shell::Command;
 use crate::state::State;
 
 check! {
+    /// # What it finds
+    /// The job that detects the Ceph or CSI version does not complete.
+    ///
     /// # What it looks at
     /// The pod of the job `rook-ceph-detect-version`, and of `rook-ceph-csi-detect-version`, if it is older than three
     /// minutes and has not completed: it cannot be scheduled, its image is not pulled, it has no sandbox, its container

@@ -12,6 +12,9 @@ use crate::state::State;
 use crate::time;
 
 check! {
+    /// # What it finds
+    /// A leftover do-not-reconcile label or cleanup policy stops Rook's updates.
+    ///
     /// # What it looks at
     /// The label `ceph.rook.io/do-not-reconcile` on daemon Deployments and on the CephCluster itself, when no
     /// maintenance explains it: neither a `*-maintenance` Deployment, nor zero replicas, nor an OSD replacement that

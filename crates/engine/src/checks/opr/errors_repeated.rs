@@ -19,6 +19,9 @@ use crate::say;
 use crate::subject::{metadata, of_message};
 
 check! {
+    /// # What it finds
+    /// The operator keeps failing with an error that shows only in its log.
+    ///
     /// # What it looks at
     /// Errors that repeat in the operator's log: the same one four times or more within the last few hours, the latest
     /// no older than half an hour, and the first older than 90 seconds. Once the retries have stopped, it counts as

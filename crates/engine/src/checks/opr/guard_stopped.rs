@@ -5,6 +5,9 @@ use crate::say;
 use crate::shell::Command;
 
 check! {
+    /// # What it finds
+    /// The guard has stopped applying fixes because one did not help.
+    ///
     /// # What it looks at
     /// The event with which a guard reports that one of its fixes did not help. Kubernetes keeps events for an hour.
     ///

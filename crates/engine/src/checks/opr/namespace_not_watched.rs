@@ -12,6 +12,9 @@ use crate::shell::Command;
 use crate::time;
 
 check! {
+    /// # What it finds
+    /// The CephCluster is ignored because no operator watches its namespace.
+    ///
     /// # What it looks at
     /// Whether any operator watches the CephCluster's namespace. One with the setting ROOK_CURRENT_NAMESPACE_ONLY =
     /// "true" (in the ConfigMap `rook-ceph-operator-config`, which takes precedence over the environment; also Rook's

@@ -13,6 +13,9 @@ use crate::shell::Command;
 use crate::time;
 
 check! {
+    /// # What it finds
+    /// The mons are running, but the operator's Ceph commands time out or fail.
+    ///
     /// # What it looks at
     /// Whether the operator gets responses from the monitors while their pods are running: the pseudo health code
     /// `error` in the CephCluster's `status.ceph.details`, which Rook writes when `ceph status` fails, and failing

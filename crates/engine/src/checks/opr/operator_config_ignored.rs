@@ -8,6 +8,9 @@ use crate::say;
 use crate::shell::{Command, quoted};
 
 check! {
+    /// # What it finds
+    /// Operator settings are in the wrong namespace, overridden or obsolete.
+    ///
     /// # What it looks at
     /// Settings that have no effect. The ConfigMap `rook-ceph-operator-config` in the cluster's namespace, while the
     /// operator runs in another and reads only the one in its own. Informational: variables in the operator's

@@ -14,6 +14,9 @@ use crate::state::State;
 use crate::time;
 
 check! {
+    /// # What it finds
+    /// The operator keeps exiting with an error, or has panicked.
+    ///
     /// # What it looks at
     /// The operator pod's container: in CrashLoopBackOff, or exited with an error within the last hour after three or
     /// more restarts, or after a panic. The last log lines come from the previous container. A termination caused by a

@@ -13,6 +13,9 @@ use crate::status;
 use crate::subject::Subject;
 
 check! {
+    /// # What it finds
+    /// The Rook operator is missing, is scaled to 0, or has no Ready pod.
+    ///
     /// # What it looks at
     /// The Deployment `rook-ceph-operator` in the operator's namespace: missing, scaled to 0 (its managedFields show by
     /// whom and when), or without a Ready pod for more than two minutes.

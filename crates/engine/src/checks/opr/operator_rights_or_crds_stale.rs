@@ -17,6 +17,9 @@ use crate::say;
 use crate::shell::Command;
 
 check! {
+    /// # What it finds
+    /// The operator lacks a permission, or a Rook CRD is missing or outdated.
+    ///
     /// # What it looks at
     /// The last twenty minutes of the operator's log: `is forbidden: User "system:serviceaccount:… cannot …`, which
     /// names the permission that its service account lacks, and `no matches for kind "…"` or `the server could not find

@@ -18,6 +18,9 @@ use crate::status::READY;
 use crate::subject::{Subject, metadata};
 
 check! {
+    /// # What it finds
+    /// A Rook resource fails to reconcile, become Ready or finish deleting.
+    ///
     /// # What it looks at
     /// Reconciles of Rook's custom resources that failed in the last hour, according to `ReconcileFailed` events and
     /// the operator's log, with no later `ReconcileSucceeded` for the same resource, and the Progressing=False

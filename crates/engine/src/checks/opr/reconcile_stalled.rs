@@ -17,6 +17,9 @@ use crate::shell::Command;
 use crate::time;
 
 check! {
+    /// # What it finds
+    /// The operator is running but makes no progress on the CephCluster.
+    ///
     /// # What it looks at
     /// Four signs that the operator is stalled. There is a second CephCluster in the namespace, and Rook reconciles
     /// neither. The CephCluster has been Progressing at one stage for an hour and the last half hour of the operator's

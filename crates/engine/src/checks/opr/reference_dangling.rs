@@ -10,6 +10,9 @@ use crate::shell::Command;
 use crate::{check, say, time};
 
 check! {
+    /// # What it finds
+    /// A Rook resource names a missing object store, filesystem or pool.
+    ///
     /// # What it looks at
     /// Object users, subvolume groups and RADOS namespaces that are not Ready: whether the store, filesystem or pool that each names
     /// exists. It needs no error message.

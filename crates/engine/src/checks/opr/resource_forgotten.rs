@@ -16,6 +16,9 @@ use crate::say;
 use crate::time;
 
 check! {
+    /// # What it finds
+    /// A Rook resource is not Ready, and the operator does not retry it.
+    ///
     /// # What it looks at
     /// Rook resources that are not Ready and that the operator does not revisit: its log shows that it saw them while
     /// it was still starting, or that its final update, the Ready phase, was not written because something else had

@@ -7,6 +7,9 @@ use crate::say;
 use crate::shell::Command;
 
 check! {
+    /// # What it finds
+    /// Several operators, or replicas of one, manage the same CephCluster.
+    ///
     /// # What it looks at
     /// All `rook-ceph-operator` Deployments that are not scaled to 0 and that watch the CephCluster's namespace: an
     /// operator watches its own, and all others unless its ROOK_CURRENT_NAMESPACE_ONLY setting (ConfigMap

@@ -8,6 +8,9 @@ use crate::products::version::minor;
 use crate::say;
 
 check! {
+    /// # What it finds
+    /// This Rook release does not support the Kubernetes or Ceph version in use.
+    ///
     /// # What it looks at
     /// The Rook version (the operator's image tag, 1.12 to 1.20) compared with the oldest Kubernetes (from the nodes'
     /// kubelets) and the oldest Ceph (the CephCluster's `status.version`) that its release notes support.

@@ -19,6 +19,9 @@ use crate::say;
 use crate::shell::{Command, quoted};
 
 check! {
+    /// # What it finds
+    /// A requested device got no OSD, for example because it is not empty.
+    ///
     /// # What it looks at
     /// The logs of the prepare jobs (container `provision`) on nodes that have fewer OSDs than the CephCluster lists
     /// devices, or none: a verdict for each device that was requested and not used. "Detected an existing OSD" alone is

@@ -13,6 +13,9 @@ use crate::objects::rook::CephCluster;
 use crate::say;
 
 check! {
+    /// # What it finds
+    /// The key of an encrypted OSD or volume is missing or cannot be fetched.
+    ///
     /// # What it looks at
     /// Encrypted OSDs whose init container `encryption-kms-get-kek` exits with an error, or whose Secret
     /// `rook-ceph-osd-encryption-key-<claim>` does not exist; a CephCluster that the operator rejects because it cannot

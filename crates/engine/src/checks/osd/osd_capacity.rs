@@ -22,6 +22,9 @@ use crate::say;
 use crate::shell::Command;
 
 check! {
+    /// # What it finds
+    /// An OSD is nearfull, backfillfull or full.
+    ///
     /// # What it looks at
     /// The health codes OSD_FULL, OSD_BACKFILLFULL and OSD_NEARFULL, the OSDs that they name and, only when one is
     /// raised, their utilization in `ceph osd df` and the thresholds in `ceph osd dump`.

@@ -22,6 +22,9 @@ use crate::shell::Command;
 use crate::time;
 
 check! {
+    /// # What it finds
+    /// An OSD's container, or one of its init containers, keeps exiting.
+    ///
     /// # What it looks at
     /// OSD pods with a container that keeps exiting: `osd` itself, or one of the init containers before it (`activate`,
     /// `expand-bluefs`, `encryption-open`). The reason comes from the container's state and the failed run's log, or it

@@ -11,6 +11,9 @@ use crate::checks::common::maintenance::in_maintenance;
 use crate::facts::{Cluster, Facts, Gap, Settled, both, known};
 
 check! {
+    /// # What it finds
+    /// Ceph marks an OSD down, or its pod is not Ready.
+    ///
     /// # What it looks at
     /// `ceph osd tree` for OSDs that are down, and the OSD pod list for those that are not Ready. If Ceph cannot be
     /// queried, only the pods are reported, as pods. When every OSD on a node is down, one finding names the node.

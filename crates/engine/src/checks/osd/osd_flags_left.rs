@@ -12,6 +12,9 @@ use crate::shell::{Command, quoted};
 use crate::state::State;
 
 check! {
+    /// # What it finds
+    /// A flag such as noout, norecover or pause is still set.
+    ///
     /// # What it looks at
     /// Cluster-wide flags (OSDMAP_FLAGS), and in `ceph osd dump` those on hosts and other buckets, device classes and
     /// individual OSDs (OSD_FLAGS). Rook itself sets `noout` on a failure domain that is drained or down and records

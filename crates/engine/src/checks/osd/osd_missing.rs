@@ -21,6 +21,9 @@ use crate::say;
 use crate::shell::Command;
 
 check! {
+    /// # What it finds
+    /// Fewer OSDs are deployed than the CephCluster or Ceph expects.
+    ///
     /// # What it looks at
     /// How many OSDs are expected and how many exist: the devices that the CephCluster lists by node (with
     /// `osdsPerDevice`), the counts of its device sets, and the OSDs that `ceph osd tree` counts as in, compared with

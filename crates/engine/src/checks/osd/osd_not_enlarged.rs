@@ -18,6 +18,9 @@ use crate::say;
 use crate::time;
 
 check! {
+    /// # What it finds
+    /// An OSD's PVC fails to expand, or Ceph does not use the added space.
+    ///
     /// # What it looks at
     /// OSD disks that were expanded: device set PVCs that request more than they have, with the last VolumeResizeFailed
     /// event; and, if the sizes that Ceph and Kubernetes report do not match, each OSD in `ceph osd df` compared with

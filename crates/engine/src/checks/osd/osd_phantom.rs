@@ -22,6 +22,9 @@ use crate::say;
 use crate::shell::{Command, quoted};
 
 check! {
+    /// # What it finds
+    /// An OSD is only partly removed, or is deployed but unknown to Ceph.
+    ///
     /// # What it looks at
     /// The OSDs in `ceph osd tree` that are out, destroyed or outside the CRUSH tree, and those that OSD_ORPHAN names,
     /// compared with the Deployments; and Deployments whose OSD is unknown to Ceph. An OSD that is still in is covered

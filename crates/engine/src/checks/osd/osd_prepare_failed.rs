@@ -16,6 +16,9 @@ use crate::say;
 use crate::state::State;
 
 check! {
+    /// # What it finds
+    /// A job that creates OSDs failed, hangs, or left a disk wrongly prepared.
+    ///
     /// # What it looks at
     /// The `rook-ceph-osd-prepare-*` jobs: one that failed, or whose pod repeatedly exits with an error; then the log
     /// of its `provision` container. One that is running and whose last command has not returned for twenty minutes.

@@ -14,6 +14,9 @@ use crate::shell::Command;
 use crate::time;
 
 check! {
+    /// # What it finds
+    /// A device set's PVC stays Pending, so its OSD is not created.
+    ///
     /// # What it looks at
     /// PVCs of the CephCluster's device sets that have been Pending for more than two minutes: their StorageClass, the
     /// warnings about them, and what the scheduler reports for the prepare pod that is waiting for them.

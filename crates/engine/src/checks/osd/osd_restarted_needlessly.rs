@@ -11,6 +11,9 @@ use crate::objects::kube::ReplicaSet;
 use crate::say;
 
 check! {
+    /// # What it finds
+    /// OSDs were restarted for a minor change, with no new image.
+    ///
     /// # What it looks at
     /// A sample of at most sixteen OSD pods; if they are less than three days old, the two newest ReplicaSets of their
     /// Deployments, field by field. A rollout is reported if it changed no image, only annotations, labels,

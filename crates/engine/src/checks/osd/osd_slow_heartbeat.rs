@@ -11,6 +11,9 @@ use crate::say;
 use crate::shell::Command;
 
 check! {
+    /// # What it finds
+    /// Heartbeats between OSDs are slow on the public or cluster network.
+    ///
     /// # What it looks at
     /// The health codes OSD_SLOW_PING_TIME_FRONT (public network) and OSD_SLOW_PING_TIME_BACK (cluster network)
     /// and the pairs of OSDs in their details: which OSDs, which node, which network.

@@ -21,6 +21,9 @@ use crate::shell::Command;
 use crate::state::State;
 
 check! {
+    /// # What it finds
+    /// Requests to OSDs or mons are slow, or BlueStore reports a slow disk.
+    ///
     /// # What it looks at
     /// SLOW_OPS, with the OSDs and monitors that it names, BlueStore's slow disk alerts (BLUESTORE_SLOW_OP_ALERT and
     /// stalled reads on the block, DB and WAL devices), and MDS_SLOW_METADATA_IO, an MDS that is waiting for OSDs. One

@@ -14,6 +14,9 @@ use crate::say;
 use crate::shell::Command;
 
 check! {
+    /// # What it finds
+    /// An OSD is up but does not answer its peers, so PGs are stuck peering.
+    ///
     /// # What it looks at
     /// Placement groups that are stuck peering or activating although every OSD is up; then the logs of the OSDs that
     /// they share, for `heartbeat_check: no reply from`, which shows which OSD is not responding and on which network.

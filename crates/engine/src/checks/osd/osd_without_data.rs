@@ -12,6 +12,9 @@ use crate::objects::ceph::{OsdDf, OsdUsage};
 use crate::say;
 
 check! {
+    /// # What it finds
+    /// A new OSD is up and in, but holds no PGs.
+    ///
     /// # What it looks at
     /// OSDs that were started in the last few days, are up and in, and hold no placement group, while the others hold
     /// ten or more each: their CRUSH weight and their device class. Three or more of a new class are informational.

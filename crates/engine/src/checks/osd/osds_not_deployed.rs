@@ -10,6 +10,9 @@ use crate::objects::rook::CephCluster;
 use crate::say;
 
 check! {
+    /// # What it finds
+    /// The cluster has no OSDs, and no prepare job is running.
+    ///
     /// # What it looks at
     /// A CephCluster without any OSD pod or OSD Deployment, while no prepare job is running. If no job was ever
     /// created, the message of its `Progressing` condition names the stage that the operator is at: "Detecting Ceph

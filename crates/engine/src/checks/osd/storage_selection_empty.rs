@@ -15,6 +15,9 @@ use crate::objects::rook::Storage;
 use crate::say;
 
 check! {
+    /// # What it finds
+    /// Nodes, devices or filters in spec.storage match nothing or are ignored.
+    ///
     /// # What it looks at
     /// The CephCluster's `spec.storage` compared with what exists: node names that match no node's hostname (label
     /// `kubernetes.io/hostname`, or the one that ROOK_CUSTOM_HOSTNAME_LABEL names), a node list combined with

@@ -12,6 +12,9 @@ use crate::shell::Command;
 use crate::time;
 
 check! {
+    /// # What it finds
+    /// A NAD names a Kube-OVN provider that no Subnet has.
+    ///
     /// # What it looks at
     /// NetworkAttachmentDefinitions whose addresses come from Kube-OVN: the `provider` that they name must be that of a
     /// Subnet.

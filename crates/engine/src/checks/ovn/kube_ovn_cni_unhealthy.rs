@@ -14,6 +14,9 @@ use crate::products::kube_ovn::OVS_FAULTS;
 use crate::say;
 
 check! {
+    /// # What it finds
+    /// A node's kube-ovn-cni crashes, is not Ready, or has no working socket.
+    ///
     /// # What it looks at
     /// The pods of the DaemonSet `kube-ovn-cni`, node by node: not Ready or crashing; and nodes where sandboxes fail
     /// because `/run/openvswitch/kube-ovn-daemon.sock` is missing or refuses connections.

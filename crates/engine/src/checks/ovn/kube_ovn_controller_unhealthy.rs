@@ -16,6 +16,9 @@ use crate::say;
 use crate::shell::Command;
 
 check! {
+    /// # What it finds
+    /// The Kube-OVN controller is not Ready, has no leader or assigns no address.
+    ///
     /// # What it looks at
     /// The pods of the Deployment `kube-ovn-controller`: none Ready, some not Ready or crashing, or none of them
     /// renewing the leader Lease while the nodes renew theirs. Pods stuck without an address since then are listed with

@@ -8,6 +8,9 @@ use crate::products::kube_ovn::{CNI, OVS, OVS_DPDK};
 use crate::say;
 
 check! {
+    /// # What it finds
+    /// Kube-OVN pods lack probes, resource requests or enough time to shut down.
+    ///
     /// # What it looks at
     /// The pod templates of ovs-ovn, kube-ovn-cni and ovn-central: a readiness and a liveness probe, requests for CPU
     /// and memory, and a `terminationGracePeriodSeconds` that is not shorter than Kubernetes' own 30 s.

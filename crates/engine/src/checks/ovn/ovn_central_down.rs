@@ -10,6 +10,9 @@ use crate::status::{self, Phase};
 use crate::subject::Subject;
 
 check! {
+    /// # What it finds
+    /// An OVN database or ovn-northd has no Ready leader, or more than one.
+    ///
     /// # What it looks at
     /// The three ovn-central leaders: exactly one Ready pod must have each of the labels `ovn-nb-leader=true`,
     /// `ovn-sb-leader=true` and `ovn-northd-leader=true`, as the database Services select on them.

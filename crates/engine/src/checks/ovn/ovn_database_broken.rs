@@ -20,6 +20,9 @@ use crate::subject::Subject;
 use crate::time;
 
 check! {
+    /// # What it finds
+    /// An OVN database is corrupt, stuck or out of space, or lost a pod's port.
+    ///
     /// # What it looks at
     /// If ovn-central has no leader or has a pod that is not Ready: its logs and the kubelet's probe messages, for a
     /// database that is corrupt, inconsistent, stuck joining the others, on a full disk, or that lists a member under

@@ -12,6 +12,9 @@ use crate::say;
 use crate::shell::Command;
 
 check! {
+    /// # What it finds
+    /// A node still runs the old ovs-ovn pod after the DaemonSet was changed.
+    ///
     /// # What it looks at
     /// The DaemonSet `ovs-ovn` after it was changed: nodes that still run the old pod, and the image that it runs. With
     /// `OnDelete`, as Kube-OVN ships it, a pod is updated only when it is deleted.

@@ -12,6 +12,9 @@ use crate::say;
 use crate::shell::Command;
 
 check! {
+    /// # What it finds
+    /// The ovs-ovn pod, a node's data plane, crashes or is not Ready.
+    ///
     /// # What it looks at
     /// The pods of the DaemonSet `ovs-ovn` (label `app=ovs`), node by node: not Ready, or crashing.
     ///

@@ -8,6 +8,9 @@ use crate::objects::kube::Pod;
 use crate::say;
 
 check! {
+    /// # What it finds
+    /// The pinger that tests a node's pod network crashes or is not Ready.
+    ///
     /// # What it looks at
     /// The pods of the DaemonSet `kube-ovn-pinger`, node by node: not Ready, or crashing; and in that case the last
     /// error in the log.

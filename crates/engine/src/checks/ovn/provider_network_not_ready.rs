@@ -11,6 +11,9 @@ use crate::shell::Command;
 use crate::time;
 
 check! {
+    /// # What it finds
+    /// A ProviderNetwork's underlay bridge could not be created on a node.
+    ///
     /// # What it looks at
     /// If a Subnet is on a VLAN: the `notReadyNodes` of Kube-OVN's ProviderNetworks, and the condition of each such
     /// node (reason `InitOVSBridgeFailed`) with kube-ovn-cni's own message. A condition must last two minutes to count.

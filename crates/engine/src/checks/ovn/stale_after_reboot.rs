@@ -13,6 +13,9 @@ use crate::shell::Command;
 use crate::time;
 
 check! {
+    /// # What it finds
+    /// A node's Kube-OVN network has not recovered since the node rebooted.
+    ///
     /// # What it looks at
     /// Nodes that booted at least five minutes ago and whose kube-ovn-cni has never been Ready since, while other nodes
     /// are healthy; and the logs of kube-ovn-cni and ovs-ovn there, for OVS errors: `network not ready after N ping to

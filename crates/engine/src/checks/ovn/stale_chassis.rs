@@ -13,6 +13,9 @@ use crate::shell::Command;
 use crate::time;
 
 check! {
+    /// # What it finds
+    /// A node has no chassis in OVN's southbound database, or several.
+    ///
     /// # What it looks at
     /// What the kube-ovn-controller leader logs about a node's chassis, its entry in the southbound database: several
     /// for one node, none for the node's annotation `ovn.kubernetes.io/chassis`, or a live node's chassis being

@@ -16,6 +16,9 @@ use crate::say;
 use crate::shell::Command;
 
 check! {
+    /// # What it finds
+    /// A Kube-OVN Subnet overlaps another, node addresses or the Service range.
+    ///
     /// # What it looks at
     /// The ranges of Kube-OVN's Subnets: compared with each other within one VPC and VLAN, and, for overlays in the
     /// default VPC, with the node addresses and the Service range configured for kube-ovn-cni

@@ -11,6 +11,9 @@ use crate::say;
 use crate::shell::Command;
 
 check! {
+    /// # What it finds
+    /// A Kube-OVN Subnet has no free address for new pods.
+    ///
     /// # What it looks at
     /// The counts in the status of Kube-OVN's Subnets (`v4availableIPs`, `v6availableIPs`): those that have no free
     /// address, and the pods stuck with `no address allocated to pod` that would get their address from them.

@@ -8,6 +8,9 @@ use crate::objects::kube::Pod;
 use crate::say;
 
 check! {
+    /// # What it finds
+    /// The NAT gateway that links a VPC to the outside crashes or is not Ready.
+    ///
     /// # What it looks at
     /// The pods of Kube-OVN's VPC NAT gateways (label `ovn.kubernetes.io/vpc-nat-gw=true`): not Ready, or
     /// crashing.

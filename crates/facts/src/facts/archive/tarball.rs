@@ -98,6 +98,10 @@ impl<'o> Walk<'o> {
             EntryType::GNULongName => self.long_name = Some(small(entry)?),
             EntryType::XHeader => self.long_name = pax_path(&small(entry)?),
             EntryType::GNULongLink | EntryType::XGlobalHeader => {}
+            // A tool that has repacked it lost its place here.
+            EntryType::Directory if entry.size() % BLOCK != 0 => {
+                return Err(io::Error::other("a directory has content"));
+            }
             EntryType::Directory => self.long_name = None,
             kind => self.file(entry, kind)?,
         }

@@ -1,0 +1,135 @@
+//! Reads one thing that `capture --all` holds, from a cluster or a bundle, with the same limits and redaction.
+
+use std::time::Duration;
+
+use anyhow::{anyhow, bail, ensure};
+use futures::future::join_all;
+use serde_json::Value;
+
+use super::collected::ceph_file;
+use super::read::{Got, Read};
+use super::{Plan, applications, ceph, scope};
+use crate::diagnosis::Scope;
+use crate::facts::bundle::log_path;
+use crate::facts::live::{Line, Live};
+use crate::facts::{Answer, CephCommand, Fact, Kind, Select, Source, Why, kinds};
+use crate::redact;
+
+/// The default of `capture --since`.
+const LOG_AGE: Duration = Duration::from_secs(24 * 3600);
+
+pub(crate) struct Reader<'r> {
+    pub source: &'r dyn Source,
+    pub live: Option<&'r Live>,
+}
+
+/// The Ceph commands, without `ceph`.
+pub(crate) fn ceph_commands() -> Vec<String> {
+    let more = ceph::MORE.iter().filter(|it| !it.plain).map(|it| it.line.to_owned());
+    CephCommand::ALL.iter().map(ToString::to_string).chain(more).collect()
+}
+
+impl Reader<'_> {
+    /// One object or all of a kind, and why some may be missing.
+    pub async fn objects(
+        &self,
+        kind: Kind,
+        ns: Option<&str>,
+        name: Option<&str>,
+    ) -> anyhow::Result<(Vec<Value>, Vec<Why>)> {
+        let ns = ns.filter(|_| kind.namespaced);
+        ns.into_iter().chain(name).try_for_each(check_name)?;
+        let is_limited = kind.namespaced && (scope::WITHIN.contains(&kind) || kinds::ON_DEMAND.contains(&kind));
+        match ns {
+            Some(ns) if is_limited => self.check_namespace(ns).await?,
+            None if is_limited || (kind.namespaced && name.is_some()) => {
+                bail!("give the namespace of the {}", kind.plural)
+            }
+            _ => {}
+        }
+        let fact = match name {
+            Some(name) => Fact::Whole { kind, ns: ns.unwrap_or_default().into(), name: name.into() },
+            None => Fact::List { kind, ns: ns.map(str::to_owned), select: Select::all() },
+        };
+        let reading = self.source.fetch(&fact).await.map_err(|why| anyhow!("{fact}: {why}"))?;
+        let Answer::Objects(objects) = reading.answer else { bail!("{fact}: the answer has no objects") };
+        let redacted = objects.into_iter().map(|object| {
+            let mut line = Line::new(object);
+            applications::strip(kind.plural, &mut line);
+            serde_json::from_slice(&redact::file("a.json", line.json.into_bytes()))
+        });
+        Ok((redacted.collect::<Result<_, _>>()?, reading.flaws))
+    }
+
+    pub async fn log(&self, ns: &str, pod: &str, container: &str, previous: bool) -> anyhow::Result<String> {
+        [ns, pod, container].into_iter().try_for_each(check_name)?;
+        self.check_namespace(ns).await?;
+        let path = format!("{}/{}.log", log_path(ns, pod, container), if previous { "previous" } else { "current" });
+        self.text(
+            &Read::Fact(Fact::Log { ns: ns.into(), pod: pod.into(), container: container.into(), previous }),
+            &path,
+        )
+        .await
+    }
+
+    /// The answer to one of [`ceph_commands`].
+    pub async fn ceph(&self, ns: &str, line: &str) -> anyhow::Result<Value> {
+        let of_checks = CephCommand::ALL.iter().find(|it| it.to_string() == line);
+        let read = match (of_checks, ceph::MORE.iter().find(|it| !it.plain && it.line == line)) {
+            (Some(&command), _) => Read::Fact(Fact::Ceph { ns: ns.into(), command }),
+            (None, Some(command)) => Read::Ask { ns: ns.into(), command },
+            (None, None) => {
+                bail!("{line:?} is not in the list of commands, which take no arguments: see this tool's schema")
+            }
+        };
+        let (_, name, directory) = ceph_file(&read).unwrap_or_default();
+        let text = self.text(&read, &format!("ceph/namespaces/{ns}/{directory}/{name}")).await?;
+        Ok(serde_json::from_str(&text).unwrap_or_else(|_| text.lines().collect()))
+    }
+
+    /// `path` is its place in a bundle.
+    async fn text(&self, read: &Read, path: &str) -> anyhow::Result<String> {
+        let file =
+            self.source.recorded().and_then(|it| it.tree().file(path).or(it.tree().file(&format!("{path}-pretty"))));
+        let bounds = Plan::new(Scope::default(), true, LOG_AGE).logs;
+        let text = match (self.live, file, read) {
+            (Some(live), ..) => {
+                read.perform(live, bounds).await.map(|it| if let Got::Text(text) = it { text } else { Vec::new() })
+            }
+            (_, Some(file), _) => file.bytes().map(Vec::from).map_err(Why::Malformed),
+            (.., Read::Fact(fact)) => self
+                .source
+                .fetch(fact)
+                .await
+                .map(|it| if let Answer::Text(text) = it.answer { text } else { Vec::new() }),
+            _ => Err(Why::NotCaptured),
+        };
+        let text = text.map_err(|why| anyhow!("{}: {why}", read.describe()))?;
+        Ok(String::from_utf8_lossy(&redact::file(path, text)).into_owned())
+    }
+
+    /// A capture has pods, ConfigMaps and logs only where Rook, CSI or the network run.
+    async fn check_namespace(&self, ns: &str) -> anyhow::Result<()> {
+        let has_one = async |kind| {
+            let read = self.source.fetch(&Fact::List { kind, ns: Some(ns.into()), select: Select::all() }).await;
+            let Ok(Answer::Objects(objects)) = read.map(|it| it.answer) else { return false };
+            objects.iter().any(|it| kind == kinds::CEPH_CLUSTER || scope::is_system_workload(it))
+        };
+        let is_system = ns == "kube-system"
+            || has_one(kinds::CEPH_CLUSTER).await
+            || join_all([has_one(kinds::DEPLOYMENT), has_one(kinds::DAEMON_SET)]).await.contains(&true);
+        ensure!(
+            is_system,
+            "no part of Rook, CSI or the network was seen in the namespace {ns}; for an application use why, trace or events"
+        );
+        Ok(())
+    }
+}
+
+/// A name becomes part of a URL or of a path.
+fn check_name(name: &str) -> anyhow::Result<()> {
+    let is_plain = name.starts_with(|c: char| c.is_ascii_alphanumeric())
+        && name.chars().all(|c| c.is_ascii_alphanumeric() || "-._:".contains(c));
+    ensure!(is_plain, "{name:?} is not a valid name");
+    Ok(())
+}
