@@ -41,7 +41,8 @@ impl Reader<'_> {
         ns.into_iter().chain(name).try_for_each(check_name)?;
         let is_limited = kind.namespaced && (scope::WITHIN.contains(&kind) || kinds::ON_DEMAND.contains(&kind));
         match ns {
-            Some(ns) if is_limited => self.check_namespace(ns).await?,
+            Some("kube-node-lease") if kind == kinds::LEASE => {}
+Some(ns) if is_limited => self.check_namespace(ns).await?,
             None if is_limited || (kind.namespaced && name.is_some()) => {
                 bail!("give the namespace of the {}", kind.plural)
             }

@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 use super::paging::{page, split};
 use super::tools::Arguments;
 use crate::capture::single::Reader;
-use crate::clean::clean;
+use crate::clean::{clean, telling};
 use crate::diagnosis::{Scope, ask, ask_each};
 use crate::facts::redacted::Redacted;
 use crate::facts::{Cluster, Kind, Why, kinds};
@@ -67,12 +67,15 @@ fn row(object: &Value) -> Value {
     ];
     let cells = COLUMNS.iter().filter_map(|path| Some((path.rsplit('/').next()?, object.pointer(path)?.clone())));
     let ready = object["status"]["conditions"].as_array().into_iter().flatten().find(|it| it["type"] == "Ready");
-    cells.chain(ready.map(|it| ("ready", it["status"].clone()))).collect()
+    let containers = ["initContainerStatuses", "containerStatuses"].iter().filter_map(|it| object["status"][it].as_array());
+let failing = containers.flatten().find(|it| it["ready"] != true).into_iter();
+let failing = failing.flat_map(|it| [("state", it["state"].clone()), ("restartCount", it["restartCount"].clone())]);
+cells.chain(ready.map(|it| ("ready", it["status"].clone()))).chain(failing).collect()
 }
 
 pub(crate) async fn events(reader: &Reader<'_>, arguments: &Arguments) -> anyhow::Result<Value> {
     let (objects, mut unread) = reader.objects(kinds::EVENT, arguments.namespace.as_deref(), None).await?;
-    let kind = kind(&arguments.kind).map_or(&*arguments.kind, |it| it.kind);
+    let kind = if arguments.kind.is_empty() { "" } else { kind(&arguments.kind)?.kind };
     let mut events = Vec::new();
     for mut object in objects {
         object.as_object_mut().into_iter().for_each(|fields| fields.retain(|_, it| !it.is_null()));
@@ -116,7 +119,7 @@ pub(crate) async fn logs(reader: &Reader<'_>, arguments: &Arguments) -> anyhow::
     }
     lines.sort_by_cached_key(|(_, line)| line.split(' ').next()?.parse::<Timestamp>().ok());
     let items =
-        lines.iter().rev().map(|(container, line)| format!("[{container}] {}", clean(line, LINE_LENGTH)).into());
+        lines.iter().rev().map(|(container, line)| format!("[{container}] {}", telling(&clean(line, 16 * LINE_LENGTH), LINE_LENGTH)).into());
     Ok(answer(items.collect(), &unread, arguments))
 }
 

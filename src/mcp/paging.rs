@@ -41,10 +41,7 @@ pub(crate) fn split(path: &str, value: Value) -> Vec<Value> {
         _ if value.to_string().len() <= ITEM => vec![json!({"path": path, "content": value})],
         Value::Array(items) => items.into_iter().enumerate().flat_map(|(at, it)| below(&at.to_string(), it)).collect(),
         Value::Object(fields) => fields.into_iter().flat_map(|(name, it)| below(&name, it)).collect(),
-        text => {
-            let letters: Vec<char> = text.as_str().unwrap_or_default().chars().collect();
-            letters.chunks(ITEM).map(|it| json!({"path": path, "content": String::from_iter(it)})).collect()
-        }
+        text => text.as_str().unwrap_or_default().lines().map(|line| json!({"path": path, "content": line})).collect(),
     }
 }
 

@@ -111,14 +111,20 @@ fn next(report: &Report, finding: &Finding) -> String {
     let is_in_progress =
         remedy.commands.is_empty() && report.degraded.as_ref().is_some_and(|it| it.in_progress.is_some());
     match deciding_check(remedy) {
-        _ if finding.area == "ACC" || (is_known && remedy.can_apply) => fix_command(report, finding),
+        _ if is_live && finding.area != "ACC" && finding.confidence < Confidence::High && needs_probe(finding) => PROBE.to_owned(),
+_ if finding.area == "ACC" || (is_known && remedy.can_apply) => fix_command(report, finding),
         _ if is_live && needs_probe(finding) => PROBE.to_owned(),
         Some(check) => check.to_owned(),
         None if !shows_commands(remedy) => "kubectl rookdoctor -v".to_owned(),
         None if !is_known && report.timeline.is_none() => "kubectl rookdoctor -v --timeline".to_owned(),
         None if is_live && is_in_progress => "kubectl rookdoctor --wait --timeout 10m".to_owned(),
-        None => format!("kubectl rookdoctor explain {}", finding.code),
-    }
+        None => why_command(report, finding).filter(|_| finding.confidence < Confidence::High).unwrap_or_else(|| format!("kubectl rookdoctor explain {}", finding.code)), } }
+
+/// The same below a screen that has all details already.
+pub(super) fn next_after_details(report: &Report, finding: &Finding) -> String {
+    let next = next(report, finding);
+    let is_shown = next == "kubectl rookdoctor -v" || next.starts_with("kubectl rookdoctor why ");
+    here(report, finding, if is_shown { format!("kubectl rookdoctor explain {}", finding.code) } else { next })
 }
 
 /// `why` for the first of its objects that has a path.
@@ -131,7 +137,7 @@ pub(super) fn why_command(report: &Report, finding: &Finding) -> Option<String> 
     (!is_pasted(report)).then(|| format!("kubectl rookdoctor why {name} -v{}", report.again))
 }
 
-fn is_pasted(report: &Report) -> bool {
+pub(super) fn is_pasted(report: &Report) -> bool {
     report.recording.as_ref().is_some_and(|recording| !recording.pieces.is_empty())
 }
 

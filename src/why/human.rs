@@ -10,7 +10,7 @@ use crate::clean;
 use crate::page::{Ink, Page};
 use crate::report::human::format::severity;
 use crate::report::human::head::signs;
-use crate::report::human::{Look, cause, last, unseen};
+use crate::report::human::{Look, cause, last, last_of, unseen};
 use crate::report::words::count;
 use crate::report::{CheckStatus, Report, brief, headline};
 use crate::say;
@@ -63,7 +63,7 @@ pub fn why(report: &Report, subject: &Subject, look: Look) -> String {
     if others.len() > OTHERS && !look.verbose {
         page.line("  ", Ink::Dim, &say!("and {} more (-v)", others.len() - OTHERS).told(report.lang));
     }
-    last(&mut page, report, root);
+    last_of(&mut page, report, root, look.verbose);
     page.finish()
 }
 

@@ -10,18 +10,18 @@ use crate::objects::kube::{Container, Node, Pod};
 use crate::objects::multus::interfaces;
 use crate::redact;
 
-const SHOWN: usize = 4;
+const SHOWN: usize = 5;
 const VALUE_LENGTH: usize = 120;
 
 /// In the order in which differences are shown.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
 enum Group {
-    Image,
+    Container(String),
     Node,
     Spec,
     Address,
-    /// Many of these are the daemon's identity, which one peer cannot show.
-    Argument,
+    /// Many of a container's arguments are the daemon's identity, which one peer cannot show.
+    Arguments(String),
 }
 
 /// A group that is not known has no entry.
@@ -31,7 +31,8 @@ pub(super) struct Properties(BTreeMap<Group, BTreeMap<String, String>>);
 impl Properties {
     pub fn of(pod: &Pod, node: Option<&Node>) -> Self {
         let mut all = Self::default();
-        pod.spec.containers.iter().for_each(|it| all.add_container(it));
+        pod.containers().for_each(|(it, _)| all.add_container(it));
+
         all.add(Group::Spec, "hostNetwork", pod.spec.host_network);
         all.add(Group::Spec, "serviceAccountName", &pod.spec.service_account_name);
         all.add(Group::Spec, "priorityClassName", &pod.spec.priority_class_name);
@@ -55,18 +56,19 @@ impl Properties {
     }
 
     fn add_container(&mut self, Container { name, image, resources, args, env, .. }: &Container) {
-        self.add(Group::Image, &format!("{name} image"), image);
+        self.add(Group::Spec, &format!("container {name}"), "present");
+self.add(Group::Container(name.clone()), "image", image);
         for (kind, amounts) in [("limits", &resources.limits), ("requests", &resources.requests)] {
             amounts
                 .iter()
-                .for_each(|(resource, it)| self.add(Group::Spec, &format!("{name} {kind}.{resource}"), text(it)));
+                .for_each(|(resource, it)| self.add(Group::Container(name.clone()), &format!("{kind}.{resource}"), text(it)));
         }
         let flags = args.iter().filter(|it| it.starts_with("--")).cloned();
         for mut pair in flags.chain(env.iter().map(|it| format!("{}={}", it.name, it.value))) {
             // Apart from its name, a secret is not recognized.
             redact::string(&mut pair);
             let (key, value) = pair.split_once('=').unwrap_or((&pair, "set"));
-            self.add(Group::Argument, &format!("{name} {key}"), value);
+            self.add(Group::Arguments(name.clone()), key, value);
         }
     }
 
@@ -78,20 +80,26 @@ impl Properties {
 
 /// The properties on which the peers agree, and the pod does not.
 pub(super) fn differences(own: &Properties, peers: &[Properties]) -> Vec<String> {
-    let mut found = Vec::new();
+    let mut found: Vec<String> = Vec::new();
     for (group, values) in &own.0 {
         let known: Vec<_> = peers.iter().filter_map(|it| it.0.get(group)).collect();
         let Some((first, others)) = known.split_first() else { continue };
         for name in values.keys().chain(first.keys()).collect::<BTreeSet<_>>() {
             let (own, peer) = (values.get(name), first.get(name));
-            let may_be_identity = *group == Group::Argument && others.is_empty() && own.is_some() && peer.is_some();
+            let may_be_identity = matches!(group, Group::Arguments(_)) && others.is_empty() && own.is_some() && peer.is_some();
             if own != peer && !may_be_identity && others.iter().all(|it| it.get(name) == peer) {
                 let [own, peer] = [own, peer].map(|it| clean(it.map_or("(unset)", String::as_str), VALUE_LENGTH));
-                found.push(format!("{name}: {own} (peer: {peer})"));
+                let text = format!("{name}: {own} (peer: {peer})");
+match (found.iter_mut().find(|it| it.ends_with(&text)), group) {
+// Several containers have it.
+(Some(first), _) => *first = text,
+(None, Group::Container(of) | Group::Arguments(of)) => found.push(format!("{of} {text}")),
+(None, _) => found.push(text),
+}
             }
         }
     }
-    found.truncate(SHOWN);
+    if found.len() > SHOWN { found.splice(SHOWN.., ["…".to_owned()]); }
     found
 }
 
