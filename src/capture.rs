@@ -273,13 +273,17 @@ impl Capture<'_> {
     async fn lacking(&self) -> anyhow::Result<(BTreeSet<Fact>, Vec<Cluster>)> {
         let bundle = self.collected.bundle(&self.manifest())?;
         let asking = Asking { bundle, lacking: Mutex::default(), clusters: Mutex::default() };
-        let scope = Scope {
+        let mut scope = Scope {
             timeout: Duration::from_secs(3600),
             overviews: overview::ALL.to_vec(),
             also: vec![Arc::new(timeline::wants)],
             fallback_namespace: self.live.default_namespace().to_owned(),
             ..self.plan.scope.clone()
         };
+        // The names of images, buckets and directories cannot be anonymized.
+        if self.plan.all && !self.plan.anonymize {
+            scope.also.push(Arc::new(crate::top::wants));
+        }
         diagnose(&asking, checks::ALL, &scope, &|_, _| {}).await;
         let Asking { lacking, clusters, .. } = asking;
         let lacking = lacking.into_inner().unwrap_or_else(PoisonError::into_inner);

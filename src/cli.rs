@@ -7,6 +7,7 @@ mod language;
 mod order;
 mod shared;
 mod time;
+mod top;
 
 use std::ffi::OsString;
 use std::path::PathBuf;
@@ -25,6 +26,7 @@ pub(crate) use fits::formats;
 use order::{join_kind_and_name, program, put_command_first};
 pub use shared::{Choice, Connection, Format, Output, Shell, Source};
 pub(crate) use time::NO_LIMIT;
+pub(crate) use top::Top;
 
 /// The time for a capture unless `--timeout` is given: it reads a hundred times what a diagnosis does.
 const CAPTURE_TIME: Duration = Duration::from_secs(600);
@@ -91,7 +93,7 @@ const LAYOUT: &str = "\
 /// `kubectl rookdoctor`
 #[derive(Clone, Parser)]
 #[command(version, about = ABOUT, long_about = None, after_help = EXIT_STATUS, help_template = LAYOUT)]
-#[command(args_override_self = true, max_term_width = 100, arg = baseline())]
+#[command(args_override_self = true, max_term_width = 100, arg = baseline(), subcommands = [Top::command()])]
 pub struct Cli {
     #[command(flatten)]
     pub source: Source,
@@ -227,6 +229,7 @@ fn baseline() -> Arg {
 pub struct Invocation {
     pub cli: Cli,
     pub baseline: Option<PathBuf>,
+    pub(crate) top: Option<Top>,
 }
 
 /// Reads the command line; the first argument is the program's own name.
@@ -259,14 +262,16 @@ pub fn parse_invocation(args: impl IntoIterator<Item = OsString>) -> Result<Invo
         cli.source.timeout = WAIT_TIME;
     }
     let baseline = matches.get_one::<PathBuf>(BASELINE).cloned();
-    let takes_baseline = matches!(cli.command, None | Some(Command::Diagnose | Command::Fix(_)))
+    let top = matches.subcommand_matches("top").map(Top::from_arg_matches).transpose()?;
+    let takes_baseline = top.is_none()
+        && matches!(cli.command, None | Some(Command::Diagnose | Command::Fix(_)))
         && cli.source.connection.contexts.is_empty();
     if baseline.is_some() && !takes_baseline {
         return Err(command.error(ErrorKind::ArgumentConflict, "--baseline is for diagnose and fix, in one context"));
     }
-    match contradiction(&cli, matches.subcommand_name()) {
+    match contradiction(&cli, matches.subcommand_name()).or_else(|| top.as_ref()?.contradiction(&cli)) {
         Some(message) => Err(command.error(ErrorKind::ArgumentConflict, message)),
-        None => Ok(Invocation { cli, baseline }),
+        None => Ok(Invocation { cli, baseline, top }),
     }
 }
 

@@ -22,6 +22,7 @@ mod rbac;
 mod schema;
 mod serve;
 mod suppress;
+mod top;
 mod trace;
 mod version;
 mod watch;
@@ -42,7 +43,10 @@ pub fn run(cli: &Cli, screen: &Screen) -> Result<Exit, Failed> {
 }
 
 /// As [`run`], with all flags.
-pub fn run_invocation(Invocation { cli, baseline }: &Invocation, screen: &Screen) -> Result<Exit, Failed> {
+pub fn run_invocation(Invocation { cli, baseline, top }: &Invocation, screen: &Screen) -> Result<Exit, Failed> {
+    if let Some(flags) = top {
+        return top::run(cli, flags, screen);
+    }
     dispatch(cli, baseline.as_deref().map(Baseline::open).transpose()?, screen)
 }
 

@@ -215,6 +215,7 @@ pub fn ascii(page: &str) -> String {
             '▲' => text.push('!'),
             '→' => text.push('>'),
             '×' => text.push('x'),
+            '█' => text.push('#'),
             '✔' => text.push('+'),
             '├' | '│' => text.push('|'),
             '└' => text.push('`'),

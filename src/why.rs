@@ -17,6 +17,7 @@ use self::target::Target;
 use crate::check::Place;
 use crate::check::Severity;
 use crate::facts::{Facts, Gap, Settled, both, kinds, optional};
+use crate::lang::Text;
 use crate::lookup;
 use crate::objects::kube::Event;
 use crate::report::{Finding, Report};
@@ -106,6 +107,8 @@ pub struct Subject {
     own: BTreeSet<Part>,
     path: Path,
     warning: Option<Event>,
+    /// For a PVC: the latency of its OSDs, and who loads them.
+    pub(crate) load: Vec<Text>,
     /// The result of following it, if it is a consumer of storage.
     pub(crate) conclusion: Option<Conclusion>,
 }
@@ -138,7 +141,16 @@ impl Subject {
             own: BTreeSet::new(),
             path: Path::default(),
             warning: None,
+            load: Vec::new(),
             conclusion: None,
+        }
+    }
+
+    /// Its namespace and name, if it is a PVC.
+    pub(crate) fn pvc(&self) -> Option<(&str, &str)> {
+        match self.path.roots.first()?.subject.as_ref()? {
+            Part::Object { kind, ns, name } if *kind == kinds::CLAIM => Some((ns, name)),
+            _ => None,
         }
     }
 

@@ -30,6 +30,9 @@ pub fn compare() {
         print(&String::from_utf8_lossy(&writer.output().expect("written").stdout));
         let recording = path("large.tar.gz");
         measure(osds, "diagnose", &["--bundle", &recording, "-q"]);
+        for view in ["volumes", "osds", "space"] {
+            measure(osds, &format!("top {view}"), &["top", view, "--bundle", &recording]);
+        }
         measure(osds, "diff", &["diff", &recording, &path("later.tar.gz")]);
         serve(osds, &recording, &path("config"), &path("captured.tar.gz"));
     }

@@ -27,9 +27,10 @@ pub fn cluster(nodes: usize, osds: usize, pods: usize) -> Tree {
     let placed: Vec<(usize, &str)> = (3..osds).map(|osd| (osd, names[osd % names.len()].as_str())).collect();
     let down: Vec<usize> =
         placed.iter().filter(|(_, node)| lost.iter().any(|n| n == node)).map(|(osd, _)| *osd).collect();
+    grow_volumes(&mut tree, osds * 10);
     let others = grow_pods(&mut tree, &names, &placed, &down);
     grow_apps(&mut tree, &names, others, pods);
-    grow_volumes(&mut tree, osds * 10);
+
     grow_workloads(&mut tree, &placed);
     grow_ceph(&mut tree, &names, &placed, &down);
     tree
@@ -44,14 +45,40 @@ fn grow_volumes(tree: &mut Tree, count: usize) {
         ["/metadata/name", "/spec/volumeName"].map(|at| all[0].pointer(at).and_then(Value::as_str).expect("bound"));
     let original = objects(tree, &format!("{VOLUMES}/{volume}.yaml")).remove(0);
     let (mut pvcs, mut volumes) = (List::of(all.clone()), List::of([]));
+    let pool = &original["spec"]["csi"]["volumeAttributes"]["pool"];
+    let mut images = Vec::new();
     for at in all.len()..count {
         let (new_name, new_volume) = (format!("data-{at}"), format!("pvc-{at:036}"));
         let names = [(name, new_name.as_str()), (volume, new_volume.as_str())];
         pvcs.add(copy(&all[0], &names));
-        volumes.add(copy(&original, &names));
+        let (mut volume, image) = (copy(&original, &names), format!("csi-vol-00000000-0000-4000-8000-{at:012}"));
+        volume["spec"]["csi"]["volumeAttributes"]["imageName"] = json!(image);
+        volumes.add(volume);
+        let rate = json!({"ops": at % 100, "bytes": at, "latency_ms": 2});
+        images.push(json!({"kind": "image", "container": pool, "pool": pool, "namespace": "", "name": image, "bytes": at << 6, "io": {"read": rate, "write": rate}, "clients": []}));
     }
+    add_samples(tree, &images);
     pvcs.write(tree, PVCS);
     volumes.write(tree, &format!("{VOLUMES}.yaml"));
+}
+
+/// What `top` reads in a mon pod.
+fn add_samples(tree: &mut Tree, images: &[Value]) {
+    let pods = objects(tree, PODS);
+    let mon = pods
+        .iter()
+        .filter_map(|it| it["metadata"]["name"].as_str())
+        .filter(|it| it.starts_with("rook-ceph-mon-"))
+        .max()
+        .expect("a mon");
+    let space = json!({"volumes": images, "object_clones": {}, "errors": [], "is_complete": true});
+    for (query, output) in [("rbd-io", json!(images)), ("space-3", space)] {
+        let path = format!("rookdoctor/exec/rook-ceph/{mon}/mon/inspect_{query}");
+        tree.write(&format!("{path}.stdout"), output.to_string().into_bytes());
+        tree.write(&format!("{path}.rc"), b"0".to_vec());
+    }
+    let df = answer(tree, "df_detail").1;
+    tree.write(&format!("{CEPH}/ceph_df_--format_json"), df.to_string().into_bytes());
 }
 
 /// The addresses of a copy in them.

@@ -11,6 +11,7 @@ use crate::facts::archive::{Packer, Tree};
 use crate::facts::bundle::{Bundle, file_name, log_path, socket_path};
 use crate::facts::live::{Line, Lines, Resource};
 use crate::facts::manifest::{self, MANIFEST, Manifest, SCHEMA, scoped};
+use crate::facts::query::is_ceph_command;
 use crate::facts::{Fact, Why, file_errors, kinds};
 use crate::redact;
 
@@ -248,7 +249,7 @@ impl Collected {
 /// Path prefix of the output of a command that runs in one particular pod.
 fn exec_path(read: &Read) -> Option<String> {
     match read {
-        Read::Fact(Fact::Socket { ns, pod, container, daemon, command }) => {
+        Read::Fact(Fact::Socket { ns, pod, container, daemon, command }) if !is_ceph_command(command) => {
             Some(socket_path(ns, pod, container, daemon, command))
         }
         Read::Fact(Fact::Inspect { ns, pod, container, inspection }) => {
@@ -275,6 +276,7 @@ fn key(read: &Read, is_ok: bool) -> String {
 pub(super) fn ceph_file(read: &Read) -> Option<(&str, String, &'static str)> {
     let (ns, line, plain) = match read {
         Read::Fact(Fact::Ceph { ns, command }) => (ns, command.to_string(), false),
+        Read::Fact(Fact::Socket { ns, command, .. }) => (ns, (*command).to_owned(), false),
         Read::Ask { ns, command } => (ns, command.line.to_owned(), command.plain),
         _ => return None,
     };

@@ -42,7 +42,7 @@ impl Reader<'_> {
         let is_limited = kind.namespaced && (scope::WITHIN.contains(&kind) || kinds::ON_DEMAND.contains(&kind));
         match ns {
             Some("kube-node-lease") if kind == kinds::LEASE => {}
-Some(ns) if is_limited => self.check_namespace(ns).await?,
+            Some(ns) if is_limited => self.check_namespace(ns).await?,
             None if is_limited || (kind.namespaced && name.is_some()) => {
                 bail!("give the namespace of the {}", kind.plural)
             }

@@ -192,7 +192,7 @@ fn connection_flag(connection: &Connection) -> Option<&'static str> {
     .find_map(|(given, flag)| given.then_some(flag))
 }
 
-fn diagnosis_flags(choice: &Choice) -> impl Iterator<Item = &'static str> {
+pub(super) fn diagnosis_flags(choice: &Choice) -> impl Iterator<Item = &'static str> {
     [
         (choice.example.is_some(), "--example"),
         (choice.wait, "--wait"),

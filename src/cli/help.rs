@@ -12,7 +12,7 @@ const OFTEN_USED: &[&str] =
 
 /// The commands by task, as kubectl groups its own.
 const GROUPS: &[(&str, &[&str])] = &[
-    ("Troubleshooting Commands", &["diagnose", "why", "trace", "probe", "explain"]),
+    ("Troubleshooting Commands", &["diagnose", "why", "trace", "top", "probe", "explain"]),
     ("Maintenance Commands", &["fix", "preflight", "watch"]),
     ("Bundle Commands", &["capture", "diff", "serve", "examples"]),
     ("Automation Commands", &["guard", "publish", "manifests", "rbac", "suppress", "mcp"]),
@@ -24,6 +24,7 @@ const EXAMPLES: &[(&str, &[&str])] = &[
     ("rookdoctor", &["--example kubeovn-after-reboot", "fix OVN007 --dry-run"]),
     ("why", &["why osd.3", "why pvc/data", "why deploy/web -n shop", "why alert/CephHealthWarning"]),
     ("trace", &["trace data-postgres-0 -n shop", "trace osd.7"]),
+    ("top", &["top volumes -n shop --watch", "top osds --sort-by used", "top space --budget 30"]),
     ("watch", &["watch", "watch --follow", "watch --timeout 20m -o json"]),
     (
         "preflight",

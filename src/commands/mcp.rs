@@ -17,7 +17,7 @@ use tokio::io::DuplexStream;
 use super::opening::{open, target};
 use super::progress::Progress;
 use super::question::Question;
-use super::{diagnose, explain, fix, trace, why};
+use super::{diagnose, explain, fix, top, trace, why};
 use crate::capture::single::Reader;
 use crate::clean::{SENTENCE, clean};
 use crate::cli::{Cli, Connection, Format};
@@ -30,6 +30,7 @@ use crate::mcp::seal::sealed;
 use crate::mcp::tools::{Arguments, Tool};
 use crate::mcp::{answer, evidence};
 use crate::screen::Screen;
+use crate::top::Request;
 
 const INSTRUCTIONS: &str = "Finds the root cause when a Rook-Ceph cluster breaks. Start with `diagnose`; use `why` for one \
                             object, `explain` for a code. Answers are short; `full` gives everything. Unless `confidence` is high, check the \
@@ -155,6 +156,11 @@ impl Server {
         let mut answer = match tool {
             Tool::Objects | Tool::Events | Tool::Logs | Tool::Ceph | Tool::Changes => {
                 read(tool, &cli, question.scope, arguments).await?
+            }
+            Tool::Top => {
+                let request = Request { namespace: arguments.namespace.clone(), ..Request::new(arguments.view) };
+                let opened = open(target(&cli)?, question.scope.timeout).await?;
+                paged(serde_json::to_value(top::read(&opened, question.scope, request).await?)?)
             }
             Tool::Trace => paged(trace::json(target(&cli)?, question, &arguments.object, ns).await?),
             Tool::Alerts => paged(why::alert::json(&cli, question, alert.unwrap_or("all")).await?),

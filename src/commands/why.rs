@@ -24,6 +24,7 @@ use crate::report::human::Look;
 use crate::report::{ApiVersion, CheckStatus, Report};
 use crate::screen::Screen;
 use crate::shell::Aim;
+use crate::top::path::load;
 use crate::why::consumer::Outcome;
 use crate::why::details::Details;
 use crate::why::human::why;
@@ -154,7 +155,12 @@ async fn find(opened: &Opened, diagnosis: &Diagnosis, wanted: &Wanted) -> Subjec
         Some(cluster) => ask(&source, cluster, SEARCH_AT_MOST, |facts| subject(facts, wanted)).await.ok(),
         None => None,
     };
-    found.unwrap_or_else(|| Subject::by_name(wanted))
+    let mut found = found.unwrap_or_else(|| Subject::by_name(wanted));
+    let responds = diagnosis.vitals.as_ref().is_some_and(|it| !it.silent);
+    if let Some(((ns, name), cluster)) = found.pvc().zip(diagnosis.cluster.as_ref()).filter(|_| responds) {
+        found.load = ask(&source, cluster, 2 * SEARCH_AT_MOST, |facts| load(facts, ns, name)).await.unwrap_or_default();
+    }
+    found
 }
 
 /// Of several CephClusters only those that have something to say of it, if one has.

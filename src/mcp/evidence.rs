@@ -67,10 +67,11 @@ fn row(object: &Value) -> Value {
     ];
     let cells = COLUMNS.iter().filter_map(|path| Some((path.rsplit('/').next()?, object.pointer(path)?.clone())));
     let ready = object["status"]["conditions"].as_array().into_iter().flatten().find(|it| it["type"] == "Ready");
-    let containers = ["initContainerStatuses", "containerStatuses"].iter().filter_map(|it| object["status"][it].as_array());
-let failing = containers.flatten().find(|it| it["ready"] != true).into_iter();
-let failing = failing.flat_map(|it| [("state", it["state"].clone()), ("restartCount", it["restartCount"].clone())]);
-cells.chain(ready.map(|it| ("ready", it["status"].clone()))).chain(failing).collect()
+    let containers =
+        ["initContainerStatuses", "containerStatuses"].iter().filter_map(|it| object["status"][it].as_array());
+    let failing = containers.flatten().find(|it| it["ready"] != true).into_iter();
+    let failing = failing.flat_map(|it| [("state", it["state"].clone()), ("restartCount", it["restartCount"].clone())]);
+    cells.chain(ready.map(|it| ("ready", it["status"].clone()))).chain(failing).collect()
 }
 
 pub(crate) async fn events(reader: &Reader<'_>, arguments: &Arguments) -> anyhow::Result<Value> {
@@ -118,8 +119,9 @@ pub(crate) async fn logs(reader: &Reader<'_>, arguments: &Arguments) -> anyhow::
         lines.extend(log.iter().flat_map(|it| it.lines()).map(|line| (container, line)));
     }
     lines.sort_by_cached_key(|(_, line)| line.split(' ').next()?.parse::<Timestamp>().ok());
-    let items =
-        lines.iter().rev().map(|(container, line)| format!("[{container}] {}", telling(&clean(line, 16 * LINE_LENGTH), LINE_LENGTH)).into());
+    let items = lines.iter().rev().map(|(container, line)| {
+        format!("[{container}] {}", telling(&clean(line, 16 * LINE_LENGTH), LINE_LENGTH)).into()
+    });
     Ok(answer(items.collect(), &unread, arguments))
 }
 

@@ -8,6 +8,7 @@ use serde::Deserialize;
 use serde_json::{Map, Value, json};
 
 use crate::capture::single::ceph_commands;
+use crate::top::View;
 
 /// All possible call arguments. Each tool takes a subset.
 #[derive(Clone, Debug, Default, Deserialize, JsonSchema)]
@@ -48,6 +49,8 @@ pub(crate) struct Arguments {
     /// The name of an alert; by default all that fire
     #[schemars(with = "String")]
     pub alert: Option<String>,
+    /// The table to sample
+    pub view: View,
     /// Only the items that contain this text, in any case
     pub search: String,
     /// The `nextOffset` of the page before
@@ -72,12 +75,13 @@ pub(crate) enum Tool {
     Trace,
     Alerts,
     Message,
+    Top,
 }
 
 const PLACE: [&str; 3] = ["bundle", "context", "namespace"];
 
 impl Tool {
-    pub const ALL: [Self; 13] = [
+    pub const ALL: [Self; 14] = [
         Self::Diagnose,
         Self::Why,
         Self::Explain,
@@ -91,6 +95,7 @@ impl Tool {
         Self::Trace,
         Self::Alerts,
         Self::Message,
+        Self::Top,
     ];
 
     pub fn name(self) -> &'static str {
@@ -108,6 +113,7 @@ impl Tool {
             Self::Trace => "trace",
             Self::Alerts => "alerts",
             Self::Message => "explain_message",
+            Self::Top => "top",
         }
     }
 
@@ -138,12 +144,13 @@ impl Tool {
             Self::Trace => "Follow a PVC or pod to its disks, or show who suffers if an OSD, node or pool is lost.",
             Self::Alerts => "List Rook's Prometheus alerts that fire, whether each is real, and its causes.",
             Self::Message => "Show what a log line or an error message is known to mean.",
+            Self::Top => "Sample I/O by PVC, latency by OSD, or space by owner. It takes up to 15 seconds.",
         }
     }
 
     /// Whether `namespace` is that of an object, and not that of a CephCluster.
     pub fn is_about_object(self) -> bool {
-        matches!(self, Self::Why | Self::Objects | Self::Events | Self::Logs | Self::Trace)
+        matches!(self, Self::Why | Self::Objects | Self::Events | Self::Logs | Self::Trace | Self::Top)
     }
 
     /// Its required and optional arguments.
@@ -162,6 +169,7 @@ impl Tool {
             Self::Changes => (&[], paged(&[])),
             Self::Trace => (&["object"], paged(&[])),
             Self::Alerts => (&[], paged(&["alert"])),
+            Self::Top => (&["view"], paged(&[])),
             Self::Message => (&["message"], Vec::new()),
         }
     }

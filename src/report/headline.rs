@@ -111,14 +111,20 @@ fn next(report: &Report, finding: &Finding) -> String {
     let is_in_progress =
         remedy.commands.is_empty() && report.degraded.as_ref().is_some_and(|it| it.in_progress.is_some());
     match deciding_check(remedy) {
-        _ if is_live && finding.area != "ACC" && finding.confidence < Confidence::High && needs_probe(finding) => PROBE.to_owned(),
-_ if finding.area == "ACC" || (is_known && remedy.can_apply) => fix_command(report, finding),
+        _ if is_live && finding.area != "ACC" && finding.confidence < Confidence::High && needs_probe(finding) => {
+            PROBE.to_owned()
+        }
+        _ if finding.area == "ACC" || (is_known && remedy.can_apply) => fix_command(report, finding),
         _ if is_live && needs_probe(finding) => PROBE.to_owned(),
         Some(check) => check.to_owned(),
         None if !shows_commands(remedy) => "kubectl rookdoctor -v".to_owned(),
         None if !is_known && report.timeline.is_none() => "kubectl rookdoctor -v --timeline".to_owned(),
         None if is_live && is_in_progress => "kubectl rookdoctor --wait --timeout 10m".to_owned(),
-        None => why_command(report, finding).filter(|_| finding.confidence < Confidence::High).unwrap_or_else(|| format!("kubectl rookdoctor explain {}", finding.code)), } }
+        None => why_command(report, finding)
+            .filter(|_| finding.confidence < Confidence::High)
+            .unwrap_or_else(|| format!("kubectl rookdoctor explain {}", finding.code)),
+    }
+}
 
 /// The same below a screen that has all details already.
 pub(super) fn next_after_details(report: &Report, finding: &Finding) -> String {
@@ -147,7 +153,7 @@ fn deciding_check(remedy: &Remedy) -> Option<&str> {
         let Declaration { effect, host, precondition, .. } = &step.declaration;
         let is_complete = step.command.len() <= NEXT_LENGTH
             && !step.command.contains('<')
-            && !step.command.starts_with("kubectl rookdoctor");
+            && (!step.command.starts_with("kubectl rookdoctor") || step.command.contains(" top "));
         *effect == Effect::Reads && host.is_none() && precondition.is_none() && is_complete
     };
     // A read after a change verifies that change.

@@ -23,6 +23,8 @@ pub(crate) struct Details {
     pub(super) path: Vec<Line>,
     pub(super) path_omitted: usize,
     pub(super) settings: Vec<String>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub(super) load: Vec<String>,
 }
 
 #[derive(Serialize)]
@@ -64,6 +66,7 @@ impl Details {
                 at: it.last_seen(),
             }),
             path: lines.collect(),
+            load: subject.load.iter().map(|it| sentence(it.told(lang))).collect(),
             path_omitted: subject.path.omitted + count - parts.len(),
             settings: subject.path.settings.iter().take(limit).map(|it| sentence(label(it))).collect(),
         }

@@ -111,7 +111,8 @@ fn all_tools_only_read_and_say_what_they_take() {
             "changes",
             "trace",
             "alerts",
-            "explain_message"
+            "explain_message",
+            "top"
         ]
     );
     for tool in tools {
@@ -361,10 +362,10 @@ fn the_public_python_client_is_served() {
     let output = client.wait_with_output().unwrap();
     assert!(output.status.success(), "{output:?}");
     let said: Value = serde_json::from_slice(&output.stdout).unwrap();
-    assert_eq!(said["tools"].as_array().unwrap().len(), 13);
+    assert_eq!(said["tools"].as_array().unwrap().len(), 14);
     let answers = said["answers"].as_array().unwrap();
     let errors: Vec<bool> = answers.iter().map(|answer| answer["isError"] == true).collect();
-    assert_eq!(errors, Vec::from_iter((0..11).map(|at| at == 2)), "{said}");
+    assert_eq!(errors, Vec::from_iter((0..12).map(|at| at == 2)), "{said}");
     let diagnosed = data(answers[0]["content"][0]["text"].as_str().unwrap());
     assert!(diagnosed["clusters"][0]["rootCauses"][0]["finding"].as_str().unwrap().starts_with("OVN007/"));
 }

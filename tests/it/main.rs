@@ -70,6 +70,7 @@ mod support;
 mod suppress;
 mod talos;
 mod timeline;
+mod top;
 mod trace;
 mod waiting;
 mod watch;

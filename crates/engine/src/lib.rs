@@ -13,6 +13,7 @@
 //! - [`subject`]: an object, daemon, pool or setting; and those that a finding or a message is about.
 //! - [`needs`]: what a subject depends on.
 //! - [`status`]: whether a subject is current, in progress or failed.
+//! - [`usage`]: who owns the space, and which OSD is slow.
 //! - `activity`: whether a finding is current, recovering or over.
 //! - [`checks`]: one file a check, below its area, and the list of all.
 //! - [`lookup`]: finds checks by name.
@@ -48,6 +49,8 @@ pub mod subject;
 pub mod suppress;
 mod time;
 pub mod timeline;
+#[doc(hidden)]
+pub mod usage;
 pub mod vitals;
 
 #[doc(hidden)]

@@ -204,7 +204,10 @@ fn open(findings: &[Found]) -> Vec<(usize, Depth)> {
     let is_open = |(check, finding): &Found| {
         let state = state(check, finding);
         finding.severity > Severity::Info
-            && (!finding.remedy.is_proved || finding.support == Support::Inferred || is_looked_for(state) || node::is_inspected_anyway(state))
+            && (!finding.remedy.is_proved
+                || finding.support == Support::Inferred
+                || is_looked_for(state)
+                || node::is_inspected_anyway(state))
     };
     let bad = findings.iter().enumerate().filter(|(_, found)| is_open(found));
     bad.map(|(at, found)| match depth(findings, found) {

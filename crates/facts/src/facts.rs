@@ -111,6 +111,9 @@ impl Fact {
                 let osds: Vec<String> = osds.iter().map(i64::to_string).collect();
                 within(format!("ceph osd ok-to-stop {}", osds.join(" ")), ns)
             }
+            Self::Socket { ns, command, .. } if query::is_ceph_command(command) => {
+                within(format!("ceph {command}"), ns)
+            }
             Self::Socket { ns, pod, command, .. } if query::command(command, "").is_some() => {
                 say!("inspection of {} from {}/{}", command, ns, pod)
             }

@@ -188,6 +188,9 @@ impl Live {
                 log => Answer::Text(file_errors::of(&log?)),
             },
             Fact::Ceph { ns, command } => Answer::Text(self.ceph(ns, *command).await?),
+            Fact::Socket { ns, command, .. } if crate::facts::query::is_ceph_command(command) => {
+                Answer::Text(self.ceph_answer(ns, &Vec::from_iter(command.split(' ')), true, false).await?)
+            }
             Fact::Socket { ns, pod, container, daemon, command } => {
                 let at = Container { ns: ns.clone(), pod: pod.clone(), container: container.clone() };
                 Answer::Text(self.api.queues.run(&at, command, self.socket(&at, daemon, command)).await?)

@@ -65,7 +65,7 @@ fn hypothesis(page: &mut Page, report: &Report, root: &Finding) {
     }
     page.line("", Ink::Bold, &remedy_heading(root).told(report.lang));
     brief_remedy(page, report, &rest);
-withheld_steps(page, report, root);
+    withheld_steps(page, report, root);
 }
 
 pub(crate) fn remedy_heading(root: &Finding) -> Text {
@@ -138,7 +138,12 @@ pub(super) fn remedy(page: &mut Page, report: &Report, finding: &Finding) {
 }
 
 fn withheld_steps(page: &mut Page, report: &Report, finding: &Finding) {
-if finding.confidence == Confidence::Low && finding.counts() && finding.remedy.fix == FixKind::Guided && finding.area != "ACC" && !headline::is_pasted(report) {
+    if finding.confidence == Confidence::Low
+        && finding.counts()
+        && finding.remedy.fix == FixKind::Guided
+        && finding.area != "ACC"
+        && !headline::is_pasted(report)
+    {
         page.hang(
             &[(Ink::Plain, "    ")],
             Ink::Dim,

@@ -13,7 +13,7 @@ const ATTACHMENT: usize = 29;
 const SETTINGS: usize = 2;
 
 pub(super) fn draw(page: &mut Page, subject: &Subject, lang: Lang, verbose: bool) {
-    let Details { status: Some(status), warning_event, path, path_omitted, settings } =
+    let Details { status: Some(status), warning_event, path, path_omitted, settings, load } =
         Details::new(subject, lang, verbose)
     else {
         return;
@@ -53,6 +53,10 @@ pub(super) fn draw(page: &mut Page, subject: &Subject, lang: Lang, verbose: bool
         };
         page.hang(&[(Ink::Plain, "  ")], Ink::Dim, &say!("settings: {}", names).told(lang));
     }
+    if !load.is_empty() {
+        page.heading(&say!("LATENCY AND LOAD").told(lang));
+    }
+    load.iter().for_each(|it| page.hang(&[(Ink::Plain, "  ")], Ink::Plain, it));
 }
 
 fn indent(part: &Line) -> String {

@@ -130,3 +130,5 @@ rgw-ca-bundle-missing: {truth: 'caBundleRef names a Secret that does not exist, 
 only-gateway-starting: {truth: 'The only RGW pod was replaced, and the new one is not Ready yet.', roots: [], degraded: true}
 mds-keyring-stale: {truth: 'The key of the MDS was rotated, and its Secret has the old one.', roots: [CEPH011], says: [different key], never: [no MDS to serve it]}
 disk-throttled: {truth: 'The disk of osd.1 is slow. All OSDs have the same osd_memory_target.', roots: [NODE020], never: [osd_memory_target]}
+disk-slow-before-warning: {truth: 'The disk of one OSD is throttled, and Ceph reports HEALTH_OK.', roots: [NODE020], says: [its disk is slow]}
+orphaned-images: {truth: 'Images without a PV fill the quota of a pool. BlueStore still warns of an earlier slow disk.', roots: [CEPH007, OSD010], says: [no PV here names]}

@@ -17,13 +17,14 @@ fn operator() -> String {
 }
 
 /// One call of each tool.
-pub fn calls() -> [(&'static str, Value); 8] {
+pub fn calls() -> [(&'static str, Value); 9] {
     [
         ("objects", json!({"kind": "cephcluster", "namespace": "rook-ceph", "name": "rook-ceph", "full": true})),
         ("events", json!({"kind": "pod", "namespace": "rook-ceph", "name": operator()})),
         ("logs", json!({"namespace": "rook-ceph", "pod": operator(), "search": "PLANTED"})),
         ("ceph", json!({"command": "health detail", "full": true})),
         ("changes", json!({})),
+        ("top", json!({"view": "osds"})),
         ("trace", json!({"object": "osd.0"})),
         ("alerts", json!({"full": true})),
         ("explain_message", json!({"message": format!("planted key = {KEY}")})),
@@ -83,7 +84,7 @@ fn planted_secrets_leave_through_no_tool() {
         let application = ("objects", json!({"kind": "deploy", "namespace": "shop", "name": "planted"}));
         for (tool, arguments) in calls().into_iter().chain([application]) {
             let text = agent.call(tool, arguments).unwrap();
-            let reaches_it = text.contains("planted") || ["trace", "alerts", "changes"].contains(&tool);
+            let reaches_it = text.contains("planted") || ["trace", "alerts", "changes", "top"].contains(&tool);
             assert!(reaches_it && !text.contains("Canary"), "{flag} {tool}: {text}");
         }
         let guess = agent.data("logs", json!({"namespace": "rook-ceph", "pod": operator(), "search": "Canary"}));

@@ -11,6 +11,8 @@ pub(crate) mod failed;
 pub(crate) mod findings;
 pub(crate) mod health;
 #[doc(hidden)]
+pub mod host_loss;
+#[doc(hidden)]
 pub mod inspections;
 pub(crate) mod known;
 pub(crate) mod limit_range;
@@ -20,7 +22,8 @@ pub mod multus;
 pub mod namespaces;
 pub(crate) mod networks;
 pub(crate) mod node_access;
-pub(crate) mod node_mounts;
+#[doc(hidden)]
+pub mod node_mounts;
 pub(crate) mod options;
 pub(crate) mod osd_removal;
 pub(crate) mod osds;

@@ -80,10 +80,11 @@ fn failed_pod<'s>(facts: &Facts<'s>, subjects: &[Subject], reads: &mut Reads) ->
 fn healthy_peers<'s>(facts: &Facts<'s>, pod: &Pod, finding: &Finding, reads: &mut Reads) -> Option<Vec<&'s Pod>> {
     let rows: Vec<&PodRow> = match daemon_of_pod(&pod.metadata.name).as_ref().and_then(Subject::of_place) {
         Some(Subject::Daemon { kind, id }) => {
-// The ID of an MDS or a gateway begins with its filesystem or store.
-let service = |id: &str| id.rsplit_once('-').map(|(service, _)| service.to_owned());
-let all = reads.take(pods_of_type(facts, &kind))?.iter();
-let all = all.filter(|it| daemon_of(it).is_some_and(|it| it.as_daemon(&kind).map(service) == Some(service(&id))));
+            // The ID of an MDS or a gateway begins with its filesystem or store.
+            let service = |id: &str| id.rsplit_once('-').map(|(service, _)| service.to_owned());
+            let all = reads.take(pods_of_type(facts, &kind))?.iter();
+            let all =
+                all.filter(|it| daemon_of(it).is_some_and(|it| it.as_daemon(&kind).map(service) == Some(service(&id))));
             all.filter(|it| daemon_of(it).is_some_and(|daemon| !finding.at.contains(&daemon))).collect()
         }
         _ => {
@@ -127,8 +128,12 @@ fn last_errors<'l>(lines: &[&'l LogLine], peer: Option<&Log>) -> Vec<&'l LogLine
     let of_peer = peer.into_iter().flat_map(|it| &it.lines).filter(|it| is_error(&it.text));
     let mut seen: BTreeSet<String> = of_peer.map(|it| shape(&it.text)).collect();
     // What follows a failed assertion is the dump of the crash.
-let end = lines.iter().position(|it| it.text.contains("FAILED ceph_assert") || it.text.contains("ceph_abort"));
-let errors = lines[..end.map_or(lines.len(), |at| at + 1)].iter().rev().filter(|it| !it.text.contains(": In function ")).filter(|it| is_error(&it.text) && !knowledge::all().is_normal(&it.text));
+    let end = lines.iter().position(|it| it.text.contains("FAILED ceph_assert") || it.text.contains("ceph_abort"));
+    let errors = lines[..end.map_or(lines.len(), |at| at + 1)]
+        .iter()
+        .rev()
+        .filter(|it| !it.text.contains(": In function "))
+        .filter(|it| is_error(&it.text) && !knowledge::all().is_normal(&it.text));
     let mut last: Vec<&LogLine> = errors.filter(|it| seen.insert(shape(&it.text))).take(LAST_ERRORS).copied().collect();
     // The very last is often only that the program gives up.
     last.sort_by_cached_key(|it| Reverse(shape(&it.text).len()));

@@ -40,11 +40,11 @@ pub(super) fn search(facts: &Facts<'_>, found: &Found, depth: Depth) -> Result<A
     let default = effective::admission_default(facts, finding);
     analysis.others.extend(option.into_iter().chain(default));
     if depth == Depth::Nearer && analysis.best().rank.confidence < Confidence::High {
-let mut reads = Reads::default();
-analysis.compared = peers::evidence(facts, state(check, finding), finding, &mut reads);
-return reads.finish(analysis);
-}
-if depth != Depth::Objects {
+        let mut reads = Reads::default();
+        analysis.compared = peers::evidence(facts, state(check, finding), finding, &mut reads);
+        return reads.finish(analysis);
+    }
+    if depth != Depth::Objects {
         return Ok(analysis);
     }
     if analysis.best().rank.confidence < Confidence::High && state(check, finding) != State::Image {

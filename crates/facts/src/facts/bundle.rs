@@ -26,7 +26,7 @@ use super::newest::newest;
 use super::notes::{Format, PARTIAL};
 use super::pieces::{self, Chosen};
 use super::tree::{File, Tree};
-use super::{Answer, CephCommand, Cluster, Cost, Fact, Kind, Reading, Select, Source, Table, Why};
+use super::{Answer, Cluster, Cost, Fact, Kind, Reading, Select, Source, Table, Why};
 use super::{file_errors, kinds, printed, redact};
 
 pub use super::places::LOG_LINES;
@@ -99,7 +99,10 @@ impl Bundle {
             Fact::FileErrors { ns, pod, container, previous } => {
                 self.file_errors(fact, &log_path(ns, pod, container), *previous)
             }
-            Fact::Ceph { ns, command } => self.ceph(fact, ns, *command),
+            Fact::Ceph { ns, command } => self.ceph(fact, ns, &command.to_string(), command.within()),
+            Fact::Socket { ns, command, .. } if super::query::is_ceph_command(command) => {
+                self.ceph(fact, ns, command, None)
+            }
             Fact::Socket { ns, pod, container, daemon, command } => {
                 self.exec(fact, &socket_path(ns, pod, container, daemon, command))
             }
@@ -263,11 +266,11 @@ impl Bundle {
         }
     }
 
-    fn ceph(&self, fact: &Fact, ns: &str, command: CephCommand) -> Result<Reading, Why> {
+    fn ceph(&self, fact: &Fact, ns: &str, command: &str, within: Option<&str>) -> Result<Reading, Why> {
         let line = format!("ceph {command}");
         let forms = ["_--format_json-pretty", "_--format_json"];
         let names = forms.map(|format| file_name(&line) + format);
-        let whole = command.within().map(|whole| forms.map(|format| file_name(&format!("ceph {whole}")) + format));
+        let whole = within.map(|whole| forms.map(|format| file_name(&format!("ceph {whole}")) + format));
         for name in names.iter().chain(whole.iter().flatten()) {
             let path = format!("ceph/namespaces/{ns}/must_gather_commands_json_output/{name}");
             if let Some(answer) = self.text(&path)?.filter(|answer| !is_blank(answer) && !breaks_off(answer)) {

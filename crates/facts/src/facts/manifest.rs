@@ -102,6 +102,7 @@ pub fn entry(fact: &Fact) -> String {
             format!("{previous}file errors/{ns}/{pod}/{container}")
         }
         Fact::Ceph { ns, command } => format!("ceph {command}/{ns}"),
+        Fact::Socket { ns, command, .. } if super::query::is_ceph_command(command) => format!("ceph {command}/{ns}"),
         Fact::Socket { ns, pod, container, daemon, command } => {
             format!("socket/{ns}/{pod}/{container}/{daemon} {command}")
         }

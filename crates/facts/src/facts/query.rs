@@ -6,6 +6,7 @@ mod daemons;
 mod gateway;
 mod history;
 mod mounts;
+pub mod usage;
 
 use std::collections::BTreeMap;
 
@@ -55,11 +56,21 @@ pub fn command(query: &str, subject: &str) -> Option<(Vec<String>, String)> {
         OBJECT_USER => [CLIENT, gateway::AS_GATEWAY, gateway::READ_USER].concat(),
         ADDRESSES => LIST_ADDRESSES.to_owned(),
         ENDPOINT => gateway::REQUEST.to_owned(),
-        _ => return None,
+        _ => usage::script(query)?,
     };
     let name =
         if subject.is_empty() { query.to_owned() } else { format!("{query}-{}", subject.replace([':', '/'], "_")) };
-    Some((inspect::script::command(SECONDS, &script, &[subject, inspect::MARK, &name]), name))
+    Some((inspect::script::command(seconds(query, subject), &script, &[subject, inspect::MARK, &name]), name))
+}
+
+/// The time limit of this query.
+pub fn seconds(query: &str, subject: &str) -> u32 {
+    SECONDS + usage::duration(query, subject)
+}
+
+/// Whether it is a plain Ceph command, which runs and is stored like a [`super::CephCommand`]. That enum can get no new variant.
+pub fn is_ceph_command(query: &str) -> bool {
+    [usage::OSD_PERF, usage::DF, usage::POOL_STATS].contains(&query)
 }
 
 /// The answers of `rbd info` and `rbd status`.

@@ -15,7 +15,7 @@ use super::inspect::Inspection;
 use super::inspect::network::Seen;
 use super::inspect::node::NodeOutput;
 use super::kinds::{self, strip_nulls};
-use super::query;
+use super::query::{self, usage};
 use super::tables::{self, FromRow};
 use super::{Answer, Fact, Facts, Gap, Kind, PodRowTable, Row, Select, View};
 use crate::decode::{decoded, is_page};
@@ -295,12 +295,35 @@ pub(super) fn parse(fact: &Fact, answer: Answer) -> Result<Parsed, String> {
         }
         (Fact::Socket { command: query::ENDPOINT, .. }, Answer::Text(text)) => view::<query::HttpResult>(value(&text)?),
         (Fact::Socket { command: query::ADDRESSES, .. }, Answer::Text(text)) => view::<Vec<String>>(value(&text)?),
-        (Fact::Socket { .. }, Answer::Text(text)) => view::<ceph::MonStatus>(value(&text)?),
+        (Fact::Socket { command, .. }, Answer::Text(text)) => sample(command, &text),
         (Fact::Inspect { inspection: Inspection::Network { .. }, .. }, Answer::Text(text)) => {
             Ok(Box::new(Seen::parse(&text).map_err(|why| why.to_string())?))
         }
         (Fact::Inspect { .. }, Answer::Text(text)) => Ok(Box::new(NodeOutput::parse(&text)?)),
         (_, answer) => Err(format!("the source answered with {answer:.40?}")),
+    }
+}
+
+fn sample(query: &str, text: &[u8]) -> Result<Parsed, String> {
+    let value = value(text)?;
+    match query {
+        usage::OSD_PERF => {
+            let all =
+                value.pointer("/osdstats/osd_perf_infos").and_then(Value::as_array).ok_or("the answer has no OSDs")?;
+            let all = all.iter().map(
+                |it| serde_json::json!({"id": it["id"], "commit_latency_ms": it["perf_stats"]["commit_latency_ms"]}),
+            );
+            view::<Vec<query::OsdLatency>>(all.collect())
+        }
+        usage::DF => view::<usage::Df>(value),
+        usage::POOL_STATS => view::<Vec<usage::PoolIo>>(value),
+        usage::RBD_IO => view::<Vec<usage::ImageIo>>(value),
+        usage::CEPHFS_IO => view::<Vec<usage::CephFsClient>>(value),
+        usage::OSD_SAMPLE => view::<Vec<usage::OsdSample>>(value),
+        usage::THROTTLING => view::<[f64; 2]>(value),
+        usage::SPACE => view::<usage::SpaceSample>(value),
+        usage::BUCKETS => view::<Vec<query::BucketStats>>(value),
+        _ => view::<ceph::MonStatus>(value),
     }
 }
 

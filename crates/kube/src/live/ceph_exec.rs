@@ -41,7 +41,8 @@ impl CephExec {
 /// The commands that checks need in later rounds.
 pub(super) fn ahead() -> impl Iterator<Item = Vec<String>> {
     let unused = [CephCommand::Status, CephCommand::CrashLs, CephCommand::PgDumpBrief];
-    CephCommand::ALL.iter().filter(move |it| !unused.contains(it)).map(|it| ceph(it.words(), JSON, CONNECT, LIMIT))
+    let words = CephCommand::ALL.iter().filter(move |it| !unused.contains(it)).map(|it| it.words());
+    words.chain([&["osd", "perf"][..]]).map(|it| ceph(it, JSON, CONNECT, LIMIT))
 }
 
 fn lock<T>(mutex: &Mutex<T>) -> std::sync::MutexGuard<'_, T> {
@@ -162,7 +163,11 @@ impl Live {
     /// The JSON answer of a daemon's admin socket, which needs neither quorum nor network nor key.
     pub(super) async fn socket(&self, at: &Container, daemon: &str, command: &str) -> Result<Vec<u8>, Why> {
         if let Some((line, _)) = query::command(command, daemon) {
-            return self.run_at(at, &line, query::SECONDS).await.and_then(Ran::succeeded).map_err(inspection_error);
+            return self
+                .run_at(at, &line, query::seconds(command, daemon))
+                .await
+                .and_then(Ran::succeeded)
+                .map_err(inspection_error);
         }
         let socket = format!("/run/ceph/ceph-{daemon}.asok");
         let limit = SOCKET_LIMIT.to_string();

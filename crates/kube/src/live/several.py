@@ -9,11 +9,11 @@ ahead = next((it for it in arguments if isinstance(it, dict)), {"lines": []})
 lock = threading.Lock()
 # In a mon, one CLI at a time: it counts against the daemon's memory limit.
 clis = threading.Semaphore(1 if "ROOK_CEPH_MON_HOST" in str(lines) else len(lines))
-PLAIN = "status,time-sync-status,versions,quorum_status,osd tree,osd dump,osd df,fs dump,osd metadata,osd crush rule dump,crash ls,config dump"
+PLAIN = "status,time-sync-status,versions,quorum_status,osd tree,osd dump,osd df,fs dump,osd metadata,osd crush rule dump,crash ls,config dump,osd perf,df,osd pool stats"
 COMMANDS = {words: {"prefix": words} for words in PLAIN.split(",")}
 COMMANDS["health detail"] = {"prefix": "health", "detail": "detail"}
 COMMANDS["osd pool ls detail"] = {"prefix": "osd pool ls", "detail": "detail"}
-OF_MGR = ("osd df", "crash ls")
+OF_MGR = ("osd df", "crash ls", "osd perf", "osd pool stats")
 TIMED_OUT = (1, b"", b"timed out")
 
 def report(at, result):

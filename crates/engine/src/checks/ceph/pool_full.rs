@@ -6,9 +6,11 @@ use crate::checks::common::commands::ceph_command;
 use crate::checks::common::health::{osds_of, raised, unless_muted};
 use crate::checks::common::osds::CAPACITY_CODES;
 use crate::facts::{Cluster, Facts, Gap, optional};
+use crate::lang::listed;
 use crate::objects::ceph::{Health, HealthCheck, Pool};
 use crate::say;
 use crate::shell::{Command, quoted};
+use crate::usage::space::largest;
 
 check! {
     /// # What it finds
@@ -52,7 +54,23 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         .into_iter()
         .chain(no_space(cluster, health, &space))
         .chain(bare);
-    Ok(Answered::judged(findings.collect()))
+    Ok(Answered::judged(findings.map(|it| with_owners(facts, it)).collect::<Result<_, _>>()?))
+}
+
+/// Names the largest owners of the largest of its pools.
+fn with_owners(facts: &Facts<'_>, finding: Finding) -> Result<Finding, Gap> {
+    let pools = optional(facts.fresh().df())?.into_iter().flat_map(|it| &it.pools);
+    let pools = pools.filter(|it| finding.at.contains(&Place::Pool(it.name.clone())));
+    let Some(pool) = pools.max_by(|one, other| one.stats.stored.total_cmp(&other.stats.stored)) else {
+        return Ok(finding);
+    };
+    let Some(owners) = optional(largest(facts, &pool.name))?.filter(|it| !it.is_empty()) else { return Ok(finding) };
+    let summary = say!("{}; the largest in {}: {}", finding.summary, pool.name, listed(owners));
+    Ok(Finding {
+        summary,
+        remedy: finding.remedy.clone().step(Command::reads("kubectl rookdoctor top space")),
+        ..finding
+    })
 }
 
 /// `pool 'kube' is full (running out of quota)`, and `pool 'kube' has 95 GiB (max 100 GiB)` of one that comes near it.

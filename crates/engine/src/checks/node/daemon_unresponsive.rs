@@ -1,12 +1,12 @@
+use super::support::slow_osds::slow_osds;
 use crate::activity::Replaced;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
-use crate::checks::common::commands::ceph_command;
 use crate::checks::common::health::daemons;
 use crate::checks::common::{gateway_logs, inspections, node_mounts};
 use crate::facts::query::MountState;
 use crate::facts::tables::PodRow;
-use crate::facts::{Facts, Gap, Settled, Why, both, kinds, optional};
+use crate::facts::{Facts, Gap, Settled, Why, both, optional};
 use crate::say;
 use crate::shell::Command;
 use crate::state::State;
@@ -17,7 +17,8 @@ check! {
     ///
     /// # What it looks at
     /// Only when I/O or an S3 request hangs, ops are slow, or Ceph misses a daemon whose pod runs: whether the admin sockets of up to eight OSDs, mons
-    /// and MDSs each answer within three seconds, and each OSD's commit latency against the median of its device class.
+    /// and MDSs each answer within three seconds. While clients write: each OSD's commit latency against the median of its device class. One
+    /// that takes 100 ms and ten times as long is sampled again, with its load, its CPU throttling and its heartbeats.
     ///
     /// # Why it matters
     /// A frozen process keeps its ports open and its pod Ready, so it looks like a network fault. One slow OSD slows most volumes.
@@ -36,8 +37,6 @@ check! {
 }
 
 const SAMPLE: usize = 8;
-/// A slow OSD stands out at this multiple of its peers' latency.
-const TIMES_SLOWER: f64 = 10.0;
 
 /// Health codes that a daemon which hangs can cause.
 const CODES: [&str; 4] = ["SLOW_OPS", "PG_AVAILABILITY", "MDS_SLOW_METADATA_IO", "MDS_SLOW_REQUEST"];
@@ -77,7 +76,8 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     if facts.cluster()?.external {
         return Ok(Answered::NotApplicable("the daemons were not inspected"));
     }
-    let Some(suspects) = suspects(facts)? else { return Ok(Answered::passed()) };
+    let (suspects, slow) = both(suspects(facts), optional(slow_osds(&facts.fresh(), false)))?;
+    let Some(suspects) = suspects else { return Ok(Answered::judged(slow.unwrap_or_default())) };
     let nodes = facts.nodes()?;
     let mut daemons = Vec::new();
     for (kind, rows) in [("osd", facts.osd_pods()?), ("mon", facts.mon_pods()?), ("mds", facts.mds_pods()?)] {
@@ -95,7 +95,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         }
         read => read,
     });
-    let (processes, slow) = both(processes, optional(slow_osds(&facts.fresh())))?;
+    let (processes, slow) = both(processes, optional(slow_osds(&facts.fresh(), true)))?;
     let is_inspected = !processes.seen.is_empty() || slow.is_some();
     let peers = processes.seen.iter().filter(|(_, it)| it.responds).count();
     let silent = processes.seen.iter().filter(|(_, it)| !it.responds && peers > 0);
@@ -124,46 +124,4 @@ fn frozen(row: &PodRow, kind: &str, id: &str, peers: usize) -> Finding {
             Evidence::socket(&name, format!("no answer in 3 s; {peers} other daemons answered")),
             Evidence::pod_row(row, &row.ns),
         ])
-}
-
-fn slow_osds(facts: &Facts<'_>) -> Result<Vec<Finding>, Gap> {
-    // Without a mgr the query would wait for its timeout.
-    if !facts.ceph_status()?.mgrmap.available {
-        return Err(Gap::NotOffered("no mgr is active".into()));
-    }
-    let (cluster, (tree, latencies)) = (facts.cluster()?, both(facts.osd_tree(), facts.osd_latencies())?);
-    let up = tree.osds().filter(|it| !it.is_down());
-    let mut all: Vec<_> =
-        up.filter_map(|osd| Some((osd, latencies.iter().find(|it| it.id == osd.id)?.commit_latency_ms))).collect();
-    all.sort_by(|one, other| one.1.total_cmp(&other.1));
-    let slow =
-        all.iter().rev().take(SAMPLE).filter(|(osd, _)| latencies.iter().any(|it| it.id == osd.id && it.is_slow()));
-    let slow = slow.filter_map(|(osd, ms)| {
-        // An idle OSD reports 0.
-        let peers: Vec<f64> = all
-            .iter()
-            .filter(|(it, ms)| it.id != osd.id && it.device_class == osd.device_class && *ms > 0.0)
-            .map(|it| it.1)
-            .collect();
-        let median = *peers.get(peers.len() / 2).filter(|median| *ms >= *median * TIMES_SLOWER)?;
-        let summary =
-            say!("{} takes {} ms for a commit, where its peers take {} ms", osd.name, *ms as u64, median as u64);
-        let remedy = Remedy::proved(say!("check its disk and its CPU limit")).step(
-            Command::disrupts(ceph_command(cluster, &format!("osd out {}", osd.name)))
-                .when("if its disk is failing, and the other OSDs have room for its data"),
-        );
-        let finding = Finding::warning(
-            ObjectRef::new(kinds::DEPLOYMENT, &cluster.ns, &format!("rook-ceph-osd-{}", osd.id)),
-            summary,
-            remedy,
-        )
-        .denies(State::Heartbeats)
-        .inferred();
-        Some(
-            finding
-                .at([Place::daemon("osd", osd.id)])
-                .evidence([Evidence::ceph("osd perf", format!("{}: commit_latency {ms} ms", osd.name))]),
-        )
-    });
-    Ok(slow.collect())
 }

@@ -57,11 +57,11 @@ impl Properties {
 
     fn add_container(&mut self, Container { name, image, resources, args, env, .. }: &Container) {
         self.add(Group::Spec, &format!("container {name}"), "present");
-self.add(Group::Container(name.clone()), "image", image);
+        self.add(Group::Container(name.clone()), "image", image);
         for (kind, amounts) in [("limits", &resources.limits), ("requests", &resources.requests)] {
-            amounts
-                .iter()
-                .for_each(|(resource, it)| self.add(Group::Container(name.clone()), &format!("{kind}.{resource}"), text(it)));
+            amounts.iter().for_each(|(resource, it)| {
+                self.add(Group::Container(name.clone()), &format!("{kind}.{resource}"), text(it))
+            });
         }
         let flags = args.iter().filter(|it| it.starts_with("--")).cloned();
         for mut pair in flags.chain(env.iter().map(|it| format!("{}={}", it.name, it.value))) {
@@ -86,20 +86,23 @@ pub(super) fn differences(own: &Properties, peers: &[Properties]) -> Vec<String>
         let Some((first, others)) = known.split_first() else { continue };
         for name in values.keys().chain(first.keys()).collect::<BTreeSet<_>>() {
             let (own, peer) = (values.get(name), first.get(name));
-            let may_be_identity = matches!(group, Group::Arguments(_)) && others.is_empty() && own.is_some() && peer.is_some();
+            let may_be_identity =
+                matches!(group, Group::Arguments(_)) && others.is_empty() && own.is_some() && peer.is_some();
             if own != peer && !may_be_identity && others.iter().all(|it| it.get(name) == peer) {
                 let [own, peer] = [own, peer].map(|it| clean(it.map_or("(unset)", String::as_str), VALUE_LENGTH));
                 let text = format!("{name}: {own} (peer: {peer})");
-match (found.iter_mut().find(|it| it.ends_with(&text)), group) {
-// Several containers have it.
-(Some(first), _) => *first = text,
-(None, Group::Container(of) | Group::Arguments(of)) => found.push(format!("{of} {text}")),
-(None, _) => found.push(text),
-}
+                match (found.iter_mut().find(|it| it.ends_with(&text)), group) {
+                    // Several containers have it.
+                    (Some(first), _) => *first = text,
+                    (None, Group::Container(of) | Group::Arguments(of)) => found.push(format!("{of} {text}")),
+                    (None, _) => found.push(text),
+                }
             }
         }
     }
-    if found.len() > SHOWN { found.splice(SHOWN.., ["…".to_owned()]); }
+    if found.len() > SHOWN {
+        found.splice(SHOWN.., ["…".to_owned()]);
+    }
     found
 }
 

@@ -1,4 +1,5 @@
 use super::*;
+use crate::facts::CephCommand;
 use crate::facts::tree::LOG_BYTES;
 
 const PODS: &str = "kind: PodList\napiVersion: v1\nitems:\n\
