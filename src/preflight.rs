@@ -3,8 +3,8 @@
 //! - `manifests`: what files would bring into a cluster; `files` reads them, `spelling` and `fields` find misspelt names,
 //!   `holes` what is not filled in, `alone` what one object gets wrong by itself.
 //! - `kustomize` builds kustomizations; `releases` finds Helm values, which `chart_keys` and the module of each chart judge.
-//!   `chart_pair` compares two releases, and `flux` checks the resources that deploy them.
-//! - `references`, `constraints`, `crush_roots`: whether names resolve and pools fit.
+//!   `chart_pair` compares two releases, and `flux` checks the resources that deploy them; `sync` applies their changes.
+//! - `references`, `constraints`, `crush_roots`, `gateway_ports`: whether names resolve, pools fit and ports differ.
 //! - `required`, `ceph_settings`, `storage_class`, `device_selection`: single values.
 //! - `node`: whether a node may go down.
 //! - `install`: whether a cluster is ready for Rook; `disks` tells which disks are blank.
@@ -23,11 +23,13 @@ mod constraints;
 mod crush_roots;
 mod device_selection;
 mod disks;
+mod driver_values;
 mod drivers_chart;
 pub mod fields;
 pub mod files;
 mod flux;
 mod formats;
+mod gateway_ports;
 mod holes;
 mod human;
 pub mod install;
@@ -44,7 +46,9 @@ mod releases;
 mod required;
 mod spelling;
 mod storage_class;
+mod sync;
 pub mod upgrade;
+mod values_file;
 mod yaml_lines;
 
 use rookdoctor_engine::degraded::Degradation;

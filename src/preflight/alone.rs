@@ -25,7 +25,11 @@ pub(super) fn faults(manifest: &Manifest) -> Vec<Reason> {
     reasons.extend(manifest.matching(pattern).iter().filter_map(|pointer| resources(manifest, pointer)));
     let by_daemon = ["/spec/resources/*", "/spec/placement/*"].into_iter().filter(|_| manifest.kind() == "CephCluster");
     reasons.extend(by_daemon.flat_map(|it| manifest.matching(it)).filter_map(|pointer| daemon(manifest, &pointer)));
-    reasons.extend([network(manifest), gateway(manifest)].into_iter().flatten());
+    reasons.extend(
+        [network(manifest), stretch(manifest), gateway(manifest), object_store(manifest), data_pools(manifest)]
+            .into_iter()
+            .flatten(),
+    );
     reasons
 }
 
@@ -65,6 +69,41 @@ fn gateway(store: &Manifest) -> Option<Reason> {
             say!("without sslCertificateRef the gateway does not listen on its securePort"),
         )
     })
+}
+
+fn object_store(store: &Manifest) -> Option<Reason> {
+    const LONGEST_NAME: usize = 38;
+    let gateway = store.part("/spec/gateway").filter(|_| store.kind() == "CephObjectStore")?;
+    if ["/port", "/securePort"].iter().all(|it| gateway.part(it).is_none_or(|port| port.object == 0)) {
+        return Some(Reason::at(store, "/spec/gateway", say!("a gateway needs a port or a securePort")));
+    }
+    let summary = say!("Rook rejects an object store whose name has more than {} characters", LONGEST_NAME);
+    (store.name().len() > LONGEST_NAME && gateway.items("/externalRgwEndpoints").is_empty())
+        .then(|| Reason::at(store, "/metadata/name", summary))
+}
+
+/// `ceph fs new` takes an erasure coded pool only with `--force`, which Rook does not pass.
+fn data_pools(filesystem: &Manifest) -> Option<Reason> {
+    let pools = filesystem.items("/spec/dataPools");
+    if pools.first()?.object["erasureCoded"]["dataChunks"].as_u64() > Some(0) {
+        let summary =
+            say!("Ceph creates no filesystem whose first data pool is erasure coded: list a replicated pool before it");
+        return Some(Reason::at(filesystem, "/spec/dataPools/0/erasureCoded", summary));
+    }
+    let names: Vec<&str> = pools.iter().map(|it| it.text_at("/name")).collect();
+    let (at, name) = names.iter().enumerate().find(|(at, name)| !name.is_empty() && names[..*at].contains(name))?;
+    Some(Reason::at(filesystem, &format!("/spec/dataPools/{at}/name"), say!("two data pools have the name {}", name)))
+}
+
+fn stretch(cluster: &Manifest) -> Option<Reason> {
+    const ZONES: &str = "/spec/mon/stretchCluster/zones";
+    let zones = cluster.items(ZONES);
+    let is_known = !zones.is_empty() && zones.iter().all(|it| !it.object["arbiter"].is_string());
+    let is_valid = zones.len() == 3
+        && zones.iter().filter(|it| it.object["arbiter"] == true).count() == 1
+        && cluster.object["spec"]["mon"]["count"].as_u64().is_none_or(|count| [0, 3, 5].contains(&count));
+    let summary = say!("a stretch cluster needs 3 or 5 mons and 3 zones, of which one is the arbiter");
+    (is_known && !is_valid).then(|| Reason::at(cluster, ZONES, summary))
 }
 
 /// The CRD takes any key, and Rook ignores those that name no daemon.

@@ -91,7 +91,11 @@ fn words(lists: &'static [&'static str]) -> impl Iterator<Item = &'static str> {
 
 /// Whether one of the charts has this key at the top of its values.
 pub(super) fn is_top_level(key: &str) -> bool {
-    [CLUSTER, OPERATOR, DRIVERS].concat().iter().any(|(of, known)| of.is_empty() && words(known).any(|it| it == key))
+    [Chart::Cluster, Chart::Operator, Chart::Drivers].into_iter().any(|chart| is_top_level_of(chart, key))
+}
+
+pub(super) fn is_top_level_of(chart: Chart, key: &str) -> bool {
+    sections(chart).iter().any(|(of, known)| of.is_empty() && words(known).any(|it| it == key))
 }
 
 pub(super) fn faults(release: &Release) -> Vec<Reason> {

@@ -10,6 +10,7 @@ use serde_json::Value;
 
 use super::drivers_chart::Driver;
 pub use super::manifest::{Manifest, Spot};
+use super::sync::{self, Input};
 use super::{Reason, flux, kustomize, releases, yaml_lines};
 use crate::check::Text;
 use crate::decode::decoded;
@@ -65,15 +66,14 @@ pub fn read_with(paths: &[PathBuf], kustomized: &[PathBuf], recursive: bool, nam
     }
     let mut files = Files::default();
     let all = || named.iter().chain(&found);
-    let (mut documents, used) =
-        kustomize::build_all(all().filter(|path| kustomize::is_kustomization(path)), &mut files);
+    let (mut inputs, used) = kustomize::build_all(all().filter(|path| kustomize::is_kustomization(path)), &mut files);
     let is_unused = |path: &&PathBuf| !path.canonicalize().is_ok_and(|path| used.contains(&path));
     for path in named.iter().filter(is_unused) {
-        documents.extend(files.load(path)?);
+        inputs.push(Input::new(path, files.load(path)?));
     }
     for path in found.iter().filter(is_unused) {
         match files.load(path) {
-            Ok(loaded) => documents.extend(loaded),
+            Ok(loaded) => inputs.push(Input::new(path, loaded)),
             Err(error) => files.unread.push(say!("not read: {}", error.to_string())),
         }
     }
@@ -82,6 +82,7 @@ pub fn read_with(paths: &[PathBuf], kustomized: &[PathBuf], recursive: bool, nam
     if !skipped.is_empty() {
         files.unread.push(say!("subdirectories were not read (add -R): {}", listed(skipped)));
     }
+    let documents = sync::deployed(&inputs);
     let is_any = documents.iter().any(|it| it.is_object() || releases::is_values(it))
         || !files.unread.is_empty()
         || !files.reasons.is_empty();

@@ -80,10 +80,15 @@ fn in_cluster(manifest: &Manifest, object: &mut Value, holes: &mut Vec<Hole>) {
             *value = Value::Null;
         }
         let field = pointer.trim_start_matches('/').replace('/', ".");
-        let last = field.rsplit('.').next().unwrap_or_default();
+        let last = last_key(&field);
         let place = format!("{} {last}", manifest.spot(&pointer));
         holes.push(Hole { object: name(manifest), field, place, text, is_out });
     }
+}
+
+/// An item of a list has the name of the list.
+fn last_key(field: &str) -> &str {
+    field.rsplit(['.', ' ']).find(|key| key.parse::<usize>().is_err()).unwrap_or_default()
 }
 
 /// Fields under `ipam` that hold addresses.
@@ -105,7 +110,7 @@ fn in_network(manifest: &Manifest, holes: &mut Vec<Hole>) {
     let config = manifest.object.pointer("/spec/config").and_then(Value::as_str).unwrap_or_default();
     let mut add = |field: String, text: &str| {
         let evidence = crate::check::Evidence { from: String::new(), field, at: None, excerpt: String::new() };
-        let last = evidence.field.rsplit(['.', ' ']).next().unwrap_or_default();
+        let last = last_key(&evidence.field);
         let place = format!("{} {last}", manifest.spot_of(&evidence));
         holes.push(Hole { object: name(manifest), field: evidence.field, place, text: text.to_owned(), is_out: false });
     };

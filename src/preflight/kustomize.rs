@@ -11,6 +11,7 @@ use serde_json::{Value, json};
 
 use super::Reason;
 use super::files::{self, Files, Manifest, Spot};
+use super::sync::Input;
 use crate::lang::Text;
 use crate::say;
 
@@ -33,7 +34,7 @@ pub(super) fn file_in(directory: &Path) -> Option<PathBuf> {
 pub(super) fn build_all<'p>(
     paths: impl Iterator<Item = &'p PathBuf>,
     files: &mut Files,
-) -> (Vec<Manifest>, BTreeSet<PathBuf>) {
+) -> (Vec<Input>, BTreeSet<PathBuf>) {
     let build = |path: &PathBuf| {
         let (mut build, mut objects) = (Build::default(), Vec::new());
         build.kustomization(path, &mut objects);
@@ -45,7 +46,9 @@ pub(super) fn build_all<'p>(
     let (mut all, mut used) = (Vec::new(), BTreeSet::new());
     for (path, mut build, objects) in builds {
         if !used.contains(&path.canonicalize().unwrap_or_default()) {
-            all.extend(build.exact(&path, objects));
+            let mut input = Input::new(&path, build.exact(&path, objects));
+            input.has_name_reference = build.has_name_reference;
+            all.push(input);
             files.reasons.extend(build.files.reasons);
             files.left.extend(build.files.left);
             files.unread.extend(build.files.unread);
@@ -53,6 +56,11 @@ pub(super) fn build_all<'p>(
         }
     }
     (all, used)
+}
+
+pub(super) fn set_namespace(objects: &mut [Manifest], namespace: &Manifest) {
+    let is_namespaced = |it: &&mut Manifest| it.is_object() && it.known().is_none_or(|kind| kind.namespaced);
+    objects.iter_mut().filter(is_namespaced).for_each(|it| it.merge("/metadata/namespace", namespace));
 }
 
 #[derive(Default)]
@@ -65,6 +73,7 @@ struct Build {
     approximated: Vec<Text>,
     /// kubectl cannot build it from local files alone.
     is_external: bool,
+    has_name_reference: bool,
 }
 
 impl Build {
@@ -115,6 +124,10 @@ impl Build {
             self.include(directory, &entry, &mut included);
             objects.append(&mut included);
         }
+        for path in own.items("/configurations").iter().map(|it| directory.join(it.text_at(""))) {
+            self.used.extend(path.canonicalize());
+            self.has_name_reference |= files::text(&path).is_ok_and(|it| it.contains("spec/valuesFrom/name"));
+        }
         objects.extend(own.items("/configMapGenerator").iter().map(|it| self.config_map(directory, it)));
         objects.extend(own.items("/helmCharts").iter().map(|it| self.release(directory, it)));
         own.items("/components").iter().for_each(|entry| self.include(directory, entry, objects));
@@ -122,8 +135,7 @@ impl Build {
             self.patch(directory, &entry, objects);
         }
         if let Some(namespace) = own.part("/namespace") {
-            let is_namespaced = |it: &&mut Manifest| it.is_object() && it.known().is_none_or(|kind| kind.namespaced);
-            objects.iter_mut().filter(is_namespaced).for_each(|it| it.merge("/metadata/namespace", &namespace));
+            set_namespace(objects, &namespace);
         }
         let fields = own.object.as_object().into_iter().flat_map(|fields| fields.keys());
         for field in fields.filter(|field| !COVERED.split(' ').any(|covered| covered == *field)) {

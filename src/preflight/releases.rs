@@ -1,13 +1,13 @@
 //! Finds the values for Rook's Helm charts: in a Flux HelmRelease, an Argo CD Application, a k3s HelmChart or a values file.
 
 use std::collections::BTreeSet;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use serde_json::{Value, json};
 
 use super::files::{Files, Manifest};
 
-use super::{chart_keys, chart_pair, cluster_chart, drivers_chart, operator_chart};
+use super::{chart_keys, chart_pair, cluster_chart, driver_values, drivers_chart, operator_chart, values_file};
 use crate::operation::fields::changes;
 use crate::products::charts::Chart;
 use crate::products::version::parse_version;
@@ -51,9 +51,10 @@ pub(super) fn expand(documents: Vec<Manifest>, namespace: &str, files: &mut File
         used.extend((!found.is_empty()).then_some(at));
         releases.extend(found);
     }
+    let with_values: BTreeSet<_> = documents.iter().filter(|it| is_values(it)).map(directory).collect();
     let (mut objects, mut of_files) = (Vec::new(), Vec::new());
     for (_, document) in documents.into_iter().enumerate().filter(|(at, _)| !used.contains(at)) {
-        match of_values_file(&document) {
+        match of_values_file(&document, with_values.contains(&directory(&document))) {
             found if found.is_empty() => objects.push(document),
             found => found.into_iter().for_each(|it| add_layer(&mut of_files, it)),
         }
@@ -78,29 +79,37 @@ pub(super) fn expand(documents: Vec<Manifest>, namespace: &str, files: &mut File
         match release.chart {
             Chart::Cluster => objects.extend(cluster_chart::objects(&release, files)),
             Chart::Operator => operator_chart::check(&release, files),
-            Chart::Drivers => {}
+            Chart::Drivers => driver_values::check(&release, files),
         }
     }
     objects
 }
 
 pub(super) fn is_values(document: &Manifest) -> bool {
-    !of_values_file(document).is_empty()
+    !of_values_file(document, false).is_empty()
 }
 
 /// A values file names no chart: its keys do. A chart that depends on Rook's has their values under their names.
-fn of_values_file(document: &Manifest) -> Vec<Release> {
+fn of_values_file(document: &Manifest, is_beside_rook: bool) -> Vec<Release> {
     if !document.kind().is_empty() || document.object.get("sops").is_some() {
         return Vec::new();
     }
     let nested = document.object.as_object().into_iter().flat_map(|fields| fields.keys());
     let nested = nested.filter(|key| key.contains("rook") || key.contains("ceph-cluster") || key.contains("ceph-csi"));
-    let all = nested.filter_map(|key| document.part(&format!("/{key}"))).chain([document.clone()]);
-    let release = |values: Manifest| {
-        let (chart, version, namespace) = (chart_by_keys(&values)?, String::new(), String::new());
+    let nested = nested.filter_map(|key| {
+        let values = document.part(&format!("/{key}")).filter(|it| it.object.is_object())?;
+        Some((chart_by_keys(&values), values))
+    });
+    let own = chart_by_keys(document).or_else(|| values_file::chart(document, is_beside_rook));
+    let release = |(chart, values): (Option<Chart>, Manifest)| {
+        let (chart, version, namespace) = (chart?, String::new(), String::new());
         Some(Release { chart, version, namespace, is_complete: true, origin: values.clone(), layers: vec![values] })
     };
-    all.filter_map(release).collect()
+    nested.chain([(own, document.clone())]).filter_map(release).collect()
+}
+
+fn directory(document: &Manifest) -> Option<PathBuf> {
+    Path::new(&document.spot("").file).parent().map(Path::to_owned)
 }
 
 fn chart_by_keys(values: &Manifest) -> Option<Chart> {
@@ -109,11 +118,10 @@ fn chart_by_keys(values: &Manifest) -> Option<Chart> {
 
 /// Values files in one directory are layers of one release, unless they contradict each other, as those of two clusters do.
 fn add_layer(releases: &mut Vec<Release>, new: Release) {
-    let directory = |it: &Release| Path::new(&it.origin.spot("").file).parent().map(Path::to_owned);
     let fits = |it: &&mut Release| {
         let [old, added] = [it.values().object, new.values().object];
         let agrees = changes(&[], &old, &added).iter().all(|it| it.before.is_null() || it.after.is_null());
-        it.chart == new.chart && directory(it) == directory(&new) && agrees
+        it.chart == new.chart && directory(&it.origin) == directory(&new.origin) && agrees
     };
     match releases.iter_mut().find(fits) {
         Some(release) => release.layers.extend(new.layers),
@@ -180,7 +188,10 @@ impl Reader<'_> {
         for from in release.items("/spec/valuesFrom") {
             let key = format!("/data/{}", first([from.text_at("/valuesKey"), "values.yaml"]));
             let is_it = |it: &&Manifest| it.kind() == "ConfigMap" && it.name() == from.text_at("/name");
-            let found = self.documents.iter().find(is_it).filter(|it| it.object.pointer(&key).is_some());
+            let distance =
+                |it: &&Manifest| (it.namespace() != release.namespace(), directory(it) != directory(release));
+            let found =
+                self.documents.iter().filter(is_it).min_by_key(distance).filter(|it| it.object.pointer(&key).is_some());
             match found.filter(|_| from.kind() == "ConfigMap" && from.object.get("targetPath").is_none()) {
                 Some(config_map) => layers.extend(self.embedded(config_map, &key)),
                 None => self.unread(&from, &format!("{} {}", from.kind(), from.text_at("/name"))),

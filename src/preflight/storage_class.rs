@@ -33,7 +33,8 @@ pub(super) fn faults(files: &Files) -> Vec<Reason> {
         };
         let parameters = class.object["parameters"].as_object().into_iter().flatten();
         reasons.extend(parameters.filter_map(|(key, value)| parameter(class, family, key, value)));
-        let faults = [missing(class, family), policy(class), image_features(class), erasure_coded(class, files)];
+        let own = if family == "rbd" { image_features(class).or_else(|| striping(class)) } else { mounter(class) };
+        let faults = [missing(class, family), policy(class), own, erasure_coded(class, files)];
         reasons.extend(faults.into_iter().flatten());
     }
     reasons.extend(
@@ -112,13 +113,44 @@ fn policy(class: &Manifest) -> Option<Reason> {
     })
 }
 
-/// ceph-csi refuses a feature without the one that it builds on.
+/// ceph-csi takes only some of RBD's features, and none without the one that it builds on.
 fn image_features(class: &Manifest) -> Option<Reason> {
     const POINTER: &str = "/parameters/imageFeatures";
-    let has = |feature: &str| class.text_at(POINTER).split(',').any(|it| it == feature);
+    const FEATURES: [&str; 6] = ["deep-flatten", "exclusive-lock", "fast-diff", "journaling", "layering", "object-map"];
+    let features = Some(class.text_at(POINTER)).filter(|it| !it.is_empty() && !is_open(it))?;
+    if let Some(other) = features.split(',').find(|it| !FEATURES.contains(it)) {
+        let summary = say!(
+            "ceph-csi rejects the image feature {}, and provisions no volume: it takes only {}",
+            format!("{other:?}"),
+            FEATURES.join(",")
+        );
+        return Some(Reason::at(class, POINTER, summary));
+    }
+    let has = |feature: &str| features.split(',').any(|it| it == feature);
+    let mounter = class.text_at("/parameters/mounter");
+    let lacks_nbd = has("journaling") && mounter != "rbd-nbd" && !is_open(mounter);
     let pairs = [("object-map", "exclusive-lock"), ("journaling", "exclusive-lock"), ("fast-diff", "object-map")];
-    let (feature, needed) = pairs.into_iter().find(|(feature, needed)| has(feature) && !has(needed))?;
+    let lacking = pairs.into_iter().find(|(feature, needed)| has(feature) && !has(needed));
+    let (feature, needed) = lacking.or(lacks_nbd.then_some(("journaling", "mounter: rbd-nbd")))?;
     Some(Reason::at(class, POINTER, say!("the image feature {} needs {}", feature, needed)))
+}
+
+fn striping(class: &Manifest) -> Option<Reason> {
+    const SIZE: &str = "/parameters/objectSize";
+    let has = |pointer| class.part(pointer).is_some_and(|it| it.object != "");
+    if has("/parameters/stripeUnit") != has("/parameters/stripeCount") {
+        return Some(Reason::at(class, "/parameters", say!("set both stripeUnit and stripeCount, or neither")));
+    }
+    let size = class.text_at(SIZE);
+    let is_valid = size.is_empty() || is_open(size) || size.parse().is_ok_and(u64::is_power_of_two);
+    (!is_valid).then(|| Reason::at(class, SIZE, say!("objectSize must be a number of bytes that is a power of two")))
+}
+
+fn mounter(class: &Manifest) -> Option<Reason> {
+    const POINTER: &str = "/parameters/mounter";
+    let (value, allowed) = (class.text_at(POINTER), ["kernel", "fuse"]);
+    let summary = say!("{} of {} is {}, but only {} are allowed", "mounter", class.kind(), value, listed(allowed));
+    (!value.is_empty() && !is_open(value) && !allowed.contains(&value)).then(|| Reason::at(class, POINTER, summary))
 }
 
 /// An erasure coded pool has no omap, where RBD keeps an image's metadata.

@@ -1,5 +1,7 @@
 //! `preflight`: what manifests would break is stopped at its line, and what is right passes.
 
+mod rules;
+
 use std::fs;
 
 use rookdoctor::check::Severity;
