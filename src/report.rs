@@ -159,6 +159,9 @@ pub struct Report {
     /// The flags that name this cluster again, each after a space; for commands to be pasted.
     #[serde(skip)]
     pub(crate) again: String,
+    /// The input is of a Ceph cluster on plain hosts.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) without_kubernetes: bool,
 }
 
 #[derive(Clone, Copy, Debug, Serialize, Deserialize, JsonSchema)]

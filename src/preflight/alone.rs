@@ -86,8 +86,9 @@ fn object_store(store: &Manifest) -> Option<Reason> {
 fn data_pools(filesystem: &Manifest) -> Option<Reason> {
     let pools = filesystem.items("/spec/dataPools");
     if pools.first()?.object["erasureCoded"]["dataChunks"].as_u64() > Some(0) {
-        let summary =
-            say!("Ceph creates no filesystem whose first data pool is erasure coded: list a replicated pool before it");
+        let summary = say!(
+            "Ceph creates no filesystem whose first data pool is erasure coded: list a replicated pool before it, unless the filesystem exists"
+        );
         return Some(Reason::at(filesystem, "/spec/dataPools/0/erasureCoded", summary));
     }
     let names: Vec<&str> = pools.iter().map(|it| it.text_at("/name")).collect();

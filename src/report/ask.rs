@@ -30,6 +30,16 @@ impl Request<'_> {
 
 /// The commands, the most telling first.
 pub(super) fn ask_for(diagnosis: &Diagnosis, pieces: &Pieces) -> Vec<String> {
+    if diagnosis.is_without_kubernetes() {
+        let mut gaps = diagnosis.outcomes.iter().flat_map(|it| &it.blind);
+        let lacks_maps = gaps.any(|it| {
+            matches!(
+                it.fact,
+                Fact::Ceph { command: CephCommand::HealthDetail | CephCommand::OsdTree | CephCommand::OsdDump, .. }
+            )
+        });
+        return Vec::from_iter(lacks_maps.then(|| "ceph report".to_owned()));
+    }
     let mut lists: BTreeMap<String, BTreeMap<Kind, Request<'_>>> = BTreeMap::new();
     let mut others: BTreeMap<String, Request<'_>> = BTreeMap::new();
     for outcome in &diagnosis.outcomes {

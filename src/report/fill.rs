@@ -84,6 +84,7 @@ impl Report {
             stats: stats(diagnosis, run),
             lang,
             again: String::new(),
+            without_kubernetes: diagnosis.is_without_kubernetes(),
         }
     }
 

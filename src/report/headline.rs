@@ -140,7 +140,8 @@ pub(super) fn why_command(report: &Report, finding: &Finding) -> Option<String> 
         finding.objects.iter().find(|it| KINDS.contains(&&*it.kind) || it.api_version.starts_with("ceph.rook.io/"))?;
     let ns = object.namespace.as_ref().map(|it| format!("{it}/")).unwrap_or_default();
     let name = quoted(&format!("{}/{ns}{}", object.kind.to_lowercase(), object.name));
-    (!is_pasted(report)).then(|| format!("kubectl rookdoctor why {name} -v{}", report.again))
+    (!is_pasted(report) && !report.without_kubernetes)
+        .then(|| format!("kubectl rookdoctor why {name} -v{}", report.again))
 }
 
 pub(super) fn is_pasted(report: &Report) -> bool {

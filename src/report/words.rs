@@ -95,6 +95,9 @@ pub(super) fn blindness(report: &Report) -> Option<Text> {
         return Some(say!("no cause can be proved from what was pasted: {}", gaps));
     }
     let no_fault = report.degraded.is_none() && report.findings.iter().all(|it| it.severity == Severity::Info);
+    if report.without_kubernetes {
+        return no_fault.then(|| say!("no fault seen in this output"));
+    }
     Some(if no_fault { say!("no fault seen, but {}", gaps) } else { gaps })
 }
 

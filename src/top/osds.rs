@@ -41,6 +41,8 @@ pub(super) fn rows(facts: &Facts<'_>, request: &Request, gaps: &mut Gaps) -> Opt
     let metadata = gaps.optional(facts.osd_metadata());
     let sample = gaps.take(say!("a second sample of the latency"), facts.osd_sample());
     let slow = gaps.optional(outliers(facts)).unwrap_or_default();
+    let unresponsive = Vec::from_iter(sample.into_iter().flatten().filter(|it| it.is_unresponsive).map(|it| it.id));
+    gaps.notes.extend(unresponsive.iter().map(|id| say!("osd.{} is up, but did not answer", *id)));
     let once = gaps.optional(facts.osd_perf());
     let (tree, df) = gaps.take(say!("{}", "OSDs"), both(facts.osd_tree(), facts.osd_df()))?;
     let latencies: BTreeMap<i64, f64> = match sample {
@@ -78,7 +80,7 @@ pub(super) fn rows(facts: &Facts<'_>, request: &Request, gaps: &mut Gaps) -> Opt
         value(other, request.sort_by).total_cmp(&value(one, request.sort_by)).then(one.id.cmp(&other.id))
     });
     if request.sort_by.is_none() {
-        rows.sort_by_key(|it| (it.slow.is_none(), it.is_up, !it.is_fuller()));
+        rows.sort_by_key(|it| (it.slow.is_none(), !unresponsive.contains(&it.id), it.is_up, !it.is_fuller()));
     }
     Some(rows)
 }

@@ -46,6 +46,7 @@ pub(super) struct Writable {
     /// An estimate, for the worst host.
     pub after_host_loss: Option<f64>,
     pub stays_degraded: bool,
+    pub can_stop: bool,
 }
 
 pub(super) fn space(facts: &Facts<'_>, request: &Request, pvs: &Pvs, gaps: &mut Gaps) -> Option<Space> {
@@ -61,6 +62,9 @@ pub(super) fn space(facts: &Facts<'_>, request: &Request, pvs: &Pvs, gaps: &mut 
         let mut owners = sample.map(|it| volumes(&pool.name, it, pvs, &in_use)).unwrap_or_default();
         owners
             .extend(gaps.take(say!("the buckets in {}", pool.name), buckets(facts, &pool.name)).into_iter().flatten());
+        if crate::usage::space::total(&owners) > 1.5 * pool.stats.stored + 1e8 {
+            gaps.notes.push(say!("the holes in sparse volumes of {}: its sizes are scaled to fit", pool.name));
+        }
         let mut owners = balance(owners, pool, sample);
         owners.retain(|it| request.namespace.is_none() || it.namespace == request.namespace);
         if request.sort_by == Some(SortBy::Name) {
@@ -133,5 +137,6 @@ fn writable(facts: &Facts<'_>, DfPool { name, stats, .. }: &DfPool) -> Result<Op
         is_limited_by_quota: quota < stats.max_avail,
         after_host_loss: share.map(|it| (stats.max_avail * it).min(quota)),
         stays_degraded: loss == Some(HostLoss::StaysDegraded),
+        can_stop: loss == Some(HostLoss::Stops),
     }))
 }

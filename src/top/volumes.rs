@@ -165,9 +165,10 @@ fn add_pools(facts: &Facts<'_>, pools: &[Pool], rows: &mut Rows, gaps: &mut Gaps
             rows.0.values().filter(|it| it.pools.contains(&pool.pool) || (is_data_pool && it.kind <= Kind::Image));
         let known = known.filter_map(|it| it.io).fold(Io::default(), Io::plus);
         // The two samples never agree exactly.
-        let rest = |all: Rate, known: Rate| match all.bytes > 2.0 * known.bytes && (all.ops >= 5.0 || all.bytes >= 1e6)
+        let rest = |all: Rate, known: Rate| match (all.bytes > 2.0 * known.bytes || all.ops > 2.0 * known.ops + 100.0)
+            && (all.ops >= 5.0 || all.bytes >= 1e6)
         {
-            true => Rate::new((all.ops - known.ops).max(0.0), all.bytes - known.bytes),
+            true => Rate::new((all.ops - known.ops).max(0.0), (all.bytes - known.bytes).max(0.0)),
             false => Rate::default(),
         };
         let all = stats.client();

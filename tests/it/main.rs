@@ -10,6 +10,7 @@ mod anonymous;
 mod api;
 mod browser;
 mod capture;
+mod ceph_report;
 mod cli;
 mod compatibility;
 mod completion;

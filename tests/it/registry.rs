@@ -116,8 +116,8 @@ fn every_row_of_the_table_of_reads_is_wanted() {
 fn every_check_fires_and_has_a_near_miss() {
     let scenarios = Scenario::all();
     let mut wrong = Vec::new();
-    // No cluster has pasted text: `fragments.rs` has both cases for that check.
-    for check in checks::ALL.iter().filter(|check| check.name != "pasted-error") {
+    // No cluster has pasted text: `fragments.rs` has both cases for these checks.
+    for check in checks::ALL.iter().filter(|check| !["pasted-error", "corosync"].contains(&check.name)) {
         let fires = DIAGNOSES.iter().any(|(_, diagnosis)| {
             diagnosis.outcomes.iter().any(|outcome| outcome.check == *check && outcome.status == Status::Found)
         });

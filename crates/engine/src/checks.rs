@@ -159,6 +159,7 @@ pub static ALL: &[&Check] = &[
     &ceph::bucket_quota_reached::CHECK,
     &ceph::endpoint_unreachable::CHECK,
     &ceph::object_user_denied::CHECK,
+    &ceph::latent_risk::CHECK,
     &csi::driver_missing::CHECK,
     &csi::controller_unhealthy::CHECK,
     &csi::node_plugin_unhealthy::CHECK,
@@ -202,6 +203,7 @@ pub static ALL: &[&Check] = &[
     &ext::external_credentials_wrong::CHECK,
     &ext::external_endpoints_stale::CHECK,
     &ext::provider_needs::CHECK,
+    &ext::corosync::CHECK,
 ];
 
 /// Codes that existed once and are never reused, each with the check that took over.

@@ -16,6 +16,7 @@ mod rank;
 mod rounds;
 
 mod stated;
+mod without_kubernetes;
 mod without_rook;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -117,6 +118,7 @@ pub struct Basis {
     degraded: Degraded,
     /// Without a search for causes, `low` is only the default confidence.
     is_searched: bool,
+    is_without_kubernetes: bool,
 }
 
 impl fmt::Debug for Basis {
@@ -136,6 +138,12 @@ impl Diagnosis {
     #[doc(hidden)]
     pub fn degraded(&self) -> &Degraded {
         &self.basis.degraded
+    }
+
+    /// Whether the input is of a Ceph cluster on plain hosts.
+    #[doc(hidden)]
+    pub fn is_without_kubernetes(&self) -> bool {
+        self.basis.is_without_kubernetes
     }
 
     /// A warning or critical finding that no other warning or critical finding explains.
@@ -211,13 +219,18 @@ pub async fn diagnose_since(
     let conclude_one = |cluster: &Option<&Cluster>| {
         let facts = Facts::new(&basis.store, *cluster, basis.now, basis.namespace.as_deref());
         let overviews = scope.overviews.iter().filter_map(|overview| listing(&facts, overview));
-        let suppressions = decided.next().unwrap_or(Ok(None));
+        let suppressions = decided.next().filter(|_| !facts.is_without_kubernetes()).unwrap_or(Ok(None));
         let diagnosis = conclude(&facts, *cluster, checks, scope, fragment, compared.next().flatten().as_ref());
         Diagnosis {
             overviews: overviews.collect(),
             suppressions,
             rounds: reader.rounds,
-            basis: Basis { degraded: diagnosis.basis.degraded, is_searched: !scope.as_written, ..kept(&basis) },
+            basis: Basis {
+                degraded: diagnosis.basis.degraded,
+                is_searched: !scope.as_written,
+                is_without_kubernetes: facts.is_without_kubernetes(),
+                ..kept(&basis)
+            },
             ..diagnosis
         }
     };
@@ -256,6 +269,9 @@ fn observe(
     }
     if let Some(pieces) = fragment {
         stated::add(facts, pieces, &mut outcomes, &mut findings);
+    }
+    if facts.is_without_kubernetes() {
+        without_kubernetes::drop_gaps(&mut outcomes);
     }
     (outcomes, findings)
 }
@@ -342,8 +358,11 @@ fn present(facts: &Facts<'_>, findings: &mut [Placed], outcomes: &[Outcome], sco
         explain::doubts(findings, outcomes);
     }
     let owners = owners::Owners::new(facts, rook.and_then(parse_version));
-    for Placed { finding, .. } in findings {
-        if finding.severity > Severity::Info {
+    for Placed { finding, not_ruled_out, .. } in findings {
+        if facts.is_without_kubernetes() {
+            without_kubernetes::adapt(finding);
+            not_ruled_out.clear();
+        } else if finding.severity > Severity::Info {
             hosts::adapt(facts, finding);
             owners.annotate(&mut finding.remedy);
         }

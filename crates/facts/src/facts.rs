@@ -10,6 +10,8 @@ mod body;
 pub mod bundle;
 pub mod file_errors;
 mod gap;
+#[doc(hidden)]
+pub mod hosts;
 pub mod inspect;
 mod items;
 mod json_list;

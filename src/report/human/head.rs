@@ -69,7 +69,7 @@ fn versions(report: &Report, cluster: &Cluster) -> Vec<String> {
     let parts = [
         version("Rook", &cluster.rook_version),
         version("Ceph", &cluster.ceph_version),
-        cluster.external.then(|| say!("external").told(report.lang)),
+        (cluster.external && !report.without_kubernetes).then(|| say!("external").told(report.lang)),
         version("Kubernetes", &cluster.kubernetes_version),
         recorded.map(|recorded| recorded.told(report.lang)),
     ];

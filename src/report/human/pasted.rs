@@ -38,6 +38,9 @@ pub(super) fn draw(page: &mut Page, report: &Report, look: Look) {
         page.hang_unwrapped(&[(Ink::Dim, &label)], Ink::Command, command);
         label = " ".repeat(display_width(&label));
     }
+    if report.without_kubernetes {
+        return;
+    }
     page.hang(
         &[(Ink::Dim, &label)],
         Ink::Dim,

@@ -121,6 +121,7 @@ fn writable(it: &Writable) -> Text {
         say!("writable: {}", size(it.now))
     };
     match it.after_host_loss.map(size) {
+        _ if it.can_stop => say!("{}; losing a host can stop I/O", now),
         Some(after) if it.stays_degraded => say!("{}; after losing a host ~{}, degraded", now, after),
         Some(after) => say!("{}; after losing a host ~{}", now, after),
         None => now,

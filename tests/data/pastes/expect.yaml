@@ -38,3 +38,14 @@ rook-status: {codes: [CEPH001], exit: 2, says: [all OSDs of one host are down], 
 process-in-state-d: {codes: [NODE019], says: [lvs hangs]}
 one-host-down: {codes: [CEPH001], says: [one host and a monitor], never: ['CEPH001 OSD_DOWN', 'CEPH001 MON_DOWN']}
 cr-line-ends: {codes: [NODE019], says: [csi-plugin logs an error, holder pod]}
+systemd-start-limit: {codes: [NODE019], says: [systemctl reset-failed ceph-mon@oak-1], never: [grep, kubectl -n]}
+osd-backtrace: {codes: [NODE019], says: [store of the OSD is damaged, safe-to-destroy]}
+pvecm-versions-differ: {codes: [EXT006], exit: 2, says: ['config_versions: 6 and 7'], never: [probably removed]}
+corosync-on-ceph-network: {codes: [EXT006], says: [no link outside]}
+corosync-fallback-on-ceph-network: {codes: []}
+# Output of corosync 3.1.7 on three machines of the lab.
+corosync-healthy: {codes: [], exit: 3}
+corosync-cold-start: {codes: [EXT006], exit: 2, says: [no other node since it started], never: [pvecm expected, pod]}
+corosync-link-down: {codes: [EXT006], exit: 1, says: [link 1 to node3]}
+corosync-config-version: {codes: [EXT006], says: [its config_version differs]}
+corosync-removed-node: {codes: [EXT006], says: [node3 was probably removed]}

@@ -1,5 +1,6 @@
 //! External clusters, a Proxmox VE Ceph among them.
 
+pub(crate) mod corosync;
 pub mod external_credentials_wrong;
 pub mod external_endpoints_stale;
 pub mod external_not_connected;

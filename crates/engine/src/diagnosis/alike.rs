@@ -193,11 +193,13 @@ fn names(alike: &[&Finding]) -> Vec<String> {
     if nodes.len() == alike.len() {
         return alike.iter().filter_map(node).collect();
     }
+    let details: Option<Vec<String>> =
+        alike.iter().map(|it| it.detail.clone().filter(|_| it.objects == alike[0].objects)).collect();
     let object = |finding: &&Finding| {
         let first = finding.objects.first();
         first.map_or_else(String::new, |object| object.stable.as_ref().unwrap_or(&object.name).clone())
     };
-    alike.iter().map(object).collect()
+    details.unwrap_or_else(|| alike.iter().map(object).collect())
 }
 
 /// The findings that remain separate, with their links to these.

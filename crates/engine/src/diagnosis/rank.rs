@@ -32,7 +32,7 @@ fn loss(placed: &Placed) -> Loss {
         _ if check.is_risk => Loss::Housekeeping,
         (
             Replicas | InQuorum | MonRuns | MonStore | OsdRuns | OsdHeard | Space | PoolSpace | NodeUp | NodeRoom
-            | Schedulable,
+            | Schedulable | Mds,
             _,
         ) => Loss::AtRisk,
         (Advised, _) => Loss::Housekeeping,

@@ -82,7 +82,10 @@ fn down_osds(facts: &Facts<'_>, findings: &mut Vec<Found>) {
         let remedy = Remedy::open(say!("check its pod and its last log; it comes up again once the cause is fixed"))
             .step(Command::reads(format!("kubectl -n {} logs deploy/{deployment} --all-containers", cluster.ns)));
         let row = Evidence::ceph("osd tree", format!("{} down, reweight {}", osd.name, osd.reweight));
-        let finding = Finding::warning(ObjectRef::new(kinds::DEPLOYMENT, &cluster.ns, &deployment), summary, remedy);
+        let finding = match facts.is_without_kubernetes() {
+            true => Finding::warning(ObjectRef::cluster(cluster), summary, remedy).detail(&osd.name),
+            false => Finding::warning(ObjectRef::new(kinds::DEPLOYMENT, &cluster.ns, &deployment), summary, remedy),
+        };
         findings.push((&osd_down::CHECK, finding.at([place]).at(host.map(Place::node)).evidence([row])));
     }
 }
@@ -125,6 +128,7 @@ fn errors(facts: &Facts<'_>, pieces: &Pieces, judged: usize, findings: &mut Vec<
         let is_about = |(_, finding): &Found| {
             finding.evidence.iter().any(|evidence| evidence.source() == source)
                 || finding.objects.iter().any(|object| source.object() == Some(&object.name))
+                || source.pod().and_then(daemon_of_pod).is_some_and(|it| finding.at.contains(&it))
         };
         match findings.iter().position(is_about) {
             Some(at) if at < judged && findings[at].1.remedy.is_proved => {}

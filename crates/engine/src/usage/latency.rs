@@ -107,8 +107,11 @@ pub fn outliers(facts: &Facts<'_>) -> Result<Vec<Outlier>, Gap> {
 fn judge(tree: &OsdTree, sample: &[OsdSample], mut throttling: impl FnMut(i64) -> Option<f64>) -> Vec<Outlier> {
     let of =
         |value: fn(&OsdSample) -> Option<f64>| compare(tree, sample.iter().filter_map(|it| Some((it.id, value(it)?))));
-    let (first, second, pings, ops) =
-        (of(|it| Some(it.commit_ms[0])), of(commit_ms), of(|it| it.ping_ms), of(|it| it.ops));
+    // Any two of its three readings count. An OSD that has not reported in between repeats its value.
+    let first = of(|it| Some(it.commit_ms[usize::from(it.commit_ms[0] == 0.0 && it.measured_ms.is_some())]));
+    let second =
+        of(|it| commit_ms(it).filter(|ms| it.measured_ms.is_some() || *ms != it.commit_ms[0] || *ms < SLOW_MS));
+    let (pings, ops) = (of(|it| it.ping_ms), of(|it| it.ops));
     let slow = sample.iter().filter_map(|OsdSample { id, .. }| {
         let [first, second, ping] = [&first, &second, &pings].map(|all| all.get(id).copied().filter(|it| it.is_slow()));
         Some((*id, first.and(second).or(ping)?, first.and(second).is_some()))
@@ -138,7 +141,7 @@ mod tests {
     fn reason(own: Value, peers_ms: u32, class: &str, throttling: Option<f64>) -> Option<Reason> {
         let osd = |id, class| json!({"id": id, "type": "osd", "status": "up", "device_class": class});
         let tree = from_value(json!({"nodes": [osd(0, class), osd(1, "ssd"), osd(2, "ssd")]})).unwrap();
-        let peer = |id| json!({"id": id, "commit_ms": [peers_ms, peers_ms], "ops": 40, "ping_ms": 1});
+        let peer = |id| json!({"id": id, "commit_ms": [peers_ms, peers_ms * 2], "ops": 40, "ping_ms": 1});
         let sample: Vec<OsdSample> = from_value(json!([own, peer(1), peer(2)])).unwrap();
         judge(&tree, &sample, |_| throttling).first().map(|it| it.reason)
     }
@@ -150,11 +153,11 @@ mod tests {
     #[test]
     fn each_reason_has_its_measurement() {
         for (own, throttling, expected) in [
-            (osd([900, 900], 40, 1), Some(0.0), Reason::Disk),
-            (osd([900, 900], 40, 300), Some(0.9), Reason::CpuLimit),
-            (osd([900, 900], 400, 1), Some(0.0), Reason::Load),
+            (osd([800, 900], 40, 1), Some(0.0), Reason::Disk),
+            (osd([800, 900], 40, 300), Some(0.9), Reason::CpuLimit),
+            (osd([800, 900], 400, 1), Some(0.0), Reason::Load),
             (osd([5, 5], 40, 300), Some(0.0), Reason::Network),
-            (osd([900, 900], 40, 1), None, Reason::Unknown),
+            (osd([800, 900], 40, 1), None, Reason::Unknown),
         ] {
             assert_eq!(reason(own, 5, "ssd", throttling), Some(expected));
         }
@@ -162,9 +165,13 @@ mod tests {
 
     #[test]
     fn a_spike_a_busy_cluster_idle_peers_and_another_class_are_no_outliers() {
-        for (commit_ms, peers_ms, class) in
-            [([900, 5], 5, "ssd"), ([900, 900], 400, "ssd"), ([900, 900], 0, "ssd"), ([900, 900], 5, "hdd")]
-        {
+        for (commit_ms, peers_ms, class) in [
+            ([900, 900], 5, "ssd"),
+            ([900, 5], 5, "ssd"),
+            ([800, 900], 400, "ssd"),
+            ([800, 900], 0, "ssd"),
+            ([800, 900], 5, "hdd"),
+        ] {
             assert_eq!(
                 reason(osd(commit_ms, 40, 1), peers_ms, class, Some(0.0)),
                 None,

@@ -39,6 +39,8 @@ pub struct Pvs {
     by_path: Vec<(String, Pv)>,
     /// Whether all PVs were read.
     pub is_complete: bool,
+    /// A PV is neither CSI nor local, and its source is not read.
+    has_in_tree: bool,
 }
 
 /// What is known of a volume that no PV names.
@@ -56,6 +58,7 @@ pub enum Hint {
     RadosNamespace,
     NotCsi,
     NotInspected,
+    MountsNotChecked,
     PossiblyOrphaned,
 }
 
@@ -71,6 +74,7 @@ impl Hint {
             Self::NamedCluster => say!("its metadata names its cluster"),
             Self::RadosNamespace => say!("in a RADOS namespace, as for another cluster"),
             Self::NotCsi => say!("not created by ceph-csi"),
+            Self::MountsNotChecked => say!("it may be mounted: that was not checked"),
             Self::NotInspected => say!("not inspected"),
             Self::PossiblyOrphaned => say!("orphaned, or of another cluster"),
         }
@@ -111,6 +115,7 @@ impl Pvs {
 
     fn add(&mut self, object: &PersistentVolume, row: &VolumeRow) {
         let csi = &object.spec.csi;
+        self.has_in_tree |= csi.volume_handle.is_empty() && object.spec.local.path.is_empty();
         let attribute = |key: &str| csi.volume_attributes.get(key).map(String::as_str);
         let pv = Pv {
             name: row.name.clone(),
@@ -166,6 +171,8 @@ impl Pvs {
             Some(it) if it.age_seconds < NEW_SECONDS => Hint::New,
             Some(it) if it.cluster.is_some() => Hint::NamedCluster,
             _ if !is_subvolume && !volume.namespace.is_empty() => Hint::RadosNamespace,
+            Some(_) if is_subvolume => Hint::MountsNotChecked,
+            Some(_) if self.has_in_tree => Hint::PossiblyStatic,
             Some(_) => Hint::PossiblyOrphaned,
             None => Hint::NotInspected,
         }

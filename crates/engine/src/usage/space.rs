@@ -100,12 +100,16 @@ fn of_volume(volume: &StoredVolume, pvs: &Pvs, in_use: &BTreeMap<&str, f64>) -> 
     };
     let hint = match category {
         Category::NoPv => Some(pvs.hint(volume)),
-        Category::Trash | Category::ReleasedPv => {
-            volume.details.as_ref().filter(|it| it.has_dependents).map(|_| Hint::HasDependents)
-        }
+        Category::Trash | Category::ReleasedPv => match &volume.details {
+            Some(it) if !it.clients.is_empty() => Some(Hint::InUse),
+            Some(it) if it.has_dependents => Some(Hint::HasDependents),
+            Some(it) => it.is_mirrored.then_some(Hint::Mirrored),
+            None => Some(Hint::NotInspected),
+        },
         _ => None,
     };
-    let used = pv.filter(|_| *kind == VolumeKind::Image).and_then(|it| in_use.get(&*it.name));
+    let used =
+        pv.filter(|_| *kind == VolumeKind::Image && volume.details.is_some()).and_then(|it| in_use.get(&*it.name));
     // A filesystem's own metadata is not among the bytes that it reports.
     let untrimmed = bytes
         .zip(used)
@@ -147,10 +151,11 @@ pub fn buckets(facts: &Facts<'_>, pool: &str) -> Result<Vec<Owner>, Gap> {
 pub fn balance(mut owners: Vec<Owner>, pool: &DfPool, sample: Option<&SpaceSample>) -> Vec<Owner> {
     let stored = pool.stats.stored;
     // An object's size includes its holes, and a snapshot shares the blocks that were not overwritten.
-    for only_snapshots in [true, false] {
-        let is_scaled = |it: &Owner| !only_snapshots || it.category == Category::Snapshots;
+    let least_exact_first: [fn(&Owner) -> bool; 3] =
+        [|it| it.category == Category::Snapshots, |it| it.is_estimate, |_| true];
+    for is_scaled in least_exact_first {
         let (excess, scaled) = (total(&owners) - stored, total(owners.iter().filter(|it| is_scaled(it))));
-        if excess > stored / 100.0 && (excess < scaled || !only_snapshots) {
+        if excess > stored / 100.0 && excess <= scaled {
             for owner in owners.iter_mut().filter(|it| is_scaled(it)) {
                 (owner.bytes, owner.is_estimate) = (owner.bytes.map(|it| it * (1.0 - excess / scaled)), true);
             }

@@ -7,6 +7,7 @@
 mod bare_rows;
 mod ceph;
 mod command;
+mod corosync;
 mod cut;
 mod describe;
 mod events;
@@ -18,12 +19,14 @@ mod markup;
 mod names;
 mod objects;
 mod printed_rows;
+mod report;
 mod said;
 mod table;
 mod wrapped;
 
 use std::collections::BTreeSet;
 
+use super::hosts::Hosts;
 pub use super::notes::{NotReady, Pieces, Said};
 use super::printed;
 use super::tree::Tree;
@@ -35,7 +38,24 @@ pub(super) use printed_rows::{Chosen, chosen};
 
 /// Supported input, for messages.
 pub const KNOWN: &str = "`kubectl get` (text, -o yaml, -o json), `kubectl describe`, `kubectl logs`, `ceph status`, \
-    `ceph health detail`, `ceph osd tree`, `ceph osd df`, `ceph versions`, `ceph mon dump`";
+    `ceph health detail`, `ceph osd tree`, `ceph osd df`, `ceph versions`, `ceph mon dump`, `ceph report`, `pvecm status`";
+
+/// Signs of where Ceph runs. Without any, it is taken to run in Rook.
+const OF_HOSTS: [&str; 12] = [
+    "ceph-osd@",
+    "ceph-mon@",
+    "ceph-mgr@",
+    "ceph-mds@",
+    "@osd.",
+    "@mon.",
+    "ceph-osd[",
+    "ceph-mon[",
+    "pveceph",
+    "/etc/pve",
+    "CEPHADM_",
+    "\"crushmap\"",
+];
+const OF_KUBERNETES: [&str; 5] = ["kubectl", "kubelet", "rook-ceph", "rpc error", " | op-"];
 
 /// Bytes checked to detect a text file.
 const START: usize = 4096;
@@ -46,6 +66,14 @@ pub(super) fn is_text(start: &[u8]) -> bool {
     let odd =
         text.chars().filter(|c| (c.is_control() && !c.is_whitespace() && *c != '\u{1b}') || *c == '\u{fffd}').count();
     !text.trim().is_empty() && !text.contains('\0') && odd * 20 <= text.chars().count()
+}
+
+/// Why a text that begins like JSON was not read.
+pub(super) fn json_refusal(text: &[u8]) -> Option<String> {
+    let text = plain_text(text);
+    let lines: Vec<&str> = text.trim_start().lines().skip_while(|it| it.starts_with("report ")).collect();
+    let why = objects::read(&lines, None).filter(|_| lines[0].starts_with(['{', '[']))?.0.err()?;
+    Some(format!("{why}. Give the whole output of `ceph report`, or of `kubectl get -o json`"))
 }
 
 /// How a text begins, for messages.
@@ -67,19 +95,33 @@ fn plain_text(bytes: &[u8]) -> String {
 pub(super) fn arrange(files: &[(String, Vec<u8>)], refused: &[String]) -> Option<Tree> {
     let mut pieces: Vec<(String, Piece)> = Vec::new();
     let mut told = Pieces { left: refused.to_vec(), ..Pieces::default() };
+    let (mut hosts, mut names_hosts, mut names_kubernetes) = (Hosts::default(), false, false);
     for (file, bytes) in files {
-        let text = wrapped::join(markup::remove(&plain_text(bytes)));
+        let mut text = markup::remove(&plain_text(bytes));
+        names_hosts |= OF_HOSTS.iter().any(|it| text.contains(it));
+        names_kubernetes |= OF_KUBERNETES.iter().any(|it| text.contains(it));
+        if let Some(lines) = corosync::take(&mut text, file, &mut hosts.corosync) {
+            told.read.push(format!("corosync ({})", place(file, lines)));
+            names_hosts = true;
+        }
+        let text = wrapped::join(text);
         let cut = cut::cut(&text);
         told.left.extend(cut.left.iter().map(|left| place(file, left.lines) + &because(left)));
         pieces.extend(cut.pieces.into_iter().map(|piece| (file.clone(), piece)));
     }
-    if pieces.is_empty() {
+    if pieces.is_empty() && told.read.is_empty() {
         return None;
     }
+    let has_objects = pieces.iter().any(|(_, it)| {
+        matches!(it.found, Recognized::Objects(_) | Recognized::Described(_) | Recognized::Events(_))
+            || matches!(&it.found, Recognized::Table(table) if table.kind().is_some())
+    });
+    hosts.is_without_kubernetes = names_hosts && !names_kubernetes && !has_objects;
     told.read.extend(pieces.iter().map(|(file, piece)| format!("{} ({})", what(piece), place(file, piece.lines))));
-    let (mut tree, mut notes) = gather::gather(&pieces);
+    let (mut tree, mut notes) = gather::gather(&pieces, hosts.is_without_kubernetes);
     notes.pieces = Pieces { read: told.read, left: told.left, ..notes.pieces };
     tree.set_notes(notes);
+    tree.hosts = hosts.into();
     Some(tree)
 }
 
@@ -107,6 +149,7 @@ fn what(piece: &Piece) -> String {
         },
         Recognized::Nothing(_) => format!("no {}", asked().map_or("objects", |kind| kind.plural)),
         Recognized::Answer(answer) => format!("ceph {}", answer.command),
+        Recognized::Report(_) => "ceph report".to_owned(),
         Recognized::MonMap(_) => "ceph mon dump".to_owned(),
         Recognized::Failure(_) => "Ceph's error".to_owned(),
         Recognized::Described(described) => {

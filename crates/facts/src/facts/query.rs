@@ -6,6 +6,7 @@ mod daemons;
 mod gateway;
 mod history;
 mod mounts;
+mod osdmap;
 pub mod usage;
 
 use std::collections::BTreeMap;
@@ -16,6 +17,7 @@ pub use self::daemons::{OsdLatency, Process};
 pub use self::gateway::{BucketStats, BucketUsage, HttpResult, ObjectUser, Quota};
 pub use self::history::{SettingChange, SettingKind};
 pub use self::mounts::{Mount, MountState};
+pub use self::osdmap::{ClassUsage, OsdMapSettings};
 use super::tables::PodRow;
 use super::{Fact, Facts, Gap, inspect};
 
@@ -26,6 +28,7 @@ pub(super) const CSI_USERS: &str = "csi-users";
 pub(super) const HISTORY: &str = "history";
 pub(super) const IMAGE: &str = "image";
 pub(super) const OSD_LATENCIES: &str = "osd-latencies";
+pub(super) const OLDEST_OSDMAP: &str = "oldest-osdmap";
 pub(super) const PROCESS: &str = "process";
 pub(super) const MOUNTS: &str = "mounts";
 pub(super) const ADDRESSES: &str = "addresses";
@@ -56,6 +59,7 @@ pub fn command(query: &str, subject: &str) -> Option<(Vec<String>, String)> {
         OBJECT_USER => [CLIENT, gateway::AS_GATEWAY, gateway::READ_USER].concat(),
         ADDRESSES => LIST_ADDRESSES.to_owned(),
         ENDPOINT => gateway::REQUEST.to_owned(),
+        OLDEST_OSDMAP => osdmap::READ_OLDEST.to_owned(),
         _ => usage::script(query)?,
     };
     let name =

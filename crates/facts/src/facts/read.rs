@@ -157,7 +157,10 @@ impl CephCommand {
             Self::Versions => view::<ceph::Versions>(value),
             Self::QuorumStatus => view::<ceph::QuorumStatus>(value),
             Self::OsdTree => view::<ceph::OsdTree>(value),
-            Self::OsdDump => view::<ceph::OsdDump>(value),
+            Self::OsdDump => {
+                let settings = <query::OsdMapSettings as serde::Deserialize>::deserialize(&value).unwrap_or_default();
+                Ok(Box::new(vec![view::<ceph::OsdDump>(value)?, Box::new(settings)]))
+            }
             Self::OsdDf => view::<ceph::OsdDf>(value),
             Self::OsdPoolLsDetail => view::<Vec<ceph::Pool>>(value),
             Self::FsDump => view::<ceph::FsDump>(value),
@@ -315,6 +318,7 @@ fn sample(query: &str, text: &[u8]) -> Result<Parsed, String> {
             );
             view::<Vec<query::OsdLatency>>(all.collect())
         }
+        query::OLDEST_OSDMAP => view::<[u64; 1]>(value),
         usage::DF => view::<usage::Df>(value),
         usage::POOL_STATS => view::<Vec<usage::PoolIo>>(value),
         usage::RBD_IO => view::<Vec<usage::ImageIo>>(value),

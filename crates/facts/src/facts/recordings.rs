@@ -143,6 +143,11 @@ fn pasted(
     if let Some(reason) = cut {
         return Err(BundleError::CutOff { path, reason: reason.to_owned() });
     }
+    if let [(_, text)] = &texts[..]
+        && let Some(reason) = pieces::json_refusal(text)
+    {
+        return Err(BundleError::NotAnArchive { path, reason });
+    }
     let begins = texts.first().map(|(name, text)| {
         let it = if name.is_empty() { "it" } else { name };
         format!(", and no output that is known: {it} begins with \"{}\"", pieces::first_line(text))

@@ -13,6 +13,7 @@ type Parsed = Box<dyn Any + Send + Sync>;
 pub struct Store {
     pub(super) known: BTreeMap<Fact, Result<Parsed, Why>>,
     pub(super) flaws: BTreeMap<Fact, Vec<Why>>,
+    pub(super) hosts: std::sync::Arc<super::hosts::Hosts>,
 }
 
 /// An answer that is parsed, and what is wrong with it.
@@ -39,6 +40,7 @@ impl Store {
 
     /// Keeps all that a bundle answers, read by all processors at once.
     pub fn put_recorded(&mut self, bundle: &Bundle, facts: Vec<Fact>) {
+        self.hosts = bundle.tree().hosts.clone();
         let known = parallel::each(&facts, |fact| Known::of(fact, bundle.answer(fact)));
         facts.into_iter().zip(known).for_each(|(fact, known)| self.keep(fact, known));
     }
@@ -61,7 +63,11 @@ impl Store {
 
     pub(super) fn get<T: 'static>(&self, fact: &Fact) -> Option<Result<&T, Why>> {
         Some(match self.known.get(fact)? {
-            Ok(parsed) => parsed.downcast_ref().ok_or_else(|| Why::Malformed("asked for as another type".into())),
+            // An output with several views is parsed to a list of them.
+            Ok(parsed) => parsed
+                .downcast_ref()
+                .or_else(|| parsed.downcast_ref::<Vec<Parsed>>()?.iter().find_map(|it| it.downcast_ref()))
+                .ok_or_else(|| Why::Malformed("asked for as another type".into())),
             Err(why) => Err(why.clone()),
         })
     }

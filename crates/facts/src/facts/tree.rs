@@ -34,6 +34,7 @@ pub struct Tree {
     cut: Option<String>,
     damage: Vec<String>,
     notes: Option<Arc<Notes>>,
+    pub(super) hosts: Arc<super::hosts::Hosts>,
 }
 
 /// One file, read on first access.
@@ -109,7 +110,13 @@ impl Tree {
         files.extend(over.files.iter().map(|(path, file)| (path.clone(), Arc::clone(file))));
         let cut = self.cut.clone().or_else(|| over.cut.clone());
         let notes = self.notes.clone().or_else(|| over.notes.clone());
-        Ok(Self { files, cut, damage: [self.damage.as_slice(), &over.damage].concat(), notes })
+        Ok(Self {
+            files,
+            cut,
+            damage: [self.damage.as_slice(), &over.damage].concat(),
+            notes,
+            hosts: self.hosts.clone(),
+        })
     }
 
     /// Puts a file in, in place of any at this path.
@@ -145,7 +152,7 @@ impl Tree {
 
     /// An empty tree, as damaged as this one, for its files in another layout.
     pub(super) fn emptied(&self) -> Self {
-        Self { files: BTreeMap::new(), cut: self.cut.clone(), damage: self.damage.clone(), notes: None }
+        Self { cut: self.cut.clone(), damage: self.damage.clone(), ..Self::default() }
     }
 
     /// Puts a file of another tree in at this path, unless one is there.

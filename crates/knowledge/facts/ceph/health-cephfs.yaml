@@ -171,6 +171,15 @@ messages:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd perf'}
   seen: '[WRN] MDS_TRIM: 1 MDSs behind on trimming'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/cephfs/health-messages.rst
+- id: ceph-mds-trim-rank-not-active
+  says: 'MDS_TRIM:'
+  if: ['Ceph health.checks.FS_DEGRADED']
+  means: a rank is not active, and an MDS trims its journal only after it has replayed it
+  cure: 'Let the replay finish, and give the MDS enough memory for it. Do not restart or fail the MDS: the replay would start again.'
+  run:
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs status'}
+  seen: '[WRN] MDS_TRIM: 1 MDSs behind on trimming'
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/cephfs/troubleshooting.rst
 - id: ceph-mds-trim-osds-below-metadata
   says:
   - 'MDS_TRIM:'

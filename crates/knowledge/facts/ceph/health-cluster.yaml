@@ -243,7 +243,7 @@ messages:
 - id: ceph-mon-down
   says: 'MON_DOWN'
   weak: true
-  means: a mon is out of quorum, because its pod, its node or its network is down
+  means: a mon is out of quorum, because its process, its node or its network is down
   cure: Bring back the pod or node of the mon that the detail names. Rook replaces a mon that stays out for 10 minutes, if another node is free for it. If its pod runs, open ports 3300 and 6789 between the nodes of the mons.
   look: ['Pods {ns} app=rook-ceph-mon']
   run:

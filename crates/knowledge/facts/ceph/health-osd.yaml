@@ -157,7 +157,7 @@ messages:
 - id: ceph-osd-down
   says: 'OSD_DOWN'
   unless: 'osd_down_out_interval'
-  means: an OSD does not answer, because its pod, disk, node or network failed
+  means: an OSD does not answer, because its process, disk, node or network failed
   cure: Bring back the pod, disk or node of the OSD. If its pod runs and it is still marked down, fix the cluster network between the nodes. Data moves away after 10 minutes, if there is room.
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: '[WRN] OSD_DOWN: 1 osds down'

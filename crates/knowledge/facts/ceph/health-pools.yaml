@@ -100,8 +100,8 @@ messages:
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-pg-not-deep-scrubbed
   says: 'PG_NOT_DEEP_SCRUBBED'
-  means: deep scrubs do not keep up, because OSDs are busy, PGs are not clean or scrubs are switched off
-  cure: Unset the flags noscrub and nodeep-scrub, and bring PGs to active+clean. On slow disks lengthen osd_deep_scrub_interval, and set it globally, since the mgr reads it as well.
+  means: deep scrubs fall behind their schedule
+  cure: Scrubs wait for recovery, for busy OSDs and for the hours in which they are allowed. On slow disks lengthen osd_deep_scrub_interval, and set it globally, since the mgr reads it as well.
   look: ['Setting osd_deep_scrub_interval']
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset noscrub', if: 'if the flag is set, and the maintenance is over'}
@@ -120,8 +120,8 @@ messages:
   source: 'https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst'
 - id: ceph-pg-not-scrubbed
   says: 'PG_NOT_SCRUBBED'
-  means: scrubs do not keep up, because OSDs are busy, PGs are not clean or scrubs are switched off
-  cure: Unset the flags noscrub and nodeep-scrub, and bring PGs to active+clean; scrubs then catch up on their own.
+  means: scrubs fall behind their schedule
+  cure: Scrubs wait for recovery, for busy OSDs and for the hours in which they are allowed; they then catch up on their own.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset noscrub', if: 'if the flag is set, and the maintenance is over'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset nodeep-scrub', if: 'likewise'}

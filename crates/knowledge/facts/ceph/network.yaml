@@ -171,7 +171,7 @@ messages:
   says: 'heartbeat_check: no reply from {addr} {osd} ever on either front or back'
   in: [rook-ceph-osd]
   means: this OSD has never reached that one, so the network between their nodes does not work for the ports of OSDs
-  cure: Open TCP ports 6800 to 7568 between the nodes, or correct the pod network or the Multus attachment of the node of {osd}. If many OSDs cannot reach the same one, look at that node; if this OSD cannot reach any, look at its own.
+  cure: Open TCP ports 6800 to 7568 between the nodes. Or correct the pod network or the Multus attachment of the node of {osd}. If many OSDs cannot reach the same one, look at that node; if this OSD cannot reach any, look at its own.
   run:
   - {changes: 'firewall-cmd --add-port=6800-7568/tcp && firewall-cmd --permanent --add-port=6800-7568/tcp', on: 'each node with OSDs', if: 'if firewalld closes them'}
   seen: 'osd.0 6629 heartbeat_check: no reply from 192.168.249.44:6800 osd.2 ever on either front or back, first ping sent 2026-02-09T14:25:07.212716+0000'

@@ -60,6 +60,16 @@ messages:
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'when that disk is back'}
   seen: 'bluestore(/var/lib/ceph/osd/ceph-1) _minimal_open_bluefs /var/lib/ceph/osd/ceph-1/block.db symlink exists but target unusable: (2) No such file or directory'
   source: https://github.com/ceph/ceph/pull/52045
+- id: ceph-backtrace-reads-pg-state
+  says: ': (PG::read_state('
+  lasts: true
+  scope: disk
+  means: the store of the OSD is damaged, so it aborts while it reads its own PGs
+  cure: 'Check the disk, and that the OSD did not run out of memory. If several OSDs abort like this, change none of them. Otherwise let the PGs recover from the other OSDs, and replace this one only when `ceph osd safe-to-destroy` agrees.'
+  run:
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy osd.{osd}'}
+  seen: '7: (PG::read_state(ObjectStore*)+0x2f0) [0x55d0c1612340]'
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/osd/PG.cc
 - id: ceph-but-missing-map-crashing
   says: 'but missing map.  Crashing'
   in: ['rook-ceph-osd']

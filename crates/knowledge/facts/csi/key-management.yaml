@@ -338,12 +338,14 @@ messages:
   seen: 'failed to open device /dev/rbd0: No key available with this passphrase.'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/cryptsetup.go
 - id: csi-pod-namespace-not-set-environment
-  says: '"POD_NAMESPACE" is not set in the environment'
+  says: ['"POD_NAMESPACE" is not set in the environment', 'failed to get Secret /']
   means: 'encrypted volumes look for their keys in the namespace of the CSI driver, and the driver container does not know it'
   cure: 'Add the environment variable POD_NAMESPACE from metadata.namespace to the containers of the driver, as the manifests of ceph-csi and Rook have it.'
   run:
   - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'for manifests of your own'}
-  seen: 'failed to get KMS configuration: "POD_NAMESPACE" is not set in the environment'
+  seen:
+  - 'failed to get KMS configuration: "POD_NAMESPACE" is not set in the environment'
+  - 'failed to get secrets: failed to get Secret /kms-login: the server could not find the requested resource'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/kms/kms.go
 - id: csi-request-vault-failed
   says: 'request to vault failed'

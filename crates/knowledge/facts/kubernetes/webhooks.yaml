@@ -102,8 +102,8 @@ messages:
 - id: kubernetes-failed-calling-webhook-i-o-timeout
   says: 'failed calling webhook "{webhook}"{...}i/o timeout'
   lasts: true
-  means: 'the packets from the API server to the webhook {webhook} are dropped in transit: by a firewall, or because the control plane cannot route to the pod network'
-  cure: Open the port on which the pod of the webhook listens between control plane and nodes; private GKE clusters allow only 443 and 10250. On EKS with a network plugin other than its own, run the webhook with hostNetwork.
+  means: 'the packets from the API server to the webhook {webhook} are dropped in transit: by a NetworkPolicy or a firewall, or because the control plane cannot route to the pod network'
+  cure: Allow the API server in the NetworkPolicies of the namespace of the webhook. Open the port on which the pod of the webhook listens between control plane and nodes; private GKE clusters allow only 443 and 10250. On EKS with a network plugin other than its own, run the webhook with hostNetwork.
   seen: 'Internal error occurred: failed calling webhook "webhook.cert-manager.io": failed to call webhook: Post "https://cert-manager-webhook.cert-manager.svc:443/mutate?timeout=10s": dial tcp 10.0.0.69:443: i/o timeout'
   source: https://cert-manager.io/docs/troubleshooting/webhook/
 - id: kubernetes-failed-calling-webhook-no-endpoints-available

@@ -52,6 +52,7 @@ messages:
   source: https://github.com/k8snetworkplumbingwg/multus-cni/commit/e091897b4
 - id: multus-error-adding-container-network-multus-cni
   says: 'error adding container to network "multus-cni-network"'
+  overrides: [multus-validateifname-interface-name-already-exists]
   lasts: true
   means: 'Multus calls itself: on {node} it mistook its own configuration for that of the cluster network, as 00-multus.conf was the first file when it started'
   cure: 'On {node} delete /etc/cni/net.d/00-multus.conf, then delete the Multus pod of that node: it finds the configuration of the real network and rewrites its own. Waiting pods get their network automatically. To keep it from recurring, specify that file in the arguments of Multus (--multus-master-cni-file-name).'

@@ -19,7 +19,7 @@ pub enum HostLoss<'t> {
 /// For the worst host. `None` for a rule that is not understood.
 pub fn host_loss<'t>(pool: &Pool, rules: &[CrushRule], tree: &'t OsdTree, df: &OsdDf) -> Option<HostLoss<'t>> {
     let rule = rules.iter().find(|it| it.rule_id == pool.crush_rule)?;
-    let room = room_on(rule, tree, pool.size, |it| it.reweight > 0.0 && it.crush_weight > 0.0)?;
+    let room = room_on(rule, tree, pool.size, |it| !it.is_down() && it.reweight > 0.0 && it.crush_weight > 0.0)?;
     let osds: BTreeSet<i64> = room.osds.iter().copied().collect();
     // Without a spare failure domain, the data stays within its own.
     let has_spare = room.buckets > pool.size;

@@ -23,7 +23,8 @@ pub fn crush_name(node: &str) -> String {
 
 /// `osd.1, osd.4`
 pub(crate) fn names(osds: impl IntoIterator<Item = i64>) -> String {
-    osds.into_iter().map(|id| format!("osd.{id}")).collect::<Vec<_>>().join(", ")
+    let all: Vec<String> = osds.into_iter().map(|id| format!("osd.{id}")).collect();
+    if all.len() > 8 { format!("{} (+{})", all[..4].join(", "), all.len() - 4) } else { all.join(", ") }
 }
 
 /// Whether an OSD is in progress, in a pod that has the memory to start.

@@ -40,16 +40,26 @@ fn only_a_volume_without_any_sign_of_use_may_be_an_orphan() {
         (json!({"name": "backup"}), Hint::NotCsi),
         (json!({"namespace": "tenant"}), Hint::RadosNamespace),
         (json!({"details": {"age_seconds": 30}}), Hint::New),
+        (json!({"kind": "subvolume"}), Hint::MountsNotChecked),
         (json!({"details": null}), Hint::NotInspected),
     ] {
-        assert_eq!(owner(fields, &pvs(json!({}), "Bound", true)), (Category::NoPv, Some(hint)));
+        assert_eq!(owner(fields, &pvs(json!({"volumeHandle": "other"}), "Bound", true)), (Category::NoPv, Some(hint)));
     }
-    assert_eq!(owner(json!({"name": format!("{NAME}-temp")}), &pvs(json!({}), "Bound", true)).0, Category::Snapshots);
+    let in_tree = pvs(json!({}), "Bound", true);
+    assert_eq!(owner(json!({}), &in_tree).1, Some(Hint::PossiblyStatic));
+    assert_eq!(owner(json!({"kind": "trash", "details": null}), &in_tree).1, Some(Hint::NotInspected));
+    assert_eq!(
+        owner(json!({"name": format!("{NAME}-temp")}), &pvs(json!({"volumeHandle": "other"}), "Bound", true)).0,
+        Category::Snapshots
+    );
 }
 
 #[test]
 fn nothing_is_an_orphan_after_an_incomplete_list() {
-    assert_eq!(owner(json!({}), &pvs(json!({}), "Bound", false)), (Category::UnknownOwner, None));
+    assert_eq!(
+        owner(json!({}), &pvs(json!({"volumeHandle": "other"}), "Bound", false)),
+        (Category::UnknownOwner, None)
+    );
 }
 
 #[test]

@@ -4,9 +4,8 @@ use serde_json::Value;
 
 use super::{BundleRoot, Place, Tree, put_cluster};
 use crate::facts::CephCommand;
+use crate::facts::hosts::{CLUSTER, Hosts};
 
-/// There is no Kubernetes in it, and so no namespace.
-const CLUSTER: &str = "ceph";
 const JSON: &str = "_--format_json-pretty";
 
 /// Maps a sosreport file to its path in our layout, if it is read at all.
@@ -33,6 +32,7 @@ pub(super) fn look_inside(found: &BundleRoot<'_>, tree: &mut Tree) {
             tree.share(found.source, &format!("{}{path}", found.root), to);
         }
     }
+    tree.hosts = Hosts { is_without_kubernetes: true, ..Hosts::default() }.into();
     put_cluster(tree, CLUSTER, CLUSTER, true, Value::Object(Default::default()));
 }
 

@@ -25,6 +25,7 @@ pub(super) enum Recognized {
     /// `No resources found`, with the namespace if it is named.
     Nothing(Option<String>),
     Answer(Answer),
+    Report(super::report::Report),
     MonMap(Value),
     /// An error that Ceph printed instead.
     Failure(String),
@@ -132,6 +133,7 @@ pub(super) fn cut(text: &str) -> Cut {
 impl Cut {
     /// Keeps a line if it states a fault, together with those just before it.
     fn keep_fault(&mut self, line: &str, number: usize, is_prose: bool) -> bool {
+        let Some(line) = &loose::message_in(line) else { return false };
         let stated = || loose::states_fault(line, is_prose).then(|| line.trim().to_owned());
         let Some(line) = loose::blocked_process(line).or_else(stated) else { return false };
         match self.pieces.last_mut() {

@@ -16,7 +16,7 @@ use crate::facts::layout::{directory_of, list_of};
 use crate::facts::newest::newest;
 use crate::facts::notes::{Format, Notes, PART, PARTIAL, WHOLE};
 use crate::facts::tree::Tree;
-use crate::facts::{CephCommand, Cluster, Kind, kinds, places, printed};
+use crate::facts::{CephCommand, Cluster, Kind, hosts, kinds, places, printed};
 
 /// Rook's own examples put both the operator and the CephCluster here.
 const HOME: &str = "rook-ceph";
@@ -47,10 +47,11 @@ struct Log<'p> {
 }
 
 /// The tree and its notes.
-pub(super) fn gather(pieces: &[(String, Piece)]) -> (Tree, Notes) {
-    let (home, name, operator) = cluster(pieces);
+pub(super) fn gather(pieces: &[(String, Piece)], is_without_kubernetes: bool) -> (Tree, Notes) {
+    let (home, name, operator) =
+        if is_without_kubernetes { [hosts::CLUSTER; 3].map(str::to_owned).into() } else { cluster(pieces) };
     let mut all = Gathered { home: home.clone(), ..Gathered::default() };
-    let mut logs = Vec::new();
+    let (mut logs, mut now) = (Vec::new(), None);
     for (file, piece) in pieces {
         let command = piece.command.as_ref();
         match &piece.found {
@@ -58,6 +59,10 @@ pub(super) fn gather(pieces: &[(String, Piece)]) -> (Tree, Notes) {
             Recognized::Table(table) => all.take_table(table, command),
             Recognized::Nothing(ns) => all.take_nothing(ns.as_deref(), command),
             Recognized::Answer(answer) => all.take_answer(answer),
+            Recognized::Report(report) => {
+                report.answers.iter().for_each(|answer| all.take_answer(answer));
+                now = now.max(report.at);
+            }
             Recognized::MonMap(map) => all.mon_map = Some(map.clone()),
             Recognized::Failure(why) => {
                 let asked = command.and_then(|command| ceph_command(&command.asked));
@@ -79,7 +84,7 @@ pub(super) fn gather(pieces: &[(String, Piece)]) -> (Tree, Notes) {
     }
     let mut tree = Tree::default();
     let mut said = std::mem::take(&mut all.said);
-    let mut now = None;
+
     for log in &logs {
         now = log.text.lines().rev().take(100).filter_map(logs::stamp).max().max(now);
         health::of_log(log.text).iter().for_each(|answer| all.take_answer(answer));
@@ -106,13 +111,17 @@ pub(super) fn gather(pieces: &[(String, Piece)]) -> (Tree, Notes) {
     let unwell = not_ready.iter().map(|pod| format!("{} {} {}", pod.name, pod.status, pod.detail)).collect();
     not_ready.append(&mut all.not_ready);
     // Ceph answers, and none of its daemons is among all pods of the namespace: it runs elsewhere.
-    let external = all.has_no_daemon() && !all.answers.is_empty();
+    let external = is_without_kubernetes || (all.has_no_daemon() && !all.answers.is_empty());
     let is_seen = !all.has_no_daemon() || external;
     let cluster = Cluster { ns: home, name, operator_ns: operator, external, without_rook: false };
     let mut notes = Notes::new(Format::Pieces);
     notes.taken = Some(newest(&tree)).max(now);
     notes.coverage = all.coverage;
     notes.cluster = Some(cluster).filter(|_| is_seen);
+    // Why a daemon has failed, and why systemd does not start it again, are two faults.
+    said.iter_mut()
+        .filter(|it| it.words.contains("systemd[1]: "))
+        .for_each(|it| it.from = "pasted log of systemd".to_owned());
     notes.pieces = Pieces { unwell, said, not_ready, ..Pieces::default() };
     (tree, notes)
 }
@@ -162,6 +171,7 @@ fn cluster(pieces: &[(String, Piece)]) -> (String, String, String) {
             Recognized::Log(text) if logs::is_of_operator(&text.lines().take(200).collect::<Vec<_>>()) => {
                 of_operator = of_operator.or(typed);
             }
+            Recognized::Report(report) => of_daemons = of_daemons.or(report.namespace.clone()),
             Recognized::Answer(_) | Recognized::Failure(_) => asked = asked.or(typed),
             _ => {}
         }

@@ -1,5 +1,10 @@
 //! Single lines that belong to no known output: errors of helm, kubectl or the kernel, and messages quoted in a sentence.
 
+use std::borrow::Cow;
+use std::sync::LazyLock;
+
+use regex::Regex;
+
 use crate::knowledge::{self, Versions};
 
 const ERROR_WORDS: [&str; 18] = [
@@ -22,6 +27,25 @@ const ERROR_WORDS: [&str; 18] = [
     "socket closed",
     "blocked for more than",
 ];
+
+/// What a program may have logged in a line: nothing of a command line or of a counter, and of JSON only its messages.
+pub(super) fn message_in(line: &str) -> Option<Cow<'_, str>> {
+    static PATTERNS: LazyLock<[Regex; 4]> = LazyLock::new(|| {
+        [
+            r"^\s*(?:\[[^ \]]+@[^\]]+\] ?[#$]|\S+@\S+[#$]|\S*sh-[0-9.]+[#$]|\$) |^[^:]*\| *[ez]?grep ",
+            r#"^\s*(?:[a-z0-9_]+[:= ]+(?:[0-9.]+|true|false)|"\S*"),?$"#,
+            r#"^[\s\[{]*"[^"]*"\s*:\s*(?:["\[{0-9-]|true|false|null)"#,
+            r#""(?:msg|message|MESSAGE|error|err|log|assert_msg)"\s*:\s*("(?:[^"\\]|\\.)*")"#,
+        ]
+        .map(|it| Regex::new(it).expect("a valid pattern"))
+    });
+    let [command, value, json, message] = &*PATTERNS;
+    if json.is_match(line) {
+        let messages = message.captures_iter(line).filter_map(|it| serde_json::from_str::<String>(&it[1]).ok());
+        return messages.reduce(|all, next| all + ": " + &next).map(Cow::Owned);
+    }
+    (!command.is_match(line) && !value.is_match(line)).then_some(line.into())
+}
 
 /// Whether a line states a fault: the knowledge has it, or it is worded like a program's error. In prose, a word such as
 /// "failed" is not enough.
@@ -74,6 +98,22 @@ fn is_like_message(lower: &str) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn data_and_commands_are_no_messages() {
+        for line in [
+            r#" "degraded_stretch_mode": 0,"#,
+            r#"{"a":{"failed":[]}}"#,
+            "degraded_stretch_mode 0",
+            "root@a:~# grep error x",
+            "[me@a ~]$ echo failed",
+            "dmesg | grep -i error",
+        ] {
+            assert_eq!(message_in(line), None, "{line}");
+        }
+        assert_eq!(message_in(r#"{"level":"error","msg":"a","error":"b \"c\""}"#).unwrap(), r#"a: b "c""#);
+        assert!(message_in("ceph-osd@4.service: Failed with result 'signal'.").is_some());
+    }
 
     #[test]
     fn errors_are_told_from_talk_about_errors() {

@@ -5,6 +5,7 @@ use serde_json::Value;
 use super::ceph::{self, Answer};
 use super::command::{Command, PastedCommand};
 use super::cut::Recognized;
+use super::report;
 use crate::yaml;
 
 /// Top-level fields of an object in YAML.
@@ -62,13 +63,16 @@ fn found(value: Value, command: Option<&Command>) -> Result<Recognized, String> 
     if value.get("apiVersion").is_some() || value.get("kind").is_some() {
         return objects(&value.to_string(), command);
     }
+    if report::is_report(&value) {
+        return Ok(Recognized::Report(report::read(value)));
+    }
     if let Some(command) = ceph::command_of(&value) {
         return Ok(Recognized::Answer(Answer { command, value, is_whole: true }));
     }
     match command.map(|command| &command.asked) {
         _ if value.get("mons").is_some() && value.get("epoch").is_some() => Ok(Recognized::MonMap(value)),
         Some(PastedCommand::Ceph(words)) => Err(format!("no check reads `ceph {words}`")),
-        _ => Err("JSON of neither Kubernetes nor Ceph".to_owned()),
+        _ => Err("JSON that no check reads".to_owned()),
     }
 }
 

@@ -4,7 +4,7 @@ use jiff::SignedDuration;
 use serde_json::Value;
 
 use super::events::EventLine;
-use super::{NotReady, Said, logs};
+use super::{NotReady, Said, logs, loose};
 use crate::facts::tables::{self, PodRow};
 use crate::facts::{Table, kinds, printed};
 
@@ -27,7 +27,10 @@ pub(super) fn by_log(from: &str, text: &str) -> Vec<Said> {
         }
         lines.push(line);
     }
-    lines.into_iter().map(|line| Said { from: from.to_owned(), words: line.to_owned() }).collect()
+    let words = lines.into_iter().filter_map(|line| {
+        if line.starts_with('{') && line.contains("\"level\"") { Some(line.into()) } else { loose::message_in(line) }
+    });
+    words.map(|words| Said { from: from.to_owned(), words: words.into_owned() }).collect()
 }
 
 pub(super) fn by_event(event: &EventLine) -> Option<Said> {

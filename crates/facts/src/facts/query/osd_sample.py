@@ -39,6 +39,7 @@ def counters(osd: int) -> "list[float]":
 
 
 def watch(osd: int) -> None:
+    measured[osd] = {"is_unresponsive": True}
     with contextlib.suppress(rados.Error, KeyError, ValueError):
         before = counters(osd)
         time.sleep(max(end - 1 - time.time(), 0))

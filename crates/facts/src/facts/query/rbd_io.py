@@ -62,6 +62,8 @@ if not rates:
     while not rates and time.time() < end and is_busy():
         time.sleep(0.5)
         rates = busiest()
+    if not rates and time.time() >= end:
+        sys.exit("an RBD pool is busy, but the mgr has no rates by image yet: run this again within a minute")
 images, deadline = [], time.time() + 0.5
 for (place, name), it in rates.items():
     pool, _, namespace = place.partition("/")

@@ -51,16 +51,21 @@ def list_images(pool: str) -> None:
 def count_objects(pool: str, end: float) -> None:
     io = context(pool, rados.LIBRADOS_ALL_NSPACES)
     counts: "dict[str, int]" = {}
-    listed, scale, stats = 0, 1, io.get_stats()
-    for listed, it in enumerate(io.list_objects(), 1):
-        if it.key.startswith("rbd_data."):
-            image, number = it.key.split(".")[-2:]
-            counts[image] = counts.get(image, 0) + 1
-            if counts[image] <= STATS:
-                samples.setdefault(image, []).append(int(number, 16))
-        if listed >= LISTED or time.time() > end:
-            scale = max((stats["num_objects"] - stats["num_object_clones"]) / listed, 1.001)
-            break
+    listed, is_whole, stats = 0, False, io.get_stats()
+    try:
+        for listed, it in enumerate(io.list_objects(), 1):
+            if it.key.startswith("rbd_data."):
+                image, number = it.key.split(".")[-2:]
+                counts[image] = counts.get(image, 0) + 1
+                if counts[image] <= STATS:
+                    samples.setdefault(image, []).append(int(number, 16))
+            if listed >= LISTED or time.time() > end:
+                break
+        else:
+            is_whole = True
+    except rados.Error as error:
+        errors.append(pool + ": " + str(error))
+    scale = 1 if is_whole else max((stats["num_objects"] - stats["num_object_clones"]) / max(listed, 1), 1.001)
     for image, volume in images.items():
         if image in counts or (volume["pool"] == pool and scale == 1):
             objects[image] = counts.get(image, 0) * scale
@@ -132,6 +137,8 @@ def read_subvolumes() -> None:
             subvolumes.extend({"kind": "subvolume", "container": filesystem, "pool": pool, "namespace": group, "name": it["name"]} for it in found)
     for volume in subvolumes:
         attempt(volume["name"], inspect_subvolume, volume)
+        # ceph-csi provisions through the same mgr module.
+        time.sleep(0.05)
 
 
 # Objects that are listed in a pool, objects and snapshots that are measured of an image, and the default size of an object.

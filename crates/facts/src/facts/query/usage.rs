@@ -147,6 +147,9 @@ pub struct OsdSample {
     pub commit_ms: [f64; 2],
     /// By its own counters in between. Only the slowest OSDs and some peers are asked.
     pub measured_ms: Option<f64>,
+    /// It was asked for its counters, and gave none.
+    #[serde(default)]
+    pub is_unresponsive: bool,
     pub ops: Option<f64>,
     /// The time of a heartbeat to it, over the last minute.
     pub ping_ms: Option<f64>,
@@ -278,7 +281,7 @@ impl<'s> Facts<'s> {
     }
 
     /// Without a mgr it would wait for its timeout. The last mon leaves the first to the short queries.
-    fn sample<T: 'static>(&self, query: &'static str, subject: &str) -> Result<&'s T, Gap> {
+    pub(super) fn sample<T: 'static>(&self, query: &'static str, subject: &str) -> Result<&'s T, Gap> {
         let (status, mons) = both(self.ceph_status(), self.mon_pods())?;
         if !status.mgrmap.available {
             return Err(Gap::NotOffered("no mgr is active".into()));

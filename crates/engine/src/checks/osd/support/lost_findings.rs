@@ -65,7 +65,7 @@ pub(crate) fn remedy(cluster: &Cluster, osds: &[&Lost<'_>]) -> Remedy {
         return Remedy::advice(say!("wait a few minutes; do not take down any other OSD in the meantime"));
     };
     if first.pods.is_none() && cluster.external {
-        return Remedy::advice(say!("start the OSD again where it runs, outside this cluster"));
+        return Remedy::advice(say!("check the host of the OSD and its journal, then start its unit"));
     }
     if first.pods.is_none() {
         return Remedy::guided(say!("fix what keeps the OSD's Deployment from creating its pod"));

@@ -1,0 +1,101 @@
+//! What an input shows of hosts outside Kubernetes.
+
+use std::collections::BTreeMap;
+
+use ipnet::IpNet;
+
+use super::Facts;
+
+/// The name and the namespace of a cluster that has neither.
+pub(super) const CLUSTER: &str = "ceph";
+
+#[derive(Debug, Default)]
+pub(super) struct Hosts {
+    pub is_without_kubernetes: bool,
+    pub corosync: Corosync,
+}
+
+#[derive(Debug, Default)]
+#[non_exhaustive]
+pub struct Corosync {
+    /// By the host that printed it; the name is empty if it is not known.
+    pub hosts: BTreeMap<String, CorosyncHost>,
+    /// Each corosync.conf, by the command or the file that shows it.
+    pub configs: BTreeMap<String, Config>,
+    /// From ceph.conf.
+    pub ceph_networks: Vec<IpNet>,
+}
+
+#[derive(Debug, Default)]
+#[non_exhaustive]
+pub struct CorosyncHost {
+    /// The last status of each node ID.
+    pub statuses: BTreeMap<u32, Quorum>,
+    /// Node names by ID.
+    pub names: BTreeMap<u32, String>,
+    /// Its own address on each link.
+    pub addresses: Vec<String>,
+    /// By link and peer.
+    pub links: BTreeMap<(u32, u32), Link>,
+    pub log: CorosyncLog,
+}
+
+/// `pvecm status`, `corosync-quorumtool`
+#[derive(Debug, Default)]
+#[non_exhaustive]
+pub struct Quorum {
+    pub is_quorate: bool,
+    pub expected_votes: Option<u32>,
+    pub total_votes: Option<u32>,
+    pub config_version: Option<u32>,
+    pub members: Vec<u32>,
+}
+
+#[derive(Debug, Default)]
+#[non_exhaustive]
+pub struct Link {
+    /// The line that says that it is down now.
+    pub down: Option<String>,
+    /// How often the log has it going down.
+    pub failures: u32,
+    /// `corosync-cfgtool` has shown it, which outranks the log.
+    pub(super) has_status: bool,
+}
+
+/// The last line of each kind that no later line has outdated.
+#[derive(Debug, Default)]
+#[non_exhaustive]
+pub struct CorosyncLog {
+    pub no_quorum: Option<String>,
+    pub alone_since_start: Option<String>,
+    pub version_mismatch: Option<String>,
+    pub rejected_packet: Option<String>,
+    pub late_token: Option<String>,
+}
+
+#[derive(Debug, Default)]
+#[non_exhaustive]
+pub struct Config {
+    pub version: Option<u32>,
+    pub nodes: Vec<ConfigNode>,
+}
+
+#[derive(Debug, Default)]
+#[non_exhaustive]
+pub struct ConfigNode {
+    pub id: Option<u32>,
+    pub name: String,
+    pub addresses: Vec<String>,
+}
+
+#[doc(hidden)]
+impl<'s> Facts<'s> {
+    /// Whether the input is of a Ceph cluster on plain hosts.
+    pub fn is_without_kubernetes(&self) -> bool {
+        self.store.hosts.is_without_kubernetes
+    }
+
+    pub fn corosync(&self) -> &'s Corosync {
+        &self.store.hosts.corosync
+    }
+}
