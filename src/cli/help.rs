@@ -3,7 +3,7 @@
 
 use clap::{Arg, Command};
 
-use crate::lang::{Lang, phrase};
+use crate::lang::{Lang, Words, phrase};
 use crate::say;
 
 /// Flags that are shown with the list of commands; `diagnose --help` has all.
@@ -11,12 +11,12 @@ const OFTEN_USED: &[&str] =
     &["namespace", "bundle", "context", "example", "only", "timeline", "output", "lang", "verbose", "quiet"];
 
 /// The commands by task, as kubectl groups its own.
-const GROUPS: &[(&str, &[&str])] = &[
-    ("Troubleshooting Commands", &["diagnose", "why", "trace", "top", "probe", "explain"]),
-    ("Maintenance Commands", &["fix", "preflight", "watch"]),
-    ("Bundle Commands", &["capture", "diff", "serve", "examples"]),
-    ("Automation Commands", &["guard", "publish", "manifests", "rbac", "suppress", "mcp"]),
-    ("Other Commands", &["checks", "schema", "completion", "version"]),
+const GROUPS: &[(Words, &[&str])] = &[
+    (|| say!("Troubleshooting Commands"), &["diagnose", "why", "trace", "top", "probe", "explain"]),
+    (|| say!("Maintenance Commands"), &["fix", "preflight", "watch"]),
+    (|| say!("Bundle Commands"), &["capture", "diff", "serve", "examples"]),
+    (|| say!("Automation Commands"), &["guard", "publish", "manifests", "rbac", "suppress", "mcp"]),
+    (|| say!("Other Commands"), &["checks", "schema", "completion", "version"]),
 ];
 
 /// Lines to be typed as they are.
@@ -79,7 +79,7 @@ pub(super) fn shortened(command: Command, lang: Lang) -> Command {
             .map(|it| it.told(lang));
     let after = format!("{after}\n\n{names}\n\n{more}");
     // clap has one heading for all commands, so they are hidden and listed by the template.
-    let layout = super::LAYOUT.replace("{all-args}", &format!("{}{{all-args}}", groups(&command)));
+    let layout = super::LAYOUT.replace("{all-args}", &format!("{}{{all-args}}", groups(&command, lang)));
     command
         .mut_args(rare)
         .override_usage(format!("{program} [OPTIONS] [COMMAND]"))
@@ -88,7 +88,7 @@ pub(super) fn shortened(command: Command, lang: Lang) -> Command {
         .mut_subcommands(|sub| with_own_flags(sub, &shared, &program, lang).hide(true))
 }
 
-fn groups(command: &Command) -> String {
+fn groups(command: &Command, lang: Lang) -> String {
     const INDENT: usize = 14;
     let width = textwrap::termwidth().clamp(40, 100) - INDENT;
     let (header, literal) = (command.get_styles().get_header(), command.get_styles().get_literal());
@@ -97,7 +97,8 @@ fn groups(command: &Command) -> String {
         let about = textwrap::wrap(&about.to_string(), width).join(&format!("\n{:INDENT$}", ""));
         Some(format!("  {literal}{name:10}{literal:#}  {about}\n"))
     };
-    let group = |(title, names): &(&str, &[&str])| {
+    let group = |(title, names): &(Words, &[&str])| {
+        let title = title().told(lang);
         format!("{header}{title}:{header:#}\n{}\n", names.iter().filter_map(line).collect::<String>())
     };
     GROUPS.iter().map(group).collect()

@@ -25,7 +25,8 @@ impl Seen {
             let mut findings = counted.iter().filter(|placed| !placed.check.about_sight);
             findings.any(|placed| placed.finding.severity == severity)
         };
-        let blinded = diagnosis.outcomes.iter().any(|outcome| outcome.status == Status::Unknown);
+        // CEPH025 has only notes, so what it could not read could not have changed the verdict.
+        let blinded = diagnosis.outcomes.iter().any(|it| it.status == Status::Unknown && it.check.code != "CEPH025");
         let sight = |placed: &Placed| placed.check.about_sight && placed.finding.severity > Severity::Info;
         Self {
             critical: any(Severity::Critical),

@@ -97,7 +97,11 @@ fn a_claim_that_waits_is_explained_by_its_provisioner() {
     let (report, volumes) = chain(support::base("story2-csiaddons-9070-pending"), "apps/data-ledger-0");
     assert_eq!(unwell(&volumes[0]), ["pod!", "claim!", "provisioner!", "volume!"]);
     let page = page(&report, &volumes);
-    assert!(page.starts_with("✖ apps/data-ledger-0: host port 9070") && page.contains("fix CSI004"), "{page}");
+    assert!(
+        page.starts_with("✖ apps/data-ledger-0: host port 9070")
+            && page.contains("Next: kubectl rookdoctor explain CSI004"),
+        "{page}"
+    );
 }
 
 const WITHOUT_PLUGIN: &str = r#"

@@ -47,5 +47,5 @@ corosync-fallback-on-ceph-network: {codes: []}
 corosync-healthy: {codes: [], exit: 3}
 corosync-cold-start: {codes: [EXT006], exit: 2, says: [no other node since it started], never: [pvecm expected, pod]}
 corosync-link-down: {codes: [EXT006], exit: 1, says: [link 1 to node3]}
-corosync-config-version: {codes: [EXT006], says: [its config_version differs]}
+corosync-config-version: {codes: [EXT006], exit: 2, says: [its config_version differs]}
 corosync-removed-node: {codes: [EXT006], says: [node3 was probably removed]}

@@ -247,7 +247,7 @@ fn the_end_of_the_time_tells_what_is_unfinished() {
 
 #[cfg(unix)]
 #[test]
-fn an_interrupt_ends_it_at_once() {
+fn an_interrupt_ends_it_with_a_last_verdict() {
     let double = Double::serve(World::healthy().tree, Faults::none());
     let watcher = Watcher::start(&double.kubeconfig(), &["--follow"]);
     let begun = Instant::now();
@@ -258,8 +258,10 @@ fn an_interrupt_ends_it_at_once() {
     let interrupted = Instant::now();
     Command::new("kill").args(["-INT", &watcher.child.id().to_string()]).status().unwrap();
     let (out, said, status) = watcher.end();
-    assert!(interrupted.elapsed() < Duration::from_secs(3));
-    assert_eq!((out.as_str(), said.as_str(), status), ("", "error: interrupted\n", 130));
+    // The last diagnosis has ten seconds.
+    assert!(interrupted.elapsed() < Duration::from_secs(13));
+    assert!(out.contains("rook-ceph"), "no last verdict: {out}");
+    assert_eq!((said.as_str(), status), ("", 130));
 }
 
 #[test]

@@ -11,7 +11,7 @@ use crate::check::{Evidence, Finding, ObjectRef};
 use crate::checks::common::log_levels::{is_fault, is_routine};
 use crate::components::daemons::{daemon_of, daemon_of_pod, pods_of_daemon, pods_of_type};
 use crate::facts::tables::PodRow;
-use crate::facts::{Facts, Log, LogLine, kinds};
+use crate::facts::{Facts, Log, LogLine, both, kinds};
 use crate::needs::{follow, services};
 use crate::objects::kube::{Node, Pod};
 use crate::reads::Reads;
@@ -31,8 +31,13 @@ const LINES: usize = 2;
 pub(super) fn evidence(facts: &Facts<'_>, state: State, finding: &Finding, reads: &mut Reads) -> Vec<Evidence> {
     let facts = &facts.fresh();
     let Some(pod) = failed_pod(facts, &subjects(state, finding), reads) else { return Vec::new() };
-    let peers = healthy_peers(facts, pod, finding, reads).unwrap_or_default();
-    let mut evidence = errors(facts, pod, peers.first().copied(), reads).unwrap_or_default();
+    let rows = healthy_peers(facts, pod, finding, reads).unwrap_or_default();
+    let mut evidence = errors(facts, pod, rows.first().copied(), reads).unwrap_or_default();
+    // In the same round as the peers themselves.
+    for node in rows.iter().flat_map(|it| [&it.node, &pod.spec.node_name]).filter(|it| !it.is_empty()) {
+        reads.take(facts.object::<Node>("", node));
+    }
+    let peers: Vec<&Pod> = rows.iter().filter_map(|it| reads.take(facts.pod(&it.ns, &it.name))).collect();
     let Some(peer) = peers.first() else { return evidence };
     let mut of = |pod: &Pod| {
         let node = Some(&pod.spec.node_name).filter(|it| !it.is_empty());
@@ -77,7 +82,7 @@ fn failed_pod<'s>(facts: &Facts<'s>, subjects: &[Subject], reads: &mut Reads) ->
 }
 
 /// Ready pods of the same type of daemon or the same workload, each on another node.
-fn healthy_peers<'s>(facts: &Facts<'s>, pod: &Pod, finding: &Finding, reads: &mut Reads) -> Option<Vec<&'s Pod>> {
+fn healthy_peers<'s>(facts: &Facts<'s>, pod: &Pod, finding: &Finding, reads: &mut Reads) -> Option<Vec<&'s PodRow>> {
     let rows: Vec<&PodRow> = match daemon_of_pod(&pod.metadata.name).as_ref().and_then(Subject::of_place) {
         Some(Subject::Daemon { kind, id }) => {
             // The ID of an MDS or a gateway begins with its filesystem or store.
@@ -98,18 +103,19 @@ fn healthy_peers<'s>(facts: &Facts<'s>, pod: &Pod, finding: &Finding, reads: &mu
     let rows = rows.into_iter().filter(|it| {
         it.is_well() && !it.has_just_restarted() && it.name != pod.metadata.name && nodes.insert(&it.node)
     });
-    Some(rows.take(PEERS).filter_map(|it| reads.take(facts.pod(&it.ns, &it.name))).collect())
+    Some(rows.take(PEERS).collect())
 }
 
 /// The last errors in its log that the peer's log lacks. Those of a Ready pod count only by that comparison.
-fn errors(facts: &Facts<'_>, pod: &Pod, peer: Option<&Pod>, reads: &mut Reads) -> Option<Vec<Evidence>> {
+fn errors(facts: &Facts<'_>, pod: &Pod, peer: Option<&PodRow>, reads: &mut Reads) -> Option<Vec<Evidence>> {
     let (ns, name) = (&pod.metadata.namespace, &pod.metadata.name);
     let ended = pod.statuses().find(|it| has_ended(facts, it));
     let running = || pod.statuses().filter(|it| it.state.running.is_some());
     let is_main = |name: &str| pod.spec.containers.first().is_some_and(|it| it.name == name);
     let container =
         ended.or_else(|| running().find(|it| !it.ready)).or_else(|| running().find(|it| is_main(&it.name)))?;
-    let of_peer = peer.and_then(|it| Some((it, reads.take(facts.log(ns, &it.metadata.name, &container.name))?)));
+    let of_peer =
+        peer.and_then(|it| reads.take(both(facts.pod(ns, &it.name), facts.log(ns, &it.name, &container.name))));
     let lines: Vec<&LogLine> = match ended {
         Some(ended) => reads.take(last_run(facts, ns, name, ended))?.lines.iter().collect(),
         None => {

@@ -24,7 +24,17 @@ pub(super) fn search(facts: &Facts<'_>, found: &Found, depth: Depth) -> Result<A
     let mut analysis = Analysis::of_check(check, finding);
     let quoted = quoted(facts, finding)?;
     let around = if depth == Depth::Objects { around(facts, found, &quoted) } else { Ok(Vec::new()) };
-    let (backend, around) = both(nearer::of(facts, state(check, finding), finding), around)?;
+    let mut nearby = both(nearer::of(facts, state(check, finding), finding), around);
+    // The comparison with peers is the longest chain of reads, so it starts beside these.
+    if let Err(Gap::Wanted(wanted)) = &mut nearby
+        && analysis.own.rank.confidence < Confidence::High
+        && state(check, finding) != State::Image
+    {
+        let mut reads = Reads::default();
+        peers::evidence(facts, state(check, finding), finding, &mut reads);
+        wanted.extend(reads.wanted);
+    }
+    let (backend, around) = nearby?;
     let said: Vec<&Observation> = backend.iter().chain(&quoted).chain(&around).collect();
     let inspected = node::inspect(facts, state(check, finding), finding, &said);
     let ((), inspected) = both(add(facts, finding, said.into_iter(), &versions, &mut analysis), inspected)?;

@@ -143,7 +143,8 @@ fn pasted(
     if let Some(reason) = cut {
         return Err(BundleError::CutOff { path, reason: reason.to_owned() });
     }
-    if let [(_, text)] = &texts[..]
+    if let [(name, text)] = &texts[..]
+        && path.ends_with(name)
         && let Some(reason) = pieces::json_refusal(text)
     {
         return Err(BundleError::NotAnArchive { path, reason });

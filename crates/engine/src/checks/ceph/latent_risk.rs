@@ -5,9 +5,8 @@ use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
 use crate::checks::common::commands::ceph_command;
 use crate::checks::common::host_loss::{HostLoss, host_loss};
 use crate::facts::query::OsdMapSettings;
-use crate::facts::{Facts, Gap, both};
+use crate::facts::{Facts, Gap, both, optional};
 use crate::objects::ceph::{OsdDf, OsdTree, OsdUsage, Pool};
-use crate::reads::Reads;
 use crate::say;
 use crate::shell::{Command, quoted};
 
@@ -42,15 +41,12 @@ check! {
 const OSDMAPS: u64 = 10_000;
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
-    let mut reads = Reads::default();
-    let results = [min_size, osd_release, osdmaps, capacity].map(|find| reads.take(find(facts)));
-    let is_complete = results.iter().all(Option::is_some);
-    let findings: Vec<Finding> = results.into_iter().flatten().flatten().collect();
-    reads.finish(if is_complete || !findings.is_empty() {
-        Answered::judged(findings)
-    } else {
-        Answered::NotApplicable("not all of Ceph's maps were read")
-    })
+    let read = facts.each([min_size, osd_release, osdmaps, capacity], |facts, find| match find(facts) {
+        // The user of an external cluster may not read everything.
+        Err(Gap::NotOffered(_)) => Ok(Vec::new()),
+        found => found,
+    })?;
+    Ok(Answered::judged(read.seen.into_iter().flat_map(|(_, found)| found).collect()).blind(read.blind))
 }
 
 fn min_size(facts: &Facts<'_>) -> Result<Vec<Finding>, Gap> {
@@ -123,12 +119,12 @@ fn osdmaps(facts: &Facts<'_>) -> Result<Vec<Finding>, Gap> {
 }
 
 fn capacity(facts: &Facts<'_>) -> Result<Vec<Finding>, Gap> {
-    let estimate =
-        both(facts.osd_tree(), facts.osdmap_settings()).ok().and_then(|(tree, map)| usage_by_class(tree, map));
-    let df = estimate.as_ref().map_or_else(|| facts.osd_df(), Ok);
-    let (((pools, rules), (tree, df)), map) =
-        both(both(both(facts.pools(), facts.crush_rules()), both(facts.osd_tree(), df)), facts.osd_dump())?;
-    let (cluster, limit) = (facts.cluster()?, map.backfillfull_ratio.filter(|it| *it > 0.0).unwrap_or(0.9));
+    let maps = both(both(facts.pools(), facts.crush_rules()), both(facts.osd_tree(), facts.osd_dump()));
+    let (((pools, rules), (tree, map)), df) = both(maps, optional(facts.osd_df()))?;
+    let (cluster, estimate) =
+        (facts.cluster()?, usage_by_class(tree, facts.osdmap_settings()?).filter(|_| df.is_none()));
+    let df = estimate.as_ref().map_or_else(|| facts.osd_df(), Ok)?;
+    let limit = map.backfillfull_ratio.filter(|it| *it > 0.0).unwrap_or(0.9);
     let mut seen = BTreeSet::new();
     let losses = pools.iter().filter(|it| seen.insert((it.crush_rule, it.size))).filter_map(|pool| {
         match host_loss(pool, rules, tree, df)? {

@@ -31,7 +31,7 @@ check! {
     /// # References
     /// Proxmox VE: administration guide, "Cluster Manager". votequorum(5).
     "EXT006" "corosync" Ext,
-    needs: [QuorumStatus],
+    needs: [],
     breaks: Advised,
 }
 
@@ -44,7 +44,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         return Ok(Answered::NotApplicable("no output of corosync was pasted"));
     }
     let (cluster, mut reads) = (&ObjectRef::cluster(facts.cluster()?), Reads::default());
-    let mons = reads.take(facts.quorum_status()).into_iter().flat_map(|it| &it.monmap.mons);
+    let mons = reads.take(facts.fresh().quorum_status()).into_iter().flat_map(|it| &it.monmap.mons);
     let mons: Vec<&str> = mons.flat_map(|it| &it.public_addrs.addrvec).map(|it| it.host()).collect();
     // Each of these also causes those after it.
     let fault = [removed_node, config_versions, no_quorum, missing_votes, links, late_token]

@@ -99,7 +99,7 @@ impl<'o> Walk<'o> {
             EntryType::XHeader => self.long_name = pax_path(&small(entry)?),
             EntryType::GNULongLink | EntryType::XGlobalHeader => {}
             // A tool that has repacked it lost its place here.
-            EntryType::Directory if entry.size() % BLOCK != 0 => {
+            EntryType::Directory if !entry.size().is_multiple_of(BLOCK) => {
                 return Err(io::Error::other("a directory has content"));
             }
             EntryType::Directory => self.long_name = None,

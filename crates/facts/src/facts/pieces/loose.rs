@@ -30,6 +30,7 @@ const ERROR_WORDS: [&str; 18] = [
 
 /// What a program may have logged in a line: nothing of a command line or of a counter, and of JSON only its messages.
 pub(super) fn message_in(line: &str) -> Option<Cow<'_, str>> {
+    #[expect(clippy::expect_used, reason = "the patterns are constant")]
     static PATTERNS: LazyLock<[Regex; 4]> = LazyLock::new(|| {
         [
             r"^\s*(?:\[[^ \]]+@[^\]]+\] ?[#$]|\S+@\S+[#$]|\S*sh-[0-9.]+[#$]|\$) |^[^:]*\| *[ez]?grep ",

@@ -50,7 +50,7 @@ def list_images(pool: str) -> None:
 
 def count_objects(pool: str, end: float) -> None:
     io = context(pool, rados.LIBRADOS_ALL_NSPACES)
-    counts: "dict[str, int]" = {}
+    counts: dict[str, int] = {}
     listed, is_whole, stats = 0, False, io.get_stats()
     try:
         for listed, it in enumerate(io.list_objects(), 1):

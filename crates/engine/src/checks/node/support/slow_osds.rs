@@ -2,7 +2,8 @@
 
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Source};
 use crate::checks::common::commands::ceph_command;
-use crate::facts::{Cluster, Facts, Gap, Unknown, Why, kinds, optional};
+use crate::facts::query::OsdLatency;
+use crate::facts::{Cluster, Facts, Gap, both, kinds, optional};
 use crate::say;
 use crate::shell::Command;
 use crate::state::State;
@@ -17,15 +18,19 @@ pub(crate) fn slow_osds(facts: &Facts<'_>, has_symptom: bool) -> Result<Vec<Find
     if !has_symptom && status.whole["pgmap"]["write_bytes_sec"].is_null() {
         return Ok(Vec::new());
     }
-    let first = match facts.osd_perf() {
-        Err(Gap::Unknown(Unknown { why: Why::NotCaptured, .. })) if has_symptom => facts.osd_latencies()?,
-        read => read?,
+    let (cluster, (tree, perf)) = (facts.cluster()?, both(facts.osd_tree(), optional(facts.osd_perf()))?);
+    let has_slow = |all: &&[OsdLatency]| {
+        compare(tree, all.iter().map(|it| (it.id, it.commit_latency_ms))).values().any(|it| it.is_slow())
     };
-    let (cluster, tree) = (facts.cluster()?, facts.osd_tree()?);
+    let first = match perf.map(Vec::as_slice).filter(has_slow) {
+        // A symptom is worth a second reading.
+        None if has_symptom => optional(facts.osd_latencies())?.filter(has_slow),
+        slow => slow,
+    };
+    let Some(first) = first else {
+        return if perf.is_none() && has_symptom { facts.osd_latencies().map(|_| Vec::new()) } else { Ok(Vec::new()) };
+    };
     let values = first.iter().map(|it| (it.id, it.commit_latency_ms));
-    if !compare(tree, values.clone()).values().any(|it| it.is_slow()) {
-        return Ok(Vec::new());
-    }
     let mut slow = optional(outliers(facts))?.unwrap_or_default();
     if slow.is_empty() && has_symptom {
         // An idle OSD reports 0.
