@@ -70,6 +70,8 @@ const ENDS: &[(&str, &[i32])] = &[
     ("kubectl rookdoctor rbac", &[0]),
     ("kubectl rookdoctor schema", &[0]),
     ("kubectl rookdoctor suppress", &[0]),
+    // The bundle has no samples.
+    ("kubectl rookdoctor top", &[3]),
     ("kubectl rookdoctor trace data-ledger-0", &[2]),
     ("kubectl rookdoctor trace osd.3", &[0]),
     ("kubectl rookdoctor version", &[0]),
