@@ -40,9 +40,17 @@ one-host-down: {codes: [CEPH001], says: [one host and a monitor], never: ['CEPH0
 cr-line-ends: {codes: [NODE019], says: [csi-plugin logs an error, holder pod]}
 systemd-start-limit: {codes: [NODE019], says: [systemctl reset-failed ceph-mon@oak-1], never: [grep, kubectl -n]}
 osd-backtrace: {codes: [NODE019], says: [store of the OSD is damaged, safe-to-destroy]}
+osd-backtrace-bad-alloc: {codes: [NODE019], says: ['probable cause: the daemon could not allocate memory']}
 pvecm-versions-differ: {codes: [EXT006], exit: 2, says: ['config_versions: 6 and 7'], never: [probably removed]}
 corosync-on-ceph-network: {codes: [EXT006], says: [no link outside]}
 corosync-fallback-on-ceph-network: {codes: []}
+pvecm-split-brain: {codes: [EXT006], exit: 2, says: [split brain]}
+pvecm-expected-lowered: {codes: [EXT006], says: [membership lacks]}
+corosync-not-running: {codes: [EXT006], exit: 2, says: [not running]}
+corosync-repeated-losses: {codes: [EXT006], says: [5 losses]}
+corosync-rejected-packet: {codes: [EXT006], never: [reinstall]}
+corosync-nodes-left: {codes: [EXT006], says: [membership lacks]}
+corosync-before-and-after-edit: {codes: []}
 # Output of corosync 3.1.7 on three machines of the lab.
 corosync-healthy: {codes: [], exit: 3}
 corosync-cold-start: {codes: [EXT006], exit: 2, says: [no other node since it started], never: [pvecm expected, pod]}

@@ -44,6 +44,8 @@ pub struct CorosyncHost {
 #[derive(Debug, Default)]
 #[non_exhaustive]
 pub struct Quorum {
+    /// Only `pvecm` prints it.
+    pub cluster_name: Option<String>,
     pub is_quorate: bool,
     pub expected_votes: Option<u32>,
     pub total_votes: Option<u32>,
@@ -71,6 +73,12 @@ pub struct CorosyncLog {
     pub version_mismatch: Option<String>,
     pub rejected_packet: Option<String>,
     pub late_token: Option<String>,
+    pub late_tokens: u32,
+    pub not_running: Option<String>,
+    /// By the ID of each node that has not joined again.
+    pub left: BTreeMap<u32, String>,
+    /// All of them, also those that are over.
+    pub quorum_losses: Vec<String>,
 }
 
 #[derive(Debug, Default)]

@@ -41,7 +41,12 @@ pub const KNOWN: &str = "`kubectl get` (text, -o yaml, -o json), `kubectl descri
     `ceph health detail`, `ceph osd tree`, `ceph osd df`, `ceph versions`, `ceph mon dump`, `ceph report`, `pvecm status`";
 
 /// Signs of where Ceph runs. Without any, it is taken to run in Rook.
-const OF_HOSTS: [&str; 12] = [
+const OF_HOSTS: [&str; 17] = [
+    "@pve",
+    "pvecm",
+    "corosync",
+    "pve-cluster",
+    ":~# ceph ",
     "ceph-osd@",
     "ceph-mon@",
     "ceph-mgr@",
@@ -72,7 +77,11 @@ pub(super) fn is_text(start: &[u8]) -> bool {
 pub(super) fn json_refusal(text: &[u8]) -> Option<String> {
     let text = plain_text(text);
     let lines: Vec<&str> = text.trim_start().lines().skip_while(|it| it.starts_with("report ")).collect();
-    let why = objects::read(&lines, None).filter(|_| lines[0].starts_with(['{', '[']))?.0.err()?;
+    let why = objects::read(&lines, None)
+        .filter(|_| lines[0].starts_with(['{', '[']))?
+        .0
+        .err()
+        .filter(|it| it != objects::EMPTY)?;
     Some(format!("{why}. Give the whole output of `ceph report`, or of `kubectl get -o json`"))
 }
 

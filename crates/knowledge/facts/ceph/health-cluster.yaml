@@ -232,7 +232,7 @@ messages:
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-mon-disk-low
   says: 'MON_DISK_LOW'
-  means: 'free space on the file system that holds a mon''s store (dataDirHostPath or its PVC) has dropped to mon_data_avail_warn or below'
+  means: 'free space on the file system that holds a mon''s store has dropped to mon_data_avail_warn or below'
   cure: Free space on the node of the named mon; container images, logs and core dumps usually fill it. If the mon's store is itself large, bring all PGs to active+clean first, because the store shrinks only then.
   run:
   - {changes: 'crictl rmi --prune', on: '{node}', if: 'if container images fill the disk'}

@@ -62,7 +62,6 @@ messages:
   source: https://github.com/ceph/ceph/pull/52045
 - id: ceph-backtrace-reads-pg-state
   says: ': (PG::read_state('
-  lasts: true
   scope: disk
   means: the store of the OSD is damaged, so it aborts while it reads its own PGs
   cure: 'Check the disk, and that the OSD did not run out of memory. If several OSDs abort like this, change none of them. Otherwise let the PGs recover from the other OSDs, and replace this one only when `ceph osd safe-to-destroy` agrees.'
@@ -70,6 +69,14 @@ messages:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy osd.{osd}'}
   seen: '7: (PG::read_state(ObjectStore*)+0x2f0) [0x55d0c1612340]'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/osd/PG.cc
+- id: ceph-bad-alloc
+  says: "throwing an instance of 'std::bad_alloc'"
+  lasts: true
+  overrides: [ceph-backtrace-reads-pg-state]
+  means: the daemon could not allocate memory
+  cure: Give it more memory, and start it again. An OSD needs far more than its target while it loads long PG logs.
+  seen: "terminate called after throwing an instance of 'std::bad_alloc'"
+  source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/troubleshooting/troubleshooting-osd.rst
 - id: ceph-but-missing-map-crashing
   says: 'but missing map.  Crashing'
   in: ['rook-ceph-osd']

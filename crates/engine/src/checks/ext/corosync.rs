@@ -1,9 +1,11 @@
-use std::collections::{BTreeMap, BTreeSet};
-use std::net::IpAddr;
+mod network;
 
+use std::collections::BTreeMap;
+
+use self::network::{late_token, links, quorum_losses, rejected_packets, shared_network};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Text};
-use crate::facts::hosts::{Corosync, Quorum};
+use crate::facts::hosts::{Corosync, CorosyncHost, Quorum};
 use crate::facts::{Facts, Gap};
 use crate::lang::listed;
 use crate::reads::Reads;
@@ -35,9 +37,6 @@ check! {
     breaks: Advised,
 }
 
-/// A link that has gone down this often is flapping.
-const FLAPS: u32 = 3;
-
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let all = facts.corosync();
     if all.hosts.is_empty() && all.configs.is_empty() {
@@ -46,10 +45,22 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let (cluster, mut reads) = (&ObjectRef::cluster(facts.cluster()?), Reads::default());
     let mons = reads.take(facts.fresh().quorum_status()).into_iter().flat_map(|it| &it.monmap.mons);
     let mons: Vec<&str> = mons.flat_map(|it| &it.public_addrs.addrvec).map(|it| it.host()).collect();
-    // Each of these also causes those after it.
-    let fault = [removed_node, config_versions, no_quorum, missing_votes, links, late_token]
-        .iter()
-        .find_map(|find| find(cluster, all));
+    // The first explains or outweighs those after it.
+    let fault = [
+        split_brain,
+        removed_node,
+        config_versions,
+        no_quorum,
+        not_running,
+        missing_votes,
+        missing_nodes,
+        links,
+        quorum_losses,
+        late_token,
+        rejected_packets,
+    ]
+    .iter()
+    .find_map(|find| find(cluster, all));
     reads.finish(Answered::judged(fault.into_iter().chain(shared_network(cluster, all, &mons)).collect()))
 }
 
@@ -84,6 +95,71 @@ fn down_links(all: &Corosync) -> impl Iterator<Item = Evidence> {
     all.hosts.iter().flat_map(|(name, host)| host.links.values().filter_map(|it| Some(quote(name, it.down.as_ref()?))))
 }
 
+/// The hosts of which only the log shows the quorum. A status without a prompt may be of any host.
+fn without_status(all: &Corosync) -> impl Iterator<Item = (&String, &CorosyncHost)> {
+    all.hosts
+        .iter()
+        .filter(|(name, _)| statuses(all).all(|(host, ..)| !host.is_empty() && !name.is_empty() && host != *name))
+}
+
+fn split_brain(cluster: &ObjectRef, all: &Corosync) -> Option<Finding> {
+    let quorate = || statuses(all).filter(|(.., it)| it.is_quorate && !it.members.is_empty());
+    let are_apart = |one: &Quorum, other: &Quorum| {
+        one.cluster_name == other.cluster_name && one.members.iter().all(|id| *id == 0 || !other.members.contains(id))
+    };
+    let sides = quorate()
+        .find_map(|one| Some([one, quorate().find(|other| other.1 != one.1 && are_apart(one.2, other.2))?]))?;
+    let summary = say!(
+        "corosync has a split brain: {} and {} each have quorum without the other",
+        node_name(all, sides[0].1),
+        node_name(all, sides[1].1)
+    );
+    let fix = say!(
+        "start no guest and change nothing in /etc/pve. Check that no guest runs on both sides, and back up /etc/pve on both before you reconnect them: one side's changes will be lost"
+    );
+    Some(
+        Finding::critical(cluster.clone(), summary, remedy(fix, &["qm list"]))
+            .detail("split-brain")
+            .inferred()
+            .evidence(sides.map(votes)),
+    )
+}
+
+fn not_running(cluster: &ObjectRef, all: &Corosync) -> Option<Finding> {
+    let evidence = without_status(all).find_map(|(name, it)| Some(quote(name, it.log.not_running.as_ref()?)))?;
+    let fix =
+        remedy(say!("unless the node has just booted, read why corosync has stopped"), &["journalctl -b -u corosync"]);
+    Some(
+        Finding::critical(cluster.clone(), say!("corosync is not running, so that node has no quorum"), fix)
+            .detail("stopped")
+            .inferred()
+            .evidence([evidence]),
+    )
+}
+
+/// Also with quorum and all expected votes, if someone has lowered these.
+fn missing_nodes(cluster: &ObjectRef, all: &Corosync) -> Option<Finding> {
+    let configured = || all.configs.values().flat_map(|it| &it.nodes).filter_map(|it| it.id);
+    let unlisted = all.hosts.iter().filter(|(_, it)| !it.names.is_empty()).flat_map(|(name, host)| {
+        configured()
+            .filter(|id| !host.names.contains_key(id))
+            .map(move |id| (id, quote(name, format!("nodeid {id} is in corosync.conf, but not among the members"))))
+    });
+    let left =
+        without_status(all).flat_map(|(name, it)| it.log.left.iter().map(move |(id, line)| (*id, quote(name, line))));
+    let missing = Some(BTreeMap::from_iter(unlisted.chain(left))).filter(|it| !it.is_empty())?;
+    let summary = say!("corosync's membership lacks {}", listed(missing.keys().map(|id| node_name(all, *id))));
+    let fix = say!(
+        "check those nodes and their links. If the expected votes were lowered, make sure that those nodes are off before you start a guest"
+    );
+    Some(
+        Finding::warning(cluster.clone(), summary, remedy(fix, &["pvecm status", "corosync-cfgtool -s"]))
+            .detail("members")
+            .evidence(missing.into_values())
+            .evidence(down_links(all)),
+    )
+}
+
 /// One node waits for a cluster that does not miss it.
 fn removed_node(cluster: &ObjectRef, all: &Corosync) -> Option<Finding> {
     let whole = statuses(all).find(|(.., it)| {
@@ -94,13 +170,7 @@ fn removed_node(cluster: &ObjectRef, all: &Corosync) -> Option<Finding> {
             && !whole.2.members.contains(id)
             && (it.config_version.is_none() || it.config_version < whole.2.config_version)
     });
-    let (name, evidence) = match outside {
-        Some(it) => (node_name(all, it.1), votes(it)),
-        None => (
-            say!("a host whose packets are rejected"),
-            quote(whole.0, all.hosts[whole.0].log.rejected_packet.as_ref()?),
-        ),
-    };
+    let (name, evidence) = outside.map(|it| (node_name(all, it.1), votes(it)))?;
     let summary =
         say!("{} was probably removed from the corosync cluster, and has come back with its old configuration", name);
     let fix = say!(
@@ -154,12 +224,7 @@ fn config_versions(cluster: &ObjectRef, all: &Corosync) -> Option<Finding> {
 fn no_quorum(cluster: &ObjectRef, all: &Corosync) -> Option<Finding> {
     let status = statuses(all).find(|(.., it)| !it.is_quorate).map(|it| (it.0, node_name(all, it.1), votes(it)));
     let (host, name, evidence) = status.or_else(|| {
-        // A status without a prompt may be of any host.
-        let mut unseen = all
-            .hosts
-            .iter()
-            .filter(|(name, _)| statuses(all).all(|(host, ..)| !host.is_empty() && !name.is_empty() && host != *name));
-        unseen.find_map(|(name, it)| {
+        without_status(all).find_map(|(name, it)| {
             Some((
                 &**name,
                 if name.is_empty() { say!("this node") } else { say!("{}", name) },
@@ -201,74 +266,5 @@ fn missing_votes(cluster: &ObjectRef, all: &Corosync) -> Option<Finding> {
             .detail("votes")
             .evidence([votes(status)])
             .evidence(down_links(all)),
-    )
-}
-
-fn links(cluster: &ObjectRef, all: &Corosync) -> Option<Finding> {
-    let links = || all.hosts.iter().flat_map(|(name, host)| host.links.iter().map(move |(key, it)| (name, *key, it)));
-    let down: BTreeSet<(u32, u32)> = links().filter(|(.., it)| it.down.is_some()).map(|it| it.1).collect();
-    let (summary, evidence) = if down.is_empty() {
-        let (host, (id, peer), link) = links().find(|(.., it)| it.failures >= FLAPS)?;
-        (
-            say!("corosync's link {} to {} went down {} times", id, node_name(all, peer), link.failures),
-            vec![quote(host, format!("host: {peer} link: {id} is down"))],
-        )
-    } else {
-        let down = down.into_iter().take(4).map(|(id, peer)| say!("link {} to {}", id, node_name(all, peer)));
-        (say!("a link of corosync is down: {}", listed(down)), down_links(all).collect())
-    };
-    let fix = say!(
-        "check that the node runs, then the interface, cable, switch and firewall of that link at both ends. A node without any link loses quorum, and with HA it reboots"
-    );
-    Some(
-        Finding::warning(cluster.clone(), summary, remedy(fix, &["corosync-cfgtool -s", "ip -br address"]))
-            .detail("link")
-            .evidence(evidence),
-    )
-}
-
-fn late_tokens(all: &Corosync) -> impl Iterator<Item = Evidence> {
-    all.hosts.iter().filter_map(|(name, it)| Some(quote(name, it.log.late_token.as_ref()?)))
-}
-
-fn late_token(cluster: &ObjectRef, all: &Corosync) -> Option<Finding> {
-    let evidence = late_tokens(all).next().filter(|_| statuses(all).next().is_none())?;
-    let fix = remedy(
-        say!("unless a node went down at that time, look for packet loss or heavy traffic on corosync's network"),
-        &["pvecm status", "cat /etc/pve/corosync.conf /etc/pve/ceph.conf"],
-    );
-    Some(
-        Finding::warning(cluster.clone(), say!("corosync's token was late or lost"), fix)
-            .detail("token")
-            .inferred()
-            .evidence([evidence]),
-    )
-}
-
-/// A second link on Ceph's network is good practice.
-fn shared_network(cluster: &ObjectRef, all: &Corosync, mons: &[&str]) -> Option<Finding> {
-    let of_ceph = |address: &String| {
-        let network =
-            address.parse::<IpAddr>().ok().and_then(|ip| all.ceph_networks.iter().find(|it| it.contains(&ip)));
-        let text = network.map(|it| format!("{address} is in Ceph's network {it}"));
-        text.or_else(|| mons.contains(&address.as_str()).then(|| format!("{address} is also the address of a mon")))
-            .map(|it| quote("", it))
-    };
-    let nodes = all
-        .configs
-        .values()
-        .flat_map(|it| &it.nodes)
-        .map(|it| &it.addresses)
-        .chain(all.hosts.values().map(|it| &it.addresses));
-    let evidence: Vec<Evidence> = nodes.filter(|it| !it.is_empty()).find_map(|it| it.iter().map(of_ceph).collect())?;
-    let summary = say!("corosync has no link outside Ceph's network: recovery traffic can cost it the quorum");
-    let fix = remedy(
-        say!(
-            "add a corosync link on an interface of its own, while all nodes have quorum, and keep the present one as the fallback"
-        ),
-        &["corosync-cfgtool -s"],
-    );
-    Some(
-        Finding::warning(cluster.clone(), summary, fix).detail("network").evidence(evidence).evidence(late_tokens(all)),
     )
 }

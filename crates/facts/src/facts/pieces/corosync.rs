@@ -5,17 +5,11 @@ use ipnet::IpNet;
 use super::loose::has_error_word;
 use crate::facts::hosts::{Config, ConfigNode, Corosync, CorosyncHost, Quorum};
 
-const SIGNS: [&str; 8] = [
-    "Quorate:",
-    "Nodeid ",
-    "LINK ID",
-    "ring0_addr",
-    "config_version",
+const SIGNS: [&str; 7] =
+    ["Quorate:", "Nodeid ", "LINK ID", "ring0_addr", "config_version", "public_network", "cluster_network"];
+const LOG_TAGS: [&str; 14] = [
     "no quorum?",
-    "public_network",
-    "cluster_network",
-];
-const LOG_TAGS: [&str; 12] = [
+    "Cannot initialize CMAP",
     "[KNET ",
     "[TOTEM ",
     "[QUORUM]",
@@ -30,8 +24,7 @@ const LOG_TAGS: [&str; 12] = [
     "pmxcfs[",
 ];
 /// How the lines of a status begin that no check needs.
-const OTHER_FIELDS: [&str; 13] = [
-    "Name:",
+const OTHER_FIELDS: [&str; 12] = [
     "Transport:",
     "Secure auth:",
     "Date:",
@@ -66,6 +59,7 @@ struct Parser {
     source: String,
     node_id: Option<u32>,
     config_version: Option<u32>,
+    cluster_name: Option<String>,
     /// The members of the last `Members joined:`.
     joined: String,
 }
@@ -107,7 +101,7 @@ impl Parser {
         if !line.starts_with(['#', ';']) && ["public_network", "cluster_network"].iter().any(|it| line.contains(it)) {
             all.ceph_networks.extend(line.split([' ', '\t', '=', ',']).filter_map(|it| it.parse::<IpNet>().ok()));
         }
-        if LOG_TAGS.iter().any(|it| line.contains(it)) || line.contains("no quorum?") {
+        if LOG_TAGS.iter().any(|it| line.contains(it)) {
             // The journal has the host before the program.
             let host = words.windows(2).find(|it| {
                 ["corosync[", "pmxcfs[", "pve"].iter().any(|name| it[1].starts_with(name) && it[1].ends_with("]:"))
@@ -125,17 +119,25 @@ impl Parser {
                 self.section = Section::Config { depth: 1 }
             }
             ["Config", "Version:", version] => self.config_version = number(version),
+            ["Name:", name] if self.section == Section::Status => self.cluster_name = Some(name.to_owned()),
             ["Node", "ID:", id] => self.node_id = number(id),
             ["config_version:", version] => {
                 all.configs.entry(self.source.clone()).or_default().version = number(version)
             }
             ["Quorate:", answer @ ("Yes" | "No")] => {
+                let version = self.config_version.take();
                 let status = Quorum {
                     is_quorate: answer == "Yes",
-                    config_version: self.config_version.take(),
+                    config_version: version,
+                    cluster_name: self.cluster_name.take(),
                     ..Quorum::default()
                 };
                 all.hosts.entry(self.host.clone()).or_default().statuses.insert(*self.node_id.get_or_insert(0), status);
+                // What this host showed before an edit.
+                let prompt = format!("@{}:", self.host);
+                all.configs.retain(|source, it| {
+                    answer == "No" || !source.contains(&prompt) || it.version.is_none() || it.version >= version
+                });
                 self.section = Section::Status;
             }
             _ => {
@@ -195,6 +197,14 @@ impl Parser {
     fn log(&mut self, line: &str, words: &[&str], host: &mut CorosyncHost) -> Option<()> {
         let (log, quote) = (&mut host.log, Some(line.to_owned()));
         let has = |texts: &[&str]| texts.iter().any(|it| line.contains(it));
+        let ids = |label: &'static str| {
+            words.iter().skip_while(move |it| !it.starts_with(label)).skip(1).map_while(|it| number(it))
+        };
+        log.left.extend(ids("left").map(|id| (id, line.to_owned())));
+        ids("joined").chain(ids("Members[")).for_each(|id| drop(log.left.remove(&id)));
+        log.quorum_losses.extend(quote.clone().filter(|_| has(&["non-primary component"])));
+        log.late_tokens += u32::from(has(&["Token has not been received", "Retransmit List"]));
+        log.not_running.take_if(|_| has(&["Members", "members:", "node has quorum", "primary component"]));
         match words {
             [.., "host:", peer, "link:", id, "is", state]
             | [.., "link", id, "because", "host", peer, state @ "joined"] => {
@@ -217,8 +227,9 @@ impl Parser {
             _ if has(&["Token has not been received", "Retransmit List", "A processor failed"]) => {
                 log.late_token = quote
             }
-            // pmxcfs logs the first at every boot, as it starts before corosync.
-            _ if has(&["_initialize failed", "Failed to receive the leave message"]) => {}
+            // pmxcfs also logs this at every boot, until corosync has started.
+            _ if has(&["_initialize failed", "Cannot initialize CMAP"]) => log.not_running = quote,
+            _ if has(&["Failed to receive the leave message"]) => {}
             _ if has_error_word(line) => return None,
             _ => {}
         }

@@ -119,9 +119,13 @@ pub(super) fn gather(pieces: &[(String, Piece)], is_without_kubernetes: bool) ->
     notes.coverage = all.coverage;
     notes.cluster = Some(cluster).filter(|_| is_seen);
     // Why a daemon has failed, and why systemd does not start it again, are two faults.
-    said.iter_mut()
-        .filter(|it| it.words.contains("systemd[1]: "))
-        .for_each(|it| it.from = "pasted log of systemd".to_owned());
+    for it in &mut said {
+        let mut words =
+            it.words.split_once("systemd[1]: ").into_iter().flat_map(|(_, message)| message.split([' ', ':']));
+        if let Some(unit) = words.find(|word| word.starts_with("ceph") && word.ends_with(".service")) {
+            it.from = format!("pasted log of {unit}");
+        }
+    }
     notes.pieces = Pieces { unwell, said, not_ready, ..Pieces::default() };
     (tree, notes)
 }

@@ -36,7 +36,7 @@ pub(super) fn message_in(line: &str) -> Option<Cow<'_, str>> {
             r"^\s*(?:\[[^ \]]+@[^\]]+\] ?[#$]|\S+@\S+[#$]|\S*sh-[0-9.]+[#$]|\$) |^[^:]*\| *[ez]?grep ",
             r#"^\s*(?:[a-z0-9_]+[:= ]+(?:[0-9.]+|true|false)|"\S*"),?$"#,
             r#"^[\s\[{]*"[^"]*"\s*:\s*(?:["\[{0-9-]|true|false|null)"#,
-            r#""(?:msg|message|MESSAGE|error|err|log|assert_msg)"\s*:\s*("(?:[^"\\]|\\.)*")"#,
+            r#""(?i-u:\w*(?:msg|message|error|err)|log)"\s*:\s*("(?:[^"\\]|\\.)*")"#,
         ]
         .map(|it| Regex::new(it).expect("a valid pattern"))
     });

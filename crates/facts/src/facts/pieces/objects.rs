@@ -8,6 +8,8 @@ use super::cut::Recognized;
 use super::report;
 use crate::yaml;
 
+pub(super) const EMPTY: &str = "no object is in it";
+
 /// Top-level fields of an object in YAML.
 const TOP: [&str; 24] = [
     "apiVersion",
@@ -87,7 +89,7 @@ fn objects(text: &str, command: Option<&Command>) -> Result<Recognized, String> 
         return Ok(Recognized::Nothing(None));
     }
     objects.retain(|object| object.get("kind").is_some_and(Value::is_string));
-    if objects.is_empty() { Err("no object is in it".into()) } else { Ok(Recognized::Objects(objects)) }
+    if objects.is_empty() { Err(EMPTY.into()) } else { Ok(Recognized::Objects(objects)) }
 }
 
 /// Consecutive documents.
