@@ -99,7 +99,7 @@ mod tests {
     fn checks_are_chosen_by_code_name_and_area() {
         assert_eq!(codes_of(&["NET007"], &[]), ["NET007"]);
         assert_eq!(codes_of(&["nad-default-route", "net008"], &[]), ["NET007", "NET008"]);
-        assert_eq!(codes_of(&["ext"], &["EXT001"]), ["EXT002", "EXT003", "EXT004", "EXT005"]);
+        assert_eq!(codes_of(&["ext"], &["EXT001"]), ["EXT002", "EXT003", "EXT004", "EXT005", "EXT006"]);
         let of_access = ALL.iter().filter(|check| check.area == Area::Access).count();
         assert_eq!(codes_of(&["access"], &[]).len(), of_access);
         assert_eq!(codes_of(&[], &[]).len(), ALL.len());
