@@ -104,7 +104,11 @@ fn sarif_is_what_its_readers_expect() {
         let sarif: serde_sarif::sarif::Sarif = serde_json::from_str(&text).unwrap();
         let run = &sarif.runs[0];
         let results = run.results.as_deref().unwrap();
-        assert_eq!(results.len(), report["findings"].as_array().unwrap().len());
+        // A degraded state without a finding is a result too.
+        let findings = report["findings"].as_array().unwrap();
+        let states = report["degraded"]["states"].as_array().into_iter().flatten();
+        let states = states.filter(|state| findings.iter().all(|it| it["code"] != state["code"]));
+        assert_eq!(results.len(), findings.len() + states.count(), "{example}");
         let rules = run.tool.driver.rules.as_deref().unwrap();
         for result in results {
             let rule = &rules[usize::try_from(result.rule_index.unwrap()).unwrap()];
