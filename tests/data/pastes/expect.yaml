@@ -41,6 +41,7 @@ cr-line-ends: {codes: [NODE019], says: [csi-plugin logs an error, holder pod]}
 systemd-start-limit: {codes: [NODE019], says: [systemctl reset-failed ceph-mon@oak-1], never: [grep, kubectl -n]}
 osd-backtrace: {codes: [NODE019], says: [store of the OSD is damaged, safe-to-destroy]}
 osd-backtrace-bad-alloc: {codes: [NODE019], says: ['probable cause: the daemon could not allocate memory']}
+question-about-quorum: {codes: []}
 pvecm-versions-differ: {codes: [EXT006], exit: 2, says: ['config_versions: 6 and 7'], never: [probably removed]}
 corosync-on-ceph-network: {codes: [EXT006], says: [no link outside]}
 corosync-fallback-on-ceph-network: {codes: []}

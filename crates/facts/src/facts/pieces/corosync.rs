@@ -8,7 +8,7 @@ use crate::facts::hosts::{Config, ConfigNode, Corosync, CorosyncHost, Quorum};
 const SIGNS: [&str; 7] =
     ["Quorate:", "Nodeid ", "LINK ID", "ring0_addr", "config_version", "public_network", "cluster_network"];
 const LOG_TAGS: [&str; 14] = [
-    "no quorum?",
+    "cluster not ready - no quorum?",
     "Cannot initialize CMAP",
     "[KNET ",
     "[TOTEM ",
@@ -221,7 +221,9 @@ impl Parser {
                 (log.no_quorum, log.alone_since_start, log.version_mismatch) = (None, None, None);
                 self.joined.clear();
             }
-            _ if has(&["within the non-primary component", "node lost quorum", "no quorum?"]) => log.no_quorum = quote,
+            _ if has(&["within the non-primary component", "node lost quorum", "cluster not ready - no quorum?"]) => {
+                log.no_quorum = quote
+            }
             _ if has(&["is different than my config version"]) => log.version_mismatch = quote,
             _ if has(&["Packet rejected from"]) => log.rejected_packet = quote,
             _ if has(&["Token has not been received", "Retransmit List", "A processor failed"]) => {
