@@ -37,6 +37,10 @@ class Doctor:
         findings = {finding['id']: finding for finding in (report or {}).get('findings', [])}
         return status, [findings[id] for id in (report or {}).get('rootCauses', [])], report
 
+    def save_screen(self, path, log):
+        with open(path, 'w') as screen:
+            subprocess.run([self.binary], env={**self.env, 'COLUMNS': '100'}, stdin=subprocess.DEVNULL, stdout=screen, stderr=log)
+
     def capture(self, path, log):
         path.unlink(missing_ok=True)
         subprocess.run([self.binary, 'capture', '--file', path], env=self.env, stdout=log, stderr=log)

@@ -1,5 +1,5 @@
 #!/bin/bash
-# fault.sh FILE describe|is_possible|inject|is_fixed|heal|clean_up: runs one function of a fault, with the helpers below.
+# fault.sh FILE describe|is_possible|inject|has_symptom|is_fixed|heal|clean_up: runs one function of a fault, with the helpers below.
 # `gameday` sets KUBECONFIG, NODES, NODE_COMMAND, SCRATCH (a directory that lasts as long as the fault) and LAB.
 set -eo pipefail
 read -r NODE1 NODE2 NODE3 _ <<<"$NODES"
@@ -123,6 +123,22 @@ leave_unreconciled() {
     k patch deployment "$1" --type json -p "[{op: replace, path: /metadata/managedFields/$at/time, value: '$(two_hours_ago)'}]"
 }
 
+# helm_upgrade RELEASE FLAGS: changes the values of a lab that was installed with `helm`, without Flux; helm_restore RELEASE undoes it
+helm_apply() { helm -n rook-ceph upgrade --server-side=false "$1" "$ROOKLAB_CHECKOUT/../charts/$1"-[v0-9]*.tgz "${@:2}"; }
+helm_upgrade() {
+    [[ -s $SCRATCH/$1.values ]] || helm -n rook-ceph get values "$1" -o yaml >"$SCRATCH/$1.values"
+    helm_apply "$@" --reuse-values
+}
+helm_restore() { helm_apply "$1" --reset-values -f "$SCRATCH/$1.values"; }
+
+# throttle_disk NODE IOPS: limits the writes of running containers to the node's OSD disk; 0 removes the limit
+throttle_disk() {
+    local device file
+    device=$(<"/sys/block/loop${ROOKLAB_ID-1}${1#node}1/dev")
+    find "$(<"$ROOKLAB_CHECKOUT/../cgroups/blkio")/$1" -name blkio.throttle.write_iops_device |
+        while read -r file; do echo "$device $2" >"$file"; done
+}
+
 # remember NAME VALUE in `inject`, recall NAME later
 remember() { echo "$2" >"$SCRATCH/$1"; }
 recall() { cat "$SCRATCH/$1"; }
@@ -149,6 +165,7 @@ pair() {
 # What a fault leaves out
 requires=() codes=() says='' paired='' never='' cure=api advice='' wait=60 heals_within=150 answers=(maintenance=no)
 is_possible() { true; }
+has_symptom() { true; }
 is_fixed() { true; }
 clean_up() { true; }
 describe() { printf '%s\n' "${requires[*]}" "${codes[*]}" "$says" "$never" "$wait" "${answers[*]}" "$heals_within" "$paired" "$cure" "$advice"; }

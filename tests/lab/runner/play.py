@@ -9,6 +9,7 @@ from .cluster import Refused
 
 RECOVERS_WITHIN = 600  # seconds after the fault's own `heal`, or an install
 QUIET_WITHIN = 120
+QUICK = 45, 105, 20  # seconds for `fix`, for the cluster to heal, and for the diagnosis to become quiet
 FOLLOWED = 3  # root causes whose remedies are applied
 
 
@@ -17,9 +18,10 @@ def say(text):
 
 
 class Play:
-    def __init__(self, fault, cluster, doctor, directory, log, captures):
+    def __init__(self, fault, cluster, doctor, directory, log, captures, quick=False):
         self.fault, self.cluster, self.doctor = fault, cluster, doctor
         self.directory, self.log, self.captures = directory, log, captures
+        self.patience, self.heals_within, self.quiet_within = QUICK if quick else (None, fault.heals_within, QUIET_WITHIN)
         self.applied = {}  # what was done about each root cause
 
     def run(self, install=None, diagnose_only=False):
@@ -35,13 +37,18 @@ class Play:
         is_timed = diagnose_only and 'no-fault' not in self.fault.requires
         deadline = time.monotonic() + self.fault.wait
         time.sleep(0 if is_timed else self.fault.wait)
-        _, roots, report = self.doctor.diagnose(self.log)
+        status, roots, report = self.doctor.diagnose(self.log)
         while self.fault.judge(roots) != 'right' and time.monotonic() < deadline:
             time.sleep(3)
-            _, roots, report = self.doctor.diagnose(self.log)
+            status, roots, report = self.doctor.diagnose(self.log)
         times = self.times(began) if is_timed else {}
+        self.doctor.save_screen(self.directory / 'broken.txt', self.log)
         self.save('broken', report)
-        row = {**self.fault.row(roots), **times, 'applied': None, 'healed': None, 'diagnose_only': diagnose_only}
+        if not self.fault.run('has_symptom', self.log):
+            self.say('no symptom')
+            self.restore()
+            return {'skipped': 'it had no symptom'}
+        row = {**self.fault.row(roots), **times, 'status': status, 'applied': None, 'healed': None, 'diagnose_only': diagnose_only}
         if roots:
             versions = {name: report['cluster'][f'{name}Version'] for name in ('rook', 'ceph', 'kubernetes')}
             row['tested'] = {'code': roots[0]['code'], 'reason': (roots[0]['reason'] or {}).get('id'),
@@ -50,7 +57,7 @@ class Play:
         if roots and 'no-fault' not in self.fault.requires and not diagnose_only:
             self.follow(roots)
         if any(self.applied.values()):
-            row['healed'] = self.heals(RECOVERS_WITHIN if installing else self.fault.heals_within)
+            row['healed'] = self.heals(RECOVERS_WITHIN if installing else self.heals_within)
             if row['healed'] and self.fault.cure == 'repo':  # it has to outlast the next reconcile
                 row['healed'] = self.fault.run('deploy', self.log) and not self.problem_after(15)
             row['applied'] = ', '.join(dict.fromkeys(filter(None, self.applied.values())))
@@ -87,7 +94,7 @@ class Play:
                 self.fault.run('heal', self.log)
                 self.applied[root['id']] = 'advice'
             else:
-                self.applied[root['id']] = self.doctor.follow(root, self.fault, self.log)
+                self.applied[root['id']] = self.doctor.follow(root, self.fault, self.log, self.patience)
 
     def heals(self, seconds):
         """Whether the cluster recovers. Halfway it is diagnosed again, as a user would, and new root causes are followed."""
@@ -132,7 +139,7 @@ class Play:
                 self.say(f'quiet after {seconds} s')
                 return {'quiet_after': seconds, 'alarms': sorted(set(alarms))}
             alarms += [root['code'] for root in roots] or [f'exit {status}']
-            if time.monotonic() - began > QUIET_WITHIN - 10:
+            if time.monotonic() - began > self.quiet_within - 10:
                 self.save('noisy', report)
                 self.say(f'not quiet: {alarms[-1]}')
                 return {'quiet_after': None, 'alarms': sorted(set(alarms))}
