@@ -123,6 +123,19 @@ leave_unreconciled() {
     k patch deployment "$1" --type json -p "[{op: replace, path: /metadata/managedFields/$at/time, value: '$(two_hours_ago)'}]"
 }
 
+# needs_plain_helm: the fault needs a lab from `helm`, without Flux, with both clients
+needs_plain_helm() {
+    is_possible() { kubectl get deployment writer uploader && helm -n rook-ceph status rook-ceph && ! k get helmrelease rook-ceph; }
+}
+
+# manifest KIND NAME: the object, as it can be created again
+manifest() { k get "$@" -o json | jq 'del(.status) | .metadata |= ({name, namespace, labels, annotations, ownerReferences} | del(.[] | nulls))'; }
+
+# For the PVC `new`. The annotation cuts the provisioner's back-off short.
+drop_pvc() { kubectl delete pvc new --ignore-not-found --timeout=20s; }
+is_pending() { [[ $(kubectl get pvc new -o 'jsonpath={.status.phase}') == Pending ]]; }
+is_bound_or_retry() { is_bound || { kubectl annotate pvc new --overwrite "retry=$(($(date +%s) / 15))"; false; }; }
+
 # helm_upgrade RELEASE FLAGS: changes the values of a lab that was installed with `helm`, without Flux; helm_restore RELEASE undoes it
 helm_apply() { helm -n rook-ceph upgrade --server-side=false "$1" "$ROOKLAB_CHECKOUT/../charts/$1"-[v0-9]*.tgz "${@:2}"; }
 helm_upgrade() {

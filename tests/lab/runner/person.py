@@ -55,7 +55,7 @@ class Person:
         self.has_acted = True
         host = HOST.search(heading)
         shell = self.env['NODE_COMMAND'].replace('{node}', host[1].replace('the external', 'control')) + ' sh' if host else 'bash'
-        ran = subprocess.run(f'timeout 600 {shell}', shell=True, input=command.replace(' -it ', ' -i ').encode(),
+        ran = subprocess.run(f'timeout 600 {shell}', shell=True, input=command.removeprefix('# ').replace(' -it ', ' -i ').encode(),
                              cwd=self.directory.name, env=self.env, stdout=self.log, stderr=self.log)
         return ran.returncode == 0
 
