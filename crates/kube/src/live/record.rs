@@ -76,6 +76,9 @@ fn trim(object: &mut Value) {
     if is_pod || is_crd {
         remove(object, "/metadata", "managedFields");
     }
+    if let Some(Value::Object(annotations)) = object.pointer_mut("/metadata/annotations") {
+        annotations.retain(|_, value| !value.as_str().is_some_and(is_compressed));
+    }
     if is_crd {
         remove(object, "/metadata/annotations", LAST_APPLIED);
         let versions = object.pointer_mut("/spec/versions").and_then(Value::as_array_mut);
@@ -83,6 +86,11 @@ fn trim(object: &mut Value) {
             version.remove("schema");
         }
     }
+}
+
+/// Zip or gzip in base64. Rook and Rancher keep a copy of the object that way, which can be neither redacted nor anonymized.
+fn is_compressed(annotation: &str) -> bool {
+    ["UEsDB", "H4sI"].iter().any(|magic| annotation.starts_with(magic))
 }
 
 fn remove(object: &mut Value, parent: &str, key: &str) {
@@ -153,5 +161,12 @@ mod tests {
         let expected = json!({"metadata": {"name": "x", "annotations": {"a": "b"}},
             "spec": {"names": {"plural": "xs"}, "versions": [{"name": "v1"}]}});
         assert_eq!(Line::new(crd).json, expected.to_string());
+    }
+
+    #[test]
+    fn a_compressed_copy_of_the_object_is_dropped() {
+        let annotations = json!({"banzaicloud.com/last-applied": "UEsDBBQACAAI", "objectset.rio.cattle.io/applied": "H4sIAAAA", "a": "b"});
+        let line = Line::new(json!({"metadata": {"annotations": annotations}}));
+        assert_eq!(line.json, r#"{"metadata":{"annotations":{"a":"b"}}}"#);
     }
 }
