@@ -200,3 +200,19 @@ fn an_invalid_pg_count_is_not_taken_for_the_limit_per_osd() {
         assert!(advice("").contains("mon_max_pg_per_osd"), "{failed}");
     }
 }
+
+/// What blocks a deletion is often the only thing that protects the data.
+#[test]
+fn no_fact_completes_a_deletion_without_a_condition() {
+    let [is_blocked, deletes, condition] = [
+        r"means: .*(being deleted|cannot be deleted|still holds)",
+        r"(?i)[^.\n]*\bdelete (what|the (PVCs|volumes|VolumeSnapshots|buckets|images))\b[^.\n]*",
+        r"nobody needs|is wanted|no longer needed",
+    ]
+    .map(|it| Regex::new(it).unwrap());
+    let facts = FILES.iter().flat_map(|(_, text)| text.split("\n- id: ")).filter(|it| is_blocked.is_match(it));
+    let cures = facts.flat_map(str::lines).filter_map(|it| it.strip_prefix("  cure: "));
+    let (safe, wrong): (Vec<&str>, Vec<&str>) =
+        cures.flat_map(|it| deletes.find_iter(it)).map(|it| it.as_str()).partition(|it| condition.is_match(it));
+    assert!(safe.len() > 5 && wrong.is_empty(), "{wrong:#?}");
+}

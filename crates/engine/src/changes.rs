@@ -6,7 +6,7 @@ pub(crate) mod ceph;
 mod classes;
 pub(crate) mod fields;
 mod go_cmp;
-mod logged;
+pub(crate) mod logged;
 mod objects;
 mod revisions;
 mod rewind;

@@ -26,6 +26,7 @@ pub(crate) use buckets::refused_clients;
 pub(crate) use ceph::repeated_starts;
 pub(crate) use error::is_driver_error;
 pub(crate) use resources::{READY, only_fails_over, reconcile};
+pub(crate) use volumes::pvc_events;
 
 /// From the best to the worst.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -132,3 +132,30 @@ mds-keyring-stale: {truth: 'The key of the MDS was rotated, and its Secret has t
 disk-throttled: {truth: 'The disk of osd.1 is slow. All OSDs have the same osd_memory_target.', roots: [NODE020], never: [osd_memory_target]}
 disk-slow-before-warning: {truth: 'The disk of one OSD is throttled, and Ceph reports HEALTH_OK.', roots: [NODE020], says: [its disk is slow]}
 orphaned-images: {truth: 'Images without a PV fill the quota of a pool. BlueStore still warns of an earlier slow disk.', roots: [CEPH007, OSD010], says: [no PV here names]}
+# Faults from public reports, one after another on one cluster. Each has a file in tests/lab/faults.
+rbd-driver-renamed: {truth: Helm values gave the RBD driver another name., roots: [CSI007], remedy: drivers.rbd.name}
+bucket-owner-key-replaced: {truth: The Secret of an OBC has a revoked key., roots: [CEPH024], says: [gets 403], remedy: current key}
+osd-disk-detached: {truth: The disk of osd.1 is gone., roots: [OSD006], says: [no disk of its node]}
+rgw-dns-name-set: {truth: rgw_dns_name lacks the name of the Service., roots: [CEPH023], says: [rgw_dns_name is s3.example.com]}
+csi-service-account-pruned: {truth: The ServiceAccount of the RBD controller was deleted., roots: [NODE013], says: [ctrlplugin-sa does not exist]}
+cephfs-pvc-filled-up: {truth: A CephFS PVC is full., roots: [CSI024], says: [volume is full]}
+override-names-host-subnets: {truth: public_network is the subnet of the nodes., roots: [OSD006], says: [10.77.0.0/24]}
+cephfs-provisioner-old-caps: {truth: The provisioner may not write the metadata pool., roots: [CSI026], confidence: high}
+rgw-saturated-by-backup: {truth: Slow uploads take all 16 request slots., roots: [CEPH023], says: [rgw_max_concurrent_requests]}
+rgw-saturated-by-backup-healed: {truth: Healthy seconds after the last 503., roots: []}
+namespace-enforces-baseline: {truth: 'Pod Security rejects the MDS. CEPH011 is a consequence, but is not linked.', roots: [NODE013, CEPH011], says: [baseline]}
+retained-pvc-deleted: {truth: A new PVC names a Released PV., roots: [CSI010], reason: kubernetes-volume-already-bound-different-claim}
+host-firewall-closes-mon-ports: {truth: 'node2 drops the mon ports. OSD010 is a consequence, but is not linked.', roots: [NET027, OSD010], says: [3300 on node2]}
+bucket-provisioner-renamed: {truth: Helm values gave the bucket provisioner another name., roots: [CEPH018], says: [serves provisioner ceph.rook.io/bucket], remedy: keep the StorageClass}
+mgr-keyring-outdated: {truth: The Secret of mgr.a has its old key., roots: [CEPH009], says: [different key]}
+system-disk-crowds-mon: {truth: A file fills the disk of node1. The mon's log has the failed logins of the fault before., roots: [MON009], never: [mgr.a], remedy: free up space}
+metadata-pool-untagged: {truth: The metadata pool has lost its tag., roots: [CSI010], says: [metadata=shared]}
+block-pool-deleted-in-use: {truth: A CephBlockPool with images was deleted by mistake., roots: [OPR008], remedy: 'if it was a mistake, touch nothing'}
+open-files-outgrow-mds-cache: {truth: A client has more open files than fit into the MDS cache., roots: [CEPH001], says: [many files open]}
+mgr-affinity-matches-no-node: {truth: Helm values require a label that no node has., roots: [NODE008], says: [spec.placement.mgr.nodeAffinity]}
+class-secret-user-prefixed: {truth: The userID in a Secret has the prefix "client."., roots: [CSI010], says: [team-ceph]}
+obc-max-objects: {truth: A bucket has reached maxObjects., roots: [CEPH022], says: [maxObjects 10]}
+gateway-port-changed: {truth: 'The gateway moved to port 8000, and its client uses 80.', roots: [CEPH023], says: [uploader, port 80, spec.gateway.port]}
+gateway-port-changed-healed: {truth: Healthy seconds after the port was set back., roots: []}
+client-profile-removed: {truth: The ClientProfile was deleted. That of a subvolume group is left., roots: [CSI009], says: [ClientProfile rook-ceph does not exist], remedy: Keep the StorageClass}
+worn-disk-slows-writes: {truth: The disk of osd.2 takes two writes a second., roots: [NODE020], says: [its disk is slow]}

@@ -38,7 +38,7 @@ struct Entry<'l> {
 }
 
 /// A change has no fields if later ones have replaced them all.
-pub(super) fn changes(facts: &Facts<'_>, objects: &[(Kind, &Meta)], reads: &mut Reads) -> Vec<Change> {
+pub(crate) fn changes(facts: &Facts<'_>, objects: &[(Kind, &Meta)], reads: &mut Reads) -> Vec<Change> {
     let Some((pod, log)) = reads.take(operator_log(facts)).flatten() else { return Vec::new() };
     let mut entries: Vec<Entry<'_>> = (0..log.lines.len()).rev().filter_map(|at| entry(&log.lines[at..])).collect();
     entries.retain(|it| !time::older(facts, Some(it.at), OLDEST));

@@ -134,7 +134,9 @@ fn write(facts: &Facts<'_>, (link, change): &(Link, Change), has_cause: bool, fi
         finding.explanation.reason = Some(Reason { id: id.to_owned(), source: None });
         finding.has_reason = true;
     }
-    finding.evidence.insert(finding.evidence.len().min(has_cause.into()), change.evidence());
+    let evidence = change.evidence();
+    finding.evidence.retain(|it| *it != evidence);
+    finding.evidence.insert(finding.evidence.len().min(has_cause.into()), evidence);
 }
 
 pub(super) fn has_word(text: &str, word: &str) -> bool {

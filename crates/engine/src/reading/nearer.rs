@@ -8,7 +8,7 @@ use jiff::{SignedDuration, Timestamp};
 use super::candidate::Proximity;
 use super::faults::is_fault;
 use super::observations::{Observation, PODS, gather, labels, lately, of_controller};
-use crate::check::{Evidence, Finding, Place};
+use crate::check::{Evidence, Finding, Place, Support};
 use crate::checks::common::operator::{OPERATOR, operator_log};
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Log, LogLine, Select};
@@ -18,6 +18,12 @@ use crate::state::State;
 /// Messages about the volumes that a finding names, about slow daemons, and about unreclaimed space.
 pub(super) fn of(facts: &Facts<'_>, state: State, finding: &Finding) -> Result<Vec<Observation>, Gap> {
     let of_state = match state {
+        // Ceph has measured the disk of a running mon, whose log is about other things.
+        State::MonStore
+            if finding.support != Support::Symptom && finding.evidence.iter().all(|it| it.source().is_ceph()) =>
+        {
+            Ok(Vec::new())
+        }
         State::Requests | State::MonStore => of_daemons(facts, finding),
         State::Space | State::PoolSpace => of_trash(facts),
         _ => Ok(Vec::new()),

@@ -25,7 +25,10 @@ pub(super) fn add(
     versions: &Versions,
     analysis: &mut Analysis,
 ) -> Result<(), Gap> {
-    if predates_boot(facts, observation) || is_unrelated_denial(finding, observation) {
+    if predates_boot(facts, observation)
+        || is_unrelated_denial(finding, observation)
+        || is_about_client(finding, observation)
+    {
         return Ok(());
     }
     if let Some(denied) = refusal(observation.text())
@@ -89,6 +92,13 @@ fn is_unrelated_denial(finding: &Finding, observation: &Observation) -> bool {
             .any(|it| is_driver_error(&it.excerpt) && refusal(&it.excerpt).is_none())
     };
     is_found_elsewhere && refusal(observation.text()).is_some_and(|it| it.is_of_watch() || has_answer())
+}
+
+/// A mon logs the failed logins of its clients, which explain no fault of the mon.
+fn is_about_client(finding: &Finding, observation: &Observation) -> bool {
+    observation.text().split_once("cephx server ").is_some_and(|(_, entity)| !entity.starts_with("mon."))
+        && finding.at.iter().any(|it| it.as_daemon("mon").is_some())
+        && !finding.evidence.contains(&observation.evidence)
 }
 
 /// Whether the denied ServiceAccount belongs to the storage system and, in a log, to the pod that wrote the line.

@@ -17,10 +17,10 @@ pub(super) fn obc(facts: &Facts<'_>, Listed { meta, phase, .. }: Listed<'_>) -> 
     let (state, since, takes) = match (meta.deletion_timestamp, phase.unwrap_or_default()) {
         (None, "Bound") => {
             let mut refused = refused_clients(facts)?.into_iter();
-            let own = refused.find(|(pod, _)| pod.metadata.namespace == meta.namespace && pod.uses_secret(&meta.name));
+            let own = refused.find(|(pod, ..)| pod.metadata.namespace == meta.namespace && pod.uses_secret(&meta.name));
             return Ok(own.map_or_else(
                 || Status::current("Bound", meta.written_by(&["f:status"]).and_then(|it| it.time)),
-                |(_, it)| it,
+                |(.., it)| it,
             ));
         }
         (None, phase) => (if phase.is_empty() { "Pending" } else { phase }, meta.creation_timestamp, time::POD_START),
@@ -43,8 +43,9 @@ pub(super) fn obc(facts: &Facts<'_>, Listed { meta, phase, .. }: Listed<'_>) -> 
     })
 }
 
-/// The pods whose requests have all got 403 for 15 seconds or more. Pods on the host network share their address with strangers.
-pub(crate) fn refused_clients<'s>(facts: &Facts<'s>) -> Result<Vec<(&'s Pod, Status)>, Gap> {
+/// The pods whose requests have all failed for 15 seconds or more, with the last HTTP status.
+/// Pods on the host network share their address with strangers.
+pub(crate) fn refused_clients<'s>(facts: &Facts<'s>) -> Result<Vec<(&'s Pod, u16, Status)>, Gap> {
     let (facts, mut by_address) = (facts.fresh(), BTreeMap::<_, Vec<_>>::new());
     for (gateway, line) in optional(gateway_logs::lines(&facts))?.into_iter().flatten() {
         if let Some(request) = Request::parse(&line.text).filter(|it| it.address.parse::<std::net::IpAddr>().is_ok()) {
@@ -53,15 +54,21 @@ pub(crate) fn refused_clients<'s>(facts: &Facts<'s>) -> Result<Vec<(&'s Pod, Sta
     }
     let refused = by_address.into_iter().filter_map(|(address, mut requests)| {
         requests.sort_by_key(|(_, line, _)| line.at);
-        let [(_, first, _), .., (gateway, last, request)] = requests.rsplit(|(.., it)| it.status != 403).next()? else {
+        let accepted = requests.iter().rfind(|(.., it)| !it.has_failed()).and_then(|(_, line, _)| line.at);
+        requests.retain(|(.., it)| !it.is_miss());
+        let [(_, first, _), .., (gateway, last, request)] = requests.rsplit(|(.., it)| !it.has_failed()).next()? else {
             return None;
         };
-        let lasts = last.at?.duration_since(first.at?) >= time::FIRST_RETRIES
-            && time::is_within(&facts, last.at, time::RECOVERY);
-        // A client whose key is valid may only have tried something that it is not allowed.
-        let accepted = requests.iter().rfind(|(.., it)| it.status != 403).and_then(|(_, line, _)| line.at);
-        let is_always = request.user == "-" || !time::is_within(&facts, accepted, time::RECOVERY);
-        (lasts && is_always).then(|| (address, first.at, Evidence::log(&gateway.ns, &gateway.name, "rgw", last)))
+        let duration = last.at?.duration_since(first.at?);
+        let lasts = duration >= time::FIRST_RETRIES && time::is_within(&facts, last.at, time::RECOVERY);
+        let is_always = match request.status {
+            // A client whose key is valid may only have tried something that it is not allowed.
+            403 => request.user == "-" || !time::is_within(&facts, accepted, time::RECOVERY),
+            // Other errors end by themselves, so they count only while the retries go on.
+            _ => time::is_within(&facts, last.at, duration),
+        };
+        (lasts && is_always)
+            .then(|| (address, request.status, first.at, Evidence::log(&gateway.ns, &gateway.name, "rgw", last)))
     });
     let mut read = facts.each(refused.take(SAMPLE), |facts, (address, ..)| {
         facts.list::<Pod>(None, Select::field(format!("status.podIP={address}")))
@@ -69,12 +76,12 @@ pub(crate) fn refused_clients<'s>(facts: &Facts<'s>) -> Result<Vec<(&'s Pod, Sta
     if let Some(unknown) = read.blind.pop() {
         return Err(Gap::Unknown(unknown));
     }
-    let clients = read.seen.into_iter().filter_map(|((_, since, evidence), pods)| {
+    let clients = read.seen.into_iter().filter_map(|((_, code, since, evidence), pods)| {
         let pod = pods.iter().find(|it| {
             it.status.phase == "Running" && !it.spec.host_network && it.metadata.creation_timestamp <= since
         })?;
-        let state = say!("Bound, but every request of pod {} gets 403", pod.metadata.name);
-        Some((pod, Status { since, ..Status::failed(state, Some(evidence)) }))
+        let state = say!("Bound, but every request of pod {} gets {}", pod.metadata.name, u32::from(code));
+        Some((pod, code, Status { since, ..Status::failed(state, Some(evidence)) }))
     });
     Ok(clients.collect())
 }

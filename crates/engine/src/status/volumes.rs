@@ -5,7 +5,7 @@ use super::{Phase, Status};
 use crate::check::{Evidence, ObjectRef};
 use crate::facts::tables::{AttachmentRow, VolumeRow};
 use crate::facts::{Facts, Gap, Select, both, kinds, optional};
-use crate::objects::kube::{Claim, Meta, Pod, VolumeAttachment};
+use crate::objects::kube::{Claim, Event, Meta, Pod, VolumeAttachment};
 use crate::objects::snapshot::VolumeSnapshot;
 use crate::subject::Subject;
 use crate::{say, time};
@@ -28,6 +28,12 @@ pub(super) fn pvc(facts: &Facts<'_>, pvc: &Claim) -> Result<Status, Gap> {
             })
         }
         "Lost" => Ok(Status::failed(say!("{}", "Lost"), None)),
+        // It waits for neither a provisioner nor a pod.
+        _ if !spec.volume_name.is_empty() => {
+            let events = pvc_events(facts, meta)?;
+            let error = Error::of_events(facts, meta, events.iter().filter(|it| it.kind == "Warning"));
+            Ok(Status::unfinished(facts, "Pending", written(&["f:spec", "f:volumeName"]), time::POD_START, error))
+        }
         _ => {
             let (classes, events) = both(facts.storage_classes(), optional(facts.provision_events()))?;
             let class = classes.iter().find(|it| it.metadata.name == spec.storage_class_name);
@@ -46,6 +52,11 @@ pub(super) fn pvc(facts: &Facts<'_>, pvc: &Claim) -> Result<Status, Gap> {
             Ok(Status::unfinished(facts, "Pending", since, takes, error))
         }
     }
+}
+
+pub(crate) fn pvc_events<'s>(facts: &Facts<'s>, pvc: &Meta) -> Result<&'s [Event], Gap> {
+    let about = format!("involvedObject.kind=PersistentVolumeClaim,involvedObject.name={}", pvc.name);
+    facts.list(Some(&pvc.namespace), Select::field(about))
 }
 
 /// A Released PV without an error is retained on purpose.

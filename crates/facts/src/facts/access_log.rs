@@ -27,24 +27,34 @@ impl<'l> Request<'l> {
         };
         Some(Self { address, user, method, status: status.parse().ok()? })
     }
+
+    /// A read that got 404 is neither a success nor a failure: the object may be missing, or the bucket.
+    pub fn is_miss(&self) -> bool {
+        self.status == 404 && !self.has_failed()
+    }
+
+    /// Whether it was denied, the gateway failed, or an upload found no bucket.
+    pub fn has_failed(&self) -> bool {
+        matches!((self.method, self.status), (_, 403 | 500 | 502..) | ("PUT" | "POST", 404 | 405))
+    }
 }
 
 /// The last request of each client, user and method, as lines that [`Request::parse`] reads, and the requests that are
-/// [`OPEN`]; `None` for another kind of log. Of a client that gets 403, also the last other answer and the first 403 after it.
+/// [`OPEN`]; `None` for another kind of log. Of a client whose requests fail, also the last success and the first failure after it.
 pub(super) fn summarize(log: &[u8]) -> Option<Vec<u8>> {
     let (text, mut lines) = (String::from_utf8_lossy(log), BTreeMap::new());
     let (mut seen, mut accepted, mut first_refused) = (BTreeSet::new(), BTreeSet::new(), BTreeMap::new());
     for (age, line) in text.lines().rev().enumerate() {
-        let (Some(time), Some(Request { address, user, method, status })) =
+        let (Some(time), Some(request @ Request { address, user, method, status })) =
             (line.split(' ').next(), Request::parse(line))
         else {
             continue;
         };
         let kept = || (age, format!("{time} {MARK}- {address} - {user} [-] \"{method} - -\" {status}\n"));
-        let is_last_accepted = status != 403 && accepted.insert(address);
+        let is_last_accepted = !request.has_failed() && !request.is_miss() && accepted.insert(address);
         if seen.insert((address, user, method)) || is_last_accepted {
             lines.extend([kept()]);
-        } else if !accepted.contains(address) {
+        } else if request.has_failed() && !accepted.contains(address) {
             first_refused.insert(address, kept());
         }
     }

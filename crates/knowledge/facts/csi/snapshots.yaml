@@ -396,7 +396,7 @@ messages:
 - id: csi-volume-snapshots
   says: 'volume has snapshots'
   means: the CephFS volume cannot be deleted while it has snapshots
-  cure: Delete the VolumeSnapshots of this volume, or the volume groups that created them; the PersistentVolume then is removed automatically.
+  cure: 'If nobody needs them, delete the VolumeSnapshots of this volume, or the volume groups that created them; the PersistentVolume is then removed automatically.'
   seen: 'rpc error: code = FailedPrecondition desc = volume has snapshots'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/cephfs/errors/errors.go
 - id: csi-volumesnapshot-source-protection-resource-instances

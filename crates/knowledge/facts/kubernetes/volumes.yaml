@@ -249,9 +249,10 @@ messages:
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/controller/volume/persistentvolume/pv_controller.go
 - id: kubernetes-volume-already-bound-different-claim
   says: 'volume "{volume}" already bound to a different claim'
+  refuted_by: ['PersistentVolume/{volume} status.phase = Bound']
   lasts: true
   means: PersistentVolume {volume} still belongs to another PVC, usually the deleted one of the same name
-  cure: If no other PVC uses the volume, set its reclaim policy to Retain and remove uid and resourceVersion from its spec.claimRef. The waiting PVC is then bound automatically, with the old data.
+  cure: If no other PVC uses the volume, set its reclaim policy to Retain and remove uid and resourceVersion from its spec.claimRef. The waiting PVC is then bound automatically, with the old data. If claimRef has another name, change that to the waiting PVC too.
   look: ['PersistentVolume/{volume} spec.claimRef', 'PersistentVolume/{volume} status.phase']
   run:
   - {changes: 'kubectl patch pv {volume} --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain","claimRef":{"uid":null,"resourceVersion":null}}}''', if: 'if no other PVC uses the volume'}

@@ -72,7 +72,7 @@ messages:
 - id: rook-pool-cannot-deleted-because-not-empty-dependents
   says: 'pool "{pool}" cannot be deleted because it is not empty or has dependents'
   means: the CephBlockPool {pool} is being deleted, but it still contains volume images
-  cure: Delete the PVCs and snapshots that use the pool; the deletion then completes. Images that no PersistentVolume names any more show up in "rbd ls {pool}" and "rbd trash ls {pool}"; delete those by hand only after checking each.
+  cure: 'If the deletion was a mistake, delete nothing, and follow "Restoring CRDs After Deletion" of the disaster recovery guide. Only if nobody needs the data, delete the PVCs and snapshots that use the pool, then what "rbd ls {pool}" and "rbd trash ls {pool}" still list.'
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd ls -l {pool}'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd trash ls {pool}'}
@@ -83,7 +83,7 @@ messages:
   releases: 'rook >=1.17.0, rook <1.17.8'
   lasts: true
   means: the pool {pool} still holds volume images, or it no longer exists in Ceph, which this Rook version treats as the same
-  cure: 'Check with "ceph osd pool ls" whether {pool} is there. If it is not, no data is left: upgrade Rook to 1.17.8 or later, or remove the finalizer from the CephBlockPool. If it is, delete the PVCs and snapshots that use it; the deletion then completes.'
+  cure: 'If the deletion was a mistake, delete nothing, and follow "Restoring CRDs After Deletion" of the disaster recovery guide. Only if nobody needs the data, delete the PVCs and snapshots that use the pool. If "ceph osd pool ls" no longer lists {pool}, upgrade Rook to 1.17.8 or later, or remove the finalizer from the CephBlockPool.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.17.8', if: 'if Ceph has no pool {pool}, on Rook 1.17, without Helm'}
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"metadata":{"finalizers":null}}''', if: 'instead, only if Ceph has no pool {pool}'}

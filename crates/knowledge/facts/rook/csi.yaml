@@ -622,7 +622,7 @@ messages:
   - 'waiting for csi volume attachments in cluster "{name}" to be cleaned up'
   - 'waiting for volume attachments in cluster "{name}" to be cleaned up'
   means: the CephCluster is being deleted, but PersistentVolumes of this cluster still exist
-  cure: 'Delete the PVCs that use its StorageClasses, then the PersistentVolumes; the deletion then continues. If the volumes hold wanted data, stop here: the cluster still runs, and the disaster recovery guide shows how to bring a deleted CephCluster back.'
+  cure: 'If the deletion was a mistake, delete nothing, and follow "Restoring CRDs After Deletion" of the disaster recovery guide. Only if nobody needs the data, delete the PVCs that use its StorageClasses, then the PersistentVolumes.'
   seen:
   - 'failed to clean up CephCluster "rook-ceph/rook-ceph": failed to check if volumes exist for CephCluster in namespace "rook-ceph": waiting for csi volume attachments in cluster "rook-ceph" to be cleaned up'
   - 'failed to check if volumes exist. waiting for volume attachments in cluster "rook-ceph" to be cleaned up.'

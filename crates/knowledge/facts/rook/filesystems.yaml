@@ -59,7 +59,7 @@ messages:
 - id: rook-delete-ceph-filesystem-subvolume-group-remove
   says: 'failed to delete ceph filesystem subvolume group "{group}", remove the subvolumes first'
   means: the CephFilesystemSubVolumeGroup {group} is being deleted, but it still contains volumes
-  cure: 'Delete the PVCs and snapshots of CephFS that use this group; the deletion then completes automatically. Subvolumes that no PersistentVolume names any more stay until they are removed by hand: list them, and remove only those whose files nobody needs.'
+  cure: 'If the deletion was a mistake, delete nothing, and follow "Restoring CRDs After Deletion" of the disaster recovery guide. Only if nobody needs the data, delete the PVCs and snapshots that use this group, then the subvolumes that are left.'
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs subvolume ls {filesystem} --group_name {group}'}
   seen: 'failed to delete ceph filesystem subvolume group "group-a", remove the subvolumes first: exit status 39'

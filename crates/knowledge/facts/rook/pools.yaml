@@ -45,7 +45,7 @@ messages:
 - id: rook-contains-images-snapshots-cannot-deleted
   says: 'contains images or snapshots and cannot be deleted'
   means: the pool or rados namespace is being deleted, but volumes or snapshots still are in it
-  cure: 'Delete the PVCs, snapshots and PersistentVolumes that use it; the deletion then completes automatically. To keep the data, leave them: nothing is removed as long as they exist.'
+  cure: 'If the deletion was a mistake, delete nothing, and follow "Restoring CRDs After Deletion" of the disaster recovery guide. Only if nobody needs the data, delete the PVCs, snapshots and PersistentVolumes that use it.'
   seen: 'pool "replicapool" contains images or snapshots and cannot be deleted'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/pool.go
 - id: rook-create-erasure-profile-pool-exit-status-22
@@ -413,7 +413,7 @@ messages:
 - id: rook-pool-contains-images-snapshots
   says: pool "{pool}" contains images/snapshots
   means: the pool {pool} is being deleted, but RBD images or snapshots still are in it, so Rook keeps it
-  cure: 'Delete what still uses the pool {pool}: VolumeSnapshots, PVCs and released PersistentVolumes, then images that are left ("rbd rm", "rbd trash purge"). Rook then deletes the pool automatically. To keep the data, leave it as it is: nothing is removed.'
+  cure: 'If the deletion was a mistake, delete nothing, and follow "Restoring CRDs After Deletion" of the disaster recovery guide. Only if nobody needs the data, delete the VolumeSnapshots, PVCs and released PersistentVolumes of pool {pool}, then images that are left ("rbd rm", "rbd trash purge").'
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd ls -l {pool}'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd trash ls {pool}'}

@@ -6,7 +6,7 @@ use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Text};
 use crate::checks::common::failures::innermost;
 use crate::checks::common::findings::{class_objects, name_some};
 use crate::checks::common::known::is_name;
-use crate::checks::common::operator::{OPERATOR, OPERATOR_CONFIG, operator_log};
+use crate::checks::common::operator::{OPERATOR, OPERATOR_CONFIG, operator_log, restart};
 use crate::checks::common::storage_class::recreate_class;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Log, LogLine, Select, Settled, Unknown, Why, both};
@@ -104,6 +104,8 @@ fn findings(facts: &Facts<'_>, gaps: &mut Vec<Unknown>) -> Result<Vec<Finding>, 
         let waiting = Waiting { claim, class, store, said: log.and_then(|(pod, log)| said(claim, pod, log)) };
         let is_ignored = is_unserved && lost.is_none() && !lacks_store && claim.status.phase.is_empty();
         let (why, cure) = lost.unwrap_or_else(|| judged(&waiting, answers.as_deref(), stores));
+        let restore = class.filter(|_| is_ignored).and_then(|class| restore_provisioner(class, claims, home));
+        let (is_ignored, cure) = (is_ignored && restore.is_none(), restore.unwrap_or(cure));
         let (_, cure, group) = groups.entry((name, why.english())).or_insert_with(|| (why, cure, Vec::new()));
         if is_ignored && group.len() < RECREATED {
             *cure = cure.clone().step(recreate_obc(claim));
@@ -112,6 +114,18 @@ fn findings(facts: &Facts<'_>, gaps: &mut Vec<Unknown>) -> Result<Vec<Finding>, 
     }
     let findings = groups.into_values().filter_map(|(why, cure, group)| finding(&why, cure, &group));
     Ok(findings.collect())
+}
+
+/// If OBCs were bound under the class's provisioner, it is the operator that has changed, not the class.
+fn restore_provisioner(class: &StorageClass, obcs: &[BucketClaim], ns: &str) -> Option<Remedy> {
+    let label = class.provisioner.replace('/', "-");
+    let mut bound =
+        obcs.iter().filter(|it| it.status.phase == "Bound" && it.spec.storage_class_name == class.metadata.name);
+    bound.any(|it| it.metadata.labels.get("bucket-provisioner") == Some(&label)).then(|| {
+        Remedy::proved(say!("keep the StorageClass, which has Bound OBCs. Restore ROOK_OBC_WATCH_OPERATOR_NAMESPACE and ROOK_OBC_PROVISIONER_NAME_PREFIX (Helm: enableOBCWatchOperatorNamespace, obcProvisionerNamePrefix), so that the operator serves {} again", class.provisioner))
+        .step(Command::changes(format!("kubectl -n {ns} edit configmap {OPERATOR_CONFIG}")).when("unless another operator serves this class"))
+        .step(restart(ns).after_that())
+    })
 }
 
 /// The operator does not retry an OBC of a provisioner that it does not serve. Without a phase it has no bucket to lose.

@@ -1,4 +1,5 @@
 use super::support::gateways::{SAMPLE, ready_gateway};
+use super::support::{closed_port, dns_name};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Text};
 use crate::checks::common::inspections;
@@ -20,6 +21,7 @@ check! {
     /// # What it looks at
     /// One anonymous HEAD request from the operator's pod to each URL in `status.info` of a CephObjectStore whose gateway is Ready. If
     /// it fails: the Service, and `spec.hosting.advertiseEndpoint`.
+    /// After a 404, `rgw_dns_name`. After a change of the port, whether the pods of older OBCs have sent a request since.
     ///
     /// # Why it matters
     /// Rook gives these URLs to every client. The gateway's probe bypasses DNS and the Service, so it stays Ready.
@@ -58,11 +60,17 @@ pub fn of_store(facts: &Facts<'_>, store: &ObjectStore) -> Result<Option<Finding
     let operator = operators.iter().find(|row| row.is_well() && !urls.is_empty());
     let operator = operator.ok_or_else(|| Gap::NotOffered("no S3 endpoint was tried".into()))?;
     for url in urls {
-        if let Some(error) = error(facts.request(operator, url)?) {
+        let result = facts.request(operator, url)?;
+        if let Some(error) = error(result) {
             return finding(facts, store, facts.pod(&gateway.ns, &gateway.name)?, url, &error).map(Some);
         }
+        if result.status == 404
+            && let Some(finding) = dns_name::finding(&facts.fresh(), store, url)?
+        {
+            return Ok(Some(finding));
+        }
     }
-    Ok(None)
+    closed_port::finding(&facts.fresh(), store)
 }
 
 /// A scheme, a host and a port, and nothing else.

@@ -1,7 +1,7 @@
 use std::collections::BTreeMap;
 
 use super::bucket_quota_reached::{USABLE, of_obc, sample};
-use super::support::gateways::{SAMPLE, ready_gateway, requests};
+use super::support::gateways::{SAMPLE, ready_gateway, requests, store_of};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Text};
 use crate::checks::common::age::older;
@@ -14,6 +14,7 @@ use crate::facts::{Facts, Gap, Select, Settled, Why, both, kinds, known, optiona
 use crate::objects::object_bucket::BucketClaim;
 use crate::objects::rook::StoreUser;
 use crate::shell::Command;
+use crate::state::State;
 use crate::status::refused_clients;
 use crate::{say, time};
 
@@ -25,6 +26,7 @@ check! {
     /// Up to eight S3 users: those whose last request in a gateway's log got 403, then CephObjectStoreUsers with quotas. It reads
     /// whether each is suspended, and compares its buckets with its own quota and theirs. A 403 alone is reported
     /// only if a pod with the Secret of an OBC has got nothing else for 15 seconds.
+    /// The same goes for server errors, and for uploads that get 404 or 405.
     /// Of a user with more than 20 buckets, only the total is compared.
     ///
     /// # Why it matters
@@ -78,13 +80,24 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 /// The OBCs whose own pods are always refused.
 fn refused_obcs(facts: &Facts<'_>) -> Result<Vec<Finding>, Gap> {
     let mut findings = Vec::new();
-    for (pod, status) in refused_clients(facts)? {
-        let mut obcs = facts.list::<BucketClaim>(None, Select::all())?.iter().map(|it| &it.metadata);
-        let Some(obc) = obcs.find(|it| it.namespace == pod.metadata.namespace && pod.uses_secret(&it.name)) else {
+    for (pod, code, status) in refused_clients(facts)? {
+        let mut obcs = facts.list::<BucketClaim>(None, Select::all())?.iter();
+        let Some(obc) =
+            obcs.find(|it| it.metadata.namespace == pod.metadata.namespace && pod.uses_secret(&it.metadata.name))
+        else {
             continue;
         };
+        let (store, obc) = (optional(store_of(&facts.fresh(), obc))?.flatten(), &obc.metadata);
         let object = ObjectRef::of::<BucketClaim>(obc);
         let summary = say!("{} is {}", object, status.state);
+        if code != 403 {
+            let summary = say!("the S3 requests of pod {} for {} get {}", pod.metadata.name, object, u32::from(code));
+            let remedy = Remedy::open(say!("read the S3 error in the logs of the pod and of the gateway"));
+            let (ns, finding) = (&facts.cluster()?.ns, Finding { summary, remedy, ..failed::finding(object, status) });
+            let store = store.map(|it| ObjectRef::new(kinds::OBJECT_STORE, ns, it));
+            findings.push(finding.also(store).denies(State::Bound));
+            continue;
+        }
         let remedy = Remedy::open(say!(
             "read the S3 error in the pod's log. If it is InvalidAccessKeyId or SignatureDoesNotMatch, put the current key of the bucket's owner into Secret {}, and restart the pod",
             obc.name

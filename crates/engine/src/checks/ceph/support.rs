@@ -1,8 +1,10 @@
 //! Code for this area's checks that is not itself a check.
 
 pub(crate) mod bad_replica;
+pub(crate) mod closed_port;
 pub(crate) mod crowded;
 pub(crate) mod dashboard_services;
+pub(crate) mod dns_name;
 pub(crate) mod gateway_port;
 #[doc(hidden)]
 pub mod gateways;

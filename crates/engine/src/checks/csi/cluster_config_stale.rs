@@ -8,7 +8,7 @@ use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity, Text};
 use crate::checks::common::csi_plugins::{Plugin, plugins};
 use crate::checks::common::findings::{about, class_objects, grouped};
-use crate::facts::{Facts, Gap, both, kinds, masked};
+use crate::facts::{Facts, Gap, both, kinds, masked, optional};
 use crate::lang::listed;
 use crate::objects::address::is_masked;
 use crate::objects::ceph::host;
@@ -131,7 +131,14 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let served: Vec<&StorageClass> = served.collect();
     // Rook before 1.18 names the entry of the other layout after the CephCluster.
     let own = entries.iter().find(|entry| entry.id == cluster.ns || entry.id == cluster.name);
-    let mut findings = without_entry(&object, &layout, &entries, &served, &cluster.ns);
+    let mut findings = without_entry(&object, &layout, &entries, &served, (&cluster.ns, own.is_some()));
+    if let Some(finding) = findings.iter_mut().find(|it| it.detail.as_ref() == Some(&cluster.ns))
+        && own.is_none()
+        && layout == CSI_OPERATOR
+        && optional(facts.whole(kinds::CLIENT_PROFILE, &cluster.operator_ns, &cluster.ns))? == Some(None)
+    {
+        finding.summary = say!("{}: {}", finding.summary, say!("{} {} does not exist", "ClientProfile", cluster.ns));
+    }
     if let Some(own) = own {
         let stale = own.stale(&endpoints);
         if !stale.is_empty() || own.monitors.is_empty() {
@@ -250,7 +257,7 @@ fn without_entry(
     layout: &Layout,
     entries: &[Entry],
     served: &[&StorageClass],
-    own: &str,
+    (own, has_own): (&str, bool),
 ) -> Vec<Finding> {
     let known = match entries {
         [] => say!("none"),
@@ -262,7 +269,11 @@ fn without_entry(
         let names = listed(class_objects(classes.iter().copied()));
         let summary = say!("{} has clusterID {}, which CSI has no configuration for (known: {})", names, id, known);
         let advice = match entries {
-            [only] => say!(
+            // The other entries are of other clusters, subvolume groups or RADOS namespaces.
+            _ if id == own && !has_own => say!(
+                "restart the operator, which configures it again. Keep the StorageClass: its clusterID is that of this cluster"
+            ),
+            [only] if has_own => say!(
                 "recreate the StorageClass with clusterID {}, the only one CSI knows: its parameters are immutable; if {} is correct, restart the operator, which configures it",
                 only.id,
                 id

@@ -3,7 +3,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::support::errors::{Cause, restart_plugin};
 use super::support::events::{is_of, pvcs_named};
 use super::support::pending_pvcs::{is_provisioner_denied, is_waiting};
-use super::support::{class_missing, copied, old_provisioner, pool_tags, provisioner_unknown, rejected_key, way};
+use super::support::{
+    class_missing, copied, old_provisioner, pool_tags, prebound, provisioner_unknown, rejected_key, way,
+};
 use super::{ceph_classes, claim_place, driver_object, filesystem};
 use crate::activity::recovering;
 use crate::check;
@@ -11,10 +13,10 @@ use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severi
 use crate::checks::common::findings::{about, class_objects, name_some};
 use crate::checks::common::refusal::{granted, refusal, unbound};
 use crate::checks::common::rules;
-use crate::facts::{Cluster, Facts, Gap, OPEN_AT_MOST, Select, Unknown, both, optional};
+use crate::facts::{Cluster, Facts, Gap, OPEN_AT_MOST, Unknown, both, optional};
 use crate::lang;
 use crate::objects::kube::{Claim, Event, StorageClass};
-use crate::status::{Phase, status};
+use crate::status::{Phase, pvc_events, status};
 use crate::subject::Subject;
 use crate::{say, time};
 
@@ -71,8 +73,7 @@ fn pending<'s>(facts: &Facts<'s>) -> Result<(Vec<Waiting<'s>>, usize, Vec<Unknow
     let waiting = pvcs.filter_map(|pvc| Some((pvc, *classes.get(pvc.spec.storage_class_name.as_str())?)));
     let waiting = waiting.filter(|(pvc, class)| is_waiting(pvc, class));
     let read = facts.each(waiting, |facts, (pvc, class)| {
-        let about = format!("involvedObject.kind=PersistentVolumeClaim,involvedObject.name={}", pvc.metadata.name);
-        let events = facts.list::<Event>(Some(&pvc.metadata.namespace), Select::field(about));
+        let events = pvc_events(facts, &pvc.metadata);
         let (events, status) = both(events, status(facts, &Subject::of::<Claim>(&pvc.metadata)))?;
         // A provisioner that the API server denies may not even create an Event.
         Ok((
@@ -99,6 +100,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let mut findings = old_provisioner::findings(facts, rows, &mut gaps)?;
     findings.extend(provisioner_unknown::findings(facts, rows, &mut gaps)?);
     findings.extend(class_missing::findings(facts, rows, &mut gaps)?);
+    findings.extend(prebound::findings(facts, rows, &mut gaps)?);
     for ((driver, cause), group) in &groups {
         let filesystems = group.iter().filter_map(|waiting| filesystem(ns, waiting.class));
         let Some(finding) = finding(facts.cluster()?, driver, *cause, group, unopened) else { continue };

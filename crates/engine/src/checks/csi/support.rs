@@ -26,6 +26,7 @@ pub(crate) mod own_config;
 pub mod pending_pvcs;
 pub(crate) mod pool_tags;
 pub mod ports;
+pub(crate) mod prebound;
 pub(crate) mod provisioner_unknown;
 pub(crate) mod pv_parameters;
 pub(crate) mod rbd_image;

@@ -3,15 +3,16 @@ use jiff::SignedDuration;
 use super::support::restore;
 use super::support::stuck_finalizer::stuck;
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Text};
+use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity, Text};
 use crate::checks::common::age::{ago, older};
 use crate::checks::common::failures::{Said, newest, said};
 use crate::checks::common::operator::operator_log;
-use crate::facts::{Facts, Gap, Settled, both, kinds, known};
+use crate::facts::{Facts, Gap, Settled, both, kinds, known, optional};
 use crate::lang::cause;
-use crate::objects::kube::{Definition, Meta, condition};
+use crate::objects::kube::{Definition, Event, Meta, condition};
 use crate::objects::rook::{BlockPool, CephCluster, Filesystem, ObjectStore};
 use crate::say;
+use crate::shell::Command;
 use crate::state::State;
 use crate::time;
 
@@ -55,13 +56,14 @@ check! {
 /// Time allowed for dependents that are deleted along with it.
 const BLOCKED_PATIENCE: SignedDuration = SignedDuration::from_mins(1);
 const BLOCKED: &str = "will not be deleted until all dependents are removed";
+const NOT_EMPTY: &str = "cannot be deleted because it is not empty";
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let (cluster, events) = both(facts.ceph_cluster(), facts.cluster_events().settled())?;
     let mut gaps = Vec::new();
     let events = known(events, &mut gaps).unwrap_or_default();
     known(operator_log(facts).settled()?, &mut gaps);
-    let said = newest(said(facts, events, BLOCKED)?);
+    let said = newest([said(facts, events, BLOCKED)?, pools_in_use(facts, events)?].concat());
     let (own, others): (Vec<Said<'_>>, Vec<Said<'_>>) = said.into_iter().partition(|said| said.kind == "CephCluster");
     let others = others.into_iter().filter(|said| !older(facts, said.last, time::EVENT_REPEAT));
     let ns = facts.cluster()?.ns.as_str();
@@ -80,6 +82,16 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let stuck = facts.each([()], |facts, ()| stuck(facts, cluster))?;
     findings.extend(stuck.seen.into_iter().filter_map(|(_, finding)| finding));
     Ok(Answered::judged(findings).blind(others.blind).blind(stuck.blind).blind(gaps))
+}
+
+/// Before 1.17.8, Rook logs the same about a pool that Ceph no longer has.
+fn pools_in_use<'s>(facts: &Facts<'s>, events: &'s [Event]) -> Result<Vec<Said<'s>>, Gap> {
+    let mut errors = said(facts, events, NOT_EMPTY)?;
+    let pools = if errors.is_empty() { None } else { optional(facts.fresh().pools())? };
+    errors.retain(|it| {
+        pools.into_iter().flatten().any(|pool| it.words.contains(&format!("\"{}\" {NOT_EMPTY}", pool.pool_name)))
+    });
+    Ok(errors)
 }
 
 /// The object the operator names, as it is now.
@@ -149,6 +161,9 @@ fn definition_leaves(facts: &Facts<'_>, cluster: &CephCluster) -> Result<Option<
 
 /// `CephBlockPool: [rbd], CephFilesystem: [cephfs]`, as the operator lists them.
 fn dependents(message: &str) -> Text {
+    if message.contains(NOT_EMPTY) {
+        return say!("it still has images, snapshots or dependent resources");
+    }
     let listed = message.split_once(BLOCKED).map_or("", |(_, rest)| rest.trim_start_matches([':', ' ']));
     if listed.is_empty() { say!("it is waiting for its dependents") } else { say!("it is waiting for {}", listed) }
 }
@@ -162,5 +177,17 @@ fn finding(facts: &Facts<'_>, object: ObjectRef, meta: &Meta, why: Text, evidenc
     ));
     let stamp =
         Evidence::field(&object, "metadata.deletionTimestamp", since.map_or_else(String::new, |at| at.to_string()));
-    Finding::warning(object, summary, remedy).since(since).evidence([stamp.at(since), evidence])
+    let (severity, remedy) = forced(&object, meta).map_or((Severity::Warning, remedy), |it| (Severity::Critical, it));
+    Finding::new(severity, object, summary, remedy).since(since).evidence([stamp.at(since), evidence])
+}
+
+/// With this annotation, the block protects nothing.
+fn forced(ObjectRef { kind, namespace: ns, name, .. }: &ObjectRef, meta: &Meta) -> Option<Remedy> {
+    const FORCE: &str = "rook.io/force-deletion";
+    let is_forced = meta.annotations.get(FORCE).is_some_and(|it| it.eq_ignore_ascii_case("true"));
+    (is_forced && kind == kinds::BLOCK_POOL.kind).then(|| {
+        Remedy::proved(say!("{} is set, so a cleanup Job deletes its images. If that is a mistake, remove the annotation and delete the Job at once, then restore the resource", FORCE))
+            .step(Command::changes(format!("kubectl -n {ns} annotate cephblockpool {name} {FORCE}-")).when("if it was a mistake"))
+            .step(Command::disrupts(format!("kubectl -n {ns} delete job cleanup-cephblockpool-{name}")).after_that())
+    })
 }

@@ -28,7 +28,7 @@ pub(crate) fn is_waiting(pvc: &Claim, class: &StorageClass) -> bool {
     let waits_for_pod = class.volume_binding_mode == "WaitForFirstConsumer"
         && !pvc.metadata.annotations.contains_key("volume.kubernetes.io/selected-node");
     let gone = pvc.metadata.deletion_timestamp.is_some();
-    pvc.status.phase == "Pending" && !waits_for_pod && !gone
+    pvc.status.phase == "Pending" && pvc.spec.volume_name.is_empty() && !waits_for_pod && !gone
 }
 
 /// Whether the provisioner has logged a denial since the PVC was created. Only read for a PVC that would otherwise get more time.

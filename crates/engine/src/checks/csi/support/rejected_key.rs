@@ -38,7 +38,7 @@ pub(crate) fn explain(cluster: &Cluster, group: &[Waiting<'_>], finding: Finding
         quoted(name)
     );
     let remedy = Remedy::proved(say!(
-        "put the key of the Secret's Ceph user into it: Rook does not manage this Secret. Pending PVCs are then retried automatically"
+        "put the key of the Secret's Ceph user into it: Rook does not manage this Secret. Pending PVCs are then retried automatically. The user in the Secret must not have the prefix client"
     ))
     .step(Command::changes(write).when("with the user that the Secret names"));
     let object = ObjectRef::of::<StorageClass>(&class.metadata);

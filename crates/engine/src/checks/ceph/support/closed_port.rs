@@ -1,0 +1,95 @@
+//! Clients that have not followed a gateway to its new port. Rook updates the Service at once, but not the ConfigMaps of OBCs.
+
+use std::collections::BTreeSet;
+
+use jiff::Timestamp;
+
+use super::gateways::{Logged, SAMPLE, clients, requests, store_of};
+use crate::check::{Finding, ObjectRef, Remedy};
+use crate::checks::common::findings::name_some;
+use crate::checks::common::gateway_logs;
+use crate::checks::common::operator::restart;
+use crate::facts::{Facts, Gap, Select, both, kinds};
+use crate::objects::kube::Pod;
+use crate::objects::object_bucket::BucketClaim;
+use crate::objects::rook::{Gateway, ObjectStore};
+use crate::reads::Reads;
+use crate::shell::Command;
+use crate::{changes, say, time};
+
+pub(crate) fn finding(facts: &Facts<'_>, store: &ObjectStore) -> Result<Option<Finding>, Gap> {
+    let (Gateway { port, secure_port, .. }, mut reads) = (&store.spec.gateway, Reads::default());
+    let changes = changes::logged::changes(facts, &[(kinds::OBJECT_STORE, &store.metadata)], &mut reads);
+    for change in reads.finish(changes)?.iter().filter(|it| time::older(facts, Some(it.at), time::FIRST_RETRIES * 2)) {
+        let closed = change
+            .fields
+            .iter()
+            .filter(|it| {
+                !it.is_correction && ["spec.gateway.port", "spec.gateway.securePort"].contains(&it.path.as_str())
+            })
+            .filter_map(|it| u16::try_from(it.values.old.as_u64()?).ok())
+            .find(|old| ![0, *port, *secure_port].contains(old));
+        let Some(closed) = closed else { continue };
+        let pods = silent_clients(facts, store, change.at)?;
+        if pods.is_empty() {
+            continue;
+        }
+        let names: Vec<ObjectRef> = pods.iter().copied().map(ObjectRef::pod).collect();
+        let restarts: BTreeSet<String> = pods
+            .iter()
+            .filter_map(|pod| {
+                let (kind, name) =
+                    pod.workload().filter(|(kind, _)| ["Deployment", "StatefulSet", "DaemonSet"].contains(kind))?;
+                Some(format!("kubectl -n {} rollout restart {} {name}", pod.metadata.namespace, kind.to_lowercase()))
+            })
+            .collect();
+        let summary =
+            say!("the S3 gateway's log has no request of {} since port {} was closed", name_some(&names, 0), closed);
+        // A rollback would cut off the clients that have moved, so it must not be the first choice.
+        let is_adopted = split_requests(facts, change.at)?.1.iter().any(|it| it.request.user != "anonymous");
+        let restart = restart(&facts.cluster()?.operator_ns);
+        let remedy = Remedy::proved(say!("restart the operator, which updates BUCKET_PORT in the ConfigMaps of OBCs. Then restart the clients, and update those that have the port in their own configuration. Check the result in their logs: this finding ends with the operator's restart"))
+            .step(if is_adopted { restart } else { restart.when("to keep the new port") })
+.steps(restarts.into_iter().map(|it| Command::disrupts(it).when("when its ConfigMap has the new port")));
+        let finding = Finding::warning(ObjectRef::of::<ObjectStore>(&store.metadata), summary, remedy);
+        let finding = finding.detail("closed-port").since(Some(change.at)).evidence([change.evidence()]);
+        return Ok(Some(finding.lacks(Some(&[]))));
+    }
+    Ok(None)
+}
+
+/// The clients that got their endpoint before this time, and have sent no request after it.
+fn silent_clients<'s>(facts: &Facts<'s>, store: &ObjectStore, since: Timestamp) -> Result<Vec<&'s Pod>, Gap> {
+    let (obcs, _) = both(facts.list::<BucketClaim>(None, Select::all()), facts.storage_classes())?;
+    let older = obcs.iter().filter(|it| {
+        it.metadata.creation_timestamp < Some(since)
+            && store_of(facts, it).is_ok_and(|it| it == Some(&store.metadata.name))
+    });
+    let (read, logs) =
+        both(facts.each(older.take(SAMPLE), |facts, obc| clients(facts, obc)), gateway_logs::read(facts))?;
+    if let Some(unknown) = read.blind.into_iter().chain(logs.blind).next() {
+        return Err(Gap::Unknown(unknown));
+    }
+    let (earlier, later) = split_requests(facts, since)?;
+    let pods = read.seen.iter().flat_map(|(obc, pods)| pods.iter().map(move |pod| (obc, pod)));
+    let silent = pods.filter(|(obc, pod)| {
+        let is_own =
+            |it: &Logged<'_>| it.request.address == pod.status.pod_ip || it.request.user.ends_with(&obc.metadata.uid);
+        // The change may have restarted the gateway, and ended its log.
+        let has_old_port =
+            pod.metadata.creation_timestamp < Some(since) && time::is_within(facts, Some(since), time::RECOVERY);
+        (has_old_port || earlier.iter().any(is_own)) && !later.iter().any(is_own)
+    });
+    Ok(silent.map(|(_, pod)| *pod).collect())
+}
+
+/// The requests of clients before and after the Service has followed a change. The operator also acts as an OBC's user.
+fn split_requests<'s>(facts: &Facts<'s>, changed: Timestamp) -> Result<(Vec<Logged<'s>>, Vec<Logged<'s>>), Gap> {
+    let (all, operators) = both(requests(facts), facts.operator_pods())?;
+    let is_client =
+        |it: &Logged<'_>| it.request.address != "127.0.0.1" && operators.iter().all(|pod| pod.ip != it.request.address);
+    Ok(all
+        .into_iter()
+        .filter(is_client)
+        .partition(|it| it.at.is_none_or(|at| at.duration_since(changed) <= time::FIRST_RETRIES)))
+}
