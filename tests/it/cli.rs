@@ -279,19 +279,20 @@ fn the_first_screen_has_room_for_cause_and_cure() {
     for (example, cause, next) in [
         ("story5-kubeovn-after-reboot", "ash-w2", "fix OVN007"),
         ("story7-mon-down-one", "agate-3 is cordoned", "fix NODE011"),
-        ("story4c-quorum-lost", "marl-1 is not Ready", "fix NODE001"),
-        ("story2-csiaddons-9070-pending", "port 9070", "fix CSI004"),
+        ("story4c-quorum-lost", "marl-1 is not Ready", "explain NODE001"),
+        ("story2-csiaddons-9070-pending", "port 9070", "explain CSI004"),
         ("story4b-cold-start", "cold start", "explain NODE003"),
     ] {
         let page = stdout(&run(&["--example", example]));
         let rows = |text: &str| text.lines().map(|line| textwrap::core::display_width(line).div_ceil(80).max(1)).sum();
+        // Between these, a page that has scrolled repeats its cause.
+        let (body, last) = (page.rsplit_once("\n\n").unwrap().0, page.lines().last().unwrap());
         let (head, all): (usize, usize) = (
             rows(page.split("WHAT FOLLOWS").next().unwrap()),
-            rows(&page.replace(&format!(" --example {example}"), "")),
+            rows(&format!("{body}\n\n{last}").replace(&format!(" --example {example}"), "")),
         );
         assert!(head <= 23 && all <= 30, "{head} and {all} rows:\n{page}");
         assert!(page.lines().take(4).collect::<String>().contains(cause), "{page}");
-        let last = page.lines().last().unwrap();
         // A page is about no cluster.
         let again = if next.starts_with("fix") { format!(" --example {example}") } else { String::new() };
         assert!(last.ends_with(&format!("Next: kubectl rookdoctor {next}{again}")), "{last}");
@@ -669,7 +670,7 @@ fn the_catalogue_and_each_page_can_be_read() {
     assert_eq!(run(&["explain", "NET007"]).stdout, run(&["explain", "nad-default-route"]).stdout);
     let page = stdout(&run(&["explain", "net007"]));
     assert!(page.lines().take(24).any(|line| line == "Fix"), "{page}");
-    assert!(stdout(&run(&["explain", "NET"])).contains("NET007 nad-default-route"));
+    assert!(stdout(&run(&["explain", "NET"])).contains("NET007   nad-default-route"));
     let health_code = stdout(&run(&["explain", "pool_app_not_enabled"]));
     assert!(health_code.contains("CEPH002 pool-application-missing"), "{health_code}");
     for part in

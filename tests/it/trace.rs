@@ -288,8 +288,9 @@ fn the_command_says_what_it_means_in_its_exit_status_and_its_report() {
     let report: Value = serde_json::from_slice(&waits.stdout).unwrap();
     assert_eq!((waits.status.code(), &report["volumes"][0]["state"]), (Some(2), &json!("not-well")));
     assert!(report["volumes"][0]["because"][0].as_str().unwrap().starts_with("CSI004/"), "{report}");
-    let next = stdout(&trace("data-ledger-0", "story2-csiaddons-9070-pending", &["-n", "apps"]));
-    assert!(next.contains("fix CSI004") && !next.contains("-n apps"), "-n is not the CephCluster's: {next}");
+    let capture = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/data/real/client-profile-removed.tar.gz");
+    let next = stdout(&run(&["trace", "new", "-n", "default", "--bundle", capture]));
+    assert!(next.contains("fix CSI009") && !next.contains("-n default"), "-n is not the CephCluster's: {next}");
     for (typed, more, said) in [
         ("postgres-1", &[][..], "is called \"postgres-1\"; do you mean postgres-0"),
         ("node/birch-w9", &[], "do you mean birch-w"),

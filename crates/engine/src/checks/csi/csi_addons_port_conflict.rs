@@ -92,7 +92,7 @@ fn remedy(facts: &Facts<'_>, clash: &Clash<'_>, found: &Clashes<'_>) -> Result<R
             ns,
         ),
         Some((major, minor, patch)) => Remedy::proved(say!(
-            "upgrade Rook to v1.16.5, v1.17.0 or later: {} does not support CSIADDONS_RBD_PROVISIONER_PORT and CSIADDONS_CEPHFS_PROVISIONER_PORT. Then set them to free ports, {} and {} (second command), as they still default to 9070. Until then, disable CSI-Addons if it is not needed (first command)",
+            "upgrade Rook to v1.16.5, v1.17.0 or later: {} does not support CSIADDONS_RBD_PROVISIONER_PORT and CSIADDONS_CEPHFS_PROVISIONER_PORT. Then set them to {} and {}. Until then, disable CSI-Addons if it is not needed",
             format!("v{major}.{minor}.{patch}"),
             rbd,
             cephfs
