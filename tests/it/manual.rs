@@ -89,6 +89,7 @@ const ELSEWHERE: &[&str] = &[
     "CC_x86_64_unknown_linux_musl=musl-gcc cargo build",
     "docker build -f .ci/Containerfile",
     "rustup target add",
+    "UPDATE_OUTCOMES=1 cargo test",
     "UPDATE_SCREENS=1 cargo test",
 ];
 

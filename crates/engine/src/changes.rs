@@ -5,8 +5,7 @@
 pub(crate) mod ceph;
 mod classes;
 pub(crate) mod fields;
-mod go_cmp;
-pub(crate) mod logged;
+mod logged;
 mod objects;
 mod revisions;
 mod rewind;

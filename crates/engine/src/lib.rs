@@ -9,6 +9,7 @@
 //! - `time`: the deadlines and cadences that all checks share.
 //! - `reads`: independent reads, of which some may fail.
 //! - `components`: finds the operator, Ceph's daemons and the CSI drivers.
+//! - `spec_diffs`: the edits of Rook's resources that the operator has logged.
 //! - `references`: what names what, and the names that resolve to nothing.
 //! - [`subject`]: an object, daemon, pool or setting; and those that a finding or a message is about.
 //! - [`needs`]: what a subject depends on.
@@ -44,6 +45,7 @@ pub mod overview;
 pub mod reading;
 mod reads;
 pub mod references;
+mod spec_diffs;
 pub mod status;
 pub mod subject;
 pub mod suppress;

@@ -7,9 +7,10 @@ use jiff::SignedDuration;
 use serde_json::{Value, json};
 
 use super::fields::Path;
-use super::{Change, FIELDS, Field, Reads, Record, Subject, UNSET, fields, logged, revisions};
+use super::{Change, FIELDS, Field, Reads, Record, Subject, UNSET, fields, revisions};
 use crate::check::ObjectRef;
 use crate::checks::common::namespaces::system_namespaces;
+use crate::spec_diffs;
 
 use crate::facts::{Facts, Gap, Kind, Select, View, kinds};
 use crate::objects::ceph_csi::{CephConnection, ClientProfile, Driver};
@@ -38,8 +39,9 @@ pub(super) fn changes<'s>(
         objects.iter().flat_map(|&(kind, meta)| edits(meta).map(move |it| (kind, meta, it))).collect();
     writes.retain(|(kind, meta, write)| {
         let object = Subject::Object(ObjectRef::new(*kind, &meta.namespace, &meta.name));
-        let is_logged =
-            |it: &Change| it.subject == object && write.time.is_some_and(|at| at.duration_since(it.at) < logged::DELAY);
+        let is_logged = |it: &Change| {
+            it.subject == object && write.time.is_some_and(|at| at.duration_since(it.at) < spec_diffs::DELAY)
+        };
         !time::older(facts, write.time, OLDEST) && !logged.iter().any(is_logged)
     });
     writes.sort_by_key(|(.., write)| Reverse(write.time));
@@ -190,7 +192,7 @@ fn change(facts: &Facts<'_>, kind: Kind, meta: &Meta, write: &ManagedFields) -> 
         fields.retain(|it| !is_filled_in(it));
     }
     let record = match &fields[..] {
-        [only] if only.old.is_some() || !logged::is_logged(kind) => Record::OnlyManagedField,
+        [only] if only.old.is_some() || !spec_diffs::is_logged(kind) => Record::OnlyManagedField,
         _ => Record::ManagedFields,
     };
     let subject = Subject::Object(ObjectRef::new(kind, ns, name));

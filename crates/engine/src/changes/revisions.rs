@@ -4,11 +4,11 @@ use jiff::Timestamp;
 use serde_json::Value;
 
 use super::fields::Path;
-use super::logged::DELAY;
 use super::objects::{daemon_deployments, unavailable_deployments};
 use super::{Change, FIELDS, Field, Record, Rollback, Subject, fields};
 use crate::check::ObjectRef;
 use crate::checks::common::operator::OPERATOR;
+use crate::spec_diffs::DELAY;
 
 use crate::facts::{Facts, Gap, Kind, Select, both, kinds};
 use crate::hazard::{Hazard, is_daemon};

@@ -6,8 +6,8 @@ use serde_json::{Map, Value};
 
 use super::Field;
 use super::fields::{Path, differences};
-use super::go_cmp::{Go, NIL};
 use crate::checks::common::quantity::bytes;
+use crate::spec_diffs::go_cmp::{Go, NIL};
 
 /// Embedded structs, whose fields are those of their parent in JSON.
 const INLINE: [&str; 7] =
@@ -190,7 +190,7 @@ mod tests {
     use serde_json::json;
 
     use super::*;
-    use crate::changes::go_cmp::parse;
+    use crate::spec_diffs::go_cmp::parse;
 
     fn edit(mut spec: Value, lines: &[&str]) -> Vec<String> {
         let diff = parse(&[&["\u{a0}\u{a0}v1.Spec{", "  \t... // 4 identical fields"], lines, &["  }"]].concat());

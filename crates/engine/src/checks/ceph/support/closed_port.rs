@@ -5,32 +5,30 @@ use std::collections::BTreeSet;
 use jiff::Timestamp;
 
 use super::gateways::{Logged, SAMPLE, clients, requests, store_of};
-use crate::check::{Finding, ObjectRef, Remedy};
+use crate::check::{Evidence, Finding, ObjectRef, Remedy};
 use crate::checks::common::findings::name_some;
 use crate::checks::common::gateway_logs;
 use crate::checks::common::operator::restart;
+use crate::components::operator::operator_log;
 use crate::facts::{Facts, Gap, Select, both, kinds};
 use crate::objects::kube::Pod;
 use crate::objects::object_bucket::BucketClaim;
 use crate::objects::rook::{Gateway, ObjectStore};
-use crate::reads::Reads;
 use crate::shell::Command;
-use crate::{changes, say, time};
+use crate::spec_diffs::{self, Entry, go_cmp::Go};
+use crate::{say, time};
 
 pub(crate) fn finding(facts: &Facts<'_>, store: &ObjectStore) -> Result<Option<Finding>, Gap> {
-    let (Gateway { port, secure_port, .. }, mut reads) = (&store.spec.gateway, Reads::default());
-    let changes = changes::logged::changes(facts, &[(kinds::OBJECT_STORE, &store.metadata)], &mut reads);
-    for change in reads.finish(changes)?.iter().filter(|it| time::older(facts, Some(it.at), time::FIRST_RETRIES * 2)) {
-        let closed = change
-            .fields
-            .iter()
-            .filter(|it| {
-                !it.is_correction && ["spec.gateway.port", "spec.gateway.securePort"].contains(&it.path.as_str())
-            })
-            .filter_map(|it| u16::try_from(it.values.old.as_u64()?).ok())
-            .find(|old| ![0, *port, *secure_port].contains(old));
-        let Some(closed) = closed else { continue };
-        let pods = silent_clients(facts, store, change.at)?;
+    let Some((_, log)) = operator_log(facts)? else { return Ok(None) };
+    let Gateway { port, secure_port, .. } = store.spec.gateway;
+    let entries = spec_diffs::entries(&log.lines);
+    let edits = spec_diffs::of_object(facts, &entries, kinds::OBJECT_STORE, &store.metadata);
+    for field in ["Port", "SecurePort"] {
+        let Some((closed, at)) = original_port(&edits, field) else { continue };
+        if [0, port, secure_port].contains(&closed) || !time::older(facts, Some(at), time::FIRST_RETRIES * 2) {
+            continue;
+        }
+        let pods = silent_clients(facts, store, at)?;
         if pods.is_empty() {
             continue;
         }
@@ -46,16 +44,31 @@ pub(crate) fn finding(facts: &Facts<'_>, store: &ObjectStore) -> Result<Option<F
         let summary =
             say!("the S3 gateway's log has no request of {} since port {} was closed", name_some(&names, 0), closed);
         // A rollback would cut off the clients that have moved, so it must not be the first choice.
-        let is_adopted = split_requests(facts, change.at)?.1.iter().any(|it| it.request.user != "anonymous");
+        let is_adopted = split_requests(facts, at)?.1.iter().any(|it| it.request.user != "anonymous");
         let restart = restart(&facts.cluster()?.operator_ns);
         let remedy = Remedy::proved(say!("restart the operator, which updates BUCKET_PORT in the ConfigMaps of OBCs. Then restart the clients, and update those that have the port in their own configuration. Check the result in their logs: this finding ends with the operator's restart"))
             .step(if is_adopted { restart } else { restart.when("to keep the new port") })
-.steps(restarts.into_iter().map(|it| Command::disrupts(it).when("when its ConfigMap has the new port")));
+            .steps(restarts.into_iter().map(|it| Command::disrupts(it).when("when its ConfigMap has the new port")));
         let finding = Finding::warning(ObjectRef::of::<ObjectStore>(&store.metadata), summary, remedy);
-        let finding = finding.detail("closed-port").since(Some(change.at)).evidence([change.evidence()]);
+        let addresses =
+            names.iter().zip(&pods).map(|(name, pod)| Evidence::field(name, "status.podIP", &pod.status.pod_ip));
+        let finding = finding.detail("closed-port").since(Some(at)).evidence(addresses.take(2));
         return Ok(Some(finding.lacks(Some(&[]))));
     }
     Ok(None)
+}
+
+/// The port before the first of these edits, and when it was last changed to another. A port in between may have been a mistake.
+fn original_port(newest_first: &[&Entry<'_>], field: &str) -> Option<(u16, Timestamp)> {
+    let mut changes = newest_first.iter().filter_map(|it| {
+        let [old, new] = it.diff.each_ref().map(|spec| match spec.field("Gateway")?.field(field)? {
+            Go::Scalar(port) => u16::try_from(port.as_u64()?).ok(),
+            _ => None,
+        });
+        Some((old.filter(|_| old != new)?, it.at))
+    });
+    let (original, _) = changes.clone().next_back()?;
+    changes.find(|(old, _)| *old == original)
 }
 
 /// The clients that got their endpoint before this time, and have sent no request after it.
@@ -92,4 +105,29 @@ fn split_requests<'s>(facts: &Facts<'s>, changed: Timestamp) -> Result<(Vec<Logg
         .into_iter()
         .filter(is_client)
         .partition(|it| it.at.is_none_or(|at| at.duration_since(changed) <= time::FIRST_RETRIES)))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::facts::LogLine;
+
+    #[test]
+    fn a_port_in_between_is_not_the_original() {
+        let original = |ports: &[u16]| {
+            let lines = ports.windows(2).zip(0..).flat_map(|(pair, second)| {
+                let head = r#"x I | ceph-spec: CR has changed for "s3". diff=  v1.ObjectStoreSpec{"#;
+                let (old, new) = (format!("- Port: {},", pair[0]), format!("+ Port: {},", pair[1]));
+                [head, "  Gateway: v1.GatewaySpec{", &old, &new, "  },", "  }"]
+                    .map(|text| LogLine { at: Timestamp::from_second(second).ok(), text: text.into() })
+            });
+            let lines: Vec<LogLine> = lines.collect();
+            original_port(&Vec::from_iter(&spec_diffs::entries(&lines)), "Port")
+                .map(|(port, at)| (port, at.as_second()))
+        };
+        assert_eq!(original(&[80]), None);
+        assert_eq!(original(&[80, 81, 80]), Some((80, 0)));
+        assert_eq!(original(&[80, 81, 82]), Some((80, 0)));
+        assert_eq!(original(&[80, 81, 80, 82]), Some((80, 2)));
+    }
 }

@@ -9,7 +9,7 @@ const ELIDED_ITEMS: usize = 4096;
 
 /// A Go value, as far as it was printed.
 #[derive(Clone, Debug, PartialEq)]
-pub(super) enum Go {
+pub(crate) enum Go {
     /// `nil` and `{}` are null.
     Scalar(Value),
     /// Without the fields that both sides share and that were left out.
@@ -20,10 +20,17 @@ pub(super) enum Go {
     Cut(char),
 }
 
-pub(super) const NIL: &Go = &Go::Scalar(Value::Null);
+impl Go {
+    pub fn field(&self, name: &str) -> Option<&Self> {
+        let Self::Struct(fields) = self else { return None };
+        fields.iter().find(|(it, _)| it == name).map(|(_, value)| value)
+    }
+}
+
+pub(crate) const NIL: &Go = &Go::Scalar(Value::Null);
 
 /// The old and the new value. Each line begins with a space, `-` or `+`.
-pub(super) fn parse(lines: &[&str]) -> Option<[Go; 2]> {
+pub(crate) fn parse(lines: &[&str]) -> Option<[Go; 2]> {
     let side = |other: char| {
         let mut tokens = Vec::new();
         for line in lines.iter().filter(|it| !it.starts_with(other)) {
