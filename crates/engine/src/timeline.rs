@@ -165,7 +165,8 @@ pub fn story(diagnosis: &Diagnosis) -> Story {
         return Story { blind: vec![nothing], ..Story::default() };
     }
     let view = facts.fresh();
-    let sources = Sources::read(&view);
+    let mut sources = Sources::read(&view);
+    sources.pods.retain(|pod| sources::is_notable(pod, findings));
     let (mut moments, undated) = events::moments(&sources);
     moments.extend(things::moments(&sources));
     moments.extend(changes::read(&facts).0.iter().map(|change| {

@@ -10,6 +10,8 @@ happens:
       /fsmap/by_rank: [{filesystem_id: 1, rank: 0, name: myfs-a, status: "up:active", gid: 35125}]
       /mgrmap/available: false
       /mgrmap/num_standbys: 0
+remove:
+- ceph/namespaces/rook-ceph/must_gather_commands_json_output/ceph_osd_df_--format_json-pretty
 expect:
   finds:
   - code: CEPH009

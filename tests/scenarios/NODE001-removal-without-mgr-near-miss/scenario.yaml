@@ -8,5 +8,7 @@ patch:
   merge:
     spec: {taints: [{key: node.kubernetes.io/out-of-service, value: nodeshutdown, effect: NoExecute}]}
     status: {conditions: [{type: Ready, status: Unknown, reason: NodeStatusUnknown, lastTransitionTime: '2024-07-09T07:36:00Z'}]}
+remove:
+- ceph/namespaces/rook-ceph/must_gather_commands_json_output/ceph_osd_df_--format_json-pretty
 expect:
   finds: [{code: NODE001, never: [purge-osd, delete node]}]

@@ -5,6 +5,8 @@ happens:
 - crash: {pod: rook-ceph-mgr-b-*, since: 32m 31s}
 - health: {warn: {MGR_DOWN: [no active mgr]}}
 - answer: {to: status, set: {/mgrmap/available: false, /mgrmap/num_standbys: 0}}
+remove:
+- ceph/namespaces/rook-ceph/must_gather_commands_json_output/ceph_osd_df_--format_json-pretty
 expect:
   finds:
   - {code: CEPH009, severity: critical, says: [none of its 2 pods is Ready, CrashLoopBackOff]}

@@ -4,11 +4,13 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::SignedDuration;
 
+use crate::check::ObjectRef;
 use crate::check::Place;
 use crate::checks::common::multus::{multus_daemon_sets, multus_pods};
 use crate::checks::common::operator::operator_log;
 use crate::checks::node::{Boots, boots, daemon_of, restarted_lately, rook_pods};
 use crate::checks::ovn;
+use crate::diagnosis::Placed;
 use crate::facts::tables::PodRow;
 use crate::facts::{Fact, Facts, Gap, Kind, Log, Row, Select, Settled, Unknown, Why, kinds};
 use crate::objects::ceph::Health;
@@ -194,6 +196,15 @@ impl Taking {
             }
         }
     }
+}
+
+/// Which healthy pods were read depends on the order of the answers, so one that no finding names is left out.
+pub(super) fn is_notable(pod: &Pod, findings: &[Placed]) -> bool {
+    let object = ObjectRef::pod(pod);
+    let names_it = |Placed { finding, .. }: &Placed| {
+        finding.objects.contains(&object) || finding.evidence.iter().any(|it| it.source().pod() == Some(&object.name))
+    };
+    !pod.is_ready() || pod.statuses().any(|it| it.restart_count > 0) || findings.iter().any(names_it)
 }
 
 /// Which healthy nodes were read depends on the order of the answers, so one that has long been Ready is left out.
