@@ -1,15 +1,17 @@
 //! Losing facts may turn answers into unknown; it never turns a finding into a pass, nor a pass into a finding.
 
+use std::collections::BTreeSet;
 use std::hash::{DefaultHasher, Hash, Hasher};
+use std::sync::Mutex;
 use std::time::Duration;
 
 use futures::FutureExt;
 use futures::future::BoxFuture;
 use jiff::Timestamp;
-use rookdoctor::check::{Confidence, Finding, Place};
-use rookdoctor::diagnosis::{Diagnosis, Status};
+use rookdoctor::check::{Activity, Answered, Check, Confidence, Finding, ObjectRef, Place};
+use rookdoctor::diagnosis::{Diagnosis, Placed, Status, ask};
 use rookdoctor::facts::bundle::Bundle;
-use rookdoctor::facts::{Answer, Cost, Fact, Reading, Source, Why, query};
+use rookdoctor::facts::{Answer, Cost, Fact, Reading, Source, Why, kinds, query};
 use serde_json::{Value, json};
 
 use crate::scenarios::diagnosis;
@@ -23,12 +25,26 @@ struct Faulty {
     share: u64,
     /// Delay some forever, so that the deadline ends the run.
     hangs: bool,
+    /// If set, no other fact is lost.
+    only: Option<BTreeSet<Fact>>,
+    lost: Mutex<BTreeSet<Fact>>,
 }
 
-/// What captures of older versions lack, and have to be diagnosed without: see `docs/limits.md`.
+impl Faulty {
+    fn new(inner: Bundle, seed: u64, share: u64) -> Self {
+        Self { inner, seed, share, hangs: false, only: None, lost: Mutex::default() }
+    }
+}
+
+/// What bundles of older versions and other tools lack, and have to be diagnosed without: see `docs/limits.md`.
 fn is_optional(fact: &Fact) -> bool {
     match fact {
         Fact::Socket { command, .. } => query::command(command, "").is_some(),
+        Fact::List { kind, .. } => {
+            *kind == kinds::VOLUME_SNAPSHOT || (kind.group.contains("ceph") && *kind != kinds::CEPH_CLUSTER)
+        }
+        Fact::Object { kind, .. } => *kind == kinds::NAMESPACE,
+        Fact::Log { container, .. } => ["provision", "csi-provisioner", "rgw"].contains(&container.as_str()),
         fact => matches!(fact, Fact::Inspect { .. } | Fact::FileErrors { .. }),
     }
 }
@@ -38,9 +54,10 @@ impl Source for Faulty {
         let mut hasher = DefaultHasher::new();
         (self.seed, fact).hash(&mut hasher);
         let lot = hasher.finish();
-        if lot % 100 >= self.share {
+        if lot % 100 >= self.share || self.only.as_ref().is_some_and(|only| !only.contains(fact)) {
             return self.inner.fetch(fact);
         }
+        self.lost.lock().unwrap().insert(fact.clone());
         async move {
             match (lot / 100) % 5 {
                 0 if !is_optional(fact) => Err(Why::NotCaptured),
@@ -85,7 +102,61 @@ fn was_explained(finding: &Finding, whole: &Diagnosis) -> bool {
         })
 }
 
-fn compare(name: &str, seed: u64, whole: &Diagnosis, lossy: &Diagnosis) -> Vec<String> {
+/// The objects that a check finds, before the engine drops the findings that others cover.
+fn own_objects(source: &dyn Source, whole: &Diagnosis, check: &Check) -> BTreeSet<ObjectRef> {
+    let Some(cluster) = &whole.cluster else { return BTreeSet::new() };
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
+    match runtime.block_on(ask(source, cluster, Duration::from_secs(30), check.run)) {
+        Ok(Answered::Judged { findings, .. }) => findings.into_iter().flat_map(|it| it.objects).collect(),
+        _ => BTreeSet::new(),
+    }
+}
+
+/// Whether the check's own answer stands, and only the finding that covers it has come or gone.
+fn keeps_own_answer(source: &Faulty, whole: &Diagnosis, check: &Check) -> bool {
+    let lossy = own_objects(source, whole, check);
+    !lossy.is_empty() && lossy.is_subset(&own_objects(&source.inner, whole, check))
+}
+
+/// Whether an object has moved to or from the list of those in progress: what cannot be read excuses no error.
+/// A check that loses its fault this way must still be unknown.
+fn has_moved(check: &Check, whole: &Diagnosis, lossy: &Diagnosis) -> bool {
+    let is_pair = |before: &Placed, after: &Placed| {
+        let is_recovering = |it: &Placed| it.finding.activity == Activity::Recovering;
+        ((before.check == check && is_recovering(before))
+            || (after.check == check && [before, after].into_iter().any(is_recovering)))
+            && after.finding.objects.iter().any(|it| it.kind != "CephCluster" && before.finding.objects.contains(it))
+    };
+    whole.findings.iter().any(|before| lossy.findings.iter().any(|after| is_pair(before, after)))
+}
+
+/// The cluster, check and lost fact of each answer that changes on purpose: see `docs/limits.md`.
+const FALLBACKS: &[(&str, &str, &str)] = &[
+    // A paste has no CephCluster to show that the cluster is new.
+    ("CEPH006-being-made-near-miss", "CEPH006", "API discovery"),
+    ("CEPH006-being-made-near-miss", "CEPH006", "cephclusters"),
+    ("combined-two-minutes-old-near-miss", "CEPH012", "cephclusters"),
+    // There the mons' Deployments stand in for it.
+    ("ACC003-nothing-but-crds", "OPR001", "API discovery"),
+    ("ACC003-nothing-but-crds", "OPR001", "cephclusters"),
+    // Earlier captures lack the PVC and PV of a pod that has only just begun to wait.
+    ("CSI011-waits-after-a-change", "CSI011", "PersistentVolumeClaim "),
+    ("CSI011-waits-after-a-change", "CSI011", "PersistentVolume "),
+    // Downgraded mons may not answer, so the CephCluster's status stands in.
+    ("IMG010-stale-status-near-miss", "IMG010", "ceph versions"),
+    // The failure was observed, and what accounts for it cannot be read.
+    ("NET027-mon-being-replaced-near-miss", "NET027", "log of rook-ceph/rook-ceph-operator"),
+    ("CSI003-node-plugin-unhealthy-near-miss", "NODE017", "nodes"),
+    ("OSD005-made-and-not-listed", "OSD007", "deployments"),
+];
+
+fn falls_back(name: &str, check: &Check, source: &Faulty) -> bool {
+    let is_lost = |fact: &str| source.lost.lock().unwrap().iter().any(|it| it.to_string().starts_with(fact));
+    FALLBACKS.iter().any(|&(cluster, code, fact)| (cluster, code) == (name, check.code) && is_lost(fact))
+}
+
+fn compare(name: &str, source: &Faulty, whole: &Diagnosis, lossy: &Diagnosis) -> Vec<String> {
+    let seed = source.seed;
     let pairs = whole.outcomes.iter().zip(&lossy.outcomes).filter(|(outcome, _)| !outcome.check.about_sight);
     let wrong = pairs.filter(|(before, after)| match before.status {
         Status::Found => !matches!(after.status, Status::Found | Status::Unknown),
@@ -95,6 +166,11 @@ fn compare(name: &str, seed: u64, whole: &Diagnosis, lossy: &Diagnosis) -> Vec<S
         Status::Unknown => false,
     });
     wrong
+        .filter(|(before, _)| {
+            !falls_back(name, before.check, source)
+                && !has_moved(before.check, whole, lossy)
+                && !keeps_own_answer(source, whole, before.check)
+        })
         .map(|(before, after)| {
             let code = before.check.code;
             let found = lossy.findings.iter().find(|placed| placed.check.code == code);
@@ -102,6 +178,26 @@ fn compare(name: &str, seed: u64, whole: &Diagnosis, lossy: &Diagnosis) -> Vec<S
             format!("{name} seed {seed}: {code} was {:?}, is {:?} {found}{}", before.status, after.status, after.why())
         })
         .collect()
+}
+
+/// The answers that change, with the fewest lost facts that it takes.
+fn changed_answers(name: &str, seed: u64, share: u64) -> Vec<String> {
+    let tree = support::cluster(name);
+    let run = |only| {
+        let source = Faulty { only, ..Faulty::new(support::bundle(tree.clone()), seed, share) };
+        (compare(name, &source, diagnosis(name), &support::run(&source)), source.lost.into_inner().unwrap())
+    };
+    let (wrong, mut lost) = run(None);
+    if wrong.is_empty() {
+        return wrong;
+    }
+    for fact in lost.clone() {
+        lost.remove(&fact);
+        if run(Some(lost.clone())).0.len() < wrong.len() {
+            lost.insert(fact);
+        }
+    }
+    wrong.into_iter().chain(lost.iter().map(|fact| format!("    without {fact}"))).collect()
 }
 
 /// Of a hundred facts, so many are lost.
@@ -113,20 +209,58 @@ fn lost_facts_never_change_an_answer() {
     let wrong = support::in_parallel(&work, |&name| {
         // The seeds rotate with the sample. The name is in them so that a new scenario changes no other's.
         let at = name.bytes().map(usize::from).sum::<usize>() + support::sample();
-        let tree = support::cluster(name);
-        let whole = diagnosis(name);
         // Few facts lost finds wrong turns within a check, many lost finds wrong turns between them.
         let every = support::IS_NIGHTLY;
         let rounds = (0..SHARES.len()).filter(|round| every || *round == at % SHARES.len());
-        let lose = |round: usize| {
-            let (seed, share) = ((1_000 * round + at) as u64, SHARES[round]);
-            let source = Faulty { inner: support::bundle(tree.clone()), seed, share, hangs: false };
-            compare(name, seed, whole, &support::run(&source))
-        };
-        rounds.flat_map(lose).collect::<Vec<_>>()
+        rounds.flat_map(|round| changed_answers(name, (1_000 * round + at) as u64, SHARES[round])).collect::<Vec<_>>()
     });
     let wrong = wrong.concat();
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+/// A source that denies the facts whose name begins with this text.
+struct Denying(Bundle, &'static str);
+
+impl Source for Denying {
+    fn fetch<'a>(&'a self, fact: &'a Fact) -> BoxFuture<'a, Result<Reading, Why>> {
+        match fact.to_string().starts_with(self.1) {
+            true => async { Err(Why::Forbidden("not for you".into())) }.boxed(),
+            false => self.0.fetch(fact),
+        }
+    }
+    fn now(&self) -> Timestamp {
+        self.0.now()
+    }
+    fn cost(&self) -> Cost {
+        self.0.cost()
+    }
+    fn server_version(&self) -> Option<String> {
+        self.0.server_version()
+    }
+}
+
+#[test]
+fn a_check_is_unknown_without_the_read_that_decides() {
+    let cases = [
+        ("CSI010-new-pvc-of-a-denied-provisioner", "CSI010", "log of rook-ceph/csi-"),
+        ("CSI012-two-workloads", "CSI011", "PersistentVolumeClaim data-postgres-0"),
+        ("CSI020-pvc-lost", "CSI020", "persistentvolumeclaims (metadata.name"),
+        ("CSI024-dead-mount-that-nobody-noticed", "CSI024", "pods in apps"),
+        ("CSI024-unready-with-errors", "CSI024", "PersistentVolumeClaim "),
+        ("NET020-bucket-client-served-near-miss", "NET020", "log of rook-ceph/rook-ceph-rgw"),
+        ("NODE011-taint-without-a-name", "NODE011", "Node birch-w2"),
+        ("NODE017-job-without-pods", "NODE017", "jobs.batch"),
+        ("OPR001-operator-down-near-miss", "OPR001", "Deployment rook-ceph-operator"),
+        ("OPR008-pool-force-deleted", "OPR008", "ceph osd pool ls"),
+        ("OSD002-killed-before-it-had-a-number", "OSD013", "ceph osd dump"),
+        ("OSD002-search-hangs-at-a-floppy", "OSD002", "log of rook-ceph/rook-ceph-osd-prepare"),
+        ("OVN001-one-replica-restarts-near-miss", "OVN001", "Pod ovn-central"),
+    ];
+    for (name, code, fact) in cases {
+        let lossy = support::run(&Denying(support::bundle(support::cluster(name)), fact));
+        let outcome = lossy.outcomes.iter().find(|it| it.check.code == code).unwrap();
+        assert_eq!(outcome.status, Status::Unknown, "{code} in {name} without {fact}");
+    }
 }
 
 #[test]
@@ -135,9 +269,9 @@ fn a_source_that_hangs_is_cut_off_by_the_deadline() {
     for (at, example) in rookdoctor::examples::ALL.iter().enumerate() {
         let whole = diagnosis(example.name);
         let inner = support::bundle(support::base(example.name));
-        let source = Faulty { inner, seed: at as u64, share: 20, hangs: true };
+        let source = Faulty { hangs: true, ..Faulty::new(inner, at as u64, 20) };
         let lossy = support::run_within(&source, Duration::from_secs(1));
-        let wrong = compare(example.name, at as u64, whole, &lossy);
+        let wrong = compare(example.name, &source, whole, &lossy);
         assert!(wrong.is_empty(), "{}", wrong.join("\n"));
     }
 }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::facts::{Fact, Gap, Unknown};
+use crate::facts::{CephCommand, Each, Fact, Gap, Unknown, Why, kinds};
 
 /// Collects the gaps of independent reads, so that the wanted facts are read together.
 #[derive(Default)]
@@ -26,4 +26,19 @@ impl Reads {
     pub fn finish<T>(self, value: T) -> Result<T, Gap> {
         if self.wanted.is_empty() { Ok(value) } else { Err(Gap::Wanted(self.wanted)) }
     }
+}
+
+/// The whole sample, or the first read that failed.
+pub(crate) fn complete<O, T>(Each { seen, blind }: Each<O, T>) -> Result<Vec<(O, T)>, Gap> {
+    blind.into_iter().find(|it| it.why != Why::OverBudget).map_or(Ok(seen), |it| Err(Gap::Unknown(it)))
+}
+
+/// Whether a bundle lacks something that earlier versions and other tools do not record. The overview of a cluster is in every
+/// complete bundle.
+pub(crate) fn is_unrecorded(Unknown { fact, why }: &Unknown) -> bool {
+    let is_overview = match fact {
+        Fact::List { kind, .. } => [kinds::DAEMON_SET, kinds::DEPLOYMENT, kinds::STORAGE_CLASS].contains(kind),
+        _ => matches!(fact, Fact::Discovery | Fact::Rows { .. } | Fact::Ceph { command: CephCommand::Status, .. }),
+    };
+    *why == Why::NotCaptured && !is_overview
 }

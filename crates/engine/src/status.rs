@@ -18,7 +18,7 @@ use self::error::Error;
 use crate::check::{Evidence, Text};
 use crate::facts::{Facts, Gap, Unknown, Why, kinds};
 use crate::needs::{follow, path, services};
-use crate::reads::Reads;
+use crate::reads::{Reads, is_unrecorded};
 use crate::subject::{Subject, metadata};
 use crate::{say, time};
 
@@ -249,7 +249,7 @@ fn is_unanswered(facts: &Facts<'_>, subject: &Subject, own: &Status) -> Result<b
     let lacks_one = named.filter_map(|it| reads.take(metadata::find(facts, it))).any(|it| it.is_none());
     let unknown = std::mem::take(&mut reads.failed)
         .into_iter()
-        .find(|it| !matches!(it.why, Why::NotCaptured | Why::Failed { .. }));
+        .find(|it| !is_unrecorded(it) && !matches!(it.why, Why::Failed { .. }));
     match (reads.finish(lacks_one || edited.is_some_and(is_just_before))?, unknown) {
         (true, _) => Ok(awaited(facts, subject, own)?.is_none()),
         (false, Some(unknown)) => Err(Gap::Unknown(unknown)),

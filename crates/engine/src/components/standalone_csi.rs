@@ -44,7 +44,14 @@ pub(crate) fn installations<'s>(facts: &Facts<'s>) -> Result<BTreeMap<&'s str, B
 /// determine ownership and sees only their own.
 pub(crate) fn beside_rook<'s>(facts: &Facts<'s>) -> Result<Each<Plugin<'s>, PodRowTable<'s>>, Gap> {
     let is_short = |set: &&DaemonSet| set.status.number_ready < set.status.desired_number_scheduled;
-    let sets = daemon_sets(facts).settled()?.into_iter().flatten();
+    let sets = match daemon_sets(facts).settled()? {
+        Ok(sets) => sets,
+        Err(unknown) => {
+            let is_suspect = |set: &DaemonSet| is_short(&set) && served_family(&set.spec.template).is_some();
+            let matters = facts.daemon_sets().is_ok_and(|all| all.iter().any(is_suspect));
+            return Ok(Each { seen: Vec::new(), blind: Vec::from_iter(matters.then_some(unknown)) });
+        }
+    };
     let short = sets.filter(|set| !facts.is_without_rook() && is_short(set));
     let short = short.map(|set| (Plugin::of_daemon_set(set), set.pod_labels()));
     let read = facts.each(short, |facts, (plugin, labels)| facts.pods_where(&plugin.metadata.namespace, labels))?;

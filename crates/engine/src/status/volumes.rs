@@ -49,7 +49,12 @@ pub(super) fn pvc(facts: &Facts<'_>, pvc: &Claim) -> Result<Status, Gap> {
             } else {
                 time::POD_START
             };
-            Ok(Status::unfinished(facts, "Pending", since, takes, error))
+            let status = Status::unfinished(facts, "Pending", since, takes, error);
+            // Before the deadline only an Event shows a failure.
+            if status.phase == Phase::InProgress {
+                facts.provision_events()?;
+            }
+            Ok(status)
         }
     }
 }

@@ -89,7 +89,6 @@ fn refused_obcs(facts: &Facts<'_>) -> Result<Vec<Finding>, Gap> {
         };
         let (store, obc) = (optional(store_of(&facts.fresh(), obc))?.flatten(), &obc.metadata);
         let object = ObjectRef::of::<BucketClaim>(obc);
-        let summary = say!("{} is {}", object, status.state);
         if code != 403 {
             let summary = say!("the S3 requests of pod {} for {} get {}", pod.metadata.name, object, u32::from(code));
             let remedy = Remedy::open(say!("read the S3 error in the logs of the pod and of the gateway"));
@@ -98,6 +97,7 @@ fn refused_obcs(facts: &Facts<'_>) -> Result<Vec<Finding>, Gap> {
             findings.push(finding.also(store).denies(State::Bound));
             continue;
         }
+        let summary = say!("{} is {}", object, status.state);
         let remedy = Remedy::open(say!(
             "read the S3 error in the pod's log. If it is InvalidAccessKeyId or SignatureDoesNotMatch, put the current key of the bucket's owner into Secret {}, and restart the pod",
             obc.name

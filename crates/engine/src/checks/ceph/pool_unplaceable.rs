@@ -12,7 +12,7 @@ use crate::checks::common::crush::room_on;
 use crate::checks::common::health::raised;
 use crate::checks::common::osds::crush_name;
 use crate::facts::tables::NodeRow;
-use crate::facts::{CephCommand, Cluster, Fact, Facts, Gap, Settled, Unknown, Why, both, known, optional};
+use crate::facts::{CephCommand, Cluster, Fact, Facts, Gap, Settled, Unknown, Why, both, known};
 use crate::lang::listed;
 use crate::objects::ceph::{CrushRule, Health, OsdTree, Pool, TreeNode, Versions};
 use crate::objects::rook::CephCluster;
@@ -67,7 +67,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let mut gaps = Vec::new();
     let upgrades = known(versions, &mut gaps).is_some_and(are_mixed);
     // Ceph is HEALTH_OK while PGs stay on an OSD that CRUSH no longer chooses.
-    let status = optional(facts.fresh().ceph_status())?;
+    let status = known(facts.fresh().ceph_status().settled()?, &mut gaps);
     let is_remapped =
         status.is_some_and(|it| it.pgmap.pgs_by_state.iter().any(|it| it.state_name.contains("clean+remapped")));
     if signs.is_empty() && !upgrades && !is_remapped {
@@ -81,7 +81,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             &say!("the OSDs are still being created"),
             say!("wait until all hosts have theirs"),
         );
-        return Ok(Answered::judged(low.into_iter().chain(few).collect()));
+        return Ok(Answered::judged(low.into_iter().chain(few).collect()).blind(gaps));
     }
     let ceph = both(facts.pools(), both(facts.crush_rules(), facts.osd_tree()));
     let kube = both(facts.nodes().settled(), facts.ceph_cluster().settled());

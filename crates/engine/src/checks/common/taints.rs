@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use crate::check::{Evidence, ObjectRef, Remedy, Text};
 use crate::checks::common::pods::bound_to;
-use crate::facts::{Facts, Gap, Select, optional};
+use crate::facts::{Facts, Gap, Select, Why, optional};
 use crate::knowledge::{self, Versions};
 use crate::objects::kube::{Node, Pod, Taint, Toleration};
 use crate::products::kubernetes::UNNAMED_TAINTS;
@@ -15,17 +15,21 @@ use crate::shell::{Command, quoted};
 const HOSTNAME: &str = "kubernetes.io/hostname";
 
 /// The scheduler's message, followed by the taints that newer versions only count: `{dedicated: db}`, as older ones printed
-/// them. Unreadable nodes are skipped.
+/// them. Unreadable nodes are skipped if others have such a taint.
 pub(crate) fn named<'w>(facts: &Facts<'_>, pod: &Pod, words: &'w str) -> Result<Cow<'w, str>, Gap> {
     if !words.contains(UNNAMED_TAINTS) {
         return Ok(words.into());
     }
     let nodes = facts.each(facts.nodes()?, |facts, row| facts.object::<Node>("", &row.name))?;
+    let unread = nodes.blind.into_iter().next();
     // A cordoned node is refused for that, before its taints are looked at.
     let nodes = nodes.seen.iter().filter_map(|(_, node)| *node).filter(|node| !node.spec.unschedulable);
     let nodes = nodes.filter(|node| bound_to(pod).is_none_or(|host| is_named(node, host)));
     let taints = nodes.flat_map(|node| &node.spec.taints).filter(|taint| !is_tolerated(taint, &pod.spec.tolerations));
     let taints: BTreeSet<String> = taints.map(|taint| format!(" {{{}: {}}}", taint.key, taint.value)).collect();
+    if let Some(unknown) = unread.filter(|it| taints.is_empty() && it.why != Why::OverBudget) {
+        return Err(Gap::Unknown(unknown));
+    }
     Ok(taints.into_iter().fold(words.to_owned(), |words, taint| words + &taint).into())
 }
 

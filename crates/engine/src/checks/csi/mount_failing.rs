@@ -12,10 +12,11 @@ use crate::checks::common::failed;
 use crate::checks::common::findings::{about, class_objects, grouped, name_some};
 use crate::checks::common::rules;
 use crate::facts::tables::{AttachmentRow, VolumeRow};
-use crate::facts::{Cluster, Facts, Gap, OPEN_AT_MOST, Select, Unknown, both, optional};
+use crate::facts::{Cluster, Facts, Gap, OPEN_AT_MOST, Select, Settled, Unknown, both, known};
 use crate::knowledge::{self, Versions};
 use crate::lang;
 use crate::objects::kube::{Claim, Event, Pod, StorageClass};
+use crate::reads::complete;
 use crate::status::{self, Phase};
 use crate::subject::Subject;
 use crate::{say, time};
@@ -99,7 +100,7 @@ pub(crate) fn failing_mounts<'s>(facts: &Facts<'s>) -> Result<Mounts<'s>, Gap> {
         let named = unique(events.iter().filter_map(|event| volume_of(event, volumes)).filter(of_ceph));
         let kept =
             facts.each(waited_for.iter().copied(), |facts, row| is_kept_elsewhere(facts, pod, row, attachments))?;
-        let is_free = !named.is_empty() || kept.seen.is_empty() || kept.seen.iter().any(|(_, is_kept)| !is_kept);
+        let is_free = !named.is_empty() || kept.seen.iter().any(|(_, is_kept)| !is_kept) || complete(kept)?.is_empty();
         let rows = unique(named.into_iter().chain(waited_for));
         let is_ceph = !rows.is_empty() || events.iter().any(|event| names_driver(&event.message));
         Ok((is_ceph && is_free && !status::is_in_progress(facts, &Subject::of::<Pod>(&pod.metadata))?)
@@ -186,7 +187,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         explained = both(explained, explain(key, group)).map(|((), finding)| findings.extend(finding));
     }
     explained?;
-    findings.extend(unanswered(&facts.fresh())?);
+    findings.extend(unanswered(&facts.fresh(), &mut gaps)?);
     Ok(Answered::judged(findings).blind(gaps))
 }
 
@@ -279,10 +280,10 @@ pub(super) fn mounting<'s>(facts: &Facts<'s>) -> Result<Vec<(&'s Pod, &'s Storag
 }
 
 /// Those of them that have failed within the two minutes in which a mount that hangs has no Event.
-/// CSI028 reports what cannot be read of them.
-fn unanswered(facts: &Facts<'_>) -> Result<Vec<Finding>, Gap> {
-    let pods = optional(mounting(facts))?.unwrap_or_default();
+fn unanswered(facts: &Facts<'_>, gaps: &mut Vec<Unknown>) -> Result<Vec<Finding>, Gap> {
+    let pods = known(mounting(facts).settled()?, gaps).unwrap_or_default();
     let read = facts.each(pods, |facts, (pod, _)| status::status(facts, &Subject::of::<Pod>(&pod.metadata)))?;
+    gaps.extend(read.blind);
     let silent = read
         .seen
         .into_iter()

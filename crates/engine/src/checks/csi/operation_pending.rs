@@ -43,7 +43,8 @@ check! {
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let (aside, mut reads) = (&facts.fresh(), Reads::default());
-    let pods = reads.take(rook_pods(aside)).map(|it| it.rows).unwrap_or_default();
+    let (pods, unread) = reads.take(rook_pods(aside)).map(|it| (it.rows, it.blind)).unwrap_or_default();
+    reads.failed.extend(unread);
     let waiting = [
         pvcs(facts),
         mounting(aside).map(|all| all.iter().map(|(it, _)| Subject::of::<Pod>(&it.metadata)).collect()),

@@ -7,7 +7,7 @@ use crate::checks::common::commands::ceph_command;
 use crate::checks::common::csi_plugins::plugins;
 use crate::checks::common::findings::grouped;
 use crate::facts::query::{CephUser, newest_user};
-use crate::facts::{Facts, Gap, Unknown, Why};
+use crate::facts::{Fact, Facts, Gap, Unknown, Why};
 use crate::objects::kube::{Claim, StorageClass};
 use crate::products::ceph_csi::family;
 use crate::say;
@@ -45,7 +45,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         return Ok(Answered::passed());
     }
     let users = match facts.csi_users() {
-        Err(Gap::Unknown(Unknown { why: Why::NotCaptured, .. })) => {
+        Err(Gap::Unknown(Unknown { why: Why::NotCaptured, fact: Fact::Socket { .. } })) => {
             return Ok(Answered::NotApplicable("the bundle has no caps of Ceph users"));
         }
         users => users?,

@@ -8,7 +8,7 @@ use crate::checks::common::failed;
 use crate::checks::common::findings::{about, class_objects, grouped, name_some};
 use crate::facts::Select;
 use crate::facts::tables::VolumeRow;
-use crate::facts::{Cluster, Facts, Gap, both, kinds};
+use crate::facts::{Cluster, Facts, Gap, Unknown, both, kinds};
 use crate::lang;
 use crate::objects::kube::VolumeAttachment;
 use crate::objects::kube::{Claim, Event, StorageClass};
@@ -108,12 +108,12 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         Some(Failing { object: ObjectRef::of::<Claim>(meta), driver, class: Some(class), event, claim: Some(name) })
     });
     findings.extend(by_cause(facts.cluster()?, growing, RESIZED));
-    findings.extend(failed::findings(facts, unfinished(&facts.fresh())?, &mut gaps)?);
+    findings.extend(failed::findings(facts, unfinished(&facts.fresh(), &mut gaps)?, &mut gaps)?);
     Ok(Answered::judged(findings).blind(pvcs.blind).blind(gaps))
 }
 
-/// The volumes of Ceph that may have failed without an Event. Other checks report it if their tables cannot be read.
-fn unfinished(facts: &Facts<'_>) -> Result<Vec<Subject>, Gap> {
+/// The volumes of Ceph that may have failed without an Event.
+fn unfinished(facts: &Facts<'_>, gaps: &mut Vec<Unknown>) -> Result<Vec<Subject>, Gap> {
     /// A row does not show that an attachment is being deleted, and more are too many to read whole.
     const ATTACHMENTS: usize = 500;
     const SHOWN: usize = 8;
@@ -138,6 +138,7 @@ fn unfinished(facts: &Facts<'_>) -> Result<Vec<Subject>, Gap> {
         });
         all.extend(deleted.take(SHOWN).map(|it| Subject::of::<VolumeAttachment>(&it.metadata)));
     }
+    gaps.append(&mut reads.failed);
     reads.finish(all)
 }
 

@@ -16,7 +16,7 @@ use crate::checks::common::applications::troubles;
 use crate::checks::common::findings::{about, grouped, name_some};
 use crate::checks::common::inspections;
 use crate::facts::query::Mount;
-use crate::facts::{Each, Facts, Gap, Settled, Unknown, both, optional};
+use crate::facts::{Each, Facts, Gap, Settled, Unknown, both, known, optional};
 use crate::lang::cause;
 use crate::objects::kube::{Claim, ContainerStatus, CsiDriver, Event, PersistentVolume, Pod, Volume, VolumeMount};
 use crate::say;
@@ -75,8 +75,11 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let of_files = failed.into_iter().chain(unhealthy).filter(|event| kubelet_words(&event.message).is_some());
     pods.extend(grouped(of_files.map(|event| (subject(event), event))));
     let is_ceph = |pvc: &Claim| classes.contains_key(pvc.spec.storage_class_name.as_str());
-    let ((behind, measured), (unready, unread)) =
-        both(both(dead_mount::left_behind(facts, &classes), measured(facts)), unready(&facts.fresh(), &is_ceph))?;
+    let ((behind, measured), (unready, mut unread)) = both(
+        both(dead_mount::left_behind(facts, &classes).settled(), measured(facts)),
+        unready(&facts.fresh(), &is_ceph),
+    )?;
+    let behind = known(behind, &mut unread).unwrap_or_default();
     if (pods.is_empty()
         && unready.is_empty()
         && behind.is_empty()
@@ -141,9 +144,9 @@ fn unready<'s>(
     events.sort_by_key(|it| std::cmp::Reverse(it.last_seen()));
     let read = facts.each(events.into_iter().take(mounts::NODES), |facts, event| {
         let Some(pod) = pod_of(facts, event)?.filter(|it| !it.is_ready()) else { return Ok(None) };
-        let (ns, (pvcs, _)) = (&pod.metadata.namespace, claims(facts, pod, is_ceph)?);
+        let (ns, (pvcs, gaps)) = (&pod.metadata.namespace, claims(facts, pod, is_ceph)?);
         let Some(status) = pod.statuses().find(|it| !pvcs.is_empty() && !it.ready && it.state.running.is_some()) else {
-            return Ok(None);
+            return unless_blind(gaps);
         };
         let lines = facts.file_errors(ns, &pod.metadata.name, &status.name, false)?.lines.iter().rev();
         // Programs get over errors at their start.
@@ -309,7 +312,8 @@ fn finding(facts: &Facts<'_>, group: &[UnusableVolume<'_>]) -> Result<Option<Fin
     let grows = (nearer.is_none() && *fault == Fault::Full && at.is_to_grow())
         .then(|| ObjectRef::of::<Claim>(&at.claim.metadata));
     let Some(Reason { why, remedy, evidence, also, lacks }) = nearer.or_else(|| fault.reason(at)) else {
-        return Ok(None);
+        // Only the blocklist could have shown that the error is the volume's.
+        return if facts.is_without_rook() { Ok(None) } else { both(facts.nodes(), facts.osd_dump()).map(|_| None) };
     };
     let mut objects: Vec<ObjectRef> = group.iter().map(|told| ObjectRef::pod(told.at.pod)).collect();
     let others: Vec<ObjectRef> = also.into_iter().filter(|object| !objects.contains(object)).collect();

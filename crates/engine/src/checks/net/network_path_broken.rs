@@ -16,7 +16,7 @@ use crate::checks::mon;
 use crate::checks::node::daemon_of;
 use crate::facts::inspect::node::{Link, NodeOutput};
 use crate::facts::tables::PodRow;
-use crate::facts::{Facts, Gap, Inspection, Why, both, kinds, optional};
+use crate::facts::{Fact, Facts, Gap, Inspection, Why, both, kinds, optional};
 use crate::objects::kube::Node;
 use crate::say;
 use crate::shell::Command;
@@ -61,7 +61,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     }
     let (endpoints, results) = probe(facts, &suspects.unwrap_or_default(), &clients)?;
     let origins: Vec<Origin<'_>> = results.seen.into_iter().map(|((), origin)| origin).collect();
-    if origins.is_empty() && results.blind.iter().all(|unknown| unknown.why == Why::NotCaptured) {
+    if origins.is_empty()
+        && results.blind.iter().all(|it| it.why == Why::NotCaptured && !matches!(it.fact, Fact::Object { .. }))
+    {
         return Ok(Answered::NotApplicable("the network was not probed"));
     }
     let findings = facts.each(faults(&origins, &endpoints), |facts, fault| finding(facts, fault, &endpoints))?;

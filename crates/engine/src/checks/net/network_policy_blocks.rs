@@ -12,7 +12,7 @@ use crate::checks::common::operator::operator_object;
 use crate::checks::csi::driver_object;
 use crate::checks::mon::EXTERNAL;
 use crate::facts::tables::PodRow;
-use crate::facts::{Facts, Gap, Why, both, optional};
+use crate::facts::{Facts, Gap, both, optional};
 use crate::lang::listed;
 use crate::objects::kube::NetworkPolicy;
 use crate::say;
@@ -72,8 +72,7 @@ struct Blocked<'s> {
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let mut unseen = Vec::new();
     let of_clients = match bucket_clients::findings(&facts.fresh(), &mut unseen) {
-        // The roles of earlier versions cannot list the policies of all namespaces.
-        Err(Gap::Unknown(unknown)) if !matches!(unknown.why, Why::Forbidden(_) | Why::NotCaptured | Why::Part) => {
+        Err(Gap::Unknown(unknown)) => {
             unseen.push(unknown);
             Ok(None)
         }

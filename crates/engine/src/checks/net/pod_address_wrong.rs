@@ -113,7 +113,8 @@ fn is_amiss(facts: &Facts<'_>, rows: &[&PodRow]) -> Result<bool, Gap> {
     let events = both(facts.provision_events().settled(), facts.mount_events().settled());
     let (events, attach) = both(events, facts.attach_events().settled())?;
     let events = [events.0, events.1, attach];
-    Ok(events.into_iter().flatten().any(|events| !events.is_empty()) || rows.iter().any(|row| !row.is_well()))
+    Ok(!events.iter().all(|it| it.as_ref().is_ok_and(|events| events.is_empty()))
+        || rows.iter().any(|row| !row.is_well()))
 }
 
 /// The nodes with pods outside their range, with these pods; none unless the pods of more nodes all lie in theirs.

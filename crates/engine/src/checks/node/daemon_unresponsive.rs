@@ -6,7 +6,7 @@ use crate::checks::common::health::daemons;
 use crate::checks::common::{gateway_logs, inspections, node_mounts};
 use crate::facts::query::MountState;
 use crate::facts::tables::PodRow;
-use crate::facts::{Facts, Gap, Settled, Why, both, optional};
+use crate::facts::{Facts, Gap, Settled, Why, both, known, optional};
 use crate::say;
 use crate::shell::Command;
 use crate::state::State;
@@ -95,7 +95,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         }
         read => read,
     });
-    let (processes, slow) = both(processes, optional(slow_osds(&facts.fresh(), true)))?;
+    let slow = slow_osds(&facts.fresh(), true);
+    let (mut processes, _) = both(processes, optional(slow.clone()))?;
+    let slow = slow.settled().ok().and_then(|it| known(it, &mut processes.blind));
     let is_inspected = !processes.seen.is_empty() || slow.is_some();
     let peers = processes.seen.iter().filter(|(_, it)| it.responds).count();
     let silent = processes.seen.iter().filter(|(_, it)| !it.responds && peers > 0);

@@ -8,12 +8,13 @@ use crate::checks::common::pods::is_lost;
 use crate::components::daemons::all_pods;
 use crate::facts::Select;
 use crate::facts::tables::PodRow;
-use crate::facts::{Facts, Gap, OPEN_AT_MOST, Unknown, both, kinds, optional};
+use crate::facts::{Facts, Gap, OPEN_AT_MOST, Settled, Unknown, both, kinds, known, optional};
 use crate::objects::kube::Job;
 use crate::say;
 use crate::state::State;
-use crate::status::{Phase, is_in_progress, status};
+use crate::status::{Phase, status};
 use crate::subject::Subject;
+use crate::time;
 
 check! {
     /// # What it finds
@@ -50,14 +51,17 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         |row: &PodRow| ["Error", "OOMKilled"].contains(&row.status.as_str()) && healthy.contains(&workload(row));
     let mut failing: BTreeMap<(&str, &str), Vec<&PodRow>> = BTreeMap::new();
     let suspects = facts.each(all().filter(|row| is_forgotten(row) && !is_left(row)), |facts, row| {
-        is_in_progress(facts, &Subject::pod(row))
+        match status(facts, &Subject::pod(row)).settled()? {
+            Err(unknown) if row.has_started_within(time::POD_START) => Err(Gap::Unknown(unknown)),
+            read => Ok(read.is_ok_and(|it| it.phase == Phase::InProgress)),
+        }
     })?;
     for (row, _) in suspects.seen.into_iter().filter(|(_, is_in_progress)| !is_in_progress) {
         failing.entry(workload(row)).or_default().push(row);
     }
     let mut findings: Vec<Finding> = failing.into_values().filter_map(finding).collect();
-    let mut gaps = rows.blind.clone();
-    let (pods, jobs) = both(failed_pods(&facts.fresh(), &mut gaps), jobs_without_pods(&facts.fresh()))?;
+    let mut gaps = [rows.blind.clone(), suspects.blind].concat();
+    let (pods, jobs) = both(failed_pods(&facts.fresh(), &mut gaps), jobs_without_pods(&facts.fresh(), &mut gaps))?;
     findings.extend(pods.into_iter().chain(failed::findings(facts, jobs, &mut gaps)?));
     Ok(Answered::judged(findings).blind(gaps))
 }
@@ -65,13 +69,17 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 /// A pod that has exited for good has a successor, or its Job has failed; and one on a lost node has no state of its own.
 fn failed_pods(facts: &Facts<'_>, gaps: &mut Vec<Unknown>) -> Result<Vec<Finding>, Gap> {
     let (pods, nodes) = both(all_pods(facts), optional(facts.nodes()))?;
-
+    gaps.extend(pods.blind);
     let rows = pods
         .rows
         .into_iter()
         .filter(|it| !it.is_well() && !it.is_replaced() && !is_lost(nodes.unwrap_or_default(), &it.node));
     let read = facts.each(rows.take(OPEN_AT_MOST), |facts, row| status(facts, &Subject::pod(row)))?;
     gaps.extend(read.blind);
+    // Before the deadline only an Event shows that a pod cannot be created.
+    if read.seen.iter().any(|(row, it)| it.phase == Phase::InProgress && row.status != "Running") {
+        known(both(facts.mount_events(), both(facts.attach_events(), facts.sandbox_events())).settled()?, gaps);
+    }
     let failed = read.seen.into_iter().filter(|(_, it)| it.phase == Phase::Failed).map(|(row, status)| {
         let pod = facts.pod(&row.ns, &row.name)?;
         let (object, daemon) = (ObjectRef::pod(pod), daemon_of(row));
@@ -83,10 +91,10 @@ fn failed_pods(facts: &Facts<'_>, gaps: &mut Vec<Unknown>) -> Result<Vec<Finding
 }
 
 /// Rook's Jobs that have given up, and whose pods are gone. Those that prepare OSDs are OSD002's.
-fn jobs_without_pods(facts: &Facts<'_>) -> Result<Vec<Subject>, Gap> {
+fn jobs_without_pods(facts: &Facts<'_>, gaps: &mut Vec<Unknown>) -> Result<Vec<Subject>, Gap> {
     let jobs = facts.list::<Job>(Some(&facts.cluster()?.ns), Select::label("app!=rook-ceph-osd-prepare"));
-    let (jobs, pods) = both(optional(jobs), all_pods(facts))?;
-    let failed = jobs
+    let (jobs, pods) = both(jobs.settled(), all_pods(facts))?;
+    let failed = known(jobs, gaps)
         .into_iter()
         .flatten()
         .filter(|it| it.status.failed > 0 && it.status.active == 0 && it.status.succeeded == 0);

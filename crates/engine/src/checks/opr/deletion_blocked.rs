@@ -7,7 +7,7 @@ use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity, Tex
 use crate::checks::common::age::{ago, older};
 use crate::checks::common::failures::{Said, newest, said};
 use crate::checks::common::operator::operator_log;
-use crate::facts::{Facts, Gap, Settled, both, kinds, known, optional};
+use crate::facts::{Facts, Gap, Settled, Unknown, both, kinds, known};
 use crate::lang::cause;
 use crate::objects::kube::{Definition, Event, Meta, condition};
 use crate::objects::rook::{BlockPool, CephCluster, Filesystem, ObjectStore};
@@ -63,7 +63,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let mut gaps = Vec::new();
     let events = known(events, &mut gaps).unwrap_or_default();
     known(operator_log(facts).settled()?, &mut gaps);
-    let said = newest([said(facts, events, BLOCKED)?, pools_in_use(facts, events)?].concat());
+    let said = newest([said(facts, events, BLOCKED)?, pools_in_use(facts, events, &mut gaps)?].concat());
     let (own, others): (Vec<Said<'_>>, Vec<Said<'_>>) = said.into_iter().partition(|said| said.kind == "CephCluster");
     let others = others.into_iter().filter(|said| !older(facts, said.last, time::EVENT_REPEAT));
     let ns = facts.cluster()?.ns.as_str();
@@ -85,9 +85,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 }
 
 /// Before 1.17.8, Rook logs the same about a pool that Ceph no longer has.
-fn pools_in_use<'s>(facts: &Facts<'s>, events: &'s [Event]) -> Result<Vec<Said<'s>>, Gap> {
+fn pools_in_use<'s>(facts: &Facts<'s>, events: &'s [Event], gaps: &mut Vec<Unknown>) -> Result<Vec<Said<'s>>, Gap> {
     let mut errors = said(facts, events, NOT_EMPTY)?;
-    let pools = if errors.is_empty() { None } else { optional(facts.fresh().pools())? };
+    let pools = if errors.is_empty() { None } else { known(facts.fresh().pools().settled()?, gaps) };
     errors.retain(|it| {
         pools.into_iter().flatten().any(|pool| it.words.contains(&format!("\"{}\" {NOT_EMPTY}", pool.pool_name)))
     });

@@ -58,8 +58,8 @@ const RETRIED: SignedDuration = SignedDuration::from_mins(30);
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let (mut gaps, mut reads) = (Vec::new(), Reads::default());
-    // CEPH018 reports it if the OBCs cannot be read.
     let deleted = reads.take(of_cluster(&facts.fresh(), |it| it.metadata.deletion_timestamp.is_some()));
+    gaps.append(&mut reads.failed);
     let (deleted, log) = both(reads.finish(deleted), operator_log(facts).settled())?;
     let mut others = failed::findings(facts, deleted.into_iter().flatten(), &mut gaps)?;
     let Some((pod, log)) = known(log, &mut gaps).flatten() else {

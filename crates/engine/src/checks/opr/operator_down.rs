@@ -10,7 +10,9 @@ use crate::objects::kube::condition;
 use crate::say;
 use crate::shell::{Command, quoted};
 use crate::status;
+use crate::status::Phase;
 use crate::subject::Subject;
+use crate::time::is_young;
 
 check! {
     /// # What it finds
@@ -57,11 +59,14 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         // Nothing has reconciled this Deployment since it was created.
         None => operator.metadata.creation_timestamp,
     };
-    if operator.status.ready_replicas > 0
-        || since.is_none()
-        || status::is_in_progress(facts, &Subject::of::<Deployment>(&operator.metadata))?
-    {
+    if operator.status.ready_replicas > 0 || since.is_none() {
         return Ok(Answered::passed());
+    }
+    match status::status(facts, &Subject::of::<Deployment>(&operator.metadata)) {
+        Ok(it) if it.phase == Phase::InProgress => return Ok(Answered::passed()),
+        Err(gap @ Gap::Wanted(_)) => return Err(gap),
+        Err(gap) if is_young(facts, since) => return Err(gap),
+        _ => {}
     }
     // The finding holds without the pod rows; it just cannot name the node.
     let pods = facts.operator_pods().settled()?.unwrap_or(&[]);

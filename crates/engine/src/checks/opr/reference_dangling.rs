@@ -3,8 +3,9 @@ use serde_json::{Value, json};
 use crate::activity::recovering;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
 use crate::checks::common::age::older;
-use crate::facts::{Facts, Gap, Select, View, Why, both, optional};
+use crate::facts::{Facts, Gap, Select, View, both, optional};
 use crate::objects::rook::{Phased, RadosNamespace, StoreUser, SubvolumeGroup};
+use crate::reads::is_unrecorded;
 use crate::references::{self, Dangling};
 use crate::shell::Command;
 use crate::{check, say, time};
@@ -48,7 +49,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 fn dangling<S: View + Phased>(facts: &Facts<'_>, spec: fn(&S) -> &Value) -> Result<Vec<Finding>, Gap> {
     let (ns, mut findings) = (&facts.cluster()?.ns, Vec::new());
     let sources = match facts.fresh().list::<S>(Some(ns), Select::all()) {
-        Err(Gap::Unknown(unknown)) if unknown.why != Why::NotCaptured => return Err(Gap::Unknown(unknown)),
+        Err(Gap::Unknown(unknown)) if !is_unrecorded(&unknown) => return Err(Gap::Unknown(unknown)),
         read => optional(read)?.unwrap_or_default(),
     };
     for source in sources.iter().filter(|it| it.phase() != "Ready" && it.metadata().deletion_timestamp.is_none()) {

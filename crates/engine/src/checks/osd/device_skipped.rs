@@ -71,7 +71,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         facts.each(of_few(storage, prepare), |facts, pod| facts.log(&cluster.ns, &pod.name, "provision").settled());
     let (logs, few) = both(facts.each(short, |facts, pod| facts.log(&cluster.ns, &pod.name, "provision")), few)?;
     let unread = few.seen.iter().filter_map(|(_, log)| log.as_ref().err().cloned());
-    let unread: Vec<Unknown> = inspections::failed(unread.collect()).collect();
+    let mut unread: Vec<Unknown> = inspections::failed(unread.collect()).collect();
     let short_of = logs.seen.len();
     let is_read = |pod: &PodRow| logs.seen.iter().any(|(other, _)| other.name == pod.name);
     let others = few.seen.iter().filter(|(pod, _)| !is_read(pod));
@@ -79,11 +79,11 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let mut read: Vec<(&PodRow, PrepareLog<'_>)> =
         logs.seen.iter().map(|(pod, log)| (*pod, parse(log))).chain(others).collect();
     let misjudged = own_fsid::found(facts, &mut read, &present)?;
-    reused_ids::mark(facts, &mut read, &present)?;
+    unread.extend(reused_ids::mark(facts, &mut read, &present)?);
     let neighbours = neighbours(facts)?;
     let is_unknown_osd = |device: &Device<'_>| matches!(device.verdict, Verdict::SomeOsd { .. });
     let half_made = if read.iter().any(|(_, log)| log.devices.iter().any(is_unknown_osd)) {
-        super::support::interrupted_prepare::places(facts, prepare, &present.keys().copied().collect())?
+        super::support::interrupted_prepare::places(facts, prepare, &present.keys().copied().collect())?.0
     } else {
         BTreeSet::new()
     };

@@ -77,18 +77,19 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let all = tree.iter().flat_map(|tree| tree.osds().chain(&tree.stray));
     let gone = all.filter(|osd| osd.reweight > 0.0 && osd.status != "destroyed" && !deployed.contains(&osd.id));
     let mut gone: Vec<&TreeNode> = gone.collect();
-    if !gone.is_empty() {
-        let half_made = interrupted_prepare::places(facts, prepare, &osds.keys().copied().collect())?;
-        gone.retain(|osd| !half_made.contains(&Place::daemon("osd", osd.id)));
-    }
-    let unlisted = if gone.is_empty() { Vec::new() } else { unlisted(facts, &object.spec.storage, prepare, &osds)? };
     // A prepare job registers an OSD before the operator deploys it.
     let is_prepared = |osd: &&TreeNode| tree.iter().any(|tree| tree.stray.iter().any(|it| it.id == osd.id));
+    let (half_made, gaps) = match gone.is_empty() {
+        true => Default::default(),
+        false => interrupted_prepare::places(facts, prepare, &osds.keys().copied().collect())?,
+    };
+    gone.retain(|osd| !half_made.contains(&Place::daemon("osd", osd.id)) && (gaps.is_empty() || !is_prepared(osd)));
+    let unlisted = if gone.is_empty() { Vec::new() } else { unlisted(facts, &object.spec.storage, prepare, &osds)? };
     let is_being_added =
         at_work && unlisted.is_empty() && gone.iter().all(is_prepared) && prepare.iter().any(PodRow::is_new);
     let undeployed =
         without_deployment(cluster, &gone, unlisted).map(|it| if is_being_added { recovering(it) } else { it });
-    Ok(Answered::judged(few.into_iter().chain(undeployed).collect()).blind(tree.err()))
+    Ok(Answered::judged(few.into_iter().chain(undeployed).collect()).blind(tree.err()).blind(gaps))
 }
 
 /// Number of OSDs expected from the devices listed for a node.

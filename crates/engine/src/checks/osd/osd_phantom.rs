@@ -14,7 +14,7 @@ use crate::checks::common::health::{osds_of, quoted_codes, unless_muted};
 use crate::checks::common::operator::restart;
 use crate::checks::common::osds::names;
 use crate::facts::tables::PodRow;
-use crate::facts::{Cluster, Facts, Gap, Settled, both};
+use crate::facts::{Cluster, Facts, Gap, Settled, Unknown, both};
 use crate::objects::ceph::{HealthCheck, TreeNode};
 use crate::objects::kube::Deployment;
 use crate::objects::rook::CephCluster;
@@ -107,12 +107,12 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let stopped = retired.into_iter().filter(|osd| !pods.contains(&osd.id));
     let stopped = facts
         .each(stopped, |facts, osd| facts.object::<Deployment>(&cluster.ns, &deployment(&cluster.ns, osd.id).name))?;
-    let (stopped, gaps) = (stopped.seen, stopped.blind);
+    let (stopped, mut gaps) = (stopped.seen, stopped.blind);
     let replaced = |it: &Option<&Deployment>| it.is_some_and(is_being_replaced);
     let stopped: Vec<&TreeNode> = stopped.iter().filter(|(_, it)| !replaced(it)).map(|(osd, _)| *osd).collect();
     let unknown = deployed.iter().filter(|osd| !known.contains(osd) && !at_work).copied();
     let left = if at_work { Vec::new() } else { left };
-    let (unstarted, left) = unexplained(facts, left, prepare, &pods)?;
+    let (unstarted, left) = unexplained(facts, left, prepare, &pods, &mut gaps)?;
     // While a job fails on a requested OSD's disk, the apparent leftover is that OSD.
     let failing: Vec<&PodRow> = unready(Phase::Failed)?;
     let kind = if failing.is_empty() { Kind::Left } else { Kind::Unmade };
@@ -139,11 +139,16 @@ fn unexplained<'t>(
     mut left: Vec<&'t TreeNode>,
     prepare: &[PodRow],
     pods: &BTreeSet<i64>,
+    gaps: &mut Vec<Unknown>,
 ) -> Result<(Vec<&'t TreeNode>, Vec<&'t TreeNode>), Gap> {
     if left.is_empty() || own_fsid::is_wrong(facts, prepare)? {
         return Ok((Vec::new(), Vec::new()));
     }
-    let told = interrupted_prepare::places(facts, prepare, pods)?;
+    let (told, unread) = interrupted_prepare::places(facts, prepare, pods)?;
+    if !unread.is_empty() {
+        left.clear();
+        gaps.extend(unread);
+    }
     left.retain(|osd| !told.contains(&Place::daemon("osd", osd.id)));
     let dump = if left.is_empty() { None } else { facts.osd_dump().settled()?.ok() };
     let is_new = |osd: &&TreeNode| dump.is_some_and(|dump| dump.osds.iter().any(|it| it.osd == osd.id && it.is_new()));

@@ -65,10 +65,10 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         own_fsid::of_job(facts, line, finding(cluster, job, *pod, reason, severity).denies(state))
     });
     let mut findings = findings.collect::<Result<Vec<Finding>, Gap>>()?;
-    let hanging = hanging(facts, pods)?.into_iter();
+    let mut gaps = [logs.blind, before.blind].concat();
+    let hanging = hanging(facts, pods, &mut gaps)?.into_iter();
     findings.extend(hanging.map(|finding| Finding { severity, ..finding }.denies(state)));
     let with_pod: Vec<&PodRow> = failed.iter().filter_map(|(_, pod)| *pod).collect();
-    let mut gaps = [logs.blind, before.blind].concat();
     let (overlapping, interrupted) = both(
         on_partition::found(facts, &with_pod, pods, osds),
         half_made(facts, pods, &by_osd(osds).into_keys().collect()),

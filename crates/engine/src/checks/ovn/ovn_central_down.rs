@@ -8,6 +8,7 @@ use crate::say;
 use crate::shell::Command;
 use crate::status::{self, Phase};
 use crate::subject::Subject;
+use crate::time;
 
 check! {
     /// # What it finds
@@ -50,10 +51,12 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         return Ok(Answered::NotApplicable("ovn-central is not running in this cluster"));
     }
     // A restart of the pods, or of the only one, is over in a moment.
-    if !status::select(facts, Phase::InProgress, pods, |it| Subject::of::<Pod>(&it.metadata), &mut Vec::new())?
-        .is_empty()
-    {
-        return Ok(Answered::passed());
+    let mut gaps = Vec::new();
+    let starting = status::select(facts, Phase::InProgress, pods, |it| Subject::of::<Pod>(&it.metadata), &mut gaps)?;
+    let may_start =
+        !gaps.is_empty() && pods.iter().any(|it| !it.is_ready() && time::is_young(facts, it.unready_since()));
+    if !starting.is_empty() || may_start {
+        return Ok(Answered::passed().blind(gaps));
     }
     let faults = faults(pods);
     Ok(Answered::judged(if faults.is_empty() { Vec::new() } else { vec![finding(ns, &faults, pods)] }))

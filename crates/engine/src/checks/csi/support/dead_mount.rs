@@ -15,6 +15,7 @@ use crate::objects::address::is_masked;
 use crate::objects::ceph::host;
 use crate::objects::kube::{Claim, ContainerStatus, PersistentVolume, Pod, StorageClass};
 use crate::products::ceph_csi::family;
+use crate::reads::complete;
 use crate::say;
 use crate::shell::{Command, quoted};
 use crate::state::State;
@@ -186,12 +187,12 @@ pub(crate) fn left_behind<'s>(
     let pvcs: BTreeSet<(&str, &str)> =
         volumes.iter().filter(is_by_fuse).filter_map(|row| row.claim.split_once('/')).collect();
     let spaces: BTreeSet<&str> = pvcs.iter().map(|(ns, _)| *ns).collect();
-    let pods = facts.each(spaces, |facts, ns| facts.list::<Pod>(Some(ns), Select::all()))?;
-    let running = pods.seen.iter().flat_map(|(_, pods)| pods.iter()).filter(|pod| is_cut_off(pod, &servers));
+    let pods = complete(facts.each(spaces, |facts, ns| facts.list::<Pod>(Some(ns), Select::all()))?)?;
+    let running = pods.iter().flat_map(|(_, pods)| pods.iter()).filter(|pod| is_cut_off(pod, &servers));
     let users = running.flat_map(|pod| pod.claims().map(move |name| (pod, name)));
     let users = users.filter(|(pod, name)| pvcs.contains(&(pod.metadata.namespace.as_str(), name.as_str())));
     let read = facts.each(users, |facts, (pod, name)| facts.object::<Claim>(&pod.metadata.namespace, name))?;
-    Ok(read.seen.into_iter().filter_map(|((pod, _), pvc)| Some((pod, pvc?))).collect())
+    Ok(complete(read)?.into_iter().filter_map(|((pod, _), pvc)| Some((pod, pvc?))).collect())
 }
 
 /// Whether the process that served its mounts has since exited. After a boot, everything is remounted before containers
@@ -209,7 +210,7 @@ fn servers<'s>(facts: &Facts<'s>, driver: &str) -> Result<BTreeMap<&'s str, Serv
     let owned = plugin.into_iter().flat_map(|plugin| rows.iter().filter(|row| plugin.owns(row)));
     let pods = facts.each(owned, |facts, row| facts.pod(&row.ns, &row.name))?;
     let container = format!("csi-{}plugin", family(driver).unwrap_or("cephfs"));
-    let servers = pods.seen.into_iter().filter_map(|(row, pod)| {
+    let servers = complete(pods)?.into_iter().filter_map(|(row, pod)| {
         let status = pod.statuses().find(|status| status.name == container)?;
         let since = status.state.running.as_ref()?.started_at?;
         Some((row.node.as_str(), Server { pod, status, since }))

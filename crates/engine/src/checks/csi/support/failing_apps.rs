@@ -35,7 +35,8 @@ pub(crate) fn last_run<'s>(facts: &Facts<'s>, pod: &Pod, status: &ContainerStatu
     let runs = status.state.running.is_some();
     match read(runs).settled()? {
         Ok(log) => Ok(log),
-        Err(_) => read(!runs),
+        Err(unknown) if unknown.why == Why::NotCaptured => read(!runs),
+        Err(unknown) => read(!runs).settled()?.map_err(|_| Gap::Unknown(unknown)),
     }
 }
 

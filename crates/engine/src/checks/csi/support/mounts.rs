@@ -32,7 +32,9 @@ pub(crate) fn hanging_nodes<'s>(facts: &Facts<'s>) -> Result<(BTreeSet<&'s str>,
     let facts = &facts.fresh();
     let ((mounted, mut gaps), mounting) = both(readable_sample(facts), failing_mounts(facts).settled())?;
     let mounted = mounted.into_iter().filter(|(_, mounts)| mounts.iter().any(hangs));
-    let mounting = known(mounting, &mut gaps)
+    let mounting = known(mounting, &mut gaps);
+    gaps.extend(mounting.iter().flat_map(|it| it.blind.clone()));
+    let mounting = mounting
         .into_iter()
         .flat_map(|it| it.groups.into_keys())
         .filter(|(_, cause)| [Cause::Hangs, Cause::Unreachable].contains(cause));

@@ -5,6 +5,7 @@ use crate::checks::csi::support::events::pvcs_named;
 use crate::facts::tables::ClaimRow;
 use crate::facts::{Facts, Gap, Unknown};
 use crate::objects::kube::{Claim, StorageClass};
+use crate::reads::complete;
 use crate::say;
 use crate::shell::{Command, quoted};
 use crate::status::{self, Phase};
@@ -21,17 +22,14 @@ pub(crate) fn findings(facts: &Facts<'_>, pvcs: &[ClaimRow], gaps: &mut Vec<Unkn
         |class: &StorageClass, row: &&ClaimRow| row.status == "Pending" && row.storage_class == class.metadata.name;
     let waiting = old.filter_map(|class| Some((class, pvcs.iter().find(|row| waits(class, row))?)));
     let read = facts.each(waiting, |facts, (_, row)| {
-        status::select(
-            facts,
-            Phase::Failed,
-            pvcs_named(facts, &row.name)?,
-            |it| Subject::of::<Claim>(&it.metadata),
-            &mut Vec::new(),
-        )
+        let read = facts.each(pvcs_named(facts, &row.name)?, |facts, it| {
+            status::status(facts, &Subject::of::<Claim>(&it.metadata))
+        })?;
+        Ok(complete(read)?.iter().any(|(_, it)| it.phase == Phase::Failed))
     })?;
     gaps.extend(read.blind);
 
-    let found = read.seen.iter().filter(|(_, pvcs)| !pvcs.is_empty());
+    let found = read.seen.iter().filter(|(_, has_failed)| *has_failed);
     Ok(found
         .map(|((class, first), _)| finding(ns, class, first, pvcs.iter().filter(|row| waits(class, row)).count()))
         .collect())

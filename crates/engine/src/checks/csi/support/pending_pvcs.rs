@@ -4,9 +4,10 @@ use std::collections::BTreeSet;
 
 use super::events::pvcs_named;
 use crate::checks::common::csi_plugins::plugins;
+use crate::checks::common::inspections;
 use crate::checks::common::refusal::refusal;
 use crate::checks::csi::ceph_classes;
-use crate::facts::{Facts, Gap, LogLine, OPEN_AT_MOST, both, optional};
+use crate::facts::{Facts, Gap, LogLine, OPEN_AT_MOST, both};
 use crate::objects::kube::{Claim, StorageClass};
 use crate::{knowledge, time};
 
@@ -37,7 +38,7 @@ pub(crate) fn is_provisioner_denied(facts: &Facts<'_>, pvc: &Claim, class: &Stor
     if !time::older(&facts, created, time::FIRST_RETRIES) {
         return Ok(false);
     }
-    let Some((plugins, rows)) = optional(both(plugins(&facts), facts.csi_pods()))? else { return Ok(false) };
+    let (plugins, rows) = both(plugins(&facts), facts.csi_pods())?;
     let controllers = plugins.iter().filter(|it| it.is_controller() && it.driver() == class.provisioner);
     let pods = controllers.flat_map(|plugin| rows.iter().filter(|row| plugin.owns(row) && !row.is_replaced()));
     let logs = facts.each(pods, |facts, row| facts.log(&row.ns, &row.name, "csi-provisioner"))?;
@@ -46,5 +47,6 @@ pub(crate) fn is_provisioner_denied(facts: &Facts<'_>, pvc: &Claim, class: &Stor
         let is_needed = refusal(&line.text).is_some_and(|it| it.resource != "events" && !it.is_of_watch());
         line.at >= created && is_needed && !knowledge::all().is_normal(&line.text)
     };
-    Ok(logs.seen.iter().any(|(_, log)| log.lines.iter().any(is_denial)))
+    let is_denied = logs.seen.iter().any(|(_, log)| log.lines.iter().any(is_denial));
+    inspections::failed(logs.blind).find(|_| !is_denied).map_or(Ok(is_denied), |it| Err(Gap::Unknown(it)))
 }

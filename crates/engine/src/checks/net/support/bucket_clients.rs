@@ -4,8 +4,8 @@ use super::policies::{Leg, blockers};
 use crate::check::{Evidence, Finding, ObjectRef, Remedy, Severity};
 use crate::checks::ceph::support::gateways::{SAMPLE, clients, ready_gateway, requests, store_of};
 use crate::checks::common::findings::{grouped, name_some};
-use crate::checks::common::inspections::is_unavailable;
-use crate::facts::{Facts, Gap, Select, Unknown, both, optional};
+use crate::checks::common::{gateway_logs, inspections};
+use crate::facts::{Facts, Gap, Select, Unknown, Why, both, optional};
 use crate::objects::kube::{NetworkPolicy, Pod};
 use crate::objects::object_bucket::BucketClaim;
 use crate::shell::Command;
@@ -30,12 +30,16 @@ pub(crate) fn findings(facts: &Facts<'_>, gaps: &mut Vec<Unknown>) -> Result<Vec
     if obcs.is_empty() {
         return Ok(Vec::new());
     }
-    let policies: Vec<&NetworkPolicy> = facts.all_policies()?.iter().collect();
+    let policies: Vec<&NetworkPolicy> = match facts.all_policies() {
+        // The roles of earlier versions cannot list the policies of all namespaces.
+        Err(Gap::Unknown(Unknown { why: Why::Forbidden(_) | Why::NotCaptured | Why::Part, .. })) => Vec::new(),
+        read => read?.iter().collect(),
+    };
     let governed = obcs
         .iter()
         .filter(|obc| policies.iter().any(|it| [ns, &obc.metadata.namespace].contains(&&it.metadata.namespace)));
     let all = facts.each(governed.take(SAMPLE), |facts, obc| blocked(facts, obc, &policies))?;
-    gaps.extend(all.blind.into_iter().filter(|it| !is_unavailable(&it.why)));
+    gaps.extend(inspections::failed(all.blind));
     let by_policy = grouped(
         all.seen
             .into_iter()
@@ -81,7 +85,9 @@ fn blocked<'s>(
         let is_enforced = has_enforcer || has_stopped || !client.is_ready();
         Some(Blocked { obc, client, policy, direction: direction.word(), is_enforced })
     });
-    Ok(blocked.collect())
+    let blocked: Vec<_> = blocked.collect();
+    let unread = inspections::failed(gateway_logs::read(facts)?.blind).find(|_| !blocked.is_empty());
+    unread.map_or(Ok(blocked), |it| Err(Gap::Unknown(it)))
 }
 
 fn finding(group: &[Blocked<'_>]) -> Option<Finding> {

@@ -91,6 +91,7 @@ pub(crate) fn probe<'s>(
         let (row, container) = node_plugin(facts, node)?;
         Ok(Access::all_of(facts.pod(&row.ns, &row.name)?).find(|it| it.container.name == container))
     })?;
+    let unread = plugins.blind;
     let plugins = plugins.seen.into_iter().filter_map(|(_, access)| Some((access?, true)));
     let results = facts.each(accesses.map(|it| (it, false)).chain(plugins), |facts, (access, is_client)| {
         let is_attached = |role| {
@@ -107,7 +108,7 @@ pub(crate) fn probe<'s>(
         .seen
         .into_iter()
         .map(|((access, is_client), seen)| ((), Origin { node: &access.pod.spec.node_name, access, seen, is_client }));
-    let origins = Each { seen: seen.collect(), blind: [results.blind, origins.blind, mon_pods.blind].concat() };
+    let origins = Each { seen: seen.collect(), blind: [results.blind, origins.blind, mon_pods.blind, unread].concat() };
     Ok((endpoints, origins))
 }
 

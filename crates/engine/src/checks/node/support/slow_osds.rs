@@ -28,7 +28,7 @@ pub(crate) fn slow_osds(facts: &Facts<'_>, has_symptom: bool) -> Result<Vec<Find
         slow => slow,
     };
     let Some(first) = first else {
-        return if perf.is_none() && has_symptom { facts.osd_latencies().map(|_| Vec::new()) } else { Ok(Vec::new()) };
+        return if has_symptom { facts.osd_latencies().map(|_| Vec::new()) } else { Ok(Vec::new()) };
     };
     let values = first.iter().map(|it| (it.id, it.commit_latency_ms));
     let mut slow = optional(outliers(facts))?.unwrap_or_default();

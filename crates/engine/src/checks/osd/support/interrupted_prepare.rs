@@ -60,9 +60,14 @@ pub(crate) fn half_made(
     Ok((findings, gaps))
 }
 
-/// The nodes and OSDs that [`half_made`] reports, so that other checks leave them alone.
-pub(crate) fn places(facts: &Facts<'_>, pods: &[PodRow], osds: &BTreeSet<i64>) -> Result<BTreeSet<Place>, Gap> {
-    Ok(half_made(facts, pods, osds)?.0.into_iter().flat_map(|finding| finding.at).collect())
+/// The nodes and OSDs that [`half_made`] reports, so that other checks leave them alone; and the reads that failed.
+pub(crate) fn places(
+    facts: &Facts<'_>,
+    pods: &[PodRow],
+    osds: &BTreeSet<i64>,
+) -> Result<(BTreeSet<Place>, Vec<Unknown>), Gap> {
+    let (findings, gaps) = half_made(facts, pods, osds)?;
+    Ok((findings.into_iter().flat_map(|finding| finding.at).collect(), gaps))
 }
 
 /// If the killed pods are gone, a low limit is the only sign.

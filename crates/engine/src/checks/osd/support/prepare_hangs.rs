@@ -9,7 +9,7 @@ use super::prepare_log::quote;
 use crate::check::{Finding, Place, Remedy};
 use crate::checks::common::age::{ago, older};
 use crate::facts::tables::PodRow;
-use crate::facts::{Cluster, Facts, Gap, LogLine};
+use crate::facts::{Cluster, Facts, Gap, LogLine, Unknown};
 use crate::say;
 
 /// The longest command of a prepare job, wiping a large disk, is done by then.
@@ -18,11 +18,12 @@ const PATIENCE: SignedDuration = SignedDuration::from_mins(20);
 const STARTS: &str = "exec: Running command: ";
 
 /// One finding for all nodes where the same command hangs.
-pub(crate) fn hanging(facts: &Facts<'_>, pods: &[PodRow]) -> Result<Vec<Finding>, Gap> {
+pub(crate) fn hanging(facts: &Facts<'_>, pods: &[PodRow], gaps: &mut Vec<Unknown>) -> Result<Vec<Finding>, Gap> {
     let cluster = facts.cluster()?;
     // A pod that is younger than some minutes has had no time to hang.
     let running = pods.iter().filter(|pod| pod.status == "Running" && !pod.has_started_within(PATIENCE));
     let logs = facts.each(running, |facts, pod| facts.log(&cluster.ns, &pod.name, "provision"))?;
+    gaps.extend(logs.blind);
     let stands = logs.seen.iter().filter_map(|(pod, log)| {
         let last = log.lines.last().filter(|line| older(facts, line.at, PATIENCE))?;
         Some((*pod, last, last.text.split_once(STARTS)?.1.trim()))

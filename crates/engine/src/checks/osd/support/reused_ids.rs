@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use super::prepare_log::{Device, PrepareLog, Verdict};
 use crate::checks::osd::{OsdPods, env_of};
 use crate::facts::tables::PodRow;
-use crate::facts::{Facts, Gap};
+use crate::facts::{Facts, Gap, Unknown};
 
 /// The OSD ID reported for a device.
 fn number(device: &Device<'_>) -> Option<i64> {
@@ -15,12 +15,12 @@ fn number(device: &Device<'_>) -> Option<i64> {
     }
 }
 
-/// Tells such disks from those of the OSDs that run, by the UUID that each OSD has.
+/// Tells such disks from those of the OSDs that run, by the UUID that each OSD has. Returns the reads that failed.
 pub(crate) fn mark(
     facts: &Facts<'_>,
     logs: &mut [(&PodRow, PrepareLog<'_>)],
     present: &BTreeMap<i64, OsdPods<'_>>,
-) -> Result<(), Gap> {
+) -> Result<Vec<Unknown>, Gap> {
     let mut suspects = Vec::new();
     for (at, (pod, log)) in logs.iter().enumerate() {
         for (device, id) in log.devices.iter().enumerate().filter_map(|(at, device)| Some((at, number(device)?))) {
@@ -38,5 +38,5 @@ pub(crate) fn mark(
             device.verdict = Verdict::Old { osd: osd.clone(), node: living.node.clone() };
         }
     }
-    Ok(())
+    Ok(pods.blind)
 }

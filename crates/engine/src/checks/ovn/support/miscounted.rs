@@ -5,7 +5,7 @@ use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::common::sandbox::{Failure, without_address};
 use crate::checks::ovn::kube_ovn_controller_unhealthy::CONTROLLER;
 use crate::checks::ovn::subnet_exhausted::sources;
-use crate::facts::{Facts, Gap, Log, Settled, kinds};
+use crate::facts::{Facts, Gap, Log, kinds};
 use crate::objects::kube::Pod;
 use crate::objects::kube_ovn::Subnet;
 use crate::say;
@@ -24,7 +24,7 @@ pub(crate) fn miscounted(
     if refusals.is_empty() {
         return Ok(None);
     }
-    let Ok(subnets) = facts.subnets().settled()? else { return Ok(None) };
+    let subnets = facts.subnets()?;
     let named = |pod: &Pod| format!("{}/{}", pod.metadata.namespace, pod.metadata.name);
     let waits = hung.iter().find_map(|failure| {
         let event = *failure.events.first()?;
