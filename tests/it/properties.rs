@@ -8,8 +8,8 @@ use std::time::Duration;
 use futures::FutureExt;
 use futures::future::BoxFuture;
 use jiff::Timestamp;
-use rookdoctor::check::{Activity, Answered, Check, Confidence, Finding, ObjectRef, Place};
-use rookdoctor::diagnosis::{Diagnosis, Placed, Status, ask};
+use rookdoctor::check::{Activity, Answered, Check, Confidence, Finding, Place};
+use rookdoctor::diagnosis::{Diagnosis, Placed, Status, ask, id};
 use rookdoctor::facts::bundle::Bundle;
 use rookdoctor::facts::{Answer, Cost, Fact, Reading, Source, Why, kinds, query};
 use serde_json::{Value, json};
@@ -44,7 +44,7 @@ fn is_optional(fact: &Fact) -> bool {
             *kind == kinds::VOLUME_SNAPSHOT || (kind.group.contains("ceph") && *kind != kinds::CEPH_CLUSTER)
         }
         Fact::Object { kind, .. } => *kind == kinds::NAMESPACE,
-        Fact::Log { container, .. } => ["provision", "csi-provisioner", "rgw"].contains(&container.as_str()),
+        Fact::Log { container, .. } => ["provision", "csi-provisioner"].contains(&container.as_str()),
         fact => matches!(fact, Fact::Inspect { .. } | Fact::FileErrors { .. }),
     }
 }
@@ -102,32 +102,39 @@ fn was_explained(finding: &Finding, whole: &Diagnosis) -> bool {
         })
 }
 
-/// The objects that a check finds, before the engine drops the findings that others cover.
-fn own_objects(source: &dyn Source, whole: &Diagnosis, check: &Check) -> BTreeSet<ObjectRef> {
+/// The ids of a check's findings, before the engine drops those that others cover.
+fn own_ids(source: &dyn Source, whole: &Diagnosis, check: &Check) -> BTreeSet<String> {
     let Some(cluster) = &whole.cluster else { return BTreeSet::new() };
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
     match runtime.block_on(ask(source, cluster, Duration::from_secs(30), check.run)) {
-        Ok(Answered::Judged { findings, .. }) => findings.into_iter().flat_map(|it| it.objects).collect(),
+        Ok(Answered::Judged { findings, .. }) => findings.iter().map(|it| id(check, it)).collect(),
         _ => BTreeSet::new(),
     }
 }
 
-/// Whether the check's own answer stands, and only the finding that covers it has come or gone.
-fn keeps_own_answer(source: &Faulty, whole: &Diagnosis, check: &Check) -> bool {
-    let lossy = own_objects(source, whole, check);
-    !lossy.is_empty() && lossy.is_subset(&own_objects(&source.inner, whole, check))
+/// The findings of a diagnosis that share an object or a daemon with this one.
+fn about_the_same<'d>(own: &'d Finding, diagnosis: &'d Diagnosis) -> impl Iterator<Item = &'d Finding> {
+    diagnosis.findings.iter().map(|it| &it.finding).filter(|other| {
+        own.objects.iter().any(|it| it.kind != "CephCluster" && other.objects.contains(it))
+            || own.at.iter().any(|it| matches!(it, Place::Daemon(_)) && other.at.contains(it))
+    })
 }
 
-/// Whether an object has moved to or from the list of those in progress: what cannot be read excuses no error.
-/// A check that loses its fault this way must still be unknown.
-fn has_moved(check: &Check, whole: &Diagnosis, lossy: &Diagnosis) -> bool {
-    let is_pair = |before: &Placed, after: &Placed| {
-        let is_recovering = |it: &Placed| it.finding.activity == Activity::Recovering;
-        ((before.check == check && is_recovering(before))
-            || (after.check == check && [before, after].into_iter().any(is_recovering)))
-            && after.finding.objects.iter().any(|it| it.kind != "CephCluster" && before.finding.objects.contains(it))
-    };
-    whole.findings.iter().any(|before| lossy.findings.iter().any(|after| is_pair(before, after)))
+fn is_recovering(finding: &Finding) -> bool {
+    finding.activity == Activity::Recovering
+}
+
+/// Whether a finding that only repeats a status has given way to another about the same object.
+fn is_replaced(finding: &Finding, lossy: &Diagnosis) -> bool {
+    (is_recovering(finding) || finding.detail.as_deref() == Some("status"))
+        && about_the_same(finding, lossy).any(|it| it.severity >= finding.severity)
+}
+
+/// Whether a new finding was there all along, covered by another; or its object has joined or left those in progress, since
+/// what cannot be read excuses no error.
+fn was_reported(Placed { id, check, finding, .. }: &Placed, source: &Faulty, whole: &Diagnosis) -> bool {
+    about_the_same(finding, whole).any(|it| is_recovering(it) || is_recovering(finding))
+        || own_ids(&source.inner, whole, check).contains(id)
 }
 
 /// The cluster, check and lost fact of each answer that changes on purpose: see `docs/limits.md`.
@@ -159,18 +166,21 @@ fn compare(name: &str, source: &Faulty, whole: &Diagnosis, lossy: &Diagnosis) ->
     let seed = source.seed;
     let pairs = whole.outcomes.iter().zip(&lossy.outcomes).filter(|(outcome, _)| !outcome.check.about_sight);
     let wrong = pairs.filter(|(before, after)| match before.status {
-        Status::Found => !matches!(after.status, Status::Found | Status::Unknown),
-        Status::Passed | Status::NotApplicable => {
-            lossy.findings.iter().any(|it| it.check == after.check && !was_explained(&it.finding, whole))
+        Status::Found => {
+            !matches!(after.status, Status::Found | Status::Unknown)
+                && !whole
+                    .findings
+                    .iter()
+                    .filter(|it| it.check == before.check)
+                    .all(|it| is_replaced(&it.finding, lossy))
         }
+        Status::Passed | Status::NotApplicable => lossy.findings.iter().any(|it| {
+            it.check == after.check && !was_explained(&it.finding, whole) && !was_reported(it, source, whole)
+        }),
         Status::Unknown => false,
     });
     wrong
-        .filter(|(before, _)| {
-            !falls_back(name, before.check, source)
-                && !has_moved(before.check, whole, lossy)
-                && !keeps_own_answer(source, whole, before.check)
-        })
+        .filter(|(before, _)| !falls_back(name, before.check, source))
         .map(|(before, after)| {
             let code = before.check.code;
             let found = lossy.findings.iter().find(|placed| placed.check.code == code);

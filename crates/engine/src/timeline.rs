@@ -166,7 +166,7 @@ pub fn story(diagnosis: &Diagnosis) -> Story {
     }
     let view = facts.fresh();
     let mut sources = Sources::read(&view);
-    sources.pods.retain(|pod| sources::is_notable(pod, findings));
+    sources.pods.retain(|pod| sources::is_notable(&view, pod, findings));
     let (mut moments, undated) = events::moments(&sources);
     moments.extend(things::moments(&sources));
     moments.extend(changes::read(&facts).0.iter().map(|change| {

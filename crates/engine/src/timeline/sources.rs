@@ -12,12 +12,12 @@ use crate::checks::node::{Boots, boots, daemon_of, restarted_lately, rook_pods};
 use crate::checks::ovn;
 use crate::diagnosis::Placed;
 use crate::facts::tables::PodRow;
-use crate::facts::{Fact, Facts, Gap, Kind, Log, Row, Select, Settled, Unknown, Why, kinds};
+use crate::facts::{Fact, Facts, Gap, Kind, Log, OPEN_AT_MOST, Row, Select, Settled, Unknown, Why, kinds};
 use crate::objects::ceph::Health;
 use crate::objects::kube::{Condition, Event, Node, Pod};
 use crate::objects::rook::CephCluster;
 use crate::products::kube_ovn::AGENTS;
-use crate::time::older;
+use crate::time::{ROLLOUT, older};
 
 pub const NEEDS: &[Row] = &[
     Row::Discovery,
@@ -170,9 +170,12 @@ impl Taking {
         rows
     }
 
-    /// Pods that are not healthy or restarted lately, the worst first. An age in a row is rounded and no time of its own.
+    /// Pods that are new, not healthy or restarted lately, the worst first. An age in a row is rounded and no time of its own.
     fn open(&mut self, facts: &Facts<'_>, rows: &[&PodRow]) {
         let told = |row: &&&PodRow| !row.is_well() || restarted_lately(row);
+        for row in rows.iter().filter(|row| !told(row) && row.has_started_within(ROLLOUT * 2)).take(OPEN_AT_MOST) {
+            self.take(facts.pod(&row.ns, &row.name));
+        }
         let mut rows: Vec<&PodRow> = rows.iter().filter(told).copied().collect();
         rows.sort_by_key(|row| (row.is_well(), std::cmp::Reverse(row.restarts), &row.ns, &row.name));
         for (at, row) in rows.into_iter().enumerate() {
@@ -198,13 +201,16 @@ impl Taking {
     }
 }
 
-/// Which healthy pods were read depends on the order of the answers, so one that no finding names is left out.
-pub(super) fn is_notable(pod: &Pod, findings: &[Placed]) -> bool {
+/// Which healthy pods were read depends on the order of the answers, so an old one that no finding names is left out.
+pub(super) fn is_notable(facts: &Facts<'_>, pod: &Pod, findings: &[Placed]) -> bool {
     let object = ObjectRef::pod(pod);
     let names_it = |Placed { finding, .. }: &Placed| {
         finding.objects.contains(&object) || finding.evidence.iter().any(|it| it.source().pod() == Some(&object.name))
     };
-    !pod.is_ready() || pod.statuses().any(|it| it.restart_count > 0) || findings.iter().any(names_it)
+    !pod.is_ready()
+        || !older(facts, pod.metadata.creation_timestamp, ROLLOUT)
+        || pod.statuses().any(|it| it.restart_count > 0)
+        || findings.iter().any(names_it)
 }
 
 /// Which healthy nodes were read depends on the order of the answers, so one that has long been Ready is left out.

@@ -24,7 +24,7 @@ pub(crate) fn failed(gaps: Vec<Unknown>) -> impl Iterator<Item = Unknown> {
 /// A failed inspection makes the check unknown. It passes only if the sample `is_complete` and every inspection answered;
 /// otherwise it does not apply, for the reason `skipped`, and the report does not list it as verified.
 pub(crate) fn result(findings: Vec<Finding>, gaps: Vec<Unknown>, is_complete: bool, skipped: &'static str) -> Answered {
-    let (unavailable, failed): (Vec<_>, Vec<_>) = gaps.into_iter().partition(|it| is_skipped(it));
+    let (unavailable, failed): (Vec<_>, Vec<_>) = gaps.into_iter().partition(is_skipped);
     if findings.is_empty() && failed.is_empty() && !(is_complete && unavailable.is_empty()) {
         if unavailable.iter().any(|it| matches!(it.why, Why::Failed { .. })) {
             return Answered::NotApplicable("the image lacks a program that the inspection needs");

@@ -16,7 +16,7 @@ use crate::checks::common::applications::troubles;
 use crate::checks::common::findings::{about, grouped, name_some};
 use crate::checks::common::inspections;
 use crate::facts::query::Mount;
-use crate::facts::{Each, Facts, Gap, Settled, Unknown, both, known, optional};
+use crate::facts::{Each, Facts, Gap, Settled, Unknown, both, optional};
 use crate::lang::cause;
 use crate::objects::kube::{Claim, ContainerStatus, CsiDriver, Event, PersistentVolume, Pod, Volume, VolumeMount};
 use crate::say;
@@ -75,11 +75,12 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let of_files = failed.into_iter().chain(unhealthy).filter(|event| kubelet_words(&event.message).is_some());
     pods.extend(grouped(of_files.map(|event| (subject(event), event))));
     let is_ceph = |pvc: &Claim| classes.contains_key(pvc.spec.storage_class_name.as_str());
+    let mut of_fuse = Vec::new();
     let ((behind, measured), (unready, mut unread)) = both(
-        both(dead_mount::left_behind(facts, &classes).settled(), measured(facts)),
+        both(dead_mount::left_behind(facts, &classes, &mut of_fuse), measured(facts)),
         unready(&facts.fresh(), &is_ceph),
     )?;
-    let behind = known(behind, &mut unread).unwrap_or_default();
+    unread.extend(of_fuse);
     if (pods.is_empty()
         && unready.is_empty()
         && behind.is_empty()

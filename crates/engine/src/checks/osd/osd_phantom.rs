@@ -145,13 +145,13 @@ fn unexplained<'t>(
         return Ok((Vec::new(), Vec::new()));
     }
     let (told, unread) = interrupted_prepare::places(facts, prepare, pods)?;
-    if !unread.is_empty() {
-        left.clear();
-        gaps.extend(unread);
-    }
+
     left.retain(|osd| !told.contains(&Place::daemon("osd", osd.id)));
     let dump = if left.is_empty() { None } else { facts.osd_dump().settled()?.ok() };
     let is_new = |osd: &&TreeNode| dump.is_some_and(|dump| dump.osds.iter().any(|it| it.osd == osd.id && it.is_new()));
+    // One that has run is not half prepared, whatever could not be read.
+    left.retain(|osd| unread.is_empty() || (dump.is_some() && !is_new(osd)));
+    gaps.extend(unread);
     Ok(left.into_iter().partition(is_new))
 }
 

@@ -10,7 +10,7 @@ use crate::checks::common::findings::name_some;
 use crate::checks::common::gateway_logs;
 use crate::checks::common::operator::restart;
 use crate::components::operator::operator_log;
-use crate::facts::{Facts, Gap, Select, both, kinds};
+use crate::facts::{Facts, Gap, Select, both, kinds, optional};
 use crate::objects::kube::Pod;
 use crate::objects::object_bucket::BucketClaim;
 use crate::objects::rook::{Gateway, ObjectStore};
@@ -19,16 +19,17 @@ use crate::spec_diffs::{self, Entry, go_cmp::Go};
 use crate::{say, time};
 
 pub(crate) fn finding(facts: &Facts<'_>, store: &ObjectStore) -> Result<Option<Finding>, Gap> {
-    let Some((_, log)) = operator_log(facts)? else { return Ok(None) };
+    let Some((_, log)) = optional(operator_log(facts))?.flatten() else { return Ok(None) };
     let Gateway { port, secure_port, .. } = store.spec.gateway;
     let entries = spec_diffs::entries(&log.lines);
     let edits = spec_diffs::of_object(facts, &entries, kinds::OBJECT_STORE, &store.metadata);
-    for field in ["Port", "SecurePort"] {
-        let Some((closed, at)) = original_port(&edits, field) else { continue };
+    for Closed { port: closed, opened, at } in
+        ["Port", "SecurePort"].into_iter().flat_map(|it| closed_ports(&edits, it))
+    {
         if [0, port, secure_port].contains(&closed) || !time::older(facts, Some(at), time::FIRST_RETRIES * 2) {
             continue;
         }
-        let pods = silent_clients(facts, store, at)?;
+        let pods = silent_clients(facts, store, opened, at)?;
         if pods.is_empty() {
             continue;
         }
@@ -58,21 +59,38 @@ pub(crate) fn finding(facts: &Facts<'_>, store: &ObjectStore) -> Result<Option<F
     Ok(None)
 }
 
-/// The port before the first of these edits, and when it was last changed to another. A port in between may have been a mistake.
-fn original_port(newest_first: &[&Entry<'_>], field: &str) -> Option<(u16, Timestamp)> {
-    let mut changes = newest_first.iter().filter_map(|it| {
+struct Closed {
+    port: u16,
+    /// Only if it was open so briefly that it may have been a mistake.
+    opened: Option<Timestamp>,
+    at: Timestamp,
+}
+
+fn closed_ports(newest_first: &[&Entry<'_>], field: &str) -> Vec<Closed> {
+    let changes = newest_first.iter().filter_map(|it| {
         let [old, new] = it.diff.each_ref().map(|spec| match spec.field("Gateway")?.field(field)? {
             Go::Scalar(port) => u16::try_from(port.as_u64()?).ok(),
             _ => None,
         });
         Some((old.filter(|_| old != new)?, it.at))
     });
-    let (original, _) = changes.clone().next_back()?;
-    changes.find(|(old, _)| *old == original)
+    let changes: Vec<_> = changes.collect();
+    let earlier = changes.iter().skip(1).map(|(_, at)| Some(*at)).chain([None]);
+    let closed = changes.iter().zip(earlier).map(|(&(port, at), opened)| Closed {
+        port,
+        at,
+        opened: opened.filter(|it| at.duration_since(*it) < time::MAINTENANCE),
+    });
+    closed.collect()
 }
 
-/// The clients that got their endpoint before this time, and have sent no request after it.
-fn silent_clients<'s>(facts: &Facts<'s>, store: &ObjectStore, since: Timestamp) -> Result<Vec<&'s Pod>, Gap> {
+/// The clients that got their endpoint or were served while a port was open, and have sent no request since.
+fn silent_clients<'s>(
+    facts: &Facts<'s>,
+    store: &ObjectStore,
+    opened: Option<Timestamp>,
+    since: Timestamp,
+) -> Result<Vec<&'s Pod>, Gap> {
     let (obcs, _) = both(facts.list::<BucketClaim>(None, Select::all()), facts.storage_classes())?;
     let older = obcs.iter().filter(|it| {
         it.metadata.creation_timestamp < Some(since)
@@ -89,9 +107,12 @@ fn silent_clients<'s>(facts: &Facts<'s>, store: &ObjectStore, since: Timestamp) 
         let is_own =
             |it: &Logged<'_>| it.request.address == pod.status.pod_ip || it.request.user.ends_with(&obc.metadata.uid);
         // The change may have restarted the gateway, and ended its log.
-        let has_old_port =
-            pod.metadata.creation_timestamp < Some(since) && time::is_within(facts, Some(since), time::RECOVERY);
-        (has_old_port || earlier.iter().any(is_own)) && !later.iter().any(is_own)
+        let has_old_port = obc.metadata.creation_timestamp > opened
+            && pod.metadata.creation_timestamp < Some(since)
+            && time::is_within(facts, Some(since), time::RECOVERY);
+        let mut served =
+            earlier.iter().filter(|it| opened.is_none_or(|opened| it.at > Some(opened + time::FIRST_RETRIES)));
+        (has_old_port || served.any(is_own)) && !later.iter().any(is_own)
     });
     Ok(silent.map(|(_, pod)| *pod).collect())
 }
@@ -113,21 +134,20 @@ mod tests {
     use crate::facts::LogLine;
 
     #[test]
-    fn a_port_in_between_is_not_the_original() {
-        let original = |ports: &[u16]| {
-            let lines = ports.windows(2).zip(0..).flat_map(|(pair, second)| {
+    fn every_closed_port_is_listed_with_a_recent_opening() {
+        let closed = |ports: &[u16], interval: usize| {
+            let lines = ports.windows(2).zip((0..).step_by(interval)).flat_map(|(pair, second)| {
                 let head = r#"x I | ceph-spec: CR has changed for "s3". diff=  v1.ObjectStoreSpec{"#;
                 let (old, new) = (format!("- Port: {},", pair[0]), format!("+ Port: {},", pair[1]));
                 [head, "  Gateway: v1.GatewaySpec{", &old, &new, "  },", "  }"]
                     .map(|text| LogLine { at: Timestamp::from_second(second).ok(), text: text.into() })
             });
             let lines: Vec<LogLine> = lines.collect();
-            original_port(&Vec::from_iter(&spec_diffs::entries(&lines)), "Port")
-                .map(|(port, at)| (port, at.as_second()))
+            let all = closed_ports(&Vec::from_iter(&spec_diffs::entries(&lines)), "Port");
+            Vec::from_iter(all.iter().map(|it| (it.port, it.opened.map(Timestamp::as_second), it.at.as_second())))
         };
-        assert_eq!(original(&[80]), None);
-        assert_eq!(original(&[80, 81, 80]), Some((80, 0)));
-        assert_eq!(original(&[80, 81, 82]), Some((80, 0)));
-        assert_eq!(original(&[80, 81, 80, 82]), Some((80, 2)));
+        assert_eq!(closed(&[80, 80], 60), []);
+        assert_eq!(closed(&[80, 81, 80], 60), [(81, Some(0), 60), (80, None, 0)]);
+        assert_eq!(closed(&[0, 80, 81], 3600), [(80, None, 3600), (0, None, 0)]);
     }
 }

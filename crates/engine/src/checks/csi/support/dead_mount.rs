@@ -10,12 +10,11 @@ use crate::check::{Evidence, ObjectRef, Remedy};
 use crate::checks::common::csi_plugins::plugins;
 use crate::checks::common::known::where_set;
 use crate::facts::tables::{NodeRow, VolumeRow};
-use crate::facts::{Facts, Gap, LogLine, Select, both, optional};
+use crate::facts::{Facts, Gap, LogLine, Select, Unknown, Why, both, optional};
 use crate::objects::address::is_masked;
 use crate::objects::ceph::host;
 use crate::objects::kube::{Claim, ContainerStatus, PersistentVolume, Pod, StorageClass};
 use crate::products::ceph_csi::family;
-use crate::reads::complete;
 use crate::say;
 use crate::shell::{Command, quoted};
 use crate::state::State;
@@ -136,7 +135,7 @@ fn ended(facts: &Facts<'_>, said: &str, at: &Use<'_>) -> Result<Option<Reason>, 
         _ => return Ok(None),
     };
     let ns = &at.pod.metadata.namespace;
-    let (servers, pods) = both(servers(facts, driver), facts.list::<Pod>(Some(ns), Select::all()))?;
+    let (servers, pods) = both(servers(facts, driver, &mut Vec::new()), facts.list::<Pod>(Some(ns), Select::all()))?;
     let Some(server) = servers.get(at.pod.spec.node_name.as_str()) else { return Ok(None) };
     if at.pod.status.start_time.is_none_or(|start| start > server.since) {
         return Ok(None);
@@ -177,22 +176,26 @@ fn ended(facts: &Facts<'_>, said: &str, at: &Use<'_>) -> Result<Option<Reason>, 
 pub(crate) fn left_behind<'s>(
     facts: &Facts<'s>,
     classes: &BTreeMap<&str, &StorageClass>,
+    gaps: &mut Vec<Unknown>,
 ) -> Result<Vec<(&'s Pod, &'s Claim)>, Gap> {
     let by_fuse = |class: &&&StorageClass| class.parameters.get("mounter").is_some_and(|mounter| mounter == "fuse");
     let Some(driver) = classes.values().find(by_fuse).map(|class| class.provisioner.as_str()) else {
         return Ok(Vec::new());
     };
-    let (servers, volumes) = both(servers(facts, driver), facts.volumes())?;
+    let (servers, volumes) = both(servers(facts, driver, gaps), facts.volumes())?;
     let is_by_fuse = |row: &&VolumeRow| classes.get(row.storage_class.as_str()).is_some_and(|class| by_fuse(&class));
     let pvcs: BTreeSet<(&str, &str)> =
         volumes.iter().filter(is_by_fuse).filter_map(|row| row.claim.split_once('/')).collect();
     let spaces: BTreeSet<&str> = pvcs.iter().map(|(ns, _)| *ns).collect();
-    let pods = complete(facts.each(spaces, |facts, ns| facts.list::<Pod>(Some(ns), Select::all()))?)?;
-    let running = pods.iter().flat_map(|(_, pods)| pods.iter()).filter(|pod| is_cut_off(pod, &servers));
+    let pods = facts.each(spaces, |facts, ns| facts.list::<Pod>(Some(ns), Select::all()))?;
+    let running = pods.seen.iter().flat_map(|(_, pods)| pods.iter()).filter(|pod| is_cut_off(pod, &servers));
     let users = running.flat_map(|pod| pod.claims().map(move |name| (pod, name)));
     let users = users.filter(|(pod, name)| pvcs.contains(&(pod.metadata.namespace.as_str(), name.as_str())));
     let read = facts.each(users, |facts, (pod, name)| facts.object::<Claim>(&pod.metadata.namespace, name))?;
-    Ok(complete(read)?.into_iter().filter_map(|((pod, _), pvc)| Some((pod, pvc?))).collect())
+    gaps.extend(pods.blind.into_iter().chain(read.blind));
+    // In a large cluster this is a sample.
+    gaps.retain(|it| it.why != Why::OverBudget);
+    Ok(read.seen.into_iter().filter_map(|((pod, _), pvc)| Some((pod, pvc?))).collect())
 }
 
 /// Whether the process that served its mounts has since exited. After a boot, everything is remounted before containers
@@ -204,13 +207,14 @@ fn is_cut_off(pod: &Pod, servers: &BTreeMap<&str, Server<'_>>) -> bool {
 }
 
 /// The pods of the driver's node plugin, by their nodes.
-fn servers<'s>(facts: &Facts<'s>, driver: &str) -> Result<BTreeMap<&'s str, Server<'s>>, Gap> {
+fn servers<'s>(facts: &Facts<'s>, driver: &str, gaps: &mut Vec<Unknown>) -> Result<BTreeMap<&'s str, Server<'s>>, Gap> {
     let (plugins, rows) = both(plugins(facts), facts.csi_pods())?;
     let plugin = plugins.iter().find(|plugin| plugin.is_node_plugin() && plugin.driver() == driver);
     let owned = plugin.into_iter().flat_map(|plugin| rows.iter().filter(|row| plugin.owns(row)));
     let pods = facts.each(owned, |facts, row| facts.pod(&row.ns, &row.name))?;
     let container = format!("csi-{}plugin", family(driver).unwrap_or("cephfs"));
-    let servers = complete(pods)?.into_iter().filter_map(|(row, pod)| {
+    gaps.extend(pods.blind);
+    let servers = pods.seen.into_iter().filter_map(|(row, pod)| {
         let status = pod.statuses().find(|status| status.name == container)?;
         let since = status.state.running.as_ref()?.started_at?;
         Some((row.node.as_str(), Server { pod, status, since }))

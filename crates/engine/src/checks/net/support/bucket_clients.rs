@@ -5,7 +5,7 @@ use crate::check::{Evidence, Finding, ObjectRef, Remedy, Severity};
 use crate::checks::ceph::support::gateways::{SAMPLE, clients, ready_gateway, requests, store_of};
 use crate::checks::common::findings::{grouped, name_some};
 use crate::checks::common::{gateway_logs, inspections};
-use crate::facts::{Facts, Gap, Select, Unknown, Why, both, optional};
+use crate::facts::{Fact, Facts, Gap, Select, Unknown, Why, both, optional};
 use crate::objects::kube::{NetworkPolicy, Pod};
 use crate::objects::object_bucket::BucketClaim;
 use crate::shell::Command;
@@ -60,6 +60,7 @@ fn blocked<'s>(
         both(both(facts.pod(&row.ns, &row.name), clients(facts, obc)), requests(facts))?;
     let daemon_sets = optional(facts.daemon_sets())?.unwrap_or_default();
     let has_enforcer = daemon_sets.iter().any(|it| ENFORCERS.iter().any(|name| it.metadata.name.contains(name)));
+    let mut is_confirmed = false;
     let blocked = clients.into_iter().filter_map(|client| {
         // `gateway_egress` compares the ports; only a rule for DNS must not count here.
         let (direction, policies) = blockers(policies, Leg { from: client, to: gateway, ports: &[80..=u16::MAX] })?;
@@ -82,11 +83,16 @@ fn blocked<'s>(
         }
         let has_stopped =
             last.is_some_and(|it| it > -time::FIRST_RETRIES) && older(facts, Some(written), time::FIRST_RETRIES);
+        is_confirmed |= has_stopped;
         let is_enforced = has_enforcer || has_stopped || !client.is_ready();
         Some(Blocked { obc, client, policy, direction: direction.word(), is_enforced })
     });
     let blocked: Vec<_> = blocked.collect();
-    let unread = inspections::failed(gateway_logs::read(facts)?.blind).find(|_| !blocked.is_empty());
+    // The log that is missing may have the client's requests.
+    let prefix = format!("rook-ceph-rgw-{store}-");
+    let unread = inspections::failed(gateway_logs::read(facts)?.blind)
+        .find(|it| matches!(&it.fact, Fact::FileErrors { pod, .. } if pod.starts_with(&prefix)))
+        .filter(|_| !blocked.is_empty() && !is_confirmed);
     unread.map_or(Ok(blocked), |it| Err(Gap::Unknown(it)))
 }
 
