@@ -76,6 +76,7 @@ const ENDS: &[(&str, &[i32])] = &[
     ("kubectl rookdoctor trace osd.3", &[0]),
     ("kubectl rookdoctor version", &[0]),
     ("kubectl rookdoctor why alert/", &[1]),
+    ("kubectl rookdoctor why osd.0 --example healthy-classic-podnet", &[0]),
     // It watches a cluster that does not fix itself.
     ("kubectl rookdoctor watch", &[2, 3]),
 ];
