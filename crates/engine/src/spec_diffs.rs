@@ -8,6 +8,7 @@ use jiff::{SignedDuration, Timestamp};
 use self::go_cmp::Go;
 use crate::facts::{Facts, Kind, LogLine, kinds};
 use crate::objects::kube::Meta;
+use crate::time;
 
 /// The Go type of each spec. Before Rook 1.17 nothing else in the log shows the kind.
 const SPECS: [(Kind, &str); 4] = [
@@ -38,7 +39,7 @@ pub(crate) fn entries(lines: &[LogLine]) -> Vec<Entry<'_>> {
     (0..lines.len()).rev().filter_map(|at| entry(&lines[at..])).collect()
 }
 
-/// The entries about one object, each edit once.
+/// The recent entries about one object, each edit once.
 pub(crate) fn of_object<'e>(
     facts: &Facts<'_>,
     entries: &'e [Entry<'e>],
@@ -49,6 +50,7 @@ pub(crate) fn of_object<'e>(
     let is_its = |it: &&Entry<'_>| {
         (it.kind, it.name) == (kind, &meta.name)
             && Some(it.at) > meta.creation_timestamp
+            && !time::older(facts, Some(it.at), time::OLDEST_CHANGE)
             && it.ns.map_or(is_only_cluster || author(meta, it.at).is_some(), |ns| ns == meta.namespace)
     };
     let mut own: Vec<&Entry<'_>> = entries.iter().filter(is_its).collect();

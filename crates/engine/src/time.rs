@@ -22,6 +22,8 @@ pub const MON_FAILOVER: SignedDuration = SignedDuration::from_mins(20);
 pub const MAINTENANCE: SignedDuration = SignedDuration::from_mins(30);
 /// Work on all nodes shows progress: twice that.
 pub const ROLLOUT: SignedDuration = SignedDuration::from_hours(1);
+/// An older edit explains nothing.
+pub const OLDEST_CHANGE: SignedDuration = SignedDuration::from_hours(24);
 
 // Cadences. A fault that lasts is reported again within this time, so an older message says nothing about now.
 

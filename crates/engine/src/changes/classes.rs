@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use super::fields::{Path, differences};
-use super::objects::{OLDEST, OPENED};
+use super::objects::OPENED;
 use super::{Change, FIELDS, Field, Reads, Record, Rollback, Subject, UNSET};
 use crate::check::ObjectRef;
 use crate::checks::csi::support::pv_parameters::former;
@@ -11,14 +11,14 @@ use crate::checks::csi::{ceph_classes, recreate_class};
 
 use crate::facts::{Facts, Gap, kinds};
 use crate::objects::kube::StorageClass;
-use crate::time::older;
+use crate::time::{OLDEST_CHANGE, older};
 
 /// PVs that are opened for one class.
 const SAMPLE: usize = 4;
 
 pub(super) fn changes(facts: &Facts<'_>, reads: &mut Reads) -> Vec<Change> {
     let classes = reads.take(ceph_classes(facts)).unwrap_or_default().into_values();
-    let recent = classes.filter(|it| !older(facts, it.metadata.creation_timestamp, OLDEST)).take(OPENED);
+    let recent = classes.filter(|it| !older(facts, it.metadata.creation_timestamp, OLDEST_CHANGE)).take(OPENED);
     recent.filter_map(|class| reads.take(change(facts, class)).flatten()).collect()
 }
 

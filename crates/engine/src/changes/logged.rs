@@ -3,7 +3,7 @@
 use jiff::Timestamp;
 use serde_json::Value;
 
-use super::objects::{OLDEST, content};
+use super::objects::content;
 use super::rewind::rewind;
 use super::{Change, Field, Reads, Record, Subject};
 use crate::check::ObjectRef;
@@ -16,8 +16,7 @@ use crate::time;
 /// A change has no fields if later ones have replaced them all.
 pub(super) fn changes(facts: &Facts<'_>, objects: &[(Kind, &Meta)], reads: &mut Reads) -> Vec<Change> {
     let Some((pod, log)) = reads.take(operator_log(facts)).flatten() else { return Vec::new() };
-    let mut entries = spec_diffs::entries(&log.lines);
-    entries.retain(|it| !time::older(facts, Some(it.at), OLDEST));
+    let entries = spec_diffs::entries(&log.lines);
     let mut changes = Vec::new();
     for &(kind, meta) in objects {
         let own = spec_diffs::of_object(facts, &entries, kind, meta);

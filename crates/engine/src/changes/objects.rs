@@ -10,8 +10,6 @@ use super::fields::Path;
 use super::{Change, FIELDS, Field, Reads, Record, Subject, UNSET, fields, revisions};
 use crate::check::ObjectRef;
 use crate::checks::common::namespaces::system_namespaces;
-use crate::spec_diffs;
-
 use crate::facts::{Facts, Gap, Kind, Select, View, kinds};
 use crate::objects::ceph_csi::{CephConnection, ClientProfile, Driver};
 use crate::objects::kube::{
@@ -19,12 +17,12 @@ use crate::objects::kube::{
 };
 use crate::objects::multus::NetworkAttachment;
 use crate::objects::rook::{BlockPool, CephCluster, Filesystem, ObjectStore};
+use crate::spec_diffs;
 use crate::subject::metadata::{CONTENT, edits};
 use crate::time;
 
 /// At most this many objects are opened, the newest writes first.
 pub(super) const OPENED: usize = 16;
-pub(super) const OLDEST: SignedDuration = SignedDuration::from_hours(24);
 /// Rook drops these values, or fills them in, when it updates a resource.
 const EMPTY: [&str; 4] = ["false", "0", "\"\"", "[]"];
 const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
@@ -42,7 +40,7 @@ pub(super) fn changes<'s>(
         let is_logged = |it: &Change| {
             it.subject == object && write.time.is_some_and(|at| at.duration_since(it.at) < spec_diffs::DELAY)
         };
-        !time::older(facts, write.time, OLDEST) && !logged.iter().any(is_logged)
+        !time::older(facts, write.time, time::OLDEST_CHANGE) && !logged.iter().any(is_logged)
     });
     writes.sort_by_key(|(.., write)| Reverse(write.time));
     writes.truncate(OPENED);

@@ -110,8 +110,9 @@ fn silent_clients<'s>(
         let has_old_port = obc.metadata.creation_timestamp > opened
             && pod.metadata.creation_timestamp < Some(since)
             && time::is_within(facts, Some(since), time::RECOVERY);
-        let mut served =
-            earlier.iter().filter(|it| opened.is_none_or(|opened| it.at > Some(opened + time::FIRST_RETRIES)));
+        let mut served = earlier.iter().filter(|it| {
+            opened.is_none_or(|opened| it.at.is_some_and(|at| at.duration_since(opened) > time::FIRST_RETRIES))
+        });
         (has_old_port || served.any(is_own)) && !later.iter().any(is_own)
     });
     Ok(silent.map(|(_, pod)| *pod).collect())
