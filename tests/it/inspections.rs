@@ -9,6 +9,7 @@ use rookdoctor::diagnosis::Status;
 use rookdoctor::facts::live::{Options, connect};
 use rookdoctor::facts::{Fact, Source, Why, inspect};
 use rookdoctor::serve::exec::Ran;
+use rookdoctor_scenarios::happens::edit::add;
 use serde_json::json;
 
 use crate::cli::{program, stdout};
@@ -81,4 +82,23 @@ fn total_of_buckets_is_compared_only_with_the_quota_of_the_user() {
         let diagnosis = support::run(&support::bundle(tree));
         assert_eq!(diagnosis.outcomes.iter().find(|it| it.check.code == "CEPH024").unwrap().status, status);
     }
+}
+
+#[test]
+fn dead_fuse_mount_is_found_behind_many_nodes_and_namespaces() {
+    const PODS: &str = "namespaces/rook-ceph/core/pods.yaml";
+    const PV: &str = "cluster-scoped-resources/core/persistentvolumes/pvc-09336ca9-1a51-4ff1-ac3c-055839ccecc0.yaml";
+    let mut tree = Scenario::named("CSI024-dead-mount-that-nobody-noticed").tree();
+    let [pods, mut pvs] = [PODS, PV].map(|path| tree.file(path).unwrap().objects().unwrap());
+    let mut plugin = pods.into_iter().find(|it| it["metadata"]["name"] == "csi-cephfsplugin-bt9gx").unwrap();
+    for name in (0..40).map(|it| format!("a{it:04}")) {
+        plugin["metadata"]["name"] = json!(format!("csi-cephfsplugin-{name}"));
+        plugin["spec"]["nodeName"] = json!(name);
+        add(&mut tree, PODS, std::slice::from_ref(&plugin)).unwrap();
+        pvs[0]["metadata"]["name"] = json!(name);
+        pvs[0]["spec"]["claimRef"]["namespace"] = json!(name);
+        add(&mut tree, PV, &pvs).unwrap();
+    }
+    let diagnosis = support::run(&support::bundle(tree));
+    assert_eq!(diagnosis.outcomes.iter().find(|it| it.check.code == "CSI024").unwrap().status, Status::Found);
 }

@@ -10,11 +10,12 @@ use crate::check::{Evidence, ObjectRef, Remedy};
 use crate::checks::common::csi_plugins::plugins;
 use crate::checks::common::known::where_set;
 use crate::facts::tables::{NodeRow, VolumeRow};
-use crate::facts::{Facts, Gap, LogLine, Select, Unknown, Why, both, optional};
+use crate::facts::{Facts, Gap, LogLine, Select, Settled, Unknown, both, optional};
 use crate::objects::address::is_masked;
 use crate::objects::ceph::host;
 use crate::objects::kube::{Claim, ContainerStatus, PersistentVolume, Pod, StorageClass};
 use crate::products::ceph_csi::family;
+use crate::reads::Reads;
 use crate::say;
 use crate::shell::{Command, quoted};
 use crate::state::State;
@@ -135,7 +136,7 @@ fn ended(facts: &Facts<'_>, said: &str, at: &Use<'_>) -> Result<Option<Reason>, 
         _ => return Ok(None),
     };
     let ns = &at.pod.metadata.namespace;
-    let (servers, pods) = both(servers(facts, driver, &mut Vec::new()), facts.list::<Pod>(Some(ns), Select::all()))?;
+    let (servers, pods) = both(servers(facts, driver), facts.list::<Pod>(Some(ns), Select::all()))?;
     let Some(server) = servers.get(at.pod.spec.node_name.as_str()) else { return Ok(None) };
     if at.pod.status.start_time.is_none_or(|start| start > server.since) {
         return Ok(None);
@@ -182,19 +183,21 @@ pub(crate) fn left_behind<'s>(
     let Some(driver) = classes.values().find(by_fuse).map(|class| class.provisioner.as_str()) else {
         return Ok(Vec::new());
     };
-    let (servers, volumes) = both(servers(facts, driver, gaps), facts.volumes())?;
+    let (servers, volumes) = both(servers(facts, driver).settled(), facts.volumes())?;
+    let mut reads = Reads::default();
+    let servers = reads.take(servers.map_err(Gap::Unknown)).unwrap_or_default();
     let is_by_fuse = |row: &&VolumeRow| classes.get(row.storage_class.as_str()).is_some_and(|class| by_fuse(&class));
     let pvcs: BTreeSet<(&str, &str)> =
         volumes.iter().filter(is_by_fuse).filter_map(|row| row.claim.split_once('/')).collect();
     let spaces: BTreeSet<&str> = pvcs.iter().map(|(ns, _)| *ns).collect();
-    let pods = facts.each(spaces, |facts, ns| facts.list::<Pod>(Some(ns), Select::all()))?;
-    let running = pods.seen.iter().flat_map(|(_, pods)| pods.iter()).filter(|pod| is_cut_off(pod, &servers));
+    let pods: Vec<_> =
+        spaces.into_iter().filter_map(|ns| reads.take(facts.list::<Pod>(Some(ns), Select::all()))).collect();
+    gaps.append(&mut reads.failed);
+    let running = reads.finish(pods)?.into_iter().flatten().filter(|pod| is_cut_off(pod, &servers));
     let users = running.flat_map(|pod| pod.claims().map(move |name| (pod, name)));
     let users = users.filter(|(pod, name)| pvcs.contains(&(pod.metadata.namespace.as_str(), name.as_str())));
     let read = facts.each(users, |facts, (pod, name)| facts.object::<Claim>(&pod.metadata.namespace, name))?;
-    gaps.extend(pods.blind.into_iter().chain(read.blind));
-    // In a large cluster this is a sample.
-    gaps.retain(|it| it.why != Why::OverBudget);
+    gaps.extend(read.blind);
     Ok(read.seen.into_iter().filter_map(|((pod, _), pvc)| Some((pod, pvc?))).collect())
 }
 
@@ -207,17 +210,17 @@ fn is_cut_off(pod: &Pod, servers: &BTreeMap<&str, Server<'_>>) -> bool {
 }
 
 /// The pods of the driver's node plugin, by their nodes.
-fn servers<'s>(facts: &Facts<'s>, driver: &str, gaps: &mut Vec<Unknown>) -> Result<BTreeMap<&'s str, Server<'s>>, Gap> {
-    let (plugins, rows) = both(plugins(facts), facts.csi_pods())?;
-    let plugin = plugins.iter().find(|plugin| plugin.is_node_plugin() && plugin.driver() == driver);
-    let owned = plugin.into_iter().flat_map(|plugin| rows.iter().filter(|row| plugin.owns(row)));
-    let pods = facts.each(owned, |facts, row| facts.pod(&row.ns, &row.name))?;
+fn servers<'s>(facts: &Facts<'s>, driver: &str) -> Result<BTreeMap<&'s str, Server<'s>>, Gap> {
+    let plugin = plugins(facts)?.into_iter().find(|plugin| plugin.is_node_plugin() && plugin.driver() == driver);
+    let Some(plugin) = plugin else { return Ok(BTreeMap::new()) };
+    let select =
+        plugin.template.metadata.labels.get("app").map_or_else(Select::all, |app| Select::label(format!("app={app}")));
+    let pods = facts.list::<Pod>(Some(&plugin.metadata.namespace), select)?.iter();
     let container = format!("csi-{}plugin", family(driver).unwrap_or("cephfs"));
-    gaps.extend(pods.blind);
-    let servers = pods.seen.into_iter().filter_map(|(row, pod)| {
+    let servers = pods.filter(|pod| pod.workload() == Some(("DaemonSet", &plugin.metadata.name))).filter_map(|pod| {
         let status = pod.statuses().find(|status| status.name == container)?;
         let since = status.state.running.as_ref()?.started_at?;
-        Some((row.node.as_str(), Server { pod, status, since }))
+        Some((pod.spec.node_name.as_str(), Server { pod, status, since }))
     });
     Ok(servers.collect())
 }
