@@ -26,19 +26,19 @@ fn all(source: &dyn Source, checks: &[&'static Check], scope: &Scope) -> Vec<Dia
 }
 
 /// Serves a bundle, denies the configured reads, and records requests.
-struct Refusing {
+pub struct Refusing<F> {
     inner: Bundle,
-    refuse: fn(&Fact) -> Option<Why>,
+    refuse: F,
     asked: Mutex<Vec<Fact>>,
 }
 
-impl Refusing {
-    fn new(base: &str, refuse: fn(&Fact) -> Option<Why>) -> Self {
-        Self { inner: support::bundle(support::base(base)), refuse, asked: Mutex::default() }
+impl<F: Fn(&Fact) -> Option<Why>> Refusing<F> {
+    pub fn new(cluster: &str, refuse: F) -> Self {
+        Self { inner: support::bundle(support::cluster(cluster)), refuse, asked: Mutex::default() }
     }
 }
 
-impl Source for Refusing {
+impl<F: Fn(&Fact) -> Option<Why> + Send + Sync> Source for Refusing<F> {
     fn fetch<'a>(&'a self, fact: &'a Fact) -> BoxFuture<'a, Result<Reading, Why>> {
         self.asked.lock().unwrap().push(fact.clone());
         match (self.refuse)(fact) {

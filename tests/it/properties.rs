@@ -14,6 +14,7 @@ use rookdoctor::facts::bundle::Bundle;
 use rookdoctor::facts::{Answer, Cost, Fact, Reading, Source, Why, kinds, query};
 use serde_json::{Value, json};
 
+use crate::engine::Refusing;
 use crate::scenarios::diagnosis;
 use crate::support;
 
@@ -228,27 +229,6 @@ fn lost_facts_never_change_an_answer() {
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
-/// A source that denies the facts whose name begins with this text.
-struct Denying(Bundle, &'static str);
-
-impl Source for Denying {
-    fn fetch<'a>(&'a self, fact: &'a Fact) -> BoxFuture<'a, Result<Reading, Why>> {
-        match fact.to_string().starts_with(self.1) {
-            true => async { Err(Why::Forbidden("not for you".into())) }.boxed(),
-            false => self.0.fetch(fact),
-        }
-    }
-    fn now(&self) -> Timestamp {
-        self.0.now()
-    }
-    fn cost(&self) -> Cost {
-        self.0.cost()
-    }
-    fn server_version(&self) -> Option<String> {
-        self.0.server_version()
-    }
-}
-
 #[test]
 fn a_check_is_unknown_without_the_read_that_decides() {
     let cases = [
@@ -257,6 +237,7 @@ fn a_check_is_unknown_without_the_read_that_decides() {
         ("CSI020-pvc-lost", "CSI020", "persistentvolumeclaims (metadata.name"),
         ("CSI024-dead-mount-that-nobody-noticed", "CSI024", "pods in apps"),
         ("CSI024-unready-with-errors", "CSI024", "PersistentVolumeClaim "),
+        ("NET020-bucket-client", "NET020", "networkpolicies"),
         ("NET020-bucket-client-served-near-miss", "NET020", "log of rook-ceph/rook-ceph-rgw"),
         ("NODE011-taint-without-a-name", "NODE011", "Node birch-w2"),
         ("NODE017-job-without-pods", "NODE017", "jobs.batch"),
@@ -267,7 +248,8 @@ fn a_check_is_unknown_without_the_read_that_decides() {
         ("OVN001-one-replica-restarts-near-miss", "OVN001", "Pod ovn-central"),
     ];
     for (name, code, fact) in cases {
-        let lossy = support::run(&Denying(support::bundle(support::cluster(name)), fact));
+        let deny = move |it: &Fact| it.to_string().starts_with(fact).then(|| Why::Forbidden("not for you".into()));
+        let lossy = support::run(&Refusing::new(name, deny));
         let outcome = lossy.outcomes.iter().find(|it| it.check.code == code).unwrap();
         assert_eq!(outcome.status, Status::Unknown, "{code} in {name} without {fact}");
     }

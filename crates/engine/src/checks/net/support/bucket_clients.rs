@@ -5,7 +5,7 @@ use crate::check::{Evidence, Finding, ObjectRef, Remedy, Severity};
 use crate::checks::ceph::support::gateways::{SAMPLE, clients, ready_gateway, requests, store_of};
 use crate::checks::common::findings::{grouped, name_some};
 use crate::checks::common::{gateway_logs, inspections};
-use crate::facts::{Fact, Facts, Gap, Select, Unknown, Why, both, optional};
+use crate::facts::{Fact, Facts, Gap, Select, Unknown, both, optional};
 use crate::objects::kube::{NetworkPolicy, Pod};
 use crate::objects::object_bucket::BucketClaim;
 use crate::shell::Command;
@@ -30,11 +30,7 @@ pub(crate) fn findings(facts: &Facts<'_>, gaps: &mut Vec<Unknown>) -> Result<Vec
     if obcs.is_empty() {
         return Ok(Vec::new());
     }
-    let policies: Vec<&NetworkPolicy> = match facts.all_policies() {
-        // The roles of earlier versions cannot list the policies of all namespaces.
-        Err(Gap::Unknown(Unknown { why: Why::Forbidden(_) | Why::NotCaptured | Why::Part, .. })) => Vec::new(),
-        read => read?.iter().collect(),
-    };
+    let policies: Vec<&NetworkPolicy> = facts.all_policies()?.iter().collect();
     let governed = obcs
         .iter()
         .filter(|obc| policies.iter().any(|it| [ns, &obc.metadata.namespace].contains(&&it.metadata.namespace)));
