@@ -168,7 +168,7 @@ pub(crate) fn of_obc(facts: &Facts<'_>, obc: &BucketClaim) -> Result<Conclusion,
     {
         return concluded(Outcome::Storage, phrase(&why));
     }
-    let endpoint = endpoint_unreachable::of_store(facts, store);
+    let endpoint = endpoint_unreachable::of_obc(facts, store, obc);
     let (quota, unreachable) = both(bucket_quota_reached::of_obc(facts, obc), optional(endpoint.clone()))?;
     match quota.or(unreachable.flatten()) {
         Some(finding) => concluded(Outcome::Storage, finding.summary),

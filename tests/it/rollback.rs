@@ -54,7 +54,7 @@ fn ago(seconds: i64) -> Timestamp {
     support::bundle(tree(HEALTHY)).now() - SignedDuration::from_secs(seconds)
 }
 
-fn edited(mut tree: Tree, path: &str, name: &str, change: impl Fn(&mut Value)) -> Tree {
+pub fn edited(mut tree: Tree, path: &str, name: &str, change: impl Fn(&mut Value)) -> Tree {
     edit(&mut tree, path, name, |it| {
         change(it);
         true

@@ -155,7 +155,8 @@ open-files-outgrow-mds-cache: {truth: A client has more open files than fit into
 mgr-affinity-matches-no-node: {truth: Helm values require a label that no node has., roots: [NODE008], says: [spec.placement.mgr.nodeAffinity]}
 class-secret-user-prefixed: {truth: The userID in a Secret has the prefix "client."., roots: [CSI010], says: [team-ceph]}
 obc-max-objects: {truth: A bucket has reached maxObjects., roots: [CEPH022], says: [maxObjects 10]}
-gateway-port-changed: {truth: 'The gateway moved to port 8000, and its client uses 80.', roots: [CEPH023], says: [uploader, port 80, spec.gateway.port]}
+gateway-port-changed: {truth: 'The gateway moved to port 8000, and its client uses 80.', roots: [CEPH023], says: [uploader, 'spec.gateway.port: 80 → 8000']}
 gateway-port-changed-healed: {truth: Healthy seconds after the port was set back., roots: []}
+gateway-port-in-old-pod: {truth: 'The operator was restarted after a change of the port, but not the client.', roots: [CEPH023], says: [uploader, port 8000], remedy: BUCKET_PORT}
 client-profile-removed: {truth: The ClientProfile was deleted. That of a subvolume group is left., roots: [CSI009], says: [ClientProfile rook-ceph does not exist], remedy: Keep the StorageClass}
 worn-disk-slows-writes: {truth: The disk of osd.2 takes two writes a second., roots: [NODE020], says: [its disk is slow]}

@@ -11,9 +11,10 @@ use super::{Field, Record};
 use crate::check::ObjectRef;
 use crate::checks::common::operator::restart;
 use crate::checks::common::options::remove_from_database;
-use crate::facts::{Facts, Kind, kinds};
+use crate::facts::{Facts, Kind, Select, kinds};
 use crate::hazard::{self, Hazard, Safeguard};
 use crate::hazards::{effective, is_running, pointer};
+use crate::objects::object_bucket::ObjectBucket;
 use crate::operation::is_stateless_daemon;
 use crate::redact::{self, REDACTED};
 use crate::shell::{Command, Recorded, quoted};
@@ -55,6 +56,9 @@ impl Rollback {
         let (Some(kind), Ok(cluster)) = (kinds::ALL.iter().find(|it| it.kind == object.kind), facts.cluster()) else {
             return Self::Unknown;
         };
+        if *kind == kinds::OBJECT_STORE && fields.iter().any(|it| is_port_in_use(facts, object, &it.values)) {
+            return Self::Unsafe(Hazard::Unlisted);
+        }
         // Ceph keeps a pool's parameter when it is removed from the spec, and the spec does not record the value that it had.
         if fields.iter().any(|it| it.is_added() && it.values.path.keys.iter().any(|it| it == "parameters")) {
             return match Self::of(facts, fields, None) {
@@ -112,6 +116,15 @@ impl Rollback {
     pub fn steps(&self) -> &[Command] {
         if let Self::Steps(steps) = self { steps } else { &[] }
     }
+}
+
+/// Whether the new value is a port that OBCs have already got. They would keep it after a rollback.
+fn is_port_in_use(facts: &Facts<'_>, store: &ObjectRef, Values { path, new, .. }: &Values) -> bool {
+    let host = format!("rook-ceph-rgw-{}.{}.svc", store.name, store.namespace);
+    let has_it =
+        |it: &ObjectBucket| it.spec.endpoint.bucket_host.starts_with(&host) && *new == it.spec.endpoint.bucket_port;
+    ["port", "securePort"].iter().any(|port| path.keys == ["spec", "gateway", port])
+        && facts.list::<ObjectBucket>(None, Select::all()).is_ok_and(|all| all.iter().any(has_it))
 }
 
 /// Rook applies a quota or a ratio only while it is set, so removing it would change nothing in Ceph.

@@ -20,13 +20,6 @@ pub(crate) enum Go {
     Cut(char),
 }
 
-impl Go {
-    pub fn field(&self, name: &str) -> Option<&Self> {
-        let Self::Struct(fields) = self else { return None };
-        fields.iter().find(|(it, _)| it == name).map(|(_, value)| value)
-    }
-}
-
 pub(crate) const NIL: &Go = &Go::Scalar(Value::Null);
 
 /// The old and the new value. Each line begins with a space, `-` or `+`.

@@ -202,6 +202,7 @@ kinds! {
     COSI_DRIVER: rook::CosiDriver = "ceph.rook.io" "v1" "cephcosidrivers" "CephCOSIDriver" true;
     NVMEOF_GATEWAY: rook::NvmeofGateway = "ceph.rook.io" "v1" "cephnvmeofgateways" "CephNVMeOFGateway" true;
     BUCKET_CLAIM: object_bucket::BucketClaim = "objectbucket.io" "v1alpha1" "objectbucketclaims" "ObjectBucketClaim" true;
+    OBJECT_BUCKET: object_bucket::ObjectBucket = "objectbucket.io" "v1alpha1" "objectbuckets" "ObjectBucket" false;
     VOLUME_SNAPSHOT: snapshot::VolumeSnapshot = "snapshot.storage.k8s.io" "v1" "volumesnapshots" "VolumeSnapshot" true;
     DRIVER: ceph_csi::Driver = "csi.ceph.io" "v1" "drivers" "Driver" true;
     CEPH_CONNECTION: ceph_csi::CephConnection = "csi.ceph.io" "v1" "cephconnections" "CephConnection" true;
@@ -231,6 +232,7 @@ pub const OPTIONAL: &[Kind] = &[
     NVMEOF_GATEWAY,
     OPERATOR_CONFIG,
     CLIENT_PROFILE_MAPPING,
+    OBJECT_BUCKET,
 ];
 
 /// The kind of the object that an operation names.

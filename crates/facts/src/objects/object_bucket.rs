@@ -25,3 +25,28 @@ pub struct BucketClaimSpec {
     /// Quotas and policies.
     pub additional_config: std::collections::BTreeMap<String, serde_json::Value>,
 }
+
+/// Bound to an OBC, as a PV is to a PVC.
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(default)]
+#[non_exhaustive]
+pub struct ObjectBucket {
+    pub metadata: Meta,
+    pub spec: ObjectBucketSpec,
+}
+
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(default)]
+#[non_exhaustive]
+pub struct ObjectBucketSpec {
+    pub endpoint: BucketEndpoint,
+}
+
+/// The operator writes the same values to the ConfigMap of the OBC.
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(default, rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct BucketEndpoint {
+    pub bucket_host: String,
+    pub bucket_port: u16,
+}

@@ -1,14 +1,15 @@
 use super::support::gateways::{SAMPLE, ready_gateway};
 use super::support::{closed_port, dns_name};
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Text};
+use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::checks::common::inspections;
 use crate::checks::common::known::is_name;
 use crate::checks::common::operator::restart;
 use crate::checks::node::daemon_of_pod;
 use crate::facts::query::HttpResult;
-use crate::facts::{Facts, Gap, Select, both};
+use crate::facts::{Facts, Gap, Select, both, optional};
 use crate::objects::kube::{Pod, Service};
+use crate::objects::object_bucket::BucketClaim;
 use crate::objects::rook::ObjectStore;
 use crate::shell::Command;
 use crate::state::State;
@@ -21,7 +22,8 @@ check! {
     /// # What it looks at
     /// One anonymous HEAD request from the operator's pod to each URL in `status.info` of a CephObjectStore whose gateway is Ready. If
     /// it fails: the Service, and `spec.hosting.advertiseEndpoint`.
-    /// After a 404, `rgw_dns_name`. After a change of the port, whether the pods of older OBCs have sent a request since.
+    /// After a 404, `rgw_dns_name`. The port in each ObjectBucket. After a change of the Service, whether
+    /// the pods of older OBCs have restarted or sent a request since.
     ///
     /// # Why it matters
     /// Rook gives these URLs to every client. The gateway's probe bypasses DNS and the Service, so it stays Ready.
@@ -48,9 +50,29 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     Ok(inspections::result(findings, read.blind, is_complete, skipped))
 }
 
-/// The finding for the first of its endpoints that fails.
+/// The finding for the first of its endpoints that fails, or for the OBCs and clients on a port that it has closed.
 #[doc(hidden)]
 pub fn of_store(facts: &Facts<'_>, store: &ObjectStore) -> Result<Option<Finding>, Gap> {
+    judge(facts, store, None)
+}
+
+/// The same, if it is a fault of this OBC.
+#[doc(hidden)]
+pub fn of_obc(facts: &Facts<'_>, store: &ObjectStore, obc: &BucketClaim) -> Result<Option<Finding>, Gap> {
+    Ok(judge(facts, store, Some(obc))?.filter(|it| it.severity > Severity::Info))
+}
+
+fn judge(facts: &Facts<'_>, store: &ObjectStore, only: Option<&BucketClaim>) -> Result<Option<Finding>, Gap> {
+    ready_gateway(facts, &store.metadata.name)?;
+    let (urls, port) = (of_urls(facts, store), closed_port::finding(&facts.fresh(), store, only));
+    match both(optional(urls.clone()), optional(port.clone()))? {
+        (Some(Some(finding)), _) => Ok(Some(finding)),
+        (_, Some(Some(finding))) if finding.severity > Severity::Info => Ok(Some(finding)),
+        _ => port.and_then(|note| urls.map(|_| note)),
+    }
+}
+
+fn of_urls(facts: &Facts<'_>, store: &ObjectStore) -> Result<Option<Finding>, Gap> {
     let (gateway, operators) = both(ready_gateway(facts, &store.metadata.name), facts.operator_pods())?;
     let urls: Vec<&String> = ["endpoint", "secureEndpoint"]
         .iter()
@@ -70,7 +92,7 @@ pub fn of_store(facts: &Facts<'_>, store: &ObjectStore) -> Result<Option<Finding
             return Ok(Some(finding));
         }
     }
-    closed_port::finding(&facts.fresh(), store)
+    Ok(None)
 }
 
 /// A scheme, a host and a port, and nothing else.

@@ -24,5 +24,6 @@ pub(crate) mod pg_limit;
 pub mod pool_users;
 pub(crate) mod rule_limit;
 pub(crate) mod serving;
+mod silent_clients;
 pub(crate) mod trimming;
 pub(crate) mod unreported;

@@ -1,154 +1,148 @@
-//! Clients that have not followed a gateway to its new port. Rook updates the Service at once, but not the ConfigMaps of OBCs.
+//! OBCs and clients that have not followed a gateway to its new port. The Service follows at once, an OBC when the operator
+//! restarts, and a client when it restarts after that.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::Timestamp;
 
-use super::gateways::{Logged, SAMPLE, clients, requests, store_of};
-use crate::check::{Evidence, Finding, ObjectRef, Remedy};
-use crate::checks::common::findings::name_some;
-use crate::checks::common::gateway_logs;
+use super::gateways::{clients, store_of};
+use super::silent_clients::{self, Bucket, Silent, client_requests, written};
+use crate::check::{Evidence, Finding, ObjectRef, Remedy, Severity};
+use crate::checks::common::findings::{list, name_some};
 use crate::checks::common::operator::restart;
-use crate::components::operator::operator_log;
-use crate::facts::{Facts, Gap, Select, both, kinds, optional};
-use crate::objects::kube::Pod;
-use crate::objects::object_bucket::BucketClaim;
-use crate::objects::rook::{Gateway, ObjectStore};
+use crate::facts::{Facts, Gap, Select, Why, both, optional};
+use crate::objects::kube::{Pod, Service};
+use crate::objects::object_bucket::{BucketClaim, BucketEndpoint, ObjectBucket};
+use crate::objects::rook::ObjectStore;
 use crate::shell::Command;
-use crate::spec_diffs::{self, Entry, go_cmp::Go};
+use crate::subject::metadata::is_optional;
 use crate::{say, time};
 
-pub(crate) fn finding(facts: &Facts<'_>, store: &ObjectStore) -> Result<Option<Finding>, Gap> {
-    let Some((_, log)) = optional(operator_log(facts))?.flatten() else { return Ok(None) };
-    let Gateway { port, secure_port, .. } = store.spec.gateway;
-    let entries = spec_diffs::entries(&log.lines);
-    let edits = spec_diffs::of_object(facts, &entries, kinds::OBJECT_STORE, &store.metadata);
-    for Closed { port: closed, opened, at } in
-        ["Port", "SecurePort"].into_iter().flat_map(|it| closed_ports(&edits, it))
-    {
-        if [0, port, secure_port].contains(&closed) || !time::older(facts, Some(at), time::FIRST_RETRIES * 2) {
-            continue;
-        }
-        let pods = silent_clients(facts, store, opened, at)?;
-        if pods.is_empty() {
-            continue;
-        }
-        let names: Vec<ObjectRef> = pods.iter().copied().map(ObjectRef::pod).collect();
-        let restarts: BTreeSet<String> = pods
-            .iter()
-            .filter_map(|pod| {
-                let (kind, name) =
-                    pod.workload().filter(|(kind, _)| ["Deployment", "StatefulSet", "DaemonSet"].contains(kind))?;
-                Some(format!("kubectl -n {} rollout restart {} {name}", pod.metadata.namespace, kind.to_lowercase()))
-            })
-            .collect();
-        let summary =
-            say!("the S3 gateway's log has no request of {} since port {} was closed", name_some(&names, 0), closed);
-        // A rollback would cut off the clients that have moved, so it must not be the first choice.
-        let is_adopted = split_requests(facts, at)?.1.iter().any(|it| it.request.user != "anonymous");
-        let restart = restart(&facts.cluster()?.operator_ns);
-        let remedy = Remedy::proved(say!("restart the operator, which updates BUCKET_PORT in the ConfigMaps of OBCs. Then restart the clients, and update those that have the port in their own configuration. Check the result in their logs: this finding ends with the operator's restart"))
-            .step(if is_adopted { restart } else { restart.when("to keep the new port") })
-            .steps(restarts.into_iter().map(|it| Command::disrupts(it).when("when its ConfigMap has the new port")));
-        let finding = Finding::warning(ObjectRef::of::<ObjectStore>(&store.metadata), summary, remedy);
-        let addresses =
-            names.iter().zip(&pods).map(|(name, pod)| Evidence::field(name, "status.podIP", &pod.status.pod_ip));
-        let finding = finding.detail("closed-port").since(Some(at)).evidence(addresses.take(2));
-        return Ok(Some(finding.lacks(Some(&[]))));
-    }
-    Ok(None)
-}
-
-struct Closed {
-    port: u16,
-    /// Only if it was open so briefly that it may have been a mistake.
-    opened: Option<Timestamp>,
-    at: Timestamp,
-}
-
-fn closed_ports(newest_first: &[&Entry<'_>], field: &str) -> Vec<Closed> {
-    let changes = newest_first.iter().filter_map(|it| {
-        let [old, new] = it.diff.each_ref().map(|spec| match spec.field("Gateway")?.field(field)? {
-            Go::Scalar(port) => u16::try_from(port.as_u64()?).ok(),
-            _ => None,
-        });
-        Some((old.filter(|_| old != new)?, it.at))
-    });
-    let changes: Vec<_> = changes.collect();
-    let earlier = changes.iter().skip(1).map(|(_, at)| Some(*at)).chain([None]);
-    let closed = changes.iter().zip(earlier).map(|(&(port, at), opened)| Closed {
-        port,
-        at,
-        opened: opened.filter(|it| at.duration_since(*it) < time::MAINTENANCE),
-    });
-    closed.collect()
-}
-
-/// The clients that got their endpoint or were served while a port was open, and have sent no request since.
-fn silent_clients<'s>(
-    facts: &Facts<'s>,
+/// For all OBCs of the store, or `only` for one.
+pub(crate) fn finding(
+    facts: &Facts<'_>,
     store: &ObjectStore,
-    opened: Option<Timestamp>,
-    since: Timestamp,
-) -> Result<Vec<&'s Pod>, Gap> {
-    let (obcs, _) = both(facts.list::<BucketClaim>(None, Select::all()), facts.storage_classes())?;
-    let older = obcs.iter().filter(|it| {
-        it.metadata.creation_timestamp < Some(since)
-            && store_of(facts, it).is_ok_and(|it| it == Some(&store.metadata.name))
-    });
-    let (read, logs) =
-        both(facts.each(older.take(SAMPLE), |facts, obc| clients(facts, obc)), gateway_logs::read(facts))?;
-    if let Some(unknown) = read.blind.into_iter().chain(logs.blind).next() {
-        return Err(Gap::Unknown(unknown));
-    }
-    let (earlier, later) = split_requests(facts, since)?;
-    let pods = read.seen.iter().flat_map(|(obc, pods)| pods.iter().map(move |pod| (obc, pod)));
-    let silent = pods.filter(|(obc, pod)| {
-        let is_own =
-            |it: &Logged<'_>| it.request.address == pod.status.pod_ip || it.request.user.ends_with(&obc.metadata.uid);
-        // The change may have restarted the gateway, and ended its log.
-        let has_old_port = obc.metadata.creation_timestamp > opened
-            && pod.metadata.creation_timestamp < Some(since)
-            && time::is_within(facts, Some(since), time::RECOVERY);
-        let mut served = earlier.iter().filter(|it| {
-            opened.is_none_or(|opened| it.at.is_some_and(|at| at.duration_since(opened) > time::FIRST_RETRIES))
-        });
-        (has_old_port || served.any(is_own)) && !later.iter().any(is_own)
-    });
-    Ok(silent.map(|(_, pod)| *pod).collect())
+    only: Option<&BucketClaim>,
+) -> Result<Option<Finding>, Gap> {
+    let name = format!("rook-ceph-rgw-{}", store.metadata.name);
+    let (buckets, services) =
+        both(buckets(facts, store, only), facts.list::<Service>(Some(&store.metadata.namespace), Select::all()))?;
+    let Some(service) = services.iter().find(|it| it.metadata.name == name) else { return Ok(None) };
+    let stale: Vec<_> = buckets
+        .iter()
+        .filter_map(|it| Some((it.obc, it.object.filter(|it| is_closed(&it.spec.endpoint, store, service))?)))
+        .collect();
+    let gateway = Gateway { store, service, changed: written(&service.metadata), buckets: &buckets };
+    let finding = match gateway.of_obcs(facts, &stale)? {
+        None => gateway.of_clients(facts, silent_clients::find(facts, service, store.spec.gateway.port, &buckets)?)?,
+        found => found,
+    };
+    let ports = Evidence::field(&ObjectRef::of::<Service>(&service.metadata), "spec.ports", gateway.ports());
+    // One id for both stages, so that `fix` does not take the first step for the cure.
+    Ok(finding.map(|it| it.detail("closed-port").evidence([ports.at(gateway.changed)]).lacks(Some(&[]))))
 }
 
-/// The requests of clients before and after the Service has followed a change. The operator also acts as an OBC's user.
-fn split_requests<'s>(facts: &Facts<'s>, changed: Timestamp) -> Result<(Vec<Logged<'s>>, Vec<Logged<'s>>), Gap> {
-    let (all, operators) = both(requests(facts), facts.operator_pods())?;
-    let is_client =
-        |it: &Logged<'_>| it.request.address != "127.0.0.1" && operators.iter().all(|pod| pod.ip != it.request.address);
-    Ok(all
-        .into_iter()
-        .filter(is_client)
-        .partition(|it| it.at.is_none_or(|at| at.duration_since(changed) <= time::FIRST_RETRIES)))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::facts::LogLine;
-
-    #[test]
-    fn every_closed_port_is_listed_with_a_recent_opening() {
-        let closed = |ports: &[u16], interval: usize| {
-            let lines = ports.windows(2).zip((0..).step_by(interval)).flat_map(|(pair, second)| {
-                let head = r#"x I | ceph-spec: CR has changed for "s3". diff=  v1.ObjectStoreSpec{"#;
-                let (old, new) = (format!("- Port: {},", pair[0]), format!("+ Port: {},", pair[1]));
-                [head, "  Gateway: v1.GatewaySpec{", &old, &new, "  },", "  }"]
-                    .map(|text| LogLine { at: Timestamp::from_second(second).ok(), text: text.into() })
-            });
-            let lines: Vec<LogLine> = lines.collect();
-            let all = closed_ports(&Vec::from_iter(&spec_diffs::entries(&lines)), "Port");
-            Vec::from_iter(all.iter().map(|it| (it.port, it.opened.map(Timestamp::as_second), it.at.as_second())))
+fn buckets<'s>(facts: &Facts<'s>, store: &ObjectStore, only: Option<&'s BucketClaim>) -> Result<Vec<Bucket<'s>>, Gap> {
+    let obcs =
+        match only.map_or_else(|| facts.list::<BucketClaim>(None, Select::all()), |it| Ok(std::slice::from_ref(it))) {
+            Ok([]) | Err(Gap::NotInstalled(_)) => return Ok(Vec::new()),
+            read => read?,
         };
-        assert_eq!(closed(&[80, 80], 60), []);
-        assert_eq!(closed(&[80, 81, 80], 60), [(81, Some(0), 60), (80, None, 0)]);
-        assert_eq!(closed(&[0, 80, 81], 3600), [(80, None, 3600), (0, None, 0)]);
+    let objects = match facts.list::<ObjectBucket>(None, Select::all()) {
+        Err(Gap::Unknown(it)) if is_optional(&it) || it.why == Why::NotCaptured => Ok(&[][..]),
+        Err(Gap::NotInstalled(_)) => Ok(&[][..]),
+        read => read,
+    };
+    let (objects, _) = both(objects, facts.storage_classes())?;
+    let objects: BTreeMap<_, _> = objects.iter().map(|it| (&it.metadata.name, it)).collect();
+    let bound = obcs.iter().filter(|it| it.status.phase == "Bound" && it.metadata.deletion_timestamp.is_none());
+    let own = bound.filter(|it| store_of(facts, it).is_ok_and(|it| it == Some(&store.metadata.name)));
+    Ok(own.map(|obc| Bucket { obc, object: objects.get(&obc.spec.object_bucket_name).copied() }).collect())
+}
+
+/// If only the Service lacks the port, the Service is wrong.
+fn is_closed(endpoint: &BucketEndpoint, store: &ObjectStore, service: &Service) -> bool {
+    let (spec, port) = (&store.spec.gateway, endpoint.bucket_port);
+    endpoint.bucket_host.split('.').take(3).eq([&service.metadata.name, &service.metadata.namespace, "svc"])
+        && ![0, spec.port, spec.secure_port].contains(&port)
+        && service.spec.ports.iter().all(|it| it.port != port)
+}
+
+struct Gateway<'a> {
+    store: &'a ObjectStore,
+    service: &'a Service,
+    changed: Option<Timestamp>,
+    buckets: &'a [Bucket<'a>],
+}
+
+impl Gateway<'_> {
+    fn ports(&self) -> String {
+        list(self.service.spec.ports.iter().map(|it| it.port))
     }
+
+    fn of_obcs(&self, facts: &Facts<'_>, stale: &[(&BucketClaim, &ObjectBucket)]) -> Result<Option<Finding>, Gap> {
+        let Some((_, first)) = stale.first() else { return Ok(None) };
+        let obcs: Vec<_> = stale.iter().map(|(it, _)| ObjectRef::of::<BucketClaim>(&it.metadata)).collect();
+        let closed: BTreeSet<_> = stale.iter().map(|(_, it)| it.spec.endpoint.bucket_port).collect();
+        let summary = say!(
+            "the S3 gateway has closed port {}, which is still in the endpoint of {}",
+            list(closed),
+            name_some(&obcs, 0)
+        );
+        let pods = facts.each(stale, |facts, (obc, _)| clients(facts, obc))?.seen;
+        let remedy = self.update_obcs(facts, pods.into_iter().flat_map(|(_, pods)| pods))?;
+        let evidence = Evidence::field(
+            &ObjectRef::of::<ObjectBucket>(&first.metadata),
+            "spec.endpoint.bucketPort",
+            first.spec.endpoint.bucket_port,
+        );
+        let finding = Finding::warning(ObjectRef::of::<ObjectStore>(&self.store.metadata), summary, remedy);
+        Ok(Some(finding.since(self.changed).evidence([evidence])))
+    }
+
+    fn of_clients(&self, facts: &Facts<'_>, mut silent: Vec<Silent<'_>>) -> Result<Option<Finding>, Gap> {
+        let is_fault = silent.iter().any(|it| it.is_cut_off);
+        silent.retain(|it| it.is_cut_off == is_fault);
+        let Some(first) = silent.first() else { return Ok(None) };
+        let names: Vec<_> = silent.iter().map(|it| ObjectRef::pod(it.pod)).collect();
+        let summary = say!(
+            "the S3 gateway's log has no request of {} since its Service was changed (now port {})",
+            name_some(&names, 0),
+            self.ports()
+        );
+        let (pods, meta) = (silent.iter().map(|it| it.pod), &first.pod.metadata);
+        let remedy = match first.bucket.object {
+            None => self.update_obcs(facts, pods)?,
+            Some(_) => Remedy::proved(say!("check the clients' logs. A pod reads BUCKET_PORT only when it starts, so restart those that use an old port, or update their own configuration"))
+                .step(Command::reads(format!("kubectl -n {} logs {} --all-containers --tail 20", meta.namespace, meta.name)))
+                .steps(restarts(pods, "if it uses an old port")),
+        };
+        let severity = if is_fault { Severity::Warning } else { Severity::Info };
+        let finding = Finding::new(severity, ObjectRef::of::<ObjectStore>(&self.store.metadata), summary, remedy);
+        Ok(Some(finding.since(self.changed).evidence(first.evidence())))
+    }
+
+    fn update_obcs<'s>(&self, facts: &Facts<'s>, pods: impl Iterator<Item = &'s Pod>) -> Result<Remedy, Gap> {
+        // A rollback would cut off the clients that have moved, so it must not be the first choice.
+        let is_later = |at: Option<Timestamp>| {
+            at.zip(self.changed).is_some_and(|(at, changed)| at.duration_since(changed) > time::FIRST_RETRIES)
+        };
+        let requests = optional(client_requests(facts, self.service))?;
+        let is_adopted = requests
+            .is_none_or(|all| all.iter().any(|it| is_later(it.at) && it.request.user != "anonymous"))
+            || self.buckets.iter().any(|it| it.object.is_some_and(|it| written(&it.metadata) > self.changed));
+        let restart = restart(&facts.cluster()?.operator_ns);
+        Ok(Remedy::proved(say!("restart the operator, which updates BUCKET_PORT in the ConfigMaps of OBCs. Then restart the clients, and update those that have the port in their own configuration"))
+            .step(if is_adopted { restart } else { restart.when("to keep the new port") })
+            .steps(restarts(pods, "when its ConfigMap has the new port")))
+    }
+}
+
+fn restarts<'s>(pods: impl Iterator<Item = &'s Pod>, condition: &'static str) -> impl Iterator<Item = Command> {
+    let commands = pods.filter_map(|pod| {
+        let (kind, name) =
+            pod.workload().filter(|(kind, _)| ["Deployment", "StatefulSet", "DaemonSet"].contains(kind))?;
+        Some(format!("kubectl -n {} rollout restart {} {name}", pod.metadata.namespace, kind.to_lowercase()))
+    });
+    BTreeSet::from_iter(commands).into_iter().map(move |it| Command::disrupts(it).when(condition))
 }

@@ -1,0 +1,120 @@
+//! A gateway on a new port. In the capture the Service changed at 01:25:44 and the OBC at 01:33:52; the client is older than both.
+
+use rookdoctor::check::{Finding, Severity};
+use rookdoctor::facts::archive::Tree;
+use rookdoctor_scenarios::happens::edit::merge_patch;
+use serde_json::{Value, json};
+
+use crate::fixes::{Fixture, capture};
+use crate::rollback::edited;
+use crate::support;
+
+const BUCKET: [&str; 2] = ["cluster-scoped-resources/objectbucket.io/objectbuckets.yaml", "obc-default-photos"];
+const OBC: [&str; 2] = ["namespaces/default/objectbucket.io/objectbucketclaims.yaml", "photos"];
+const CLIENT: [&str; 2] = ["namespaces/default/core/pods.yaml", "uploader-664987f65f-nkb8s"];
+const SERVICE: [&str; 2] = ["namespaces/rook-ceph/core/services.yaml", "rook-ceph-rgw-store"];
+const LOG: &str =
+    "namespaces/rook-ceph/pods/rook-ceph-rgw-store-a-6c676c45f-l2wmp/rgw/rgw/logs/current-file-errors.log";
+const USER: &str = "obc-default-photos-31e45d57-47d6-4d88-a532-9e5187310d74";
+
+fn patched(tree: Tree, [path, name]: [&str; 2], patch: Value) -> Tree {
+    edited(tree, path, name, |it| merge_patch(it, &patch))
+}
+
+fn written(tree: Tree, object: [&str; 2], time: &str) -> Tree {
+    patched(
+        tree,
+        object,
+        json!({"metadata": {"managedFields": [{"manager": "rook", "time": time, "fieldsV1": {"f:spec": {}}}]}}),
+    )
+}
+
+/// The gateway's log has only these requests, all from one address: each is a time and a user.
+fn with_requests(requests: &[[&str; 2]]) -> Tree {
+    let line = |[at, user]: &[&str; 2]| format!("2026-12-31T{at}Z beast: - 10.244.9.9 - {user} [-] \"PUT - -\" 200\n");
+    let mut tree = capture("gateway-port-in-old-pod");
+    tree.write(LOG, requests.iter().map(line).collect::<String>().into_bytes());
+    tree
+}
+
+fn started(tree: Tree, time: &str) -> Tree {
+    edited(tree, CLIENT[0], CLIENT[1], |it| {
+        it["status"]["containerStatuses"][0]["state"]["running"]["startedAt"] = time.into()
+    })
+}
+
+/// The ObjectBucket has had this endpoint since its creation.
+fn with_endpoint(tree: Tree, endpoint: Value) -> Tree {
+    let tree = written(tree, BUCKET, "2026-12-31T01:24:27Z");
+    patched(tree, BUCKET, json!({"metadata": {"generation": 1}, "spec": {"endpoint": endpoint}}))
+}
+
+fn finding(tree: Tree) -> Option<Finding> {
+    let findings = support::run(&support::bundle(tree)).findings;
+    findings.into_iter().map(|it| it.finding).find(|it| it.detail.as_deref() == Some("closed-port"))
+}
+
+fn severity(tree: Tree) -> Option<Severity> {
+    finding(tree).map(|it| it.severity)
+}
+
+#[test]
+fn obc_on_a_closed_port_is_found_without_logs_or_exec() {
+    let fixture = Fixture::serve(with_endpoint(with_requests(&[]), json!({"bucketPort": 80})));
+    fixture.double.deny("get", "pods/log");
+    let ran = fixture.run("--no-exec");
+    assert!(ran.code == Some(1) && ran.says("has closed port 80") && ran.says("default/photos"), "{ran:?}");
+}
+
+#[test]
+fn obc_on_an_open_port_or_another_host_is_no_fault() {
+    assert_eq!(severity(with_endpoint(with_requests(&[["01:25:43", USER]]), json!({"bucketPort": 8000}))), None);
+    assert_eq!(
+        severity(with_endpoint(with_requests(&[]), json!({"bucketHost": "s3.example.org", "bucketPort": 443}))),
+        None
+    );
+}
+
+#[test]
+fn client_that_is_older_than_its_endpoint_is_found_months_later() {
+    let old = json!({"metadata": {"creationTimestamp": "2026-01-01T00:00:00Z"}});
+    let tree = written(patched(with_requests(&[]), OBC, old), OBC, "2026-01-01T00:00:00Z");
+    let tree = written(written(tree, SERVICE, "2026-02-01T00:00:00Z"), BUCKET, "2026-04-01T00:00:00Z");
+    assert_eq!(severity(started(tree.clone(), "2026-03-01T00:00:00Z")), Some(Severity::Warning));
+    assert_eq!(severity(started(tree, "2026-05-01T00:00:00Z")), None);
+}
+
+#[test]
+fn a_later_request_clears_a_client_unless_the_operator_sent_it() {
+    assert_eq!(severity(with_requests(&[["01:34:00", USER]])), None);
+    let of_operator = [["01:34:00", "rgw-admin-ops-user"], ["01:34:00", USER]];
+    assert_eq!(severity(with_requests(&of_operator)), Some(Severity::Warning));
+}
+
+#[test]
+fn restarted_client_is_a_fault_only_if_its_requests_stopped_with_the_change() {
+    let restarted = |at| severity(started(with_requests(&[[at, USER]]), "2026-12-31T01:34:00Z"));
+    assert_eq!([restarted("01:25:43"), restarted("01:24:40")], [Some(Severity::Warning), Some(Severity::Info)]);
+}
+
+#[test]
+fn idle_client_is_no_fault_after_a_new_quota_or_a_second_port() {
+    assert_eq!(severity(written(with_requests(&[]), OBC, "2026-12-31T01:33:52Z")), Some(Severity::Info));
+    let ports = json!({"spec": {"ports": [{"port": 80}, {"port": 8000}]}});
+    assert_eq!(severity(patched(with_requests(&[]), SERVICE, ports)), Some(Severity::Info));
+}
+
+#[test]
+fn port_is_not_rolled_back_once_an_obc_has_it() {
+    let offers_rollback = |tree| finding(tree).unwrap().remedy.commands.iter().any(|it| it.contains(r#""port":80}"#));
+    assert!(offers_rollback(with_endpoint(with_requests(&[]), json!({"bucketPort": 80}))));
+    assert!(!offers_rollback(with_requests(&[])));
+}
+
+#[test]
+fn earlier_role_gets_a_note() {
+    let fixture = Fixture::serve(with_requests(&[["01:34:00", USER]]));
+    fixture.double.deny("list", "objectbuckets");
+    let ran = fixture.run("-v");
+    assert!(ran.code == Some(0) && ran.says("not permitted") && ran.says("objectbuckets"), "{ran:?}");
+}
