@@ -4,6 +4,7 @@ use serde::Serialize;
 
 use super::events::warnings;
 use super::find::{Found, label};
+use crate::check::Severity;
 use crate::check::Text;
 use crate::checks::ceph::support::gateways::{ready_gateway, store_of};
 use crate::checks::ceph::{bucket_quota_reached, endpoint_unreachable};
@@ -170,7 +171,11 @@ pub(crate) fn of_obc(facts: &Facts<'_>, obc: &BucketClaim) -> Result<Conclusion,
     }
     let endpoint = endpoint_unreachable::of_obc(facts, store, obc);
     let (quota, unreachable) = both(bucket_quota_reached::of_obc(facts, obc), optional(endpoint.clone()))?;
-    match quota.or(unreachable.flatten()) {
+    if let Some(finding) = quota {
+        return concluded(Outcome::Storage, finding.summary);
+    }
+    match unreachable.flatten() {
+        Some(note) if note.severity == Severity::Info => concluded(Outcome::Works, note.summary),
         Some(finding) => concluded(Outcome::Storage, finding.summary),
         None => endpoint.and(concluded(
             Outcome::Works,

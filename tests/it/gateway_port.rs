@@ -1,8 +1,9 @@
 //! A gateway on a new port. In the capture the Service changed at 01:25:44 and the OBC at 01:33:52; the client is older than both.
 
+use rookdoctor::anonymize::anonymize;
 use rookdoctor::check::{Finding, Severity};
 use rookdoctor::facts::archive::Tree;
-use rookdoctor_scenarios::happens::edit::merge_patch;
+use rookdoctor_scenarios::happens::edit::{add, merge_patch};
 use serde_json::{Value, json};
 
 use crate::fixes::{Fixture, capture};
@@ -13,8 +14,8 @@ const BUCKET: [&str; 2] = ["cluster-scoped-resources/objectbucket.io/objectbucke
 const OBC: [&str; 2] = ["namespaces/default/objectbucket.io/objectbucketclaims.yaml", "photos"];
 const CLIENT: [&str; 2] = ["namespaces/default/core/pods.yaml", "uploader-664987f65f-nkb8s"];
 const SERVICE: [&str; 2] = ["namespaces/rook-ceph/core/services.yaml", "rook-ceph-rgw-store"];
-const LOG: &str =
-    "namespaces/rook-ceph/pods/rook-ceph-rgw-store-a-6c676c45f-l2wmp/rgw/rgw/logs/current-file-errors.log";
+const LOGS: &str = "namespaces/rook-ceph/pods/rook-ceph-rgw-store-a-6c676c45f-l2wmp/rgw/rgw/logs";
+const CLIENT_IP: &str = "10.244.3.12";
 const USER: &str = "obc-default-photos-31e45d57-47d6-4d88-a532-9e5187310d74";
 
 fn patched(tree: Tree, [path, name]: [&str; 2], patch: Value) -> Tree {
@@ -29,12 +30,18 @@ fn written(tree: Tree, object: [&str; 2], time: &str) -> Tree {
     )
 }
 
-/// The gateway's log has only these requests, all from one address: each is a time and a user.
-fn with_requests(requests: &[[&str; 2]]) -> Tree {
-    let line = |[at, user]: &[&str; 2]| format!("2026-12-31T{at}Z beast: - 10.244.9.9 - {user} [-] \"PUT - -\" 200\n");
+/// The gateway's log has only these requests: each is a time and a user.
+fn requests_from(address: &str, requests: &[[&str; 2]]) -> Tree {
+    let line = |[at, user]: &[&str; 2]| format!("2026-12-31T{at}Z beast: - {address} - {user} [-] \"PUT - -\" 200\n");
     let mut tree = capture("gateway-port-in-old-pod");
-    tree.write(LOG, requests.iter().map(line).collect::<String>().into_bytes());
+    for file in ["current.log", "current-file-errors.log"] {
+        tree.write(&format!("{LOGS}/{file}"), requests.iter().map(line).collect::<String>().into_bytes());
+    }
     tree
+}
+
+fn with_requests(requests: &[[&str; 2]]) -> Tree {
+    requests_from(CLIENT_IP, requests)
 }
 
 fn started(tree: Tree, time: &str) -> Tree {
@@ -78,17 +85,20 @@ fn obc_on_an_open_port_or_another_host_is_no_fault() {
 #[test]
 fn client_that_is_older_than_its_endpoint_is_found_months_later() {
     let old = json!({"metadata": {"creationTimestamp": "2026-01-01T00:00:00Z"}});
-    let tree = written(patched(with_requests(&[]), OBC, old), OBC, "2026-01-01T00:00:00Z");
+    let tree = patched(patched(with_requests(&[]), SERVICE, old.clone()), BUCKET, old.clone());
+    let tree = written(patched(tree, OBC, old), OBC, "2026-01-01T00:00:00Z");
     let tree = written(written(tree, SERVICE, "2026-02-01T00:00:00Z"), BUCKET, "2026-04-01T00:00:00Z");
     assert_eq!(severity(started(tree.clone(), "2026-03-01T00:00:00Z")), Some(Severity::Warning));
     assert_eq!(severity(started(tree, "2026-05-01T00:00:00Z")), None);
 }
 
 #[test]
-fn a_later_request_clears_a_client_unless_the_operator_sent_it() {
+fn only_its_own_recent_request_clears_a_client_with_old_variables() {
     assert_eq!(severity(with_requests(&[["01:34:00", USER]])), None);
+    assert_eq!(severity(with_requests(&[["01:26:10", USER]])), Some(Severity::Warning));
+    assert_eq!(severity(requests_from("10.244.9.9", &[["01:34:00", USER]])), Some(Severity::Info));
     let of_operator = [["01:34:00", "rgw-admin-ops-user"], ["01:34:00", USER]];
-    assert_eq!(severity(with_requests(&of_operator)), Some(Severity::Warning));
+    assert_eq!(severity(requests_from("10.244.9.9", &of_operator)), Some(Severity::Warning));
 }
 
 #[test]
@@ -98,10 +108,25 @@ fn restarted_client_is_a_fault_only_if_its_requests_stopped_with_the_change() {
 }
 
 #[test]
-fn idle_client_is_no_fault_after_a_new_quota_or_a_second_port() {
-    assert_eq!(severity(written(with_requests(&[]), OBC, "2026-12-31T01:33:52Z")), Some(Severity::Info));
-    let ports = json!({"spec": {"ports": [{"port": 80}, {"port": 8000}]}});
-    assert_eq!(severity(patched(with_requests(&[]), SERVICE, ports)), Some(Severity::Info));
+fn edit_of_the_obc_excuses_only_a_client_that_is_newer_than_the_port() {
+    let client = |start| severity(started(written(with_requests(&[]), OBC, "2026-12-31T01:33:52Z"), start));
+    assert_eq!(
+        ["2026-12-31T01:25:00Z", "2026-12-31T01:30:00Z"].map(client),
+        [Some(Severity::Warning), Some(Severity::Info)]
+    );
+}
+
+#[test]
+fn secure_port_is_a_fault_only_if_it_replaced_another() {
+    let earlier = |frontend: &str| {
+        let tree = patched(with_requests(&[]), SERVICE, json!({"spec": {"ports": [{"port": 80}, {"port": 8000}]}}));
+        severity(edited(tree, "namespaces/rook-ceph/apps/replicasets.yaml", "rook-ceph-rgw-store-a-6c676c45f", |it| {
+            it["spec"]["template"]["spec"]["containers"][0]["args"] =
+                json!([format!("--rgw-frontends=beast {frontend}")]);
+        }))
+    };
+    let frontends = ["port=8080", "port=8080 ssl_port=443 ssl_certificate=/a.pem"];
+    assert_eq!(frontends.map(earlier), [Some(Severity::Info), Some(Severity::Warning)]);
 }
 
 #[test]
@@ -117,4 +142,54 @@ fn earlier_role_gets_a_note() {
     fixture.double.deny("list", "objectbuckets");
     let ran = fixture.run("-v");
     assert!(ran.code == Some(0) && ran.says("not permitted") && ran.says("objectbuckets"), "{ran:?}");
+}
+
+#[test]
+fn earlier_role_leaves_a_silent_client_unknown_and_offers_no_rollback() {
+    for (last_request, exit) in [("01:25:00", 3), ("01:25:43", 1)] {
+        let fixture = Fixture::serve(with_requests(&[[last_request, USER]]));
+        fixture.double.deny("list", "objectbuckets");
+        let ran = fixture.run("diagnose");
+        assert!(ran.code == Some(exit) && !ran.says("roll back"), "{ran:?}");
+    }
+}
+
+#[test]
+fn service_must_have_changed_and_may_have_changed_again() {
+    let with_write = |time| severity(written(with_requests(&[]), SERVICE, time));
+    assert_eq!(["2026-12-31T01:23:02Z", "2026-12-31T01:34:05Z"].map(with_write), [None, Some(Severity::Warning)]);
+}
+
+#[test]
+fn only_a_container_that_reads_the_port_has_an_old_one() {
+    let reading = |key: &str| {
+        severity(edited(with_requests(&[]), CLIENT[0], CLIENT[1], |it| {
+            let env = json!([{"name": "X", "valueFrom": {"configMapKeyRef": {"name": "photos", "key": key}}}]);
+            merge_patch(
+                &mut it["spec"]["containers"][0],
+                &json!({"env": env, "envFrom": [{"secretRef": {"name": "photos"}}]}),
+            );
+        }))
+    };
+    assert_eq!(["BUCKET_PORT", "BUCKET_NAME"].map(reading), [Some(Severity::Warning), Some(Severity::Info)]);
+}
+
+#[test]
+fn why_blames_only_the_obc_on_the_closed_port() {
+    let mut tree = with_endpoint(with_requests(&[]), json!({"bucketPort": 80}));
+    let mut other = tree.file(OBC[0]).unwrap().objects().unwrap();
+    merge_patch(
+        &mut other[0],
+        &json!({"metadata": {"name": "other", "uid": "other"}, "spec": {"objectBucketName": "other"}}),
+    );
+    add(&mut tree, OBC[0], &other).unwrap();
+    let fixture = Fixture::serve(tree);
+    assert_eq!(["photos", "other"].map(|it| fixture.run(&format!("why obc/default/{it}")).code), [Some(1), Some(0)]);
+}
+
+#[test]
+fn host_of_a_bucket_is_anonymized() {
+    let tree = with_endpoint(with_requests(&[]), json!({"bucketHost": "s3.canarycorp.net"}));
+    let buckets = anonymize(&tree).tree.file(BUCKET[0]).unwrap().objects().unwrap();
+    assert!(!buckets[0].to_string().contains("canarycorp"), "{buckets:?}");
 }

@@ -11,7 +11,7 @@ use super::{Field, Record};
 use crate::check::ObjectRef;
 use crate::checks::common::operator::restart;
 use crate::checks::common::options::remove_from_database;
-use crate::facts::{Facts, Kind, Select, kinds};
+use crate::facts::{Facts, Gap, Kind, Select, kinds};
 use crate::hazard::{self, Hazard, Safeguard};
 use crate::hazards::{effective, is_running, pointer};
 use crate::objects::object_bucket::ObjectBucket;
@@ -56,7 +56,7 @@ impl Rollback {
         let (Some(kind), Ok(cluster)) = (kinds::ALL.iter().find(|it| it.kind == object.kind), facts.cluster()) else {
             return Self::Unknown;
         };
-        if *kind == kinds::OBJECT_STORE && fields.iter().any(|it| is_port_in_use(facts, object, &it.values)) {
+        if *kind == kinds::OBJECT_STORE && fields.iter().any(|it| is_port_in_use(facts, object, record, &it.values)) {
             return Self::Unsafe(Hazard::Unlisted);
         }
         // Ceph keeps a pool's parameter when it is removed from the spec, and the spec does not record the value that it had.
@@ -119,12 +119,16 @@ impl Rollback {
 }
 
 /// Whether the new value is a port that OBCs have already got. They would keep it after a rollback.
-fn is_port_in_use(facts: &Facts<'_>, store: &ObjectRef, Values { path, new, .. }: &Values) -> bool {
+fn is_port_in_use(facts: &Facts<'_>, store: &ObjectRef, record: &Record, Values { path, new, .. }: &Values) -> bool {
     let host = format!("rook-ceph-rgw-{}.{}.svc", store.name, store.namespace);
     let has_it =
         |it: &ObjectBucket| it.spec.endpoint.bucket_host.starts_with(&host) && *new == it.spec.endpoint.bucket_port;
     ["port", "securePort"].iter().any(|port| path.keys == ["spec", "gateway", port])
-        && facts.list::<ObjectBucket>(None, Select::all()).is_ok_and(|all| all.iter().any(has_it))
+        && match facts.list::<ObjectBucket>(None, Select::all()) {
+            // They get it when the operator restarts, which ends its log.
+            Err(Gap::Unknown(_)) => !matches!(record, Record::Log { .. }),
+            read => read.is_ok_and(|all| all.iter().any(has_it)),
+        }
 }
 
 /// Rook applies a quota or a ratio only while it is set, so removing it would change nothing in Ceph.

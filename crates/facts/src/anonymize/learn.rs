@@ -177,6 +177,7 @@ impl Names {
                 self.namespaces.insert(text.to_owned());
             }
             "username" | "openshift.io/requester" | "requester" => self.user(text),
+            "bucketHost" if !text.starts_with("rook-ceph-rgw-") => self.domain(text),
             "serial" | "wwn" | "wwnVendorExtension" => self.serial(text),
             "devid" => self.serial(text.rsplit('_').next().unwrap_or_default()),
             "device_ids" => text.split(',').for_each(|id| self.serial(id.rsplit('_').next().unwrap_or_default())),
@@ -227,7 +228,7 @@ impl Names {
         let short = names.len() >= 3 && names[names.len() - 2].len() <= 3 && names[names.len() - 1].len() == 2;
         let base = names[names.len().saturating_sub(if short { 3 } else { 2 })..].join(".");
         let is_common = DOMAINS.iter().any(|end| base.ends_with(end)) || base.ends_with(".svc");
-        if names.len() >= 2 && !is_common && base.parse::<std::net::IpAddr>().is_err() {
+        if names.len() >= 2 && !is_common && host.parse::<std::net::IpAddr>().is_err() {
             self.domains.insert(base);
         }
     }

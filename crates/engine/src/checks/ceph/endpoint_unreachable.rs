@@ -56,10 +56,10 @@ pub fn of_store(facts: &Facts<'_>, store: &ObjectStore) -> Result<Option<Finding
     judge(facts, store, None)
 }
 
-/// The same, if it is a fault of this OBC.
+/// The same for one of its OBCs.
 #[doc(hidden)]
 pub fn of_obc(facts: &Facts<'_>, store: &ObjectStore, obc: &BucketClaim) -> Result<Option<Finding>, Gap> {
-    Ok(judge(facts, store, Some(obc))?.filter(|it| it.severity > Severity::Info))
+    judge(facts, store, Some(obc))
 }
 
 fn judge(facts: &Facts<'_>, store: &ObjectStore, only: Option<&BucketClaim>) -> Result<Option<Finding>, Gap> {

@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use jiff::Timestamp;
 
 use super::gateways::{clients, store_of};
-use super::silent_clients::{self, Bucket, Silent, client_requests, written};
+use super::silent_clients::{self, Bucket, Silent, client_requests, is_host, written};
 use crate::check::{Evidence, Finding, ObjectRef, Remedy, Severity};
 use crate::checks::common::findings::{list, name_some};
 use crate::checks::common::operator::restart;
@@ -30,11 +30,11 @@ pub(crate) fn finding(
     let Some(service) = services.iter().find(|it| it.metadata.name == name) else { return Ok(None) };
     let stale: Vec<_> = buckets
         .iter()
-        .filter_map(|it| Some((it.obc, it.object.filter(|it| is_closed(&it.spec.endpoint, store, service))?)))
+        .filter_map(|it| Some((it.obc, it.object().filter(|it| is_closed(&it.spec.endpoint, store, service))?)))
         .collect();
     let gateway = Gateway { store, service, changed: written(&service.metadata), buckets: &buckets };
     let finding = match gateway.of_obcs(facts, &stale)? {
-        None => gateway.of_clients(facts, silent_clients::find(facts, service, store.spec.gateway.port, &buckets)?)?,
+        None => gateway.of_clients(facts, silent_clients::find(facts, store, service, &buckets)?)?,
         found => found,
     };
     let ports = Evidence::field(&ObjectRef::of::<Service>(&service.metadata), "spec.ports", gateway.ports());
@@ -49,21 +49,22 @@ fn buckets<'s>(facts: &Facts<'s>, store: &ObjectStore, only: Option<&'s BucketCl
             read => read?,
         };
     let objects = match facts.list::<ObjectBucket>(None, Select::all()) {
-        Err(Gap::Unknown(it)) if is_optional(&it) || it.why == Why::NotCaptured => Ok(&[][..]),
-        Err(Gap::NotInstalled(_)) => Ok(&[][..]),
-        read => read,
+        Err(Gap::Unknown(it)) if is_optional(&it) || it.why == Why::NotCaptured => Ok(Err(it)),
+        Err(Gap::NotInstalled(_)) => Ok(Ok(&[][..])),
+        read => read.map(Ok),
     };
     let (objects, _) = both(objects, facts.storage_classes())?;
-    let objects: BTreeMap<_, _> = objects.iter().map(|it| (&it.metadata.name, it)).collect();
+    let objects = objects.map(|all| BTreeMap::from_iter(all.iter().map(|it| (&it.metadata.name, it))));
+    let object = |name| objects.as_ref().map(|all| all.get(name).copied()).map_err(Clone::clone);
     let bound = obcs.iter().filter(|it| it.status.phase == "Bound" && it.metadata.deletion_timestamp.is_none());
     let own = bound.filter(|it| store_of(facts, it).is_ok_and(|it| it == Some(&store.metadata.name)));
-    Ok(own.map(|obc| Bucket { obc, object: objects.get(&obc.spec.object_bucket_name).copied() }).collect())
+    Ok(own.map(|obc| Bucket { obc, object: object(&obc.spec.object_bucket_name) }).collect())
 }
 
 /// If only the Service lacks the port, the Service is wrong.
 fn is_closed(endpoint: &BucketEndpoint, store: &ObjectStore, service: &Service) -> bool {
     let (spec, port) = (&store.spec.gateway, endpoint.bucket_port);
-    endpoint.bucket_host.split('.').take(3).eq([&service.metadata.name, &service.metadata.namespace, "svc"])
+    is_host(endpoint, service)
         && ![0, spec.port, spec.secure_port].contains(&port)
         && service.spec.ports.iter().all(|it| it.port != port)
 }
@@ -97,29 +98,30 @@ impl Gateway<'_> {
             first.spec.endpoint.bucket_port,
         );
         let finding = Finding::warning(ObjectRef::of::<ObjectStore>(&self.store.metadata), summary, remedy);
-        Ok(Some(finding.since(self.changed).evidence([evidence])))
+        Ok(Some(finding.also(obcs).since(self.changed).evidence([evidence])))
     }
 
     fn of_clients(&self, facts: &Facts<'_>, mut silent: Vec<Silent<'_>>) -> Result<Option<Finding>, Gap> {
         let is_fault = silent.iter().any(|it| it.is_cut_off);
         silent.retain(|it| it.is_cut_off == is_fault);
         let Some(first) = silent.first() else { return Ok(None) };
-        let names: Vec<_> = silent.iter().map(|it| ObjectRef::pod(it.pod)).collect();
+        let names = Vec::from_iter(BTreeSet::from_iter(silent.iter().map(|it| ObjectRef::pod(it.pod))));
+        let obcs: BTreeSet<_> = silent.iter().map(|it| ObjectRef::of::<BucketClaim>(&it.bucket.obc.metadata)).collect();
         let summary = say!(
-            "the S3 gateway's log has no request of {} since its Service was changed (now port {})",
-            name_some(&names, 0),
-            self.ports()
+            "the S3 gateway's Service was changed (now port {}), and its log has no recent request of {}",
+            self.ports(),
+            name_some(&names, 0)
         );
         let (pods, meta) = (silent.iter().map(|it| it.pod), &first.pod.metadata);
-        let remedy = match first.bucket.object {
+        let remedy = match first.bucket.object() {
             None => self.update_obcs(facts, pods)?,
-            Some(_) => Remedy::proved(say!("check the clients' logs. A pod reads BUCKET_PORT only when it starts, so restart those that use an old port, or update their own configuration"))
+            Some(_) => Remedy::proved(say!("check the clients' logs. A pod reads BUCKET_PORT only when it starts, so restart those that cannot connect, or update their own configuration"))
                 .step(Command::reads(format!("kubectl -n {} logs {} --all-containers --tail 20", meta.namespace, meta.name)))
-                .steps(restarts(pods, "if it uses an old port")),
+                .steps(restarts(pods, "if it cannot connect")),
         };
         let severity = if is_fault { Severity::Warning } else { Severity::Info };
         let finding = Finding::new(severity, ObjectRef::of::<ObjectStore>(&self.store.metadata), summary, remedy);
-        Ok(Some(finding.since(self.changed).evidence(first.evidence())))
+        Ok(Some(finding.also(obcs).since(self.changed).evidence(first.evidence())))
     }
 
     fn update_obcs<'s>(&self, facts: &Facts<'s>, pods: impl Iterator<Item = &'s Pod>) -> Result<Remedy, Gap> {
@@ -130,7 +132,7 @@ impl Gateway<'_> {
         let requests = optional(client_requests(facts, self.service))?;
         let is_adopted = requests
             .is_none_or(|all| all.iter().any(|it| is_later(it.at) && it.request.user != "anonymous"))
-            || self.buckets.iter().any(|it| it.object.is_some_and(|it| written(&it.metadata) > self.changed));
+            || self.buckets.iter().any(|it| it.object().is_some_and(|it| written(&it.metadata) > self.changed));
         let restart = restart(&facts.cluster()?.operator_ns);
         Ok(Remedy::proved(say!("restart the operator, which updates BUCKET_PORT in the ConfigMaps of OBCs. Then restart the clients, and update those that have the port in their own configuration"))
             .step(if is_adopted { restart } else { restart.when("to keep the new port") })
