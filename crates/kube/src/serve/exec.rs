@@ -1,5 +1,7 @@
 //! Commands that were run in a container: what was recorded of them.
 
+use std::time::Duration;
+
 use crate::facts::inspect;
 use axum::extract::ws::{CloseFrame, Message, WebSocket, close_code};
 use axum::extract::{FromRequestParts, WebSocketUpgrade};
@@ -259,6 +261,9 @@ async fn stream(mut socket: WebSocket, ran: Result<Ran, String>) {
     while let Some(Ok(_)) = socket.recv().await {}
 }
 
+/// client-go reads from a WebSocket before it has created its streams, discards what arrives meanwhile, and gives no sign of being ready.
+const CLIENT_GO_SETUP: Duration = Duration::from_millis(100);
+
 /// Turns the request into the streams of a command, over WebSocket or, for older clients, SPDY.
 pub async fn upgrade(
     parts: &mut Parts,
@@ -267,6 +272,7 @@ pub async fn upgrade(
 ) -> Response {
     let header =
         |name: &str| parts.headers.get_all(name).iter().filter_map(|value| value.to_str().ok()).collect::<Vec<_>>();
+    let is_client_go = header("user-agent").iter().any(|it| it.contains(" kubernetes/"));
     if header("upgrade").iter().any(|protocol| protocol.eq_ignore_ascii_case(spdy::PROTOCOL)) {
         let offered = header("x-stream-protocol-version");
         let is_offered = offered.iter().flat_map(|list| list.split(',')).any(|one| one.trim() == spdy::CHANNEL);
@@ -287,7 +293,12 @@ pub async fn upgrade(
     match WebSocketUpgrade::from_request_parts(parts, &()).await {
         Ok(upgrade) => {
             let upgrade = upgrade.protocols(["v5.channel.k8s.io", "v4.channel.k8s.io"]);
-            upgrade.on_upgrade(|socket| async { stream(socket, ran.await).await })
+            upgrade.on_upgrade(move |socket| async move {
+                if is_client_go {
+                    tokio::time::sleep(CLIENT_GO_SETUP).await;
+                }
+                stream(socket, ran.await).await;
+            })
         }
         Err(_) => Answer::bad_request("unable to upgrade: commands are run over WebSocket or SPDY").into_response(),
     }
