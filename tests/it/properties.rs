@@ -230,6 +230,18 @@ fn lost_facts_never_change_an_answer() {
 }
 
 #[test]
+fn a_malformed_object_is_not_one_without_fields() {
+    let store = Fact::Whole { kind: kinds::OBJECT_STORE, ns: "rook-ceph".into(), name: "objects".into() };
+    let faulty = |seed| Faulty {
+        only: Some([store.clone()].into()),
+        ..Faulty::new(support::bundle(support::cluster("CEPH023-only-swift-near-miss")), seed, 100)
+    };
+    let mangling = (0..).map(faulty).find(|it| it.fetch(&store).now_or_never().unwrap().is_ok()).unwrap();
+    let lossy = support::run(&mangling);
+    assert_eq!(lossy.outcomes.iter().find(|it| it.check.code == "CEPH023").unwrap().status, Status::Unknown);
+}
+
+#[test]
 fn a_check_is_unknown_without_the_read_that_decides() {
     let cases = [
         ("CSI010-new-pvc-of-a-denied-provisioner", "CSI010", "log of rook-ceph/csi-"),

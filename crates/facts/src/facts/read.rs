@@ -268,7 +268,7 @@ pub(super) fn parse(fact: &Fact, answer: Answer) -> Result<Parsed, String> {
         (Fact::Discovery, Answer::Kinds(kinds)) => Ok(Box::new(kinds)),
         (Fact::Rows { kind, ns, .. }, Answer::Rows(table)) => rows(*kind, ns, &table),
         (Fact::List { kind, .. } | Fact::Object { kind, .. }, Answer::Objects(objects)) => (kind.parse)(objects),
-        (Fact::Whole { kind, .. }, Answer::Objects(objects)) => {
+        (Fact::Whole { kind, .. }, Answer::Objects(objects)) if objects.iter().all(Value::is_object) => {
             objects.iter().try_for_each(|object| kinds::check_names(*kind, object))?;
             Ok(Box::new(objects))
         }
