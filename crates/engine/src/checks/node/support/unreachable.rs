@@ -10,9 +10,15 @@ use crate::objects::kube::Lease;
 use crate::shell::Command;
 use crate::{say, time};
 
-/// `renewTime` is by the node's clock, which may be behind. `managedFields` has the API server's.
+/// `renewTime` is by the node's clock, which may be behind. `managedFields` has the API server's; without it the time is unknown.
 fn renewed(lease: &Lease) -> Option<Timestamp> {
-    lease.metadata.managed_fields.iter().filter_map(|it| it.time).max().max(lease.spec.renew_time)
+    lease
+        .metadata
+        .managed_fields
+        .iter()
+        .filter_map(|it| it.time)
+        .max()
+        .map(|at| at.max(lease.spec.renew_time.unwrap_or(at)))
 }
 
 /// The Leases of Ready nodes that have missed a renewal, and whose kubelet does not answer either.
@@ -64,6 +70,6 @@ mod tests {
         };
         let slow = lease(serde_json::json!([{"time": "2026-01-01T00:01:12Z"}]));
         assert_eq!(renewed(&slow), "2026-01-01T00:01:12Z".parse().ok());
-        assert_eq!(renewed(&lease(serde_json::json!([]))), "2026-01-01T00:00:00Z".parse().ok());
+        assert_eq!(renewed(&lease(serde_json::json!([]))), None);
     }
 }
