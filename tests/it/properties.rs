@@ -242,6 +242,13 @@ fn a_malformed_object_is_not_one_without_fields() {
 }
 
 #[test]
+fn a_denied_log_does_not_hide_the_status_of_its_pod() {
+    let deny = |it: &Fact| matches!(it, Fact::Log { previous: true, .. }).then(|| Why::Forbidden("not for you".into()));
+    let lossy = support::run(&Refusing::new("MON004-back-after-a-boot-near-miss", deny));
+    assert_eq!(BTreeSet::from_iter(lossy.findings.iter().map(|it| it.check.code)), ["ACC002", "CSI028"].into());
+}
+
+#[test]
 fn a_check_is_unknown_without_the_read_that_decides() {
     let cases = [
         ("CSI010-new-pvc-of-a-denied-provisioner", "CSI010", "log of rook-ceph/csi-"),

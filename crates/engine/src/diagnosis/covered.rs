@@ -9,8 +9,12 @@ type Found = (&'static Check, Finding);
 
 /// Those that are not needed, in order.
 pub(super) fn indices(findings: &[Found], checks: &[&Check]) -> Vec<usize> {
-    let others: Vec<&Finding> =
-        findings.iter().filter(|it| !is_status(it) && it.1.severity > Severity::Info).map(|(_, it)| it).collect();
+    // A denied read of a pod's log names the pod, but says nothing of its state.
+    let others: Vec<&Finding> = findings
+        .iter()
+        .filter(|it| !is_status(it) && !it.0.about_sight && it.1.severity > Severity::Info)
+        .map(|(_, it)| it)
+        .collect();
     // A fault of a node or of its network accounts for the pods there.
     let of_nodes = findings.iter().filter(|(check, it)| {
         it.severity == Severity::Critical
