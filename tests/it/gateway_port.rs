@@ -193,3 +193,13 @@ fn host_of_a_bucket_is_anonymized() {
     let buckets = anonymize(&tree).tree.file(BUCKET[0]).unwrap().objects().unwrap();
     assert!(!buckets[0].to_string().contains("canarycorp"), "{buckets:?}");
 }
+
+#[test]
+fn client_of_an_advertised_host_is_found_if_its_requests_stopped() {
+    for (port, offers_rollback) in [(80, true), (8000, false)] {
+        let endpoint = json!({"bucketHost": "s3.example.org", "bucketPort": port});
+        let found = finding(with_endpoint(with_requests(&[["01:25:43", USER]]), endpoint)).unwrap();
+        assert_eq!(found.severity, Severity::Warning);
+        assert_eq!(found.remedy.commands.iter().any(|it| it.contains(r#""port":80}"#)), offers_rollback);
+    }
+}

@@ -121,8 +121,9 @@ impl Rollback {
 /// Whether the new value is a port that OBCs have already got. They would keep it after a rollback.
 fn is_port_in_use(facts: &Facts<'_>, store: &ObjectRef, record: &Record, Values { path, new, .. }: &Values) -> bool {
     let host = format!("rook-ceph-rgw-{}.{}.svc", store.name, store.namespace);
-    let has_it =
-        |it: &ObjectBucket| it.spec.endpoint.bucket_host.starts_with(&host) && *new == it.spec.endpoint.bucket_port;
+    // An advertised host may be this store's.
+    let may_be_own = |it: &str| it.starts_with(&host) || !it.starts_with("rook-ceph-rgw-");
+    let has_it = |it: &ObjectBucket| may_be_own(&it.spec.endpoint.bucket_host) && *new == it.spec.endpoint.bucket_port;
     ["port", "securePort"].iter().any(|port| path.keys == ["spec", "gateway", port])
         && match facts.list::<ObjectBucket>(None, Select::all()) {
             // They get it when the operator restarts, which ends its log.

@@ -74,7 +74,7 @@ pub(super) fn find<'s>(
     };
     let is_unaffected = |bucket: &Bucket<'_>| {
         bucket.object().map(|it| &it.spec.endpoint).is_some_and(|it| {
-            !is_host(it, service) || (bucket.updated().is_none() && it.bucket_port == store.spec.gateway.port)
+            is_host(it, service) && bucket.updated().is_none() && it.bucket_port == store.spec.gateway.port
         })
     };
     let older: Vec<_> =
@@ -166,6 +166,8 @@ impl ServiceChange<'_> {
         let started = env_read_before(facts, pod, &obc.name, updated)?;
         let is_cut_off = match &bucket.object {
             _ if has_stopped => true,
+            // The port of an advertised host need not be the Service's.
+            Ok(Some(object)) if !is_host(&object.spec.endpoint, self.service) => return Ok(None),
             Ok(Some(object)) if started.is_some() => {
                 // An edit of the OBC, as of a quota, also updates its ObjectBucket.
                 let has_old_port = written(obc) < started || (self.follows_port_edit && started < Some(self.at));
