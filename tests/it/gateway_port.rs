@@ -10,19 +10,19 @@ use crate::fixes::{Fixture, capture};
 use crate::rollback::edited;
 use crate::support;
 
-const BUCKET: [&str; 2] = ["cluster-scoped-resources/objectbucket.io/objectbuckets.yaml", "obc-default-photos"];
-const OBC: [&str; 2] = ["namespaces/default/objectbucket.io/objectbucketclaims.yaml", "photos"];
+pub const BUCKET: [&str; 2] = ["cluster-scoped-resources/objectbucket.io/objectbuckets.yaml", "obc-default-photos"];
+pub const OBC: [&str; 2] = ["namespaces/default/objectbucket.io/objectbucketclaims.yaml", "photos"];
 const CLIENT: [&str; 2] = ["namespaces/default/core/pods.yaml", "uploader-664987f65f-nkb8s"];
 const SERVICE: [&str; 2] = ["namespaces/rook-ceph/core/services.yaml", "rook-ceph-rgw-store"];
 const LOGS: &str = "namespaces/rook-ceph/pods/rook-ceph-rgw-store-a-6c676c45f-l2wmp/rgw/rgw/logs";
 const CLIENT_IP: &str = "10.244.3.12";
 const USER: &str = "obc-default-photos-31e45d57-47d6-4d88-a532-9e5187310d74";
 
-fn patched(tree: Tree, [path, name]: [&str; 2], patch: Value) -> Tree {
+pub fn patched(tree: Tree, [path, name]: [&str; 2], patch: Value) -> Tree {
     edited(tree, path, name, |it| merge_patch(it, &patch))
 }
 
-fn written(tree: Tree, object: [&str; 2], time: &str) -> Tree {
+pub fn written(tree: Tree, object: [&str; 2], time: &str) -> Tree {
     patched(
         tree,
         object,
@@ -56,12 +56,12 @@ fn with_endpoint(tree: Tree, endpoint: Value) -> Tree {
     patched(tree, BUCKET, json!({"metadata": {"generation": 1}, "spec": {"endpoint": endpoint}}))
 }
 
-fn finding(tree: Tree) -> Option<Finding> {
+pub fn finding(tree: Tree) -> Option<Finding> {
     let findings = support::run(&support::bundle(tree)).findings;
     findings.into_iter().map(|it| it.finding).find(|it| it.detail.as_deref() == Some("closed-port"))
 }
 
-fn severity(tree: Tree) -> Option<Severity> {
+pub fn severity(tree: Tree) -> Option<Severity> {
     finding(tree).map(|it| it.severity)
 }
 
@@ -96,9 +96,11 @@ fn client_that_is_older_than_its_endpoint_is_found_months_later() {
 fn only_its_own_recent_request_clears_a_client_with_old_variables() {
     assert_eq!(severity(with_requests(&[["01:34:00", USER]])), None);
     assert_eq!(severity(with_requests(&[["01:26:10", USER]])), Some(Severity::Warning));
-    assert_eq!(severity(requests_from("10.244.9.9", &[["01:34:00", USER]])), Some(Severity::Info));
+    assert_eq!(severity(requests_from("10.244.9.9", &[["01:34:00", USER]])), Some(Severity::Warning));
     let of_operator = [["01:34:00", "rgw-admin-ops-user"], ["01:34:00", USER]];
     assert_eq!(severity(requests_from("10.244.9.9", &of_operator)), Some(Severity::Warning));
+    let restarted = |requests| severity(started(requests_from("10.244.9.9", requests), "2026-12-31T01:33:55Z"));
+    assert_eq!([restarted(&of_operator[..]), restarted(&of_operator[1..])], [Some(Severity::Info), None]);
 }
 
 #[test]
@@ -109,7 +111,16 @@ fn restarted_client_is_a_fault_only_if_its_requests_stopped_with_the_change() {
 
 #[test]
 fn edit_of_the_obc_excuses_only_a_client_that_is_newer_than_the_port() {
-    let client = |start| severity(started(written(with_requests(&[]), OBC, "2026-12-31T01:33:52Z"), start));
+    let edited = |generation: u8| {
+        patched(
+            written(with_requests(&[]), OBC, "2026-12-31T01:33:52Z"),
+            BUCKET,
+            json!({"metadata": {"generation": generation}}),
+        )
+    };
+    // Its only update must have brought the port.
+    assert_eq!(severity(started(edited(2), "2026-12-31T01:30:00Z")), Some(Severity::Warning));
+    let client = |start| severity(started(edited(3), start));
     assert_eq!(
         ["2026-12-31T01:25:00Z", "2026-12-31T01:30:00Z"].map(client),
         [Some(Severity::Warning), Some(Severity::Info)]

@@ -28,6 +28,7 @@ mod fixes;
 mod foreign;
 mod formats;
 mod fragments;
+mod gateway_host;
 mod gateway_port;
 mod gitops;
 mod guard;

@@ -1,5 +1,7 @@
 //! The commands that roll back a change, or the reason why none is offered.
 
+mod endpoint;
+
 use jiff::Timestamp;
 use serde_json::{Value, json};
 
@@ -11,10 +13,9 @@ use super::{Field, Record};
 use crate::check::ObjectRef;
 use crate::checks::common::operator::restart;
 use crate::checks::common::options::remove_from_database;
-use crate::facts::{Facts, Gap, Kind, Select, kinds};
+use crate::facts::{Facts, Kind, kinds};
 use crate::hazard::{self, Hazard, Safeguard};
 use crate::hazards::{effective, is_running, pointer};
-use crate::objects::object_bucket::ObjectBucket;
 use crate::operation::is_stateless_daemon;
 use crate::redact::{self, REDACTED};
 use crate::shell::{Command, Recorded, quoted};
@@ -56,7 +57,9 @@ impl Rollback {
         let (Some(kind), Ok(cluster)) = (kinds::ALL.iter().find(|it| it.kind == object.kind), facts.cluster()) else {
             return Self::Unknown;
         };
-        if *kind == kinds::OBJECT_STORE && fields.iter().any(|it| is_port_in_use(facts, object, record, &it.values)) {
+        if *kind == kinds::OBJECT_STORE
+            && fields.iter().any(|it| endpoint::is_unsafe(facts, object, record, &it.values))
+        {
             return Self::Unsafe(Hazard::Unlisted);
         }
         // Ceph keeps a pool's parameter when it is removed from the spec, and the spec does not record the value that it had.
@@ -116,20 +119,6 @@ impl Rollback {
     pub fn steps(&self) -> &[Command] {
         if let Self::Steps(steps) = self { steps } else { &[] }
     }
-}
-
-/// Whether the new value is a port that OBCs have already got. They would keep it after a rollback.
-fn is_port_in_use(facts: &Facts<'_>, store: &ObjectRef, record: &Record, Values { path, new, .. }: &Values) -> bool {
-    let host = format!("rook-ceph-rgw-{}.{}.svc", store.name, store.namespace);
-    // An advertised host may be this store's.
-    let may_be_own = |it: &str| it.starts_with(&host) || !it.starts_with("rook-ceph-rgw-");
-    let has_it = |it: &ObjectBucket| may_be_own(&it.spec.endpoint.bucket_host) && *new == it.spec.endpoint.bucket_port;
-    ["port", "securePort"].iter().any(|port| path.keys == ["spec", "gateway", port])
-        && match facts.list::<ObjectBucket>(None, Select::all()) {
-            // They get it when the operator restarts, which ends its log.
-            Err(Gap::Unknown(_)) => !matches!(record, Record::Log { .. }),
-            read => read.is_ok_and(|all| all.iter().any(has_it)),
-        }
 }
 
 /// Rook applies a quota or a ratio only while it is set, so removing it would change nothing in Ceph.

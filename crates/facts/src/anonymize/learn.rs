@@ -164,6 +164,10 @@ impl Names {
                     self.of_fields(value, ceph, names);
                 }
             }
+            Value::String(text) => {
+                let hosts = text.strip_prefix("--rgw-dns-name=").into_iter().flat_map(|it| it.split(','));
+                hosts.for_each(|host| self.of_field("dnsName", host, ceph));
+            }
             _ => {}
         }
     }
@@ -177,7 +181,7 @@ impl Names {
                 self.namespaces.insert(text.to_owned());
             }
             "username" | "openshift.io/requester" | "requester" => self.user(text),
-            "bucketHost" if !text.starts_with("rook-ceph-rgw-") => self.domain(text),
+            "bucketHost" | "dnsName" if !text.starts_with("rook-ceph-rgw-") => self.domain(text),
             "serial" | "wwn" | "wwnVendorExtension" => self.serial(text),
             "devid" => self.serial(text.rsplit('_').next().unwrap_or_default()),
             "device_ids" => text.split(',').for_each(|id| self.serial(id.rsplit('_').next().unwrap_or_default())),

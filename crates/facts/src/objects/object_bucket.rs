@@ -50,3 +50,9 @@ pub struct BucketEndpoint {
     pub bucket_host: String,
     pub bucket_port: u16,
 }
+
+impl std::fmt::Display for BucketEndpoint {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        write!(f, "{}:{}", self.bucket_host, self.bucket_port)
+    }
+}

@@ -1,13 +1,11 @@
 use super::support::gateways::{SAMPLE, ready_gateway};
-use super::support::{closed_port, dns_name};
+use super::support::{dns_name, head_request, old_endpoint};
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
+use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Text};
 use crate::checks::common::inspections;
-use crate::checks::common::known::is_name;
 use crate::checks::common::operator::restart;
 use crate::checks::node::daemon_of_pod;
-use crate::facts::query::HttpResult;
-use crate::facts::{Facts, Gap, Select, both, optional};
+use crate::facts::{Facts, Gap, Select, both};
 use crate::objects::kube::{Pod, Service};
 use crate::objects::object_bucket::BucketClaim;
 use crate::objects::rook::ObjectStore;
@@ -22,7 +20,7 @@ check! {
     /// # What it looks at
     /// One anonymous HEAD request from the operator's pod to each URL in `status.info` of a CephObjectStore whose gateway is Ready. If
     /// it fails: the Service, and `spec.hosting.advertiseEndpoint`.
-    /// After a 404, `rgw_dns_name`. The port in each ObjectBucket. After a change of the Service, whether
+    /// After a 404, `rgw_dns_name`. The endpoint in each ObjectBucket. After a change of the endpoint, whether
     /// the pods of older OBCs have restarted or sent a request since.
     ///
     /// # Why it matters
@@ -50,7 +48,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     Ok(inspections::result(findings, read.blind, is_complete, skipped))
 }
 
-/// The finding for the first of its endpoints that fails, or for the OBCs and clients on a port that it has closed.
+/// The finding for the first of its endpoints that fails, or for the OBCs and clients on an earlier one.
 #[doc(hidden)]
 pub fn of_store(facts: &Facts<'_>, store: &ObjectStore) -> Result<Option<Finding>, Gap> {
     judge(facts, store, None)
@@ -64,26 +62,22 @@ pub fn of_obc(facts: &Facts<'_>, store: &ObjectStore, obc: &BucketClaim) -> Resu
 
 fn judge(facts: &Facts<'_>, store: &ObjectStore, only: Option<&BucketClaim>) -> Result<Option<Finding>, Gap> {
     ready_gateway(facts, &store.metadata.name)?;
-    let (urls, port) = (of_urls(facts, store), closed_port::finding(&facts.fresh(), store, only));
-    match both(optional(urls.clone()), optional(port.clone()))? {
-        (Some(Some(finding)), _) => Ok(Some(finding)),
-        (_, Some(Some(finding))) if finding.severity > Severity::Info => Ok(Some(finding)),
-        _ => port.and_then(|note| urls.map(|_| note)),
-    }
+    old_endpoint::first_fault(of_urls(facts, store), old_endpoint::finding(&facts.fresh(), store, only))
 }
 
 fn of_urls(facts: &Facts<'_>, store: &ObjectStore) -> Result<Option<Finding>, Gap> {
-    let (gateway, operators) = both(ready_gateway(facts, &store.metadata.name), facts.operator_pods())?;
+    let (gateway, _) = both(ready_gateway(facts, &store.metadata.name), facts.operator_pods())?;
     let urls: Vec<&String> = ["endpoint", "secureEndpoint"]
         .iter()
         .filter_map(|key| store.status.info.get(*key))
-        .filter(|it| is_origin(it))
+        .filter(|it| head_request::is_origin(it))
         .collect();
-    let operator = operators.iter().find(|row| row.is_well() && !urls.is_empty());
-    let operator = operator.ok_or_else(|| Gap::NotOffered("no S3 endpoint was tried".into()))?;
+    if urls.is_empty() {
+        return Err(head_request::not_tried());
+    }
     for url in urls {
-        let result = facts.request(operator, url)?;
-        if let Some(error) = error(result) {
+        let result = head_request::send(facts, url)?;
+        if let Some(error) = head_request::error(result) {
             return finding(facts, store, facts.pod(&gateway.ns, &gateway.name)?, url, &error).map(Some);
         }
         if result.status == 404
@@ -93,22 +87,6 @@ fn of_urls(facts: &Facts<'_>, store: &ObjectStore) -> Result<Option<Finding>, Ga
         }
     }
     Ok(None)
-}
-
-/// A scheme, a host and a port, and nothing else.
-fn is_origin(url: &str) -> bool {
-    url.strip_prefix("http://").or(url.strip_prefix("https://")).is_some_and(|rest| rest.split(':').all(is_name))
-}
-
-fn error(result: &HttpResult) -> Option<Text> {
-    Some(match (result.curl_exit, result.status) {
-        (0, ..500) => return None,
-        (0, status) => say!("HTTP {}", u32::from(status)),
-        (6, _) => say!("its name does not resolve"),
-        (7, _) => say!("the connection is refused"),
-        (28, _) => say!("no answer in 3 s"),
-        (code, _) => say!("curl exits with code {}", u32::from(code)),
-    })
 }
 
 fn finding(facts: &Facts<'_>, store: &ObjectStore, gateway: &Pod, url: &str, error: &Text) -> Result<Finding, Gap> {

@@ -1,13 +1,14 @@
 //! Code for this area's checks that is not itself a check.
 
 pub(crate) mod bad_replica;
-pub(crate) mod closed_port;
 pub(crate) mod crowded;
 pub(crate) mod dashboard_services;
 pub(crate) mod dns_name;
+mod endpoint_history;
 pub(crate) mod gateway_port;
 #[doc(hidden)]
 pub mod gateways;
+pub(crate) mod head_request;
 pub mod held;
 pub(crate) mod low_weight;
 pub(crate) mod mds_absent;
@@ -16,6 +17,7 @@ pub(crate) mod mds_trouble;
 pub(crate) mod mds_unowned;
 pub(crate) mod mgr_unreachable;
 pub(crate) mod mirror_status;
+pub(crate) mod old_endpoint;
 pub(crate) mod one_host;
 pub(crate) mod out_of_service;
 pub(crate) mod overlapping_roots;

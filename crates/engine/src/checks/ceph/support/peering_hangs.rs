@@ -47,19 +47,20 @@ fn of_several(cluster: &Cluster) -> Remedy {
     .step(Command::disrupts(ceph_command(cluster, "osd down <id>")).when("if one OSD blocks them"))
 }
 
+/// "Stuck for" counts from the last report of a PG as peered, which for an idle one is long ago.
 fn of_one(cluster: &Cluster, osd: i64, finding: Finding) -> Finding {
     let restart = if cluster.external {
         ceph_command(cluster, &format!("osd down {osd}"))
     } else {
         format!("kubectl -n {} delete pod -l ceph-osd-id={osd}", cluster.ns)
     };
-    let summary = say!("{}. All of these are waiting for osd.{}, which is up but not responding", finding.summary, osd);
+    let summary = say!("{}. All of these are waiting for osd.{}, their primary", finding.summary, osd);
     let remedy = Remedy::proved(say!(
-        "restart osd.{}: the others then serve its data, and it comes back within a minute. If it hangs again, check its disk (smartctl, dmesg on its node) and its network. Do not mark any OSD lost",
+        "Ceph also reports a few seconds of peering as stuck, so check again. If it lasts, restart osd.{}: the others then serve its data, and it comes back within a minute. If it hangs again, check its disk (smartctl, dmesg on its node) and its network. Do not mark any OSD lost",
         osd
     ))
-    .step(Command::disrupts(restart));
-    Finding { summary, remedy, ..finding }.at([Place::daemon("osd", osd.to_string())])
+    .step(Command::disrupts(restart).when("if the same PGs are still peering a minute later"));
+    Finding { summary, remedy, ..finding }.at([Place::daemon("osd", osd.to_string())]).inferred()
 }
 
 #[cfg(test)]

@@ -1,18 +1,18 @@
-//! The clients of OBCs that no longer reach their gateway after a change of its Service.
+//! The clients of OBCs that no longer reach their gateway after a change of its endpoint.
 
 use std::collections::BTreeMap;
 
 use jiff::Timestamp;
 use serde_json::Value;
 
+use super::endpoint_history::{Earlier, History, written};
 use super::gateways::{Logged, clients, requests};
 use crate::check::{Evidence, ObjectRef};
 use crate::checks::common::gateway_logs;
 use crate::facts::access_log::Request;
-use crate::facts::{Fact, Facts, Gap, Select, Unknown, both, kinds};
-use crate::objects::kube::{Meta, Pod, ReplicaSet, Service};
-use crate::objects::object_bucket::{BucketClaim, BucketEndpoint, ObjectBucket};
-use crate::objects::rook::ObjectStore;
+use crate::facts::{Fact, Facts, Gap, Unknown, both, kinds};
+use crate::objects::kube::{Pod, Service};
+use crate::objects::object_bucket::{BucketClaim, ObjectBucket};
 use crate::reads::{self, Reads};
 use crate::time;
 
@@ -30,6 +30,32 @@ impl Bucket<'_> {
     fn updated(&self) -> Option<Timestamp> {
         written(&self.object().filter(|it| it.metadata.generation > 1)?.metadata)
     }
+
+    pub fn may_be_updated(&self) -> bool {
+        self.object.is_err() || self.updated().is_some()
+    }
+
+    fn may_be_affected(&self, history: History<'_>) -> bool {
+        let changed = match self.object().map(|it| &it.spec.endpoint) {
+            _ if self.may_be_updated() => {
+                history.service_changed().max(history.host_changed()).max(history.advertised_port_written())
+            }
+            Some(it) if history.is_service(it) && it.bucket_port == history.store.spec.gateway.port => None,
+            _ => history.service_changed(),
+        };
+        changed > self.obc.metadata.creation_timestamp
+    }
+
+    /// The last change that is known to concern its host or port. An advertised host need not have the Service's port.
+    fn moved(&self, history: History<'_>) -> Option<Timestamp> {
+        let port =
+            history.port_changed().filter(|_| self.object().is_none_or(|it| history.is_service(&it.spec.endpoint)));
+        let host = history.host_changed().filter(|_| match self.object() {
+            Some(it) => self.updated().is_some() && history.is_current(&it.spec.endpoint),
+            None => self.object.is_err() && history.has_dropped_host(),
+        });
+        port.max(host).filter(|at| Some(*at) > self.obc.metadata.creation_timestamp)
+    }
 }
 
 pub(super) struct Silent<'s> {
@@ -37,8 +63,8 @@ pub(super) struct Silent<'s> {
     pub bucket: &'s Bucket<'s>,
     started: Option<Timestamp>,
     last_request: Option<Timestamp>,
-    /// Otherwise nothing distinguishes it from an idle client.
-    pub is_cut_off: bool,
+    /// Without one, nothing distinguishes it from an idle client.
+    pub cause: Option<Evidence>,
 }
 
 impl Silent<'_> {
@@ -46,95 +72,54 @@ impl Silent<'_> {
         let pod = ObjectRef::pod(self.pod);
         let of_pod = |field, at: Timestamp| Evidence::field(&pod, field, format!("{at:.0}"));
         let updated = self.bucket.object().zip(self.bucket.updated()).map(|(it, at)| {
-            let value = format!("{}, updated at {at}", it.spec.endpoint.bucket_port);
-            Evidence::field(&ObjectRef::of::<ObjectBucket>(&it.metadata), "spec.endpoint.bucketPort", value)
+            let value = format!("{}, updated at {at}", it.spec.endpoint);
+            Evidence::field(&ObjectRef::of::<ObjectBucket>(&it.metadata), "spec.endpoint", value)
         });
         let last_request = self.last_request.map(|at| of_pod("last S3 request", at));
-        [last_request, updated, self.started.map(|at| of_pod("startedAt", at))].into_iter().flatten()
+        [self.cause.clone(), last_request, updated, self.started.map(|at| of_pod("startedAt", at))]
+            .into_iter()
+            .flatten()
     }
-}
-
-/// The operator rewrites Services and ObjectBuckets at each start, but this time moves only if something differs.
-pub(super) fn written(meta: &Meta) -> Option<Timestamp> {
-    meta.written_by(&["f:spec"])?.time
-}
-
-pub(super) fn is_host(endpoint: &BucketEndpoint, service: &Service) -> bool {
-    endpoint.bucket_host.split('.').take(3).eq([&service.metadata.name, &service.metadata.namespace, "svc"])
 }
 
 pub(super) fn find<'s>(
     facts: &Facts<'s>,
-    store: &ObjectStore,
-    service: &Service,
+    history: History<'_>,
     buckets: &'s [Bucket<'s>],
 ) -> Result<Vec<Silent<'s>>, Gap> {
-    let Some(at) = written(&service.metadata).filter(|at| Some(*at) > service.metadata.creation_timestamp) else {
-        return Ok(Vec::new());
-    };
-    let is_unaffected = |bucket: &Bucket<'_>| {
-        bucket.object().map(|it| &it.spec.endpoint).is_some_and(|it| {
-            is_host(it, service) && bucket.updated().is_none() && it.bucket_port == store.spec.gateway.port
-        })
-    };
-    let older: Vec<_> =
-        buckets.iter().filter(|it| it.obc.metadata.creation_timestamp < Some(at) && !is_unaffected(it)).collect();
-    if older.is_empty() {
+    let affected: Vec<_> = buckets.iter().filter(|it| it.may_be_affected(history)).collect();
+    if affected.is_empty() {
         return Ok(Vec::new());
     }
-    let edits = ["f:port", "f:securePort"].map(|port| store.metadata.written_by(&["f:spec", "f:gateway", port])?.time);
-    let follows_port_edit = edits.into_iter().flatten().any(|edit| at.duration_since(edit).abs() < time::POD_START);
-    let port_edited = edits.into_iter().flatten().max();
-    let change = ServiceChange {
-        store,
-        service,
-        at,
-        port_edited,
-        follows_port_edit,
-        requests: client_requests(facts, service)?,
-    };
-    let is_suspect = follows_port_edit || change.requests.iter().any(|it| change.has_stopped(facts, it.at));
+    let mut requests = client_requests(facts, history.service)?;
+    if history.host_changed().is_some() {
+        // A request for a name that the gateway no longer has still reaches it.
+        requests.retain(|it| it.request.status < 400);
+    }
+    let traffic = Traffic { history, requests };
+    let has_stop = traffic.requests.iter().any(|it| traffic.has_stopped(facts, it.at));
     let (mut reads, mut silent) = (Reads::default(), Vec::new());
-    for bucket in older.into_iter().filter(|it| is_suspect || it.updated().is_some()) {
+    for bucket in affected.into_iter().filter(|it| has_stop || it.updated().or(it.moved(history)).is_some()) {
         let pods = reads.take(clients(facts, bucket.obc)).unwrap_or_default();
         for pod in pods.iter().filter(|it| it.metadata.deletion_timestamp.is_none()) {
-            silent.extend(reads.take(change.judge(facts, bucket, pod, &pods)).flatten());
+            silent.extend(reads.take(traffic.judge(facts, bucket, pod, &pods)).flatten());
         }
     }
-    let failed = reads.failed.pop().filter(|_| !silent.iter().any(|it| it.is_cut_off));
+    let failed = reads.failed.pop().filter(|_| silent.iter().all(|it| it.cause.is_none()));
     let silent = reads.finish(silent)?;
     failed.map_or(Ok(silent), |it| Err(Gap::Unknown(it)))
 }
 
-/// The Service does not record what was changed: it may have been an annotation.
-struct ServiceChange<'a> {
-    store: &'a ObjectStore,
-    service: &'a Service,
-    at: Timestamp,
-    /// The last write of a port's field manager.
-    port_edited: Option<Timestamp>,
-    follows_port_edit: bool,
+struct Traffic<'a> {
+    history: History<'a>,
     requests: Vec<Logged<'a>>,
 }
 
-impl ServiceChange<'_> {
+impl Traffic<'_> {
     fn has_stopped(&self, facts: &Facts<'_>, last: Option<Timestamp>) -> bool {
-        last.is_some_and(|it| it.duration_since(self.at).abs() <= time::FIRST_RETRIES)
+        last.zip(self.history.service_changed())
+            .is_some_and(|(it, at)| it.duration_since(at).abs() <= time::FIRST_RETRIES)
             && time::older(facts, last, time::FIRST_RETRIES * 2)
-    }
-
-    /// A new `securePort` moves the OBCs too, but `port` stays open. Earlier pod templates record only the former.
-    fn has_closed_port(&self, facts: &Facts<'_>, bucket: &ObjectBucket) -> Result<bool, Gap> {
-        let (ports, store) = (&self.service.spec.ports, &self.store.metadata);
-        if ports.len() == 1 && self.port_edited > bucket.metadata.creation_timestamp {
-            return Ok(true);
-        }
-        let sets = facts.list::<ReplicaSet>(Some(&store.namespace), Select::label(format!("rgw={}", store.name)))?;
-        let args =
-            sets.iter().flat_map(|it| items(&it.spec.template["spec"]["containers"])).flat_map(|it| items(&it["args"]));
-        let mut secure_ports =
-            args.filter_map(|it| it.as_str()?.split_once("ssl_port=")?.1.split(' ').next()?.parse().ok());
-        Ok(secure_ports.any(|port: u16| ports.iter().all(|it| it.port != port)))
     }
 
     fn last_request(&self, is_match: impl Fn(&Request<'_>) -> bool) -> Option<Timestamp> {
@@ -148,47 +133,70 @@ impl ServiceChange<'_> {
         pod: &'s Pod,
         peers: &[&Pod],
     ) -> Result<Option<Silent<'s>>, Gap> {
-        let (obc, updated) = (&bucket.obc.metadata, bucket.updated());
+        let (obc, moved) = (&bucket.obc.metadata, bucket.moved(self.history));
         let direct = self.last_request(|it| it.address == pod.status.pod_ip);
         // Through a proxy, or from the pod that this one replaced.
-        let last_request = direct.or_else(|| {
-            self.last_request(|it| {
-                it.user.ends_with(&obc.uid) && peers.iter().all(|pod| pod.status.pod_ip != it.address)
-            })
-        });
-        let has_stopped = self.has_stopped(facts, last_request);
-        let was_served = last_request > Some(self.at) && !has_stopped;
-        // An open connection outlives its port.
-        let is_served = was_served && last_request > updated && time::is_within(facts, last_request, time::RECOVERY);
-        if is_served && direct.is_some() {
+        let is_indirect =
+            |it: &Request<'_>| it.user.ends_with(&obc.uid) && peers.iter().all(|pod| pod.status.pod_ip != it.address);
+        let last_request = direct.or_else(|| self.last_request(is_indirect));
+        let silent = |cause| Ok(Some(Silent { pod, bucket, last_request, started: None, cause }));
+        // An open connection outlives its port, so an older request proves nothing.
+        let is_recent = |at| at > bucket.updated().max(moved) && time::is_within(facts, at, time::RECOVERY);
+
+        if self.has_stopped(facts, last_request) {
+            return silent(Some(self.history.ports_evidence()));
+        }
+        if is_recent(direct) {
             return Ok(None);
         }
-        let started = env_read_before(facts, pod, &obc.name, updated)?;
-        let is_cut_off = match &bucket.object {
-            _ if has_stopped => true,
-            // The port of an advertised host need not be the Service's.
-            Ok(Some(object)) if !is_host(&object.spec.endpoint, self.service) => return Ok(None),
-            Ok(Some(object)) if started.is_some() => {
-                // An edit of the OBC, as of a quota, also updates its ObjectBucket.
-                let has_old_port = written(obc) < started || (self.follows_port_edit && started < Some(self.at));
-                !is_served && has_old_port && self.has_closed_port(facts, object)?
-            }
-            _ if was_served || !self.follows_port_edit => return Ok(None),
-            Err(unknown) => return Err(Gap::Unknown(unknown.clone())),
-            Ok(_) if time::is_within(facts, updated.max(Some(self.at)), time::OLDEST_CHANGE) => false,
-            Ok(_) => return Ok(None),
-        };
-        Ok(Some(Silent { pod, bucket, last_request, started, is_cut_off }))
+        if let Some((object, started)) = bucket.object().zip(env_read_before(facts, pod, bucket, self.history)?) {
+            let is_new = is_new_endpoint(facts, self.history, bucket, started)?;
+            let cause = match is_new.then(|| self.history.earlier(facts, object, started)).transpose()? {
+                Some(Earlier::Fails(cause)) => Some(cause),
+                _ if is_recent(last_request) => return Ok(None),
+                Some(Earlier::Unrecorded(cause)) => Some(cause),
+                Some(Earlier::Open) | None => None,
+            };
+            return Ok(Some(Silent { pod, bucket, last_request: direct, started: Some(started), cause }));
+        }
+        match &bucket.object {
+            _ if last_request >= moved => Ok(None),
+            Err(unknown) => Err(Gap::Unknown(unknown.clone())),
+            Ok(_) if time::is_within(facts, bucket.updated().max(moved), time::OLDEST_CHANGE) => silent(None),
+            Ok(_) => Ok(None),
+        }
     }
 }
 
-/// The start of a container that took its variables from the ConfigMap before that was `updated`.
+/// Whether the bucket got its endpoint after a container had `started`. An edit of the OBC, as of a quota, also updates it.
+fn is_new_endpoint(
+    facts: &Facts<'_>,
+    history: History<'_>,
+    bucket: &Bucket<'_>,
+    started: Timestamp,
+) -> Result<bool, Gap> {
+    let (obc, moved) = (&bucket.obc.metadata, bucket.moved(history));
+    let updates = bucket.object().and_then(|it| usize::try_from(it.metadata.generation).ok()?.checked_sub(1));
+    let has_no_other_update = updates.is_some_and(|it| it <= history.changes_since(obc.creation_timestamp));
+    if written(obc) < Some(started) || Some(started) < moved || has_no_other_update {
+        return Ok(true);
+    }
+    // An operator that has run since before the change has not updated it earlier.
+    let Some(row) = facts.operator_pods()?.iter().find(|it| it.is_well()) else { return Ok(false) };
+    let mut starts = facts.pod(&row.ns, &row.name)?.statuses().filter_map(|it| it.state.running.as_ref()?.started_at);
+    Ok(starts.any(|at| Some(at) < moved))
+}
+
+/// The start of a container that took the endpoint from the OBC's ConfigMap before that was updated.
 fn env_read_before(
     facts: &Facts<'_>,
     pod: &Pod,
-    config_map: &str,
-    updated: Option<Timestamp>,
+    bucket: &Bucket<'_>,
+    history: History<'_>,
 ) -> Result<Option<Timestamp>, Gap> {
+    let (config_map, updated) = (bucket.obc.metadata.name.as_str(), bucket.updated());
+    let variables: &[_] =
+        if history.host_changed().is_some() { &["BUCKET_HOST", "BUCKET_PORT"] } else { &["BUCKET_PORT"] };
     let starts = pod.statuses().filter_map(|it| Some((it.name.as_str(), it.state.running.as_ref()?.started_at?)));
     let older: BTreeMap<_, _> = starts.filter(|(_, at)| Some(*at) < updated).collect();
     if older.is_empty() {
@@ -196,8 +204,9 @@ fn env_read_before(
     }
     let Some(whole) = facts.whole(kinds::POD, &pod.metadata.namespace, &pod.metadata.name)? else { return Ok(None) };
     let readers = items(&whole["spec"]["containers"]).chain(items(&whole["spec"]["initContainers"])).filter(|it| {
-        let keys =
-            items(&it["env"]).map(|it| &it["valueFrom"]["configMapKeyRef"]).filter(|it| it["key"] == "BUCKET_PORT");
+        let keys = items(&it["env"])
+            .map(|it| &it["valueFrom"]["configMapKeyRef"])
+            .filter(|it| variables.iter().any(|name| it["key"] == *name));
         items(&it["envFrom"]).map(|it| &it["configMapRef"]).chain(keys).any(|it| it["name"] == config_map)
     });
     Ok(readers.filter_map(|it| older.get(it["name"].as_str()?).copied()).min())

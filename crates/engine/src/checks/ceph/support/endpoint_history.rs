@@ -1,0 +1,156 @@
+//! The earlier endpoints of an object store, as far as field managers and the gateway's ReplicaSets record them.
+
+use std::collections::BTreeSet;
+
+use jiff::Timestamp;
+
+use super::head_request;
+use crate::check::{Evidence, ObjectRef};
+use crate::checks::common::findings::list;
+use crate::facts::{Facts, Gap, Select};
+use crate::objects::kube::{Meta, ReplicaSet, Service};
+use crate::objects::object_bucket::{BucketEndpoint, ObjectBucket};
+use crate::objects::rook::ObjectStore;
+use crate::time;
+
+/// The operator rewrites Services and ObjectBuckets at each start, but this time moves only if something differs.
+pub(super) fn written(meta: &Meta) -> Option<Timestamp> {
+    meta.written_by(&["f:spec"])?.time
+}
+
+pub(super) enum Earlier {
+    Open,
+    Fails(Evidence),
+    Unrecorded(Evidence),
+}
+
+#[derive(Clone, Copy)]
+pub(super) struct History<'s> {
+    pub store: &'s ObjectStore,
+    pub service: &'s Service,
+    revisions: &'s [ReplicaSet],
+}
+
+impl<'s> History<'s> {
+    pub fn new(store: &'s ObjectStore, service: &'s Service) -> Self {
+        Self { store, service, revisions: &[] }
+    }
+
+    pub fn with_revisions(self, facts: &Facts<'s>) -> Result<Self, Gap> {
+        let Meta { namespace, name, .. } = &self.store.metadata;
+        Ok(Self { revisions: facts.list(Some(namespace), Select::label(format!("rgw={name}")))?, ..self })
+    }
+
+    pub fn is_service(&self, endpoint: &BucketEndpoint) -> bool {
+        let Meta { namespace, name, .. } = &self.service.metadata;
+        endpoint.bucket_host.split('.').take(3).eq([name, namespace, "svc"])
+    }
+
+    pub fn is_current(&self, endpoint: &BucketEndpoint) -> bool {
+        self.store.status.info.values().any(|url| url.ends_with(&format!("://{endpoint}")))
+    }
+
+    pub fn is_open(&self, port: u16) -> bool {
+        self.service.spec.ports.iter().any(|it| it.port == port)
+    }
+
+    pub fn ports(&self) -> String {
+        list(self.service.spec.ports.iter().map(|it| it.port))
+    }
+
+    pub fn ports_evidence(&self) -> Evidence {
+        let meta = &self.service.metadata;
+        Evidence::field(&ObjectRef::of::<Service>(meta), "spec.ports", self.ports()).at(written(meta))
+    }
+
+    /// It may have got only an annotation.
+    pub fn service_changed(&self) -> Option<Timestamp> {
+        written(&self.service.metadata).filter(|at| Some(*at) > self.service.metadata.creation_timestamp)
+    }
+
+    pub fn port_changed(&self) -> Option<Timestamp> {
+        self.service_changed().filter(|at| self.port_writes().any(|it| at.duration_since(it).abs() < time::POD_START))
+    }
+
+    pub fn host_changed(&self) -> Option<Timestamp> {
+        written(&self.last_with_other_host()?.metadata)
+    }
+
+    /// The first `advertiseEndpoint` drops none: the Service keeps its name.
+    pub fn has_dropped_host(&self) -> bool {
+        self.last_with_other_host().and_then(advertised_host).is_some()
+    }
+
+    /// The last write of its field manager, which may have changed another field.
+    pub fn advertised_port_written(&self) -> Option<Timestamp> {
+        self.store.metadata.written_by(&["f:spec", "f:hosting", "f:advertiseEndpoint", "f:port"])?.time
+    }
+
+    /// The host or port has changed at least this often.
+    pub fn changes_since(&self, at: Option<Timestamp>) -> usize {
+        let used = self.revisions.iter().filter(|it| it.spec.replicas > Some(0) || written(&it.metadata) > at);
+        let hosts: BTreeSet<_> = used.map(advertised_host).collect();
+        hosts.len().saturating_sub(1).max(usize::from(self.port_changed() > at))
+    }
+
+    fn port_writes(&self) -> impl Iterator<Item = Timestamp> {
+        let write = |port| self.store.metadata.written_by(&["f:spec", "f:gateway", port])?.time;
+        ["f:port", "f:securePort"].into_iter().filter_map(write)
+    }
+
+    /// Their last write scaled them down.
+    fn earlier_revisions(&self) -> impl Iterator<Item = &'s ReplicaSet> {
+        self.revisions.iter().filter(|it| it.spec.replicas == Some(0))
+    }
+
+    fn last_with_other_host(&self) -> Option<&'s ReplicaSet> {
+        let current = advertised_host(self.revisions.iter().find(|it| it.spec.replicas > Some(0))?);
+        self.earlier_revisions().filter(|it| advertised_host(it) != current).max_by_key(|it| written(&it.metadata))
+    }
+
+    /// The endpoint that this updated bucket had at that time.
+    pub fn earlier(&self, facts: &Facts<'_>, bucket: &ObjectBucket, at: Timestamp) -> Result<Earlier, Gap> {
+        let (endpoint, created) = (&bucket.spec.endpoint, bucket.metadata.creation_timestamp);
+        let revision = if self.host_changed() > Some(at) {
+            let since = self.earlier_revisions().filter(|it| written(&it.metadata) > Some(at));
+            since.min_by_key(|it| written(&it.metadata))
+        } else {
+            // The bucket kept this one until its update, unless an edit in between may have changed the port.
+            let edited = self.advertised_port_written().filter(|it| Some(*it) < written(&bucket.metadata));
+            self.last_with_other_host().filter(|it| written(&it.metadata) > created.max(edited))
+        };
+        let failure = match revision.map(|it| (it, advertised_host(it))) {
+            Some((revision, Some(host))) => {
+                let failure = head_request::failure(facts, host, endpoint.bucket_port)?;
+                let revision = ObjectRef::of::<ReplicaSet>(&revision.metadata);
+                failure.map(|it| Evidence::field(&revision, "--rgw-dns-name", it.line()))
+            }
+            None if self.advertised_port_written() > created => {
+                let (store, field) =
+                    (ObjectRef::of::<ObjectStore>(&self.store.metadata), "spec.hosting.advertiseEndpoint");
+                return Ok(Earlier::Unrecorded(Evidence::field(&store, field, "an earlier port is not recorded")));
+            }
+            None if !self.is_service(endpoint) => None,
+            _ => self.has_closed_port(created).then(|| self.ports_evidence()),
+        };
+        Ok(failure.map_or(Earlier::Open, Earlier::Fails))
+    }
+
+    /// A new `securePort` moves the OBCs too, but `port` stays open. Pod templates record only the former.
+    fn has_closed_port(&self, since: Option<Timestamp>) -> bool {
+        let mut secure_ports = self.revisions.iter().filter_map(|it| argument(it, "ssl_port=")?.parse().ok());
+        let is_replaced = self.service.spec.ports.len() == 1 && self.port_writes().max() > since;
+        self.service_changed() > since && (is_replaced || secure_ports.any(|port| !self.is_open(port)))
+    }
+}
+
+/// Rook puts it first among the gateway's names.
+fn advertised_host(revision: &ReplicaSet) -> Option<&str> {
+    argument(revision, "--rgw-dns-name=")
+}
+
+fn argument<'s>(revision: &'s ReplicaSet, key: &str) -> Option<&'s str> {
+    let containers = revision.spec.template["spec"]["containers"].as_array()?;
+    let mut args = containers.iter().filter_map(|it| it["args"].as_array()).flatten();
+    args.find_map(|it| it.as_str()?.split_once(key)?.1.split([' ', ',']).next())
+}

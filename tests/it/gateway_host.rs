@@ -1,0 +1,167 @@
+//! `advertiseEndpoint` was changed from s3-old, which no longer resolves, to s3-new.
+
+use rookdoctor::anonymize::anonymize;
+use rookdoctor::check::Severity;
+use rookdoctor::facts::archive::Tree;
+use serde_json::json;
+
+use crate::fixes::{Fixture, capture};
+use crate::gateway_port::{BUCKET, OBC, finding, patched, severity, written};
+use crate::rollback::edited;
+use crate::support;
+
+/// A capture, and its operator's pod.
+const OLD_OBC: [&str; 2] = ["advertised-host-in-old-obc", "rook-ceph-operator-5459f747f6-lg57x"];
+const OLD_POD: [&str; 2] = ["advertised-host-in-old-pod", "rook-ceph-operator-5459f747f6-ftj5r"];
+
+/// The exit code of curl, and the HTTP status.
+type Answer = [u16; 2];
+const OK: Answer = [0, 200];
+const NOT_FOUND: Answer = [0, 404];
+const NO_TLS: Answer = [35, 0];
+const REFUSED: Answer = [7, 0];
+
+fn answer(tree: &mut Tree, operator: &str, url: &str, [exit, status]: Answer) {
+    let path = format!(
+        "rookdoctor/exec/rook-ceph/{operator}/rook-ceph-operator/inspect_endpoint-{url}.rook-ceph.svc_80.stdout"
+    );
+    tree.write(&path, json!({"curl_exit": exit, "status": status}).to_string().into_bytes());
+}
+
+fn texts(tree: &Tree) -> Vec<(String, String)> {
+    tree.below("")
+        .map(|(path, file)| (path.to_owned(), String::from_utf8_lossy(&file.bytes().unwrap()).into_owned()))
+        .collect()
+}
+
+fn old_host_answers([name, operator]: [&str; 2], http: Answer, https: Answer) -> Tree {
+    let mut tree = capture(name);
+    answer(&mut tree, operator, "http___s3-old", http);
+    answer(&mut tree, operator, "https___s3-old", https);
+    tree
+}
+
+#[test]
+fn old_endpoint_is_a_fault_only_if_it_fails() {
+    let fault = Some(Severity::Warning);
+    for (http, https, expected) in [
+        (OK, NO_TLS, None),
+        ([52, 0], OK, None),
+        (NOT_FOUND, NO_TLS, fault),
+        ([0, 400], [0, 503], fault),
+        ([0, 400], [28, 0], fault),
+    ] {
+        assert_eq!(severity(old_host_answers(OLD_OBC, http, https)), expected, "{http:?} {https:?}");
+    }
+}
+
+#[test]
+fn silent_client_is_a_note_while_its_old_host_answers() {
+    let with = |http| severity(old_host_answers(OLD_POD, http, NO_TLS));
+    assert_eq!([OK, NOT_FOUND].map(with), [Some(Severity::Info), Some(Severity::Warning)]);
+}
+
+#[test]
+fn silent_client_is_a_fault_after_an_edit_that_kept_the_host() {
+    let fields = json!({"f:spec": {"f:hosting": {"f:advertiseEndpoint": {"f:port": {}}}}});
+    let edit = json!({"metadata": {"managedFields": [{"manager": "helm", "time": "2026-12-31T04:51:00Z", "fieldsV1": fields}]}});
+    let store = ["namespaces/rook-ceph/ceph.rook.io/cephobjectstores.yaml", "store"];
+    let mut tree = patched(capture(OLD_POD[0]), store, edit);
+    tree.write(
+        "namespaces/rook-ceph/apps/replicasets.yaml",
+        br#"{"apiVersion": "v1", "kind": "List", "items": []}"#.to_vec(),
+    );
+    assert_eq!(severity(tree), Some(Severity::Warning));
+}
+
+#[test]
+fn old_endpoint_is_advertised_again_only_if_it_is_reachable_and_the_new_one_fails() {
+    let offers_rollback = |(old, new)| {
+        let mut tree = old_host_answers(OLD_OBC, old, NO_TLS);
+        answer(&mut tree, OLD_OBC[1], "http___s3-new", new);
+        let findings = support::run(&support::bundle(tree)).findings;
+        findings.iter().flat_map(|it| &it.finding.remedy.commands).any(|it| it.contains("s3-old"))
+    };
+    assert_eq!([(NOT_FOUND, REFUSED), (NOT_FOUND, OK), (REFUSED, REFUSED)].map(offers_rollback), [true, false, false]);
+}
+
+#[test]
+fn earlier_host_is_anonymized_and_still_found() {
+    let mut tree = Tree::default();
+    let rename = |text: &str| text.replace("s3-old.rook-ceph.svc", "s3.canarycorp.net");
+    for (path, text) in texts(&capture(OLD_POD[0])) {
+        tree.write(&rename(&path), rename(&text).into_bytes());
+    }
+    let tree = anonymize(&tree).tree;
+    assert_eq!(
+        texts(&tree).into_iter().find(|(path, text)| format!("{path}{text}").contains("canarycorp")).map(|it| it.0),
+        None
+    );
+    assert_eq!(severity(tree), Some(Severity::Warning));
+}
+
+#[test]
+fn operator_is_not_restarted_for_the_endpoint_of_a_storage_class() {
+    let class = ["cluster-scoped-resources/storage.k8s.io/storageclasses.yaml", "bucket"];
+    let tree = patched(capture(OLD_OBC[0]), class, json!({"parameters": {"endpoint": "s3-old.rook-ceph.svc:80"}}));
+    let remedy = finding(tree).unwrap().remedy;
+    assert!(remedy.summary.english().contains("StorageClass bucket") && remedy.commands.is_empty(), "{remedy:?}");
+}
+
+#[test]
+fn endpoint_that_was_not_tried_is_not_verified() {
+    for endpoint in [json!({"bucketPort": 81}), json!({"bucketHost": "fd00::1"})] {
+        let ran = Fixture::serve(patched(capture(OLD_OBC[0]), BUCKET, json!({"spec": {"endpoint": endpoint}})))
+            .run("diagnose");
+        assert!(ran.code != Some(1) && !ran.says("and S3 endpoints;"), "{ran:?}");
+    }
+}
+
+#[test]
+fn timeout_is_no_fault_while_the_bucket_is_served() {
+    let last_served = |at| {
+        let mut tree = old_host_answers(OLD_OBC, [28, 0], [28, 0]);
+        let log =
+            "namespaces/rook-ceph/pods/rook-ceph-rgw-store-a-9d9bc6796-9vgdb/rgw/rgw/logs/current-file-errors.log";
+        let user = "obc-default-photos-0de2ba26-e308-4410-80e5-687ff1a54df0";
+        tree.write(log, format!("2026-12-31T{at}Z beast: - 10.244.3.23 - {user} [-] \"PUT - -\" 200\n").into_bytes());
+        severity(tree)
+    };
+    assert_eq!(["04:51:50", "04:50:00"].map(last_served), [None, Some(Severity::Warning)]);
+}
+
+#[test]
+fn edit_of_the_obc_brought_the_host_unless_an_earlier_update_may_have() {
+    let start = |tree, ns: &str, pod, time: &str| {
+        edited(tree, &format!("namespaces/{ns}/core/pods.yaml"), pod, |it| {
+            it["status"]["containerStatuses"][0]["state"]["running"]["startedAt"] =
+                format!("2026-12-31T{time}Z").into();
+        })
+    };
+    let with = |(generation, operator): (u8, _)| {
+        let tree = written(capture(OLD_POD[0]), OBC, "2026-12-31T04:52:39Z");
+        let tree = patched(tree, BUCKET, json!({"metadata": {"generation": generation}}));
+        severity(start(
+            start(tree, "default", "uploader-7bdc5847f5-ph62b", "04:50:00"),
+            "rook-ceph",
+            OLD_POD[1],
+            operator,
+        ))
+    };
+    let cases = [(3, "04:55:00"), (4, "04:45:00"), (4, "04:49:00")];
+    assert_eq!(cases.map(with), [Severity::Warning, Severity::Warning, Severity::Info].map(Some));
+}
+
+#[test]
+fn earlier_role_leaves_a_silent_client_unknown_only_if_a_host_was_dropped() {
+    let sets = "namespaces/rook-ceph/apps/replicasets.yaml";
+    let first_host = edited(capture(OLD_POD[0]), sets, "rook-ceph-rgw-store-a-849f6b57bf", |it| {
+        it["spec"]["template"]["spec"]["containers"][0]["args"] = json!([]);
+    });
+    for (tree, exit) in [(capture(OLD_POD[0]), 3), (first_host, 0)] {
+        let fixture = Fixture::serve(tree);
+        fixture.double.deny("list", "objectbuckets");
+        let ran = fixture.run("diagnose");
+        assert_eq!(ran.code, Some(exit), "{ran:?}");
+    }
+}
