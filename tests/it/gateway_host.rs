@@ -28,6 +28,13 @@ fn answer(tree: &mut Tree, operator: &str, url: &str, [exit, status]: Answer) {
     tree.write(&path, json!({"curl_exit": exit, "status": status}).to_string().into_bytes());
 }
 
+/// The gateway's log has only this request of the OBC's user.
+fn serve_request(tree: &mut Tree, at: &str, address: &str) {
+    let log = "namespaces/rook-ceph/pods/rook-ceph-rgw-store-a-9d9bc6796-9vgdb/rgw/rgw/logs/current-file-errors.log";
+    let user = "obc-default-photos-0de2ba26-e308-4410-80e5-687ff1a54df0";
+    tree.write(log, format!("2026-12-31T{at}Z beast: - {address} - {user} [-] \"PUT - -\" 200\n").into_bytes());
+}
+
 fn texts(tree: &Tree) -> Vec<(String, String)> {
     tree.below("")
         .map(|(path, file)| (path.to_owned(), String::from_utf8_lossy(&file.bytes().unwrap()).into_owned()))
@@ -121,10 +128,7 @@ fn endpoint_that_was_not_tried_is_not_verified() {
 fn timeout_is_no_fault_while_the_bucket_is_served() {
     let last_served = |at| {
         let mut tree = old_host_answers(OLD_OBC, [28, 0], [28, 0]);
-        let log =
-            "namespaces/rook-ceph/pods/rook-ceph-rgw-store-a-9d9bc6796-9vgdb/rgw/rgw/logs/current-file-errors.log";
-        let user = "obc-default-photos-0de2ba26-e308-4410-80e5-687ff1a54df0";
-        tree.write(log, format!("2026-12-31T{at}Z beast: - 10.244.3.23 - {user} [-] \"PUT - -\" 200\n").into_bytes());
+        serve_request(&mut tree, at, "10.244.3.23");
         severity(tree)
     };
     assert_eq!(["04:51:50", "04:50:00"].map(last_served), [None, Some(Severity::Warning)]);
@@ -164,4 +168,20 @@ fn earlier_role_leaves_a_silent_client_unknown_only_if_a_host_was_dropped() {
         let ran = fixture.run("diagnose");
         assert_eq!(ran.code, Some(exit), "{ran:?}");
     }
+}
+
+#[test]
+fn second_apply_and_another_user_do_not_clear_a_client() {
+    let with = |old| {
+        let fields = json!({"f:spec": {"f:hosting": {"f:advertiseEndpoint": {"f:port": {}}}}});
+        let apply = json!({"manager": "helm", "time": "2026-12-31T04:51:00Z", "fieldsV1": fields});
+        let store = ["namespaces/rook-ceph/ceph.rook.io/cephobjectstores.yaml", "store"];
+        let mut tree =
+            patched(old_host_answers(OLD_POD, old, NO_TLS), store, json!({"metadata": {"managedFields": [apply]}}));
+        serve_request(&mut tree, "05:02:30", "10.244.9.9");
+        severity(edited(tree, "namespaces/default/core/pods.yaml", "uploader-7bdc5847f5-ph62b", |it| {
+            it["status"]["containerStatuses"][0]["state"]["running"]["startedAt"] = "2026-12-31T04:50:00Z".into();
+        }))
+    };
+    assert_eq!([REFUSED, OK].map(with), [Some(Severity::Warning), Some(Severity::Info)]);
 }

@@ -115,9 +115,8 @@ impl<'s> History<'s> {
             let since = self.earlier_revisions().filter(|it| written(&it.metadata) > Some(at));
             since.min_by_key(|it| written(&it.metadata))
         } else {
-            // The bucket kept this one until its update, unless an edit in between may have changed the port.
-            let edited = self.advertised_port_written().filter(|it| Some(*it) < written(&bucket.metadata));
-            self.last_with_other_host().filter(|it| written(&it.metadata) > created.max(edited))
+            // The bucket may have kept this one until its update.
+            self.last_with_other_host().filter(|it| written(&it.metadata) > created)
         };
         let failure = match revision.map(|it| (it, advertised_host(it))) {
             Some((revision, Some(host))) => {
@@ -125,15 +124,25 @@ impl<'s> History<'s> {
                 let revision = ObjectRef::of::<ReplicaSet>(&revision.metadata);
                 failure.map(|it| Evidence::field(&revision, "--rgw-dns-name", it.line()))
             }
-            None if self.advertised_port_written() > created => {
-                let (store, field) =
-                    (ObjectRef::of::<ObjectStore>(&self.store.metadata), "spec.hosting.advertiseEndpoint");
-                return Ok(Earlier::Unrecorded(Evidence::field(&store, field, "an earlier port is not recorded")));
-            }
+
             None if !self.is_service(endpoint) => None,
             _ => self.has_closed_port(created).then(|| self.ports_evidence()),
         };
-        Ok(failure.map_or(Earlier::Open, Earlier::Fails))
+        // A later edit may have changed only the port.
+        let edited =
+            self.advertised_port_written().filter(|it| revision.is_none() || Some(*it) < written(&bucket.metadata));
+        Ok(match failure {
+            Some(failure) => Earlier::Fails(failure),
+            None if self.host_changed() <= Some(at) && edited > self.host_changed().max(created) => {
+                let store = ObjectRef::of::<ObjectStore>(&self.store.metadata);
+                Earlier::Unrecorded(Evidence::field(
+                    &store,
+                    "spec.hosting.advertiseEndpoint",
+                    "an earlier port is not recorded",
+                ))
+            }
+            None => Earlier::Open,
+        })
     }
 
     /// A new `securePort` moves the OBCs too, but `port` stays open. Pod templates record only the former.

@@ -153,8 +153,8 @@ impl Traffic<'_> {
             let is_new = is_new_endpoint(facts, self.history, bucket, started)?;
             let cause = match is_new.then(|| self.history.earlier(facts, object, started)).transpose()? {
                 Some(Earlier::Fails(cause)) => Some(cause),
-                _ if is_recent(last_request) => return Ok(None),
-                Some(Earlier::Unrecorded(cause)) => Some(cause),
+                Some(Earlier::Unrecorded(cause)) => (!is_recent(last_request)).then_some(cause),
+                Some(Earlier::Open) if is_recent(last_request) => return Ok(None),
                 Some(Earlier::Open) | None => None,
             };
             return Ok(Some(Silent { pod, bucket, last_request: direct, started: Some(started), cause }));
