@@ -3,16 +3,21 @@
 use rookdoctor::anonymize::anonymize;
 use rookdoctor::check::Severity;
 use rookdoctor::facts::archive::Tree;
+use rookdoctor_scenarios::happens::edit::add;
 use serde_json::json;
 
 use crate::fixes::{Fixture, capture};
-use crate::gateway_port::{BUCKET, OBC, finding, patched, severity, written};
+use crate::gateway_port::{BUCKET, OBC, SERVICE, finding, patched, severity, written};
 use crate::rollback::edited;
 use crate::support;
 
 /// A capture, and its operator's pod.
 const OLD_OBC: [&str; 2] = ["advertised-host-in-old-obc", "rook-ceph-operator-5459f747f6-lg57x"];
 const OLD_POD: [&str; 2] = ["advertised-host-in-old-pod", "rook-ceph-operator-5459f747f6-ftj5r"];
+
+const STORE: [&str; 2] = ["namespaces/rook-ceph/ceph.rook.io/cephobjectstores.yaml", "store"];
+const REPLICA_SETS: &str = "namespaces/rook-ceph/apps/replicasets.yaml";
+const SERVICE_HOST: &str = "rook-ceph-rgw-store.rook-ceph.svc";
 
 /// The exit code of curl, and the HTTP status.
 type Answer = [u16; 2];
@@ -25,6 +30,7 @@ fn answer(tree: &mut Tree, operator: &str, url: &str, [exit, status]: Answer) {
     let path = format!(
         "rookdoctor/exec/rook-ceph/{operator}/rook-ceph-operator/inspect_endpoint-{url}.rook-ceph.svc_80.stdout"
     );
+    tree.write(&path.replace(".stdout", ".rc"), b"0\n".to_vec());
     tree.write(&path, json!({"curl_exit": exit, "status": status}).to_string().into_bytes());
 }
 
@@ -72,8 +78,7 @@ fn silent_client_is_a_note_while_its_old_host_answers() {
 fn silent_client_is_a_fault_after_an_edit_that_kept_the_host() {
     let fields = json!({"f:spec": {"f:hosting": {"f:advertiseEndpoint": {"f:port": {}}}}});
     let edit = json!({"metadata": {"managedFields": [{"manager": "helm", "time": "2026-12-31T04:51:00Z", "fieldsV1": fields}]}});
-    let store = ["namespaces/rook-ceph/ceph.rook.io/cephobjectstores.yaml", "store"];
-    let mut tree = patched(capture(OLD_POD[0]), store, edit);
+    let mut tree = patched(capture(OLD_POD[0]), STORE, edit);
     tree.write(
         "namespaces/rook-ceph/apps/replicasets.yaml",
         br#"{"apiVersion": "v1", "kind": "List", "items": []}"#.to_vec(),
@@ -158,8 +163,7 @@ fn edit_of_the_obc_brought_the_host_unless_an_earlier_update_may_have() {
 
 #[test]
 fn earlier_role_leaves_a_silent_client_unknown_only_if_a_host_was_dropped() {
-    let sets = "namespaces/rook-ceph/apps/replicasets.yaml";
-    let first_host = edited(capture(OLD_POD[0]), sets, "rook-ceph-rgw-store-a-849f6b57bf", |it| {
+    let first_host = edited(capture(OLD_POD[0]), REPLICA_SETS, "rook-ceph-rgw-store-a-849f6b57bf", |it| {
         it["spec"]["template"]["spec"]["containers"][0]["args"] = json!([]);
     });
     for (tree, exit) in [(capture(OLD_POD[0]), 3), (first_host, 0)] {
@@ -175,13 +179,115 @@ fn second_apply_and_another_user_do_not_clear_a_client() {
     let with = |old| {
         let fields = json!({"f:spec": {"f:hosting": {"f:advertiseEndpoint": {"f:port": {}}}}});
         let apply = json!({"manager": "helm", "time": "2026-12-31T04:51:00Z", "fieldsV1": fields});
-        let store = ["namespaces/rook-ceph/ceph.rook.io/cephobjectstores.yaml", "store"];
         let mut tree =
-            patched(old_host_answers(OLD_POD, old, NO_TLS), store, json!({"metadata": {"managedFields": [apply]}}));
+            patched(old_host_answers(OLD_POD, old, NO_TLS), STORE, json!({"metadata": {"managedFields": [apply]}}));
         serve_request(&mut tree, "05:02:30", "10.244.9.9");
         severity(edited(tree, "namespaces/default/core/pods.yaml", "uploader-7bdc5847f5-ph62b", |it| {
             it["status"]["containerStatuses"][0]["state"]["running"]["startedAt"] = "2026-12-31T04:50:00Z".into();
         }))
     };
     assert_eq!([REFUSED, OK].map(with), [Some(Severity::Warning), Some(Severity::Info)]);
+}
+
+/// Every revision of the gateway has this first name.
+fn with_only_host(tree: Tree, host: &str) -> Tree {
+    ["6cdb769bbf", "849f6b57bf", "9d9bc6796"].iter().fold(tree, |tree, hash| {
+        edited(tree, REPLICA_SETS, &format!("rook-ceph-rgw-store-a-{hash}"), |it| {
+            it["spec"]["template"]["spec"]["containers"][0]["args"] =
+                json!([format!("--rgw-dns-name={host}.rook-ceph.svc")]);
+        })
+    })
+}
+
+#[test]
+fn old_host_that_answers_does_not_excuse_a_closed_port() {
+    let port_changed = |time| {
+        let edit = json!({"manager": "helm", "time": time, "fieldsV1": {"f:spec": {"f:gateway": {"f:port": {}}}}});
+        let tree =
+            patched(old_host_answers(OLD_POD, OK, NO_TLS), STORE, json!({"metadata": {"managedFields": [edit]}}));
+        severity(written(tree, SERVICE, time))
+    };
+    assert_eq!(
+        ["2026-12-31T04:46:45Z", "2026-12-31T04:00:00Z"].map(port_changed),
+        [Severity::Warning, Severity::Info].map(Some)
+    );
+}
+
+#[test]
+fn host_that_stays_in_dns_names_is_tried() {
+    let with = |old| {
+        let tree = with_only_host(old_host_answers(OLD_POD, old, NO_TLS), "s3-old");
+        let status = json!({"info": {"endpoint": format!("http://{SERVICE_HOST}:80")}});
+        let mut tree = patched(tree, STORE, json!({"metadata": {"managedFields": []}, "status": status}));
+        answer(&mut tree, OLD_POD[1], "http___rook-ceph-rgw-store", OK);
+        let found = finding(patched(tree, BUCKET, json!({"spec": {"endpoint": {"bucketHost": SERVICE_HOST}}})))?;
+        assert!(found.summary.english().starts_with("the S3 endpoint is now"), "{found:?}");
+        Some(found.severity)
+    };
+    assert_eq!([REFUSED, OK].map(with), [Severity::Warning, Severity::Info].map(Some));
+}
+
+#[test]
+fn client_with_its_own_url_is_found_if_it_stopped_with_the_advertised_port() {
+    let last_served = |at| {
+        let mut tree = with_only_host(capture(OLD_POD[0]), "s3-new");
+        serve_request(&mut tree, at, "10.244.3.23");
+        severity(edited(tree, "namespaces/default/core/pods.yaml", "uploader-7bdc5847f5-ph62b", |it| {
+            it["spec"]["containers"][0]["envFrom"] = json!([{"secretRef": {"name": "photos"}}]);
+        }))
+    };
+    assert_eq!(
+        ["04:46:38", "04:45:00", "05:02:30"].map(last_served),
+        [Some(Severity::Warning), Some(Severity::Info), None]
+    );
+}
+
+#[test]
+fn timeout_is_not_excused_by_another_client_or_bucket() {
+    let mut tree = old_host_answers(OLD_OBC, [28, 0], [28, 0]);
+    serve_request(&mut tree, "04:51:50", "10.244.9.9");
+    assert_eq!(severity(tree.clone()), Some(Severity::Warning));
+
+    serve_request(&mut tree, "04:51:50", "10.244.3.23");
+    for [path, _] in [BUCKET, OBC] {
+        let text = tree.file(path).unwrap().objects().unwrap()[0].to_string();
+        let text = text.replace("photos", "videos").replace("0de2ba26", "1de2ba26").replace("s3-old", "s3-prev");
+        add(&mut tree, path, &[serde_json::from_str(&text).unwrap()]).unwrap();
+    }
+    for url in ["http___s3-prev", "https___s3-prev"] {
+        answer(&mut tree, OLD_OBC[1], url, [28, 0]);
+    }
+    assert!(finding(tree).unwrap().summary.english().contains("default/videos"));
+}
+
+#[test]
+fn old_endpoint_is_tried_before_a_rollback_even_if_no_obc_has_it() {
+    let offers_rollback = |old| {
+        let mut tree = old_host_answers(OLD_OBC, old, NO_TLS);
+        answer(&mut tree, OLD_OBC[1], "http___s3-new", REFUSED);
+        let tree = patched(tree, BUCKET, json!({"spec": {"endpoint": {"bucketHost": SERVICE_HOST}}}));
+        let findings = support::run(&support::bundle(tree)).findings;
+        findings.iter().flat_map(|it| &it.finding.remedy.commands).any(|it| it.contains("s3-old"))
+    };
+    assert_eq!([NOT_FOUND, REFUSED].map(offers_rollback), [true, false]);
+}
+
+#[test]
+fn first_advertised_endpoint_is_removed_whole() {
+    let ran = Fixture::serve(capture("advertised-host-mistyped")).run("diagnose");
+    assert!(ran.code == Some(2) && ran.says(r#"{"hosting":{"advertiseEndpoint":null}}"#), "{ran:?}");
+}
+
+#[test]
+fn new_gateway_excuses_a_refused_connection_but_not_an_unknown_name() {
+    let with = |exit: u8| {
+        let mut tree = capture("advertised-host-mistyped");
+        let (path, _) = texts(&tree)
+            .into_iter()
+            .find(|(path, _)| path.ends_with("http___s3-typo2.rook-ceph.svc_8000.stdout"))
+            .unwrap();
+        tree.write(&path, json!({"curl_exit": exit, "status": 0}).to_string().into_bytes());
+        support::run(&support::bundle(tree)).findings.iter().map(|it| it.finding.severity).max()
+    };
+    assert_eq!([7, 6].map(with), [Severity::Info, Severity::Critical].map(Some));
 }

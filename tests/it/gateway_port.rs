@@ -13,7 +13,7 @@ use crate::support;
 pub const BUCKET: [&str; 2] = ["cluster-scoped-resources/objectbucket.io/objectbuckets.yaml", "obc-default-photos"];
 pub const OBC: [&str; 2] = ["namespaces/default/objectbucket.io/objectbucketclaims.yaml", "photos"];
 const CLIENT: [&str; 2] = ["namespaces/default/core/pods.yaml", "uploader-664987f65f-nkb8s"];
-const SERVICE: [&str; 2] = ["namespaces/rook-ceph/core/services.yaml", "rook-ceph-rgw-store"];
+pub const SERVICE: [&str; 2] = ["namespaces/rook-ceph/core/services.yaml", "rook-ceph-rgw-store"];
 const LOGS: &str = "namespaces/rook-ceph/pods/rook-ceph-rgw-store-a-6c676c45f-l2wmp/rgw/rgw/logs";
 const CLIENT_IP: &str = "10.244.3.12";
 const USER: &str = "obc-default-photos-31e45d57-47d6-4d88-a532-9e5187310d74";

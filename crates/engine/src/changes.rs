@@ -170,6 +170,9 @@ pub(crate) fn read(facts: &Facts<'_>) -> (Vec<Change>, Reads) {
     all.extend(reads.take(ceph::changes(&facts)).unwrap_or_default());
     all.retain(|it| !it.fields.is_empty());
     all.sort_by_key(|it| Reverse(it.at));
+    for change in &all {
+        rollback::endpoint::read_old_endpoints(&facts, change, &mut reads);
+    }
     (all, reads)
 }
 

@@ -158,6 +158,7 @@ obc-max-objects: {truth: A bucket has reached maxObjects., roots: [CEPH022], say
 gateway-port-changed: {truth: 'The gateway moved to port 8000, and its client uses 80.', roots: [CEPH023], says: [uploader, 'spec.gateway.port: 80 → 8000']}
 gateway-port-changed-healed: {truth: Healthy seconds after the port was set back., roots: []}
 gateway-port-in-old-pod: {truth: 'The operator was restarted after a change of the port, but not the client.', roots: [CEPH023], says: [uploader, port 8000], remedy: BUCKET_PORT}
+advertised-host-mistyped: {truth: 'A first advertiseEndpoint, whose name does not exist, restarted the gateway a minute ago.', roots: [CEPH023], says: [s3-typo2, does not resolve], remedy: advertiseEndpoint}
 advertised-host-in-old-obc: {truth: 'advertiseEndpoint has a new name, the old one is gone, and the OBC still has it.', roots: [CEPH023], says: ['s3-old.rook-ceph.svc:80', does not resolve], remedy: restart the operator}
 advertised-host-in-old-pod: {truth: 'The operator was restarted after a change of advertiseEndpoint, but not the client.', roots: [CEPH023], says: [uploader, s3-new], remedy: BUCKET_HOST}
 client-profile-removed: {truth: The ClientProfile was deleted. That of a subvolume group is left., roots: [CSI009], says: [ClientProfile rook-ceph does not exist], remedy: Keep the StorageClass}

@@ -1,6 +1,6 @@
 //! The commands that roll back a change, or the reason why none is offered.
 
-mod endpoint;
+pub(super) mod endpoint;
 
 use jiff::Timestamp;
 use serde_json::{Value, json};
@@ -57,9 +57,7 @@ impl Rollback {
         let (Some(kind), Ok(cluster)) = (kinds::ALL.iter().find(|it| it.kind == object.kind), facts.cluster()) else {
             return Self::Unknown;
         };
-        if *kind == kinds::OBJECT_STORE
-            && fields.iter().any(|it| endpoint::is_unsafe(facts, object, record, &it.values))
-        {
+        if *kind == kinds::OBJECT_STORE && endpoint::is_unsafe(facts, object, record, fields) {
             return Self::Unsafe(Hazard::Unlisted);
         }
         // Ceph keeps a pool's parameter when it is removed from the spec, and the spec does not record the value that it had.
@@ -69,8 +67,10 @@ impl Rollback {
                 other => other,
             };
         }
-        let values: Option<Vec<Values>> =
-            fields.iter().map(|it| Some(with_explicit_default(*kind, printable(it)?))).collect();
+        let values: Option<Vec<Values>> = fields
+            .iter()
+            .map(|it| Some(endpoint::removed_whole(with_explicit_default(*kind, printable(it)?))))
+            .collect();
         let command = values.and_then(|it| patch(&it)).map(|(patch_type, patch)| {
             let ns = if kind.namespaced { format!(" -n {}", quoted(&object.namespace)) } else { String::new() };
             let (resource, name, patch) = (kind.resource(), quoted(&object.name), quoted(&patch.to_string()));
@@ -204,7 +204,11 @@ fn patch(fields: &[Values]) -> Option<(&'static str, Value)> {
     match fields.iter().map(|it| it.path.address).max()? {
         Address::Keys => {
             let mut patch = Value::Null;
-            for Values { path, old, .. } in fields {
+            // A removed parent takes its fields with it.
+            let has_parent = |it: &Values| {
+                fields.iter().any(|other| it.path.keys.split_last().is_some_and(|(_, keys)| other.path.keys == keys))
+            };
+            for Values { path, old, .. } in fields.iter().filter(|it| !has_parent(it)) {
                 *path.keys.iter().fold(&mut patch, |it, key| &mut it[key]) = old.clone();
             }
             Some(("merge", patch))

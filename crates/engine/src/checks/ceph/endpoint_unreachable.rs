@@ -78,7 +78,8 @@ fn of_urls(facts: &Facts<'_>, store: &ObjectStore) -> Result<Option<Finding>, Ga
     for url in urls {
         let result = head_request::send(facts, url)?;
         if let Some(error) = head_request::error(result) {
-            return finding(facts, store, facts.pod(&gateway.ns, &gateway.name)?, url, &error).map(Some);
+            return finding(facts, store, facts.pod(&gateway.ns, &gateway.name)?, url, &error, result.curl_exit)
+                .map(Some);
         }
         if result.status == 404
             && let Some(finding) = dns_name::finding(&facts.fresh(), store, url)?
@@ -89,7 +90,14 @@ fn of_urls(facts: &Facts<'_>, store: &ObjectStore) -> Result<Option<Finding>, Ga
     Ok(None)
 }
 
-fn finding(facts: &Facts<'_>, store: &ObjectStore, gateway: &Pod, url: &str, error: &Text) -> Result<Finding, Gap> {
+fn finding(
+    facts: &Facts<'_>,
+    store: &ObjectStore,
+    gateway: &Pod,
+    url: &str,
+    error: &Text,
+    curl_exit: u8,
+) -> Result<Finding, Gap> {
     let (object, ns) = (ObjectRef::of::<ObjectStore>(&store.metadata), &store.metadata.namespace);
     let name = format!("rook-ceph-rgw-{}", store.metadata.name);
     let service = facts.list::<Service>(Some(ns), Select::all())?.iter().find(|it| it.metadata.name == name);
@@ -119,5 +127,8 @@ fn finding(facts: &Facts<'_>, store: &ObjectStore, gateway: &Pod, url: &str, err
         facts.operator_pods()?.iter().map(|row| &row.node).chain([&gateway.spec.node_name]).filter(|_| remedy.is_open);
     let finding =
         Finding::critical(object, summary, remedy.clone()).lacks(lacks).at(nodes.map(Place::node)).evidence([evidence]);
-    Ok(finding.at(daemon_of_pod(&gateway.metadata.name)))
+    // A gateway that has just started explains neither a broken Service nor an advertised name that does not resolve.
+    let is_elsewhere =
+        service.is_none() || unmatched.is_some() || (!remedy.is_open && curl_exit == head_request::UNRESOLVED);
+    Ok(finding.at(daemon_of_pod(&gateway.metadata.name).filter(|_| !is_elsewhere)))
 }

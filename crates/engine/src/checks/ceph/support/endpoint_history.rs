@@ -7,7 +7,7 @@ use jiff::Timestamp;
 use super::head_request;
 use crate::check::{Evidence, ObjectRef};
 use crate::checks::common::findings::list;
-use crate::facts::{Facts, Gap, Select};
+use crate::facts::{Facts, Gap, Select, optional};
 use crate::objects::kube::{Meta, ReplicaSet, Service};
 use crate::objects::object_bucket::{BucketEndpoint, ObjectBucket};
 use crate::objects::rook::ObjectStore;
@@ -63,6 +63,12 @@ impl<'s> History<'s> {
         Evidence::field(&ObjectRef::of::<Service>(meta), "spec.ports", self.ports()).at(written(meta))
     }
 
+    pub fn advertised_evidence(&self) -> Evidence {
+        let store = ObjectRef::of::<ObjectStore>(&self.store.metadata);
+        Evidence::field(&store, "spec.hosting.advertiseEndpoint", "an earlier port is not recorded")
+            .at(self.advertised_port_written())
+    }
+
     /// It may have got only an annotation.
     pub fn service_changed(&self) -> Option<Timestamp> {
         written(&self.service.metadata).filter(|at| Some(*at) > self.service.metadata.creation_timestamp)
@@ -103,8 +109,18 @@ impl<'s> History<'s> {
         self.revisions.iter().filter(|it| it.spec.replicas == Some(0))
     }
 
+    fn current_revision(&self) -> Option<&'s ReplicaSet> {
+        self.revisions.iter().find(|it| it.spec.replicas > Some(0))
+    }
+
+    /// The gateway's arguments stay the same if `advertiseEndpoint` is removed and its host is first in `dnsNames`.
+    pub fn may_have_advertised(&self, endpoint: &BucketEndpoint) -> bool {
+        self.is_service(endpoint)
+            && self.current_revision().and_then(advertised_host).is_some_and(|it| it != endpoint.bucket_host)
+    }
+
     fn last_with_other_host(&self) -> Option<&'s ReplicaSet> {
-        let current = advertised_host(self.revisions.iter().find(|it| it.spec.replicas > Some(0))?);
+        let current = advertised_host(self.current_revision()?);
         self.earlier_revisions().filter(|it| advertised_host(it) != current).max_by_key(|it| written(&it.metadata))
     }
 
@@ -118,31 +134,27 @@ impl<'s> History<'s> {
             // The bucket may have kept this one until its update.
             self.last_with_other_host().filter(|it| written(&it.metadata) > created)
         };
-        let failure = match revision.map(|it| (it, advertised_host(it))) {
-            Some((revision, Some(host))) => {
-                let failure = head_request::failure(facts, host, endpoint.bucket_port)?;
+        let named = revision.filter(|it| advertised_host(it).is_some());
+        // Any host may be an alias of the Service. Its port matters if it changed with the host, or after the client's start.
+        let since = named.and_then(|it| written(&it.metadata)?.checked_sub(time::POD_START).ok()).min(Some(at));
+        let had_service_port = self.is_open(endpoint.bucket_port) || (revision.is_some() && named.is_none());
+        let is_closed = had_service_port && self.has_closed_port(since.max(created));
+        let current = self.current_revision().filter(|_| self.may_have_advertised(endpoint));
+        for (revision, host) in named.into_iter().chain(current).filter_map(|it| Some((it, advertised_host(it)?))) {
+            let failure = head_request::failure(facts, host, endpoint.bucket_port);
+            if let Some(failure) = if is_closed { optional(failure)?.flatten() } else { failure? } {
                 let revision = ObjectRef::of::<ReplicaSet>(&revision.metadata);
-                failure.map(|it| Evidence::field(&revision, "--rgw-dns-name", it.line()))
+                return Ok(Earlier::Fails(Evidence::field(&revision, "--rgw-dns-name", failure.line())));
             }
-
-            None if !self.is_service(endpoint) => None,
-            _ => self.has_closed_port(created).then(|| self.ports_evidence()),
-        };
+        }
+        if is_closed {
+            return Ok(Earlier::Fails(self.ports_evidence()));
+        }
         // A later edit may have changed only the port.
         let edited =
             self.advertised_port_written().filter(|it| revision.is_none() || Some(*it) < written(&bucket.metadata));
-        Ok(match failure {
-            Some(failure) => Earlier::Fails(failure),
-            None if self.host_changed() <= Some(at) && edited > self.host_changed().max(created) => {
-                let store = ObjectRef::of::<ObjectStore>(&self.store.metadata);
-                Earlier::Unrecorded(Evidence::field(
-                    &store,
-                    "spec.hosting.advertiseEndpoint",
-                    "an earlier port is not recorded",
-                ))
-            }
-            None => Earlier::Open,
-        })
+        let is_unrecorded = self.host_changed() <= Some(at) && edited > self.host_changed().max(created);
+        Ok(if is_unrecorded { Earlier::Unrecorded(self.advertised_evidence()) } else { Earlier::Open })
     }
 
     /// A new `securePort` moves the OBCs too, but `port` stays open. Pod templates record only the former.
@@ -153,7 +165,7 @@ impl<'s> History<'s> {
     }
 }
 
-/// Rook puts it first among the gateway's names.
+/// Rook puts it first among the gateway's names. Without one, this is the first of `dnsNames`.
 fn advertised_host(revision: &ReplicaSet) -> Option<&str> {
     argument(revision, "--rgw-dns-name=")
 }

@@ -6,7 +6,8 @@ use crate::facts::query::HttpResult;
 use crate::facts::{Facts, Gap, both};
 use crate::say;
 
-/// An exit code of curl.
+// Exit codes of curl.
+pub(crate) const UNRESOLVED: u8 = 6;
 const TIMEOUT: u8 = 28;
 
 pub(crate) fn send<'s>(facts: &Facts<'s>, url: &str) -> Result<&'s HttpResult, Gap> {
@@ -27,7 +28,7 @@ pub(crate) fn error(result: &HttpResult) -> Option<Text> {
     Some(match (result.curl_exit, result.status) {
         (0, ..500) => return None,
         (0, status) => say!("HTTP {}", u32::from(status)),
-        (6, _) => say!("its name does not resolve"),
+        (UNRESOLVED, _) => say!("its name does not resolve"),
         (7, _) => say!("the connection is refused"),
         (TIMEOUT, _) => say!("no answer in 3 s"),
         (code, _) => say!("curl exits with code {}", u32::from(code)),

@@ -118,11 +118,17 @@ impl Gateway<'_> {
         let endpoints = others.iter().map(|(_, it)| (&it.spec.endpoint.bucket_host, it.spec.endpoint.bucket_port));
         let endpoints = BTreeSet::from_iter(endpoints);
         let mut tried = facts.each(&endpoints, |facts, (host, port)| head_request::failure(facts, host, *port))?;
-        match tried.seen.iter().filter_map(|(_, failure)| failure.as_ref()).min_by_key(|it| it.is_timeout) {
-            Some(failure) => self.of_failure(&facts.fresh(), failure),
-            None if tried.seen.len() == endpoints.len() => Ok(None),
-            None => Err(tried.blind.pop().map_or_else(head_request::not_tried, Gap::Unknown)),
+        let mut failures: Vec<_> = tried.seen.iter().filter_map(|(_, failure)| failure.as_ref()).collect();
+        failures.sort_by_key(|it| it.is_timeout);
+        for failure in &failures {
+            if let Some(finding) = self.of_failure(&facts.fresh(), failure)? {
+                return Ok(Some(finding));
+            }
         }
+        if failures.is_empty() && tried.seen.len() == endpoints.len() {
+            return Ok(None);
+        }
+        Err(tried.blind.pop().map_or_else(head_request::not_tried, Gap::Unknown))
     }
 
     fn of_failure(&self, facts: &Facts<'_>, failure: &Failure) -> Result<Option<Finding>, Gap> {
@@ -131,11 +137,15 @@ impl Gateway<'_> {
         let requests = optional(client_requests(facts, self.history.service))?.unwrap_or_default();
         let served =
             requests.iter().filter(|it| it.request.status < 400 && time::is_within(facts, it.at, time::FIRST_RETRIES));
-        // A firewall may drop only the operator's packets.
+        // A firewall may drop only the operator's packets. A request from any other address may have used the new endpoint.
+        let pods = pods(facts, &stale)?;
+        let is_served = |pod: &&Pod| served.clone().any(|it| it.request.address == pod.status.pod_ip);
         if failure.is_timeout
+            && !pods.is_empty()
+            && pods.iter().all(is_served)
             && stale.iter().all(|(obc, _)| served.clone().any(|it| it.request.user.ends_with(&obc.metadata.uid)))
         {
-            return Err(head_request::not_tried());
+            return Ok(None);
         }
         let obcs: Vec<_> = stale.iter().map(|(it, _)| ObjectRef::of::<BucketClaim>(&it.metadata)).collect();
         let summary = say!(
@@ -149,7 +159,7 @@ impl Gateway<'_> {
             Some(class) => Remedy::proved(say!("make the endpoint in StorageClass {} lead to the gateway", class.metadata.name)),
             None => Remedy::proved(say!("restart the operator, which updates the ConfigMaps of OBCs, and then the clients. If a client needs the old endpoint, it must lead to the gateway, and its host be in spec.hosting.dnsNames"))
                 .step(restart(&facts.cluster()?.operator_ns))
-                .steps(restarts(pods(facts, &stale)?.into_iter(), "when its ConfigMap has the new endpoint")),
+                .steps(restarts(pods.into_iter(), "when its ConfigMap has the new endpoint")),
         };
         let answer = Evidence::field(&ObjectRef::of::<ObjectBucket>(&bucket.metadata), "spec.endpoint", failure.line());
         let current =
@@ -174,7 +184,7 @@ impl Gateway<'_> {
         let names = Vec::from_iter(BTreeSet::from_iter(silent.iter().map(|it| ObjectRef::pod(it.pod))));
         let obcs: BTreeSet<_> = silent.iter().map(|it| ObjectRef::of::<BucketClaim>(&it.bucket.obc.metadata)).collect();
         let (names, advertised) = (name_some(&names, 0), history.host_changed().max(history.advertised_port_written()));
-        let summary = match first.bucket.object().filter(|_| advertised > history.service_changed()) {
+        let summary = match first.bucket.object().filter(|_| advertised >= history.service_changed()) {
             Some(it) => say!(
                 "the S3 endpoint is now {}, and the gateway's log has no recent successful request of {}",
                 it.spec.endpoint.to_string(),

@@ -37,6 +37,7 @@ impl Bucket<'_> {
 
     fn may_be_affected(&self, history: History<'_>) -> bool {
         let changed = match self.object().map(|it| &it.spec.endpoint) {
+            Some(it) if self.updated().is_some() && history.may_have_advertised(it) => self.updated(),
             _ if self.may_be_updated() => {
                 history.service_changed().max(history.host_changed()).max(history.advertised_port_written())
             }
@@ -44,6 +45,13 @@ impl Bucket<'_> {
             _ => history.service_changed(),
         };
         changed > self.obc.metadata.creation_timestamp
+    }
+
+    /// A write of `advertiseEndpoint` that the bucket's update followed, with no edit of the OBC to explain that.
+    fn readvertised(&self, history: History<'_>) -> Option<Timestamp> {
+        history
+            .advertised_port_written()
+            .filter(|at| written(&self.obc.metadata) < Some(*at) && Some(*at) <= self.updated())
     }
 
     /// The last change that is known to concern its host or port. An advertised host need not have the Service's port.
@@ -54,7 +62,7 @@ impl Bucket<'_> {
             Some(it) => self.updated().is_some() && history.is_current(&it.spec.endpoint),
             None => self.object.is_err() && history.has_dropped_host(),
         });
-        port.max(host).filter(|at| Some(*at) > self.obc.metadata.creation_timestamp)
+        port.max(host).max(self.readvertised(history)).filter(|at| Some(*at) > self.obc.metadata.creation_timestamp)
     }
 }
 
@@ -97,7 +105,7 @@ pub(super) fn find<'s>(
         requests.retain(|it| it.request.status < 400);
     }
     let traffic = Traffic { history, requests };
-    let has_stop = traffic.requests.iter().any(|it| traffic.has_stopped(facts, it.at));
+    let has_stop = traffic.requests.iter().any(|it| has_stopped(facts, it.at, history.service_changed()));
     let (mut reads, mut silent) = (Reads::default(), Vec::new());
     for bucket in affected.into_iter().filter(|it| has_stop || it.updated().or(it.moved(history)).is_some()) {
         let pods = reads.take(clients(facts, bucket.obc)).unwrap_or_default();
@@ -115,13 +123,12 @@ struct Traffic<'a> {
     requests: Vec<Logged<'a>>,
 }
 
-impl Traffic<'_> {
-    fn has_stopped(&self, facts: &Facts<'_>, last: Option<Timestamp>) -> bool {
-        last.zip(self.history.service_changed())
-            .is_some_and(|(it, at)| it.duration_since(at).abs() <= time::FIRST_RETRIES)
-            && time::older(facts, last, time::FIRST_RETRIES * 2)
-    }
+fn has_stopped(facts: &Facts<'_>, last: Option<Timestamp>, change: Option<Timestamp>) -> bool {
+    last.zip(change).is_some_and(|(it, at)| it.duration_since(at).abs() <= time::FIRST_RETRIES)
+        && time::older(facts, last, time::FIRST_RETRIES * 2)
+}
 
+impl Traffic<'_> {
     fn last_request(&self, is_match: impl Fn(&Request<'_>) -> bool) -> Option<Timestamp> {
         self.requests.iter().filter(|it| is_match(&it.request)).filter_map(|it| it.at).max()
     }
@@ -143,8 +150,11 @@ impl Traffic<'_> {
         // An open connection outlives its port, so an older request proves nothing.
         let is_recent = |at| at > bucket.updated().max(moved) && time::is_within(facts, at, time::RECOVERY);
 
-        if self.has_stopped(facts, last_request) {
+        if has_stopped(facts, last_request, self.history.service_changed()) {
             return silent(Some(self.history.ports_evidence()));
+        }
+        if has_stopped(facts, last_request, bucket.readvertised(self.history)) {
+            return silent(Some(self.history.advertised_evidence()));
         }
         if is_recent(direct) {
             return Ok(None);
@@ -195,8 +205,9 @@ fn env_read_before(
     history: History<'_>,
 ) -> Result<Option<Timestamp>, Gap> {
     let (config_map, updated) = (bucket.obc.metadata.name.as_str(), bucket.updated());
-    let variables: &[_] =
-        if history.host_changed().is_some() { &["BUCKET_HOST", "BUCKET_PORT"] } else { &["BUCKET_PORT"] };
+    let is_host_affected = history.host_changed().is_some()
+        || bucket.object().is_some_and(|it| history.may_have_advertised(&it.spec.endpoint));
+    let variables: &[_] = if is_host_affected { &["BUCKET_HOST", "BUCKET_PORT"] } else { &["BUCKET_PORT"] };
     let starts = pod.statuses().filter_map(|it| Some((it.name.as_str(), it.state.running.as_ref()?.started_at?)));
     let older: BTreeMap<_, _> = starts.filter(|(_, at)| Some(*at) < updated).collect();
     if older.is_empty() {
