@@ -291,3 +291,10 @@ fn new_gateway_excuses_a_refused_connection_but_not_an_unknown_name() {
     };
     assert_eq!([7, 6].map(with), [Severity::Info, Severity::Critical].map(Some));
 }
+
+#[test]
+fn first_advertised_endpoint_is_not_rolled_back_once_an_obc_has_it() {
+    let endpoint = json!({"spec": {"endpoint": {"bucketHost": "s3-typo2.rook-ceph.svc"}}});
+    let ran = Fixture::serve(patched(capture("advertised-host-mistyped"), BUCKET, endpoint)).run("diagnose");
+    assert!(ran.code == Some(2) && !ran.says("roll back"), "{ran:?}");
+}

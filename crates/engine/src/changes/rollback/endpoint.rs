@@ -45,7 +45,7 @@ fn harms_obcs(facts: &Facts<'_>, store: &ObjectRef, record: &Record, Values { pa
     let keys: Vec<&str> = path.keys.iter().map(String::as_str).collect();
     let is_advertised = match keys[..] {
         ["spec", "gateway", "port" | "securePort"] => false,
-        ["spec", "hosting", "advertiseEndpoint", ..] if !old.is_null() => true,
+        ["spec", "hosting", "advertiseEndpoint", ..] => true,
         ["spec", "hosting"] if !old["advertiseEndpoint"].is_null() => true,
         _ => return false,
     };
