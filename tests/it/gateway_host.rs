@@ -298,3 +298,28 @@ fn first_advertised_endpoint_is_not_rolled_back_once_an_obc_has_it() {
     let ran = Fixture::serve(patched(capture("advertised-host-mistyped"), BUCKET, endpoint)).run("diagnose");
     assert!(ran.code == Some(2) && !ran.says("roll back"), "{ran:?}");
 }
+
+#[test]
+fn first_advertised_endpoint_is_removed_only_if_its_obcs_use_the_service() {
+    for (host, store, is_offered) in [
+        (SERVICE_HOST, Some("store"), true),
+        ("s3-between.rook-ceph.svc", Some("store"), false),
+        ("rook-ceph-rgw-store-external.rook-ceph.svc", Some("store"), false),
+        ("s3-between.rook-ceph.svc", None, false),
+        ("s3-between.rook-ceph.svc", Some("other"), true),
+    ] {
+        let spec = json!({"spec": {"endpoint": {"bucketHost": host}, "additionalState": {"objectStoreName": store}}});
+        let ran = Fixture::serve(patched(capture("advertised-host-mistyped"), BUCKET, spec)).run("diagnose");
+        assert_eq!((ran.code, ran.says("roll back")), (Some(2), is_offered), "{host} {store:?}: {ran:?}");
+    }
+}
+
+#[test]
+fn earlier_role_gets_no_rollback_if_an_obc_was_written_after_the_change() {
+    let offers_rollback = |time| {
+        let fixture = Fixture::serve(written(capture("advertised-host-mistyped"), OBC, time));
+        fixture.double.deny("list", "objectbuckets");
+        fixture.run("diagnose").says("roll back")
+    };
+    assert_eq!(["2026-12-31T08:50:00Z", "2026-12-31T08:51:40Z"].map(offers_rollback), [true, false]);
+}

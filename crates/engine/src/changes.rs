@@ -112,9 +112,8 @@ impl Change {
     pub fn rollback(&self, facts: &Facts<'_>) -> Rollback {
         match (&self.whole_rollback, self.object()) {
             (Some(rollback), _) => rollback.clone(),
-            (None, Some(object)) => {
-                Rollback::by_patch(facts, object, &self.record, &self.fields).with_deployments(facts, object, self.at)
-            }
+            (None, Some(object)) => Rollback::by_patch(facts, object, &self.record, Some(self.at), &self.fields)
+                .with_deployments(facts, object, self.at),
             (None, None) => Rollback::Unknown,
         }
     }

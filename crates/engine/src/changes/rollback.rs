@@ -53,11 +53,18 @@ impl Rollback {
     }
 
     /// A patch of only these fields. Only a person knows whether the old values are still wanted, so it has a precondition.
-    pub fn by_patch(facts: &Facts<'_>, object: &ObjectRef, record: &Record, fields: &[Field]) -> Self {
+    pub fn by_patch(
+        facts: &Facts<'_>,
+        object: &ObjectRef,
+        record: &Record,
+        at: Option<Timestamp>,
+        fields: &[Field],
+    ) -> Self {
         let (Some(kind), Ok(cluster)) = (kinds::ALL.iter().find(|it| it.kind == object.kind), facts.cluster()) else {
             return Self::Unknown;
         };
-        if *kind == kinds::OBJECT_STORE && endpoint::is_unsafe(facts, object, record, fields) {
+        let logged = at.filter(|_| matches!(record, Record::Log { .. }));
+        if *kind == kinds::OBJECT_STORE && !endpoint::is_safe(facts, object, logged, fields) {
             return Self::Unsafe(Hazard::Unlisted);
         }
         // Ceph keeps a pool's parameter when it is removed from the spec, and the spec does not record the value that it had.

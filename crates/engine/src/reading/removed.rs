@@ -27,7 +27,7 @@ pub(super) fn candidates(facts: &Facts<'_>, finding: &Finding, best: &Candidate)
             object,
             listed(fields.iter().map(|it| it.path.clone()))
         );
-        let remedy = match Rollback::by_patch(facts, object, &Record::ManagedFields, &fields) {
+        let remedy = match Rollback::by_patch(facts, object, &Record::ManagedFields, None, &fields) {
             Rollback::Unsafe(_) => return None,
             rollback => Remedy::guided(say!("set the field again. If it stays away, the CRD does not know it"))
                 .steps(rollback.steps().to_vec()),

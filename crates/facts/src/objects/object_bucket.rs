@@ -36,10 +36,12 @@ pub struct ObjectBucket {
 }
 
 #[derive(Clone, Debug, Default, Deserialize)]
-#[serde(default)]
+#[serde(default, rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct ObjectBucketSpec {
     pub endpoint: BucketEndpoint,
+    /// Has `objectStoreName` and `objectStoreNamespace`, unless an old Rook created it.
+    pub additional_state: std::collections::BTreeMap<String, String>,
 }
 
 /// The operator writes the same values to the ConfigMap of the OBC.

@@ -1,18 +1,22 @@
-//! When the endpoint of an object store must not be rolled back.
+//! The endpoint of an object store is rolled back only if that is known to be safe.
+
+use jiff::Timestamp;
+use serde_json::Value;
 
 use crate::changes::fields::Values;
-use crate::changes::{Change, Field, Record};
+use crate::changes::{Change, Field};
 use crate::check::ObjectRef;
 use crate::checks::ceph::support::head_request;
 use crate::facts::{Facts, Gap, Select, kinds, optional};
-use crate::objects::object_bucket::{BucketEndpoint, ObjectBucket};
+use crate::objects::object_bucket::{BucketClaim, BucketEndpoint, ObjectBucket};
 use crate::objects::rook::ObjectStore;
 use crate::reads::Reads;
 
-pub(super) fn is_unsafe(facts: &Facts<'_>, store: &ObjectRef, record: &Record, fields: &[Field]) -> bool {
+/// `logged` is the time of the change, if the running operator has logged it.
+pub(super) fn is_safe(facts: &Facts<'_>, store: &ObjectRef, logged: Option<Timestamp>, fields: &[Field]) -> bool {
     // The operator needs the advertised endpoint.
-    matches!(is_unreachable(facts, store, fields), Ok(true) | Err(Gap::Wanted(_)))
-        || fields.iter().any(|it| harms_obcs(facts, store, record, &it.values))
+    matches!(is_unreachable(facts, store, fields), Ok(false))
+        && fields.iter().all(|it| matches!(keeps_obcs(facts, store, logged, it), Ok(true) | Err(Gap::NotInstalled(_))))
 }
 
 /// The requests that test a rollback of this change, or of one of its fields.
@@ -40,25 +44,50 @@ fn is_unreachable(facts: &Facts<'_>, store: &ObjectRef, fields: &[Field]) -> Res
     Ok(head_request::failure(facts, host, port)?.is_some_and(|it| !it.is_not_found || answers(facts, store)))
 }
 
-/// OBCs that have got the new value would keep it.
-fn harms_obcs(facts: &Facts<'_>, store: &ObjectRef, record: &Record, Values { path, old, new }: &Values) -> bool {
-    let keys: Vec<&str> = path.keys.iter().map(String::as_str).collect();
-    let is_advertised = match keys[..] {
-        ["spec", "gateway", "port" | "securePort"] => false,
-        ["spec", "hosting", "advertiseEndpoint", ..] => true,
-        ["spec", "hosting"] if !old["advertiseEndpoint"].is_null() => true,
-        _ => return false,
+#[derive(Clone, Copy)]
+enum Setting {
+    GatewayPort,
+    Advertised,
+    DnsNames,
+}
+
+/// OBCs do not follow a rollback, so the store must still serve the endpoint of each.
+fn keeps_obcs(facts: &Facts<'_>, store: &ObjectRef, logged: Option<Timestamp>, field: &Field) -> Result<bool, Gap> {
+    let keys: Vec<&str> = field.values.path.keys.iter().map(String::as_str).collect();
+    let setting = match keys[..] {
+        ["spec", "gateway", "port" | "securePort"] => Setting::GatewayPort,
+        ["spec", "hosting", "advertiseEndpoint", "useTls"] if !field.values.new.is_null() => return Ok(true),
+        ["spec", "hosting", "dnsNames"] => Setting::DnsNames,
+        ["spec", "hosting", ..] => Setting::Advertised,
+        _ => return Ok(true),
     };
-    let service = format!("rook-ceph-rgw-{}.{}.svc", store.name, store.namespace);
-    let is_harmed = |BucketEndpoint { bucket_host: host, bucket_port: port, .. }: &BucketEndpoint| {
-        // An advertised host may be this store's.
-        let may_be_own = host.starts_with(&service) || !host.starts_with("rook-ceph-rgw-");
-        may_be_own && (*new == *port || *new == *host || (is_advertised && new.is_null()))
+    let Ok(buckets) = facts.list::<ObjectBucket>(None, Select::all()) else {
+        // An OBC gets the new value when it is written, or when the operator restarts, which ends its log.
+        let changed = logged.filter(|_| !field.is_correction);
+        return Ok(facts.list::<BucketClaim>(None, Select::all())?.iter().all(|BucketClaim { metadata, .. }| {
+            metadata.written_by(&["f:spec"]).and_then(|it| it.time).max(metadata.creation_timestamp) < changed
+        }));
     };
-    match facts.list::<ObjectBucket>(None, Select::all()) {
-        // They get it when the operator restarts, which ends its log.
-        Err(Gap::Unknown(_)) => !matches!(record, Record::Log { .. }),
-        read => read.is_ok_and(|all| all.iter().any(|it| is_harmed(&it.spec.endpoint))),
+    let Some(whole) = facts.whole(kinds::OBJECT_STORE, &store.namespace, &store.name)? else { return Ok(false) };
+    let owner = [("objectStoreName", &store.name), ("objectStoreNamespace", &store.namespace)];
+    Ok(buckets
+        .iter()
+        .filter(|it| owner.iter().all(|(key, own)| it.spec.additional_state.get(*key).is_none_or(|it| it == *own)))
+        .all(|it| stays_served(&it.spec.endpoint, store, &whole["spec"], setting, &field.values)))
+}
+
+fn stays_served(endpoint: &BucketEndpoint, store: &ObjectRef, spec: &Value, setting: Setting, values: &Values) -> bool {
+    let (host, port, Values { old, new, .. }) = (endpoint.bucket_host.as_str(), endpoint.bucket_port, values);
+    let is_service = host.split('.').take(3).eq([&format!("rook-ceph-rgw-{}", store.name), &store.namespace, "svc"]);
+    let advertised = &spec["hosting"]["advertiseEndpoint"];
+    let is_open = ["port", "securePort"].iter().any(|key| spec["gateway"][key] == port);
+    match setting {
+        _ if *new == port || new == host => false,
+        Setting::GatewayPort => *old == port || is_open || advertised["port"] == port,
+        Setting::Advertised => !new.is_null() && (*old == port || old == host || is_service),
+        Setting::DnsNames => {
+            is_service || advertised["dnsName"] == host || old.as_array().is_some_and(|it| it.contains(&host.into()))
+        }
     }
 }
 
@@ -78,4 +107,32 @@ pub(super) fn removed_whole(mut values: Values) -> Values {
         values.path.keys.pop();
     }
     values
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+    use crate::changes::fields::Path;
+
+    fn is_served(setting: Setting, [old, new]: [Value; 2], host: &str, port: u16) -> bool {
+        let endpoint = serde_json::from_value(json!({"bucketHost": host, "bucketPort": port})).unwrap();
+        let hosting = json!({"advertiseEndpoint": {"dnsName": "ingress", "port": 8443}});
+        let spec = json!({"gateway": {"port": 82, "securePort": 443}, "hosting": hosting});
+        let store = ObjectRef::new(kinds::OBJECT_STORE, "ns", "store");
+        stays_served(&endpoint, &store, &spec, setting, &Values { path: Path::default(), old, new })
+    }
+
+    #[test]
+    fn port_must_be_the_old_one_or_unaffected() {
+        let with = |port| is_served(Setting::GatewayPort, [json!(80), json!(82)], "ingress", port);
+        assert_eq!([80, 443, 8443, 81, 82].map(with), [true, true, true, false, false]);
+    }
+
+    #[test]
+    fn host_must_stay_among_the_names() {
+        let with = |host| is_served(Setting::DnsNames, [json!(["a"]), json!(["a", "b"])], host, 82);
+        assert_eq!(["a", "ingress", "rook-ceph-rgw-store.ns.svc", "b"].map(with), [true, true, true, false]);
+    }
 }
