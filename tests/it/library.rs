@@ -4,6 +4,7 @@
 #![allow(dead_code, unused_imports, clippy::all)]
 
 mod at_432d42af;
+mod at_53c01b3d;
 #[rustfmt::skip]
 mod calls;
 #[rustfmt::skip]
