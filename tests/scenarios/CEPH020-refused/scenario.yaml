@@ -21,6 +21,6 @@ write:
     2024-07-09T07:46:25.328Z 2024-07-09 07:46:25.328615 E | ceph-bucket-notification: failed to reconcile failed to list bucket notifications in ObjectbucketClaim "apps/obc-apps-media": failed to get BucketNotification from bucket "media-bk": AccessDenied:
 expect:
   finds:
-    - {code: CEPH020, id: CEPH020/ObjectBucketClaim/apps/media, severity: warning, says: ["already belongs to ObjectBucketClaim backup/media", "AccessDenied", reclaimPolicy Delete]}
+    - {code: CEPH020, id: CEPH020/ObjectBucketClaim/apps/media, severity: warning, says: ["already belongs to ObjectBucketClaim backup/media", "AccessDenied", reclaimPolicy Delete, Delete neither], never: [delete obc, Delete OBC]}
   roots: [CEPH020]
   below: {OPR004: CEPH020}

@@ -9,7 +9,6 @@ use crate::checks::common::operator::{OPERATOR, operator_log};
 use crate::facts::{Facts, Gap, LogLine, Select, kinds, optional};
 use crate::objects::object_bucket::BucketClaim;
 use crate::say;
-use crate::shell::Command;
 
 check! {
     /// # What it finds
@@ -27,8 +26,8 @@ check! {
     /// `kubectl get obc -A -o custom-columns=NS:.metadata.namespace,NAME:.metadata.name,BUCKET:.spec.bucketName`
     ///
     /// # Fix
-    /// Delete the OBC that is not needed; first check that its StorageClass has `reclaimPolicy: Retain`, or that it is
-    /// not the OBC that created the bucket. Or give it its own bucket.
+    /// Create a new OBC with its own `bucketName` for the application that is denied access. Delete neither of the two:
+    /// with the reclaim policy `Delete`, Rook deletes the bucket and its data with either OBC, whichever created it.
     ///
     /// # References
     /// Rook: Storage-Configuration/Object-Storage-RGW/ceph-object-bucket-claim; rook #16202.
@@ -78,23 +77,14 @@ fn finding(
     let objects = [loser, owner].map(|claim| ObjectRef::of::<BucketClaim>(&claim.metadata));
     let [refused, other] = &objects;
     let summary = say!("{} is rejected: its bucket {} already belongs to {}", refused, bucket, other);
-    let (ns, name) = (&refused.namespace, &refused.name);
     let remedy = Remedy::proved(say!(
-        "Delete OBC {}/{} if it is not needed and the StorageClass has reclaimPolicy Retain: the bucket then stays with its owner. Or recreate the OBC with its own bucketName",
-        ns,
-        name
-    ))
-    .step(Command::reads(format!("kubectl -n {ns} get obc {name} -o yaml > {name}.backup.yaml")));
+        "create a new OBC with its own bucketName for the application of {}. Delete neither of the two: with reclaimPolicy Delete, that deletes the bucket and its data, whichever OBC created it",
+        refused
+    ));
     let class = ObjectRef::new(kinds::STORAGE_CLASS, "", &loser.spec.storage_class_name);
     let policy = optional(facts.whole(kinds::STORAGE_CLASS, "", &class.name))?
         .flatten()
         .and_then(|it| it["reclaimPolicy"].as_str());
-    let delete = format!("kubectl -n {ns} delete obc {name}");
-    let remedy = if policy == Some("Retain") {
-        remedy.step(Command::destroys(delete).when("if it is not needed"))
-    } else {
-        remedy
-    };
     let names = objects.iter().map(|object| Evidence::field(object, "spec.bucketName", bucket));
     let bucket_object =
         ObjectRef { kind: "ObjectbucketClaim".into(), name: loser.spec.object_bucket_name.clone(), ..refused.clone() };
