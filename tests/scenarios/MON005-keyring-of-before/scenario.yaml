@@ -14,7 +14,7 @@ write:
 expect:
   finds:
     - {code: MON005, says: ['mv -T /var/lib/rook/mon-b/data /var/lib/rook/mon-b/data.old  # on birch-w2']}
-    - {"code": "MON005", "id": "MON005/Deployment/rook-ceph/rook-ceph-mon-b", "severity": "warning", "says": ["another cluster's data in", "keyring does not match", "find out which cluster you need"]}
+    - {"code": "MON005", "id": "MON005/Deployment/rook-ceph/rook-ceph-mon-b", "severity": "warning", "says": ["another cluster's data in", "keyring does not match", "from the mons that have quorum"], "never": ["delete the CephCluster"]}
   roots: ["MON005"]
   below: {"MON004": "MON005", "MON002": "MON005"}
   silent: ["MON009", "MON011", "MON001"]

@@ -33,10 +33,10 @@ check! {
     /// `monmap.fsid` with `--fsid` in the pod's arguments.
     ///
     /// # Fix
-    /// First find out which cluster is wanted. If the old one: restore its Secret `rook-ceph-mon` and ConfigMap
-    /// `rook-ceph-mon-endpoints`, and delete nothing. Only if nobody needs the old one any more: delete the
-    /// CephCluster, clean `dataDirHostPath` (and the OSDs' disks) on every node as the guide describes, and recreate
-    /// it.
+    /// If the other mons have quorum, rename this mon's directory and restart it: it copies the store from them.
+    /// Otherwise first find out which cluster is wanted. If it is the one that the data belongs to, restore its Secret
+    /// `rook-ceph-mon` and ConfigMap `rook-ceph-mon-endpoints`. If it is the new one, rename the directories of the mons
+    /// in `dataDirHostPath`. Delete nothing.
     ///
     /// # References
     /// Rook: Troubleshooting/ceph-common-issues, "Failing mon pod"; Storage-Configuration/ceph-teardown; Ceph: ceph_mon.cc.
@@ -66,9 +66,10 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let is_refused = status.as_ref().is_err_and(|unknown| refuses_key(&unknown.why));
     let new = outside().filter(|_| status.is_err() && mgrs.is_empty());
     let (strangers, refusing) = both(strangers, facts.each(new, |facts, mon| refusing(facts, mon, is_refused)))?;
-    let ends = ended.seen.iter().map(|(failed, words)| finding(cluster, &failed.mon, failed.pod, words.clone()));
+    let finding = |mon: &Mon<'_>, pod, evidence| finding(cluster, mon, pod, evidence, !inside.is_empty());
+    let ends = ended.seen.iter().map(|(failed, words)| finding(&failed.mon, failed.pod, words.clone()));
     let others = strangers.seen.into_iter().chain(refusing.seen);
-    let others = others.filter_map(|(mon, (pod, told))| Some(finding(cluster, mon, pod, told?)));
+    let others = others.filter_map(|(mon, (pod, told))| Some(finding(mon, pod, told?)));
     let mut findings: Vec<Finding> = ends.chain(others).collect();
     findings.dedup_by(|one, other| one.objects == other.objects);
     Ok(Answered::judged(findings).blind(ended.blind).blind(strangers.blind).blind(refusing.blind))
@@ -97,7 +98,7 @@ fn stranger<'s>(facts: &Facts<'s>, mon: &Mon<'_>) -> Result<(&'s Pod, Option<Evi
     Ok((pod, told.map(|told| Evidence::socket(&format!("mon.{}", mon.id), told))))
 }
 
-fn finding(cluster: &CephCluster, mon: &Mon<'_>, pod: &Pod, evidence: Evidence) -> Finding {
+fn finding(cluster: &CephCluster, mon: &Mon<'_>, pod: &Pod, evidence: Evidence, has_quorum: bool) -> Finding {
     let ns = &cluster.metadata.namespace;
     let path = pod.spec.volumes.iter().filter(|volume| volume.name == "ceph-daemon-data");
     let path = path.filter_map(|volume| volume.host_path.as_ref()).map(|path| path.path.as_str()).next();
@@ -106,10 +107,15 @@ fn finding(cluster: &CephCluster, mon: &Mon<'_>, pod: &Pod, evidence: Evidence) 
         None => say!("its volume (currently on node {})", mon.pod.node),
     };
     let summary = say!("mon.{} finds another cluster's data in {}", mon.id, place);
-    let remedy = Remedy::proved(say!(
-        "first find out which cluster you need. If it is the one this data belongs to, restore its Secret rook-ceph-mon and ConfigMap rook-ceph-mon-endpoints and delete nothing. Only if nobody needs the earlier cluster, delete the CephCluster, clean dataDirHostPath on every node following the teardown guide, and recreate the CephCluster. Deleting {} destroys the cluster it belongs to; to start this monitor fresh, it is enough to move the data aside, which can be undone",
-        place
-    ));
+    let remedy = Remedy::proved(match has_quorum {
+        true => say!(
+            "move that data aside and restart mon.{}: it copies the store from the mons that have quorum. Delete nothing, as the other cluster may need its data",
+            mon.id
+        ),
+        false => say!(
+            "first find out which cluster you need, and delete nothing. If it is the one this data belongs to, restore its Secret rook-ceph-mon and ConfigMap rook-ceph-mon-endpoints. If it is the new one, move the data aside, in dataDirHostPath of each mon's node, and restart the mons"
+        ),
+    });
     let remedy = path.into_iter().fold(remedy, |remedy, path| {
         let aside =
             Command::destroys(format!("mv -T {} {}", quoted(path), quoted(&format!("{path}.old")))).on(&mon.pod.node);
