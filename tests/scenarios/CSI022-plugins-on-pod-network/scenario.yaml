@@ -8,5 +8,5 @@ patch:
     name: csi-cephfsplugin
     set: {/spec/template/spec/hostNetwork: false}
 expect:
-  finds: [{code: CSI022, severity: warning, says: ["csi-cephfsplugin and csi-rbdplugin", hang until it reboots, CSI_ENABLE_HOST_NETWORK]}]
+  finds: [{code: CSI022, severity: warning, says: ["csi-cephfsplugin and csi-rbdplugin", hang until it reboots, only then set CSI_ENABLE_HOST_NETWORK], never: [kubectl]}]
   roots: [CSI022]

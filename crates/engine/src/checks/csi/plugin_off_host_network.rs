@@ -1,11 +1,9 @@
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Remedy};
 use crate::checks::common::csi_plugins::{Plugin, plugins};
-use crate::checks::common::operator::configure;
 use crate::facts::{Facts, Gap};
 use crate::lang::listed;
 use crate::say;
-use crate::shell::Command;
 
 check! {
     /// # What it finds
@@ -23,9 +21,9 @@ check! {
     /// `kubectl -n <operator namespace> get daemonsets -o custom-columns=NAME:.metadata.name,HOST:.spec.template.spec.hostNetwork`.
     ///
     /// # Fix
-    /// Set `CSI_ENABLE_HOST_NETWORK` to true (with the ceph-csi-operator, `hostNetwork` in the Driver's `nodePlugin`),
-    /// and plan the timing: the change replaces the plugin pods once more. Nodes with hung volumes need a drain and a
-    /// reboot.
+    /// The change replaces the plugin pods on all nodes, and so hangs every volume that is mounted. Plan an outage: stop
+    /// all pods that use these volumes, and only then set `CSI_ENABLE_HOST_NETWORK` to true (with the ceph-csi-operator,
+    /// `hostNetwork` in the Driver's `nodePlugin`). A node with hung volumes needs a reboot.
     ///
     /// # References
     /// Rook: Storage-Configuration/Ceph-CSI/ceph-csi-drivers, issue 8085.
@@ -39,19 +37,15 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let kernel_clients = plugins.iter().filter(|it| it.is_node_plugin() && !it.metadata.name.contains("nfs"));
     let off: Vec<&Plugin<'_>> = kernel_clients.filter(|it| !it.template.spec.host_network).collect();
     let Some(first) = off.first() else { return Ok(Answered::passed()) };
-    let ns = &first.metadata.namespace;
     let summary = say!(
         "the pods of {} are not on the host network: whenever they are replaced, all volumes mounted on their node hang until it reboots",
         listed(off.iter().map(|plugin| plugin.metadata.name.as_str()))
     );
+    let setting = if first.is_of_csi_operator() { "spec.nodePlugin.hostNetwork" } else { "CSI_ENABLE_HOST_NETWORK" };
     let remedy = Remedy::proved(say!(
-        "move them to the host network at a quiet time, as this replaces the pods once more; then drain and reboot the nodes with hung volumes, one at a time"
+        "plan an outage, as the change replaces these pods on all nodes and so hangs every mounted volume: stop all pods that use the volumes, and only then set {} to true",
+        setting
     ));
-    let remedy = if first.is_of_csi_operator() {
-        remedy.step(Command::disrupts(format!("kubectl -n {ns} edit drivers.csi.ceph.io")))
-    } else {
-        remedy.step(configure(ns, r#""CSI_ENABLE_HOST_NETWORK":"true""#))
-    };
     let fields = off.iter().map(|plugin| Evidence::field(&plugin.object(), "spec.template.spec.hostNetwork", "false"));
     let others = off.iter().skip(1).map(|plugin| plugin.object());
     Ok(Answered::judged(vec![Finding::warning(first.object(), summary, remedy).also(others).evidence(fields)]))
