@@ -24,6 +24,12 @@ pub(super) struct Baseline {
 impl Baseline {
     pub fn open(path: &Path) -> Result<Self, Failed> {
         let bundle = Bundle::open(path).map_err(|error| Failed::usage(anyhow!("--baseline: {error}")))?;
+        if bundle.is_anonymized() {
+            return Err(Failed::usage(anyhow!(
+                "--baseline {}: it is anonymized, so its names and addresses never existed. Use a capture without --anonymize and --for-issue",
+                path.display()
+            )));
+        }
         Ok(Self { path: path.display().to_string(), bundle: Arc::new(bundle) })
     }
 

@@ -82,6 +82,11 @@ impl Bundle {
         matches!(notes.format, Format::Pieces | Format::Sos | Format::Insights).then_some(&notes.pieces)
     }
 
+    /// Whether its names and addresses are pseudonyms. Only such a capture lacks the name of its cluster.
+    pub fn is_anonymized(&self) -> bool {
+        self.manifest.tool_version.is_some() && self.manifest.cluster_name.is_none()
+    }
+
     pub fn tree(&self) -> &Tree {
         &self.tree
     }
