@@ -238,11 +238,10 @@ messages:
 - id: rook-legacy-hostnetwork-setting
   says: 'the legacy hostNetwork setting'
   means: spec.network.hostNetwork is true together with a provider, and the two are mutually exclusive
-  cure: Remove spec.network.hostNetwork from the CephCluster; the provider host does the same.
+  cure: Keep the network that the daemons use now, and leave out whichever of the two was added. Rook does not support moving a running cluster to another network. In a new cluster set only the provider; the provider host does the same as hostNetwork.
   look: ['CephCluster spec.network.provider']
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"network":{"hostNetwork":null}}}'''}
-  fix: ['CephCluster no spec.network.hostNetwork']
+  - {reads: 'kubectl rookdoctor diagnose', if: 'when the CephCluster is accepted'}
   seen: 'the legacy hostNetwork setting is only valid with the default network provider ("") and not with ''"host"'''
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/network.go
 - id: rook-listen-tcp-bind-address-already-use
