@@ -1,7 +1,6 @@
 //! The harm that a command can do. A printed command that has a hazard is commented out, and a plan of `fix` must be accepted.
 
 mod safeguards;
-mod untyped;
 
 use serde_json::Value;
 
@@ -23,7 +22,7 @@ pub enum Hazard {
     FillOsds,
     NewOsds,
     Irreversible,
-    /// A rollback that is not on the allowlist of `fix`.
+    /// A write that is not known to be safe.
     Unlisted,
     /// Nothing but a message supports the command or its values.
     Untrusted,
@@ -76,9 +75,9 @@ pub enum Replaced<'o> {
 pub type Current<'c> = &'c dyn Fn(Replaced<'_>) -> Option<Value>;
 
 /// The worst hazard of a command that changes something.
-pub(crate) fn of_command(text: &str, operations: &[Operation], current: Current<'_>) -> Option<Hazard> {
+pub(crate) fn of_command(operations: &[Operation], current: Current<'_>) -> Option<Hazard> {
     match operations {
-        [] => untyped::hazard(text),
+        [] => Some(Hazard::Unlisted),
         _ => operations.iter().filter_map(|it| of_operation(it, current)).min(),
     }
 }
@@ -155,17 +154,9 @@ mod tests {
     }
 
     #[test]
-    fn command_without_an_operation_has_hazards_too() {
-        for (command, hazard) in [
-            ("ceph osd out osd.1", Some(LowerRedundancy)),
-            ("ceph osd pool set p size 1 --yes-i-really-mean-it", Some(LowerRedundancy)),
-            ("ceph osd set pause; sleep 1", Some(StopIo)),
-            ("radosgw-admin user enable --uid=a", Some(LoosenSecurity)),
-            (r#"kubectl patch cephnfs n -p '{"spec":{"security":null}}'"#, Some(LoosenSecurity)),
-            (r#"kubectl patch pv v -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'"#, None),
-            ("ceph balancer mode upmap", None),
-        ] {
-            assert_eq!(Command::changes(command).hazard(), hazard, "{command}");
+    fn write_that_is_not_understood_is_a_comment() {
+        for command in ["kubectl -n a scale deployment -l app=rook-ceph-osd --replicas=0", "ceph balancer mode upmap"] {
+            assert_eq!(Command::changes(command).line(), format!("# this is not known to be safe: {command}"));
         }
     }
 }

@@ -153,7 +153,7 @@ impl Command {
 
     /// Runs on a node or another host.
     pub fn on(self, host: impl Into<String>) -> Self {
-        Self { runs_on: RunsOn::Host(host.into()), ..self }
+        Self { runs_on: RunsOn::Host(host.into()), ..self }.compared_with(&|_| None)
     }
 
     pub fn on_external_ceph(self) -> Self {
@@ -234,8 +234,8 @@ impl Command {
     #[doc(hidden)]
     pub fn compared_with(self, current: Current<'_>) -> Self {
         // An undeclared line may be a comment already.
-        let runs = !self.only_reads() && !self.text.starts_with('#');
-        Self { hazard: runs.then(|| hazard::of_command(&self.text, &self.operations, current)).flatten(), ..self }
+        let runs = !self.only_reads() && self.runs_on == RunsOn::Workstation && !self.text.starts_with('#');
+        Self { hazard: runs.then(|| hazard::of_command(&self.operations, current)).flatten(), ..self }
     }
 
     /// Adds a hazard that the command itself does not show.
