@@ -1,6 +1,5 @@
-//! Which operations of a remedy `fix` may apply, and what only the user can answer about them.
+//! Which steps of a remedy `fix` applies, and what only the user can answer about them.
 
-pub(crate) mod allowlist;
 pub(crate) mod fields;
 mod steps;
 

@@ -42,6 +42,7 @@ pub(super) fn run(cli: &Cli, baseline: Option<Baseline>, screen: &Screen) -> Res
         question.scope.overviews = overview::of(&question.checks);
     }
     question.timeline = cli.choice.timeline || whole;
+    question.is_brief = cli.output.output == Format::Human && !cli.output.verbose;
     question.lang = cli.output.language(screen);
     let progress = Progress::start(screen);
     let asked = asking(cli, question, progress.clone(), *screen);

@@ -14,13 +14,14 @@ use super::progress::Progress;
 use crate::check::Check;
 use crate::cli::{Cli, Source};
 use crate::decode::decoded;
-use crate::diagnosis::{Diagnosis, Scope, diagnose_since};
+use crate::diagnosis::{Diagnosis, Placed, Scope, diagnose_since};
 use crate::exit::Failed;
 use crate::facts::redacted::Redacted;
 use crate::facts::{Source as FactSource, Why};
 use crate::lang::Lang;
 use crate::lookup;
 use crate::report::{FailOn, Report, Run};
+use crate::say;
 use crate::shell::Aim;
 use crate::suppress::{self, Entry};
 use crate::timeline;
@@ -46,6 +47,8 @@ pub(super) struct Question {
     /// Secrets are taken out of all that is read.
     pub redacted: bool,
     pub baseline: Option<Baseline>,
+    /// Whether advice that can do harm is left to the runbook.
+    pub is_brief: bool,
 }
 
 /// The result: one report per diagnosis.
@@ -68,6 +71,7 @@ impl Question {
             reach: Reach::of(&cli.source.connection),
             redacted: false,
             baseline: None,
+            is_brief: false,
         })
     }
 
@@ -105,6 +109,10 @@ impl Question {
             scope.timeout = self.scope.timeout.saturating_sub(started.elapsed());
             diagnoses = diagnose_since(source, baseline, &self.checks, &scope, &tell).await;
         }
+        // A paste has no runbook.
+        if self.is_brief && opened.pieces().is_none() {
+            diagnoses.iter_mut().flat_map(|it| &mut it.findings).for_each(leave_risky_advice_to_runbook);
+        }
         let run = Run {
             generated_at: Timestamp::now(),
             observed_at: source.now(),
@@ -132,6 +140,13 @@ impl Question {
         };
         let reports = diagnoses.iter().map(report).collect();
         Diagnosed { diagnoses, reports }
+    }
+}
+
+fn leave_risky_advice_to_runbook(Placed { check, finding, .. }: &mut Placed) {
+    let summary = &mut finding.remedy.summary;
+    if summary.remove_risky() {
+        *summary = say!("{}. A further step has risks: see `fix {} --dry-run`", *summary, check.code);
     }
 }
 

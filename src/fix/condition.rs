@@ -4,10 +4,10 @@ pub mod ceph;
 pub mod csi;
 pub mod kube;
 pub mod memory;
-mod mounts;
 
 use std::fmt;
 
+use rookdoctor_engine::actions::mounts;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -17,6 +17,7 @@ use crate::checks::common::commands::ceph_command;
 use crate::checks::csi::list_processes;
 use crate::facts::{Cluster, Facts, Gap};
 use crate::lang::listed;
+use crate::objects::kube::Pod;
 use crate::say;
 use crate::shell::quoted;
 
@@ -133,7 +134,10 @@ impl Condition {
             Self::NodeReady { node } => kube::node_ready(facts, node),
             Self::StillDown { ns, pod } => kube::still_down(facts, ns, pod),
             Self::LeaseStale { ns, name } => kube::lease_stale(facts, ns, name),
-            Self::MountsOutlive { ns, pod, node, driver } => mounts::outlive(facts, ns, pod, node, driver),
+            Self::MountsOutlive { ns, pod, node, driver } => match facts.object::<Pod>(ns, pod)? {
+                Some(pod) => Ok(mounts::at_risk(facts, pod, node, driver)?.map_or(Held::Yes, Held::No)),
+                None => Ok(Held::Yes),
+            },
             Self::OvnLeads => kube::ovn_leads(facts),
             Self::BootSettled { node } => kube::boot_settled(facts, node),
             Self::NamespaceGone { namespace } => kube::namespace_gone(facts, namespace),

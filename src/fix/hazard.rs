@@ -1,8 +1,10 @@
-//! The risk of a plan, derived from what its steps write, and the effects that `--yes` does not cover.
+//! The risk of a plan, from the hazards that the catalog gives its steps, and the effects that `--yes` does not cover.
 
 use clap::ValueEnum;
 use rookdoctor_engine::hazards::{effective, is_running};
-use rookdoctor_knowledge::hazard::{Hazard as Harm, Safeguard, of_ceph, of_field};
+use rookdoctor_knowledge::action::fields::{self, Class};
+use rookdoctor_knowledge::action::{self, Write};
+use rookdoctor_knowledge::hazard::{Hazard as Harm, of_ceph};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
@@ -10,13 +12,11 @@ use serde_json::Value;
 use super::propose::Origin;
 use super::{Act, Object, Plan, Risk, pause};
 use crate::check::Text;
-use crate::checks::common::operator::OPERATOR;
 use crate::clean::clean;
-use crate::facts::{Facts, Kind, kinds};
+use crate::facts::{Facts, kinds};
 use crate::objects::rook::CephCluster;
 use crate::operation::CephChange;
-use crate::operation::allowlist::{is_allowed_in_ceph, may_create};
-use crate::operation::fields::{Class, changes, corrects_option, count, renamed};
+use crate::operation::fields::{changes, corrects_option, renamed};
 use crate::say;
 
 /// The values of `--set accept=`.
@@ -86,10 +86,10 @@ impl Plan {
     }
 }
 
-/// Adds the risk and the hazards of each step. An error names a write that is not on the allowlist.
+/// Adds the risk and the hazards of each step. An error names a write that is no action.
 pub(super) fn assess(facts: &Facts<'_>, plan: &mut Plan, origin: Origin) -> Result<(), Text> {
-    const DELETABLE: [Kind; 3] = [kinds::IP_RESERVATION, kinds::VALIDATING_WEBHOOKS, kinds::MUTATING_WEBHOOKS];
     let (steps, is_rollback) = (plan.steps.clone(), matches!(origin, Origin::Rollback(_)));
+    let is_action = |write| action::terms(&write, is_rollback).is_some();
     for (at, step) in steps.iter().enumerate() {
         let end = pause::end(&steps, at).map(|end| &steps[end].act);
         if end.is_some() {
@@ -107,24 +107,26 @@ pub(super) fn assess(facts: &Facts<'_>, plan: &mut Plan, origin: Origin) -> Resu
                 patch(facts, plan, object, [before, &after], is_rollback)?;
             }
             (Act::Create { .. }, _) if pause::around(&steps, at).iter().any(|pause| pause.end == at) => {}
-            (Act::Delete { object, saved: Some(_) }, _) if object.known().is_some_and(|it| DELETABLE.contains(&it)) => {
+            (Act::Delete { object, saved: Some(_) }, _) if is_action(Write::Delete(named(object))) => {
             }
-            (Act::Create { object, whole }, _) if may_create(whole) => {
+            (Act::Create { object, whole }, _) if is_action(Write::Create(named(object), whole.clone())) => {
                 if let Some(role) = whole["roleRef"]["name"].as_str() {
                     plan.add_hazard(Accept::LoosenSecurity, say!("{} grants the role {}", object, role));
                 }
             }
             (Act::Ceph { words, inverse }, _) => {
-                let is_allowed = |it: &CephChange| {
-                    is_allowed_in_ceph(it) || (is_rollback && matches!(it, CephChange::Config { value: None, .. }))
-                };
-                let change = CephChange::parse(words).filter(is_allowed).ok_or_else(|| unlisted(&step.does))?;
+                let change = CephChange::parse(words).filter(|it| is_action(Write::Ceph(it.clone())));
+                let change = change.ok_or_else(|| unlisted(&step.does))?;
                 ceph(plan, &change, inverse.as_deref().and_then(CephChange::parse).as_ref());
             }
             _ => return Err(unlisted(&step.does)),
         }
     }
     Ok(())
+}
+
+fn named(object: &Object) -> action::Object {
+    action::Object::new(&object.resource, &object.namespace, &object.name)
 }
 
 fn unlisted(change: &Text) -> Text {
@@ -138,19 +140,18 @@ fn patch(
     [before, after]: [&Value; 2],
     is_rollback: bool,
 ) -> Result<(), Text> {
-    let fields = changes(&[], before, after);
-    if let Some([old, new]) = renamed(&fields).filter(|[old, new]| corrects_option(&old.path, &new.path)) {
+    let (changed, kind) = (changes(&[], before, after), named(object).kind);
+    if let Some([old, new]) = renamed(&changed).filter(|[old, new]| corrects_option(&old.path, &new.path)) {
         let effect = say!("the value of {} takes effect as {}", old.path.join("."), new.path.join("."));
         plan.add_hazard(Accept::OverrideSetting, effect);
         return Ok(());
     }
-    for field in fields {
+    for field in changed {
         let shown =
             |value: &Value| if value.is_null() { say!("not set") } else { say!("{}", clean(&value.to_string(), 120)) };
         let effect = say!("{} of {}: {} → {}", field.path.join("."), object, shown(field.before), shown(field.after));
-        let class = |kind| if is_rollback { field.class_in_rollback(kind) } else { field.class(kind) };
-        let class = object.known().and_then(class).ok_or_else(|| unlisted(&effect))?;
-        let is_scaled_down = field.path == ["spec", "replicas"] && count(field.after) < count(field.before);
+        let class = fields::class(&kind, &field.path, field.after, is_rollback).ok_or_else(|| unlisted(&effect))?;
+        let old = if is_rollback { effective(facts, &field.path, field.before) } else { field.before.clone() };
         let harm = match class {
             Class::CephImage if !is_running_image(field.after, before) => {
                 return Err(say!(
@@ -158,10 +159,7 @@ fn patch(
                 ));
             }
             Class::CephImage => None,
-            Class::Guarded => Safeguard::at(&field.path).map(|it| it.hazard),
-            Class::Routine => (is_scaled_down && object.name != OPERATOR).then_some(Harm::LowerRedundancy),
-            _ if is_rollback => of_field(&field.path, Some(&effective(facts, &field.path, field.before)), field.after),
-            _ => of_field(&field.path, Some(field.before), field.after),
+            _ => fields::hazard(&kind, &object.name, &field.path, Some(&old), field.after),
         };
         match (harm, class) {
             (Some(harm), _) => plan.add_hazard(Accept::of(harm), effect),

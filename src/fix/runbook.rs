@@ -1,5 +1,6 @@
 //! Manual steps for cases the tool does not fix: preconditions, commands, expected results, when to stop.
 
+use rookdoctor_knowledge::action::Write;
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -8,6 +9,7 @@ use crate::check::{Finding, Text};
 use crate::clean::{self, clean};
 use crate::facts::Cluster;
 use crate::lang::Lang;
+use crate::operation::Resource;
 use crate::page::{Ink, Page};
 use crate::report::{ApiVersion, Declaration, Location, Step};
 use crate::say;
@@ -114,12 +116,13 @@ pub fn runbook(id: &str, finding: &Finding, cluster: Option<&Cluster>, why_by_ha
 
 /// Whether mons or OSDs may notice it. A change of an application, of its volumes, buckets or their class is known not to reach them.
 fn can_affect_daemons(step: &Command, cluster: &Cluster) -> bool {
-    let is_elsewhere = match step.text.split(' ').collect::<Vec<_>>()[..] {
-        ["kubectl", "-n", ns, ..] => ns != cluster.ns && ns != cluster.operator_ns && !ns.starts_with("kube-"),
-        ["kubectl", _, kind, ..] => ["storageclass", "volumesnapshotclass", "csidriver"].contains(&kind),
-        _ => false,
+    let is_elsewhere = |write: &Write| {
+        write.object().is_some_and(|it| match it.ns.as_str() {
+            "" => it.is(Resource::StorageClass),
+            ns => ns != cluster.ns && ns != cluster.operator_ns && !ns.starts_with("kube-"),
+        })
     };
-    !step.only_reads() && !is_elsewhere && !step.text.contains(" radosgw-admin ")
+    !step.only_reads() && (step.writes().is_empty() || !step.writes().iter().all(is_elsewhere))
 }
 
 /// Whether a line without a declaration may change something: any but a single, plain read. Ask [`Command::effect`] instead.
@@ -169,10 +172,9 @@ pub fn human(runbook: &Runbook, width: usize, lang: Lang) -> String {
     page.label(&say!("Manual fix").told(lang));
     said(&mut page, "", &runbook.remedy, lang);
     section(&mut page, &say!("First"), &runbook.before, lang);
-    let has_hazard = runbook.steps.iter().any(|it| it.declaration.has_hazard());
     for (at, step) in runbook.steps.iter().enumerate() {
-        // The steps that prepare or complete a hazardous one must not run without it.
-        let is_comment = has_hazard && step.command.starts_with('#') && step.declaration.effect != Effect::Reads;
+        // A change keeps the `#` that its line has.
+        let is_comment = step.command != step.bare_command && step.command.starts_with('#') && step.declaration.effect != Effect::Reads;
         instruction(&mut page, at + 1, step, if is_comment { "# " } else { "" }, lang);
     }
     section(&mut page, &say!("Stop when"), &runbook.stop_when, lang);

@@ -2,7 +2,6 @@
 
 use std::collections::BTreeMap;
 
-use super::allowlist::{is_allowed, may_restore};
 use super::{Operation, Procedure, RemedyStep, Resource};
 use crate::check::{Check, Confidence, Finding, FixKind};
 use crate::diagnosis::Placed;
@@ -61,43 +60,36 @@ pub(crate) fn procedure(check: &Check, finding: &Finding) -> Procedure {
 
 /// The same for a checkout. NODE009 refuses only to choose the time of a restart, which the user does with the commit.
 pub(crate) fn repo_procedure(check: &Check, finding: &Finding) -> Procedure {
-    procedure_of(finding, |it| if check.code == "NODE009" { is_allowed(it) } else { may_apply(check, finding, it) })
+    procedure_of(finding, |it| if check.code == "NODE009" { it.may_be_applied() } else { may_apply(check, finding, it) })
 }
 
-fn procedure_of(finding: &Finding, may_apply: impl Fn(&Operation) -> bool) -> Procedure {
+fn procedure_of(finding: &Finding, may_apply: impl Fn(&Command) -> bool) -> Procedure {
     let remedy = &finding.remedy;
     let has_cause =
         remedy.fix == FixKind::Guided && !remedy.is_open && finding.explanation.confidence > Confidence::Low;
     Procedure::new(&remedy.current_steps(), |command| {
-        let answered = command.clone().filled(|name| example(name).map(str::to_owned));
-        has_cause
-            && command.restores().is_none()
-            && answered.placeholders().is_empty()
-            && answered.operations().iter().all(&may_apply)
+        // `--set` takes no name with a space.
+        let can_be_answered = command.placeholders().iter().all(|name| !name.contains(' '));
+        has_cause && command.restores().is_none() && can_be_answered && may_apply(command)
     })
 }
 
 /// The patch that rolls back the trigger and the steps that complete it, if `fix` may apply them all.
 pub(crate) fn rollback_steps(finding: &Finding) -> Option<(Recorded, Vec<RemedyStep>)> {
-    let procedure = Procedure::new(&finding.remedy.current_steps(), |it| it.operations().iter().all(may_restore));
+    let procedure = Procedure::new(&finding.remedy.current_steps(), Command::may_be_applied);
     let mut rest = procedure.steps().skip_while(|it| it.command.restores().is_none()).cloned();
     let steps: Vec<RemedyStep> = rest.next().into_iter().chain(rest.take_while(|it| it.completes)).collect();
     let recorded = steps.first()?.command.restores()?;
     steps.iter().all(|it| !it.is_manual).then_some((recorded, steps))
 }
 
-/// A value that shows whether a command is allowed before the user has answered. `--set` takes no name with a space.
-fn example(name: &str) -> Option<&'static str> {
-    (!name.contains(' ')).then_some(if name == "quota-type" { "max_bytes" } else { "3" })
-}
-
-fn may_apply(check: &Check, finding: &Finding, operation: &Operation) -> bool {
-    match operation {
+fn may_apply(check: &Check, finding: &Finding, command: &Command) -> bool {
+    command.operations().iter().all(|operation| match operation {
         // An application's pod is restarted only if its volume is unusable.
         Operation::Restart(pod) if check.code == "CSI024" && pod.resource == Resource::Pod => {
             finding.objects.iter().any(|it| it.namespace == pod.ns && it.name == pod.name)
         }
-        _ if !is_allowed(operation) => false,
+        _ if !command.may_be_applied() => false,
         // No plan of a check guards a StorageClass.
         Operation::Recreate(..) => true,
         // The plan of NODE009 is for a container that was killed, and it restarts mgrs too.
@@ -105,7 +97,7 @@ fn may_apply(check: &Check, finding: &Finding, operation: &Operation) -> bool {
             target.resource == Resource::CephCluster && finding.objects.iter().all(|it| it.kind != "Pod")
         }
         _ => !OWN_GUARDS.contains(&check.code) || finding.has_reason,
-    }
+    })
 }
 
 /// Whether `fix` can apply a remedy, given answers to its questions.
@@ -166,7 +158,7 @@ pub(crate) fn resolve(procedure: &Procedure, answers: &Answers) -> Option<Resolv
 
 /// The question about a placeholder that has no answer, or one that is not allowed.
 fn unanswered(command: &Command, answered: &Command, answers: &Answers) -> Option<Resolved> {
-    let refused = || command.placeholders().pop().filter(|_| !answered.operations().iter().all(is_allowed));
+    let refused = || command.placeholders().pop().filter(|_| !answered.may_be_applied());
     let name = answered.placeholders().into_iter().next().or_else(refused)?;
     let resolved = if answers.contains_key(&name) { Resolved::Invalid } else { Resolved::Ask };
     Some(resolved(Question::Value { name, command: command.text.clone() }))

@@ -1,6 +1,5 @@
 //! A command of a remedy with its declaration, as programs read it.
 
-use rookdoctor_knowledge::hazard::Hazard;
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -50,14 +49,13 @@ impl From<&Command> for Step {
             RunsOn::Host(host) => (Location::Host, Some(sentence(host))),
             RunsOn::ExternalCeph => (Location::ExternalCeph, None),
         };
+        let warnings = command.doubt().into_iter().chain(command.hazard().map(|it| it.text())).map(|it| it.english());
+        let conditions = Vec::from_iter(command.precondition.iter().cloned().chain(warnings).map(sentence));
         let declaration = Declaration {
             effect: command.effect,
             runs_on,
             host,
-            precondition: match (command.precondition.as_ref().map(sentence), command.hazard().map(Hazard::text)) {
-                (Some(precondition), Some(hazard)) => Some(format!("{precondition}; {}", hazard.english())),
-                (precondition, hazard) => precondition.or(hazard.map(|it| it.english())),
-            },
+            precondition: (!conditions.is_empty()).then(|| conditions.join("; ")),
             note: command.note.as_ref().map(sentence),
         };
         Self { command: clean(&command.text, clean::COMMAND), declaration }
@@ -73,13 +71,6 @@ impl Step {
 }
 
 impl Declaration {
-    /// The type is part of the released API, and can get no field for the hazard.
-    pub(crate) fn has_hazard(&self) -> bool {
-        self.precondition
-            .as_ref()
-            .is_some_and(|it| Hazard::ALL.iter().any(|hazard| it.ends_with(hazard.text().template)))
-    }
-
     /// A precondition or a note may name a command, too.
     pub(crate) fn aim(&mut self, aim: &Aim) {
         for text in self.precondition.iter_mut().chain(&mut self.note) {

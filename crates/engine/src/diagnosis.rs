@@ -3,8 +3,6 @@
 mod alike;
 mod answer;
 mod asked;
-
-mod ceph_shell;
 mod clusters;
 mod covered;
 pub mod decisions;
@@ -17,7 +15,6 @@ mod rounds;
 
 mod stated;
 mod without_kubernetes;
-mod without_rook;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
@@ -27,13 +24,13 @@ use std::time::Duration;
 use futures::future::{join, join_all};
 use jiff::Timestamp;
 
+use crate::actions;
 use crate::causes;
 use crate::check::{Check, Confidence, Finding, FixKind, Place, Severity};
 use crate::configuration::{Comparison, Configuration};
 use crate::degraded::{Degraded, degraded};
 use crate::facts::pieces::Pieces;
 use crate::facts::{Cluster, Fact, Facts, Gap, Source, Store, Unknown, Why};
-use crate::hazards;
 use crate::knowledge;
 use crate::objects::rook::CephCluster;
 use crate::overview::{Listing, Overview};
@@ -339,20 +336,13 @@ fn link(facts: &Facts<'_>, findings: &mut [Placed], outcomes: &[Outcome], analys
     causes::link_with(facts, findings, outcomes, &leads);
 }
 
-/// Fits the remedies to this cluster, states the doubts, and redacts.
+/// Fits the remedies to this cluster and checks their actions, states the doubts, and redacts.
 fn present(facts: &Facts<'_>, findings: &mut [Placed], outcomes: &[Outcome], scope: &Scope, rook: Option<&str>) {
     for Placed { finding: Finding { remedy, .. }, .. } in findings.iter_mut() {
         if !scope.as_written {
             reading::drop_redundant_steps(facts, remedy);
         }
-        ceph_shell::adapt(facts, remedy);
-        // A remedy with no command is not guided.
-        if remedy.fix == FixKind::Guided && remedy.commands.is_empty() {
-            remedy.fix = FixKind::Advice;
-        }
-        if let Some(cluster) = facts.cluster().ok().filter(|cluster| cluster.without_rook) {
-            *remedy = without_rook::adapted(remedy.clone(), cluster);
-        }
+        actions::choose_shell(facts, remedy);
     }
     if !scope.as_written {
         explain::doubts(findings, outcomes);
@@ -364,11 +354,16 @@ fn present(facts: &Facts<'_>, findings: &mut [Placed], outcomes: &[Outcome], sco
             not_ruled_out.clear();
         } else if finding.severity > Severity::Info {
             hosts::adapt(facts, finding);
+        }
+        // From here on, nothing reads the text of a remedy.
+        actions::check(facts, &mut finding.remedy);
+        if finding.severity > Severity::Info && !facts.is_without_kubernetes() {
             owners.annotate(&mut finding.remedy);
         }
-        hazards::review(facts, &mut finding.remedy, |it| {
-            crate::changes::safe_previous_template(facts, &it.ns, &it.name).ok()?.cloned()
-        });
+        // A remedy with no command is not guided.
+        if finding.remedy.fix == FixKind::Guided && finding.remedy.steps.is_empty() {
+            finding.remedy.fix = FixKind::Advice;
+        }
         // Logs and messages were redacted when they were read. Evidence also quotes fields, such as arguments and settings.
         finding.evidence.iter_mut().for_each(|it| redact::string(&mut it.excerpt));
     }

@@ -1,16 +1,16 @@
-//! The hazards of a remedy's commands on this cluster: raising a pool's size has none, and restarting the operator may have one.
+//! The state that decides the hazards of an action: raising a pool's size has none, and restarting the operator may have one.
 //!
-//! Where the current value is not at hand, the command keeps its hazard.
+//! Where the current value is not at hand, the action keeps its hazard.
 
 use serde_json::{Value, json};
 
+use crate::action::Write;
 use crate::check::Remedy;
 use crate::checks::common::inspections::is_unavailable;
-use crate::checks::common::operator::OPERATOR;
 use crate::facts::{Facts, Gap, kinds};
-use crate::hazard::{Hazard, Replaced};
+use crate::hazard::Replaced;
 use crate::objects::rook::{CephCluster, Storage};
-use crate::operation::{CephChange, Edit, Operation, Resource, Target};
+use crate::operation::{CephChange, Operation, Resource, Target};
 use crate::overview::devices;
 use crate::products::charts::split_image;
 use crate::products::version::{image_version, parse_version};
@@ -18,27 +18,11 @@ use crate::shell::Command;
 
 const CEPH_IMAGE: [&str; 3] = ["spec", "cephVersion", "image"];
 
-pub(crate) fn review(facts: &Facts<'_>, remedy: &mut Remedy, previous_template: impl Fn(&Target) -> Option<Value>) {
-    remedy.edit_steps(|steps| {
-        for step in steps.iter_mut() {
-            let compared = match step.operations() {
-                [] => step.clone(),
-                _ => step.clone().compared_with(&|replaced| match replaced {
-                    Replaced::Template(target) => previous_template(target),
-                    _ => current(facts, step, replaced),
-                }),
-            };
-            let creates_osds = starts_reconcile(step) && has_blank_disks(facts);
-            *step = if creates_osds { compared.with_hazard(Hazard::NewOsds) } else { compared };
-        }
-    });
-}
-
-fn current(facts: &Facts<'_>, step: &Command, replaced: Replaced<'_>) -> Option<Value> {
+pub(crate) fn current(facts: &Facts<'_>, step: &Command, replaced: Replaced<'_>) -> Option<Value> {
     match replaced {
         Replaced::Field(_, path) if path == CEPH_IMAGE => running_image(facts, step).cloned(),
         Replaced::Field(target, path) => Some(effective(facts, path, &field(facts, target, path)?)),
-
+        Replaced::Template(it) => crate::changes::safe_previous_template(facts, &it.ns, &it.name).ok()?.cloned(),
         Replaced::Ceph(CephChange::Pool { pool, field, .. }) => pool_field(facts, pool, field),
         Replaced::Ceph(CephChange::Config { section, name, .. }) => {
             let mut options = facts.ceph_options().ok()?.iter();
@@ -102,30 +86,17 @@ pub fn is_running(image: &str, cluster: &CephCluster) -> bool {
     is_of_mons || (image == cluster.status.version.image && image_version(image).is_none_or(|it| Some(it) >= newest))
 }
 
-fn starts_reconcile(step: &Command) -> bool {
-    if step.operations().is_empty() {
-        let is_target = |word: &str| word.starts_with("cephcluster") || word.contains(OPERATOR);
-        return !step.only_reads() && !step.text.contains(" exec ") && step.text.split(' ').any(is_target);
-    }
-    step.operations().iter().any(|operation| match operation {
-        Operation::Edit(_, Edit::Scale(0)) => false,
-        Operation::Edit(target, _) | Operation::Restart(target) | Operation::RollBack(target) => {
-            target.resource == Resource::CephCluster || target.name.starts_with(OPERATOR)
-        }
-        Operation::Create(..) | Operation::Recreate(..) | Operation::Ceph(_) => false,
-    })
-}
-
 /// A disk that could not be read may be blank.
-fn has_blank_disks(facts: &Facts<'_>) -> bool {
+pub(crate) fn has_blank_disks(facts: &Facts<'_>) -> bool {
     facts.ceph_cluster().is_ok_and(|it| takes_blank_disks(&it.spec.storage))
         && devices::blank(facts)
             .is_ok_and(|(blank, gaps)| !blank.is_empty() || gaps.iter().any(|it| !is_unavailable(&it.why)))
 }
 
 /// Requests the reads that show blank disks, if a step of the remedy could turn them into OSDs.
-pub(crate) fn read_disks(facts: &Facts<'_>, remedy: impl FnOnce() -> Remedy) -> Result<(), Gap> {
-    if takes_blank_disks(&facts.ceph_cluster()?.spec.storage) && remedy().steps.iter().any(starts_reconcile) {
+pub(crate) fn read_disks(facts: &Facts<'_>, remedy: &Remedy) -> Result<(), Gap> {
+    let starts_reconcile = remedy.steps.iter().flat_map(Command::writes).any(Write::starts_reconcile);
+    if starts_reconcile && takes_blank_disks(&facts.ceph_cluster()?.spec.storage) {
         // Without a quorum the OSDs' metadata would wait for its timeout.
         facts.ceph_status()?;
         devices::blank(facts)?;
@@ -142,21 +113,4 @@ pub fn takes_blank_disks(storage: &Storage) -> bool {
             .nodes
             .iter()
             .any(|node| by_filter(node.use_all_devices, &node.device_filter, &node.device_path_filter))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_command_without_operations_can_start_a_reconcile() {
-        for (text, expected) in [
-            ("edit cephcluster rook-ceph", true),
-            ("delete pod -l app=rook-ceph-operator", true),
-            ("exec deploy/rook-ceph-operator -- rm /tmp/lock", false),
-            ("edit cephblockpool replicapool", false),
-        ] {
-            assert_eq!(starts_reconcile(&Command::changes(format!("kubectl -n rook-ceph {text}"))), expected, "{text}");
-        }
-    }
 }

@@ -29,6 +29,8 @@
 //! - [`timeline`]: what happened, in order, for `--timeline`.
 //! - [`suppress`]: accepted findings, from a file or from the cluster.
 
+#[doc(hidden)]
+pub mod actions;
 pub mod activity;
 pub mod causes;
 mod changes;
@@ -58,4 +60,4 @@ pub mod vitals;
 #[doc(hidden)]
 pub use changes::{recent_changes, safe_previous_template};
 use rookdoctor_facts::{clean, facts, json_text, objects, products, redact};
-use rookdoctor_knowledge::{hazard, knowledge, lang, operation, plural, say, shell, state};
+use rookdoctor_knowledge::{action, hazard, knowledge, lang, operation, plural, say, shell, state};

@@ -50,7 +50,7 @@ use std::collections::BTreeSet;
 use crate::check::confidence::is_looked_for;
 use crate::check::{Area, Check, Confidence, Evidence, Finding, FixKind, RuledOut, Severity, Support};
 use crate::facts::{Fact, Facts, Gap, both};
-use crate::hazards;
+use crate::actions;
 use crate::needs;
 use crate::reads::Reads;
 use crate::shell::Command;
@@ -151,7 +151,7 @@ pub fn wants(facts: &Facts<'_>, findings: &[Found], ends: &mut [Option<Depth>]) 
                 found.best().write(facts, &mut finding);
                 finding.remedy
             };
-            both(found.best().looked(facts, finding), hazards::read_disks(facts, explained))
+            both(found.best().looked(facts, finding), actions::read(facts, &explained()))
         });
         match read {
             Err(Gap::Wanted(wanted)) => wants.extend(wanted),
@@ -168,7 +168,7 @@ pub fn wants(facts: &Facts<'_>, findings: &[Found], ends: &mut [Option<Depth>]) 
     }
     wants.extend(reads.wanted);
     for (_, finding) in findings.iter().filter(|(_, it)| it.severity > Severity::Info) {
-        if let Err(Gap::Wanted(wanted)) = hazards::read_disks(facts, || finding.remedy.clone()) {
+        if let Err(Gap::Wanted(wanted)) = actions::read(facts, &finding.remedy) {
             wants.extend(wanted);
         }
     }

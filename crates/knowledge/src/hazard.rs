@@ -2,15 +2,17 @@
 
 mod safeguards;
 
+use serde::Deserialize;
 use serde_json::Value;
 
 pub use self::safeguards::{Safeguard, of_field};
 use crate::lang::Text;
-use crate::operation::{CephChange, Edit, Operation, Target};
+use crate::operation::{CephChange, Target};
 use crate::say;
 
 /// From the worst to the mildest.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Deserialize)]
+#[serde(rename_all = "kebab-case")]
 #[non_exhaustive]
 pub enum Hazard {
     LoseData,
@@ -74,36 +76,6 @@ pub enum Replaced<'o> {
 /// Looks up a current value: null if it is not set, `None` if it is not known.
 pub type Current<'c> = &'c dyn Fn(Replaced<'_>) -> Option<Value>;
 
-/// The worst hazard of a command that changes something.
-pub(crate) fn of_command(operations: &[Operation], current: Current<'_>) -> Option<Hazard> {
-    match operations {
-        [] => Some(Hazard::Unlisted),
-        _ => operations.iter().filter_map(|it| of_operation(it, current)).min(),
-    }
-}
-
-fn of_operation(operation: &Operation, current: Current<'_>) -> Option<Hazard> {
-    let of_edit = |target: &Target, edit: &Edit| {
-        let fields = edit.fields().into_iter();
-        fields.filter_map(|(path, new)| of_field(&path, current(Replaced::Field(target, &path)).as_ref(), new)).min()
-    };
-    match operation {
-        Operation::Ceph(change) => of_ceph(change, current(Replaced::Ceph(change)).as_ref()),
-        Operation::Edit(target, Edit::Scale(0)) => is_daemon(&target.name).then_some(Hazard::LowerRedundancy),
-        Operation::Edit(_, Edit::Untaint { key, .. }) => key.ends_with("/out-of-service").then_some(Hazard::Unfence),
-        Operation::Edit(target, Edit::Container { patch, .. }) if patch.get("image").is_some() => {
-            is_daemon(&target.name).then_some(Hazard::Downgrade)
-        }
-        Operation::Edit(target, edit) => of_edit(target, edit),
-        Operation::Recreate(target, patch) => of_edit(target, &Edit::Merge(patch.clone())),
-        Operation::RollBack(target) => {
-            (is_daemon(&target.name) && current(Replaced::Template(target)).is_none()).then_some(Hazard::Downgrade)
-        }
-        Operation::Create(_, object) => object.get("roleRef").map(|_| Hazard::LoosenSecurity),
-        Operation::Restart(_) => None,
-    }
-}
-
 /// Whether a Deployment is that of a Ceph daemon.
 pub fn is_daemon(name: &str) -> bool {
     let kind = name.strip_prefix("rook-ceph-").and_then(|it| it.split('-').next());
@@ -124,39 +96,5 @@ pub fn of_ceph(change: &CephChange, current: Option<&Value>) -> Option<Hazard> {
         Unblock { .. } => Some(Hazard::Unfence),
         ArchiveCrash(_) | CreateSubvolumeGroup { .. } => Some(Hazard::Irreversible),
         Quota { .. } | Application { .. } | MarkIn(_) | Joinable(_) | FailMgr => None,
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::Hazard::*;
-    use crate::shell::Command;
-
-    #[test]
-    fn hazard_depends_on_the_direction() {
-        let patch = |json: &str| format!("kubectl -n a patch cephcluster c --type merge -p '{{\"spec\":{json}}}'");
-        for (command, current, hazard) in [
-            ("ceph osd pool set p size 2".to_owned(), "3", Some(LowerRedundancy)),
-            ("ceph osd pool set p size 3".to_owned(), "2", None),
-            ("ceph osd pool set p target_size_bytes 0".to_owned(), "2", None),
-            ("ceph osd set-full-ratio 0.97".to_owned(), "0.95", Some(FillOsds)),
-            ("ceph osd set-full-ratio 0.95".to_owned(), "0.1", None),
-            ("ceph config set global auth_client_required none".to_owned(), "cephx", Some(LoosenSecurity)),
-            ("ceph config set global auth_client_required cephx".to_owned(), "none", None),
-            ("ceph config rm global ms_cluster_mode".to_owned(), "secure", Some(LoosenSecurity)),
-            (patch(r#"{"mon":{"allowMultiplePerNode":true}}"#), "false", Some(LowerRedundancy)),
-            (patch(r#"{"mon":{"allowMultiplePerNode":false}}"#), "true", None),
-            (patch(r#"{"cleanupPolicy":{"confirmation":""}}"#), "yes-really-destroy-data", None),
-        ] {
-            let compared = Command::changes(&command).compared_with(&|_| Some(current.into()));
-            assert_eq!(compared.hazard(), hazard, "{command}");
-        }
-    }
-
-    #[test]
-    fn write_that_is_not_understood_is_a_comment() {
-        for command in ["kubectl -n a scale deployment -l app=rook-ceph-osd --replicas=0", "ceph balancer mode upmap"] {
-            assert_eq!(Command::changes(command).line(), format!("# this is not known to be safe: {command}"));
-        }
     }
 }

@@ -15,6 +15,7 @@ mod rank;
 mod refusals;
 mod refutation;
 mod releases;
+mod risky;
 mod run;
 mod site;
 mod validate;
@@ -302,8 +303,9 @@ impl Knowledge {
         let of_faults = self.faults.iter().flat_map(|fault| [&fault.means, &fault.cure]);
         let of_settings = self.settings.iter().map(|setting| &setting.value);
         let of_choices = self.options.iter().flat_map(Choice::sentences);
-        let of_failures = self.failures.iter().flat_map(Failure::sentences);
-        of_messages.chain(of_failures).chain(of_objects).chain(of_faults).chain(of_settings).chain(of_choices)
+        let of_failures = self.failures.iter().flat_map(|failure| [&failure.means, &failure.cure]);
+        let all = of_messages.chain(of_failures).chain(of_objects).chain(of_faults).chain(of_settings);
+        all.chain(of_choices).flat_map(Sentence::parts)
     }
 
     /// The commands of every fact.

@@ -6,6 +6,7 @@
 pub mod catalogue;
 mod cause;
 pub mod page;
+mod risky;
 
 use std::env;
 use std::fmt;

@@ -6,13 +6,15 @@
 //!
 //! - `embedded`: the compressed facts and translations.
 //! - [`lang`]: messages with their arguments, and the catalogue of each language.
-//! - [`operation`]: the commands of remedies as typed operations.
+//! - [`action`]: the catalog of the changes that may be printed as runnable, their check, and their command lines.
+//! - [`operation`]: the actions that `fix` applies, as its plans take them.
 //! - [`hazard`]: the harm that a command can do, for printed commands and plans alike.
 //! - [`shell`]: printed commands: what each declares (effect, host, precondition), and how a shell takes them.
 //! - [`procedure`]: the steps of a remedy in branches, each taken whole or not at all.
 //! - [`state`]: what is true of a healthy cluster, and the dependencies between those states.
 //! - [`knowledge`]: what messages of the products mean, which controller creates an object, where a field is set; in YAML files.
 
+pub mod action;
 mod embedded;
 pub mod hazard;
 pub mod knowledge;

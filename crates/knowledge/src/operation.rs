@@ -1,17 +1,11 @@
-//! The commands of remedies as typed operations.
-//!
-//! This is the only place that parses command text: a fact's when it is loaded, a check's when it is built. Names and values are
-//! filled into the parsed operation, so none of them can change what kind of operation it is. Being understood does not make a
-//! command safe: `fix` has an allowlist.
+//! The writes that `fix` applies, as its plans take them. They come from the actions of a remedy.
 
 pub mod allowlist;
 mod ceph;
-mod kubectl;
 
 use serde_json::Value;
 
 pub use self::ceph::CephChange;
-pub(crate) use self::kubectl::json;
 
 /// The kinds of object that an operation can name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -111,25 +105,6 @@ impl Operation {
                 | Self::Ceph(CephChange::Flag { set: false, .. } | CephChange::MarkIn(_) | CephChange::Joinable(_))
         )
     }
-
-    /// Replaces the placeholders in its names and values.
-    pub(crate) fn fill(&mut self, fill: &dyn Fn(&str) -> String) {
-        let (target, strings, json) = match self {
-            Self::Ceph(change) => (None, change.arguments(), None),
-            Self::Restart(target) | Self::RollBack(target) => (Some(target), vec![], None),
-            Self::Create(target, json) | Self::Recreate(target, json) => (Some(target), vec![], Some(json)),
-            Self::Edit(target, edit) => match edit {
-                Edit::Scale(_) | Edit::Cordon(_) => (Some(target), vec![], None),
-                Edit::Untaint { key, effect } => (Some(target), vec![key, effect], None),
-                Edit::Merge(json) | Edit::JsonPatch(json) => (Some(target), vec![], Some(json)),
-                Edit::Container { name, patch } => (Some(target), vec![name], Some(patch)),
-            },
-        };
-        for string in target.into_iter().flat_map(|it| [&mut it.ns, &mut it.name]).chain(strings) {
-            *string = fill(string);
-        }
-        json.into_iter().for_each(|json| fill_json(json, fill));
-    }
 }
 
 impl Edit {
@@ -175,20 +150,33 @@ fn leaves(path: Vec<String>, patch: &Value) -> Vec<(Vec<String>, &Value)> {
     }
 }
 
-/// The object of a `kubectl edit`, which is no operation: only a person can run it.
+/// The object of a `kubectl edit`. The program itself asks a command for its writes.
 pub fn opened_in_editor(line: &str) -> Option<Target> {
-    kubectl::edited(&line.strip_prefix("kubectl ")?.split(' ').collect::<Vec<_>>())
+    crate::action::edited(line)?.target()
 }
 
 /// The prefix of a JSON string that stands for an unquoted placeholder, as in `{"count":<number>}`.
-const UNQUOTED: &str = "unquoted ";
+pub(crate) const UNQUOTED: &str = "unquoted ";
+
+/// The value of a patch that stands for a number which the user gives.
+pub fn number_placeholder(name: &str) -> Value {
+    format!("{UNQUOTED}<{name}>").into()
+}
+
+/// A patch as JSON, with such placeholders as they are written.
+pub(crate) fn unquoted_placeholders(patch: &Value) -> String {
+    let text = patch.to_string();
+    let mut parts = text.split(&format!("\":\"{UNQUOTED}")).map(str::to_owned).collect::<Vec<_>>();
+    parts.iter_mut().skip(1).for_each(|part| *part = part.replacen('"', "", 1));
+    parts.join("\":")
+}
 
 /// A value of a patch as it is written in YAML or JSON.
 pub fn displayed(value: &Value) -> String {
     value.as_str().and_then(|it| it.strip_prefix(UNQUOTED)).map_or_else(|| value.to_string(), str::to_owned)
 }
 
-fn fill_json(json: &mut Value, fill: &dyn Fn(&str) -> String) {
+pub(crate) fn fill_json(json: &mut Value, fill: &dyn Fn(&str) -> String) {
     match json {
         Value::String(text) => {
             let text = fill(text);
@@ -204,49 +192,4 @@ fn fill_json(json: &mut Value, fill: &dyn Fn(&str) -> String) {
         }
         _ => {}
     }
-}
-
-/// The operations of a command line, which may join several with `&&`. `None` unless all of it is understood.
-pub(crate) fn parse(line: &str) -> Option<Vec<Operation>> {
-    if line.contains(['$', '`', '\n']) {
-        return None;
-    }
-    let words = shlex::split(line)?;
-    let words: Vec<&str> = words.iter().map(String::as_str).collect();
-    if let Some(operation) = kubectl::pipeline(&words) {
-        return Some(vec![operation]);
-    }
-    if words.iter().any(|word| ["|", "||", ">", ">>", "<", "&"].contains(word) || word.ends_with(';')) {
-        return None;
-    }
-    let mut operations = Vec::new();
-    for command in words.split(|word| *word == "&&") {
-        match command {
-            [
-                "kubectl",
-                "-n",
-                _,
-                "exec",
-                "deploy/rook-ceph-operator" | "deploy/rook-ceph-tools",
-                "--",
-                "ceph",
-                rest @ ..,
-            ]
-            | ["ceph", rest @ ..] => {
-                let rest: Vec<&str> = rest.iter().copied().filter(|word| !word.starts_with("--conf=")).collect();
-                // The plan has this as a guard.
-                if !rest.starts_with(&["osd", "ok-to-stop"]) {
-                    operations.push(Operation::Ceph(CephChange::parse(&rest)?));
-                }
-            }
-            ["kubectl", "-n", ns, "delete", "pod", pods @ ..] => {
-                for pod in pods {
-                    operations.push(kubectl::parse(&["-n", ns, "delete", "pod", pod])?);
-                }
-            }
-            ["kubectl", rest @ ..] => operations.push(kubectl::parse(rest)?),
-            _ => return None,
-        }
-    }
-    Some(operations)
 }

@@ -5,8 +5,8 @@ pub(crate) mod placeholder;
 
 use std::fmt;
 
-pub(crate) use command::{AFTER_THAT, Order};
-pub use command::{Command, Effect, Recorded, RunsOn, lines, lines_in};
+pub(crate) use command::{AFTER_THAT, Body, Order};
+pub use command::{Command, Effect, Platform, Recorded, RunsOn, lines, lines_in};
 
 /// A word as a shell takes it.
 pub fn quoted(word: &str) -> String {

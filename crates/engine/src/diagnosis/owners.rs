@@ -2,11 +2,12 @@
 
 use serde_json::{Value, json};
 
+use crate::action::Object;
 use crate::check::{Remedy, Text};
 use crate::facts::{Facts, Kind, kinds};
 use crate::lang::{Arg, listed};
 use crate::objects::kube::Meta;
-use crate::operation::{CephChange, Edit, Operation, Resource, Target, opened_in_editor};
+use crate::operation::{CephChange, Edit, Operation, Resource, Target};
 use crate::products::charts::{self, Chart};
 use crate::products::gitops::{Owner, Tool};
 use crate::products::version::Version;
@@ -36,7 +37,7 @@ impl<'f, 's> Owners<'f, 's> {
     }
 
     fn of_step(&self, step: &Command) -> Option<Text> {
-        if let Some(target) = opened_in_editor(&step.text) {
+        if let Some(target) = step.edited().and_then(Object::target) {
             return self.note(&target, None);
         }
         step.operations().iter().find_map(|operation| match operation {

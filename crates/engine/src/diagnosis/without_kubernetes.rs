@@ -3,9 +3,8 @@
 use super::Outcome;
 use crate::check::{Finding, Place, Remedy, Text};
 use crate::facts::Fact;
-use crate::lang::phrase;
 use crate::say;
-use crate::shell::{Command, RunsOn, quoted};
+use crate::shell::{Command, Platform, RunsOn, quoted};
 
 const WORDS: [&str; 15] = [
     "pod",
@@ -35,16 +34,16 @@ pub(super) fn drop_gaps(outcomes: &mut [Outcome]) {
     outcomes.iter_mut().for_each(|it| it.blind.retain(|gap| matches!(gap.fact, Fact::Ceph { .. })));
 }
 
-/// A fix ends before its first part that needs Kubernetes, since what follows may rely on that.
+/// Advice that needs Kubernetes is replaced whole, with its changes: a part of it may lack its warnings.
 pub(super) fn adapt(Finding { remedy, at, evidence, .. }: &mut Finding) {
-    let summary = remedy.summary.english();
-    let is_cut = names_kubernetes(&summary);
+    if names_kubernetes(&remedy.summary.english()) && remedy.summary.remove_risky() {
+        remedy.edit_steps(|steps| steps.retain(Command::only_reads));
+    }
+    let is_cut = names_kubernetes(&remedy.summary.english());
     remedy.edit_steps(|steps| {
         let mut is_whole = !is_cut;
         steps.retain(|step| {
-            let applies = !step.text.contains("kubectl")
-                && !step.text.contains("/rook")
-                && !step.precondition.as_deref().is_some_and(names_kubernetes);
+            let applies = step.platform() == Platform::Any;
             is_whole &= applies || step.only_reads();
             applies && (is_whole || step.only_reads())
         });
@@ -56,14 +55,12 @@ pub(super) fn adapt(Finding { remedy, at, evidence, .. }: &mut Finding) {
         steps.extend(at.iter().find_map(journal).filter(|_| is_cut));
     });
     if is_cut {
-        let kept = Vec::from_iter(summary.split(". ").take_while(|it| !names_kubernetes(it))).join(". ");
         let by_code = evidence
             .iter()
             .filter(|it| it.source().is_ceph())
             .flat_map(|it| it.excerpt.split([' ', ':']))
             .find_map(fix_of_code);
         let summary = match by_code {
-            _ if !kept.is_empty() => phrase(&kept),
             Some(fix) => fix,
             None if at.is_empty() => say!("correct what the evidence names; no steps are known for plain hosts"),
             None => say!("check the host, the unit and the journal of each daemon that is named"),

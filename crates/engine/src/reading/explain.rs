@@ -4,17 +4,18 @@ use super::candidate::{Candidate, Cause, Specificity};
 
 use super::of_message::PERMISSION_DENIED;
 use super::{Analysis, only_looks};
+use crate::action::{Object, Write};
 use crate::check::{Alternative, Confidence, Evidence, Explanation, Finding, Remedy, RuledOut, Severity};
-use crate::checks::common::commands::ceph_command;
+use crate::checks::common::commands::{ceph, cluster_object};
 use crate::checks::common::known::{NOT_SET, remedy_by};
 use crate::checks::common::refusal::refusal;
 use crate::checks::node::pasted_error;
 use crate::facts::{Cluster, Facts};
 use crate::knowledge::{Change, Subject};
 use crate::lang::Text;
-
+use crate::operation::CephChange;
 use crate::say;
-use crate::shell::{Command, quoted};
+use crate::shell::Command;
 
 /// At most this many alternatives are kept, and as many causes that were ruled out.
 const KEPT: usize = 3;
@@ -194,22 +195,13 @@ impl Remedy {
 
 /// The command that applies a change.
 fn by_hand(cluster: &Cluster, change: &Change) -> Option<Command> {
-    let patch = |ns: &str, what: &str| {
-        let patch = quoted(&change.merge_patch().to_string());
-        // The operator restarts the daemons whose settings change.
-        Command::disrupts(format!("kubectl -n {ns} patch {what} --type merge -p {patch}"))
-    };
+    let patch = |object| Some(Write::patch(object, change.merge_patch()).into());
     match &change.subject {
-        Subject::CephCluster => Some(patch(&cluster.ns, &format!("cephcluster {}", cluster.name))),
-        Subject::Named { kind, name } if kind == "ConfigMap" => {
-            Some(patch(&cluster.operator_ns, &format!("configmap {name}")))
-        }
+        Subject::CephCluster => patch(cluster_object(cluster)),
+        Subject::Named { kind, name } if kind == "ConfigMap" => patch(Object::new(kind, &cluster.operator_ns, name)),
         Subject::Setting => {
-            let value = change.value.as_deref()?;
-            Some(Command::changes(ceph_command(
-                cluster,
-                &format!("config set global {} {}", change.field(), quoted(value)),
-            )))
+            let (name, value) = (change.field().to_string(), Some(change.value.clone()?));
+            Some(ceph(cluster, CephChange::Config { section: "global".into(), name, value }))
         }
         _ => None,
     }

@@ -4,12 +4,12 @@ use super::changes::has_word;
 use crate::check::{Finding, Remedy, Text};
 use crate::checks::common::options::removal;
 use crate::facts::Facts;
-use crate::operation::{Operation, Resource, opened_in_editor};
+use crate::operation::{Operation, Resource};
 use crate::say;
 use crate::shell::Command;
 
 pub(crate) fn narrow_to_origin(facts: &Facts<'_>, finding: &mut Finding) {
-    let lists_places = finding.remedy.steps.iter().any(|it| opened_in_editor(&it.text).is_some());
+    let lists_places = finding.remedy.steps.iter().any(|it| it.edited().is_some());
     if let Some((summary, steps)) = lists_places.then(|| at_origin(facts, finding)).flatten() {
         let restarts = finding.remedy.steps.iter().filter(|it| matches!(it.operations(), [Operation::Restart(_)]));
         finding.remedy = Remedy::guided(summary).steps(steps).steps(restarts.cloned().map(Command::after_that));
@@ -27,7 +27,7 @@ fn at_origin(facts: &Facts<'_>, Finding { remedy, evidence, .. }: &Finding) -> O
     if has_word(&network["addressRanges"].to_string(), &option.value) {
         // Nothing records the right range.
         let is_of_cluster =
-            |it: &&Command| opened_in_editor(&it.text).is_some_and(|it| it.resource == Resource::CephCluster);
+            |it: &&Command| it.edited().is_some_and(|it| it.is(Resource::CephCluster));
         let place = "spec.network.addressRanges";
         let summary = say!("{} {} is set in {}: correct it there, if it is wrong", option.name, option.value, place);
         return Some((summary, vec![remedy.steps.iter().find(is_of_cluster)?.clone()]));

@@ -11,7 +11,7 @@ use crate::objects::kube::{PersistentVolume, StorageClass};
 use crate::products::ceph_csi::family;
 use crate::shell::Command;
 
-/// The kinds of volume as preconditions name them, in groups of which a volume has one.
+/// The kinds of volume in groups of which a volume has one.
 const KINDS: [&[&str]; 2] = [&["RBD", "CephFS"], &["XFS", "ext4"]];
 
 pub(crate) fn tailor(facts: &Facts<'_>, finding: &mut Finding) {
@@ -38,14 +38,13 @@ pub(crate) fn tailor(facts: &Facts<'_>, finding: &mut Finding) {
             !is_dropped
         });
         for step in steps {
-            *step = step.clone().filled(|name| read.value(name, &step.text));
+            *step = step.clone().filled(|name| read.value(name));
         }
     });
 }
 
 fn is_for_another_kind(step: &Command, kinds: [Option<&str>; 2]) -> bool {
-    let mut clauses = step.precondition.iter().flat_map(|it| it.split(", "));
-    let named = clauses.find_map(|it| it.strip_prefix("for ")?.trim_start_matches("a volume of ").split(' ').next());
+    let named = step.volume();
     KINDS.iter().zip(kinds).any(|(group, kind)| {
         let own = group.iter().find(|it| kind.is_some_and(|kind| it.eq_ignore_ascii_case(kind)));
         named.zip(own).is_some_and(|(named, own)| group.contains(&named) && named != *own)
@@ -62,18 +61,17 @@ struct Read<'r, 's> {
 }
 
 impl Read<'_, '_> {
-    /// A name such as `<image>` means different things, so its command decides.
-    fn value(&self, placeholder: &str, command: &str) -> Option<String> {
+    fn value(&self, placeholder: &str) -> Option<String> {
         let word = |name: &str| self.words.get(name).cloned();
         let attribute = |name: &str| self.volume?.spec.csi.volume_attributes.get(name).cloned();
         match placeholder {
-            "image" if command.contains("rbd ") => attribute("imageName"),
+            "rbd image" => attribute("imageName"),
             "subvolume" => attribute("subvolumeName"),
-            "driver" if command.contains("drivers.csi.ceph.io <driver>") => self.driver.map(str::to_owned),
-            "user" if command.contains("client.<user>") => self.csi_user(),
+            "csi driver" => self.driver.map(str::to_owned),
+            "csi user" => self.csi_user(),
             "node plugin pod" => self.node_plugin(),
             "metadata pool" | "data pool" => self.filesystem_pool(placeholder == "metadata pool"),
-            "installed release" | "release of the image" if command.contains(" kubeovn/") => {
+            "kube-ovn version" => {
                 let [major, minor, patch] = *running(self.facts).ok()?.get(&Product::KubeOvn)?;
                 Some(format!("v{major}.{minor}.{patch}"))
             }

@@ -1,5 +1,7 @@
 //! Ceph CSI, its operator and their charts.
 
+use rookdoctor_knowledge::action::Upgrade;
+
 use crate::shell::quoted;
 
 /// Driver name suffixes: `rook-ceph.rbd.csi.ceph.com`. NVMe-oF was added in Rook 1.19 (ceph-csi-operator
@@ -16,7 +18,7 @@ pub fn family(driver: &str) -> Option<&'static str> {
 pub const MANAGER: &str = "ceph-csi-controller-manager";
 
 /// Release, chart and repository. Rook 1.19.5 marks the Driver resources for a release of this name before there is one.
-const DRIVERS_CHART: &str = "ceph-csi-drivers ceph-csi-drivers --repo https://ceph.github.io/ceph-csi-operator";
+const DRIVERS_CHART: &str = Upgrade::DRIVERS_CHART;
 
 /// The first installation of the chart that creates the Driver resources, their roles and ServiceAccounts from Rook 1.20 on
 /// (Rook: Upgrade/rook-upgrade), with the default driver names of an operator in this namespace.
@@ -47,7 +49,7 @@ pub fn install_named_drivers(operator_ns: &str, rook: &str, existing: &[&str]) -
 
 /// Upgrades that chart and keeps the user's values. It fails where the release does not exist.
 pub fn upgrade_drivers(operator_ns: &str) -> String {
-    format!("helm -n {operator_ns} upgrade {DRIVERS_CHART} --reset-then-reuse-values")
+    Upgrade::DriversChart { ns: operator_ns.into() }.command()
 }
 
 #[cfg(test)]

@@ -1,5 +1,7 @@
 //! Rook.
 
+use rookdoctor_knowledge::action::Upgrade;
+
 use super::version::{Version, minor};
 use crate::lang::Words;
 use crate::say;
@@ -25,42 +27,25 @@ const CSI: &str = "csi-operator.yaml";
 /// The roles that `spec.monitoring.enabled` needs.
 pub const MONITORING_RBAC: &str = "monitoring/rbac.yaml";
 
-/// Applies these manifests of a release (`v1.18.3`), for the namespaces at hand. The CRDs are too large for the annotation
-/// of an ordinary apply.
-pub fn apply(release: &str, ns: &str, operator_ns: &str) -> Vec<String> {
+/// The manifests of a release (`v1.18.3`), below `deploy/examples`.
+pub fn manifests(release: &str) -> impl Iterator<Item = &'static str> {
     let has_csi = minor(release).is_none_or(|release| release >= (1, 18));
-    let files = COMMON.into_iter().chain(has_csi.then_some(CSI));
-    files.map(|file| apply_file(file, release, ns, operator_ns)).collect()
+    COMMON.into_iter().chain(has_csi.then_some(CSI))
 }
 
-/// The same for one file below `deploy/examples`.
+/// The commands that apply them, for the namespaces at hand.
+pub fn apply(release: &str, ns: &str, operator_ns: &str) -> Vec<String> {
+    manifests(release).map(|file| apply_file(file, release, ns, operator_ns)).collect()
+}
+
+/// The same for one file.
 pub fn apply_file(file: &str, release: &str, ns: &str, operator_ns: &str) -> String {
-    let base = format!("https://raw.githubusercontent.com/rook/rook/{release}/deploy/examples");
-    let names = format!("-e 's/: .* # namespace:operator/: {operator_ns}/' -e 's/: .* # namespace:cluster/: {ns}/'");
-    let is_default = ns == "rook-ceph" && operator_ns == ns;
-    let markers = if is_default { "" } else { missing_markers(file, release) };
-    format!("curl -sSf {base}/{file} | sed {markers}{names} | kubectl apply --server-side --force-conflicts -f -")
+    Upgrade::Manifest { file: file.into(), version: release.into(), ns: ns.into(), operator_ns: operator_ns.into() }.command()
 }
 
-/// Expressions for `sed` that add the `# namespace:` markers which a file lacks: `csi-operator.yaml` before v1.19.3, and
-/// `monitoring/rbac.yaml` before 1.13, in which only the ServiceAccount `rook-ceph-system` is in the operator's namespace.
-fn missing_markers(file: &str, release: &str) -> &'static str {
-    let is_before = |fixed| minor(release).is_none_or(|release| release < fixed);
-    match file {
-        CSI if is_before((1, 20)) => "-e 's/ namespace: rook-ceph$/& # namespace:operator/' ",
-        MONITORING_RBAC if is_before((1, 13)) => {
-            "-e '/ name: rook-ceph-system$/{n;s/: rook-ceph$/& # namespace:operator/;}' -e 's/ namespace: rook-ceph$/& # namespace:cluster/' "
-        }
-        _ => "",
-    }
-}
-
-/// Upgrades the chart of the operator. The values that a user set stay, and those that the chart itself had before do
-/// not: `--reuse-values` would keep the old image tag.
+/// Upgrades the chart of the operator.
 pub fn upgrade_chart(release: &str, operator_ns: &str, version: &str) -> String {
-    format!(
-        "helm -n {operator_ns} upgrade {release} rook-ceph --repo https://charts.rook.io/release --version {version} --reset-then-reuse-values"
-    )
+    Upgrade::OperatorChart { release: release.into(), ns: operator_ns.into(), version: version.into() }.command()
 }
 
 /// Upgrades the chart of the CephCluster with this Ceph image. Without one, the chart's default would apply. The value moved

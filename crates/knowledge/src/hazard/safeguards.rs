@@ -30,6 +30,8 @@ enum Safe {
     Enabled,
     /// Any but these.
     NoneOf(&'static [&'static str]),
+    /// Any, unless it sets a number that was 0 or not set.
+    StaysClosed,
     /// Arguments or lines that have each of these words as often as before.
     Keeps(&'static [&'static str]),
 }
@@ -63,6 +65,11 @@ const ALL: &[Safeguard] = &[
         Enabled,
         &[".requiresafereplicasize.", ".managepodbudgets.", "requireshealthypgs.", ".activestandby.", ".mirroring."],
     ),
+    of(LowerRedundancy, UpTo(1.0), &[".replicasperfailuredomain."]),
+    of(StopIo, OneOf(&["true"]), &[".rook_csi_enable_"]),
+    of(LoosenSecurity, StaysClosed, &[".gateway.port."]),
+    of(LoosenSecurity, OneOf(&["false"]), &[".tlsv1_0.", ".tlsv1_1."]),
+    of(LoosenSecurity, NONE, &[".allowusersinnamespaces.", ".ssloptions."]),
     of(Irreversible, NONE, &[".keygeneration.", ".keyrotationpolicy."]),
     of(LoosenSecurity, OneOf(&["false"]), &["insecure", "skipverify", "skip_verify", "disableverify", ".privileged."]),
     of(LoosenSecurity, OneOf(&["cephx", ""]), &[".auth_cluster_required.", ".auth_service_required."]),
@@ -121,6 +128,7 @@ impl Safeguard {
             OneOf(values) => values.contains(&new),
             Enabled => new == "true" || (old == Some("") && new != "false"),
             NoneOf(values) => !values.contains(&new),
+            StaysClosed => ["", "0"].contains(&new) || old.is_some_and(|old| !["", "0"].contains(&old)),
             Keeps(words) => {
                 let count = |text: &str, word: &&str| {
                     text.split(|c: char| !c.is_alphanumeric()).filter(|it| it == word).count()

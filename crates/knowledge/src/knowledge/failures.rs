@@ -72,8 +72,8 @@ pub struct Failure {
     /// The name that a check uses for it, also in finding ids.
     #[serde(default)]
     pub name: String,
-    means: Sentence,
-    cure: Sentence,
+    pub(super) means: Sentence,
+    pub(super) cure: Sentence,
     #[serde(default, deserialize_with = "super::run::deserialize")]
     pub run: Vec<Sentence>,
     /// The field of the pod that it is about.
@@ -133,7 +133,7 @@ impl Failure {
     }
 
     pub(super) fn sentences(&self) -> impl Iterator<Item = &Sentence> {
-        [&self.means, &self.cure].into_iter()
+        [&self.means].into_iter().chain(self.cure.parts())
     }
 }
 

@@ -117,6 +117,11 @@ fn expand(list: &str, item: Value) -> Result<(String, Vec<Value>), String> {
     if list == "faults" {
         fields.insert("fault".to_owned(), id.clone().into());
     }
+    // The released types of the facts can get no field for it.
+    if let Some(risky) = fields.remove("risky") {
+        let cure = fields.remove("cure").ok_or("`risky` needs a `cure`")?;
+        fields.insert("cure".to_owned(), serde_json::json!({"text": cure, "risky": risky}));
+    }
     let values = if list == "messages" { per_pattern(fields)? } else { vec![Value::Object(fields)] };
     Ok((id, values))
 }

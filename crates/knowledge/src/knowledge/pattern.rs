@@ -5,8 +5,10 @@ use std::ops::Range;
 use std::sync::OnceLock;
 
 use regex::bytes::{Captures, Regex, RegexBuilder};
+use serde::de::Error as _;
 use serde::{Deserialize, Deserializer};
 
+use super::risky::Risky;
 use super::run::Declaration;
 use crate::lang::{Arg, Text};
 use crate::shell::placeholder::is_plain;
@@ -164,6 +166,8 @@ pub struct Sentence {
     places: Vec<usize>,
     /// Set if it is a command of a `run` list.
     pub(super) declaration: Option<Box<Declaration>>,
+    /// Set if it is a cure with a further step that can do harm.
+    risky: Option<Box<Risky>>,
 }
 
 impl Sentence {
@@ -188,7 +192,7 @@ impl Sentence {
             }
         }
         template.push_str(rest);
-        Self { template, names, places, declaration: None }
+        Self { template, names, places, declaration: None, risky: None }
     }
 
     /// As the catalogue of a language knows it.
@@ -199,7 +203,13 @@ impl Sentence {
     /// In the language of the reader.
     pub fn text(&'static self, words: &Words) -> Text {
         let arg = |name: &String| Arg::Plain(words.get(name).cloned().unwrap_or_else(|| format!("<{name}>")));
-        Text { template: &self.template, args: self.names.iter().map(arg).collect() }
+        let text = Text { template: &self.template, args: self.names.iter().map(arg).collect() };
+        self.risky.iter().fold(text, |cure, risky| risky.after(cure, words))
+    }
+
+    /// Itself, and the sentences of its risky step.
+    pub(super) fn parts(&self) -> impl Iterator<Item = &Self> {
+        [self].into_iter().chain(self.risky.iter().flat_map(|it| it.sentences()))
     }
 
     /// As it is written, with `{name}` in each place.
@@ -242,7 +252,14 @@ fn is_name(text: &str) -> bool {
 
 impl<'de> Deserialize<'de> for Sentence {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        Ok(Self::new(&String::deserialize(deserializer)?))
+        let (text, risky) = match serde_json::Value::deserialize(deserializer)? {
+            serde_json::Value::Object(mut cure) if cure.contains_key("risky") => {
+                (cure.remove("text").unwrap_or_default(), cure.remove("risky"))
+            }
+            text => (text, None),
+        };
+        let risky = risky.map(Risky::parse).transpose().map_err(D::Error::custom)?;
+        Ok(Self { risky: risky.map(Box::new), ..Self::new(&String::deserialize(text).map_err(D::Error::custom)?) })
     }
 }
 

@@ -4,8 +4,9 @@ use serde::de::Error;
 use serde::{Deserialize, Deserializer};
 
 use super::{Sentence, Words};
-use crate::operation::Operation;
-use crate::shell::{AFTER_THAT, Command, Effect, RunsOn, lines};
+use crate::action::{self, CephShell};
+use crate::hazard::Hazard;
+use crate::shell::{AFTER_THAT, Body, Command, Effect, Order, Platform, RunsOn, lines};
 
 /// The value of `on` for the external Ceph cluster.
 const EXTERNAL_CEPH: &str = "external-ceph";
@@ -22,6 +23,10 @@ struct Item {
     #[serde(rename = "if")]
     precondition: Option<Sentence>,
     note: Option<Sentence>,
+    hazard: Option<Hazard>,
+    /// Set by the program for the facts of `--knowledge`.
+    #[serde(default)]
+    is_own: bool,
 }
 
 /// An item's metadata for its command.
@@ -29,7 +34,13 @@ struct Item {
 pub(super) struct Declaration {
     effect: Effect,
     /// With the placeholders still in their names and values.
-    operations: Vec<Operation>,
+    body: Body,
+    shell: CephShell,
+    order: Order,
+    platform: Platform,
+    volume: Option<&'static str>,
+    hazard: Option<Hazard>,
+    is_own: bool,
     on: Option<Sentence>,
     precondition: Option<Sentence>,
     note: Option<Sentence>,
@@ -38,7 +49,7 @@ pub(super) struct Declaration {
 impl Item {
     /// The command with its declaration, if exactly one effect is given.
     fn declared(self) -> Option<Sentence> {
-        let Self { reads, changes, disrupts, destroys, on, precondition, note } = self;
+        let Self { reads, changes, disrupts, destroys, on, precondition, note, hazard, is_own } = self;
         let (effect, mut command) = match (reads, changes, disrupts, destroys) {
             (Some(command), None, None, None) => (Effect::Reads, command),
             (None, Some(command), None, None) => (Effect::Changes, command),
@@ -46,9 +57,43 @@ impl Item {
             (None, None, None, Some(command)) => (Effect::Destroys, command),
             _ => return None,
         };
-        let operations = Command::parse(effect, &command.written());
-        command.declaration = Some(Box::new(Declaration { effect, operations, on, precondition, note }));
+        let (line, clause) = (command.written(), precondition.as_ref().map_or("", Sentence::template));
+        let (body, shell) = action::parse(&line, matches!(effect, Effect::Changes | Effect::Disrupts));
+        let (order, volume, platform) = (order(clause), volume(clause), platform(&body, &line));
+        let declaration =
+            Declaration { effect, body, shell, order, platform, volume, hazard, is_own, on, precondition, note };
+        command.declaration = Some(Box::new(declaration));
         Some(command)
+    }
+}
+
+/// The first words of an `if` tie a command to the one before it.
+fn order(clause: &str) -> Order {
+    const SEQUENCE: [&str; 6] = [AFTER_THAT, "and then", "then", "afterwards", "finally", "and"];
+    match SEQUENCE.iter().find_map(|word| clause.strip_prefix(word)) {
+        Some("") => Order::Next,
+        Some(rest) if rest.starts_with([' ', ',']) => Order::NextWhen,
+        _ => Order::Option,
+    }
+}
+
+/// The kind of volume in an `if` such as `for RBD`.
+fn volume(clause: &str) -> Option<&'static str> {
+    let named = clause.split(", ").find_map(|it| it.strip_prefix("for ")?.trim_start_matches("a volume of ").split(' ').next());
+    ["RBD", "CephFS", "XFS", "ext4"].into_iter().find(|kind| Some(*kind) == named)
+}
+
+/// What the text of a read or of advice names.
+fn platform(body: &Body, line: &str) -> Platform {
+    let line = match body {
+        Body::Text => line,
+        Body::CephTool { after, .. } => after,
+        Body::Writes { .. } => "",
+    };
+    match ["rook-", "/rook", "cephcluster", "cephblockpool", "cephfilesystem"].iter().any(|name| line.contains(name)) {
+        true => Platform::Rook,
+        false if line.contains("kubectl") => Platform::Kubernetes,
+        false => Platform::Any,
     }
 }
 
@@ -75,7 +120,7 @@ pub fn steps(run: &[Sentence], words: &Words) -> Vec<Command> {
             is_waiting = true;
             command.when(format!("fill in {missing}"))
         }
-        (command, None) if is_waiting => command.when(AFTER_THAT),
+        (command, None) if is_waiting => command.after_that(),
         (command, None) => command,
     };
     run.iter().map(step).collect()
@@ -95,15 +140,20 @@ fn filled(item: &Sentence, words: &Words) -> (Command, Option<String>) {
         missing = missing.take().or(lacks);
         text
     };
-    let mut operations = declaration.operations.clone();
-    operations.iter_mut().for_each(|operation| operation.fill(&|part| item.fill(part, words)));
-    let mut command = Command::parsed(declaration.effect, operations, text);
+    let fill_part = |part: &str| item.fill(part, words);
+    let mut shell = declaration.shell.clone();
+    shell.fill(&fill_part);
+    let command = Command::new(declaration.effect, text).needs(declaration.platform).for_volume(declaration.volume);
+    let command = command.of_fact(declaration.body.clone().filled(&fill_part), shell, declaration.is_own);
+    let mut command = declaration.hazard.into_iter().fold(command, Command::with_hazard);
     command.runs_on = match &declaration.on {
         None => RunsOn::Workstation,
         Some(on) if on.template() == EXTERNAL_CEPH => RunsOn::ExternalCeph,
         Some(on) => RunsOn::Host(fill(on)),
     };
-    command.precondition = declaration.precondition.as_ref().map(&mut fill);
+    if let Some(precondition) = &declaration.precondition {
+        command = command.ordered(declaration.order, fill(precondition));
+    }
     command.note = declaration.note.as_ref().map(&mut fill);
     (command, missing)
 }

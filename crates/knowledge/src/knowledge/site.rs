@@ -4,6 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use std::sync::OnceLock;
 
+use serde_json::Value;
+
 use super::files::{self, Entry, FileError, Location};
 use super::index::{self, Record};
 use super::validate::validate;
@@ -29,10 +31,13 @@ pub fn load_directory(directory: &Path, kinds: &[&str]) -> Result<(), FileError>
     is_first.then_some(()).ok_or_else(|| Location::of_file(directory).error("the facts are already in use"))
 }
 
-/// Facts live as long as the process.
+/// Facts live as long as the process. Their commands are trusted.
 fn record(entry: &Entry) -> Record {
     let (id, anchor) = (entry.id.clone().leak(), entry.anchor().to_owned().leak());
-    Record { list: entry.list, id, anchor, json: entry.value.to_string().leak() }
+    let mut value = entry.value.clone();
+    let commands = value.get_mut("run").and_then(Value::as_array_mut).into_iter().flatten();
+    commands.filter_map(Value::as_object_mut).for_each(|command| drop(command.insert("is_own".into(), true.into())));
+    Record { list: entry.list, id, anchor, json: value.to_string().leak() }
 }
 
 /// All facts. Order matters in some lists: a replacement takes the place of the built-in fact, and new facts come first.

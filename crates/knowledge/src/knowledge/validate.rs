@@ -82,7 +82,7 @@ fn kind(condition: &Condition, kinds: &[&str]) -> Result<(), String> {
 /// Every placeholder must get a value. `{value}` is what the first condition found.
 fn placeholders(message: &Message) -> Result<(), String> {
     let declarations = message.run.iter().flat_map(|item| &item.declaration).flat_map(|it| it.sentences());
-    let sentences = message.run.iter().chain(declarations).chain([&message.means, &message.cure]);
+    let sentences = message.run.iter().chain(declarations).chain([&message.means]).chain(message.cure.parts());
     let of_sentences = sentences.flat_map(|sentence| &sentence.names).map(String::as_str);
     let of_looks = message.look.iter().flat_map(|look| match look {
         Look::Field(field) => [object_name(field), ""],

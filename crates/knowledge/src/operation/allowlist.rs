@@ -1,4 +1,4 @@
-//! The changes of Ceph that `fix` may apply, and that may be pasted as a rollback.
+//! The values that the actions on Ceph may set.
 
 use std::ops::RangeInclusive;
 
@@ -21,7 +21,7 @@ const FLAGS: &[&str] = &[
 /// Above this an OSD can run out of space for its own metadata.
 const RATIOS: RangeInclusive<f64> = 0.5..=0.97;
 /// Name prefixes of the Ceph options that guard no data, key or address, and that daemons apply without a restart.
-const OPTIONS: &[&str] = &[
+pub(crate) const OPTIONS: &[&str] = &[
     "debug_",
     "mds_beacon_grace",
     "mds_cache_",

@@ -130,7 +130,7 @@ impl CephChange {
         }
     }
 
-    pub(super) fn arguments(&mut self) -> Vec<&mut String> {
+    pub(crate) fn arguments(&mut self) -> Vec<&mut String> {
         match self {
             Self::Flag { flag: first, of: rest, .. } | Self::Caps { entity: first, caps: rest } => {
                 [first].into_iter().chain(rest).collect()

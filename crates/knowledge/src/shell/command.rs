@@ -1,13 +1,14 @@
 //! A command for a person to run. It declares what it does, where it runs and what must hold first. Every printed line is
-//! rendered here, where a command with a hazard becomes a comment.
+//! rendered here: a read, or an action that has passed its check, as it is; anything else as a comment.
 
 use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::placeholder;
-use crate::hazard::{self, Current, Hazard};
+use crate::action::{self, CephShell, Verdict, Write};
+use crate::hazard::{Current, Hazard};
 use crate::lang::{Lang, Text, phrase};
-use crate::operation::{self, Operation};
+use crate::operation::Operation;
 use crate::say;
 
 /// The effect of a command, from harmless to harmful.
@@ -67,6 +68,26 @@ pub(crate) enum Order {
     NextWhen,
 }
 
+/// What a command consists of.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Body {
+    /// A read, or advice.
+    Text,
+    /// The same with a call of one of Ceph's tools, which runs wherever the cluster has a shell for them.
+    CephTool { before: String, call: String, after: String },
+    /// Changes, which run only if Ceph agrees that the OSDs of `asks_about` can stop.
+    Writes { writes: Vec<Write>, asks_about: Vec<String> },
+}
+
+/// What a cluster must have for a command to make sense, from the least to the most.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[non_exhaustive]
+pub enum Platform {
+    Any,
+    Kubernetes,
+    Rook,
+}
+
 /// A command and its declaration.
 ///
 /// ```
@@ -87,47 +108,151 @@ pub struct Command {
     pub note: Option<String>,
     /// The file that it creates on the workstation, which the next step relies on.
     pub backup: Option<String>,
+    body: Body,
+    shell: CephShell,
+    /// It counts only with a precondition.
+    order: Order,
+    platform: Platform,
+    /// The kind of volume or filesystem that it is for.
+    volume: Option<&'static str>,
     is_declared: bool,
     is_from_untrusted_text: bool,
+    is_from_own_fact: bool,
     operations: Vec<Operation>,
-    /// Derived from the command.
+    /// Derived from the writes.
     hazard: Option<Hazard>,
     /// Known only from its context.
     added_hazard: Option<Hazard>,
     restores: Option<Recorded>,
+    verdict: Verdict,
+}
+
+impl From<Write> for Command {
+    fn from(write: Write) -> Self {
+        Self::of([write])
+    }
 }
 
 impl Command {
-    /// A command for the workstation, without a precondition.
+    /// A read or advice for the workstation, without a precondition. Advice is always printed as a comment.
     pub fn new(effect: Effect, text: impl Into<String>) -> Self {
-        let text = text.into();
-        Self::parsed(effect, Self::parse(effect, &text), text)
-    }
-
-    /// No operations for a command that only reads, can lose data, or is not understood.
-    pub(crate) fn parse(effect: Effect, text: &str) -> Vec<Operation> {
-        matches!(effect, Effect::Changes | Effect::Disrupts)
-            .then(|| operation::parse(text))
-            .flatten()
-            .unwrap_or_default()
-    }
-
-    pub(crate) fn parsed(effect: Effect, operations: Vec<Operation>, text: String) -> Self {
         Self {
-            text,
-            operations,
+            text: text.into(),
             effect,
             runs_on: RunsOn::Workstation,
             precondition: None,
             note: None,
             backup: None,
+            body: Body::Text,
+            shell: CephShell::Host,
+            order: Order::Option,
+            platform: Platform::Any,
+            volume: None,
             is_declared: true,
             is_from_untrusted_text: false,
+            is_from_own_fact: false,
+            operations: Vec::new(),
             hazard: None,
             added_hazard: None,
             restores: None,
+            verdict: Verdict::Unchecked,
         }
-        .compared_with(&|_| None)
+    }
+
+    /// One line that makes these changes. It is runnable only after [`action::check`].
+    pub fn of(writes: impl IntoIterator<Item = Write>) -> Self {
+        let writes = Vec::from_iter(writes);
+        let effect = writes.iter().map(Write::effect).max().unwrap_or(Effect::Changes);
+        Self::new(effect, "").with_body(Body::Writes { writes, asks_about: Vec::new() })
+    }
+
+    /// A read or advice that calls one of Ceph's tools: `rbd ls`. `after` is the rest of the line, such as a pipe.
+    pub fn ceph_tool(effect: Effect, shell: CephShell, call: &str, after: &str) -> Self {
+        let body = Body::CephTool { before: String::new(), call: call.into(), after: after.into() };
+        Self::new(effect, "").with_body(body).in_shell(shell)
+    }
+
+    /// The command of a fact. Those of a user's own facts are trusted.
+    pub(crate) fn of_fact(self, body: Body, shell: CephShell, is_from_own_fact: bool) -> Self {
+        Self { shell, is_from_own_fact, ..self }.with_body(body)
+    }
+
+    /// Renders its text, and forgets any check.
+    fn with_body(self, body: Body) -> Self {
+        let (text, operations) = match &body {
+            Body::Text => (self.text.clone(), None),
+            Body::CephTool { before, call, after } => (format!("{before}{}{after}", self.shell.line(call)), None),
+            Body::Writes { writes, asks_about } => {
+                (action::line(writes, asks_about, &self.shell), writes.iter().map(Write::operation).collect())
+            }
+        };
+        let verdict = if self.is_from_own_fact { action::trusted(&text) } else { Verdict::Unchecked };
+        Self { text, operations: operations.unwrap_or_default(), body, verdict, ..self }.compared_with(&|_| None)
+    }
+
+    /// Runs Ceph's tools there.
+    pub fn in_shell(self, shell: CephShell) -> Self {
+        let is_external = shell == CephShell::Host && self.runs_on == RunsOn::Workstation;
+        let moved = Self { shell, ..self };
+        let moved = moved.clone().with_body(moved.body);
+        let is_bare = match &moved.body {
+            Body::CephTool { before, .. } => before.is_empty(),
+            _ => moved.writes().iter().any(|it| matches!(it, Write::Ceph(_) | Write::CephTask(_))),
+        };
+        if is_external && is_bare { moved.on_external_ceph() } else { moved }
+    }
+
+    /// The pod in which it runs Ceph's tools.
+    pub fn shell(&self) -> Option<&CephShell> {
+        Some(&self.shell).filter(|it| **it != CephShell::Host)
+    }
+
+    /// Whether it calls a tool that talks to OSDs, such as `rados` or `rbd`.
+    pub fn needs_osds(&self) -> bool {
+        matches!(&self.body, Body::CephTool { call, .. } if !call.starts_with("ceph "))
+    }
+
+    /// Lets its writes run only if `ceph osd ok-to-stop` succeeds for these OSDs.
+    pub fn if_osds_can_stop(self, shell: CephShell, osds: impl IntoIterator<Item = impl ToString>) -> Self {
+        let (writes, asks_about) = (self.writes().to_vec(), osds.into_iter().map(|id| id.to_string()).collect());
+        Self { shell, ..self }.with_body(Body::Writes { writes, asks_about })
+    }
+
+    pub(crate) fn asks_about_osd(&self, id: &String) -> bool {
+        matches!(&self.body, Body::Writes { asks_about, .. } if asks_about.contains(id))
+    }
+
+    /// Empty for a read, and for advice.
+    pub fn writes(&self) -> &[Write] {
+        if let Body::Writes { writes, .. } = &self.body { writes } else { &[] }
+    }
+
+    /// The object that it opens in an editor.
+    pub fn edited(&self) -> Option<&action::Object> {
+        if let [Write::OpenEditor(object)] = self.writes() { Some(object) } else { None }
+    }
+
+    /// Declares what a read or advice needs. For writes that is derived.
+    pub fn needs(self, platform: Platform) -> Self {
+        Self { platform, ..self }
+    }
+
+    pub fn platform(&self) -> Platform {
+        let derived = match &self.runs_on {
+            _ if self.writes().iter().any(Write::needs_rook) || self.shell().is_some() => Platform::Rook,
+            RunsOn::Workstation => Platform::Kubernetes,
+            RunsOn::Host(_) | RunsOn::ExternalCeph => Platform::Any,
+        };
+        derived.max(self.platform)
+    }
+
+    pub(crate) fn for_volume(self, volume: Option<&'static str>) -> Self {
+        Self { volume, ..self }
+    }
+
+    /// The only kind of volume or filesystem that it is for: `RBD`, `CephFS`, `XFS` or `ext4`.
+    pub fn volume(&self) -> Option<&'static str> {
+        self.volume
     }
 
     pub fn reads(text: impl Into<String>) -> Self {
@@ -148,7 +273,7 @@ impl Command {
 
     /// A line that came without a declaration. It counts as changing, whatever it says.
     pub fn undeclared(line: impl Into<String>) -> Self {
-        Self { is_declared: false, ..Self::parsed(Effect::Changes, Vec::new(), line.into()) }
+        Self { is_declared: false, ..Self::changes(line) }
     }
 
     /// Runs on a node or another host.
@@ -160,9 +285,18 @@ impl Command {
         Self { runs_on: RunsOn::ExternalCeph, ..self }
     }
 
-    /// Sets the precondition.
+    /// Sets the precondition. It begins a branch that the user may choose.
     pub fn when(self, precondition: impl Into<String>) -> Self {
-        Self { precondition: Some(precondition.into()), ..self }
+        self.ordered(Order::Option, precondition)
+    }
+
+    /// Makes it follow the command before it, on a condition that a person must judge: `then, when the pod is Ready`.
+    pub fn next_when(self, precondition: impl Into<String>) -> Self {
+        self.ordered(Order::NextWhen, precondition)
+    }
+
+    pub(crate) fn ordered(self, order: Order, precondition: impl Into<String>) -> Self {
+        Self { precondition: Some(precondition.into()), order, ..self }
     }
 
     /// Declares the backup that it writes.
@@ -172,7 +306,7 @@ impl Command {
 
     /// Makes it the continuation of the command before it.
     pub fn after_that(self) -> Self {
-        self.when(AFTER_THAT)
+        self.ordered(Order::Next, AFTER_THAT)
     }
 
     /// Whether it continues the command before it, and is taken whenever that one is.
@@ -186,25 +320,17 @@ impl Command {
     }
 
     pub(crate) fn order(&self) -> Order {
-        const SEQUENCE: [&str; 6] = [AFTER_THAT, "and then", "then", "afterwards", "finally", "and"];
-        let Some(precondition) = &self.precondition else { return Order::Always };
-        match SEQUENCE.iter().find_map(|word| precondition.strip_prefix(word)) {
-            Some("") => Order::Next,
-            Some(rest) if rest.starts_with([' ', ',']) => Order::NextWhen,
-            _ => Order::Option,
-        }
+        if self.precondition.is_some() { self.order } else { Order::Always }
     }
 
     /// Sets the precondition, unless it has one already.
-    pub fn or_when(mut self, precondition: &str) -> Self {
-        self.precondition.get_or_insert_with(|| precondition.to_owned());
-        self
+    pub fn or_when(self, precondition: &str) -> Self {
+        if self.precondition.is_some() { self } else { self.when(precondition) }
     }
 
-    /// The same declaration for another command line.
+    /// The same declaration for another command line, which is a read or advice.
     pub fn with_text(self, text: String) -> Self {
-        Self { operations: if self.is_declared { Self::parse(self.effect, &text) } else { Vec::new() }, text, ..self }
-            .compared_with(&|_| None)
+        Self { text, shell: CephShell::Host, ..self }.with_body(Body::Text)
     }
 
     /// Its typed form; empty if only a person can run it.
@@ -221,21 +347,65 @@ impl Command {
     /// Fills in the `<placeholders>` that have a value which is safe in a command.
     pub fn filled(mut self, value: impl Fn(&str) -> Option<String>) -> Self {
         let fill = |text: &str| placeholder::fill(text, |name| value(name).filter(|it| placeholder::is_plain(it)));
-        let had_placeholders = !self.placeholders().is_empty();
-        self.text = fill(&self.text);
-        self.operations.iter_mut().for_each(|operation| operation.fill(&fill));
         if let RunsOn::Host(host) = &mut self.runs_on {
             *host = fill(host);
         }
-        if had_placeholders { self.compared_with(&|_| None) } else { self }
+        if fill(&self.text) == self.text {
+            return self;
+        }
+        self.text = fill(&self.text);
+        let body = self.body.clone().filled(&fill);
+        self.with_body(body)
     }
 
     /// Derives its hazard again, from the values that it would replace. Until then it is assumed to weaken what it sets.
     #[doc(hidden)]
     pub fn compared_with(self, current: Current<'_>) -> Self {
-        // An undeclared line may be a comment already.
-        let runs = !self.only_reads() && self.runs_on == RunsOn::Workstation && !self.text.starts_with('#');
-        Self { hazard: runs.then(|| hazard::of_command(&self.operations, current)).flatten(), ..self }
+        let is_listed = self.writes().is_empty() || self.is_from_own_fact || action::terms_of(&self).is_some();
+        let hazards = self.writes().iter().filter_map(|write| action::hazard(write, current));
+        Self { hazard: hazards.chain((!is_listed).then_some(Hazard::Unlisted)).min(), ..self }
+    }
+
+    pub(crate) fn with_verdict(self, verdict: Verdict) -> Self {
+        Self { verdict, ..self }
+    }
+
+    pub(crate) fn verdict(&self) -> &Verdict {
+        &self.verdict
+    }
+
+    pub(crate) fn is_from_own_fact(&self) -> bool {
+        self.is_from_own_fact
+    }
+
+    /// Whether it has passed its check, and was not changed since.
+    fn has_passed(&self) -> bool {
+        matches!(&self.verdict, Verdict::Passed(passed) if passed.is_for(&self.text))
+    }
+
+    /// Whether `fix` may plan it for any remedy: all its writes are such actions, and the plan tests what is still open.
+    pub fn may_be_applied(&self) -> bool {
+        let is_open = matches!(&self.verdict, Verdict::Unknown(it) | Verdict::False(it) if !it.is_guarded());
+        !is_open && action::terms_of(self).is_some_and(|all| all.iter().all(|terms| terms.is_applied))
+    }
+
+    /// Whether it may be shown without a `#` to a person who has agreed to its precondition.
+    pub fn is_runnable(&self) -> bool {
+        self.only_reads() || (self.has_passed() && self.hazard().is_none() && self.placeholders().is_empty())
+    }
+
+    /// What keeps an action from being runnable, other than a hazard.
+    pub fn doubt(&self) -> Option<Text> {
+        match &self.verdict {
+            Verdict::Unknown(precondition) => Some(precondition.condition()),
+            Verdict::False(precondition) => Some(say!("not now, as {}", precondition.harm())),
+            _ if !self.acts_now() || self.runs_on != RunsOn::Workstation || self.hazard().is_some() => None,
+            _ if self.is_runnable() => None,
+            _ => Some(match self.placeholders().first() {
+                Some(name) => say!("fill in {}", format!("<{name}>")),
+                None => say!("if this applies to your cluster"),
+            }),
+        }
     }
 
     /// Adds a hazard that the command itself does not show.
@@ -248,17 +418,17 @@ impl Command {
     #[doc(hidden)]
     pub fn hazard(&self) -> Option<Hazard> {
         let declared = (self.effect == Effect::Destroys).then_some(Hazard::LoseData);
-        let is_unchecked = self.is_from_untrusted_text && self.acts_now() && self.runs_on == RunsOn::Workstation;
-        [declared, self.hazard, self.added_hazard, is_unchecked.then_some(Hazard::Untrusted)]
-            .into_iter()
-            .flatten()
-            .min()
+        let acts_here = self.acts_now() && self.runs_on == RunsOn::Workstation;
+        // Any other advice is a comment for its precondition or its host.
+        let advice = (acts_here && self.writes().is_empty() && !self.has_passed()).then_some(Hazard::Unlisted);
+        let untrusted = (acts_here && self.is_from_untrusted_text).then_some(Hazard::Untrusted);
+        [declared, self.hazard, self.added_hazard, advice, untrusted].into_iter().flatten().min()
     }
 
-    /// Marks the patch that rolls back a change.
+    /// Marks a step of the rollback of a change.
     #[doc(hidden)]
     pub fn restoring(self, recorded: Recorded) -> Self {
-        Self { restores: Some(recorded), ..self }
+        Self { restores: Some(recorded), ..self }.compared_with(&|_| None)
     }
 
     #[doc(hidden)]
@@ -293,30 +463,51 @@ impl Command {
         !self.only_reads() && self.precondition.is_none()
     }
 
-    /// Whether a paste must not run it even without a precondition: it has a hazard, or would change the wrong machine.
+    /// Whether a paste must not run it even without a precondition.
     fn is_unsafe_to_paste(&self) -> bool {
-        self.hazard().is_some() || (!self.only_reads() && self.runs_on != RunsOn::Workstation)
+        !self.is_runnable() || self.hazard().is_some() || (!self.only_reads() && self.runs_on != RunsOn::Workstation)
     }
 
-    /// The line that is printed. It is a shell comment if the command has a precondition or a hazard, or changes another
-    /// host.
+    /// The line that is printed. It is a shell comment unless the command has no precondition, and reads or is runnable here.
     pub fn line(&self) -> String {
         self.line_in(Lang::English)
     }
 
     fn line_in(&self, lang: Lang) -> String {
         let mut on = self.runs_on.remote().map(|it| it.told(lang));
+        // A line that came without a declaration may be a comment already.
+        if !self.is_declared && self.precondition.is_none() && self.text.starts_with('#') {
+            return self.text.clone();
+        }
         let mut hazard = self.hazard().map(|it| it.text().told(lang));
+        let mut doubt = self.doubt().map(|it| it.told(lang));
         let precondition = self.precondition.as_deref().map(|it| phrase(it).told(lang));
-        let held_back = precondition.or_else(|| hazard.take()).or_else(|| on.take_if(|_| self.is_unsafe_to_paste()));
+        let held_back = precondition.or_else(|| hazard.take()).or_else(|| doubt.take());
+        let held_back = held_back.or_else(|| on.take_if(|_| self.is_unsafe_to_paste()));
         let before = held_back.map(|reason| format!("# {reason}: ")).unwrap_or_default();
         let after = match (on, self.note.as_deref().map(|it| phrase(it).told(lang))) {
             (Some(on), Some(note)) => format!("  # {on}: {note}"),
             (Some(comment), None) | (None, Some(comment)) => format!("  # {comment}"),
             (None, None) => String::new(),
         };
-        let hazard = hazard.map(|it| format!("  # {it}")).unwrap_or_default();
-        format!("{before}{}{after}{hazard}", self.text)
+        let warnings = String::from_iter(doubt.into_iter().chain(hazard).map(|it| format!("  # {it}")));
+        format!("{before}{}{after}{warnings}", self.text)
+    }
+}
+
+impl Body {
+    /// Replaces the placeholders in its names and values.
+    pub(crate) fn filled(mut self, fill: &dyn Fn(&str) -> String) -> Self {
+        let words = match &mut self {
+            Self::Text => Vec::new(),
+            Self::CephTool { before, call, after } => vec![before, call, after],
+            Self::Writes { writes, asks_about } => {
+                writes.iter_mut().for_each(|write| write.fill(fill));
+                asks_about.iter_mut().collect()
+            }
+        };
+        words.into_iter().for_each(|word| *word = fill(word));
+        self
     }
 }
 
@@ -332,12 +523,12 @@ pub fn lines(commands: &[Command]) -> Vec<String> {
 /// The same, with the conditions and notes in this language where the catalogue has them.
 pub fn lines_in(commands: &[Command], lang: Lang) -> Vec<String> {
     let is_held_back = |command: &Command| command.acts_now() && command.is_unsafe_to_paste();
-    let has_hazard = commands.iter().any(|it| it.acts_now() && it.hazard().is_some());
+    let has_hazard = commands.iter().any(|it| it.acts_now() && (it.hazard().is_some() || it.doubt().is_some()));
     let mut is_waiting = false;
     let line = |command: &Command| {
         let would_run = command.acts_now() && !is_held_back(command);
         if would_run && is_waiting {
-            return command.clone().when(AFTER_THAT).line_in(lang);
+            return command.clone().after_that().line_in(lang);
         }
         if would_run && has_hazard && command.operations.iter().any(Operation::pauses) {
             is_waiting = true;

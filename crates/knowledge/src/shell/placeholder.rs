@@ -16,7 +16,7 @@ pub(super) fn names(text: &str) -> Vec<String> {
     names
 }
 
-pub(super) fn fill(text: &str, mut value: impl FnMut(&str) -> Option<String>) -> String {
+pub(crate) fn fill(text: &str, mut value: impl FnMut(&str) -> Option<String>) -> String {
     let is_name = |name: &str| {
         name.starts_with(|c: char| c.is_ascii_alphabetic())
             && name.chars().all(|c| c.is_ascii_alphanumeric() || "-_ ".contains(c))

@@ -1,55 +1,81 @@
 //! Commands that remedies print for Ceph and the CephCluster.
 
+use serde_json::{Value, json};
+
+use crate::action::{CephShell, CephTask, Object, Write};
 use crate::check::Remedy;
 use crate::facts::{Cluster, Facts, Gap, Settled};
 use crate::objects::kube::StorageClass;
-use crate::shell::{Command, quoted};
+use crate::operation::{CephChange, Edit, Resource};
+use crate::shell::{Command, Effect, quoted};
 
 /// The script that exports the settings of an external cluster.
 pub(crate) const EXPORT: &str = "python3 create-external-cluster-resources.py";
 
-/// A command for Ceph that can be pasted: through the operator, which needs no toolbox.
-pub fn ceph_command(cluster: &Cluster, words: &str) -> String {
-    tool_command(cluster, &format!("ceph {words}"))
+/// The operator, which needs no toolbox.
+pub fn ceph_shell(cluster: &Cluster) -> CephShell {
+    let Cluster { ns, operator_ns, external, .. } = cluster.clone();
+    if external { CephShell::Host } else { CephShell::Operator { operator_ns, ns } }
 }
 
-/// The same for a tool that talks to OSDs, such as `rados` and `rbd`. With Multus only the mgr's container `cmd-proxy` is on
-/// their network; from the operator such a command hangs.
-pub(crate) fn data_command(facts: &Facts<'_>, words: &str) -> Result<String, Gap> {
+/// The shell for a tool that talks to OSDs, such as `rados` and `rbd`. With Multus it would hang in the operator.
+pub(crate) fn data_shell(facts: &Facts<'_>) -> Result<CephShell, Gap> {
     let cluster = facts.cluster()?;
     let on_multus = facts.ceph_cluster().settled()?.is_ok_and(|object| object.spec.network.provider == "multus");
-    if on_multus && !cluster.external {
-        return Ok(format!("kubectl -n {} exec deploy/rook-ceph-mgr-a -c cmd-proxy -- {words}", cluster.ns));
-    }
-    Ok(tool_command(cluster, words))
+    Ok(if on_multus && !cluster.external { CephShell::MgrProxy { ns: cluster.ns.clone() } } else { ceph_shell(cluster) })
 }
 
-/// A command that merges these fields into the specification of the CephCluster.
-pub(crate) fn patch_cluster(cluster: &Cluster, spec: &str) -> String {
-    format!(r#"kubectl -n {} patch cephcluster {} --type merge -p '{{"spec":{{{spec}}}}}'"#, cluster.ns, cluster.name)
+/// The command line for these arguments of `ceph`, as a part of a longer one.
+pub fn ceph_command(cluster: &Cluster, words: &str) -> String {
+    ceph_shell(cluster).line(&format!("ceph {words}"))
 }
 
-/// A command that applies a JSON patch to the CephCluster.
-pub(crate) fn patch_cluster_json(cluster: &Cluster, patch: &serde_json::Value) -> String {
-    format!(
-        "kubectl -n {} patch cephcluster {} --type json -p {}",
-        cluster.ns,
-        cluster.name,
-        quoted(&patch.to_string())
-    )
+/// A read, or advice, with these arguments of `ceph`.
+pub(crate) fn ceph_call(effect: Effect, cluster: &Cluster, words: &str) -> Command {
+    Command::ceph_tool(effect, ceph_shell(cluster), &format!("ceph {words}"), "")
+}
+
+/// The same for a call such as `rbd ls`.
+pub(crate) fn data_call(effect: Effect, facts: &Facts<'_>, call: &str) -> Result<Command, Gap> {
+    Ok(Command::ceph_tool(effect, data_shell(facts)?, call, ""))
+}
+
+pub fn ceph(cluster: &Cluster, change: CephChange) -> Command {
+    Command::from(Write::Ceph(change)).in_shell(ceph_shell(cluster))
+}
+
+pub(crate) fn ceph_task(cluster: &Cluster, task: CephTask) -> Command {
+    Command::from(Write::CephTask(task)).in_shell(ceph_shell(cluster))
+}
+
+pub(crate) fn cluster_object(cluster: &Cluster) -> Object {
+    Object::of(Resource::CephCluster, &cluster.ns, &cluster.name)
+}
+
+/// Merges these fields into the specification of the CephCluster.
+pub(crate) fn patch_spec(cluster: &Cluster, spec: Value) -> Command {
+    Write::patch(cluster_object(cluster), json!({"spec": spec})).into()
+}
+
+/// Applies a JSON patch to the CephCluster.
+pub(crate) fn json_patch_cluster(cluster: &Cluster, patch: Value) -> Command {
+    Write::Edit(cluster_object(cluster), Edit::JsonPatch(patch)).into()
 }
 
 /// For a change of the CephCluster that only a person can write.
 pub(crate) fn edit_cluster(cluster: &Cluster) -> Command {
-    Command::changes(format!("kubectl -n {} edit cephcluster {}", cluster.ns, cluster.name))
+    Write::OpenEditor(cluster_object(cluster)).into()
 }
 
-fn tool_command(cluster: &Cluster, words: &str) -> String {
-    let Cluster { ns, operator_ns, external, .. } = cluster;
-    if *external {
-        return words.to_owned();
-    }
-    format!("kubectl -n {operator_ns} exec deploy/rook-ceph-operator -- {words} --conf=/var/lib/rook/{ns}/{ns}.config")
+// OLD: to be deleted once no caller is left.
+pub(crate) fn data_command(facts: &Facts<'_>, words: &str) -> Result<String, Gap> {
+    Ok(data_shell(facts)?.line(words))
+}
+pub(crate) fn patch_cluster(cluster: &Cluster, spec: &str) -> String {
+    format!(r#"kubectl -n {} patch cephcluster {} --type merge -p '{{"spec":{{{spec}}}}}'"#, cluster.ns, cluster.name)
+}
+pub(crate) fn patch_cluster_json(cluster: &Cluster, patch: &serde_json::Value) -> String {
+    json_patch_cluster(cluster, patch.clone()).text
 }
 
 /// Adds the two import steps: the provider's output, and the script that creates Secrets from it.

@@ -1,6 +1,7 @@
 //! Fits advice about kube-proxy to whatever routes Services in this cluster.
 
 use super::system::System;
+use crate::action::{Pods, Write};
 use crate::check::{Finding, Place};
 use crate::facts::{Facts, Gap};
 use crate::objects::kube::ConfigMap;
@@ -12,12 +13,18 @@ pub(super) fn is_mentioned(finding: &Finding) -> bool {
 }
 
 fn is_restart(step: &Command) -> bool {
-    step.text.contains("k8s-app=kube-proxy") || step.text == "systemctl restart kube-proxy"
+    restarts(step, "kube-proxy") || step.text == "systemctl restart kube-proxy"
+}
+
+fn restarts(step: &Command, app: &str) -> bool {
+    matches!(step.writes(), [Write::RestartPods(pods)] if pods.label == "k8s-app" && pods.apps == [app])
 }
 
 pub(super) fn adapt(facts: &Facts<'_>, system: Option<System>, finding: &mut Finding) {
     let at = finding.remedy.steps.iter().position(is_restart);
-    let is_target = |node: &&str| at.is_none_or(|at| finding.remedy.steps[at].text.ends_with(&format!("={node}")));
+    let is_target = |node: &&str| {
+        at.is_none_or(|at| matches!(finding.remedy.steps[at].writes(), [Write::RestartPods(it)] if it.node.as_deref() == Some(node)))
+    };
     let node = finding.at.iter().filter_map(Place::as_node).find(is_target).unwrap_or("<node>");
     let Some(Proxy { replacement, restart }) = proxy(facts, system, node).filter(|_| is_mentioned(finding)) else {
         return;
@@ -38,7 +45,7 @@ pub(super) fn adapt(facts: &Facts<'_>, system: Option<System>, finding: &mut Fin
     }
     let Some(at) = at else { return };
     finding.remedy.edit_steps(|steps| {
-        if replacement != Some("Cilium") || steps.iter().all(|it| !it.text.contains("k8s-app=cilium")) {
+        if replacement != Some("Cilium") || steps.iter().all(|it| !restarts(it, "cilium")) {
             steps[at] = restart.when("if pods answer from there, and their Services do not");
         }
         steps.retain(|it| !is_restart(it));
@@ -53,17 +60,15 @@ struct Proxy {
 
 /// `None` where kube-proxy runs as kubeadm installs it, or that is not known.
 fn proxy(facts: &Facts<'_>, system: Option<System>, node: &str) -> Option<Proxy> {
-    let delete = |ns, label| {
-        Command::disrupts(format!("kubectl -n {ns} delete pod -l {label} --field-selector spec.nodeName={node}"))
-    };
+    let delete = |ns, label, app| Command::from(Write::RestartPods(Pods::new(ns, label, &[app], Some(node))));
     let on_node = |text| Command::disrupts(text).on(node);
     let daemon_set = facts.daemon_sets().ok()?.iter().find(|it| it.metadata.name.ends_with("kube-proxy"));
     let (replacement, restart) = match (daemon_set, cilium(facts).ok()?, system) {
-        (Some(set), _, Some(System::OpenShift)) => (None, delete(set.metadata.namespace.as_str(), "app=kube-proxy")),
+        (Some(set), _, Some(System::OpenShift)) => (None, delete(set.metadata.namespace.as_str(), "app", "kube-proxy")),
         (Some(_), ..) => return None,
-        (_, Some(ns), _) => (Some("Cilium"), delete(ns, "k8s-app=cilium")),
+        (_, Some(ns), _) => (Some("Cilium"), delete(ns, "k8s-app", "cilium")),
         (.., Some(System::OpenShift)) => {
-            (Some("OVN-Kubernetes"), delete("openshift-ovn-kubernetes", "app=ovnkube-node"))
+            (Some("OVN-Kubernetes"), delete("openshift-ovn-kubernetes", "app", "ovnkube-node"))
         }
         // One process is the kubelet and the proxy.
         (.., Some(System::K3s { .. })) => (Some("k3s"), on_node("systemctl restart kubelet")),

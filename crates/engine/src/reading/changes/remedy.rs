@@ -3,7 +3,7 @@
 use crate::changes::{Change, Rollback, Subject};
 use crate::check::{Confidence, Finding, FixKind, Remedy};
 use crate::facts::kinds;
-use crate::operation::{Operation, opened_in_editor};
+use crate::operation::Operation;
 use crate::say;
 use crate::shell::{Command, Recorded};
 
@@ -21,7 +21,7 @@ pub(super) fn beside_cause(change: &Change, rollback: &Rollback, finding: &Findi
         }
         return own;
     }
-    let is_editor = |it: &Command| opened_in_editor(&it.text).is_some();
+    let is_editor = |it: &Command| it.edited().is_some();
     let only_edits = own.steps.iter().all(|it| it.only_reads() || it.follows() || is_editor(it));
     let is_guess = own.fix != FixKind::Auto && finding.explanation.confidence < Confidence::High;
     if is_guess && is_quoted {

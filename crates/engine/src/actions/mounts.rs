@@ -3,25 +3,41 @@
 
 use std::collections::BTreeSet;
 
-use super::Held;
 use crate::check::Text;
 use crate::checks::node::kernel_too_old::QUOTAS;
 use crate::facts::tables::NodeRow;
 use crate::facts::{Facts, Gap, Select, both};
-use crate::objects::kube::{PersistentVolume, Pod, StorageClass};
+use crate::objects::kube::{PersistentVolume, Pod, PodSpec, StorageClass};
 use crate::products::version::minor;
 use crate::say;
 
-pub(super) fn outlive(facts: &Facts<'_>, ns: &str, pod: &str, node: &str, driver: &str) -> Result<Held, Gap> {
-    let Some(pod) = facts.object::<Pod>(ns, pod)? else { return Ok(Held::Yes) };
+pub(super) enum Mounts {
+    Survive,
+    Hang(Text),
+    /// It is not known whether a volume is mounted, or how.
+    MayHang(Text),
+}
+
+/// Why the mounts of a node may not outlive this pod. `None` if they do.
+pub fn at_risk(facts: &Facts<'_>, pod: &Pod, node: &str, driver: &str) -> Result<Option<Text>, Gap> {
     if !pod.spec.host_network {
-        return Ok(Held::No(say!(
-            "the pod is not on the host network: when it exits, kernel mounts lose their network"
-        )));
+        return Ok(Some(off_host_network()));
     }
+    Ok(match of(facts, &pod.spec, Some(node), driver)? {
+        Mounts::Survive => None,
+        Mounts::Hang(why) | Mounts::MayHang(why) => Some(why),
+    })
+}
+
+fn off_host_network() -> Text {
+    say!("the pod is not on the host network: when it exits, kernel mounts lose their network")
+}
+
+/// The mounts of one node, or of all.
+pub(super) fn of(facts: &Facts<'_>, plugin: &PodSpec, node: Option<&str>, driver: &str) -> Result<Mounts, Gap> {
     // NFS is mounted by the kernel, and by nothing else.
-    if driver.ends_with("nfs.csi.ceph.com") {
-        return Ok(Held::Yes);
+    if driver.ends_with("nfs.csi.ceph.com") && plugin.host_network {
+        return Ok(Mounts::Survive);
     }
     let (attached, nodes) = both(attached(facts, node, driver), facts.nodes())?;
     let (volumes, classes) = both(facts.list::<PersistentVolume>(None, Select::all()), facts.storage_classes())?;
@@ -30,27 +46,34 @@ pub(super) fn outlive(facts: &Facts<'_>, ns: &str, pod: &str, node: &str, driver
         Some(names) => volumes.iter().filter(|volume| names.contains(volume.metadata.name.as_str())).collect(),
         None => volumes.iter().filter(of_driver).collect(),
     };
-    let lost = attached.iter().flatten().find(|name| !here.iter().any(|volume| volume.metadata.name == **name));
-    if let Some(name) = lost {
-        return Ok(Held::No(say!("PersistentVolume {} is attached there but cannot be found", name)));
+    let found: BTreeSet<&str> = here.iter().map(|volume| volume.metadata.name.as_str()).collect();
+    if let Some(name) = attached.iter().flatten().find(|name| !found.contains(**name)) {
+        return Ok(Mounts::MayHang(say!("PersistentVolume {} is attached there but cannot be found", name)));
     }
-    let node = nodes.iter().find(|row| row.name == node);
+    let hang = if attached.is_some() { Mounts::Hang } else { Mounts::MayHang };
+    if !plugin.host_network && !here.is_empty() {
+        return Ok(hang(off_host_network()));
+    }
+    let nodes = nodes.iter().filter(|row| node.is_none_or(|it| row.name == it));
+    let oldest = nodes.min_by_key(|row| minor(&row.kernel));
     let in_pod = here.iter().find_map(|volume| {
         let class = classes.iter().find(|class| class.metadata.name == volume.spec.storage_class_name);
-        not_by_kernel(volume, class).or_else(|| without_kernel_client(volume, driver, pod, node))
+        let why = not_by_kernel(volume, class).or_else(|| without_kernel_client(volume, driver, plugin, oldest))?;
+        let mounter = volume.spec.csi.volume_attributes.get("mounter");
+        Some(if mounter.is_some_and(|it| ["fuse", "rbd-nbd"].contains(&it.as_str())) { hang(why) } else { Mounts::MayHang(why) })
     });
-    Ok(in_pod.map_or(Held::Yes, Held::No))
+    Ok(in_pod.unwrap_or(Mounts::Survive))
 }
 
 /// The volumes of a driver that are attached to a node. None where drivers attach without saying so, and any volume
 /// may be mounted anywhere.
-fn attached<'s>(facts: &Facts<'s>, node: &str, driver: &str) -> Result<Option<BTreeSet<&'s str>>, Gap> {
+fn attached<'s>(facts: &Facts<'s>, node: Option<&str>, driver: &str) -> Result<Option<BTreeSet<&'s str>>, Gap> {
     let (drivers, rows) = both(facts.csi_driver_objects(), facts.attachments())?;
     let object = drivers.iter().find(|object| object.metadata.name == driver);
     if !object.is_some_and(|object| object.spec.attach_required.unwrap_or(true)) {
         return Ok(None);
     }
-    let here = rows.iter().filter(|row| row.node == node && row.attacher == driver);
+    let here = rows.iter().filter(|row| node.is_none_or(|it| row.node == it) && row.attacher == driver);
     Ok(Some(here.map(|row| row.volume.as_str()).collect()))
 }
 
@@ -75,11 +98,11 @@ fn not_by_kernel(volume: &PersistentVolume, class: Option<&StorageClass>) -> Opt
 fn without_kernel_client(
     volume: &PersistentVolume,
     driver: &str,
-    plugin: &Pod,
+    plugin: &PodSpec,
     node: Option<&NodeRow>,
 ) -> Option<Text> {
     let forced =
-        plugin.spec.containers.iter().any(|container| container.flag("--forcecephkernelclient") == Some("true"));
+        plugin.containers.iter().any(|container| container.flag("--forcecephkernelclient") == Some("true"));
     let kernel = node.and_then(|node| minor(&node.kernel));
     if !driver.ends_with("cephfs.csi.ceph.com") || forced || kernel.is_some_and(|kernel| kernel >= QUOTAS) {
         return None;
@@ -157,7 +180,7 @@ mod tests {
             (cephfs, &plugin(&["--forcecephkernelclient=false"]), Some(&old), false),
             ("rook-ceph.rbd.csi.ceph.com", &plain, Some(&old), true),
         ] {
-            let found = without_kernel_client(&volume(json!({})), driver, plugin, node);
+            let found = without_kernel_client(&volume(json!({})), driver, &plugin.spec, node);
             assert_eq!(found.is_none(), proven, "{driver} {node:?}: {found:?}");
         }
     }

@@ -1,0 +1,82 @@
+//! Checks the actions of a remedy against the facts, and chooses where Ceph's tools run.
+
+pub mod mounts;
+mod preconditions;
+
+use serde_json::Value;
+
+use crate::action::{self, CephShell, Precondition, State};
+use crate::check::Remedy;
+use crate::checks::common::commands::{ceph_shell, data_shell};
+use crate::checks::common::operator::operator;
+use crate::checks::img::toolbox_stale::toolbox;
+use crate::facts::{Facts, Gap, both};
+use crate::hazard::Replaced;
+use crate::objects::kube::Deployment;
+use crate::shell::{Command, Platform};
+use crate::{hazards, say};
+
+impl State for Cluster<'_, '_> {
+    fn holds(&self, precondition: &Precondition) -> Option<bool> {
+        preconditions::holds(&self.0.fresh(), precondition).ok()?
+    }
+
+    fn current(&self, step: &Command, replaced: Replaced<'_>) -> Option<Value> {
+        hazards::current(self.0, step, replaced)
+    }
+
+    fn has_blank_disks(&self) -> bool {
+        hazards::has_blank_disks(self.0)
+    }
+}
+
+struct Cluster<'f, 's>(&'f Facts<'s>);
+
+/// Until this has run, no change of a remedy is runnable.
+pub fn check(facts: &Facts<'_>, remedy: &mut Remedy) {
+    if let Some(cluster) = facts.cluster().ok().filter(|it| it.without_rook)
+        && remedy.steps.iter().any(|step| step.platform() == Platform::Rook)
+    {
+        remedy.edit_steps(|steps| steps.retain(|step| step.platform() < Platform::Rook));
+        remedy.summary = say!(
+            "correct it where ceph-csi was installed from (its manifests or Helm chart values), or in the Ceph cluster itself; then restart the driver's pods in {}",
+            cluster.ns
+        );
+        (remedy.fix, remedy.changes) = (crate::check::FixKind::Guided, Vec::new());
+    }
+    let mut harm = None;
+    remedy.edit_steps(|steps| harm = action::check(steps, &Cluster(facts)));
+    if let Some(harm) = harm {
+        remedy.summary = say!("not now, as {}. After that: {}", harm, remedy.summary);
+    }
+}
+
+/// Requests the reads that the check of a remedy needs.
+pub(crate) fn read(facts: &Facts<'_>, remedy: &Remedy) -> Result<(), Gap> {
+    let all = Vec::from_iter(remedy.steps.iter().filter_map(action::preconditions).flatten());
+    both(facts.each(&all, |facts, it| preconditions::holds(facts, it)), hazards::read_disks(facts, remedy)).map(drop)
+}
+
+/// Many clusters have no toolbox, and an operator may be down. Where it is not known which of them runs, nothing moves.
+pub(crate) fn choose_shell(facts: &Facts<'_>, remedy: &mut Remedy) {
+    let Ok(cluster) = facts.cluster() else { return };
+    let runs = |deployment: Result<Option<&Deployment>, Gap>| {
+        Some(deployment.ok()?.is_some_and(|deployment| deployment.status.ready_replicas > 0))
+    };
+    let (toolbox, operator) = (runs(toolbox(facts)), runs(operator(facts)));
+    let chosen = |step: &Command| match (step.shell()?, toolbox, operator) {
+        // The user of a toolbox may change nothing in an external Ceph.
+        _ if cluster.external => Some(CephShell::Host),
+        (CephShell::Toolbox { .. }, Some(false), Some(true)) if step.needs_osds() => data_shell(facts).ok(),
+        (CephShell::Toolbox { .. }, Some(false), Some(true)) => Some(ceph_shell(cluster)),
+        (CephShell::Operator { .. }, Some(true), Some(false)) => Some(CephShell::Toolbox { ns: cluster.ns.clone() }),
+        _ => None,
+    };
+    remedy.edit_steps(|steps| {
+        for step in steps {
+            if let Some(shell) = chosen(step) {
+                *step = step.clone().in_shell(shell);
+            }
+        }
+    });
+}

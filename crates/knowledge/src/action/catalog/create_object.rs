@@ -1,0 +1,25 @@
+use super::*;
+
+action! {
+    /// Creates a ServiceAccount, one of Rook's Services, or a binding of one of Rook's roles to its accounts. An object
+    /// that exists is not changed.
+    ///
+    /// **Reach.** A binding grants the permissions of its role.
+    ///
+    /// **Undo.** Delete the object.
+    examples: [Write::Create(Object::new("serviceaccount", NS, "rook-ceph-osd"), json!({"kind": "ServiceAccount"}))],
+}
+
+fn terms(write: &Write, _: bool) -> Option<Terms> {
+    let Write::Create(object, whole) = write else { return None };
+    let is_of_rook = |named: &Value| named["name"].as_str().is_some_and(|name| name.starts_with("rook-"));
+    match object.target()?.resource {
+        Resource::ServiceAccount => Some(Terms::applied(object.name.starts_with("rook-"))),
+        Resource::Service => object.name.starts_with("rook-").then(|| Terms::applied(true)),
+        Resource::RoleBinding | Resource::ClusterRoleBinding => {
+            (is_of_rook(&whole["roleRef"]) && whole["subjects"].as_array()?.iter().all(is_of_rook))
+                .then(|| Terms::applied(true))
+        }
+        _ => None,
+    }
+}

@@ -1,0 +1,15 @@
+use super::*;
+
+action! {
+    /// Creates a subvolume group.
+    ///
+    /// **Reach.** Nothing is interrupted.
+    ///
+    /// **Undo.** None: it holds volumes as soon as it exists.
+    examples: [ceph("fs subvolumegroup create shared csi")],
+}
+
+fn terms(write: &Write, _: bool) -> Option<Terms> {
+    let Write::Ceph(change @ CephChange::CreateSubvolumeGroup { .. }) = write else { return None };
+    is_allowed_in_ceph(change).then(|| Terms::applied(true))
+}

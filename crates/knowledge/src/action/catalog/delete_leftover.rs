@@ -1,0 +1,18 @@
+use super::*;
+
+action! {
+    /// Deletes an object that a check has proved to be left over: a webhook configuration whose Service is gone, the
+    /// reservation of a leaked address, or Rook's Job that detects the Ceph version. No fact can name this action.
+    ///
+    /// **Reach.** Requests no longer pass the webhook. The address can be assigned again. Rook creates the Job again.
+    ///
+    /// **Undo.** Create the object again; `fix` keeps it in its journal.
+    examples: [Write::Delete(Object::new("job", NS, "rook-ceph-detect-version"))],
+}
+
+fn terms(write: &Write, _: bool) -> Option<Terms> {
+    let Write::Delete(Object { kind, name, .. }) = write else { return None };
+    let is_leftover = matches!(kind, Kind::ValidatingWebhook | Kind::MutatingWebhook | Kind::IpReservation)
+        || (*kind == Kind::Job && name.starts_with("rook-ceph") && name.ends_with("detect-version"));
+    is_leftover.then(|| Terms::applied(false))
+}

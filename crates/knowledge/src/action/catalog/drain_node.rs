@@ -1,0 +1,14 @@
+use super::*;
+
+action! {
+    /// Drains a node. Rook's PodDisruptionBudgets make it wait until Ceph can spare the node.
+    ///
+    /// **Reach.** Its pods are evicted, and lose their `emptyDir` volumes.
+    ///
+    /// **Undo.** Uncordon the node. Pods do not move back.
+    examples: [Write::Drain("worker-1".into())],
+}
+
+fn terms(write: &Write, _: bool) -> Option<Terms> {
+    matches!(write, Write::Drain(_)).then(|| Terms::applied(false).requiring([Precondition::PreflightAllows]))
+}

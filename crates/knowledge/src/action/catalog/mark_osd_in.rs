@@ -1,0 +1,15 @@
+use super::*;
+
+action! {
+    /// Marks one OSD in.
+    ///
+    /// **Reach.** Data moves to it.
+    ///
+    /// **Undo.** `ceph osd out`.
+    examples: [ceph("osd in 1")],
+}
+
+fn terms(write: &Write, _: bool) -> Option<Terms> {
+    let Write::Ceph(change @ CephChange::MarkIn(_)) = write else { return None };
+    is_allowed_in_ceph(change).then(|| Terms::applied(true))
+}

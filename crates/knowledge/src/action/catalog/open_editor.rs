@@ -1,0 +1,14 @@
+use super::*;
+
+action! {
+    /// Opens an object in an editor, for a value that only a person knows. The command itself changes nothing.
+    ///
+    /// **Reach.** That of the edit.
+    ///
+    /// **Undo.** Edit it again.
+    examples: [Write::OpenEditor(Object::new("cephcluster", NS, NS))],
+}
+
+fn terms(write: &Write, _: bool) -> Option<Terms> {
+    matches!(write, Write::OpenEditor(_)).then(|| Terms::applied(false))
+}

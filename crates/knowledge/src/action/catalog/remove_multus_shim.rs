@@ -1,0 +1,17 @@
+use super::*;
+
+action! {
+    /// Removes `multus-shim` from a node, so that Multus' init container can copy it although the old file is busy. It runs
+    /// in a privileged debug pod, which stays as Completed.
+    ///
+    /// **Reach.** No pod gets a network on the node until the init container has run again. Pods that run keep theirs.
+    ///
+    /// **Undo.** The init container writes the file again.
+    examples: [Write::RemoveShim { node: "worker-1".into(), file: "/opt/cni/bin/multus-shim".into() }],
+}
+
+fn terms(write: &Write, _: bool) -> Option<Terms> {
+    let Write::RemoveShim { file, .. } = write else { return None };
+    let is_of_multus = ["/multus-shim", "/multus", "/passthru"].iter().any(|name| file.ends_with(name));
+    (is_of_multus && file.starts_with('/') && !file.contains("..")).then(|| Terms::applied(false))
+}

@@ -1,0 +1,15 @@
+use super::*;
+
+action! {
+    /// Deletes one pod of an application. `fix` does that only if its volume is unusable.
+    ///
+    /// **Reach.** The pod is interrupted, and loses its `emptyDir` volumes. A finished pod loses its log.
+    ///
+    /// **Undo.** None.
+    examples: [Write::Restart(Object::pod("default", "web-6d4b75cb6d-x7k2p"))],
+}
+
+fn terms(write: &Write, _: bool) -> Option<Terms> {
+    let Restart { role: Role::Unknown, scope: Scope::Pod(pod), .. } = role::restart(write)? else { return None };
+    Some(Terms::applied(false).requiring([Precondition::IsReplaceable(pod)]))
+}

@@ -1,0 +1,16 @@
+use super::*;
+
+action! {
+    /// Restarts one mon, the OSDs that are named, or another daemon of Ceph. Mons and OSDs are never selected by their type
+    /// alone.
+    ///
+    /// **Reach.** The clients of the daemon wait until it is back or has failed over, usually for less than a minute.
+    ///
+    /// **Undo.** None is needed.
+    examples: [Write::Restart(Object::deployment(NS, "rook-ceph-osd-1")), Write::Restart(Object::deployment(NS, "rook-ceph-mon-a"))],
+}
+
+fn terms(write: &Write, _: bool) -> Option<Terms> {
+    let restart = role::restart(write).filter(|it| matches!(it.role, Role::Mon | Role::Osd | Role::Daemon))?;
+    Some(Terms::applied(restart.is_applied).requiring(can_stop(restart)))
+}

@@ -1,0 +1,15 @@
+use super::*;
+
+action! {
+    /// Restarts the Rook operator, the toolbox, or a controller of CSI, DNS or the network.
+    ///
+    /// **Reach.** No I/O passes through these. New volumes or pods wait until it is back. The operator reconciles every
+    /// cluster when it starts.
+    ///
+    /// **Undo.** None is needed.
+    examples: [Write::Restart(Object::deployment(NS, OPERATOR))],
+}
+
+fn terms(write: &Write, _: bool) -> Option<Terms> {
+    role::restart(write).filter(|it| it.role == Role::Controller).map(|it| Terms::applied(it.is_applied))
+}

@@ -1,0 +1,16 @@
+use super::*;
+
+action! {
+    /// Restarts the CNI agent or kube-proxy of one node. Multus, whereabouts and kube-proxy may also be rolled on all
+    /// nodes.
+    ///
+    /// **Reach.** No new pod gets a network on the node until it is back. Pods that run keep theirs.
+    ///
+    /// **Undo.** None is needed.
+    examples: [Write::Restart(Object::pod("kube-system", "kube-multus-ds-x7k2p"))],
+}
+
+fn terms(write: &Write, _: bool) -> Option<Terms> {
+    let restart = role::restart(write).filter(|it| it.role == Role::NodeAgent)?;
+    (restart.scope != Scope::AllNodes || restart.is_applied).then(|| Terms::applied(restart.is_applied))
+}

@@ -1,0 +1,14 @@
+use super::*;
+
+action! {
+    /// Gives one OSD the CRUSH weight of its size, or removes the override of its weight.
+    ///
+    /// **Reach.** Data moves, and clients are slower meanwhile.
+    ///
+    /// **Undo.** Set the old weight.
+    examples: [Write::CephTask(CephTask::CrushWeight { osd: 1, weight: "1.81940".into() })],
+}
+
+fn terms(write: &Write, _: bool) -> Option<Terms> {
+    matches!(write, Write::CephTask(CephTask::CrushWeight { .. } | CephTask::ResetWeight(_))).then(|| Terms::applied(false))
+}

@@ -1,0 +1,21 @@
+use super::*;
+use crate::operation::is_stateless_daemon;
+
+action! {
+    /// Gives a workload an earlier pod template: the operator, an MDS or RGW as part of a rollback, or a CNI agent. `fix`
+    /// does that only for an operator image that never ran, and for a daemon whose image stays the same.
+    ///
+    /// **Reach.** Its pods are replaced.
+    ///
+    /// **Undo.** Roll it back to the newer revision.
+    examples: [Write::RollBack(Object::new("daemonset", "kube-system", "kube-multus-ds"), None)],
+}
+
+fn terms(write: &Write, is_rollback: bool) -> Option<Terms> {
+    let Write::RollBack(object, revision) = write else { return None };
+    match role::of(&object.name) {
+        _ if object.name == OPERATOR => Some(Terms::applied(revision.is_none())),
+        _ if is_stateless_daemon(&object.name) => Some(Terms::applied(is_rollback)),
+        role => (role == Role::NodeAgent).then(|| Terms::applied(false)),
+    }
+}

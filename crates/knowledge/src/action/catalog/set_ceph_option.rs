@@ -1,0 +1,16 @@
+use super::*;
+
+action! {
+    /// Sets or removes one of the options below in Ceph's database. They guard no data, key or address. A rollback also
+    /// removes any option that the change has added.
+    ///
+    /// **Reach.** The daemons apply it without a restart.
+    ///
+    /// **Undo.** Set the old value.
+    examples: [ceph("config rm osd osd_max_backfills")],
+}
+
+fn terms(write: &Write, is_rollback: bool) -> Option<Terms> {
+    let Write::Ceph(change @ CephChange::Config { value, .. }) = write else { return None };
+    (is_allowed_in_ceph(change) || (is_rollback && value.is_none())).then(|| Terms::applied(true))
+}

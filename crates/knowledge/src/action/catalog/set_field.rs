@@ -1,0 +1,69 @@
+use super::*;
+use crate::action::fields::{self, Reach};
+use crate::operation::allowlist::is_listed_option;
+
+action! {
+    /// Sets or removes fields of one object. The table below lists them all; a rollback has no way around it. Of the
+    /// ConfigMaps only `rook-ceph-operator-config` is changed. Rook owns the pod templates of its daemons and of the CSI
+    /// drivers, and another image of the operator is an upgrade. Node labels that place OSDs in CRUSH are not changed.
+    ///
+    /// **Reach.** That of the field.
+    ///
+    /// **Undo.** Set the old value, which `fix` keeps in its journal. A PVC cannot shrink again.
+    examples: [
+        Write::patch(Object::new("cephcluster", NS, NS), json!({"spec": {"resources": {"mgr": {"limits": {"memory": "1Gi"}}}}})),
+        Write::patch(Object::new("configmap", NS, OPERATOR_CONFIG), json!({"data": {"CSIADDONS_RBD_PORT": "9071"}})),
+    ],
+}
+
+const OPERATOR_CONFIG: &str = "rook-ceph-operator-config";
+
+fn terms(write: &Write, is_rollback: bool) -> Option<Terms> {
+    let Write::Edit(object, edit @ (Edit::Merge(_) | Edit::JsonPatch(_) | Edit::Container { .. })) = write else {
+        return None;
+    };
+    if let Some([from, to]) = edit.moved() {
+        return (object.is(Resource::CephCluster) && corrects_option(&from, &to)).then(|| Terms::applied(true));
+    }
+    let is_plain = |it: &Value| matches!(it["op"].as_str(), Some("test" | "add" | "replace" | "remove"));
+    let fields = edit.fields();
+    if fields.is_empty() || matches!(edit, Edit::JsonPatch(patch) if !patch.as_array()?.iter().all(is_plain)) {
+        return None;
+    }
+    let mut is_applied = true;
+    for (path, after) in &fields {
+        fields::class(&object.kind, path, after, is_rollback)?;
+        is_applied &= may_apply(object, path, is_rollback)?;
+    }
+    let restarts_plugins = fields.iter().any(|(path, _)| fields::reach(&object.kind, path) == Some(Reach::NodePlugins));
+    Some(Terms::applied(is_applied).requiring(restarts_plugins.then_some(Precondition::MountsSurvive(Scope::AllNodes))))
+}
+
+/// Whether `fix` sets this field for any remedy. `None` if the object's field is not changed at all.
+fn may_apply(object: &Object, path: &[String], is_rollback: bool) -> Option<bool> {
+    let key = |at: usize| path.get(at).map_or("", String::as_str);
+    match object.kind {
+        Kind::Common(Resource::ConfigMap) => (object.name == OPERATOR_CONFIG).then_some(true),
+        Kind::Common(Resource::Node) if key(2).starts_with("topology.") || key(2).contains("failure-domain") => None,
+        // Cordons and taints have actions of their own.
+        Kind::Common(Resource::Node) => (key(0) == "metadata" || is_rollback).then_some(true),
+        Kind::Common(Resource::StorageClass) => (key(0) != "parameters").then_some(false),
+        Kind::Common(Resource::Deployment | Resource::DaemonSet) | Kind::StatefulSet if key(0) != "metadata" => {
+            let is_of_rook = object.name.starts_with("rook-");
+            match role::of(&object.name) {
+                _ if key(1) == "replicas" || (object.name == OPERATOR && key(5) == "image") => None,
+                Role::Unknown => (key(1) == "strategy" || key(4) == "fsGroupChangePolicy").then_some(false),
+                Role::Controller | Role::NodeAgent if role::is_restarted_by_fix(object) && !object.name.contains("plugin") => {
+                    Some(!is_of_rook)
+                }
+                _ => None,
+            }
+        }
+        _ => Some(object.target().is_some()),
+    }
+}
+
+/// Whether a move renames an option in `spec.cephConfig` to one that may be set.
+fn corrects_option(from: &[String], to: &[String]) -> bool {
+    matches!((from, to), ([_, config, _, _], [_, _, _, new]) if config == "cephConfig" && from[..3] == to[..3] && is_listed_option(new))
+}

@@ -1,0 +1,20 @@
+use super::*;
+
+action! {
+    /// Lets MDS daemons join a filesystem, or sets how many standbys it warns about.
+    ///
+    /// **Reach.** A filesystem that was offline serves its clients again.
+    ///
+    /// **Undo.** Set the old value.
+    examples: [ceph("fs set shared joinable true")],
+}
+
+fn terms(write: &Write, _: bool) -> Option<Terms> {
+    match write {
+        Write::Ceph(CephChange::Joinable(name)) => {
+            Some(Terms::applied(true).requiring([Precondition::IsUndamaged(name.clone())]))
+        }
+        Write::CephTask(CephTask::StandbysWanted { .. }) => Some(Terms::applied(false)),
+        _ => None,
+    }
+}

@@ -1,0 +1,16 @@
+use super::*;
+
+action! {
+    /// Sets the nearfull, backfillfull or full ratio, between 0.5 and 0.97.
+    ///
+    /// **Reach.** OSDs above the full ratio refuse writes. Above Ceph's default they can run out of space for their
+    /// metadata.
+    ///
+    /// **Undo.** Set the old value.
+    examples: [ceph("osd set-full-ratio 0.95")],
+}
+
+fn terms(write: &Write, _: bool) -> Option<Terms> {
+    let Write::Ceph(change @ CephChange::Ratio { .. }) = write else { return None };
+    is_allowed_in_ceph(change).then(|| Terms::applied(true))
+}

@@ -1,0 +1,15 @@
+use super::*;
+
+action! {
+    /// Sets a pool's quota of bytes or objects; 0 removes it.
+    ///
+    /// **Reach.** A pool above its quota refuses writes.
+    ///
+    /// **Undo.** Set the old value.
+    examples: [ceph("osd pool set-quota replicapool max_bytes 0")],
+}
+
+fn terms(write: &Write, _: bool) -> Option<Terms> {
+    let Write::Ceph(change @ CephChange::Quota { .. }) = write else { return None };
+    is_allowed_in_ceph(change).then(|| Terms::applied(true))
+}

@@ -1,0 +1,15 @@
+use super::*;
+
+action! {
+    /// Removes an address or a range from the blocklist.
+    ///
+    /// **Reach.** Old mounts there can write again, which can damage a volume that another node has taken over.
+    ///
+    /// **Undo.** Add the entry again. That does not undo the writes.
+    examples: [ceph("osd blocklist rm 192.0.2.1:0/1")],
+}
+
+fn terms(write: &Write, _: bool) -> Option<Terms> {
+    let Write::Ceph(change @ CephChange::Unblock { .. }) = write else { return None };
+    is_allowed_in_ceph(change).then(|| Terms::applied(true))
+}

@@ -1,0 +1,71 @@
+//! The check of a remedy's steps against the cluster: the only source of a runnable line.
+
+use serde_json::Value;
+
+use super::{Precondition, preconditions};
+use crate::hazard::{Hazard, Replaced};
+use crate::lang::Text;
+use crate::shell::Command;
+
+/// The cluster, as far as it was read.
+pub trait State {
+    /// `None` if it is not known.
+    fn holds(&self, precondition: &Precondition) -> Option<bool>;
+    /// The value that a step would replace: null if it is not set, `None` if it is not known.
+    fn current(&self, step: &Command, replaced: Replaced<'_>) -> Option<Value>;
+    /// Whether a reconcile of the CephCluster may turn disks into OSDs.
+    fn has_blank_disks(&self) -> bool;
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) enum Verdict {
+    #[default]
+    Unchecked,
+    Unknown(Precondition),
+    False(Precondition),
+    Passed(Passed),
+}
+
+/// The command that has passed. Only this module can create one.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Passed(String);
+
+impl Passed {
+    pub(crate) fn is_for(&self, command: &str) -> bool {
+        self.0 == command
+    }
+}
+
+/// The verdict on a command of a user's own facts, until it is checked.
+pub(crate) fn trusted(command: &str) -> Verdict {
+    Verdict::Passed(Passed(command.to_owned()))
+}
+
+/// Decides the preconditions of each step, and derives its hazards.
+///
+/// If the first required change would do harm, it is removed with all steps after it, and that harm is returned. Any other
+/// such step stays as a comment: an earlier step may remove the obstacle, and scripts choose the later ones by number.
+pub fn check(steps: &mut Vec<Command>, state: &dyn State) -> Option<Text> {
+    for step in steps.iter_mut().filter(|step| !step.only_reads()) {
+        let creates_osds = step.writes().iter().any(|write| write.starts_reconcile()) && state.has_blank_disks();
+        let compared = step.clone().compared_with(&|replaced| state.current(step, replaced));
+        let compared = if creates_osds { compared.with_hazard(Hazard::NewOsds) } else { compared };
+        *step = compared.with_verdict(verdict(step, state));
+    }
+    let first = steps.iter().position(Command::acts_now)?;
+    let Verdict::False(precondition) = steps[first].verdict().clone() else { return None };
+    steps.truncate(first);
+    Some(precondition.harm())
+}
+
+fn verdict(step: &Command, state: &dyn State) -> Verdict {
+    let Some(preconditions) = preconditions(step).or_else(|| step.is_from_own_fact().then(Vec::new)) else {
+        return Verdict::Unchecked;
+    };
+    let with = |value| preconditions.iter().find(|it| state.holds(it) == value).cloned();
+    match (with(Some(false)), with(None)) {
+        (Some(precondition), _) => Verdict::False(precondition),
+        (_, Some(precondition)) => Verdict::Unknown(precondition),
+        _ => trusted(&step.text),
+    }
+}

@@ -1,0 +1,189 @@
+//! The typed arguments of the actions. No variant holds a command line.
+
+use serde_json::Value;
+
+use super::upgrade::Upgrade;
+use super::{Kind, Object, fields};
+use crate::operation::{CephChange, Edit, Operation, Resource, fill_json};
+use crate::shell::Effect;
+
+/// One change. It is an action only if an entry of the catalog accepts it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Write {
+    Edit(Object, Edit),
+    OpenEditor(Object),
+    /// Deletes a pod that its owner recreates, or the pods of a workload.
+    Restart(Object),
+    RestartPods(Pods),
+    /// Gives a workload the pod template of this revision, or of the previous one.
+    RollBack(Object, Option<u64>),
+    Create(Object, Value),
+    /// Deletes a StorageClass, whose parameters are immutable, and creates it again with this merge patch.
+    Recreate(Object, Value),
+    Delete(Object),
+    Drain(String),
+    /// Removes Multus' shim from the CNI directory of a node.
+    RemoveShim {
+        node: String,
+        file: String,
+    },
+    Ceph(CephChange),
+    CephTask(CephTask),
+    Upgrade(Upgrade),
+}
+
+/// Pods by their labels.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Pods {
+    /// Empty for all namespaces.
+    pub ns: String,
+    /// `app` or `k8s-app`.
+    pub label: String,
+    /// The values of that label.
+    pub apps: Vec<String>,
+    /// The label and the id of one daemon: `ceph-osd-id` and `3`.
+    pub daemon: Option<(String, String)>,
+    pub node: Option<String>,
+}
+
+impl Pods {
+    pub fn new(ns: &str, label: &str, apps: &[&str], node: Option<&str>) -> Self {
+        let apps = apps.iter().map(|app| (*app).to_owned()).collect();
+        Self { ns: ns.to_owned(), label: label.to_owned(), apps, daemon: None, node: node.map(str::to_owned) }
+    }
+}
+
+/// The commands of Ceph that only a person runs.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum CephTask {
+    RepairPg(String),
+    DeepScrubPg(String),
+    RepeerPg(String),
+    CrushWeight { osd: i64, weight: String },
+    /// Removes the override of an OSD's weight.
+    ResetWeight(i64),
+    /// Names the filesystem of a pool. `role` is `data` or `metadata`.
+    TagPool { pool: String, role: String, filesystem: String },
+    StandbysWanted { filesystem: String, count: u32 },
+    DisableModule(String),
+    Unmute(String),
+}
+
+impl Write {
+    pub fn patch(object: Object, patch: Value) -> Self {
+        Self::Edit(object, Edit::Merge(patch))
+    }
+
+    pub fn scale(ns: &str, deployment: &str, replicas: u64) -> Self {
+        Self::Edit(Object::deployment(ns, deployment), Edit::Scale(replicas))
+    }
+
+    pub fn uncordon(node: &str) -> Self {
+        Self::Edit(Object::node(node), Edit::Cordon(false))
+    }
+
+    pub fn object(&self) -> Option<&Object> {
+        match self {
+            Self::Edit(object, _) | Self::Create(object, _) | Self::Recreate(object, _) => Some(object),
+            Self::OpenEditor(object) | Self::Restart(object) | Self::Delete(object) => Some(object),
+            Self::RollBack(object, _) => Some(object),
+            _ => None,
+        }
+    }
+
+    /// Its form in the plans of `fix`.
+    pub fn operation(&self) -> Option<Operation> {
+        Some(match self {
+            Self::Edit(object, edit) => Operation::Edit(object.target()?, edit.clone()),
+            Self::Restart(object) => Operation::Restart(object.target()?),
+            Self::RollBack(object, _) => Operation::RollBack(object.target()?),
+            Self::Create(object, whole) => Operation::Create(object.target()?, whole.clone()),
+            Self::Recreate(object, patch) => Operation::Recreate(object.target()?, patch.clone()),
+            Self::Ceph(change) => Operation::Ceph(change.clone()),
+            _ => return None,
+        })
+    }
+
+    pub(crate) fn effect(&self) -> Effect {
+        let disrupts = match self {
+            Self::Edit(_, Edit::Scale(replicas)) => *replicas == 0,
+            Self::Edit(object, edit) => edit.fields().iter().any(|(path, _)| fields::restarts_pods(&object.kind, path)),
+            Self::Restart(_) | Self::RestartPods(_) | Self::RollBack(..) | Self::Drain(_) | Self::Upgrade(_) => true,
+            Self::Ceph(change) => matches!(change, CephChange::FailMgr | CephChange::MarkIn(_) | CephChange::Pool { .. }),
+            Self::CephTask(task) => {
+                matches!(task, CephTask::RepeerPg(_) | CephTask::CrushWeight { .. } | CephTask::ResetWeight(_))
+            }
+            _ => false,
+        };
+        if disrupts { Effect::Disrupts } else { Effect::Changes }
+    }
+
+    /// Whether it names something that only Rook has.
+    pub(crate) fn needs_rook(&self) -> bool {
+        use Resource::{CephBlockPool, CephCluster, CephFilesystem, CephObjectStore};
+        match (self, self.object()) {
+            (_, Some(Object { kind, name, .. })) => {
+                matches!(kind, Kind::Common(CephCluster | CephBlockPool | CephFilesystem | CephObjectStore))
+                    || name.starts_with("rook-")
+            }
+            (Self::RestartPods(pods), _) => pods.apps.iter().any(|app| app.starts_with("rook-")),
+            _ => matches!(self, Self::Upgrade(_)),
+        }
+    }
+
+    /// Whether Rook reconciles the whole cluster because of it, and so looks for new disks.
+    pub fn starts_reconcile(&self) -> bool {
+        const OPERATOR: &str = "rook-ceph-operator";
+        match self {
+            Self::Edit(_, Edit::Scale(0)) | Self::Create(..) => false,
+            Self::RestartPods(pods) => pods.apps.iter().any(|app| app == OPERATOR),
+            _ => self.object().is_some_and(|it| it.is(Resource::CephCluster) || it.name.starts_with(OPERATOR)),
+        }
+    }
+
+    /// Its names and other single words.
+    pub(super) fn words(&mut self) -> Vec<&mut String> {
+        let (object, words) = match self {
+            Self::Edit(object, Edit::Untaint { key, effect }) => (Some(object), vec![key, effect]),
+            Self::Edit(object, Edit::Container { name, .. }) => (Some(object), vec![name]),
+            Self::Edit(object, _) | Self::Create(object, _) | Self::Recreate(object, _) => (Some(object), vec![]),
+            Self::OpenEditor(object) | Self::Restart(object) | Self::Delete(object) => (Some(object), vec![]),
+            Self::RollBack(object, _) => (Some(object), vec![]),
+            Self::RestartPods(Pods { ns, apps, daemon, node, .. }) => {
+                (None, [ns].into_iter().chain(apps).chain(daemon.as_mut().map(|(_, id)| id)).chain(node).collect())
+            }
+            Self::Drain(node) => (None, vec![node]),
+            Self::RemoveShim { node, file } => (None, vec![node, file]),
+            Self::Ceph(change) => (None, change.arguments()),
+            Self::CephTask(task) => (None, task.arguments()),
+            Self::Upgrade(_) => (None, vec![]),
+        };
+        object.into_iter().flat_map(|it| [&mut it.ns, &mut it.name]).chain(words).collect()
+    }
+
+    /// Replaces the placeholders in its names and values.
+    pub(crate) fn fill(&mut self, fill: &dyn Fn(&str) -> String) {
+        self.words().into_iter().for_each(|word| *word = fill(word));
+        if let Self::Create(_, json)
+        | Self::Recreate(_, json)
+        | Self::Edit(_, Edit::Merge(json) | Edit::JsonPatch(json) | Edit::Container { patch: json, .. }) = self
+        {
+            fill_json(json, fill);
+        }
+    }
+}
+
+impl CephTask {
+    fn arguments(&mut self) -> Vec<&mut String> {
+        match self {
+            Self::RepairPg(only) | Self::DeepScrubPg(only) | Self::RepeerPg(only) => vec![only],
+            Self::DisableModule(only) | Self::Unmute(only) => vec![only],
+            Self::CrushWeight { weight: only, .. } | Self::StandbysWanted { filesystem: only, .. } => vec![only],
+            Self::TagPool { pool, role, filesystem } => vec![pool, role, filesystem],
+            Self::ResetWeight(_) => Vec::new(),
+        }
+    }
+}
