@@ -284,11 +284,14 @@ messages:
   says: 'ode Client not found for "{node_name}" nodeID'
   lasts: true
   means: 'the CSI-Addons controller has no connection to the csi-addons container on node {node_name}'
-  cure: Give controller and containers the same CSI-Addons version, and check whether each node plugin pod has a CSIAddonsNode. If one is missing, restart that pod; if none exist, switch csi-addons on for the driver.
+  cure: Give controller and containers the same CSI-Addons version, and check whether each node plugin pod has a CSIAddonsNode. Where no ceph-fuse or rbd-nbd mounts are in use, restart a pod that has none, or switch csi-addons on for the driver if no pod has one.
+  risky:
+    interrupts: restarting a node plugin hangs the ceph-fuse and rbd-nbd mounts of its node, and a change to its settings restarts it on all nodes
+    advice: Where those are in use, first set the update strategy of the node plugins to OnDelete, and drain each node before you delete its plugin pod.
   run:
-  - {disrupts: 'kubectl -n {operator_ns} delete pod <pod with csi-addons on that node>', if: 'if only this node has no CSIAddonsNode'}
-  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_CSIADDONS":"true"}}''', if: 'if none has one, up to Rook 1.19'}
-  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"deployCsiAddons":true}}''', if: 'if none has one, from Rook 1.20'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod <pod with csi-addons on that node>', if: 'if only this node has no CSIAddonsNode, unless ceph-fuse or rbd-nbd is in use', hazard: stop-io}
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_CSIADDONS":"true"}}''', if: 'if none has one, up to Rook 1.19, unless ceph-fuse or rbd-nbd is in use'}
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"deployCsiAddons":true}}''', if: 'if none has one, from Rook 1.20', hazard: stop-io}
   seen: 'Failed to make node request: node Client not found for "worker-1" nodeID'
   source: https://github.com/rook/rook/issues/14094
 - id: csi-panic-runtime-error-index-out-range-1

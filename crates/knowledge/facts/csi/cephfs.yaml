@@ -3,7 +3,7 @@ messages:
   says: 'desc = block volume not supported'
   lasts: true
   means: the PVC requests a raw block device, and CephFS has only directories
-  cure: 'Recreate the PVC with volumeMode: Filesystem, or with an RBD StorageClass.'
+  cure: 'Recreate the PVC with volumeMode: Filesystem, or with an RBD StorageClass. Delete only a PVC that is Pending and was never bound.'
   look: ['PersistentVolumeClaim/{claim_ns}/{claim} spec.volumeMode']
   seen: 'rpc error: code = Unimplemented desc = block volume not supported'
   source: 'https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/cephfs/validator.go'
@@ -33,7 +33,7 @@ messages:
   means: the kubelet does not change the ownership of CephFS volumes to the pod's group (fsGroup), since Rook 1.20 no longer sets fsGroupPolicy for their driver
   cure: 'Set spec.fsGroupPolicy: File in the CephFS Driver (chart ceph-csi-drivers: drivers.cephfs.fsGroupPolicy), then start the pod again. If the operator cannot change the CSIDriver object, delete that object, which it recreates.'
   run:
-  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io rook-ceph.cephfs.csi.ceph.com --type merge -p ''{"spec":{"fsGroupPolicy":"File"}}''', if: 'if the path lies on CephFS (all its volumes then get the fsGroup of their pods when mounted)'}
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io rook-ceph.cephfs.csi.ceph.com --type merge -p ''{"spec":{"fsGroupPolicy":"File"}}''', if: 'if the path lies on CephFS (all its volumes then get the fsGroup of their pods when mounted)', hazard: irreversible}
   - {changes: 'kubectl delete csidriver rook-ceph.cephfs.csi.ceph.com', if: 'if the CSIDriver does not follow'}
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'when it has followed'}
   seen: 'mkdir: can''t create directory ''/data/files'': Permission denied'
@@ -43,7 +43,7 @@ messages:
   releases: 'ceph-csi >=3.7.0, ceph-csi <3.10.0'
   lasts: true
   means: this ceph-csi version rounds the size of a CephFS volume down if it is not a whole number of MiB, so the volume ends up smaller than the {wanted} bytes of the PVC
-  cure: Recreate the PVC with a size in Gi or Mi, such as 10Gi in place of 10G. Or upgrade ceph-csi to 3.10 or later (Rook 1.13); the PVC is then retried automatically.
+  cure: Recreate the PVC with a size in Gi or Mi, such as 10Gi in place of 10G. Or upgrade ceph-csi to 3.10 or later (Rook 1.13); the PVC is then retried automatically. Delete only a PVC that is Pending and was never bound.
   look: ['PersistentVolumeClaim/{claim_ns}/{claim} spec.resources.requests.storage']
   seen: 'created volume capacity 9999220736 less than requested capacity 10000000000'
   source: https://github.com/ceph/ceph-csi/issues/4179
@@ -82,9 +82,12 @@ messages:
   releases: 'ceph-csi =3.10.0'
   lasts: true
   means: ceph-csi 3.10.0 cannot read the addresses of CephFS clients that connect over the newer protocol or IPv6, so it cannot lock any of them out
-  cure: 'Upgrade ceph-csi to 3.10.1 or later (Rook 1.13.1). Until then lock the dead node out by hand with "ceph osd blocklist add <address>", once it is certain that it is down.'
+  cure: Upgrade ceph-csi to 3.10.1 or later (Rook 1.13.1). Until then make sure that the dead node stays powered off.
+  risky:
+    interrupts: a blocklist entry cuts off every Ceph client at that address, so make sure that the node is down and that no other node shares the address
+    advice: Then lock it out by hand with "ceph osd blocklist add <address> <seconds>", for a time that outlasts the repair.
   run:
-  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist add <address> <seconds>', if: 'once it is certain that the node is down, with a time that outlasts the repair (else one hour)'}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist add <address> <seconds>', if: 'once it is certain that the node is down, with a time that outlasts the repair (else one hour)', hazard: stop-io}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist ls'}
   seen: 'error fetching client IP: failed to extract IP address, incorrect format: client.4305 v1:172.21.9.34:0/422650892'
   source: https://github.com/ceph/ceph-csi/commit/bee77f7fa
@@ -103,7 +106,10 @@ messages:
   says: 'failed to parse preProvisionedVolume: strconv.ParseBool: parsing "{word}"'
   lasts: true
   means: staticVolume of a volume that was created by hand is {word}, and ceph-csi accepts only true and false
-  cure: 'Before you delete a PersistentVolume, set its persistentVolumeReclaimPolicy to Retain. Recreate the PersistentVolume with staticVolume: "true" in spec.csi.volumeAttributes. With reclaim policy Retain nothing in Ceph is affected.'
+  cure: 'The PersistentVolume needs staticVolume: "true" in spec.csi.volumeAttributes, which cannot be changed in place. First set its reclaim policy to Retain, and save it and its PVC as YAML.'
+  risky:
+    loses: deleting a PVC or PersistentVolume can delete its data in Ceph unless the reclaim policy of the PersistentVolume is Retain, so check that first
+    advice: Then stop its pods, delete both, and recreate them with that change, without uid and resourceVersion in spec.claimRef.
   look: ['PersistentVolume/{pv} spec.persistentVolumeReclaimPolicy']
   run:
   - {changes: 'kubectl patch pv {pv} --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'''}
@@ -139,7 +145,10 @@ messages:
   says: 'missing required field monitors'
   lasts: true
   means: the PersistentVolume was created by hand and does not say that it is, so the CephFS driver treats it as its oldest volume type
-  cure: 'Before you delete a PersistentVolume, set its persistentVolumeReclaimPolicy to Retain. Recreate it with staticVolume: "true", clusterID, fsName and rootPath in spec.csi.volumeAttributes, and a volumeHandle of its own; the directory in Ceph is not touched. To use an existing CSI volume a second time, take clusterID, fsName and its subvolumePath as rootPath from there.'
+  cure: 'The PersistentVolume needs staticVolume: "true", clusterID, fsName and rootPath in spec.csi.volumeAttributes and a volumeHandle of its own, which cannot be changed in place. First set its reclaim policy to Retain, and save it and its PVC as YAML. To use an existing CSI volume a second time, take clusterID, fsName and its subvolumePath as rootPath from there.'
+  risky:
+    loses: deleting a PVC or PersistentVolume can delete its data in Ceph unless the reclaim policy of the PersistentVolume is Retain, so check that first
+    advice: Then stop its pods, delete both, and recreate them with that change, without uid and resourceVersion in spec.claimRef.
   look:
   - 'PersistentVolume/{pv} spec.csi.volumeAttributes.staticVolume'
   - 'PersistentVolume/{pv} spec.persistentVolumeReclaimPolicy'
@@ -189,7 +198,10 @@ messages:
   says: 'parameter ''{field}'' cannot be empty'
   lasts: true
   means: parameter {field} is in the StorageClass, or in the volume if it was created by hand, but is empty
-  cure: 'Before you delete a PersistentVolume, set its persistentVolumeReclaimPolicy to Retain. Recreate the StorageClass with a value for {field}, or without the line. In a PersistentVolume that was created by hand, it is in spec.csi.volumeAttributes, and the volume must be recreated with reclaim policy Retain.'
+  cure: 'Recreate the StorageClass with a value for {field}, or without the line. A PersistentVolume that was created by hand has it in spec.csi.volumeAttributes, which cannot be changed in place: first set its reclaim policy to Retain, and save it and its PVC as YAML.'
+  risky:
+    loses: deleting a PVC or PersistentVolume can delete its data in Ceph unless the reclaim policy of the PersistentVolume is Retain, so check that first
+    advice: Then stop its pods, delete both, and recreate them with that change, without uid and resourceVersion in spec.claimRef.
   run:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'unless the volume was created by hand, with a value for {field} or without it'}
@@ -220,7 +232,10 @@ messages:
   says: 'ret=-122, Disk quota exceeded'
   lasts: true
   means: 'the pool or the subvolume group has a quota, and it is used up'
-  cure: Raise spec.quotas of the CephBlockPool, or spec.quota of the CephFilesystemSubVolumeGroup, or free space under it by deleting PVCs that nobody needs.
+  cure: Raise spec.quotas of the CephBlockPool, or spec.quota of the CephFilesystemSubVolumeGroup.
+  risky:
+    loses: deleting a PVC deletes its data, so back up what may still be needed
+    advice: You can also free space by deleting PVCs that nobody needs.
   look: ['CephBlockPool/{pool} spec.quotas']
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"quotas":{"maxSize":"<size>"}}}''', if: 'for the quota of a pool'}

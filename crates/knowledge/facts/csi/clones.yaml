@@ -47,7 +47,7 @@ messages:
 - id: csi-clone-snapshot-failed
   says: 'clone from snapshot failed'
   means: CephFS could not copy the snapshot; the rest of the message gives the reason
-  cure: Free space if the pool or the quota is full. ceph-csi removes the failed clone and tries again; if not, delete the PVC and recreate it.
+  cure: Free space if the pool or the quota is full. ceph-csi removes the failed clone and tries again; if not, delete the PVC and recreate it. Delete only a PVC that is Pending and was never bound.
   seen: 'rpc error: code = Internal desc = clone from snapshot failed: No space left on device (errno)'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/cephfs/errors/errors.go
 - id: csi-clone-snapshot-pending
@@ -84,7 +84,7 @@ messages:
   says: 'does not belong to the right APIGroup. Expected {wanted}'
   lasts: true
   means: spec.dataSource of the PVC names a VolumeSnapshot without its apiGroup
-  cure: 'Recreate the PVC with apiGroup: {wanted} in spec.dataSource, next to kind and name.'
+  cure: 'Recreate the PVC with apiGroup: {wanted} in spec.dataSource, next to kind and name. Delete only a PVC that is Pending and was never bound.'
   look: ['PersistentVolumeClaim/{claim_ns}/{claim} spec.dataSource']
   seen: 'failed to provision volume with StorageClass "rook-ceph-block": the PVC source does not belong to the right APIGroup. Expected snapshot.storage.k8s.io, Got v1'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/pkg/controller/controller.go
@@ -136,7 +136,10 @@ messages:
   says: 'found PV object {volume} but its pv.Spec.ClaimRef.UID {old} does not point to claim.UID'
   lasts: true
   means: volume {volume} belongs to an earlier PVC of the same name, which was deleted and recreated or restored from a backup
-  cure: 'The data is intact. Set the reclaim policy of {volume} to Retain first. Then delete the new PVC, remove uid and resourceVersion from spec.claimRef of {volume}, and recreate the PVC with spec.volumeName: {volume}.'
+  cure: The data is intact. Set the reclaim policy of {volume} to Retain first, and check that the new PVC has no volume of its own with data.
+  risky:
+    loses: deleting a PVC or PersistentVolume can delete its data in Ceph unless the reclaim policy of the PersistentVolume is Retain, so check that first
+    advice: 'Then delete the new PVC, remove uid and resourceVersion from spec.claimRef of {volume}, and recreate the PVC with spec.volumeName: {volume}.'
   look: ['PersistentVolume/{volume} spec.claimRef']
   run:
   - {changes: 'kubectl patch pv {volume} --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'''}
@@ -148,7 +151,7 @@ messages:
   overrides: [kubernetes-persistentvolumeclaim-not-found]
   lasts: true
   means: the PVC is to be a clone of PVC {source}, which does not exist in its namespace
-  cure: A PVC can clone only PVCs in its own namespace. Correct the name in spec.dataSource and recreate the PVC.
+  cure: A PVC can clone only PVCs in its own namespace. Correct the name in spec.dataSource and recreate the PVC. Delete only a PVC that is Pending and was never bound.
   seen: 'failed to provision volume with StorageClass "rook-ceph-block": error getting handle for DataSource Type PersistentVolumeClaim by Name data: error getting PVC data (namespace "shop") from api server: persistentvolumeclaim "data" not found'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/pkg/controller/controller.go
 - id: csi-globalmount-stale-file-handle
@@ -166,7 +169,7 @@ messages:
   means: the pod that restores the files is not allowed to restore their ownership
   cure: 'Give the namespace the annotation volsync.backube/privileged-movers: "true", which lets the mover run as root. Or set moverSecurityContext of the ReplicationDestination to the user and group of the application. Then restore again.'
   run:
-  - {changes: 'kubectl annotate namespace {object_ns} --overwrite volsync.backube/privileged-movers=true', if: 'if the mover may run as root'}
+  - {changes: 'kubectl annotate namespace {object_ns} --overwrite volsync.backube/privileged-movers=true', if: 'if the mover may run as root', hazard: loosen-security}
   - {changes: 'kubectl -n {object_ns} edit replicationdestinations.volsync.backube <name>', if: 'or for moverSecurityContext'}
   seen: 'ignoring error for /config: lchown /data/config: operation not permitted'
   source: 'https://github.com/onedr0p/home-ops/issues/5197'
@@ -174,7 +177,7 @@ messages:
   says: 'must have the same volume mode for cloning'
   lasts: true
   means: the new PVC and the PVC that it clones have different modes (Block and Filesystem)
-  cure: Recreate the new PVC with the volumeMode of its source.
+  cure: Recreate the new PVC with the volumeMode of its source. Delete only a PVC that is Pending and was never bound.
   look:
   - 'PersistentVolumeClaim/{claim_ns}/{claim} spec.volumeMode'
   - 'PersistentVolumeClaim/{claim_ns}/{claim} spec.dataSource'
@@ -187,7 +190,7 @@ messages:
   cure: Make the image independent of its parents with "rbd flatten <pool>/<image>" in the toolbox; this copies data and may take a long time. The pod then mounts it automatically. The data is intact.
   look: ['PersistentVolume/{pv} spec.csi.volumeAttributes.imageName']
   run:
-  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd flatten {pool}/<image>', if: 'if the pool has room for the copy'}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd flatten {pool}/<image>', if: 'if the pool has room for the copy', hazard: irreversible}
   seen: 'rbd: parent chain is too long (17)'
   source: https://github.com/ceph/ceph-csi/issues/4013
 - id: csi-pvc-datasource-currently-being-deleted
@@ -206,7 +209,7 @@ messages:
   cure: 'Install kernel 5.4 or later on the node; 3.10 of CentOS 7 supports few features. Or set imageFeatures: layering in the StorageClass for new volumes, and disable the other features on old images with "rbd feature disable".'
   look: ['Node status.nodeInfo.kernelVersion', 'PersistentVolume/{pv} spec.csi.volumeAttributes.imageName']
   run:
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd feature disable {pool}/<image> <features>', if: 'if the kernel stays, for each image that exists'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd feature disable {pool}/<image> <features>', if: 'if the kernel stays, for each image that exists, but not journaling of a mirrored image', hazard: irreversible}
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'for new volumes, with only layering in imageFeatures'}
   seen: 'rbd: sysfs write failed rbd: map failed: (95) Operation not supported'

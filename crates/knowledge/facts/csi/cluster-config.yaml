@@ -24,7 +24,7 @@ messages:
   cure: 'Open ports 3300 and 6789 (monitors) and 6800-7568 (OSDs, MDS, mgr) of the Ceph nodes for the addresses of the Kubernetes nodes. If monitors of the external cluster were moved, correct their addresses in the ConfigMap rook-ceph-mon-endpoints, which the import script does not overwrite, and restart the operator.'
   look: ['ConfigMap/rook-ceph-mon-endpoints data.data']
   run:
-  - {changes: 'firewall-cmd --permanent --add-service=ceph-mon --add-service=ceph && firewall-cmd --reload', on: 'each host of Ceph', if: 'if firewalld closes them'}
+  - {changes: 'firewall-cmd --permanent --add-service=ceph-mon --add-service=ceph && firewall-cmd --reload', on: 'each host of Ceph', if: 'if firewalld closes them', hazard: loosen-security}
   - {changes: 'kubectl -n {ns} edit configmap rook-ceph-mon-endpoints', if: 'if monitors were moved'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after that'}
   seen: 'failed to get connection: connecting failed: rados: ret=-110, Connection timed out'
@@ -35,7 +35,7 @@ messages:
   cure: Open ports 3300, 6789 and 6800-7568 between CSI pods and storage nodes; from the CSI pod curl to port 3300 of a monitor must answer "ceph v2". If the monitors have no quorum, bring them back first.
   look: ['Pods {ns} app=rook-ceph-mon', 'ConfigMap/rook-ceph-mon-endpoints data.data']
   run:
-  - {changes: 'firewall-cmd --permanent --add-service=ceph-mon --add-service=ceph && firewall-cmd --reload', on: 'each host of Ceph, if it is on the host network', if: 'if firewalld closes them'}
+  - {changes: 'firewall-cmd --permanent --add-service=ceph-mon --add-service=ceph && firewall-cmd --reload', on: 'each host of Ceph, if it is on the host network', if: 'if firewalld closes them', hazard: loosen-security}
   seen: 'failed to get connection: connecting failed: rados: ret=-110, Connection timed out'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/conn_pool.go
 - id: csi-context-deadline-exceeded
@@ -51,10 +51,13 @@ messages:
   if: ['Node status.nodeInfo.osImage has Talos']
   lasts: true
   means: Talos does not let containers load kernel modules, so {module} must be loaded by the machine configuration
-  cure: 'Add {module} to machine.kernel.modules of the node with talosctl patch machineconfig; most modules for Ceph are part of Talos. The node loads it without a reboot, then restart the pod.'
+  cure: Add {module} to machine.kernel.modules of the node with talosctl patch machineconfig; most modules for Ceph are part of Talos. The node loads it without a reboot, then restart the pod. Restart a node plugin only if the node has no ceph-fuse or rbd-nbd mounts.
+  risky:
+    interrupts: restarting a node plugin hangs the ceph-fuse and rbd-nbd mounts of its node, so drain a node that has any first
+    advice: Then delete its node plugin pod, and uncordon the node.
   run:
   - {disrupts: 'talosctl -n <address> patch machineconfig --mode no-reboot --patch ''{"machine":{"kernel":{"modules":[{"name":"{module}"}]}}}''', if: 'with the address by which talosctl knows {node}'}
-  - {disrupts: 'kubectl -n {object_ns} delete pod <pod>', if: 'after that'}
+  - {disrupts: 'kubectl -n {object_ns} delete pod <pod>', if: 'after that, unless ceph-fuse or rbd-nbd is in use'}
   seen: 'modprobe: ERROR: could not insert ''rbd'': Operation not permitted'
   source: https://github.com/siderolabs/talos/issues/9320
 - id: csi-empty-cluster-id-provision-volume
@@ -89,7 +92,10 @@ messages:
 - id: csi-error-fetching-configuration-cluster-id
   says: 'error fetching configuration for cluster ID "{id}"'
   means: the file config.json with the Ceph clusters is not in the CSI pod
-  cure: 'Restart rook-ceph-operator, which writes ConfigMap ceph-csi-config (classic CSI: rook-ceph-csi-config) for each CephCluster; then restart the CSI pods.'
+  cure: 'Restart rook-ceph-operator, which writes ConfigMap ceph-csi-config (classic CSI: rook-ceph-csi-config) for each CephCluster; then restart the CSI pods. Restart a node plugin only if the node has no ceph-fuse or rbd-nbd mounts.'
+  risky:
+    interrupts: restarting a node plugin hangs the ceph-fuse and rbd-nbd mounts of its node, so drain a node that has any first
+    advice: Then delete its node plugin pod, and uncordon the node.
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'}
   - {disrupts: 'kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin-provisioner,{operator_ns}.rbd.csi.ceph.com-ctrlplugin,csi-cephfsplugin-provisioner,{operator_ns}.cephfs.csi.ceph.com-ctrlplugin)''', if: 'when the ConfigMap is there, for the controller pods'}
@@ -137,10 +143,13 @@ messages:
   releases: 'rook >=1.18.0, rook <1.18.2'
   lasts: true
   means: Rook 1.18.0 and 1.18.1 start the CSI controller pods without the Multus network that the monitors are on
-  cure: 'Upgrade Rook to 1.18.2 or later. Until then set ROOK_USE_CSI_OPERATOR: "false" in the ConfigMap rook-ceph-operator-config, which brings back the older CSI pods. Waiting PVCs continue automatically.'
+  cure: Upgrade Rook to 1.18.2 or later. Waiting PVCs continue automatically.
+  risky:
+    interrupts: leaving the CSI operator replaces all CSI pods, which hangs ceph-fuse and rbd-nbd mounts, so stop the pods that use those first
+    advice: 'Until the upgrade, set ROOK_USE_CSI_OPERATOR to "false" in the ConfigMap rook-ceph-operator-config: Rook runs the drivers itself again.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.18.11', if: 'on Rook 1.18, without Helm'}
-  - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_USE_CSI_OPERATOR":"false"}}''', if: 'or until the upgrade (all CSI pods are replaced)'}
+  - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_USE_CSI_OPERATOR":"false"}}''', if: 'or until the upgrade, unless ceph-fuse or rbd-nbd is in use (all CSI pods are replaced)'}
   seen: 'failed to provision volume with StorageClass "rook-ceph-block": rpc error: code = Internal desc = failed to get connection: connecting failed: rados: ret=-110, Connection timed out'
   source: https://github.com/rook/rook/issues/16427
 - id: csi-provision-volume-connecting-rados-ret-rook-before-1
@@ -149,10 +158,13 @@ messages:
   releases: 'rook >=1.18.0, rook <1.19.1'
   lasts: true
   means: Rook before 1.19.1 puts only the CSI node plugins on the host network, and the controller pods stay in the pod network, from which the monitors are unreachable
-  cure: 'Upgrade Rook to 1.19.1 or later. With 1.18.2 or later ROOK_ENFORCE_HOST_NETWORK: "true" in the ConfigMap rook-ceph-operator-config helps too. Waiting PVCs continue automatically.'
+  cure: Upgrade Rook to 1.19.1 or later. Waiting PVCs continue automatically.
+  risky:
+    interrupts: ROOK_ENFORCE_HOST_NETWORK also moves the Ceph daemons of every other CephCluster of this operator to the host network, which can break that cluster
+    advice: Only if the operator manages external clusters alone, and is 1.18.2 or later, set it to "true" in the ConfigMap rook-ceph-operator-config until the upgrade.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.19.10', if: 'on Rook 1.19, without Helm'}
-  - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_ENFORCE_HOST_NETWORK":"true"}}''', if: 'from Rook 1.18.2, if all pods of Rook may run on the host network'}
+  - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_ENFORCE_HOST_NETWORK":"true"}}''', if: 'from Rook 1.18.2, only if this operator manages external clusters alone', hazard: stop-io}
   seen: 'failed to provision volume with StorageClass "ceph-rbd": rpc error: code = Internal desc = failed to get connection: connecting failed: rados: ret=-110, Connection timed out'
   source: https://github.com/rook/rook/issues/16960
 - id: csi-provision-volume-storageclass-create-rbd-image-ret

@@ -3,11 +3,14 @@ messages:
   says: 'claim reference does not exists in volume: {volume}, proceeding to delete without secrets'
   lasts: true
   means: volume {volume} no longer records which PVC it belonged to, and names no secret for its deletion, so the driver is asked to delete it without one
-  cure: 'If you still need the data, set its reclaim policy to Retain first. To let the deletion proceed, give the volume the annotations volume.kubernetes.io/provisioner-deletion-secret-name and volume.kubernetes.io/provisioner-deletion-secret-namespace (Rook: rook-csi-rbd-provisioner or rook-csi-cephfs-provisioner, in the namespace of the CephCluster).'
+  cure: If you still need the data, set its reclaim policy to Retain first. Otherwise its deletion needs the name of the provisioner secret.
+  risky:
+    loses: the pending deletion then removes the volume in Ceph, so set the reclaim policy of its PersistentVolume to Retain first if the data is needed
+    advice: 'To let the deletion proceed, give the volume the annotations volume.kubernetes.io/provisioner-deletion-secret-name and volume.kubernetes.io/provisioner-deletion-secret-namespace (Rook: rook-csi-rbd-provisioner or rook-csi-cephfs-provisioner, in the namespace of the CephCluster).'
   look: ['PersistentVolume/{volume} spec.persistentVolumeReclaimPolicy']
   run:
   - {changes: 'kubectl patch pv {volume} --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}''', if: 'if you still need the data'}
-  - {changes: 'kubectl annotate pv {volume} --overwrite volume.kubernetes.io/provisioner-deletion-secret-name=<secret> volume.kubernetes.io/provisioner-deletion-secret-namespace={ns}', if: 'only if its data may go, as the deletion then goes on'}
+  - {destroys: 'kubectl annotate pv {volume} --overwrite volume.kubernetes.io/provisioner-deletion-secret-name=<secret> volume.kubernetes.io/provisioner-deletion-secret-namespace={ns}', if: 'only if its data may go, as the deletion then goes on'}
   seen: 'claim reference does not exists in volume: pvc-1, proceeding to delete without secrets.'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/pkg/controller/controller.go
 - id: csi-connecting-failed-rados-ret-13
@@ -15,7 +18,10 @@ messages:
   if: ['CephCluster spec.external.enable = true']
   lasts: true
   means: 'the key in the CSI secret is not the one that Ceph has for this user'
-  cure: Run create-external-cluster-resources.py on the external cluster again and import its output, which rewrites the CSI secrets. Then delete the CSI pod.
+  cure: Run create-external-cluster-resources.py on the external cluster again and import its output, which rewrites the CSI secrets. Then delete the CSI pod. Restart a node plugin only if the node has no ceph-fuse or rbd-nbd mounts.
+  risky:
+    interrupts: restarting a node plugin hangs the ceph-fuse and rbd-nbd mounts of its node, so drain a node that has any first
+    advice: Then delete its node plugin pod, and uncordon the node.
   run:
   - {changes: 'python3 create-external-cluster-resources.py --rbd-data-pool-name <pool> --namespace {ns} --format bash', on: 'external-ceph', if: 'with the flags of the first import'}
   - {changes: '. import-external-cluster.sh', if: 'here, after pasting what that prints'}
@@ -28,20 +34,26 @@ messages:
   says: 'connecting failed: rados: ret=-13, Permission denied'
   if: ['CephCluster no spec']
   means: the key in the CSI secret is not the one that Ceph has for this user
-  cure: 'Write userID (without the prefix client.) and userKey into the Secret that the StorageClass names, as "ceph auth get" prints them. Then restart the pods of the driver.'
+  cure: Write userID (without the prefix client.) and userKey into the Secret that the StorageClass names, as "ceph auth get" prints them. Then restart the pods of the driver. Restart a node plugin only if the node has no ceph-fuse or rbd-nbd mounts.
+  risky:
+    interrupts: restarting a node plugin hangs the ceph-fuse and rbd-nbd mounts of its node, so drain a node that has any first
+    advice: Then delete its node plugin pod, and uncordon the node.
   look:
   - 'StorageClass/{storageclass} parameters.csi\.storage\.k8s\.io/provisioner-secret-name'
   - 'StorageClass/{storageclass} parameters.csi\.storage\.k8s\.io/node-stage-secret-name'
   run:
   - {reads: 'ceph auth get client.<user>', on: 'a host of Ceph', if: 'for the key and the caps of the user'}
   - {changes: 'kubectl -n <namespace> patch secret <name> --type merge -p ''{"stringData":{"userID":"<user>","userKey":"<key>"}}''', if: 'with that key'}
-  - {disrupts: 'kubectl -n {ns} delete pod <pod>', if: 'then, for the pod of the driver that fails'}
+  - {disrupts: 'kubectl -n {ns} delete pod <pod>', if: 'then, for the pod of the driver that fails, unless ceph-fuse or rbd-nbd is in use'}
   seen: 'failed to get connection: connecting failed: rados: ret=-13, Permission denied'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/conn_pool.go
 - id: csi-connecting-failed-rados-ret-13-permission-denied
   says: 'connecting failed: rados: ret=-13, Permission denied'
   means: the key in the CSI secret is not the one that Ceph has for this user
-  cure: Restart rook-ceph-operator, which rewrites the rook-csi-* secrets, then delete the CSI pod. For an external cluster run the import script again. A secret of your own needs the key from "ceph auth get-key".
+  cure: Restart rook-ceph-operator, which rewrites the rook-csi-* secrets, then delete the CSI pod. For an external cluster run the import script again. A secret of your own needs the key from "ceph auth get-key". Restart a node plugin only if the node has no ceph-fuse or rbd-nbd mounts.
+  risky:
+    interrupts: restarting a node plugin hangs the ceph-fuse and rbd-nbd mounts of its node, so drain a node that has any first
+    advice: Then delete its node plugin pod, and uncordon the node.
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if the StorageClass names Rook''s secrets'}
   - {changes: 'kubectl -n <namespace> patch secret <name> -p ''{"stringData":{"userKey":"<key>"}}''', if: 'for a secret of your own'}
@@ -53,10 +65,13 @@ messages:
   says: 'connecting failed: rados: ret=-22, Invalid argument'
   lasts: true
   means: 'this version of ceph-csi cannot read the key of its Ceph user: the key has the newer type aes256k, or was not copied in full'
-  cure: 'For keys of type aes256k use ceph-csi 3.17.1 or later (Rook 1.20.7) and kernel 7.0 on all nodes. Otherwise set spec.security.cephx.csi of the CephCluster to keyType: aes with keyRotationPolicy: KeyGeneration and a keyGeneration that is one higher. A secret of your own needs exactly what "ceph auth get-key" prints.'
+  cure: For keys of type aes256k use ceph-csi 3.17.1 or later (Rook 1.20.7) and kernel 7.0 on all nodes. Until then the CSI keys must be of type aes; before you rotate them, check which generations mounted volumes still use. A secret of your own needs exactly what "ceph auth get-key" prints.
+  risky:
+    interrupts: a rotation deletes the keys of mounted volumes, unless keepPriorKeyCountMax covers every generation that is still in use (at least 1)
+    advice: 'To go back to aes, set spec.security.cephx.csi of the CephCluster to keyType: aes with keyRotationPolicy: KeyGeneration, a keyGeneration that is one higher, and that keepPriorKeyCountMax.'
   look: ['CephCluster spec.security.cephx.csi', 'ConfigMap/rook-csi-operator-image-set-configmap data.plugin']
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"cephx":{"allowedCiphers":["aes","aes256k"],"csi":{"keyType":"aes","keyRotationPolicy":"KeyGeneration","keyGeneration":<generation>,"keepPriorKeyCountMax":<count>}}}}}''', if: 'if ceph-csi or a kernel is too old for aes256k, with a generation that is one higher, and a count of at least 1, which keeps the keys in use'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"cephx":{"allowedCiphers":["aes","aes256k"],"csi":{"keyType":"aes","keyRotationPolicy":"KeyGeneration","keyGeneration":<generation>,"keepPriorKeyCountMax":<count>}}}}}''', if: 'if ceph-csi or a kernel is too old for aes256k, with a generation that is one higher, and a count that covers all generations in use (at least 1)'}
   - {changes: 'kubectl -n <namespace> patch secret <name> --type merge -p ''{"stringData":{"userKey":"<key>"}}''', if: 'for a secret of your own, with what ceph auth get-key prints'}
   seen: 'rpc error: code = Internal desc = failed to get connection: connecting failed: rados: ret=-22, Invalid argument'
   source: https://github.com/ceph/ceph-csi/issues/6493
@@ -64,14 +79,17 @@ messages:
   says: 'connecting failed: rados: ret=-1, Operation not permitted'
   if: ['CephCluster no spec']
   means: 'Ceph refuses the user named in the CSI secret: wrong name, wrong key or insufficient caps'
-  cure: Write userID (without the prefix client.) and userKey into the Secret that the StorageClass names, as "ceph auth get" prints them, and give the user the caps that ceph-csi documents. Then restart the pods of the driver.
+  cure: Write userID (without the prefix client.) and userKey into the Secret that the StorageClass names, as "ceph auth get" prints them, and give the user the caps that ceph-csi documents. Then restart the pods of the driver. Restart a node plugin only if the node has no ceph-fuse or rbd-nbd mounts.
+  risky:
+    interrupts: restarting a node plugin hangs the ceph-fuse and rbd-nbd mounts of its node, so drain a node that has any first
+    advice: Then delete its node plugin pod, and uncordon the node.
   look:
   - 'StorageClass/{storageclass} parameters.csi\.storage\.k8s\.io/provisioner-secret-name'
   - 'StorageClass/{storageclass} parameters.csi\.storage\.k8s\.io/node-stage-secret-name'
   run:
   - {reads: 'ceph auth get client.<user>', on: 'a host of Ceph', if: 'for the key and the caps of the user'}
   - {changes: 'kubectl -n <namespace> patch secret <name> --type merge -p ''{"stringData":{"userID":"<user>","userKey":"<key>"}}''', if: 'with that key'}
-  - {disrupts: 'kubectl -n {ns} delete pod <pod>', if: 'then, for the pod of the driver that fails'}
+  - {disrupts: 'kubectl -n {ns} delete pod <pod>', if: 'then, for the pod of the driver that fails, unless ceph-fuse or rbd-nbd is in use'}
   seen: 'failed to get connection: connecting failed: rados: ret=-1, Operation not permitted'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/docs/capabilities.md
 - id: csi-connecting-rados-ret-1-operation-not-permitted
@@ -112,7 +130,7 @@ messages:
   run:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with the right name and namespace in the file'}
-  - {changes: 'kubectl -n {ns} get secret <right-secret> -o json | jq ''{apiVersion, kind, type, data, metadata: {"name": "{secret}"}}'' | kubectl -n {where} create -f -', if: 'for volumes that exist, with the Secret that they should name'}
+  - {changes: 'kubectl -n {ns} get secret <right-secret> -o json | jq ''{apiVersion, kind, type, data, metadata: {"name": "{secret}"}}'' | kubectl -n {where} create -f -', if: 'for volumes that exist, with the Secret that they should name', hazard: loosen-security}
   seen: 'failed to provision volume with StorageClass "ceph-block": error getting secret rook-csi-rbd-provisioner in namespace rook-ceph: secrets "rook-csi-rbd-provisioner" not found'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/pkg/controller/controller.go
 - id: csi-error-resolving-value-invalid-tokens
@@ -128,13 +146,16 @@ messages:
 - id: csi-failed-blocklist-client
   says: 'failed to blocklist client'
   means: a dead client still owns the exclusive lock of the image, and this Ceph user is not allowed to blocklist it
-  cure: 'Give the user of the node plugin mon "profile rbd"; plain "allow r" is not enough. Until then remove the old lock with "rbd lock rm" after making sure that its owner is dead.'
+  cure: Give the user of the node plugin mon "profile rbd"; plain "allow r" is not enough.
+  risky:
+    loses: the owner of a lock loses its unwritten data if it is still alive, so make sure that it is dead
+    advice: Until the user has these caps, remove the old lock with "rbd lock rm".
   look: ['PersistentVolume/{pv} spec.csi.volumeAttributes.imageName']
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<user>', if: 'for the caps of the user of the node plugin'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps client.<user> mon ''profile rbd'' mgr ''allow rw'' osd ''profile rbd''', if: 'repeating the other caps that it has'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd lock ls {pool}/<image>', if: 'until then, to see who owns the lock'}
-  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd lock rm {pool}/<image> ''<lock id>'' <locker>', if: 'if that owner is dead for certain'}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd lock rm {pool}/<image> ''<lock id>'' <locker>', if: 'if that owner is dead for certain', hazard: unfence}
   seen: 'rbd: rbd0: failed to blocklist client3363889: -13'
   source: https://github.com/ceph/ceph-csi/issues/5150
 - id: csi-failed-find-secret-namespace-error-secrets
@@ -152,7 +173,10 @@ messages:
   overrides: [kubernetes-storageclass-storage-not-found]
   lasts: true
   means: 'StorageClass {class} was deleted before its volumes, and with it the name of the secret that deletes them'
-  cure: If you still need the data, set the reclaim policy of the volumes to Retain first. To let the deletion proceed, recreate StorageClass {class} as it was.
+  cure: If you still need the data, set the reclaim policy of the volumes to Retain first. Their deletion goes on as soon as StorageClass {class} exists again.
+  risky:
+    loses: the pending deletion then removes the volume in Ceph, so set the reclaim policy of its PersistentVolume to Retain first if the data is needed
+    advice: To let the deletion proceed, recreate StorageClass {class} as it was.
   run:
   - {changes: 'kubectl patch pv <volume> --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}''', if: 'for each volume whose data you still need, before the class is recreated'}
   seen: 'failed to get storageclass: rook-ceph-block, proceeding to delete without secrets. storageclass.storage.k8s.io "rook-ceph-block" not found'
@@ -220,9 +244,12 @@ messages:
   releases: 'ceph-csi =3.10.0'
   lasts: true
   means: ceph-csi 3.10.0 looks for userID and userKey in the Secret when it fences CephFS clients, and the Secret for that has adminID and adminKey
-  cure: 'Upgrade ceph-csi to 3.10.1 or later (Rook 1.13.1). Until then lock the dead node out by hand with "ceph osd blocklist add <address>", once it is certain that it is down.'
+  cure: Upgrade ceph-csi to 3.10.1 or later (Rook 1.13.1). Until then make sure that the dead node stays powered off.
+  risky:
+    interrupts: a blocklist entry cuts off every Ceph client at that address, so make sure that the node is down and that no other node shares the address
+    advice: Then lock it out by hand with "ceph osd blocklist add <address> <seconds>", for a time that outlasts the repair.
   run:
-  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist add <address> <seconds>', if: 'once it is certain that the node is down, with a time that outlasts the repair (else one hour)'}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist add <address> <seconds>', if: 'once it is certain that the node is down, with a time that outlasts the repair (else one hour)', hazard: stop-io}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist ls'}
   seen: 'rpc error: code = InvalidArgument desc = missing ID field ''userID'' in secrets'
   source: https://github.com/ceph/ceph-csi/commit/51faa2ad7
@@ -238,7 +265,10 @@ messages:
 - id: csi-mountvolume-provided-secret-empty
   says: 'MountVolume{...}provided secret is empty'
   means: the volume names no secret for mounting, since its StorageClass had none when the volume was created
-  cure: 'Recreate the StorageClass with csi.storage.k8s.io/node-stage-secret-name and -namespace (Rook: rook-csi-rbd-node or rook-csi-cephfs-node). A volume that holds data needs a new PersistentVolume object for the same volumeHandle with spec.csi.nodeStageSecretRef; set its reclaim policy to Retain first.'
+  cure: 'Recreate the StorageClass with csi.storage.k8s.io/node-stage-secret-name and -namespace (Rook: rook-csi-rbd-node or rook-csi-cephfs-node). An existing PersistentVolume needs spec.csi.nodeStageSecretRef, which cannot be added in place: first set its reclaim policy to Retain, and save it and its PVC as YAML.'
+  risky:
+    loses: deleting a PVC or PersistentVolume can delete its data in Ceph unless the reclaim policy of the PersistentVolume is Retain, so check that first
+    advice: Then stop its pods, delete both, and recreate them with that change, without uid and resourceVersion in spec.claimRef.
   look: ['PersistentVolume/{pv} spec.csi.nodeStageSecretRef']
   run:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
@@ -301,10 +331,13 @@ messages:
   says: 'rbd: failed to add secret ''{user}'' to kernel'
   lasts: true
   means: the kernel of this node does not support the key type of {user}, which is usually the newer aes256k
-  cure: 'Upgrade the nodes to Linux 7.0 or a kernel with the backport (Talos 1.14). Until then set spec.security.cephx.csi of the CephCluster to keyType: aes with keyRotationPolicy: KeyGeneration and a keyGeneration that is one higher. Mounted volumes keep working.'
+  cure: Upgrade the nodes to Linux 7.0 or a kernel with the backport (Talos 1.14). Until then the CSI keys must be of type aes; before you rotate them, check which generations mounted volumes still use.
+  risky:
+    interrupts: a rotation deletes the keys of mounted volumes, unless keepPriorKeyCountMax covers every generation that is still in use (at least 1)
+    advice: 'To go back to aes, set spec.security.cephx.csi of the CephCluster to keyType: aes with keyRotationPolicy: KeyGeneration, a keyGeneration that is one higher, and that keepPriorKeyCountMax.'
   look: ['Node status.nodeInfo.kernelVersion', 'CephCluster spec.security.cephx.csi']
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"cephx":{"allowedCiphers":["aes","aes256k"],"csi":{"keyType":"aes","keyRotationPolicy":"KeyGeneration","keyGeneration":<generation>,"keepPriorKeyCountMax":<count>}}}}}''', if: 'until all nodes have such a kernel, with a generation that is one higher, and a count of at least 1, which keeps the keys in use'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"cephx":{"allowedCiphers":["aes","aes256k"],"csi":{"keyType":"aes","keyRotationPolicy":"KeyGeneration","keyGeneration":<generation>,"keepPriorKeyCountMax":<count>}}}}}''', if: 'until all nodes have such a kernel, with a generation that is one higher, and a count that covers all generations in use (at least 1)'}
   seen: 'rbd: failed to add secret ''csi-rbd-node.2'' to kernel rbd: map failed: (524) Unknown error 524'
   source: https://github.com/siderolabs/talos/issues/14385
 - id: csi-rbd-map-failed-13-permission-denied

@@ -12,12 +12,15 @@ messages:
   says: 'bind: address already in use'
   in: [csi-, rook-ceph., ceph-csi]
   means: another process on the node is using the port of this CSI container, often a second CSI pod on the host network
-  cure: 'Give the drivers different ports: metricsPort in spec.liveness of each Driver, or turn liveness off. For port 9070 set controllerPlugin.hostNetwork: false, or in Rook 1.19 and earlier another CSIADDONS_PORT. Remove the old csi-* DaemonSets if both layouts run.'
+  cure: 'Give the drivers different ports: metricsPort in spec.liveness of each Driver, or turn liveness off. For port 9070 set controllerPlugin.hostNetwork: false, or in Rook 1.19 and earlier another CSIADDONS_PORT. Check for ceph-fuse and rbd-nbd mounts before you change the node plugins.'
+  risky:
+    interrupts: changing or removing node plugins hangs the ceph-fuse and rbd-nbd mounts that they serve, so stop the pods that use those first
+    advice: Remove the old csi-* DaemonSets if both layouts run.
   run:
-  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_LIVENESS":"false"}}''', if: 'for a port of liveness, up to Rook 1.19'}
-  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"liveness":null}}''', if: 'for a port of liveness, from Rook 1.20'}
-  - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSIADDONS_PORT":"<port>"}}''', if: 'for port 9070, up to Rook 1.19'}
-  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"controllerPlugin":{"hostNetwork":false}}}''', if: 'for port 9070, from Rook 1.20'}
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_LIVENESS":"false"}}''', if: 'for a port of liveness, up to Rook 1.19, unless ceph-fuse or rbd-nbd is in use'}
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"liveness":null}}''', if: 'for a port of liveness, from Rook 1.20', hazard: stop-io}
+  - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSIADDONS_PORT":"<port>"}}''', if: 'for port 9070, up to Rook 1.19, unless ceph-fuse or rbd-nbd is in use'}
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"controllerPlugin":{"hostNetwork":false}}}''', if: 'for port 9070, from Rook 1.20, if pods reach Ceph without the host network', hazard: stop-io}
   - {reads: 'ss -ltnp', on: '{node}'}
   seen: 'failed to listen on address 192.0.2.11:9081: listen tcp 192.0.2.11:9081: bind: address already in use'
   source: https://github.com/rook/rook/issues/16473
@@ -85,10 +88,13 @@ messages:
   says: could not insert 'ceph'
   lasts: true
   means: the container cannot load the kernel module ceph on this node; its modprobe is often older than the modules of the node
-  cure: Load the module on the node itself with "modprobe ceph", and write ceph into /etc/modules-load.d/ceph.conf, so that it is loaded at every boot. Then delete the node plugin pod. If modprobe fails there too, reinstall the package linux-modules of the running kernel, or sign the module for Secure Boot.
+  cure: Load the module on the node itself with "modprobe ceph", and write ceph into /etc/modules-load.d/ceph.conf, so that it is loaded at every boot. Then delete the node plugin pod. If modprobe fails there too, reinstall the package linux-modules of the running kernel, or sign the module for Secure Boot. Restart a node plugin only if the node has no ceph-fuse or rbd-nbd mounts.
+  risky:
+    interrupts: restarting a node plugin hangs the ceph-fuse and rbd-nbd mounts of its node, so drain a node that has any first
+    advice: Then delete its node plugin pod, and uncordon the node.
   run:
   - {changes: 'modprobe ceph && echo ceph >> /etc/modules-load.d/ceph.conf', on: '{node}'}
-  - {disrupts: 'kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-cephfsplugin,{operator_ns}.cephfs.csi.ceph.com-nodeplugin)''', if: 'when the module is loaded'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-cephfsplugin,{operator_ns}.cephfs.csi.ceph.com-nodeplugin)''', if: 'when the module is loaded, unless ceph-fuse is in use'}
   seen: 'modprobe failed (an error (exit status 1) occurred while running modprobe args: [ceph]): "modprobe: ERROR: could not insert ''ceph'': Exec format error\n"'
   source: https://github.com/canonical/microk8s/issues/4362
 - id: csi-driver-name-length-should-less-than-63
@@ -105,7 +111,7 @@ messages:
   says: 'failed to read config file "{file}": rados: ret=-22'
   lasts: true
   means: the ceph.conf that the CSI pods are given has an error in it, so they cannot reach any Ceph cluster
-  cure: 'Correct the ConfigMap csi-ceph-conf-override (without Rook: ceph-config), or delete it to restore the default. Then restart the Rook operator, which gives the CSI pods the new file.'
+  cure: 'Correct the ConfigMap csi-ceph-conf-override (without Rook: ceph-config). Then restart the Rook operator, which gives the CSI pods the new file.'
   run:
   - {changes: 'kubectl -n {operator_ns} edit configmap csi-ceph-conf-override'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when it is corrected'}
@@ -143,10 +149,13 @@ messages:
   if: ['Node status.nodeInfo.osImage has NixOS']
   lasts: true
   means: NixOS keeps its kernel modules in a different directory from the one that the CSI plugin sees
-  cure: Mount /run/current-system/kernel-modules/lib/modules and /nix of the host into the plugin, by CSI_CEPHFS_PLUGIN_VOLUME and CSI_CEPHFS_PLUGIN_VOLUME_MOUNT in ConfigMap rook-ceph-operator-config, from Rook 1.20 by nodePlugin.volumes of the Driver. The pods restart automatically.
+  cure: Mount /run/current-system/kernel-modules/lib/modules and /nix of the host into the plugin, by CSI_CEPHFS_PLUGIN_VOLUME and CSI_CEPHFS_PLUGIN_VOLUME_MOUNT in ConfigMap rook-ceph-operator-config, from Rook 1.20 by nodePlugin.volumes of the Driver. The pods restart automatically. Check for ceph-fuse and rbd-nbd mounts before you change the node plugins.
+  risky:
+    interrupts: a change to the node plugins restarts them on all nodes, which hangs ceph-fuse and rbd-nbd mounts
+    advice: Where those are in use, first set the update strategy of the node plugins to OnDelete, and drain each node before you delete its plugin pod.
   run:
-  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'up to Rook 1.19, for CSI_CEPHFS_PLUGIN_VOLUME and CSI_CEPHFS_PLUGIN_VOLUME_MOUNT'}
-  - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io {operator_ns}.cephfs.csi.ceph.com', if: 'from Rook 1.20, for nodePlugin.volumes'}
+  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'up to Rook 1.19, for CSI_CEPHFS_PLUGIN_VOLUME and CSI_CEPHFS_PLUGIN_VOLUME_MOUNT', hazard: stop-io}
+  - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io {operator_ns}.cephfs.csi.ceph.com', if: 'from Rook 1.20, for nodePlugin.volumes', hazard: stop-io}
   seen:
   - 'modprobe: FATAL: Module ceph not found in directory /lib/modules/5.15.0-1060-kvm'
   - 'rpc error: code = Internal desc = an error (exit status 1) occurred while running modprobe args: [ceph]'
@@ -169,10 +178,13 @@ messages:
   releases: 'rook >=1.18.0, rook <1.18.8'
   lasts: true
   means: 'Rook before 1.18.8 gives the CSI controller pods the limits that were meant for the node plugins, and the other way round'
-  cure: Upgrade Rook to 1.18.8 or later. Until then raise the memory limits in both CSI_*_PLUGIN_RESOURCE and CSI_*_PROVISIONER_RESOURCE in the ConfigMap rook-ceph-operator-config. Mounted volumes stay mounted.
+  cure: Upgrade Rook to 1.18.8 or later. Until then raise the memory limits in both CSI_*_PLUGIN_RESOURCE and CSI_*_PROVISIONER_RESOURCE in the ConfigMap rook-ceph-operator-config. Check for ceph-fuse and rbd-nbd mounts before you change the node plugins.
+  risky:
+    interrupts: a change to the node plugins restarts them on all nodes, which hangs ceph-fuse and rbd-nbd mounts
+    advice: Where those are in use, first set the update strategy of the node plugins to OnDelete, and drain each node before you delete its plugin pod.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.18.11', if: 'on Rook 1.18, without Helm'}
-  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'until then, for the keys that end in _RESOURCE'}
+  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'until then, for the keys that end in _RESOURCE', hazard: stop-io}
   seen: 'OOMKilled'
   source: https://github.com/rook/rook/commit/23840defd
 - id: csi-panic-runtime-error
@@ -187,7 +199,10 @@ messages:
   refuted_by: ['Ceph health.status = HEALTH_OK']
   lasts: true
   means: 'Ceph accepts no more data: the pool or an OSD under it is full'
-  cure: Check what is full with "ceph df" and "ceph health detail". Add OSDs or delete PVCs that nobody needs through Kubernetes; never remove images by hand. The request is retried automatically.
+  cure: Check what is full with "ceph df" and "ceph health detail". Add OSDs; never remove images by hand. The request is retried automatically.
+  risky:
+    loses: deleting a PVC deletes its data, so back up what may still be needed
+    advice: You can also free space by deleting PVCs that nobody needs.
   seen: 'rpc error: code = Internal desc = failed to create rbd image: rbd: ret=-28, No space left on device'
   source: 'https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst'
 - id: csi-slow-grpc-call
@@ -227,7 +242,7 @@ messages:
   - 'ConfigMap/rook-ceph-operator-config data.CSI_PLUGIN_PRIORITY_CLASSNAME'
   - 'ConfigMap/rook-ceph-operator-config data.CSI_PROVISIONER_PRIORITY_CLASSNAME'
   run:
-  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_PLUGIN_PRIORITY_CLASSNAME":null}}''', if: 'if the node plugins have it'}
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_PLUGIN_PRIORITY_CLASSNAME":null}}''', if: 'if the node plugins have it, unless ceph-fuse or rbd-nbd is in use'}
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_PROVISIONER_PRIORITY_CLASSNAME":null}}''', if: 'if the provisioners have it'}
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if it stands in priorityClassNames of the CephCluster'}
   seen: 'failed to start csi-rbdplugin daemonset: DaemonSet.apps "csi-rbdplugin" is invalid: spec.template.spec.priorityClassName: Invalid value: "<nil>": a DNS-1123 subdomain must consist of lower case alphanumeric characters'
@@ -239,8 +254,8 @@ messages:
   cure: 'Write key and value separately, not as key=value, and quote true and numbers; with operator: Exists there is no value. The toleration is set in placement of the CephCluster, in CSI_PLUGIN_TOLERATIONS, CSI_PROVISIONER_TOLERATIONS or DISCOVER_TOLERATIONS, or from Rook 1.20 in the Driver.'
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for the daemons of Ceph'}
-  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'for the discovery, and for CSI up to Rook 1.19'}
-  - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io <driver>', if: 'for CSI from Rook 1.20'}
+  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'for the discovery, and for CSI up to Rook 1.19', hazard: stop-io}
+  - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io <driver>', if: 'for CSI from Rook 1.20', hazard: stop-io}
   seen: 'failed to create rook-discover daemon set. DaemonSet.apps "rook-discover" is invalid: spec.template.spec.tolerations[0].key: Invalid value: "node.ocs.openshift.io/storage=true": name part must consist of alphanumeric characters'
   source: 'https://github.com/rook/rook/issues/3697'
 - id: csi-unmarshal-failed-raw-buffer-response

@@ -34,7 +34,7 @@ messages:
   run:
   - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml', if: 'with Rook in the namespace rook-ceph, without Helm'}
   - {disrupts: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml', if: 'the same if the ServiceAccount begins with ceph-csi-'}
-  - {changes: 'kubectl edit clusterrole <role of the service account>', if: 'for any other installation'}
+  - {changes: 'kubectl edit clusterrole <role of the service account>', if: 'for any other installation', hazard: loosen-security}
   seen: 'serviceaccounts "ceph-csi-vault-sa" is forbidden: User "system:serviceaccount:rook-ceph:rook-csi-rbd-provisioner-sa" cannot create resource "serviceaccounts/token" in API group "" in the namespace "tenant"'
   source: 'https://github.com/ceph/ceph-csi/blob/v3.12.2/deploy/rbd/kubernetes/csi-provisioner-rbac.yaml'
 - id: csi-cannot-create-unencrypted-volume-encrypted
@@ -98,7 +98,10 @@ messages:
   says: 'does not have the encrypted inode flag set. Encryption init must have failed'
   lasts: true
   means: the volume is meant to be encrypted file by file, but its directory was created without encryption, since an earlier first mount was interrupted
-  cure: 'If the PVC is new and empty, delete it and recreate it. If it holds data, mount nothing over it: take a snapshot first, then copy the data into a new encrypted PVC.'
+  cure: 'Find out whether the volume ever held data. If it holds data, mount nothing over it: take a snapshot first, then copy the data into a new encrypted PVC. An empty one needs to be replaced.'
+  risky:
+    loses: deleting a bound PVC deletes its volume, so make sure that it never held data
+    advice: If the PVC is new and empty, delete it and recreate it.
   seen: 'file encryption setup for volume failed: path /var/lib/kubelet/plugins/x/globalmount/ceph-csi-encrypted does not have the encrypted inode flag set. Encryption init must have failed'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/fscrypt/fscrypt.go
 - id: csi-encrypted-volumes-do-not-support-resize
@@ -127,7 +130,10 @@ messages:
 - id: csi-found-mounted-unexpected-encryption-status
   says: 'found mounted with unexpected encryption status'
   means: the image lacks the marker that it is encrypted, because the provisioner was stopped while it created the volume
-  cure: If the PVC is new and nothing was written to it, delete it and recreate it. ceph-csi 3.7.2 and later fix this automatically. Do not delete a PVC that was in use.
+  cure: Upgrade ceph-csi to 3.7.2 or later, which fixes this automatically. Do not delete a PVC that was in use.
+  risky:
+    loses: deleting a bound PVC deletes its volume, so make sure that it never held data
+    advice: If the PVC is new and empty, delete it and recreate it.
   seen: 'rbd image replicapool/csi-vol-1 found mounted with unexpected encryption status ""'
   source: https://github.com/ceph/ceph-csi/issues/3402
 - id: csi-fscrypt-filesystem-mount-does-not-support
@@ -148,18 +154,24 @@ messages:
   says: 'fscrypt: unsupported state metadata='
   lasts: true
   means: 'the directory of this CephFS volume is half set up for encryption: an earlier attempt was interrupted between writing the key data and locking the directory'
-  cure: If the volume is new and holds nothing, delete the PVC and recreate it. If it held data, keep the volume and its key in the KMS, and restore a backup into a new PVC.
+  cure: Find out whether the volume ever held data. If it held data, keep the volume and its key in the KMS, and restore a backup into a new PVC. An empty one needs to be replaced.
+  risky:
+    loses: deleting a bound PVC deletes its volume, so make sure that it never held data
+    advice: If the PVC is new and empty, delete it and recreate it.
   seen: 'fscrypt: unsupported state metadata=true kernel_policy=false'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/fscrypt/fscrypt.go
 - id: csi-fuse-mounter-does-not-support-encryption
   says: 'FUSE mounter does not support encryption'
   lasts: true
   means: 'the volume is encrypted, but this node mounts CephFS with ceph-fuse, which cannot encrypt'
-  cure: 'Recreate the StorageClass with mounter: kernel or without mounter, and set cephFsClientType of the CephFS Driver to kernel (Rook 1.19 and earlier: CSI_FORCE_CEPHFS_KERNEL_CLIENT "true").'
+  cure: 'Recreate the StorageClass with mounter: kernel or without mounter, and set cephFsClientType of the CephFS Driver to kernel (Rook 1.19 and earlier: CSI_FORCE_CEPHFS_KERNEL_CLIENT "true"). Check for ceph-fuse and rbd-nbd mounts before you change the node plugins.'
+  risky:
+    interrupts: a change to the node plugins restarts them on all nodes, which hangs ceph-fuse and rbd-nbd mounts
+    advice: Where those are in use, first set the update strategy of the node plugins to OnDelete, and drain each node before you delete its plugin pod.
   look: ['StorageClass/{storageclass} parameters.mounter']
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_FORCE_CEPHFS_KERNEL_CLIENT":"true"}}''', if: 'up to Rook 1.19 (the node plugins restart, which breaks ceph-fuse mounts)'}
-  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io {operator_ns}.cephfs.csi.ceph.com --type merge -p ''{"spec":{"cephFsClientType":"kernel"}}''', if: 'the same from Rook 1.20'}
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io {operator_ns}.cephfs.csi.ceph.com --type merge -p ''{"spec":{"cephFsClientType":"kernel"}}''', if: 'the same from Rook 1.20', hazard: stop-io}
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'if mounter is fuse, with kernel there or without it'}
   seen: 'FUSE mounter does not support encryption'
@@ -210,7 +222,10 @@ messages:
   if: ['CephCluster spec.network.connections.encryption.enabled']
   lasts: true
   means: the CephCluster requests encryption on the wire, and the kernel of this node does not support that option, usually because it is older than 5.11
-  cure: Install kernel 5.11 or later on every node that mounts volumes (CentOS and RHEL from 8.4 on have it as well). If that is not possible, set spec.network.connections.encryption.enabled of the CephCluster to false.
+  cure: Install kernel 5.11 or later on every node that mounts volumes (CentOS and RHEL from 8.4 on have it as well). Until then run the pod on a node that has such a kernel.
+  risky:
+    interrupts: a change of spec.network.connections restarts the Ceph daemons and can cut off mounted volumes, and traffic then goes unencrypted, so plan a maintenance window
+    advice: If no newer kernel is possible, set spec.network.connections.encryption.enabled of the CephCluster to false.
   look: ['Node status.nodeInfo.kernelVersion']
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"network":{"connections":{"encryption":{"enabled":false}}}}}''', if: 'if the kernel must stay, and traffic may go unencrypted'}
@@ -223,7 +238,10 @@ messages:
   releases: 'ceph-csi =3.8.0'
   lasts: true
   means: 'ceph-csi 3.8.0 treats volumes as encrypted although their StorageClass says encrypted: "false", and so asks for a passphrase that nobody set'
-  cure: 'Upgrade ceph-csi to 3.8.1 or later: set ROOK_CSI_CEPH_IMAGE to quay.io/cephcsi/cephcsi:v3.8.1, or upgrade Rook. The volume is then mounted automatically, and its data is intact. Only if its StorageClass really says encrypted: "true", add encryptionPassphrase to the Secret of the class instead.'
+  cure: 'Upgrade ceph-csi to 3.8.1 or later: set ROOK_CSI_CEPH_IMAGE to quay.io/cephcsi/cephcsi:v3.8.1, or upgrade Rook. The volume is then mounted automatically, and its data is intact. Only if its StorageClass really says encrypted: "true", add encryptionPassphrase to the Secret of the class instead. Check for ceph-fuse and rbd-nbd mounts before you change the node plugins.'
+  risky:
+    interrupts: a change to the node plugins restarts them on all nodes, which hangs ceph-fuse and rbd-nbd mounts
+    advice: Where those are in use, first set the update strategy of the node plugins to OnDelete, and drain each node before you delete its plugin pod.
   look: ['StorageClass/{storageclass} parameters.encrypted']
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_CEPH_IMAGE":"quay.io/cephcsi/cephcsi:v3.8.1"}}''', if: 'if the StorageClass does not ask for encryption, and neither ceph-fuse nor rbd-nbd is in use (all node plugins restart)'}
@@ -246,22 +264,28 @@ messages:
   releases: 'rook <1.17'
   lasts: true
   means: encryption of volumes is enabled, and the ceph-csi-operator 0.1.0 of this version of Rook omits the name of a volume then, so Kubernetes rejects the pods of the CSI drivers as invalid
-  cure: 'If no volume is encrypted, set CSI_ENABLE_ENCRYPTION to "false" in ConfigMap rook-ceph-operator-config. Otherwise update Rook to 1.17 or later, which has a newer ceph-csi-operator; until then set ROOK_USE_CSI_OPERATOR to "false" there, and Rook deploys the drivers itself.'
+  cure: If no volume is encrypted, set CSI_ENABLE_ENCRYPTION to "false" in ConfigMap rook-ceph-operator-config. Otherwise update Rook to 1.17 or later, which has a newer ceph-csi-operator.
+  risky:
+    interrupts: leaving the CSI operator replaces all CSI pods, which hangs ceph-fuse and rbd-nbd mounts, so stop the pods that use those first
+    advice: 'Until the upgrade, set ROOK_USE_CSI_OPERATOR to "false" in the ConfigMap rook-ceph-operator-config: Rook runs the drivers itself again.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_ENCRYPTION":"false"}}''', if: 'if no volume is encrypted'}
-  - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_USE_CSI_OPERATOR":"false"}}''', if: 'otherwise, until Rook is updated'}
+  - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_USE_CSI_OPERATOR":"false"}}''', if: 'otherwise, until Rook is updated, unless ceph-fuse or rbd-nbd is in use (all CSI pods are replaced)'}
   seen: 'DaemonSet.apps "rook-ceph.rbd.csi.ceph.com-nodeplugin" is invalid: [spec.template.spec.volumes[10].name: Required value, spec.template.spec.containers[0].volumeMounts[9].name: Not found: "ceph-csi-kms-config"]'
   source: https://github.com/ceph/ceph-csi-operator/issues/146
 - id: csi-resize2fs-bad-magic-number-super-block
   says: 'resize2fs: Bad magic number in super-block'
   lasts: true
   means: the volume was to grow, and what is on it is not an ext4 file system, for example an encrypted disk or a damaged one
-  cure: Check what it is with "blkid <device>" in the node plugin. Do not format it. If it should be ext4, take a snapshot of the image first, then try "e2fsck -b 32768 <device>", which uses the backup of the lost superblock.
+  cure: Check what it is with "blkid <device>" in the node plugin. Do not format it. If it should be ext4, stop its pods and take a snapshot of the image.
+  risky:
+    loses: a repair can discard damaged files, so run it only on an unmounted volume, and keep the snapshot until you have checked the data
+    advice: Only if blkid shows neither crypto_LUKS nor another file system, try "e2fsck -b 32768 <device>", which uses the backup of the lost superblock.
   look: ['PersistentVolume/{pv} spec.csi.volumeAttributes.imageName']
   run:
   - {reads: 'blkid <device>', on: '{node}', if: 'to see what it is'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd snap create {pool}/<image>@before-repair', if: 'if it should be ext4, first'}
-  - {destroys: 'e2fsck -b 32768 <device>', on: 'the node that maps it', if: 'then, while it is not mounted'}
+  - {destroys: 'e2fsck -b 32768 <device>', on: 'the node that maps it', if: 'then, while it is not mounted, and only if blkid shows neither crypto_LUKS nor another file system'}
   seen: 'resize2fs: Bad magic number in super-block while trying to open /dev/rbd0'
   source: https://github.com/tytso/e2fsprogs/blob/v1.47.2/lib/ext2fs/ext2_err.et.in
 - id: csi-running-cryptsetup-args-luksopen-d-dev-stdin
@@ -277,10 +301,13 @@ messages:
   says: '(signal: killed) occurred while running cryptsetup args: [luksOpen'
   lasts: true
   means: opening this encrypted volume needs more memory than the container is allowed, as ceph-csi before 3.8.1 encrypted it on a node with a lot of memory
-  cure: 'Raise the memory limit of the container csi-rbdplugin in the node plugin to 2Gi: in spec.nodePlugin.resources.plugin of the Driver (Rook 1.19 and earlier: CSI_RBD_PLUGIN_RESOURCE in the ConfigMap rook-ceph-operator-config). The data and the key are intact; do not format the volume.'
+  cure: 'Raise the memory limit of the container csi-rbdplugin in the node plugin to 2Gi: in spec.nodePlugin.resources.plugin of the Driver (Rook 1.19 and earlier: CSI_RBD_PLUGIN_RESOURCE in the ConfigMap rook-ceph-operator-config). The data and the key are intact; do not format the volume. Check for ceph-fuse and rbd-nbd mounts before you change the node plugins.'
+  risky:
+    interrupts: a change to the node plugins restarts them on all nodes, which hangs ceph-fuse and rbd-nbd mounts
+    advice: Where those are in use, first set the update strategy of the node plugins to OnDelete, and drain each node before you delete its plugin pod.
   run:
-  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'up to Rook 1.19, for CSI_RBD_PLUGIN_RESOURCE'}
-  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io {operator_ns}.rbd.csi.ceph.com --type merge -p ''{"spec":{"nodePlugin":{"resources":{"plugin":{"limits":{"memory":"2Gi"}}}}}}''', if: 'from Rook 1.20'}
+  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'up to Rook 1.19, for CSI_RBD_PLUGIN_RESOURCE', hazard: stop-io}
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io {operator_ns}.rbd.csi.ceph.com --type merge -p ''{"spec":{"nodePlugin":{"resources":{"plugin":{"limits":{"memory":"2Gi"}}}}}}''', if: 'from Rook 1.20', hazard: stop-io}
   seen: 'an error (signal: killed) occurred while running cryptsetup args: [luksOpen /dev/rbd4 luks-rbd-0001-0009-rook-ceph-1 --disable-keyring -d /dev/stdin]'
   source: https://github.com/ceph/ceph-csi/commit/0ec6e10bf
 - id: csi-signal-killed-occurred-while-running-cryptsetup-args-ceph-csi-before-3-8-1
@@ -288,9 +315,12 @@ messages:
   releases: 'ceph-csi <3.8.1'
   lasts: true
   means: this version of ceph-csi lets cryptsetup allocate memory based on the size of the node when it encrypts a new volume, which is more than the limit of its container
-  cure: Upgrade ceph-csi to 3.8.1 or later (Rook 1.12), which needs 32 MiB. Until then raise the memory limit of csi-rbdplugin to 2Gi in CSI_RBD_PLUGIN_RESOURCE in the ConfigMap rook-ceph-operator-config. The volume is new and has no data yet.
+  cure: Upgrade ceph-csi to 3.8.1 or later (Rook 1.12), which needs 32 MiB. Until then raise the memory limit of csi-rbdplugin to 2Gi in CSI_RBD_PLUGIN_RESOURCE in the ConfigMap rook-ceph-operator-config. The volume is new and has no data yet. Check for ceph-fuse and rbd-nbd mounts before you change the node plugins.
+  risky:
+    interrupts: a change to the node plugins restarts them on all nodes, which hangs ceph-fuse and rbd-nbd mounts
+    advice: Where those are in use, first set the update strategy of the node plugins to OnDelete, and drain each node before you delete its plugin pod.
   run:
-  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'until the upgrade, for CSI_RBD_PLUGIN_RESOURCE'}
+  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'until the upgrade, for CSI_RBD_PLUGIN_RESOURCE', hazard: stop-io}
   seen: 'an error (signal: killed) occurred while running cryptsetup args: [-q luksFormat --type luks2 --hash sha256 /dev/rbd0 -d /dev/stdin]'
   source: https://github.com/ceph/ceph-csi/commit/0ec6e10bf
 - id: csi-unsupported-encryption-type-only-supported-file

@@ -27,7 +27,7 @@ messages:
   means: the sidecar wants to read VolumeAttributesClasses, which its ClusterRole does not allow; csi-resizer still expands volumes, but csi-provisioner waits
   cure: Upgrade the chart ceph-csi-drivers beyond 1.0.1, or apply csi-operator.yaml of the newest patch version of Rook. Or allow get, list and watch on volumeattributesclasses (storage.k8s.io) in the ClusterRole of the ServiceAccount in the message.
   run:
-  - {changes: 'kubectl edit clusterrole <role of the service account>', if: 'until the upgrade, to allow get, list and watch on volumeattributesclasses'}
+  - {changes: 'kubectl edit clusterrole <role of the service account>', if: 'until the upgrade, to allow get, list and watch on volumeattributesclasses', hazard: loosen-security}
   seen: '"Failed to watch" err="failed to list *v1.VolumeAttributesClass: volumeattributesclasses.storage.k8s.io is forbidden: User \"system:serviceaccount:rook-ceph:ceph-csi-rbd-ctrlplugin-sa\" cannot list resource \"volumeattributesclasses\" in API group \"storage.k8s.io\" at the cluster scope"'
   source: 'https://github.com/ceph/ceph-csi-operator/issues/495'
 - id: csi-cannot-patch-resource-persistentvolumeclaims-status
@@ -38,7 +38,7 @@ messages:
   run:
   - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml', if: 'with Rook in the namespace rook-ceph, without Helm'}
   - {disrupts: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml', if: 'the same if the ServiceAccount begins with ceph-csi-'}
-  - {changes: 'kubectl edit clusterrole <role of the service account>', if: 'for any other installation'}
+  - {changes: 'kubectl edit clusterrole <role of the service account>', if: 'for any other installation', hazard: loosen-security}
   seen: 'persistentvolumeclaims "data" is forbidden: User "system:serviceaccount:rook-ceph:rook-csi-rbd-provisioner-sa" cannot patch resource "persistentvolumeclaims/status" in API group "" in the namespace "default"'
   source: 'https://github.com/kubernetes-csi/external-resizer/blob/v2.2.1/deploy/kubernetes/rbac.yaml'
 - id: csi-driver-neither-supports-controller-resize-nor
@@ -66,7 +66,7 @@ messages:
   cure: Make sure that no pod on this node uses the volume, and unmap its image in the node plugin pod ("rbd device list", then "rbd device unmap"). Then delete {path} on the node; the kubelet releases the volume automatically. The data in Ceph is not touched.
   run:
   - {reads: 'kubectl -n {operator_ns} exec <node plugin pod> -c csi-rbdplugin -- rbd device list', if: 'when no pod on {node} uses the volume'}
-  - {disrupts: 'kubectl -n {operator_ns} exec <node plugin pod> -c csi-rbdplugin -- rbd device unmap <device>', if: 'for the device of its image'}
+  - {disrupts: 'kubectl -n {operator_ns} exec <node plugin pod> -c csi-rbdplugin -- rbd device unmap <device>', if: 'for the device of its image', hazard: stop-io}
   - {changes: 'rm {path}', on: '{node}', if: 'when it is unmapped'}
   seen: 'failed to unmarshall stashed JSON image metadata from path (/var/lib/kubelet/plugins/kubernetes.io/csi/1/globalmount/image-meta.json): unexpected end of JSON input'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/rbd_util.go
@@ -115,7 +115,10 @@ messages:
   releases: 'ceph-csi <3.10.0'
   lasts: true
   means: this RBD volume was created by hand, and this version of ceph-csi crashes when it is told to delete or expand such a volume
-  cure: 'Set persistentVolumeReclaimPolicy: Retain in this PersistentVolume, and delete or resize its image in Ceph yourself. ceph-csi 3.10 and later return a plain error instead (Rook 1.13).'
+  cure: 'Set persistentVolumeReclaimPolicy: Retain in this PersistentVolume. To expand it, use "rbd resize" on its image. ceph-csi 3.10 and later return a plain error instead (Rook 1.13).'
+  risky:
+    loses: a removed image cannot be restored, so check that no PersistentVolume of any cluster names it and that "rbd status" shows no watcher
+    advice: If the volume is to be deleted, remove its image in Ceph yourself.
   run:
   - {changes: 'kubectl patch pv {object} -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'''}
   seen: 'rpc error: code = Internal desc = panic runtime error: invalid memory address or nil pointer dereference'
@@ -161,7 +164,10 @@ messages:
   says: 'resize2fs: Permission denied to resize filesystem'
   lasts: true
   means: the kernel refuses to grow the mounted ext4 file system, usually because it has recorded errors in it
-  cure: 'Stop all pods that use the volume, so that it is not mounted anywhere. Take a snapshot, map the image on one node, run e2fsck -f on it, unmap it, and start the pods again: the file system then grows automatically.'
+  cure: Stop all pods that use the volume, and take a snapshot of its image. Map the image on one node, such as in the direct-mount pod of Rook, and let "e2fsck -fn <device>" report what a repair would change. Never format the volume.
+  risky:
+    loses: a repair can discard damaged files, so run it only on an unmounted volume, and keep the snapshot until you have checked the data
+    advice: Then run "e2fsck -f <device>", look at what it puts into lost+found, unmap the image, and start the pods again.
   look:
   - 'PersistentVolume/{pv} spec.csi.volumeAttributes.imageName'
   - 'PersistentVolume/{pv} spec.csi.volumeAttributes.pool'
@@ -183,7 +189,10 @@ messages:
   - 'Please run ''e2fsck -f'
   lasts: true
   means: 'the ext4 file system of the volume must be checked before it can grow'
-  cure: Stop all pods that use the volume, so that it is not mounted anywhere. Take a snapshot, map the image on one node, run e2fsck -f on it, unmap it, and start the pods again.
+  cure: Stop all pods that use the volume, and take a snapshot of its image. Map the image on one node, such as in the direct-mount pod of Rook, and let "e2fsck -fn <device>" report what a repair would change. Never format the volume.
+  risky:
+    loses: a repair can discard damaged files, so run it only on an unmounted volume, and keep the snapshot until you have checked the data
+    advice: Then run "e2fsck -f <device>", look at what it puts into lost+found, unmap the image, and start the pods again.
   look:
   - 'PersistentVolume/{pv} spec.csi.volumeAttributes.imageName'
   - 'PersistentVolume/{pv} spec.csi.volumeAttributes.pool'

@@ -51,7 +51,10 @@ failures:
   says: ['not found in the list of registered CSI drivers', 'does not contain driver']
   name: not-registered
   means: the driver is not registered on the node
-  cure: 'restart the driver''s node plugin on that node, which then registers again; if none runs there, let it tolerate the taints of the node'
+  cure: if the node has no ceph-fuse or rbd-nbd mounts, restart the driver's node plugin there, which then registers again; if none runs there, let it tolerate the taints of the node
+  risky:
+    interrupts: restarting a node plugin hangs the ceph-fuse and rbd-nbd mounts of its node, so drain a node that has any first
+    advice: then delete its node plugin pod, and uncordon the node
   lacks: [Registered]
   seen: driver name rook-ceph.rbd.csi.ceph.com not found in the list of registered CSI drivers
   source: https://github.com/rook/rook/issues/12219
@@ -105,7 +108,7 @@ failures:
   says: ['Cannot send after transport endpoint shutdown', 'blocklisted']
   name: fenced
   means: Ceph has blocklisted the client
-  cure: reboot the node, so that none of its old mounts can write; only then remove its address from the blocklist, or set its NetworkFence to Unfenced
+  cure: drain and reboot the node, so that none of its old mounts can write; only then remove its address from the blocklist, or set its NetworkFence to Unfenced
   lacks: [Client]
   seen: 'rbd: sysfs write failed rbd: map failed: (108) Cannot send after transport endpoint shutdown'
   source: https://github.com/red-hat-storage/ocs-ci/issues/13690
@@ -168,7 +171,10 @@ failures:
   name: hangs
   weak: true
   means: Ceph does not answer in time
-  cure: 'fix what does not answer: monitors without quorum, inactive PGs, or the network between the plugin and the OSDs. If all is healthy again and it still hangs, restart the plugin: it keeps the lock of a call that never finished'
+  cure: 'fix what does not answer: monitors without quorum, inactive PGs, or the network between the plugin and the OSDs. If all is healthy again and it still hangs, restart the plugin, which keeps the lock of a call that never finished; a node plugin only if the node has no ceph-fuse or rbd-nbd mounts'
+  risky:
+    interrupts: restarting a node plugin hangs the ceph-fuse and rbd-nbd mounts of its node, so drain a node that has any first
+    advice: then delete its node plugin pod, and uncordon the node
   seen: 'failed to provision volume with StorageClass "rook-ceph-block": rpc error: code = DeadlineExceeded desc = context deadline exceeded'
   source: https://github.com/ceph/ceph-csi/issues/2104
 - id: csi-file-access-lost-and-found
@@ -237,7 +243,10 @@ failures:
   says: ['structure needs cleaning', 'input/output error', 'i/o error']
   name: damaged
   means: the file system of the volume reports errors
-  cure: 'first make sure that Ceph serves all data again: an error may be no more than a read that failed. If it persists, stop the application, take a snapshot of the volume, and start it again: the kubelet checks an ext4 file system at mount time. One of type xfs needs xfs_repair'
+  cure: 'first make sure that Ceph serves all data again: an error may be no more than a read that failed. If it persists, stop the application, take a snapshot of the volume, and start it again: the kubelet checks an ext4 file system at mount time. For xfs, xfs_repair -n reports the damage'
+  risky:
+    loses: a repair can discard damaged files, so run it only on an unmounted volume, and keep the snapshot until you have checked the data
+    advice: then repair an xfs file system with xfs_repair
   seen: 'open /data/x: structure needs cleaning'
   source: https://github.com/golang/go/blob/go1.26.8/src/syscall/zerrors_linux_amd64.go
 - id: csi-file-access-locked

@@ -48,7 +48,10 @@ messages:
   says: 'Get a newer version of e2fsck'
   lasts: true
   means: the file system of this volume was created by a newer mkfs.ext4 than the CSI plugin of this node has, so it cannot be checked or grown here
-  cure: 'Take a snapshot of the volume first. Upgrade the CSI plugins of all nodes to the newest version that wrote volumes here; do not go back to an older one. The data is intact. To stay with the older plugin, remove the feature that the line above names with tune2fs of the newer version while the volume is not mounted.'
+  cure: Upgrade the CSI plugins of all nodes to the newest version that wrote volumes here; do not go back to an older one. The data is intact.
+  risky:
+    loses: tune2fs rewrites metadata of the file system, so take a snapshot of the volume first
+    advice: To stay with the older plugin, remove the feature that the line above names with tune2fs of the newer version while the volume is not mounted.
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_CEPH_IMAGE']
   seen: '/dev/rbd0 has unsupported feature(s): FEATURE_C12  e2fsck: Get a newer version of e2fsck!'
   source: http://e2fsprogs.sourceforge.net
@@ -58,7 +61,10 @@ messages:
   - 'XFS ({device}): Metadata corruption detected at'
   lasts: true
   means: 'the kernel read a part of the XFS file system of this volume that is damaged'
-  cure: Stop the pods of the volume and take a snapshot of the image first. Let the kernel mount it once, so that its log is replayed, unmount it and run "xfs_repair -n <device>" to see the damage, then "xfs_repair <device>". Check Ceph health and the memory of the node too.
+  cure: Stop the pods of the volume and take a snapshot of the image first. Let the kernel mount it once, so that its log is replayed, unmount it and run "xfs_repair -n <device>" to see the damage. Check Ceph health and the memory of the node too.
+  risky:
+    loses: a repair can discard damaged files, so run it only on an unmounted volume, and keep the snapshot until you have checked the data
+    advice: Then run "xfs_repair <device>".
   look: ['PersistentVolume/{pv} spec.csi.volumeAttributes.imageName']
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd snap create {pool}/<image>@before-repair', if: 'when all pods of the volume are stopped'}
@@ -72,7 +78,10 @@ messages:
   says: 'UNEXPECTED INCONSISTENCY; RUN fsck MANUALLY'
   lasts: true
   means: the file system of this volume is damaged in a way that is not repaired automatically, usually after a node or the network failed mid-write
-  cure: 'Stop all pods of the volume and take a snapshot of the image first ("rbd snap create"). Then map it in the direct-mount pod of Rook and run "e2fsck -f <device>" there; look at what it puts into lost+found. Never format the volume.'
+  cure: Stop all pods that use the volume, and take a snapshot of its image. Map the image on one node, such as in the direct-mount pod of Rook, and let "e2fsck -fn <device>" report what a repair would change. Never format the volume.
+  risky:
+    loses: a repair can discard damaged files, so run it only on an unmounted volume, and keep the snapshot until you have checked the data
+    advice: Then run "e2fsck -f <device>", look at what it puts into lost+found, unmap the image, and start the pods again.
   look:
   - 'PersistentVolume/{pv} spec.csi.volumeAttributes.imageName'
   - 'PersistentVolume/{pv} spec.csi.volumeAttributes.pool'
@@ -87,7 +96,10 @@ messages:
   says: 'warning: mounting fs with errors, running e2fsck is recommended'
   lasts: true
   means: the ext4 file system of this volume recorded errors earlier and was mounted anyway, so they may get worse
-  cure: 'Plan a stop of the pod: take a snapshot of the image, then run "e2fsck -f <device>" while the volume is not mounted, for example in the direct-mount pod of Rook.'
+  cure: Plan a downtime. Stop all pods that use the volume, and take a snapshot of its image. Map the image on one node, such as in the direct-mount pod of Rook, and let "e2fsck -fn <device>" report what a repair would change. Never format the volume.
+  risky:
+    loses: a repair can discard damaged files, so run it only on an unmounted volume, and keep the snapshot until you have checked the data
+    advice: Then run "e2fsck -f <device>", look at what it puts into lost+found, unmap the image, and start the pods again.
   look:
   - 'PersistentVolume/{pv} spec.csi.volumeAttributes.imageName'
   - 'PersistentVolume/{pv} spec.csi.volumeAttributes.pool'
@@ -101,7 +113,10 @@ messages:
 - id: csi-wrong-fs-type-bad-option-superblock-dev
   says: 'wrong fs type, bad option, bad superblock on /dev/{device}'
   means: 'the kernel of this node cannot read the file system of the volume: it was created by newer XFS tools than the kernel supports, or it is damaged'
-  cure: 'Upgrade the kernel of this node, or run the pod on a newer one, if its kernel log (dmesg) says "Superblock has unknown ... features"; for new volumes ext4 helps too (csi.storage.k8s.io/fstype). Otherwise take a snapshot first, then repair with fsck or xfs_repair. Never format the volume.'
+  cure: Upgrade the kernel of this node, or run the pod on a newer one, if its kernel log (dmesg) says "Superblock has unknown ... features"; for new volumes ext4 helps too (csi.storage.k8s.io/fstype). Otherwise check the mount options, then take a snapshot and let e2fsck -n or xfs_repair -n report the damage. Never format the volume.
+  risky:
+    loses: a repair can discard damaged files, so run it only on an unmounted volume, and keep the snapshot until you have checked the data
+    advice: If it is damaged, repair it with e2fsck or xfs_repair.
   look: ['Node status.nodeInfo.kernelVersion']
   run:
   - {changes: 'kubectl cordon {node}', if: 'if the kernel is too old, so that the pod goes elsewhere'}

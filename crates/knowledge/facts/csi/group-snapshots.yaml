@@ -38,7 +38,10 @@ messages:
   says: 'could not find the requested resource (get volumegroupsnapshot{kind}.groupsnapshot.storage.k8s.io)'
   lasts: true
   means: 'the definitions (CRDs) of VolumeGroupSnapshots are missing or too old, and the container csi-snapshotter takes no snapshots at all until it finds them'
-  cure: Install the three CRDs groupsnapshot.storage.k8s.io of external-snapshotter 8.4.0 or later, which serve v1beta2. Delete VolumeGroupSnapshots of an alpha version first, if there are any. Or go back to the image csi-snapshotter:v8.2.1 and restart ceph-csi-controller-manager.
+  cure: If no VolumeGroupSnapshots of an alpha version exist, install the three CRDs groupsnapshot.storage.k8s.io of external-snapshotter 8.4.0 or later, which serve v1beta2. Or go back to the image csi-snapshotter:v8.2.1 and restart ceph-csi-controller-manager.
+  risky:
+    loses: deleting a VolumeGroupSnapshot deletes all its snapshots, so restore those that you need into PVCs first
+    advice: To install the new CRDs, delete the VolumeGroupSnapshots of an alpha version first.
   run:
   - {changes: 'kubectl apply -k ''https://github.com/kubernetes-csi/external-snapshotter//client/config/crd?ref=<release>''', if: 'if no VolumeGroupSnapshots of an alpha version exist, with v8.4.0 or later'}
   seen: '"Failed to watch" err="failed to list *v1beta2.VolumeGroupSnapshotContent: the server could not find the requested resource (get volumegroupsnapshotcontents.groupsnapshot.storage.k8s.io)" logger="UnhandledError"'
@@ -46,7 +49,10 @@ messages:
 - id: csi-deletion-individual-volume-snapshot-not-allowed
   says: 'deletion of the individual volume snapshot {snapshot} is not allowed as it belongs to group snapshot {group}'
   means: snapshot {snapshot} was taken together with others as group {group}, and such snapshots can only be deleted together
-  cure: 'Keep it, or delete the VolumeGroupSnapshot once no snapshot of the group is needed any more; that deletes all of them.'
+  cure: Keep it while any snapshot of the group is needed.
+  risky:
+    loses: a deleted snapshot cannot be restored, so check that no backup or volume depends on it
+    advice: Once none is needed, delete the VolumeGroupSnapshot, which deletes all of them.
   seen: 'deletion of the individual volume snapshot shop/snap-1 is not allowed as it belongs to group snapshot shop/group. Deleting the group snapshot will trigger the deletion of all the individual volume snapshots that are part of the group.'
   source: https://github.com/kubernetes-csi/external-snapshotter/blob/v8.6.0/pkg/common-controller/snapshot_controller.go
 - id: csi-find-required-volume-group-snapshot-provided-secret
@@ -91,7 +97,10 @@ messages:
   says: 'multiple PVs found for for volumeHandle:[{handle}]'
   lasts: true
   means: several PersistentVolumes refer to the same volume in Ceph ({handle})
-  cure: 'Keep the one whose PVC is used. Set the reclaim policy of the others to Retain before you delete them: otherwise the volume in Ceph is deleted with them.'
+  cure: Keep the one whose PVC is used. Set the reclaim policy of the others to Retain.
+  risky:
+    loses: deleting a PVC or PersistentVolume can delete its data in Ceph unless the reclaim policy of the PersistentVolume is Retain, so check that first
+    advice: Then delete the others.
   run:
   - {changes: 'kubectl patch pv <volume> --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}''', if: 'for each PersistentVolume of {handle} that is to go, first'}
   seen: 'findPersistentVolumeByCSIDriverHandle: multiple PVs found for for volumeHandle:[0001-0009-rook-ceph-1] and CSI driver:[rook-ceph.rbd.csi.ceph.com]'

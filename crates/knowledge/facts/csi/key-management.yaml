@@ -14,7 +14,7 @@ messages:
   means: the chart ceph-csi-cephfs before 3.11 does not let the driver read the settings of the KMS, which encrypted volumes need
   cure: Upgrade the chart to 3.11 or later. Until then allow get on configmaps and secrets in the ClusterRole of the ServiceAccount in the message. Waiting volumes are then retried automatically.
   run:
-  - {changes: 'kubectl edit clusterrole ceph-csi-cephfs-{account}', if: 'until the upgrade'}
+  - {changes: 'kubectl edit clusterrole ceph-csi-cephfs-{account}', if: 'until the upgrade', hazard: loosen-security}
   seen: 'configmaps "ceph-csi-encryption-kms-config" is forbidden: User "system:serviceaccount:ceph-csi-cephfs:ceph-csi-cephfs-nodeplugin" cannot get resource "configmaps" in API group "" in the namespace "ceph-csi-cephfs"'
   source: https://github.com/ceph/ceph-csi/commit/585325ac4
 - id: csi-configmap-rook-ceph-csi-kms-config-not-found
@@ -24,7 +24,7 @@ messages:
   run:
   - {changes: 'kubectl -n {operator_ns} create configmap rook-ceph-csi-kms-config --from-literal=config.json=''{}'''}
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_ENCRYPTION":"false"}}''', if: 'instead, if no volume is encrypted, up to Rook 1.19'}
-  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"encryption":null}}''', if: 'instead, if no volume is encrypted, from Rook 1.20'}
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"encryption":null}}''', if: 'instead, if no volume is encrypted, from Rook 1.20', hazard: stop-io}
   seen: 'MountVolume.SetUp failed for volume "rook-ceph-csi-kms-config" : configmap "rook-ceph-csi-kms-config" not found'
   source: https://github.com/rook/rook/issues/11454
 - id: csi-configuration-option-not-set
@@ -140,11 +140,14 @@ messages:
   says: 'failed to decrypt DEK: cipher: message authentication failed'
   lasts: true
   means: encryptionPassphrase in the secret is not the one with which this volume was created, so its own key cannot be read
-  cure: 'Do not format or recreate anything: the data is intact. Put the old value of encryptionPassphrase back into the secret that the KMS names (type metadata), from a backup or from the configuration tool that wrote it. Volumes that were created since then need the new value, so give each StorageClass a secret of its own.'
+  cure: 'Do not format or recreate anything: the data is intact. Find the old value of encryptionPassphrase in a backup or in the configuration tool that wrote it, and save the present one. Volumes that were created since then need the new value, so give each StorageClass a secret of its own.'
+  risky:
+    loses: volumes that were created since the change open only with the present passphrase or key, so save that first
+    advice: Then put the old value back into the secret that the KMS names (type metadata).
   look: ['PersistentVolume/{pv} spec.csi.volumeAttributes.encryptionKMSID']
   run:
   - {reads: 'kubectl -n <namespace> get secret <name> -o yaml > passphrase-now.yaml', if: 'first, since newer volumes need the present value'}
-  - {changes: 'kubectl -n <namespace> patch secret <name> --type merge -p ''{"stringData":{"encryptionPassphrase":"<passphrase>"}}''', if: 'then, with the old value'}
+  - {destroys: 'kubectl -n <namespace> patch secret <name> --type merge -p ''{"stringData":{"encryptionPassphrase":"<passphrase>"}}''', if: 'then, with the old value'}
   seen: 'rpc error: code = Internal desc = failed to get passphrase for volume: failed to decrypt DEK: cipher: message authentication failed'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/kms/secretskms.go
 - id: csi-failed-decrypt-dek-kmsinvalidstateexception
@@ -266,10 +269,13 @@ messages:
   unless: 'retry using a null padded passphrase'
   lasts: true
   means: the passphrase or key that the KMS returns now is not the one that this encrypted volume was created with
-  cure: 'Restore the old one: from a backup of the secret with encryptionPassphrase, or as the earlier version of the key in Vault. Do not delete the volume, since the right key makes all its data accessible again.'
+  cure: 'Save the present one, and find the old one: in a backup of the secret with encryptionPassphrase, or as the earlier version of the key in Vault. Do not delete the volume, since the right key makes all its data accessible again.'
+  risky:
+    loses: volumes that were created since the change open only with the present passphrase or key, so save that first
+    advice: Then restore the old one in the secret or the KMS.
   look: ['PersistentVolume/{pv} spec.csi.volumeAttributes.encryptionKMSID']
   run:
-  - {changes: 'kubectl -n <namespace> patch secret <name> --type merge -p ''{"stringData":{"encryptionPassphrase":"<passphrase>"}}''', if: 'if the passphrase comes from a secret, with the old one from a backup'}
+  - {destroys: 'kubectl -n <namespace> patch secret <name> --type merge -p ''{"stringData":{"encryptionPassphrase":"<passphrase>"}}''', if: 'if the passphrase comes from a secret, with the old one from a backup, once the present one is saved'}
   seen: 'file system encryption unlock in /var/lib/kubelet/plugins/kubernetes.io/csi/1/globalmount image 0001-0009-rook-ceph-0000000000000002-1 failed: key authentication check failed'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/fscrypt/fscrypt.go
 - id: csi-kms-does-not-support-access-user-provided
@@ -329,12 +335,15 @@ messages:
   says: 'No key available with this passphrase'
   lasts: true
   means: the disk is encrypted with a different passphrase from the one that the secret or the KMS holds now
-  cure: 'Restore the old passphrase: encryptionPassphrase of the CSI secret, or the entry of this volume in the KMS, from a backup. Never format the volume and never delete its key; without it the data is lost.'
+  cure: 'Save the present passphrase, and find the old one in a backup: encryptionPassphrase of the CSI secret, or the entry of this volume in the KMS. Never format the volume and never delete its key; without it the data is lost.'
+  risky:
+    loses: volumes that were created since the change open only with the present passphrase or key, so save that first
+    advice: Then restore the old one in the secret or the KMS.
   look:
   - 'PersistentVolume/{pv} spec.csi.volumeAttributes.encryptionKMSID'
   - 'PersistentVolume/{pv} spec.csi.nodeStageSecretRef'
   run:
-  - {changes: 'kubectl -n <namespace> patch secret <name> --type merge -p ''{"stringData":{"encryptionPassphrase":"<passphrase>"}}''', if: 'if the passphrase comes from a secret, with the old one from a backup'}
+  - {destroys: 'kubectl -n <namespace> patch secret <name> --type merge -p ''{"stringData":{"encryptionPassphrase":"<passphrase>"}}''', if: 'if the passphrase comes from a secret, with the old one from a backup, once the present one is saved'}
   seen: 'failed to open device /dev/rbd0: No key available with this passphrase.'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/cryptsetup.go
 - id: csi-pod-namespace-not-set-environment
@@ -362,7 +371,7 @@ messages:
   cure: Add the ServiceAccounts of the CSI pods, or of the OSDs if they make the request, to bound_service_account_names of the role in Vault. They have different names since Rook 1.20.
   look: ['Object spec.serviceAccountName']
   run:
-  - {changes: 'vault write auth/kubernetes/role/<role> bound_service_account_names=<accounts>', if: 'in Vault, with the accounts that it has now and the new ones'}
+  - {changes: 'vault write auth/kubernetes/role/<role> bound_service_account_names=<accounts>', if: 'in Vault, with the accounts that it has now and the new ones', hazard: loosen-security}
   seen: 'failed connecting to Vault: Error making API request. URL: PUT https://vault.example.com:8200/v1/auth/kubernetes/login Code: 403. Errors: * service account name not authorized'
   source: https://github.com/hashicorp/vault-plugin-auth-kubernetes/blob/v0.24.1/path_login.go
 - id: csi-unexpected-result-status-expected-success
@@ -377,8 +386,11 @@ messages:
 - id: csi-unsupported-option-kms-provider
   says: 'unsupported option for KMS provider "{kind}": {key}'
   means: the secret with the credentials for the KMS {kind} has a key {key} that ceph-csi does not know, and it accepts no other keys there
-  cure: Remove {key} from the secret, or correct its name to match the ceph-csi example for this KMS. Waiting volumes are retried.
+  cure: Save the secret. Correct the name of {key} to match the ceph-csi example for this KMS, or move it to another secret. Waiting volumes are retried.
+  risky:
+    loses: the value may be the only copy of a passphrase or credential, so save it first
+    advice: If nothing needs it, remove {key} from the secret.
   run:
-  - {changes: 'kubectl -n <namespace> patch secret <name> --type merge -p ''{"data":{"{key}":null}}''', if: 'for the secret of the key store'}
+  - {destroys: 'kubectl -n <namespace> patch secret <name> --type merge -p ''{"data":{"{key}":null}}''', if: 'for the secret of the key store, once the value is saved'}
   seen: 'failed to get secrets: unsupported option for KMS provider "azure-kv": PASSWORD'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/kms/azure_vault.go

@@ -6,15 +6,18 @@ messages:
   cure: 'Check with lsblk what holds the device. If it has a child of type mpath: add the device to the blacklist in /etc/multipath.conf, restart multipathd, and remove the map with multipath -f. If an old mount is left, unmount it once no pod uses it.'
   run:
   - {reads: 'lsblk -o NAME,TYPE,SIZE,MOUNTPOINTS', on: '{node}'}
-  - {disrupts: 'systemctl restart multipathd && multipath -f <map>', on: '{node}', if: 'for a child of type mpath, when the blacklist is in /etc/multipath.conf'}
-  - {disrupts: 'umount <mount point>', on: '{node}', if: 'for an old mount that no pod uses'}
+  - {disrupts: 'systemctl restart multipathd && multipath -f <map>', on: '{node}', if: 'for a child of type mpath, when the blacklist is in /etc/multipath.conf', hazard: stop-io}
+  - {disrupts: 'umount <mount point>', on: '{node}', if: 'for an old mount that no pod uses', hazard: stop-io}
   seen: 'MountVolume.MountDevice failed for volume "pvc-1" : mount failed: exit status 32 Output: mount: /var/lib/kubelet/plugins/kubernetes.io/csi/x/globalmount: /dev/sdd already mounted or mount point busy.'
   source: https://github.com/kubernetes/mount-utils/blob/v0.37.3/mount_linux.go
 - id: csi-blkid-error-dev-operation-not-permitted
   says: 'blkid: error: /dev/{device}: Operation not permitted'
   lasts: true
   means: 'the node plugin lost its permission to read devices: crun before 1.19 removes it when the kubelet changes the resources of a running container'
-  cure: Upgrade crun on all nodes to 1.19.1 or later; the CRI-O packages ship their own copy in /usr/libexec/crio. Until then restart the node plugin on this node. The volume is intact; do not format it.
+  cure: Upgrade crun on all nodes to 1.19.1 or later; the CRI-O packages ship their own copy in /usr/libexec/crio. Until then restart the node plugin on this node. The volume is intact; do not format it. Restart a node plugin only if the node has no ceph-fuse or rbd-nbd mounts.
+  risky:
+    interrupts: restarting a node plugin hangs the ceph-fuse and rbd-nbd mounts of its node, so drain a node that has any first
+    advice: Then delete its node plugin pod, and uncordon the node.
   look: ['Node status.nodeInfo.containerRuntimeVersion']
   run:
   - {disrupts: 'kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-rbdplugin,{operator_ns}.rbd.csi.ceph.com-nodeplugin)''', if: 'until crun is upgraded, unless rbd-nbd is in use'}
@@ -38,10 +41,10 @@ messages:
   says: 'cannot mount unformatted disk {device} as we are manipulating it in read-only mode'
   lasts: true
   means: the volume has no file system yet, and none may be created, since the PVC or the pod requests read-only use
-  cure: 'If the PVC never held data, recreate it with ReadWriteOnce alone in accessModes: with ReadOnlyMany also listed ceph-csi mounts read-only. Remove readOnly: true from the volume in the pod template, if it is set there.'
+  cure: 'If the volume ever held data, keep it read-only: a writable mount would format it. Otherwise remove readOnly: true from the volume in the pod template, or use a new PVC with ReadWriteOnce alone in accessModes: with ReadOnlyMany also listed ceph-csi mounts read-only.'
   look: ['PersistentVolumeClaim/{claim_ns}/{claim} spec.accessModes']
   run:
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'if readOnly stands at the volume in the template of the pod'}
+  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'if the volume never held data, and the pod template has readOnly on it'}
   seen: 'MountVolume.MountDevice failed for volume "pvc-1" : rpc error: code = Internal desc = cannot mount unformatted disk /dev/rbd1 as we are manipulating it in read-only mode'
   source: 'https://github.com/ceph/ceph-csi/issues/1406'
 - id: csi-cannot-patch-resource-volumeattachments-status
@@ -51,7 +54,7 @@ messages:
   cure: Apply common.yaml of the exact Rook version that is running, or upgrade its chart. For a standalone ceph-csi allow patch on volumeattachments/status (storage.k8s.io) in the ClusterRole of the provisioner. The pods continue automatically.
   run:
   - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml', if: 'with Rook in the namespace rook-ceph, without Helm'}
-  - {changes: 'kubectl create clusterrole {account}-attach --verb patch --resource volumeattachments.storage.k8s.io/status && kubectl create clusterrolebinding {account}-attach --clusterrole {account}-attach --serviceaccount {sa_ns}:{account}', if: 'for a ceph-csi of its own, to allow patch on volumeattachments/status'}
+  - {changes: 'kubectl create clusterrole {account}-attach --verb patch --resource volumeattachments.storage.k8s.io/status && kubectl create clusterrolebinding {account}-attach --clusterrole {account}-attach --serviceaccount {sa_ns}:{account}', if: 'for a ceph-csi of its own, to allow patch on volumeattachments/status', hazard: loosen-security}
   seen: 'failed to mark as attached: volumeattachments.storage.k8s.io "csi-1" is forbidden: User "system:serviceaccount:rook-ceph:rook-csi-rbd-provisioner-sa" cannot patch resource "volumeattachments/status" in API group "storage.k8s.io" at the cluster scope'
   source: 'https://github.com/rook/rook/issues/6457'
 - id: csi-ceph-csi-internal-rbd-run-volume-healer
@@ -75,18 +78,24 @@ messages:
   says: 'ceph filesystem not supported by the system'
   lasts: true
   means: 'the kernel of this node has no module ceph, or it could not be loaded'
-  cure: 'Load it on the node with "modprobe ceph", and write ceph into /etc/modules-load.d/ceph.conf. If it is not found, install the package with the extra modules of the running kernel; after an update of the kernel reboot the node first. Then delete its node plugin pod.'
+  cure: Load it on the node with "modprobe ceph", and write ceph into /etc/modules-load.d/ceph.conf. If it is not found, install the package with the extra modules of the running kernel; after an update of the kernel reboot the node first. Then delete its node plugin pod. Restart a node plugin only if the node has no ceph-fuse or rbd-nbd mounts.
+  risky:
+    interrupts: restarting a node plugin hangs the ceph-fuse and rbd-nbd mounts of its node, so drain a node that has any first
+    advice: Then delete its node plugin pod, and uncordon the node.
   look: ['Node status.nodeInfo.kernelVersion']
   run:
   - {changes: 'modprobe ceph && echo ceph >> /etc/modules-load.d/ceph.conf', on: '{node}'}
-  - {disrupts: 'kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-cephfsplugin,{operator_ns}.cephfs.csi.ceph.com-nodeplugin)''', if: 'when the module is loaded'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-cephfsplugin,{operator_ns}.cephfs.csi.ceph.com-nodeplugin)''', if: 'when the module is loaded, unless ceph-fuse is in use'}
   seen: 'mount error: ceph filesystem not supported by the system'
   source: 'https://github.com/ceph/ceph/blob/v20.2.4/src/mount/mount.ceph.c'
 - id: csi-configured-mount-disk-but-current-format
   says: 'Configured to mount disk {device} as {one} but current format is {other},'
   lasts: true
   means: the file system on the image is not the one that its PersistentVolume names in spec.csi.fsType ({one} and {other} do not match)
-  cure: 'Do not format anything: the data is intact. Set the reclaim policy of the PersistentVolume to Retain and save it and its PVC as YAML. Then delete both and recreate them with the right spec.csi.fsType, without uid and resourceVersion in spec.claimRef.'
+  cure: 'Do not format anything: the data is intact. The PersistentVolume needs the right spec.csi.fsType, which cannot be changed in place. First set its reclaim policy to Retain, and save it and its PVC as YAML.'
+  risky:
+    loses: deleting a PVC or PersistentVolume can delete its data in Ceph unless the reclaim policy of the PersistentVolume is Retain, so check that first
+    advice: Then stop its pods, delete both, and recreate them with that change, without uid and resourceVersion in spec.claimRef.
   look: ['PersistentVolume/{pv} spec.csi.fsType']
   run:
   - {changes: 'kubectl patch pv {pv} --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'''}
@@ -128,12 +137,15 @@ messages:
   says: 'failed to check for STAGE_UNSTAGE_VOLUME capability'
   weak: true
   means: 'the CSI driver on this node does not answer the kubelet: its pod is starting, was stopped, or hangs'
-  cure: See whether the node plugin of the driver runs on this node, and restart it there if it hangs. The pod is mounted automatically afterwards.
+  cure: See whether the node plugin of the driver runs on this node, and restart it there if it hangs. The pod is mounted automatically afterwards. Restart a node plugin only if the node has no ceph-fuse or rbd-nbd mounts.
+  risky:
+    interrupts: restarting a node plugin hangs the ceph-fuse and rbd-nbd mounts of its node, so drain a node that has any first
+    advice: Then delete its node plugin pod, and uncordon the node.
   look:
   - 'Pods {operator_ns} app={operator_ns}.rbd.csi.ceph.com-nodeplugin'
   - 'Pods {operator_ns} app={operator_ns}.cephfs.csi.ceph.com-nodeplugin'
   run:
-  - {disrupts: 'kubectl -n {operator_ns} delete pod <node plugin pod>', if: 'if the node plugin on {node} hangs'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod <node plugin pod>', if: 'if the node plugin on {node} hangs, unless ceph-fuse or rbd-nbd is in use'}
   seen: 'MountVolume.SetUp failed for volume "pvc-1" : kubernetes.io/csi: mounter.SetUpAt failed to check for STAGE_UNSTAGE_VOLUME capability: rpc error: code = Unavailable desc = connection closed'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/volume/csi/csi_mounter.go
 - id: csi-failed-get-device-stagingtarget-path-rook-before-1-11
@@ -173,7 +185,10 @@ messages:
   says: 'failed: Structure needs cleaning'
   lasts: true
   means: 'the file system on the volume is damaged, as happens when two nodes wrote to it or writes were lost'
-  cure: Stop all pods that use the volume, so that it is not mounted anywhere, and take a snapshot. Map the image on one node and let xfs_repair -n or e2fsck -n report what is broken. Repair it only after that, and look in lost+found.
+  cure: Stop all pods that use the volume, so that it is not mounted anywhere, and take a snapshot. Map the image on one node and let xfs_repair -n or e2fsck -n report what is broken.
+  risky:
+    loses: a repair can discard damaged files, so run it only on an unmounted volume, and keep the snapshot until you have checked the data
+    advice: Then repair it with xfs_repair or e2fsck, and look in lost+found.
   look:
   - 'PersistentVolume/{pv} spec.csi.volumeAttributes.imageName'
   - 'PersistentVolume/{pv} spec.csi.volumeAttributes.pool'
@@ -203,7 +218,7 @@ messages:
   says: 'found, but failed to rmdir() volume at path {path}: directory not empty'
   lasts: true
   means: a pod is gone from the node, but there are files in the directory of its volume, left by a hard shutdown or written while it was not mounted
-  cure: 'It does no harm and only fills the log. Check with "findmnt" on the node that nothing is mounted at or below {path}: deleting below a mount deletes the data in Ceph. Move files that you need elsewhere, and delete the rest.'
+  cure: 'It does no harm and only fills the log. Check with "findmnt" on the node that nothing is mounted at or below {path}: deleting below a mount deletes the data in Ceph. Then move the files elsewhere.'
   run:
   - {reads: 'findmnt -l | grep -F {path}', on: '{node}'}
   - {changes: 'mkdir <new folder> && find {path} -mindepth 1 -maxdepth 1 -exec mv -t <new folder> {} +', on: '{node}', if: 'only if that prints nothing'}
@@ -212,11 +227,11 @@ messages:
 - id: csi-globalmount-does-not-exist-node
   says: 'globalmount does not exist on node'
   means: the CSI driver looks for volumes in a different directory from the kubelet of this node
-  cure: 'Set the kubelet directory: nodePlugin.kubeletDirPath of OperatorConfig ceph-csi-operator-config; in Rook 1.19 and earlier ROOK_CSI_KUBELET_DIR_PATH in ConfigMap rook-ceph-operator-config. It is /var/snap/microk8s/common/var/lib/kubelet on MicroK8s, /var/lib/k0s/kubelet on k0s.'
+  cure: 'Set the kubelet directory: nodePlugin.kubeletDirPath of OperatorConfig ceph-csi-operator-config; in Rook 1.19 and earlier ROOK_CSI_KUBELET_DIR_PATH in ConfigMap rook-ceph-operator-config. It is /var/snap/microk8s/common/var/lib/kubelet on MicroK8s, /var/lib/k0s/kubelet on k0s. The setting applies to all nodes, so check first that all kubelets use that directory.'
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_KUBELET_DIR_PATH']
   run:
-  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_KUBELET_DIR_PATH":"<directory>"}}''', if: 'up to Rook 1.19'}
-  - {disrupts: 'kubectl -n {operator_ns} patch operatorconfigs.csi.ceph.io ceph-csi-operator-config --type merge -p ''{"spec":{"driverSpecDefaults":{"nodePlugin":{"kubeletDirPath":"<directory>"}}}}''', if: 'from Rook 1.20'}
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_KUBELET_DIR_PATH":"<directory>"}}''', if: 'up to Rook 1.19, with the directory that the kubelets of all nodes use'}
+  - {disrupts: 'kubectl -n {operator_ns} patch operatorconfigs.csi.ceph.io ceph-csi-operator-config --type merge -p ''{"spec":{"driverSpecDefaults":{"nodePlugin":{"kubeletDirPath":"<directory>"}}}}''', if: 'from Rook 1.20, with the directory that the kubelets of all nodes use', hazard: stop-io}
   seen: 'rpc error: code = InvalidArgument desc = staging path /var/snap/microk8s/common/var/lib/kubelet/plugins/kubernetes.io/csi/pv/pvc-1/globalmount does not exist on node'
   source: https://github.com/rook/rook/issues/9432
 - id: csi-globalmount-input-output-error
@@ -326,8 +341,8 @@ messages:
   means: two volumes are to be mounted at {path} in one container, usually one from the settings and one that the operator adds itself
   cure: 'Remove the mount at {path} from the settings, or give it another path: volumes of the Driver, in Rook 1.19 and earlier the keys CSI_*_PLUGIN_VOLUME_MOUNT of ConfigMap rook-ceph-operator-config.'
   run:
-  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'up to Rook 1.19'}
-  - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io <driver>', if: 'from Rook 1.20'}
+  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'up to Rook 1.19', hazard: stop-io}
+  - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io <driver>', if: 'from Rook 1.20', hazard: stop-io}
   seen: 'DaemonSet.apps "csi-rbdplugin" is invalid: spec.template.spec.containers[1].volumeMounts[12].mountPath: Invalid value: "/lib/modules": must be unique'
   source: 'https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/apis/core/validation/validation.go'
 - id: csi-mountvolume-mountdevice-failed-operation-given
@@ -336,12 +351,15 @@ messages:
   releases: 'rook >=1.16'
   lasts: true
   means: Ceph runs in a Multus network, and this node has no route to it, so its first attempt to mount the volume hangs
-  cure: 'Newer versions of Rook mount from the host network: give every node an address on the public network of Multus, or a route to the addresses of its pods, and set CSI_ENABLE_HOST_NETWORK to "true". The Rook docs explain how, and "rook multus validation run" tests it. Then restart the nodes one by one.'
+  cure: 'Newer versions of Rook mount from the host network: give every node an address on the public network of Multus, or a route to the addresses of its pods. The Rook docs explain how, and "rook multus validation run" tests it. Then drain and reboot the nodes whose mounts hang, one by one.'
+  risky:
+    interrupts: node plugins that run without the host network hang all mounted volumes when they restart, so unmount all volumes first
+    advice: If CSI_ENABLE_HOST_NETWORK is "false", only then set it to "true".
   look:
   - 'ConfigMap/rook-ceph-operator-config data.CSI_ENABLE_HOST_NETWORK'
   - 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'
   run:
-  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_HOST_NETWORK":"true"}}''', if: 'when every node reaches the public network, before Rook 1.20'}
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_HOST_NETWORK":"true"}}''', if: 'if it is false, before Rook 1.20, when every node reaches the public network and no volume is mounted', hazard: stop-io}
   seen: 'MountVolume.MountDevice failed for volume "pvc-76c24577" : rpc error: code = Aborted desc = an operation with the given Volume ID 0001-0009-rook-ceph-0000000000000002-1793a77d already exists'
   source: https://github.com/rook/rook/issues/16427
 - id: csi-not-attached-volume-attachment
@@ -358,7 +376,10 @@ messages:
   says: 'PersistentVolume "{volume}" is marked for deletion'
   lasts: true
   means: PersistentVolume {volume} is being deleted, so no node can attach it any more
-  cure: Set its reclaim policy to Retain immediately if its data is still needed. Then stop the pods that use it, let the deletion finish, and create a new PersistentVolume and PVC with the same volumeHandle.
+  cure: Set its reclaim policy to Retain immediately if its data is still needed. Save it as YAML after that, so that the copy has Retain too.
+  risky:
+    loses: deleting a PVC or PersistentVolume can delete its data in Ceph unless the reclaim policy of the PersistentVolume is Retain, so check that first
+    advice: Then stop the pods that use it, let the deletion finish, and create a new PersistentVolume and PVC with the same volumeHandle.
   look: ['PersistentVolume/{volume} spec.persistentVolumeReclaimPolicy']
   run:
   - {reads: 'kubectl get pv {volume} -o yaml > {volume}.yaml'}
@@ -371,7 +392,7 @@ messages:
   means: PersistentVolume {volume} was deleted, but a PVC or a VolumeAttachment still names it
   cure: If a PVC names it, recreate the PersistentVolume from a backup with the same volumeHandle; the image is still in Ceph if its reclaim policy was Retain. If only a VolumeAttachment names it and no pod uses it, delete that VolumeAttachment.
   run:
-  - {disrupts: 'kubectl delete volumeattachment <name>', if: 'if only a VolumeAttachment names it and no pod uses it'}
+  - {disrupts: 'kubectl delete volumeattachment <name>', if: 'if only a VolumeAttachment names it and no pod uses it', hazard: unfence}
   seen: 'persistentvolume "pvc-1" not found'
   source: 'https://github.com/keiretsu-labs/kubernetes-manifests/issues/2361'
 - id: csi-read-replica-localize-crush-location
@@ -382,7 +403,10 @@ messages:
   releases: 'ceph-csi >=3.8.0, ceph-csi <3.12.0'
   lasts: true
   means: a topology label of the node is empty, and this version of ceph-csi passes it on to the kernel, which rejects the mount
-  cure: Give the label a value or remove it from the node ("kubectl label node {node} <label>-"), then delete the CSI node plugin pod there. Or disable read affinity (spec.csi.readAffinity.enabled of the CephCluster). ceph-csi 3.12 and later leave empty labels out (Rook 1.15).
+  cure: Give the label a value or remove it from the node ("kubectl label node {node} <label>-"), then delete the CSI node plugin pod there. Or disable read affinity (spec.csi.readAffinity.enabled of the CephCluster). ceph-csi 3.12 and later leave empty labels out (Rook 1.15). Restart a node plugin only if the node has no ceph-fuse or rbd-nbd mounts.
+  risky:
+    interrupts: restarting a node plugin hangs the ceph-fuse and rbd-nbd mounts of its node, so drain a node that has any first
+    advice: Then delete its node plugin pod, and uncordon the node.
   run:
   - {changes: 'kubectl label node {node} --overwrite <label>=<value>', if: 'to give the label a value'}
   - {changes: 'kubectl label node {node} <label>-', if: 'or to take it off'}
@@ -405,10 +429,13 @@ messages:
   says: 'running mount args: [-t ceph v2:'
   lasts: true
   means: 'the mount was given no monitor address that it understands: it accepts plain addresses, but none with a prefix such as v2:'
-  cure: 'Write plain addresses into monitors of config.json in the ConfigMap ceph-csi-config, one for each monitor, such as 192.0.2.1:6789, without the v2: prefix and /0 suffix. Then restart the pods of the driver.'
+  cure: 'Write plain addresses into monitors of config.json in the ConfigMap ceph-csi-config, one for each monitor, such as 192.0.2.1:6789, without the v2: prefix and /0 suffix. Then restart the pods of the driver. Restart a node plugin only if the node has no ceph-fuse or rbd-nbd mounts.'
+  risky:
+    interrupts: restarting a node plugin hangs the ceph-fuse and rbd-nbd mounts of its node, so drain a node that has any first
+    advice: Then delete its node plugin pod, and uncordon the node.
   run:
   - {changes: 'kubectl -n {operator_ns} edit configmap ceph-csi-config'}
-  - {disrupts: 'kubectl -n {operator_ns} delete pod <pod>', if: 'then, for the node plugin on {node}'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod <pod>', if: 'then, for the node plugin on {node}, unless ceph-fuse or rbd-nbd is in use'}
   seen: 'an error (exit status 234) occurred while running mount args: [-t ceph v2:192.0.2.1:3300/0,v1:192.0.2.1:6789/0:/volumes/csi/a /b] stderr: unable to get monitor info from DNS SRV with service name: ceph-mon'
   source: https://github.com/ceph/ceph-csi/issues/3309
 - id: csi-staging-path-does-not-exist-microk8s-whose-kubelet
@@ -417,9 +444,9 @@ messages:
   releases: 'rook <1.20'
   lasts: true
   means: this is MicroK8s, whose kubelet does not use /var/lib/kubelet, and the CSI driver was not configured for that
-  cure: Set ROOK_CSI_KUBELET_DIR_PATH in ConfigMap rook-ceph-operator-config (csi.kubeletDirPath of the chart) to /var/snap/microk8s/common/var/lib/kubelet. The CSI pods update automatically.
+  cure: If all nodes run MicroK8s, set ROOK_CSI_KUBELET_DIR_PATH in ConfigMap rook-ceph-operator-config (csi.kubeletDirPath of the chart) to /var/snap/microk8s/common/var/lib/kubelet. The CSI pods update automatically.
   run:
-  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_KUBELET_DIR_PATH":"/var/snap/microk8s/common/var/lib/kubelet"}}'''}
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_KUBELET_DIR_PATH":"/var/snap/microk8s/common/var/lib/kubelet"}}''', if: 'if all nodes run MicroK8s'}
   fix: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_KUBELET_DIR_PATH = /var/snap/microk8s/common/var/lib/kubelet']
   seen: 'MountVolume.MountDevice failed for volume "pvc-1" : rpc error: code = InvalidArgument desc = staging path /var/snap/microk8s/common/var/lib/kubelet/plugins/kubernetes.io/csi/pv/pvc-1/globalmount does not exist on node'
   source: 'https://github.com/rook/rook/issues/12219'
@@ -429,9 +456,9 @@ messages:
   releases: 'rook >=1.20'
   lasts: true
   means: this is MicroK8s, whose kubelet does not use /var/lib/kubelet, and the CSI driver was not configured for that
-  cure: 'Set the kubelet directory to /var/snap/microk8s/common/var/lib/kubelet: nodePlugin.kubeletDirPath of OperatorConfig ceph-csi-operator-config, or in Rook 1.19 and earlier ROOK_CSI_KUBELET_DIR_PATH of ConfigMap rook-ceph-operator-config (csi.kubeletDirPath of the chart). The pods update automatically.'
+  cure: 'If all nodes run MicroK8s, set the kubelet directory to /var/snap/microk8s/common/var/lib/kubelet: nodePlugin.kubeletDirPath of OperatorConfig ceph-csi-operator-config, or in Rook 1.19 and earlier ROOK_CSI_KUBELET_DIR_PATH of ConfigMap rook-ceph-operator-config (csi.kubeletDirPath of the chart). The pods update automatically.'
   run:
-  - {disrupts: 'kubectl -n {operator_ns} patch operatorconfigs.csi.ceph.io ceph-csi-operator-config --type merge -p ''{"spec":{"driverSpecDefaults":{"nodePlugin":{"kubeletDirPath":"/var/snap/microk8s/common/var/lib/kubelet"}}}}'''}
+  - {disrupts: 'kubectl -n {operator_ns} patch operatorconfigs.csi.ceph.io ceph-csi-operator-config --type merge -p ''{"spec":{"driverSpecDefaults":{"nodePlugin":{"kubeletDirPath":"/var/snap/microk8s/common/var/lib/kubelet"}}}}''', if: 'if all nodes run MicroK8s', hazard: stop-io}
   seen: 'MountVolume.MountDevice failed for volume "pvc-1" : rpc error: code = InvalidArgument desc = staging path /var/snap/microk8s/common/var/lib/kubelet/plugins/kubernetes.io/csi/pv/pvc-1/globalmount does not exist on node'
   source: https://github.com/rook/rook/issues/12219
 - id: csi-stash-json-image-metadata-path-no-space
@@ -457,10 +484,13 @@ messages:
 - id: csi-still-attached-node
   says: 'is still attached to node'
   means: the volume cannot be deleted while a node still has it attached
-  cure: Delete the pod that uses it. If that node is gone for good, delete its VolumeAttachment after making sure that it no longer writes; the deletion is retried automatically.
+  cure: Check which pod on that node still uses the volume. If you still need the data, set the reclaim policy of the volume that is being deleted to Retain.
+  risky:
+    loses: the pending deletion then removes the volume in Ceph, so set the reclaim policy of its PersistentVolume to Retain first if the data is needed
+    advice: Delete the pod that uses the volume. If that node is gone for good, delete its VolumeAttachment after making sure that it no longer writes; the deletion is retried automatically.
   run:
-  - {disrupts: 'kubectl -n <namespace> delete pod <pod>', if: 'for the pod that uses it'}
-  - {disrupts: 'kubectl delete volumeattachment <name>', if: 'if that node is gone for good and writes no more'}
+  - {destroys: 'kubectl -n <namespace> delete pod <pod>', if: 'for the pod that uses it, if the data of the volume may go'}
+  - {destroys: 'kubectl delete volumeattachment <name>', if: 'if that node is gone for good and writes no more, if the data of the volume may go'}
   seen: 'persistentvolume pvc-1 is still attached to node worker-1'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/pkg/controller/controller.go
 - id: csi-still-mounted-other-references
@@ -550,8 +580,8 @@ messages:
   means: a container mounts volume {volume}, but that volume is not defined
   cure: 'Add {volume} to the volumes as well. For the CSI drivers CSI_RBD_PLUGIN_VOLUME belongs to CSI_RBD_PLUGIN_VOLUME_MOUNT (CephFS: CSI_CEPHFS_PLUGIN_VOLUME); from Rook 1.20 each entry of nodePlugin.volumes in the Driver needs volume and mount.'
   run:
-  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'up to Rook 1.19'}
-  - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io <driver>', if: 'from Rook 1.20'}
+  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'up to Rook 1.19', hazard: stop-io}
+  - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io <driver>', if: 'from Rook 1.20', hazard: stop-io}
   seen: 'DaemonSet.apps "csi-rbdplugin" is invalid: spec.template.spec.containers[1].volumeMounts[13].name: Not found: "host-nix"'
   source: 'https://github.com/rook/rook/pull/10942'
 - id: csi-write-ceph-configuration-read-only-file-system

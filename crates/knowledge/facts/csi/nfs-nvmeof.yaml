@@ -23,7 +23,10 @@ messages:
   says: 'AttachVolume.Attach failed for volume "{volume}" : rpc error: {...}provided secret is empty'
   lasts: true
   means: 'volume {volume} names no secret for attaching, which NVMe-oF volumes need since ceph-csi 3.17'
-  cure: 'Recreate the StorageClass with csi.storage.k8s.io/controller-publish-secret-name and -namespace, set like those of the provisioner. Existing volumes need it in spec.csi.controllerPublishSecretRef: set their reclaim policy to Retain, then recreate the PersistentVolume with it.'
+  cure: 'Recreate the StorageClass with csi.storage.k8s.io/controller-publish-secret-name and -namespace, set like those of the provisioner. An existing PersistentVolume needs spec.csi.controllerPublishSecretRef, which cannot be added in place: first set its reclaim policy to Retain, and save it and its PVC as YAML.'
+  risky:
+    loses: deleting a PVC or PersistentVolume can delete its data in Ceph unless the reclaim policy of the PersistentVolume is Retain, so check that first
+    advice: Then stop its pods, delete both, and recreate them with that change, without uid and resourceVersion in spec.claimRef.
   run:
   - {changes: 'kubectl patch pv {volume} --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'''}
   - {reads: 'kubectl get pv {volume} -o yaml > {volume}.yaml'}
@@ -38,8 +41,8 @@ messages:
   means: the ClusterRole of the CephFS or NFS controller, as ceph-csi-operator 1.0.4 and older ship it, lacks the permission to watch snapshots
   cure: Volumes are created anyway; only the log fills up. Add the verb watch for volumesnapshots to the ClusterRole that the message names, or upgrade the operator or the chart ceph-csi-drivers.
   run:
-  - {changes: 'kubectl edit clusterrole ceph-csi-cephfs-ctrlplugin-cr', if: 'for CephFS, to add watch for volumesnapshots'}
-  - {changes: 'kubectl edit clusterrole ceph-csi-nfs-ctrlplugin-cr', if: 'for NFS'}
+  - {changes: 'kubectl edit clusterrole ceph-csi-cephfs-ctrlplugin-cr', if: 'for CephFS, to add watch for volumesnapshots', hazard: loosen-security}
+  - {changes: 'kubectl edit clusterrole ceph-csi-nfs-ctrlplugin-cr', if: 'for NFS', hazard: loosen-security}
   seen: 'Failed to watch *v1.VolumeSnapshot: volumesnapshots.snapshot.storage.k8s.io is forbidden: User "system:serviceaccount:rook-ceph:ceph-csi-cephfs-ctrlplugin-sa" cannot watch resource "volumesnapshots" in API group "snapshot.storage.k8s.io" at the cluster scope'
   source: https://github.com/ceph/ceph-csi-operator/blob/v1.0.4/config/csi-rbac/cephfs_ctrlplugin_cluster_role.yaml
 - id: csi-error-connecting-csi-driver-context-deadline
@@ -65,7 +68,7 @@ messages:
   says: 'failed to connect to any gateway address for subsystem {nqn}'
   lasts: true
   means: this node cannot reach any of the NVMe-oF gateways that the StorageClass names
-  cure: Check whether the gateway pods run, and let the nodes reach them on port 4420 (firewall, NetworkPolicy). The addresses come from listeners of the StorageClass; a pod that got a new one needs a recreated PVC, or a fixed address.
+  cure: 'Check whether the gateway pods run, and let the nodes reach them on port 4420 (firewall, NetworkPolicy). The addresses come from listeners of the StorageClass: if a gateway pod got a new one, make it reachable at the old address again. For new volumes give the listeners a hostname or a fixed address. Do not delete the PVC: that deletes its image.'
   look: ['Pods {ns} app=rook-ceph-nvmeof']
   run:
   - {reads: 'nc -zv -w 5 <address> 4420', on: '{node}', if: 'to see whether the node reaches a gateway'}
@@ -241,7 +244,7 @@ messages:
   look: ['PersistentVolume/{pv} spec.csi.volumeAttributes.share']
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph nfs export ls <cephnfs> --detailed', if: 'with the name of the CephNFS'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph nfs export create cephfs --cluster-id <cephnfs> --pseudo-path <pseudo path> --fsname <filesystem> --path <path>', if: 'if the export was deleted'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph nfs export create cephfs --cluster-id <cephnfs> --pseudo-path <pseudo path> --fsname <filesystem> --path <path>', if: 'if the export was deleted', hazard: loosen-security}
   seen: 'mount.nfs: mounting rook-ceph-nfs-my-nfs-a:/data failed, reason given by server: No such file or directory'
   source: https://github.com/nfs-ganesha/nfs-ganesha/issues/811
 - id: csi-request-validation-failed-missing-required-parameter

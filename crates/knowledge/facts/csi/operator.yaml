@@ -19,9 +19,9 @@ messages:
   releases: 'rook >=1.20'
   refuted_by: ['Driver/rbd.csi.ceph.com no metadata.name']
   means: 'Driver {driver}, which the StorageClasses name, was removed: the chart ceph-csi-drivers was installed with its own names, without the namespace of the operator as a prefix'
-  cure: Set drivers.rbd.name and drivers.cephfs.name in the values of the chart ceph-csi-drivers to the provisioners of your StorageClasses, such as rook-ceph.rbd.csi.ceph.com, and upgrade the chart. Volumes attach again automatically.
+  cure: Check first that no PersistentVolume names the drivers that run now, as renaming removes those. Set drivers.rbd.name and drivers.cephfs.name in the values of the chart ceph-csi-drivers to the provisioners of your StorageClasses, such as rook-ceph.rbd.csi.ceph.com, and upgrade the chart. Volumes attach again automatically.
   run:
-  - {disrupts: 'helm -n {operator_ns} upgrade ceph-csi-drivers ceph-csi-drivers --repo https://ceph.github.io/ceph-csi-operator --version <version> --reuse-values --set drivers.rbd.name={operator_ns}.rbd.csi.ceph.com --set drivers.cephfs.name={operator_ns}.cephfs.csi.ceph.com', if: 'with the provisioners of your StorageClasses, and the version of the chart that is installed'}
+  - {disrupts: 'helm -n {operator_ns} upgrade ceph-csi-drivers ceph-csi-drivers --repo https://ceph.github.io/ceph-csi-operator --version <version> --reuse-values --set drivers.rbd.name={operator_ns}.rbd.csi.ceph.com --set drivers.cephfs.name={operator_ns}.cephfs.csi.ceph.com', if: 'if no volume uses the present names, with the provisioners of your StorageClasses and the version of the chart that is installed', hazard: stop-io}
   seen: 'CSI Driver reconciliation failed {"controller": "driver", "error": "Driver.csi.ceph.io \"rook-ceph.rbd.csi.ceph.com\" not found"}'
   source: 'https://github.com/rook/rook/issues/17651'
 - id: csi-either-maxlogsize-periodicity-must-set
@@ -30,8 +30,8 @@ messages:
   means: log.rotation of the Driver or OperatorConfig does not specify when log files are rotated
   cure: 'Set periodicity: daily or maxLogSize: 500M there, or remove the rotation section.'
   run:
-  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"log":{"rotation":{"periodicity":"daily"}}}}''', if: 'in a Driver'}
-  - {disrupts: 'kubectl -n {operator_ns} patch operatorconfigs.csi.ceph.io ceph-csi-operator-config --type merge -p ''{"spec":{"driverSpecDefaults":{"log":{"rotation":{"periodicity":"daily"}}}}}''', if: 'in the OperatorConfig'}
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"log":{"rotation":{"periodicity":"daily"}}}}''', if: 'in a Driver', hazard: stop-io}
+  - {disrupts: 'kubectl -n {operator_ns} patch operatorconfigs.csi.ceph.io ceph-csi-operator-config --type merge -p ''{"spec":{"driverSpecDefaults":{"log":{"rotation":{"periodicity":"daily"}}}}}''', if: 'in the OperatorConfig', hazard: stop-io}
   seen: 'Driver.csi.ceph.io "rook-ceph.rbd.csi.ceph.com" is invalid: spec.log.rotation: Invalid value: "object": Either maxLogSize or periodicity must be set'
   source: 'https://github.com/ceph/ceph-csi-operator/blob/v1.0.4/api/v1/driver_types.go'
 - id: csi-enablemetadata-body-must-type-boolean-null
@@ -53,10 +53,13 @@ messages:
   says: 'Failed to parse cluster info list under'
   lasts: true
   means: config.json in ConfigMap ceph-csi-config is not valid JSON, as after a manual edit, so the operator cannot add any cluster to it
-  cure: 'Save ConfigMap ceph-csi-config, delete it and restart ceph-csi-controller-manager, which writes it again from the ClientProfiles. Put entries of your own into ClientProfiles.'
+  cure: Save ConfigMap ceph-csi-config, and correct the JSON in config.json. Put entries of your own into ClientProfiles.
+  risky:
+    interrupts: without this ConfigMap no volume is created or mounted, and entries that are in no ClientProfile do not come back
+    advice: If you cannot correct it, delete it and restart ceph-csi-controller-manager, which writes it again from the ClientProfiles.
   run:
   - {reads: 'kubectl -n {operator_ns} get configmap ceph-csi-config -o yaml > ceph-csi-config.yaml'}
-  - {changes: 'kubectl -n {operator_ns} delete configmap ceph-csi-config', if: 'when the copy is saved and entries of your own are in ClientProfiles'}
+  - {changes: 'kubectl -n {operator_ns} delete configmap ceph-csi-config', if: 'when the copy is saved and entries of your own are in ClientProfiles', hazard: stop-io}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment ceph-csi-controller-manager', if: 'then at once'}
   seen: 'Failed to parse cluster info list under "config.json" key {"controller": "clientprofile"}'
   source: 'https://github.com/ceph/ceph-csi-operator/blob/v1.0.4/internal/controller/clientprofile_controller.go'
@@ -74,7 +77,7 @@ messages:
   means: the ConfigMap with the CSI images, named by OperatorConfig or Driver, does not exist
   cure: 'Create ConfigMap rook-csi-operator-image-set-configmap: it is in operator.yaml of Rook 1.20, the chart rook-ceph creates it too. Or remove imageSet from the OperatorConfig to use the default images.'
   run:
-  - {disrupts: 'kubectl -n {operator_ns} patch operatorconfigs.csi.ceph.io ceph-csi-operator-config --type merge -p ''{"spec":{"driverSpecDefaults":{"imageSet":null}}}''', if: 'to use the default images instead'}
+  - {disrupts: 'kubectl -n {operator_ns} patch operatorconfigs.csi.ceph.io ceph-csi-operator-config --type merge -p ''{"spec":{"driverSpecDefaults":{"imageSet":null}}}''', if: 'to use the default images instead', hazard: stop-io}
   seen: 'Unable to load operator config specified image set config map'
   source: https://github.com/ceph/ceph-csi-operator/blob/v1.0.4/internal/controller/driver_controller.go
 - id: csi-invalid-driver-name
@@ -152,18 +155,21 @@ messages:
   means: the settings add volume {volume}, but the operator mounts one of that name itself, and Kubernetes allows a name only once
   cure: 'Upgrade Rook with its ceph-csi-operator: in later versions your volume replaces the built-in one, as NixOS needs for lib-modules. Or give your volume another name, if both should exist.'
   run:
-  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'to rename your volume, up to Rook 1.19'}
-  - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io <driver>', if: 'to rename your volume, from Rook 1.20'}
+  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'to rename your volume, up to Rook 1.19', hazard: stop-io}
+  - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io <driver>', if: 'to rename your volume, from Rook 1.20', hazard: stop-io}
   seen: 'DaemonSet.apps "rook-ceph.rbd.csi.ceph.com-nodeplugin" is invalid: spec.template.spec.volumes[14].name: Duplicate value: "lib-modules"'
   source: 'https://github.com/ceph/ceph-csi-operator/issues/308'
 - id: csi-unknown-unit-i
   says: 'unknown unit ''i'''
   lasts: true
   means: maxLogSize of the CSI logs has a unit that logrotate does not know, so the logs grow without limit
-  cure: 'Write it with a single letter, such as 500M instead of 500Mi, in spec.log.rotation.maxLogSize of the Driver or in the OperatorConfig.'
+  cure: Write it with a single letter, such as 500M instead of 500Mi, in spec.log.rotation.maxLogSize of the Driver or in the OperatorConfig. Check for ceph-fuse and rbd-nbd mounts before you change the node plugins.
+  risky:
+    interrupts: a change to the node plugins restarts them on all nodes, which hangs ceph-fuse and rbd-nbd mounts
+    advice: Where those are in use, first set the update strategy of the node plugins to OnDelete, and drain each node before you delete its plugin pod.
   run:
-  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"log":{"rotation":{"maxLogSize":"500M"}}}}''', if: 'if it stands in a Driver'}
-  - {disrupts: 'kubectl -n {operator_ns} patch operatorconfigs.csi.ceph.io ceph-csi-operator-config --type merge -p ''{"spec":{"driverSpecDefaults":{"log":{"rotation":{"maxLogSize":"500M"}}}}}''', if: 'if it stands in the OperatorConfig'}
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"log":{"rotation":{"maxLogSize":"500M"}}}}''', if: 'if it stands in a Driver', hazard: stop-io}
+  - {disrupts: 'kubectl -n {operator_ns} patch operatorconfigs.csi.ceph.io ceph-csi-operator-config --type merge -p ''{"spec":{"driverSpecDefaults":{"log":{"rotation":{"maxLogSize":"500M"}}}}}''', if: 'if it stands in the OperatorConfig', hazard: stop-io}
   seen: 'error: found error in /csi-logs/*.log , skipping /logrotate-config/csi:8 unknown unit ''i'''
   source: https://github.com/ceph/ceph-csi-operator/blob/v1.0.4/api/v1/driver_types.go
 - id: csi-yaml-parse-error-ceph-csi-drivers-templates

@@ -6,7 +6,7 @@ messages:
   cure: 'Allow get, list and watch on csinodes (storage.k8s.io) and nodes in the ClusterRole of the ServiceAccount in the message: apply common.yaml of the running Rook version, or use a ceph-csi chart newer than 3.12.1. The PVCs continue automatically.'
   run:
   - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml', if: 'with Rook in the namespace rook-ceph, without Helm'}
-  - {changes: 'kubectl edit clusterrole <role of the service account>', if: 'for any other installation'}
+  - {changes: 'kubectl edit clusterrole <role of the service account>', if: 'for any other installation', hazard: loosen-security}
   seen: 'failed to list *v1.CSINode: csinodes.storage.k8s.io is forbidden: User "system:serviceaccount:ceph-csi-rbd:ceph-csi-rbd-provisioner" cannot list resource "csinodes" in API group "storage.k8s.io" at the cluster scope'
   source: 'https://github.com/ceph/ceph-csi/issues/4800'
 - id: csi-error-looking-up-service-account-serviceaccount
@@ -28,7 +28,7 @@ messages:
   cure: Allow get on nodes in the ClusterRole of the ServiceAccount in the message. For standalone ceph-csi use a chart newer than 3.10.0; with Rook apply common.yaml of the running version. The pod starts automatically.
   run:
   - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml', if: 'with Rook in the namespace rook-ceph, without Helm'}
-  - {changes: 'kubectl edit clusterrole <role of the service account>', if: 'for any other installation'}
+  - {changes: 'kubectl edit clusterrole <role of the service account>', if: 'for any other installation', hazard: loosen-security}
   seen: 'failed to get node "worker-1" information: nodes "worker-1" is forbidden: User "system:serviceaccount:ceph-csi-rbd:ceph-csi-rbd-provisioner" cannot get resource "nodes" in API group "" at the cluster scope'
   source: 'https://github.com/ceph/ceph-csi/issues/4306'
 - id: csi-failed-get-target-node-nodes-forbidden
@@ -38,7 +38,7 @@ messages:
   cure: 'Allow get on nodes in the ClusterRole of the provisioner: apply common.yaml of the newest patch release of Rook, or upgrade its chart (1.10.11 lacks this permission for CephFS). The PVC is retried automatically.'
   run:
   - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/<release>/deploy/examples/common.yaml', if: 'with Rook in the namespace rook-ceph, without Helm, for the newest patch release of {rook}'}
-  - {changes: 'kubectl edit clusterrole <role of the provisioner>', if: 'or to add the permission by hand'}
+  - {changes: 'kubectl edit clusterrole <role of the provisioner>', if: 'or to add the permission by hand', hazard: loosen-security}
   seen: 'error syncing claim "1": failed to get target node: nodes "worker-1" is forbidden: User "system:serviceaccount:rook-ceph:rook-csi-cephfs-provisioner-sa" cannot get resource "nodes" in API group "" at the cluster scope'
   source: 'https://github.com/rook/rook/issues/11694'
 - id: csi-invalid-parameters-forbidden-updates
@@ -60,9 +60,9 @@ messages:
   look: ['Object spec.serviceAccountName']
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd image-meta get {pool}/<image> .rbd.csi.ceph.com/serviceaccount', if: 'for RBD, to see who is allowed'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd image-meta set {pool}/<image> .rbd.csi.ceph.com/serviceaccount <accounts>', if: 'if the pod shall be allowed too, with the whole list'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd image-meta set {pool}/<image> .rbd.csi.ceph.com/serviceaccount <accounts>', if: 'if the pod shall be allowed too, with the whole list', hazard: loosen-security}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs subvolume metadata get <filesystem> <subvolume> .cephfs.csi.ceph.com/serviceaccount --group_name csi', if: 'for CephFS, to see who is allowed'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs subvolume metadata set <filesystem> <subvolume> .cephfs.csi.ceph.com/serviceaccount <accounts> --group_name csi', if: 'if the pod shall be allowed too, with the whole list'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs subvolume metadata set <filesystem> <subvolume> .cephfs.csi.ceph.com/serviceaccount <accounts> --group_name csi', if: 'if the pod shall be allowed too, with the whole list', hazard: loosen-security}
   seen: 'rpc error: code = PermissionDenied desc = volume 0001-0009-rook-ceph-0000000000000002-1 service account restriction does not match pod''s service account'
   source: https://github.com/ceph/ceph-csi/blob/21289c89cb6b3894638a649ccb2510dec9c22ede/internal/util/validate.go
 - id: csi-write-ceph-configuration-file-open-etc-conf
@@ -72,7 +72,7 @@ messages:
   cure: 'Apply the SecurityContextConstraints of your Rook version again (operator-openshift.yaml), with the ServiceAccounts of the CSI pods in users. Check which SCC the pod got: a broader one of your own with a higher priority may have taken its place. Then delete the pod.'
   look: ['Object metadata.annotations.openshift\.io/scc', 'Object spec.serviceAccountName']
   run:
-  - {changes: 'kubectl edit scc rook-ceph-csi', if: 'to add the ServiceAccounts of the CSI pods to users'}
+  - {changes: 'kubectl edit scc rook-ceph-csi', if: 'to add the ServiceAccounts of the CSI pods to users', hazard: loosen-security}
   - {disrupts: 'kubectl -n {operator_ns} delete pod <pod>', if: 'after that'}
   seen: 'F1129 20:31:08.211363 1 driver.go:110] failed to write ceph configuration file (open /etc/ceph/ceph.conf: permission denied)'
   source: https://github.com/rook/rook/issues/9001

@@ -3,7 +3,7 @@ messages:
   says: 'because provisioning previously failed with infeasible error'
   weak: true
   means: the driver rejected the PVC as infeasible, and csi-provisioner now waits a few minutes before each retry
-  cure: The event "Volume provisioning failed with infeasible error" of the PVC gives the real reason. Fix that; the PVC is then retried automatically, and immediately if you delete it and recreate it.
+  cure: The event "Volume provisioning failed with infeasible error" of the PVC gives the real reason. Fix that; the PVC is then retried automatically, and immediately if you delete it and recreate it. Delete only a PVC that is Pending and was never bound.
   seen: 'skipping volume provisioning for pvc 1d4bfc07, because provisioning previously failed with infeasible error'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/vendor/sigs.k8s.io/sig-storage-lib-external-provisioner/v13/controller/controller.go
 - id: csi-cannot-bind-requested-volume-marked-deletion
@@ -20,7 +20,7 @@ messages:
 - id: csi-claim-selector-not-supported
   says: 'claim Selector is not supported'
   means: the PVC has spec.selector, which provisioners cannot fulfil
-  cure: Delete the PVC and create it without selector; name an existing volume with volumeName instead.
+  cure: Delete the PVC and create it without selector; name an existing volume with volumeName instead. Delete only a PVC that is Pending and was never bound.
   look: ['PersistentVolumeClaim/{claim_ns}/{claim} spec.selector']
   seen: 'failed to provision volume with StorageClass "rook-ceph-block": claim Selector is not supported'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/pkg/controller/controller.go
@@ -28,7 +28,7 @@ messages:
   says: 'controller MODIFY_VOLUME capability is not reported'
   lasts: true
   means: the PVC names a VolumeAttributesClass, and this CSI driver cannot change attributes of volumes
-  cure: Recreate the PVC without volumeAttributesClassName. If a policy adds it, remove the class from the policy.
+  cure: Recreate the PVC without volumeAttributesClassName. If a policy adds it, remove the class from the policy. Delete only a PVC that is Pending and was never bound.
   look: ['PersistentVolumeClaim/{claim_ns}/{claim} spec.volumeAttributesClassName']
   seen: 'CSI driver does not support VolumeAttributesClass: controller MODIFY_VOLUME capability is not reported'
   source: 'https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/pkg/controller/controller.go'
@@ -77,7 +77,7 @@ messages:
   cure: 'Allow update on persistentvolumeclaims in the ClusterRole of the provisioner: apply common.yaml of the newest patch release of Rook, or upgrade its chart. The clone is retried automatically.'
   run:
   - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/<release>/deploy/examples/common.yaml', if: 'with Rook in the namespace rook-ceph, without Helm, for the newest patch release of {rook}'}
-  - {changes: 'kubectl edit clusterrole <role of the provisioner>', if: 'or to add the permission by hand'}
+  - {changes: 'kubectl edit clusterrole <role of the provisioner>', if: 'or to add the permission by hand', hazard: loosen-security}
   seen: 'failed to provision volume with StorageClass "rook-cephfs": persistentvolumeclaims "data" is forbidden: User "system:serviceaccount:rook-ceph:rook-csi-cephfs-provisioner-sa" cannot update resource "persistentvolumeclaims" in API group "" in the namespace "default"'
   source: 'https://github.com/rook/rook/pull/11468'
 - id: csi-field-can-not-less
@@ -117,11 +117,14 @@ messages:
   says: 'OOMKilled'
   in: [csi-, rook-ceph., ceph-csi]
   means: the memory limit of this CSI container is too small for the number of volumes
-  cure: 'Raise the limit: resources of controllerPlugin or nodePlugin in the Driver, container plugin; in Rook 1.19 and earlier CSI_CEPHFS_PROVISIONER_RESOURCE, CSI_RBD_PROVISIONER_RESOURCE and the keys ending in PLUGIN_RESOURCE of ConfigMap rook-ceph-operator-config. The pods restart automatically.'
+  cure: 'Raise the limit: resources of controllerPlugin or nodePlugin in the Driver, container plugin; in Rook 1.19 and earlier CSI_CEPHFS_PROVISIONER_RESOURCE, CSI_RBD_PROVISIONER_RESOURCE and the keys ending in PLUGIN_RESOURCE of ConfigMap rook-ceph-operator-config. The pods restart automatically. Check for ceph-fuse and rbd-nbd mounts before you change the node plugins.'
+  risky:
+    interrupts: a change to the node plugins restarts them on all nodes, which hangs ceph-fuse and rbd-nbd mounts
+    advice: Where those are in use, first set the update strategy of the node plugins to OnDelete, and drain each node before you delete its plugin pod.
   run:
-  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'up to Rook 1.19, for the keys that end in _RESOURCE'}
+  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'up to Rook 1.19, for the keys that end in _RESOURCE', hazard: stop-io}
   - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"controllerPlugin":{"resources":{"plugin":{"limits":{"memory":"<size>"}}}}}}''', if: 'from Rook 1.20, for a controller pod'}
-  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"nodePlugin":{"resources":{"plugin":{"limits":{"memory":"<size>"}}}}}}''', if: 'from Rook 1.20, for a node plugin'}
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"nodePlugin":{"resources":{"plugin":{"limits":{"memory":"<size>"}}}}}}''', if: 'from Rook 1.20, for a node plugin', hazard: stop-io}
   seen: 'csi-cephfsplugin terminated: OOMKilled (exit code 137)'
   source: https://github.com/rook/rook/issues/16962
 - id: csi-operation-given-volume-id
@@ -138,7 +141,10 @@ messages:
   says: 'an operation with the given Volume ID {id} already exists'
   weak: true
   means: an earlier request for the same volume still hangs in the driver, usually because Ceph does not answer
-  cure: 'Fix what blocks the first request: check Ceph health and the path from the CSI pod to monitors and OSDs. Then restart the provisioner pods (if a PVC waits) or the node plugin on the node of the pod (if a mount waits); that drops the hanging request.'
+  cure: 'Fix what blocks the first request: check Ceph health and the path from the CSI pod to monitors and OSDs. Then restart the provisioner pods (if a PVC waits) or the node plugin on the node of the pod (if a mount waits); that drops the hanging request. Restart a node plugin only if the node has no ceph-fuse or rbd-nbd mounts.'
+  risky:
+    interrupts: restarting a node plugin hangs the ceph-fuse and rbd-nbd mounts of its node, so drain a node that has any first
+    advice: Then delete its node plugin pod, and uncordon the node.
   run:
   - {disrupts: 'kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin-provisioner,{operator_ns}.rbd.csi.ceph.com-ctrlplugin,csi-cephfsplugin-provisioner,{operator_ns}.cephfs.csi.ceph.com-ctrlplugin)''', if: 'when Ceph answers again, if a PVC waits'}
   - {disrupts: 'kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-rbdplugin,{operator_ns}.rbd.csi.ceph.com-nodeplugin,csi-cephfsplugin,{operator_ns}.cephfs.csi.ceph.com-nodeplugin)''', if: 'or if a mount waits, unless ceph-fuse or rbd-nbd is in use'}
@@ -175,16 +181,19 @@ messages:
   says: 'the PVC source not found for PVC {claim}'
   lasts: true
   means: the PVC that {claim} clones does not exist in its namespace
-  cure: Delete {claim} and recreate it with the right name in dataSource. Source and clone must be in the same namespace.
+  cure: Delete {claim} and recreate it with the right name in dataSource. Source and clone must be in the same namespace. Delete only a PVC that is Pending and was never bound.
   seen: 'error getting handle for DataSource Type PersistentVolumeClaim by Name data-0: the PVC source not found for PVC data-1'
   source: 'https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/pkg/controller/controller.go'
 - id: csi-source-volume-pvc-bound-different-than-requested
   says: 'the source volume {volume} for PVC {claim} is bound to a different PVC than requested'
   means: 'volume {volume}, which PVC {claim} names, belongs to another PVC: {claim} was deleted and recreated, and no longer owns it'
-  cure: See which PVC owns the volume and clone that one. To give the volume back to the new PVC, its claimRef must be cleared by hand, once nothing uses the volume.
+  cure: See which PVC owns the volume and clone that one.
+  risky:
+    interrupts: the PVC that owns the volume now loses it, and any matching PVC may bind it, so stop its pods first
+    advice: To give the volume back to the new PVC, set its reclaim policy to Retain and clear its claimRef.
   look: ['PersistentVolume/{volume} spec.claimRef.namespace', 'PersistentVolume/{volume} spec.claimRef.name']
   run:
-  - {changes: 'kubectl patch pv {volume} --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain","claimRef":null}}''', if: 'to give it back, once nobody uses it'}
+  - {changes: 'kubectl patch pv {volume} --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain","claimRef":null}}''', if: 'to give it back, once nobody uses it', hazard: stop-io}
   seen: 'the source volume pvc-1 for PVC shop/data is bound to a different PVC than requested'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/pkg/controller/controller.go
 - id: csi-source-volume-pvc-not-bound
@@ -204,7 +213,10 @@ messages:
   says: 'spec.persistentvolumesource{...}immutable after creation'
   lasts: true
   means: details of the driver were changed in a PersistentVolume, and Kubernetes makes them immutable at creation
-  cure: 'Put the previous values back, or recreate it: stop the pods that use it, set its reclaim policy to Retain, and save it and its PVC as YAML. Then delete both and create them with the new values, without uid and resourceVersion in spec.claimRef.'
+  cure: 'Put the previous values back. If the change is needed, the PersistentVolume must be replaced: first set its reclaim policy to Retain, and save it and its PVC as YAML.'
+  risky:
+    loses: deleting a PVC or PersistentVolume can delete its data in Ceph unless the reclaim policy of the PersistentVolume is Retain, so check that first
+    advice: Then stop its pods, delete both, and recreate them with that change, without uid and resourceVersion in spec.claimRef.
   run:
   - {changes: 'kubectl patch pv {pv} --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}''', if: 'before it is recreated'}
   - {reads: 'kubectl get pv {pv} -o yaml > {pv}.yaml'}

@@ -3,16 +3,19 @@ messages:
   says: 'ConfigMap "{map}" in namespace "{where}" exists and cannot be imported into the current release'
   releases: 'rook >=1.20'
   means: ConfigMap {map} was created by the operator before the upgrade and does not belong to Helm
-  cure: Upgrade to the newest 1.19 release first, which marks these objects for Helm. Or save ConfigMap {map}, delete it, and run the Helm upgrade again, which recreates it.
+  cure: Upgrade to the newest 1.19 release first, which marks these objects for Helm. Or, only for rook-csi-operator-image-set-configmap, save the ConfigMap, delete it, and run the Helm upgrade again, which recreates it.
   run:
   - {reads: 'kubectl -n {where} get configmap {map} -o yaml > {map}.yaml'}
-  - {changes: 'kubectl -n {where} delete configmap {map}', if: 'unless you go via the newest 1.19, right before the Helm upgrade is run again'}
+  - {changes: 'kubectl -n {where} delete configmap {map}', if: 'unless you go via the newest 1.19, right before the Helm upgrade is run again, and only for rook-csi-operator-image-set-configmap'}
   seen: 'UPGRADE FAILED: ConfigMap "rook-csi-operator-image-set-configmap" in namespace "rook-ceph" exists and cannot be imported into the current release: invalid ownership metadata'
   source: https://github.com/rook/rook/issues/17696
 - id: csi-does-not-exist-no-size-specified
   says: 'does not exist and no size was specified'
   means: the device was mapped, but its file in /dev is not in the plugin pod
-  cure: Restart the node plugin pod on this node; it must mount /dev of the host. If the node itself runs in a container (kind, Docker), use a virtual machine.
+  cure: Restart the node plugin pod on this node; it must mount /dev of the host. If the node itself runs in a container (kind, Docker), use a virtual machine. Restart a node plugin only if the node has no ceph-fuse or rbd-nbd mounts.
+  risky:
+    interrupts: restarting a node plugin hangs the ceph-fuse and rbd-nbd mounts of its node, so drain a node that has any first
+    advice: Then delete its node plugin pod, and uncordon the node.
   run:
   - {disrupts: 'kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-rbdplugin,{operator_ns}.rbd.csi.ceph.com-nodeplugin)''', if: 'unless rbd-nbd is in use on {node}'}
   seen: 'failed to run mkfs error: exit status 1, output: mke2fs 1.45.6 The file /dev/rbd2 does not exist and no size was specified.'
@@ -120,7 +123,7 @@ messages:
   cure: 'Install kernel 5.4 or later on the node, or disable the image features that the kernel log names with "rbd feature disable". For new volumes set imageFeatures: layering in the StorageClass.'
   look: ['Node status.nodeInfo.kernelVersion', 'PersistentVolume/{pv} spec.csi.volumeAttributes.imageName']
   run:
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd feature disable {pool}/<image> <features>', if: 'if the kernel stays, for each image that exists'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd feature disable {pool}/<image> <features>', if: 'if the kernel stays, for each image that exists, but not journaling of a mirrored image', hazard: irreversible}
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'for new volumes, with only layering in imageFeatures'}
   seen: 'rbd: sysfs write failed rbd: map failed: (6) No such device or address'
@@ -128,7 +131,7 @@ messages:
 - id: csi-rbd-map-failed-1-operation-not-permitted
   says: 'rbd: map failed: (1) Operation not permitted'
   means: Ceph rejects the user of the node plugin for this pool
-  cure: Give the user behind --id in the message mon "profile rbd" and osd "profile rbd" for this pool (with erasure coding also for the data pool) with "ceph auth caps". If the external cluster script created its key with limited pools, run it again with this pool.
+  cure: Give the user behind --id in the message mon "profile rbd" and osd "profile rbd" for this pool (with erasure coding also for the data pool) with "ceph auth caps". If the external cluster script created its key with limited pools, run it again with this pool. "ceph auth caps" replaces all caps, so repeat those for other pools.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<user>', if: 'for the caps of the user of the node plugin'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps client.<user> mon ''profile rbd'' mgr ''allow rw'' osd ''profile rbd''', if: 'if it lacks them, repeating the other caps that it has'}
@@ -140,24 +143,30 @@ messages:
   cure: Open ports 3300, 6789 and 6800-7568 from this node to all monitor and OSD addresses; volumes can be created while only the OSDs are blocked. For an external cluster check that the nodes have a route to its public network. Look for OSDs that are down as well.
   look: ['Pods {ns} app=rook-ceph-osd']
   run:
-  - {changes: 'firewall-cmd --permanent --add-service=ceph-mon --add-service=ceph && firewall-cmd --reload', on: 'each host of Ceph, if it is on the host network', if: 'if firewalld closes them'}
+  - {changes: 'firewall-cmd --permanent --add-service=ceph-mon --add-service=ceph && firewall-cmd --reload', on: 'each host of Ceph, if it is on the host network', if: 'if firewalld closes them', hazard: loosen-security}
   seen: 'rbd: sysfs write failed rbd: map failed: (110) Connection timed out'
   source: https://github.com/rook/rook/issues/12759
 - id: csi-rbd-map-failed-12-cannot-allocate-memory
   says: 'rbd: map failed: (12) Cannot allocate memory'
   weak: true
   means: the kernel of this node cannot use the key of the CSI user, which usually has the newer type aes256k
-  cure: 'Install kernel 7.0 or later on all nodes. Until then set spec.security.cephx.csi of the CephCluster to keyType: aes with keyRotationPolicy: KeyGeneration and a keyGeneration that is one higher.'
+  cure: Install kernel 7.0 or later on all nodes. Until then the CSI keys must be of type aes; before you rotate them, check which generations mounted volumes still use.
+  risky:
+    interrupts: a rotation deletes the keys of mounted volumes, unless keepPriorKeyCountMax covers every generation that is still in use (at least 1)
+    advice: 'To go back to aes, set spec.security.cephx.csi of the CephCluster to keyType: aes with keyRotationPolicy: KeyGeneration, a keyGeneration that is one higher, and that keepPriorKeyCountMax.'
   look: ['Node status.nodeInfo.kernelVersion', 'CephCluster spec.security.cephx.csi']
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"cephx":{"allowedCiphers":["aes","aes256k"],"csi":{"keyType":"aes","keyRotationPolicy":"KeyGeneration","keyGeneration":<generation>,"keepPriorKeyCountMax":<count>}}}}}''', if: 'until all nodes have kernel 7.0, with a generation that is one higher, and a count of at least 1, which keeps the keys in use'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"cephx":{"allowedCiphers":["aes","aes256k"],"csi":{"keyType":"aes","keyRotationPolicy":"KeyGeneration","keyGeneration":<generation>,"keepPriorKeyCountMax":<count>}}}}}''', if: 'until all nodes have kernel 7.0, with a generation that is one higher, and a count that covers all generations in use (at least 1)'}
   seen: 'rbd: sysfs write failed rbd: map failed: (12) Cannot allocate memory'
   source: https://github.com/ceph/ceph-csi/pull/6487
 - id: csi-rbd-map-failed-22-invalid-argument
   says: 'rbd: map failed: (22) Invalid argument'
   unless: 'failed to add secret'
   means: the kernel of the node does not understand a map option, usually ms_mode, which needs kernel 5.11
-  cure: 'Install kernel 5.11 or later on the node. If that is not possible, set spec.network.connections.requireMsgr2, encryption and compression of the CephCluster to false, so that clients use port 6789. Read the kernel log of the node: it names the option.'
+  cure: 'Read the kernel log of the node: it names the option. For ms_mode install kernel 5.11 or later on the node.'
+  risky:
+    interrupts: a change of spec.network.connections restarts the Ceph daemons and can cut off mounted volumes, and traffic then goes unencrypted, so plan a maintenance window
+    advice: If no newer kernel is possible, set spec.network.connections.requireMsgr2, encryption and compression of the CephCluster to false, so that clients use port 6789.
   look: ['Node status.nodeInfo.kernelVersion', 'CephCluster spec.network.connections']
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"network":{"connections":{"requireMsgr2":false,"encryption":{"enabled":false},"compression":{"enabled":false}}}}}''', if: 'if the kernel must stay below 5.11, and traffic may go unencrypted'}
@@ -183,7 +192,7 @@ messages:
   cure: 'Cordon the node and delete the pod, so that it starts on another node, where images are mapped. Then drain and reboot this node; uncordon it when it maps images again. If all nodes refuse, their kernel logs name the reason.'
   run:
   - {disrupts: 'kubectl cordon {node} && kubectl -n {claim_ns} delete pod <pod>', if: 'so that the pod starts on another node'}
-  - {disrupts: 'kubectl drain {node} --ignore-daemonsets --delete-emptydir-data', if: 'then, before the reboot (what pods keep in emptyDir is lost)'}
+  - {destroys: 'kubectl drain {node} --ignore-daemonsets --delete-emptydir-data', if: 'then, before the reboot (what pods keep in emptyDir is lost)'}
   - {changes: 'kubectl uncordon {node}', if: 'when it maps images again'}
   - {reads: 'dmesg -T | grep -E ''libceph|rbd'' | tail -20', on: '{node}'}
   seen: 'rbd: sysfs write failed rbd: map failed: (5) Input/output error'
@@ -191,7 +200,7 @@ messages:
 - id: csi-rbd-map-failed-5-input-output-error
   says: 'rbd: map failed: (5) Input/output error'
   means: the kernel of the node cannot talk to this Ceph cluster, usually because it is too old or lacks a feature
-  cure: Install kernel 4.17 or later on the node, or lower the CRUSH tunables and the required client release of Ceph. The kernel log of the node names the missing feature ("feature set mismatch").
+  cure: Install kernel 4.17 or later on the node. The kernel log of the node names the missing feature ("feature set mismatch").
   look: ['Node status.nodeInfo.kernelVersion']
   run:
   - {reads: 'dmesg -T | grep -E ''libceph|rbd'' | tail -20', on: '{node}'}
@@ -224,7 +233,7 @@ messages:
   cure: 'Install a newer kernel (5.4 or later has all features of Rook''s examples), or recreate the StorageClass with imageFeatures: layering, or with tryOtherMounters: "true" to fall back to rbd-nbd. For existing volumes, turn the feature off with "rbd feature disable".'
   look: ['Node status.nodeInfo.kernelVersion', 'PersistentVolume/{pv} spec.csi.volumeAttributes.imageName']
   run:
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd feature disable {pool}/<image> <features>', if: 'if the kernel stays, for each image that exists'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd feature disable {pool}/<image> <features>', if: 'if the kernel stays, for each image that exists, but not journaling of a mirrored image', hazard: irreversible}
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'for new volumes, with only layering in imageFeatures'}
   seen: 'rpc error: code = Internal desc = unsupported krbd Feature'

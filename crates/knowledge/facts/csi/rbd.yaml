@@ -8,7 +8,7 @@ messages:
   cure: Add a blacklist with devnode "^rbd" to /etc/multipath.conf on all nodes, restart multipathd, and remove the map that it created (multipath -f). If lsblk shows another holder, release that one. The volume is then set up automatically.
   run:
   - {reads: 'lsblk {device}; multipath -ll', on: '{node}'}
-  - {disrupts: 'systemctl restart multipathd && multipath -f <map>', on: '{node}', if: 'if multipathd holds it, when the blacklist is in /etc/multipath.conf'}
+  - {disrupts: 'systemctl restart multipathd && multipath -f <map>', on: '{node}', if: 'if multipathd holds it, when the blacklist is in /etc/multipath.conf', hazard: stop-io}
   seen:
   - 'mkfs.ext4 failed: /dev/rbd0 is apparently in use by the system; will not make a filesystem here!'
   - 'mkfs.xfs: cannot open /dev/rbd0: Device or resource busy'
@@ -20,7 +20,10 @@ messages:
   in: [rook-ceph-operator]
   lasts: true
   means: 'this Rook version does not support the version of the ceph-csi image that it is told to use: it is older than Rook requires, or newer than Rook knows'
-  cure: Remove ROOK_CSI_CEPH_IMAGE from the ConfigMap rook-ceph-operator-config or the chart values, so that Rook uses the matching version, or upgrade Rook to a version that supports the image.
+  cure: Remove ROOK_CSI_CEPH_IMAGE from the ConfigMap rook-ceph-operator-config or the chart values, so that Rook uses the matching version, or upgrade Rook to a version that supports the image. Check for ceph-fuse and rbd-nbd mounts before you change the node plugins.
+  risky:
+    interrupts: a change to the node plugins restarts them on all nodes, which hangs ceph-fuse and rbd-nbd mounts
+    advice: Where those are in use, first set the update strategy of the node plugins to OnDelete, and drain each node before you delete its plugin pod.
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_CEPH_IMAGE']
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_CEPH_IMAGE":null}}''', if: 'if the nodes reach quay.io, and neither ceph-fuse nor rbd-nbd is in use (all node plugins restart)'}
@@ -44,7 +47,7 @@ messages:
   cure: Load the module on the node itself with "modprobe rbd", and write rbd into /etc/modules-load.d/ceph.conf, so that it is loaded at every boot. Then delete the node plugin pod. If modprobe fails there too, reinstall the package linux-modules of the running kernel, or sign the module for Secure Boot.
   run:
   - {changes: 'modprobe rbd && echo rbd >> /etc/modules-load.d/ceph.conf', on: '{node}'}
-  - {disrupts: 'kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-rbdplugin,{operator_ns}.rbd.csi.ceph.com-nodeplugin)''', if: 'when the module is loaded'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-rbdplugin,{operator_ns}.rbd.csi.ceph.com-nodeplugin)''', if: 'when the module is loaded, unless rbd-nbd is in use'}
   seen: 'modprobe failed (an error (exit status 1) occurred while running modprobe args: [rbd]): "modprobe: ERROR: could not insert ''rbd'': Exec format error\n"'
   source: https://github.com/canonical/microk8s/issues/4362
 - id: csi-create-rbd-image-ret-22-invalid-argument
@@ -54,7 +57,7 @@ messages:
   cure: Allow overwrites for the erasure coded pool of the StorageClass ("ceph osd pool set <pool> allow_ec_overwrites true"). If it has no dataPool, check imageFeatures, stripeUnit and objectSize.
   look: ['StorageClass/{storageclass} parameters.dataPool', 'StorageClass/{storageclass} parameters.imageFeatures']
   run:
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool set <data pool> allow_ec_overwrites true', if: 'for the erasure coded pool in dataPool'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool set <data pool> allow_ec_overwrites true', if: 'for the erasure coded pool in dataPool', hazard: irreversible}
   seen: 'rpc error: code = Internal desc = failed to create rbd image: rbd: ret=-22, Invalid argument'
   source: https://github.com/rook/rook/issues/1500
 - id: csi-creating-temporary-keyfile-tmp-csi-keys-no-such
@@ -106,7 +109,10 @@ messages:
   says: 'failed, volume is orphaned'
   weak: true
   means: a request for a volume failed, and the partly created image could not be removed, so it stays in Ceph without a PersistentVolume
-  cure: Fix the first error in this line, then check Ceph health. Remove such an image later only if no PersistentVolume names it.
+  cure: Fix the first error in this line, then check Ceph health. The leftover image only takes up space.
+  risky:
+    loses: a removed image cannot be restored, so check that no PersistentVolume of any cluster names it and that "rbd status" shows no watcher
+    advice: Remove the leftover image later.
   seen: 'created volume capacity 1073741824 less than requested capacity 2147483648. Cleanup of volume pvc-1 failed, volume is orphaned: rpc error: code = DeadlineExceeded desc = context deadline exceeded'
   source: 'https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/pkg/controller/controller.go'
 - id: csi-flag-provided-but-not-defined-enablegrpcmetrics
@@ -134,10 +140,13 @@ messages:
   releases: 'ceph-csi >=3.17.0'
   lasts: true
   means: 'the ceph-csi image is newer than what starts it: ceph-csi 3.17 dropped this flag, and Rook before 1.20 still passes it'
-  cure: Remove ROOK_CSI_CEPH_IMAGE from the ConfigMap rook-ceph-operator-config or the chart values, so that Rook uses the image of its version; or upgrade Rook to 1.20 or later. With the CSI operator alone remove enableMetadata from the Driver and the OperatorConfig.
+  cure: Remove ROOK_CSI_CEPH_IMAGE from the ConfigMap rook-ceph-operator-config or the chart values, so that Rook uses the image of its version; or upgrade Rook to 1.20 or later. With the CSI operator alone remove enableMetadata from the Driver and the OperatorConfig. Check for ceph-fuse and rbd-nbd mounts before you change the node plugins.
+  risky:
+    interrupts: a change to the node plugins restarts them on all nodes, which hangs ceph-fuse and rbd-nbd mounts
+    advice: Where those are in use, first set the update strategy of the node plugins to OnDelete, and drain each node before you delete its plugin pod.
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_CEPH_IMAGE']
   run:
-  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_CEPH_IMAGE":null}}''', if: 'up to Rook 1.19'}
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_CEPH_IMAGE":null}}''', if: 'up to Rook 1.19, unless ceph-fuse or rbd-nbd is in use'}
   - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"enableMetadata":null}}''', if: 'with the CSI operator alone, for each Driver'}
   - {disrupts: 'kubectl -n {operator_ns} patch operatorconfigs.csi.ceph.io ceph-csi-operator-config --type merge -p ''{"spec":{"driverSpecDefaults":{"enableMetadata":null}}}''', if: 'and for the OperatorConfig'}
   seen: 'flag provided but not defined: -setmetadata'
@@ -171,18 +180,18 @@ messages:
 - id: csi-image-same-name-but-different-size-already
   says: 'image with the same name ({image}) but with different size already exists'
   means: an earlier attempt created the volume with a different size
-  cure: Delete the PVC and create it under a new name. The old image is removed when its PersistentVolume is deleted.
+  cure: Delete the PVC and create it under a new name. The old image is removed when its PersistentVolume is deleted. Delete only a PVC that is Pending and was never bound.
   seen: 'volume name conflict: image with the same name (csi-vol-1) but with different size already exists'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/rbd_journal.go
 - id: csi-image-uses-unsupported-features
   says: 'image uses unsupported features: {features}'
   lasts: true
   means: the kernel of this node does not support some features of this RBD image (bits {features})
-  cure: 'Install kernel 5.4 or later on the node, or disable the features on the image with "rbd feature disable": 0x38 stands for object-map, fast-diff and deep-flatten, 0x40 for journaling. For new volumes set imageFeatures: layering in the StorageClass.'
+  cure: 'Install kernel 5.4 or later on the node, or disable the features on the image with "rbd feature disable": 0x38 stands for object-map, fast-diff and deep-flatten, 0x40 for journaling. Keep journaling on an image that is mirrored by its journal. For new volumes set imageFeatures: layering in the StorageClass.'
   look: ['Node status.nodeInfo.kernelVersion', 'PersistentVolume/{pv} spec.csi.volumeAttributes.imageName']
   run:
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd feature disable {pool}/<image> object-map fast-diff deep-flatten', if: 'if the kernel stays, for the bits 0x38'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd feature disable {pool}/<image> journaling', if: 'for 0x40, unless the image is mirrored by its journal'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd feature disable {pool}/<image> object-map fast-diff deep-flatten', if: 'if the kernel stays, for the bits 0x38', hazard: irreversible}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd feature disable {pool}/<image> journaling', if: 'for 0x40, unless the image is mirrored by its journal', hazard: lower-redundancy}
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'for new volumes, with only layering in imageFeatures'}
   seen: 'rbd: image csi-vol-1: image uses unsupported features: 0x38'
@@ -204,8 +213,8 @@ messages:
   means: NixOS keeps its kernel modules in a different directory from the one that the CSI plugin sees
   cure: Mount /run/current-system/kernel-modules/lib/modules and /nix of the host into the plugin, by CSI_RBD_PLUGIN_VOLUME and CSI_RBD_PLUGIN_VOLUME_MOUNT of ConfigMap rook-ceph-operator-config, from Rook 1.20 by nodePlugin.volumes of the Driver. The pods restart automatically.
   run:
-  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'up to Rook 1.19, for CSI_RBD_PLUGIN_VOLUME and CSI_RBD_PLUGIN_VOLUME_MOUNT'}
-  - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io {operator_ns}.rbd.csi.ceph.com', if: 'from Rook 1.20, for nodePlugin.volumes'}
+  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'up to Rook 1.19, for CSI_RBD_PLUGIN_VOLUME and CSI_RBD_PLUGIN_VOLUME_MOUNT', hazard: stop-io}
+  - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io {operator_ns}.rbd.csi.ceph.com', if: 'from Rook 1.20, for nodePlugin.volumes', hazard: stop-io}
   seen: 'modprobe: FATAL: Module rbd not found in directory /lib/modules/5.15.0-1060-kvm'
   source: 'https://github.com/rook/rook/blob/v1.20.6/Documentation/Getting-Started/Prerequisites/prerequisites.md'
 - id: csi-module-rbd-not-found-directory
@@ -215,7 +224,7 @@ messages:
   look: ['Node status.nodeInfo.kernelVersion', 'Node status.nodeInfo.osImage']
   run:
   - {changes: 'apt-get install linux-modules-extra-$(uname -r)', on: '{node}', if: 'on Ubuntu'}
-  - {disrupts: 'kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-rbdplugin,{operator_ns}.rbd.csi.ceph.com-nodeplugin)''', if: 'after that'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-rbdplugin,{operator_ns}.rbd.csi.ceph.com-nodeplugin)''', if: 'after that, unless rbd-nbd is in use'}
   seen: 'modprobe: FATAL: Module rbd not found in directory /lib/modules/5.15.0-1060-kvm'
   source: https://github.com/rook/rook/issues/1985
 - id: csi-module-rbd-not-found-directory-lib-modules
@@ -236,16 +245,19 @@ messages:
   releases: 'rook >=1.18.0, rook <1.18.3'
   lasts: true
   means: 'Rook 1.18.0 to 1.18.2 ignores CSI_RBD_PLUGIN_VOLUME, by which the plugin finds the kernel modules of NixOS'
-  cure: 'Upgrade Rook to 1.18.3 or later. Until then set ROOK_USE_CSI_OPERATOR: "false" in the ConfigMap rook-ceph-operator-config.'
+  cure: Upgrade Rook to 1.18.3 or later.
+  risky:
+    interrupts: leaving the CSI operator replaces all CSI pods, which hangs ceph-fuse and rbd-nbd mounts, so stop the pods that use those first
+    advice: 'Until the upgrade, set ROOK_USE_CSI_OPERATOR to "false" in the ConfigMap rook-ceph-operator-config: Rook runs the drivers itself again.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.18.11', if: 'on Rook 1.18, without Helm'}
-  - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_USE_CSI_OPERATOR":"false"}}''', if: 'or until the upgrade (all CSI pods are replaced)'}
+  - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_USE_CSI_OPERATOR":"false"}}''', if: 'or until the upgrade, unless ceph-fuse or rbd-nbd is in use (all CSI pods are replaced)'}
   seen: 'modprobe: FATAL: Module rbd not found in directory /lib/modules/6.12.40'
   source: https://github.com/rook/rook/issues/16370
 - id: csi-multi-node-access-modes-only-supported-rbd
   says: 'multi node access modes are only supported on rbd `block` type volumes'
   means: the PVC requests ReadWriteMany on a block storage class with a file system
-  cure: 'Use a CephFS StorageClass for ReadWriteMany with files, or ReadWriteOnce on RBD. ReadWriteMany on RBD needs volumeMode: Block, as virtual machines use it. The PVC must be deleted and recreated.'
+  cure: 'Use a CephFS StorageClass for ReadWriteMany with files, or ReadWriteOnce on RBD. ReadWriteMany on RBD needs volumeMode: Block, as virtual machines use it. The PVC must be deleted and recreated. Delete only a PVC that is Pending and was never bound.'
   look:
   - 'PersistentVolumeClaim/{claim_ns}/{claim} spec.accessModes'
   - 'PersistentVolumeClaim/{claim_ns}/{claim} spec.volumeMode'
@@ -255,9 +267,12 @@ messages:
   says: 'not all volumes belong to the same group'
   lasts: true
   means: some of the volumes that should be handled together are in an RBD group already, and the others are not or are in another one
-  cure: Label the PVCs so that the selector of the VolumeGroupSnapshot or VolumeGroupReplication matches exactly those of one group, or delete the VolumeGroupReplication that holds some of them.
+  cure: Label the PVCs so that the selector of the VolumeGroupSnapshot or VolumeGroupReplication matches exactly those of one group. Keep the labels by which a working VolumeGroupReplication selects them.
+  risky:
+    loses: ending the replication of a primary volume deletes its copy at the other site, so check that this site has the data and a backup
+    advice: Or delete the VolumeGroupReplication that holds some of them.
   run:
-  - {changes: 'kubectl -n {object_ns} label pvc <claim> <label>-', if: 'for each PVC that should leave the selection'}
+  - {changes: 'kubectl -n {object_ns} label pvc <claim> <label>-', if: 'for each PVC that should leave the selection', hazard: lower-redundancy}
   seen: 'rpc error: code = Internal desc = not all volumes belong to the same group'
   source: https://github.com/ceph/ceph-csi/blob/18447c8f1711eacf255746107cc7187ae2db40bc/internal/rbd/group_controllerserver.go
 - id: csi-occurred-while-running-modprobe-args-rbd
@@ -270,7 +285,7 @@ messages:
   run:
   - {changes: 'modprobe rbd && echo rbd >> /etc/modules-load.d/ceph.conf', on: '{node}'}
   - {changes: 'apt-get install linux-modules-extra-$(uname -r)', on: '{node}', if: 'if the module does not exist, on Ubuntu'}
-  - {disrupts: 'kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-rbdplugin,{operator_ns}.rbd.csi.ceph.com-nodeplugin)''', if: 'when the module is loaded'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-rbdplugin,{operator_ns}.rbd.csi.ceph.com-nodeplugin)''', if: 'when the module is loaded, unless rbd-nbd is in use'}
   seen: 'modprobe failed: an error (exit status 1) occurred while running modprobe args: [rbd]'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/rbd_util.go
 - id: csi-operation-given-volume-id-pvc-already-exists
@@ -290,7 +305,7 @@ messages:
   cure: 'Install a newer kernel on the node, or turn off the features that the message lists with "rbd feature disable". For new volumes set imageFeatures of the StorageClass to layering, which every kernel supports.'
   look: ['Node status.nodeInfo.kernelVersion', 'PersistentVolume/{pv} spec.csi.volumeAttributes.imageName']
   run:
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd feature disable {pool}/<image> <features>', if: 'if the kernel stays, for each image that exists'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd feature disable {pool}/<image> <features>', if: 'if the kernel stays, for each image that exists, but not journaling of a mirrored image', hazard: irreversible}
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'for new volumes, with only layering in imageFeatures'}
   seen: 'RBD image feature set mismatch. You can disable features unsupported by the kernel with "rbd feature disable replicapool/csi-vol-1 object-map fast-diff deep-flatten".'
@@ -298,11 +313,14 @@ messages:
 - id: csi-rbd-image-still-being-used
   says: 'rbd image {image} is still being used'
   means: another node still has the image open, often one that crashed or lost its network
-  cure: Delete the old pod on the node that "rbd status" shows as watcher. If that node is definitely dead, taint it with node.kubernetes.io/out-of-service or block its address with "ceph osd blocklist add"; never while it may still write. A blocklist entry expires after one hour unless you give a time in seconds.
+  cure: Delete the old pod on the node that "rbd status" shows as watcher. If that node does not answer, make sure that it is powered off before the volume is used elsewhere.
+  risky:
+    loses: two nodes that write to one image destroy its file system, so never release the volume while the old node may still write
+    advice: If that node is definitely dead, taint it with node.kubernetes.io/out-of-service or block its address with "ceph osd blocklist add". A blocklist entry expires after one hour unless you give a time in seconds.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd status {image}'}
   - {disrupts: 'kubectl -n {claim_ns} delete pod <pod>', if: 'for the old pod on the node of that watcher'}
-  - {disrupts: 'kubectl taint nodes <node> node.kubernetes.io/out-of-service=nodeshutdown:NoExecute', if: 'if the node of that watcher is powered off for certain'}
+  - {disrupts: 'kubectl taint nodes <node> node.kubernetes.io/out-of-service=nodeshutdown:NoExecute', if: 'if the node of that watcher is powered off for certain', hazard: unfence}
   seen: 'rpc error: code = Internal desc = rbd image replicapool/csi-vol-11111111-2222-3333-4444-555555555555 is still being used'
   source: https://github.com/ceph/ceph-csi/issues/4375
 - id: csi-rbd-permission-error-retrieving-image-trash
@@ -318,10 +336,13 @@ messages:
 - id: csi-rbd-still-being-used
   says: 'rbd {image} is still being used'
   means: the image cannot be deleted while a node has it open
-  cure: Delete the pod or VolumeAttachment that still uses the volume; "rbd status" shows its node, and a watcher of a dead node expires after about 30 seconds. The deletion is retried automatically.
+  cure: Check with "rbd status" which node has the image open, and whether a pod there still needs it, such as through a second PersistentVolume. If you still need the data, set the reclaim policy of the volume that is being deleted to Retain. A watcher of a dead node expires after about 30 seconds.
+  risky:
+    loses: the pending deletion then removes the volume in Ceph, so set the reclaim policy of its PersistentVolume to Retain first if the data is needed
+    advice: Delete the pod that still uses the volume. The deletion is retried automatically.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd status {pool}/{image}'}
-  - {disrupts: 'kubectl -n <namespace> delete pod <pod>', if: 'for the pod that still uses it on the node of that watcher'}
+  - {destroys: 'kubectl -n <namespace> delete pod <pod>', if: 'for the pod that still uses it on the node of that watcher, if its data may go'}
   seen: 'rpc error: code = Internal desc = rbd csi-vol-11111111-2222-3333-4444-555555555555 is still being used'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/controllerserver.go
 - id: csi-rwx-access-mode-request-only-valid-volumes
@@ -337,7 +358,7 @@ messages:
   says: 'size mismatches, requested volume size {size} and source {kind} size {wanted}'
   lasts: true
   means: this old version of ceph-csi only creates clones of exactly the size of their source, which is {wanted} bytes
-  cure: Recreate the PVC with {wanted} bytes, and expand it when it is bound; or upgrade Rook to 1.8 or later, which supports larger clones.
+  cure: Recreate the PVC with {wanted} bytes, and expand it when it is bound; or upgrade Rook to 1.8 or later, which supports larger clones. Delete only a PVC that is Pending and was never bound.
   seen: 'rpc error: code = InvalidArgument desc = size mismatches, requested volume size 2147483648 and source snapshot size 1073741824'
   source: https://github.com/ceph/ceph-csi/blob/v3.4.0/internal/rbd/controllerserver.go
 - id: csi-unrecognized-feature-gate
@@ -351,7 +372,7 @@ messages:
   - 'ConfigMap/rook-ceph-operator-config data.ROOK_CSI_SNAPSHOTTER_IMAGE'
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_PROVISIONER_IMAGE":null,"ROOK_CSI_SNAPSHOTTER_IMAGE":null,"ROOK_CSI_RESIZER_IMAGE":null,"ROOK_CSI_ATTACHER_IMAGE":null}}''', if: 'up to Rook 1.19'}
-  - {changes: 'kubectl -n {operator_ns} edit configmap rook-csi-operator-image-set-configmap', if: 'from Rook 1.20'}
+  - {changes: 'kubectl -n {operator_ns} edit configmap rook-csi-operator-image-set-configmap', if: 'from Rook 1.20', hazard: stop-io}
   seen: 'invalid argument "HonorPVReclaimPolicy=true" for "--feature-gates" flag: unrecognized feature gate: HonorPVReclaimPolicy'
   source: 'https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/cmd/csi-provisioner/csi-provisioner.go'
 - id: csi-volume-deletion-rbd-ret-95-operation-not-supported

@@ -12,12 +12,15 @@ messages:
 - id: csi-csinode-does-not-contain-driver
   says: 'CSINode {node_name} does not contain driver {driver}'
   means: 'the node plugin of the driver has not registered on node {node_name}'
-  cure: 'Delete the node plugin pod on {node_name}, so that it registers again. If none runs there, add the missing toleration: CSI_PLUGIN_TOLERATIONS in ConfigMap rook-ceph-operator-config, from Rook 1.20 in the Driver resource.'
+  cure: 'Delete the node plugin pod on {node_name}, so that it registers again. If none runs there, add the missing toleration: CSI_PLUGIN_TOLERATIONS in ConfigMap rook-ceph-operator-config, from Rook 1.20 in the Driver resource. Check for ceph-fuse and rbd-nbd mounts before you restart or change node plugins.'
+  risky:
+    interrupts: restarting a node plugin hangs the ceph-fuse and rbd-nbd mounts of its node, and a change to its settings restarts it on all nodes
+    advice: Where those are in use, first set the update strategy of the node plugins to OnDelete, and drain each node before you delete its plugin pod.
   look: ['Node/{node_name} spec.taints.*.key']
   run:
-  - {disrupts: 'kubectl -n {operator_ns} delete pod <node plugin pod>', if: 'if the node plugin of {driver} runs on {node_name}'}
-  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'if none does, up to Rook 1.19, for CSI_PLUGIN_TOLERATIONS'}
-  - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io {driver}', if: 'from Rook 1.20, for nodePlugin.tolerations'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod <node plugin pod>', if: 'if the node plugin of {driver} runs on {node_name}, unless ceph-fuse or rbd-nbd is in use'}
+  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'if none does, up to Rook 1.19, for CSI_PLUGIN_TOLERATIONS', hazard: stop-io}
+  - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io {driver}', if: 'from Rook 1.20, for nodePlugin.tolerations', hazard: stop-io}
   seen: 'CSINode worker-1 does not contain driver rook-ceph.rbd.csi.ceph.com'
   source: https://github.com/kubernetes-csi/external-attacher/blob/v4.12.0/pkg/controller/csi_handler.go
 - id: csi-csinode-does-not-contain-driver-csi-ceph
@@ -25,10 +28,10 @@ messages:
   if: ['Node status.nodeInfo.kubeletVersion has +k0s', 'ConfigMap/rook-ceph-operator-config no data.ROOK_CSI_KUBELET_DIR_PATH']
   lasts: true
   means: 'the kubelet of k0s on {node_name} keeps its files in /var/lib/k0s/kubelet, and the CSI driver registers in another directory'
-  cure: 'Set the kubelet directory to /var/lib/k0s/kubelet: nodePlugin.kubeletDirPath of OperatorConfig ceph-csi-operator-config, or in Rook 1.19 and earlier ROOK_CSI_KUBELET_DIR_PATH of ConfigMap rook-ceph-operator-config. If k0s was started with --data-dir or --kubelet-root-dir, use that directory.'
+  cure: 'If all nodes run k0s, set the kubelet directory to /var/lib/k0s/kubelet: nodePlugin.kubeletDirPath of OperatorConfig ceph-csi-operator-config, or in Rook 1.19 and earlier ROOK_CSI_KUBELET_DIR_PATH of ConfigMap rook-ceph-operator-config. If k0s was started with --data-dir or --kubelet-root-dir, use that directory.'
   run:
-  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_KUBELET_DIR_PATH":"/var/lib/k0s/kubelet"}}''', if: 'up to Rook 1.19, unless k0s was given another directory'}
-  - {disrupts: 'kubectl -n {operator_ns} patch operatorconfigs.csi.ceph.io ceph-csi-operator-config --type merge -p ''{"spec":{"driverSpecDefaults":{"nodePlugin":{"kubeletDirPath":"/var/lib/k0s/kubelet"}}}}''', if: 'the same from Rook 1.20'}
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_KUBELET_DIR_PATH":"/var/lib/k0s/kubelet"}}''', if: 'if all nodes run k0s with its default directory, up to Rook 1.19'}
+  - {disrupts: 'kubectl -n {operator_ns} patch operatorconfigs.csi.ceph.io ceph-csi-operator-config --type merge -p ''{"spec":{"driverSpecDefaults":{"nodePlugin":{"kubeletDirPath":"/var/lib/k0s/kubelet"}}}}''', if: 'if all nodes run k0s with its default directory, from Rook 1.20', hazard: stop-io}
   seen: 'AttachVolume.Attach failed for volume "pvc-1" : CSINode worker-1 does not contain driver rook-ceph.rbd.csi.ceph.com'
   source: https://docs.k0sproject.io/stable/storage/
 - id: csi-csinode-selected-node-not-found
@@ -58,13 +61,16 @@ messages:
 - id: csi-driver-name-csi-ceph-not-found-list
   says: 'driver name {prefix}.{family}.csi.ceph.com not found in the list of registered CSI drivers'
   means: the node plugin of this driver does not run on this node, usually because of a taint that it does not tolerate, or it is not registered there
-  cure: 'Add the taint of this node to CSI_PLUGIN_TOLERATIONS in ConfigMap rook-ceph-operator-config (from Rook 1.20: tolerations in the Driver resource), or remove the taint, if no node plugin pod runs there. If one runs, delete it, so that it registers again.'
+  cure: 'Add the taint of this node to CSI_PLUGIN_TOLERATIONS in ConfigMap rook-ceph-operator-config (from Rook 1.20: tolerations in the Driver resource), or remove the taint, if no node plugin pod runs there. If one runs, delete it, so that it registers again. Check for ceph-fuse and rbd-nbd mounts before you restart or change node plugins.'
+  risky:
+    interrupts: restarting a node plugin hangs the ceph-fuse and rbd-nbd mounts of its node, and a change to its settings restarts it on all nodes
+    advice: Where those are in use, first set the update strategy of the node plugins to OnDelete, and drain each node before you delete its plugin pod.
   look: ['Node spec.taints.*.key']
   run:
-  - {disrupts: 'kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-{family}plugin,{prefix}.{family}.csi.ceph.com-nodeplugin)''', if: 'if its node plugin runs there'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-{family}plugin,{prefix}.{family}.csi.ceph.com-nodeplugin)''', if: 'if its node plugin runs there, unless ceph-fuse or rbd-nbd is in use'}
   - {changes: 'kubectl taint nodes {node} <key>-', if: 'if none does, and the taint is not wanted'}
-  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'if the taint is wanted, up to Rook 1.19, for CSI_PLUGIN_TOLERATIONS'}
-  - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io {prefix}.{family}.csi.ceph.com', if: 'from Rook 1.20, for nodePlugin.tolerations'}
+  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'if the taint is wanted, up to Rook 1.19, for CSI_PLUGIN_TOLERATIONS', hazard: stop-io}
+  - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io {prefix}.{family}.csi.ceph.com', if: 'from Rook 1.20, for nodePlugin.tolerations', hazard: stop-io}
   seen: 'kubernetes.io/csi: attacher.MountDevice failed to create newCsiDriverClient: driver name rook-ceph.rbd.csi.ceph.com not found in the list of registered CSI drivers'
   source: https://github.com/rook/rook/issues/8791
 - id: csi-driver-name-not-found-list-registered-csi
@@ -72,20 +78,23 @@ messages:
   if: ['Node status.nodeInfo.kubeletVersion has +k0s', 'ConfigMap/rook-ceph-operator-config no data.ROOK_CSI_KUBELET_DIR_PATH']
   lasts: true
   means: 'the kubelet of k0s keeps its files in /var/lib/k0s/kubelet, and driver {driver} registers in another directory'
-  cure: 'Set the kubelet directory to /var/lib/k0s/kubelet: nodePlugin.kubeletDirPath of OperatorConfig ceph-csi-operator-config, or in Rook 1.19 and earlier ROOK_CSI_KUBELET_DIR_PATH of ConfigMap rook-ceph-operator-config. If k0s was started with --data-dir or --kubelet-root-dir, use that directory.'
+  cure: 'If all nodes run k0s, set the kubelet directory to /var/lib/k0s/kubelet: nodePlugin.kubeletDirPath of OperatorConfig ceph-csi-operator-config, or in Rook 1.19 and earlier ROOK_CSI_KUBELET_DIR_PATH of ConfigMap rook-ceph-operator-config. If k0s was started with --data-dir or --kubelet-root-dir, use that directory.'
   run:
-  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_KUBELET_DIR_PATH":"/var/lib/k0s/kubelet"}}''', if: 'up to Rook 1.19, unless k0s was given another directory'}
-  - {disrupts: 'kubectl -n {operator_ns} patch operatorconfigs.csi.ceph.io ceph-csi-operator-config --type merge -p ''{"spec":{"driverSpecDefaults":{"nodePlugin":{"kubeletDirPath":"/var/lib/k0s/kubelet"}}}}''', if: 'the same from Rook 1.20'}
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_KUBELET_DIR_PATH":"/var/lib/k0s/kubelet"}}''', if: 'if all nodes run k0s with its default directory, up to Rook 1.19'}
+  - {disrupts: 'kubectl -n {operator_ns} patch operatorconfigs.csi.ceph.io ceph-csi-operator-config --type merge -p ''{"spec":{"driverSpecDefaults":{"nodePlugin":{"kubeletDirPath":"/var/lib/k0s/kubelet"}}}}''', if: 'if all nodes run k0s with its default directory, from Rook 1.20', hazard: stop-io}
   seen: 'kubernetes.io/csi: attacher.MountDevice failed to create newCsiDriverClient: driver name rook-ceph.rbd.csi.ceph.com not found in the list of registered CSI drivers'
   source: https://docs.k0sproject.io/stable/storage/
 - id: csi-driver-not-installed-node
   says: '{driver} CSI driver is not installed on the node'
   means: the node plugin of {driver} has not registered on these nodes, so the scheduler places no pod with its volumes on them
-  cure: 'Check whether a node plugin pod runs on each node that should run the pod. If none is there, its tolerations or node affinity keep it away: set them under nodePlugin of the Driver (Rook 1.19 and earlier: CSI_PLUGIN_TOLERATIONS and CSI_PLUGIN_NODE_AFFINITY).'
+  cure: 'Check whether a node plugin pod runs on each node that should run the pod. If none is there, its tolerations or node affinity keep it away: set them under nodePlugin of the Driver (Rook 1.19 and earlier: CSI_PLUGIN_TOLERATIONS and CSI_PLUGIN_NODE_AFFINITY). Check for ceph-fuse and rbd-nbd mounts before you change the node plugins.'
+  risky:
+    interrupts: a change to the node plugins restarts them on all nodes, which hangs ceph-fuse and rbd-nbd mounts
+    advice: Where those are in use, first set the update strategy of the node plugins to OnDelete, and drain each node before you delete its plugin pod.
   look: ['Pods {operator_ns} app={driver}-nodeplugin']
   run:
-  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'up to Rook 1.19, for CSI_PLUGIN_TOLERATIONS and CSI_PLUGIN_NODE_AFFINITY'}
-  - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io {driver}', if: 'from Rook 1.20, for nodePlugin'}
+  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'up to Rook 1.19, for CSI_PLUGIN_TOLERATIONS and CSI_PLUGIN_NODE_AFFINITY', hazard: stop-io}
+  - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io {driver}', if: 'from Rook 1.20, for nodePlugin', hazard: stop-io}
   seen: '0/3 nodes are available: 3 rook-ceph.rbd.csi.ceph.com CSI driver is not installed on the node.'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/nodevolumelimits/csi.go
 - id: csi-error-invalid-driver-name
@@ -130,10 +139,13 @@ messages:
   if: ['Node spec.taints.*.key != node.kubernetes.io/not-ready', 'Node spec.taints.*.effect = NoSchedule', 'Node no spec.unschedulable']
   lasts: true
   means: 'node {node} has the taint {value}, and if the driver does not tolerate it, no pod of its node plugin runs there'
-  cure: 'Give the node plugin a toleration for the taint: drivers.*.nodePlugin.tolerations in the values of the chart ceph-csi-drivers (Rook 1.19 and earlier: CSI_PLUGIN_TOLERATIONS of ConfigMap rook-ceph-operator-config; chart ceph-csi-rbd: nodeplugin.tolerations). A plugin that started before the taint was added kept running until its first restart.'
+  cure: 'Give the node plugin a toleration for the taint: drivers.*.nodePlugin.tolerations in the values of the chart ceph-csi-drivers (Rook 1.19 and earlier: CSI_PLUGIN_TOLERATIONS of ConfigMap rook-ceph-operator-config; chart ceph-csi-rbd: nodeplugin.tolerations). A plugin that started before the taint was added kept running until its first restart. Check for ceph-fuse and rbd-nbd mounts before you change the node plugins.'
+  risky:
+    interrupts: a change to the node plugins restarts them on all nodes, which hangs ceph-fuse and rbd-nbd mounts
+    advice: Where those are in use, first set the update strategy of the node plugins to OnDelete, and drain each node before you delete its plugin pod.
   run:
-  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'up to Rook 1.19, for CSI_PLUGIN_TOLERATIONS'}
-  - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io <driver>', if: 'from Rook 1.20 without Helm, for nodePlugin.tolerations'}
+  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'up to Rook 1.19, for CSI_PLUGIN_TOLERATIONS', hazard: stop-io}
+  - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io <driver>', if: 'from Rook 1.20 without Helm, for nodePlugin.tolerations', hazard: stop-io}
   - {changes: 'kubectl taint nodes {node} {value}-', if: 'if the taint is not wanted'}
   seen: 'kubernetes.io/csi: attacher.MountDevice failed to create newCsiDriverClient: driver name rook-ceph.rbd.csi.ceph.com not found in the list of registered CSI drivers'
   source: https://github.com/AMD-AGI/Primus-SaFE/pull/730
@@ -141,11 +153,11 @@ messages:
   says: 'Kubelet plugin registration hasn''t succeeded yet'
   lasts: true
   means: the kubelet of this node has not registered the CSI driver, usually because it keeps its files in a different directory than the driver expects
-  cure: 'Set the kubelet directory: nodePlugin.kubeletDirPath of OperatorConfig ceph-csi-operator-config; in Rook 1.19 and earlier ROOK_CSI_KUBELET_DIR_PATH of ConfigMap rook-ceph-operator-config. If it is right, restart the kubelet of this node.'
+  cure: 'Set the kubelet directory: nodePlugin.kubeletDirPath of OperatorConfig ceph-csi-operator-config; in Rook 1.19 and earlier ROOK_CSI_KUBELET_DIR_PATH of ConfigMap rook-ceph-operator-config. If it is right, restart the kubelet of this node. The setting applies to all nodes, so check first that all kubelets use that directory.'
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_KUBELET_DIR_PATH']
   run:
-  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_KUBELET_DIR_PATH":"<directory>"}}''', if: 'up to Rook 1.19'}
-  - {disrupts: 'kubectl -n {operator_ns} patch operatorconfigs.csi.ceph.io ceph-csi-operator-config --type merge -p ''{"spec":{"driverSpecDefaults":{"nodePlugin":{"kubeletDirPath":"<directory>"}}}}''', if: 'from Rook 1.20'}
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_KUBELET_DIR_PATH":"<directory>"}}''', if: 'up to Rook 1.19, with the directory that the kubelets of all nodes use'}
+  - {disrupts: 'kubectl -n {operator_ns} patch operatorconfigs.csi.ceph.io ceph-csi-operator-config --type merge -p ''{"spec":{"driverSpecDefaults":{"nodePlugin":{"kubeletDirPath":"<directory>"}}}}''', if: 'from Rook 1.20, with the directory that the kubelets of all nodes use', hazard: stop-io}
   - {disrupts: 'systemctl restart kubelet', on: '{node}', if: 'if the directory is right'}
   seen: 'F0814 00:55:19.223354 1 main.go:157] Kubelet plugin registration hasn''t succeeded yet, file=/var/lib/kubelet/plugins/rook-ceph.rbd.csi.ceph.com/registration doesn''t exist.'
   source: 'https://github.com/kubernetes-csi/node-driver-registrar/issues/143'
@@ -174,13 +186,16 @@ messages:
 - id: csi-no-topology-key-found-csinode
   says: 'no topology key found on CSINode'
   means: topology is turned on for the driver, but its node plugin reports no zone for the node
-  cure: 'Label the node with the keys in topology.domainLabels of the Driver (Rook 1.19 and earlier: CSI_TOPOLOGY_DOMAIN_LABELS) and delete the node plugin pod there. Or turn topology off and restart the controller pods.'
+  cure: 'Label the node with the keys in topology.domainLabels of the Driver (Rook 1.19 and earlier: CSI_TOPOLOGY_DOMAIN_LABELS) and delete the node plugin pod there. Or turn topology off and restart the controller pods. Check for ceph-fuse and rbd-nbd mounts before you restart or change node plugins.'
+  risky:
+    interrupts: restarting a node plugin hangs the ceph-fuse and rbd-nbd mounts of its node, and a change to its settings restarts it on all nodes
+    advice: Where those are in use, first set the update strategy of the node plugins to OnDelete, and drain each node before you delete its plugin pod.
   look: ['ConfigMap/rook-ceph-operator-config data.CSI_TOPOLOGY_DOMAIN_LABELS']
   run:
   - {changes: 'kubectl label node {node} <label>=<value>', if: 'for each of these labels'}
-  - {disrupts: 'kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-rbdplugin,{operator_ns}.rbd.csi.ceph.com-nodeplugin)''', if: 'after that'}
-  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_TOPOLOGY":"false"}}''', if: 'or without topology, up to Rook 1.19'}
-  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io {operator_ns}.rbd.csi.ceph.com --type merge -p ''{"spec":{"nodePlugin":{"topology":null}}}''', if: 'or without topology, from Rook 1.20'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-rbdplugin,{operator_ns}.rbd.csi.ceph.com-nodeplugin)''', if: 'after that, unless rbd-nbd is in use'}
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_TOPOLOGY":"false"}}''', if: 'or without topology, up to Rook 1.19, unless ceph-fuse or rbd-nbd is in use'}
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io {operator_ns}.rbd.csi.ceph.com --type merge -p ''{"spec":{"nodePlugin":{"topology":null}}}''', if: 'or without topology, from Rook 1.20', hazard: stop-io}
   - {disrupts: 'kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin-provisioner,{operator_ns}.rbd.csi.ceph.com-ctrlplugin)''', if: 'after topology was turned off'}
   seen: 'error generating accessibility requirements: no topology key found on CSINode worker-1'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/pkg/controller/topology.go
@@ -188,24 +203,30 @@ messages:
   says: 'node "{node_name}" has no NodeID annotation'
   lasts: true
   means: 'the node plugin of the driver has not registered on node {node_name}'
-  cure: 'Delete the node plugin pod on {node_name}, so that it registers again. If none runs there, add the missing toleration: CSI_PLUGIN_TOLERATIONS in ConfigMap rook-ceph-operator-config, from Rook 1.20 in the Driver resource.'
+  cure: 'Delete the node plugin pod on {node_name}, so that it registers again. If none runs there, add the missing toleration: CSI_PLUGIN_TOLERATIONS in ConfigMap rook-ceph-operator-config, from Rook 1.20 in the Driver resource. Check for ceph-fuse and rbd-nbd mounts before you restart or change node plugins.'
+  risky:
+    interrupts: restarting a node plugin hangs the ceph-fuse and rbd-nbd mounts of its node, and a change to its settings restarts it on all nodes
+    advice: Where those are in use, first set the update strategy of the node plugins to OnDelete, and drain each node before you delete its plugin pod.
   look: ['Node/{node_name} spec.taints.*.key']
   run:
-  - {disrupts: 'kubectl -n {operator_ns} delete pod <node plugin pod>', if: 'if the node plugin of the driver runs on {node_name}'}
-  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'if none does, up to Rook 1.19, for CSI_PLUGIN_TOLERATIONS'}
-  - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io <driver>', if: 'from Rook 1.20, for nodePlugin.tolerations'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod <node plugin pod>', if: 'if the node plugin of the driver runs on {node_name}, unless ceph-fuse or rbd-nbd is in use'}
+  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'if none does, up to Rook 1.19, for CSI_PLUGIN_TOLERATIONS', hazard: stop-io}
+  - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io <driver>', if: 'from Rook 1.20, for nodePlugin.tolerations', hazard: stop-io}
   seen: 'AttachVolume.Attach failed for volume "pvc-1" : node "worker-1" has no NodeID annotation'
   source: 'https://github.com/kubernetes-csi/external-attacher/issues/126'
 - id: csi-not-found-list-registered-csi-drivers
   says: 'not found in the list of registered CSI drivers'
   unless: 'driver name {prefix}.{family}.csi.ceph.com not found'
   means: the node plugin of this driver does not run on this node, usually because of a taint that it does not tolerate, or it is not registered there
-  cure: 'Add the taint of this node to CSI_PLUGIN_TOLERATIONS in ConfigMap rook-ceph-operator-config (from Rook 1.20: tolerations in the Driver resource), or remove the taint, if no node plugin pod runs there. If one runs, delete it, so that it registers again.'
+  cure: 'Add the taint of this node to CSI_PLUGIN_TOLERATIONS in ConfigMap rook-ceph-operator-config (from Rook 1.20: tolerations in the Driver resource), or remove the taint, if no node plugin pod runs there. If one runs, delete it, so that it registers again. Check for ceph-fuse and rbd-nbd mounts before you restart or change node plugins.'
+  risky:
+    interrupts: restarting a node plugin hangs the ceph-fuse and rbd-nbd mounts of its node, and a change to its settings restarts it on all nodes
+    advice: Where those are in use, first set the update strategy of the node plugins to OnDelete, and drain each node before you delete its plugin pod.
   look: ['Node spec.taints.*.key']
   run:
-  - {disrupts: 'kubectl -n {operator_ns} delete pod <node plugin pod>', if: 'if its node plugin runs on {node}'}
-  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'if none does, up to Rook 1.19, for CSI_PLUGIN_TOLERATIONS'}
-  - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io <driver>', if: 'from Rook 1.20, for nodePlugin.tolerations'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod <node plugin pod>', if: 'if its node plugin runs on {node}, unless ceph-fuse or rbd-nbd is in use'}
+  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'if none does, up to Rook 1.19, for CSI_PLUGIN_TOLERATIONS', hazard: stop-io}
+  - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io <driver>', if: 'from Rook 1.20, for nodePlugin.tolerations', hazard: stop-io}
   - {changes: 'kubectl taint nodes {node} <key>-', if: 'or if the taint is not wanted'}
   seen: 'kubernetes.io/csi: attacher.MountDevice failed to create newCsiDriverClient: driver name rbd.csi.ceph.com not found in the list of registered CSI drivers'
   source: https://github.com/rook/rook/issues/8791
@@ -213,7 +234,10 @@ messages:
   says: 'failed to parse node''s "csi.volume.kubernetes.io/nodeid" annotation value'
   lasts: true
   means: the annotation csi.volume.kubernetes.io/nodeid of the node is not valid JSON, as after a manual edit, so no driver can register there
-  cure: 'Remove the annotation; mounted volumes stay mounted. Then delete the node plugin pods of this node: the kubelet writes the annotation again when they register.'
+  cure: 'Remove the annotation. Then, if the node has no ceph-fuse or rbd-nbd mounts, delete its node plugin pods: the kubelet writes the annotation again when they register.'
+  risky:
+    interrupts: restarting a node plugin hangs the ceph-fuse and rbd-nbd mounts of its node, so drain a node that has any first
+    advice: Then delete its node plugin pod, and uncordon the node.
   run:
   - {changes: 'kubectl annotate node {node} csi.volume.kubernetes.io/nodeid-'}
   - {disrupts: 'kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-rbdplugin,{operator_ns}.rbd.csi.ceph.com-nodeplugin,csi-cephfsplugin,{operator_ns}.cephfs.csi.ceph.com-nodeplugin)''', if: 'then, unless ceph-fuse or rbd-nbd is in use'}
@@ -237,9 +261,9 @@ messages:
   releases: 'rook >=1.20'
   lasts: true
   means: 'the kubelet of MicroK8s keeps its files in /var/snap/microk8s/common/var/lib/kubelet, and the CSI driver registers in another directory'
-  cure: 'Set the kubelet directory to /var/snap/microk8s/common/var/lib/kubelet: nodePlugin.kubeletDirPath of OperatorConfig ceph-csi-operator-config, or in Rook 1.19 and earlier ROOK_CSI_KUBELET_DIR_PATH of ConfigMap rook-ceph-operator-config.'
+  cure: 'If all nodes run MicroK8s, set the kubelet directory to /var/snap/microk8s/common/var/lib/kubelet: nodePlugin.kubeletDirPath of OperatorConfig ceph-csi-operator-config, or in Rook 1.19 and earlier ROOK_CSI_KUBELET_DIR_PATH of ConfigMap rook-ceph-operator-config.'
   run:
-  - {disrupts: 'kubectl -n {operator_ns} patch operatorconfigs.csi.ceph.io ceph-csi-operator-config --type merge -p ''{"spec":{"driverSpecDefaults":{"nodePlugin":{"kubeletDirPath":"/var/snap/microk8s/common/var/lib/kubelet"}}}}'''}
+  - {disrupts: 'kubectl -n {operator_ns} patch operatorconfigs.csi.ceph.io ceph-csi-operator-config --type merge -p ''{"spec":{"driverSpecDefaults":{"nodePlugin":{"kubeletDirPath":"/var/snap/microk8s/common/var/lib/kubelet"}}}}''', if: 'if all nodes run MicroK8s', hazard: stop-io}
   seen: 'driver name rook-ceph.rbd.csi.ceph.com not found in the list of registered CSI drivers'
   source: https://github.com/rook/rook/issues/12219
 - id: csi-registered-csi-drivers-kubelet-microk8s-keeps
@@ -248,19 +272,22 @@ messages:
   releases: 'rook <1.20'
   lasts: true
   means: 'the kubelet of MicroK8s keeps its files in /var/snap/microk8s/common/var/lib/kubelet, and the CSI driver registers in another directory'
-  cure: Set ROOK_CSI_KUBELET_DIR_PATH in ConfigMap rook-ceph-operator-config (csi.kubeletDirPath of the chart) to /var/snap/microk8s/common/var/lib/kubelet. The CSI pods update automatically.
+  cure: If all nodes run MicroK8s, set ROOK_CSI_KUBELET_DIR_PATH in ConfigMap rook-ceph-operator-config (csi.kubeletDirPath of the chart) to /var/snap/microk8s/common/var/lib/kubelet. The CSI pods update automatically.
   run:
-  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_KUBELET_DIR_PATH":"/var/snap/microk8s/common/var/lib/kubelet"}}'''}
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_KUBELET_DIR_PATH":"/var/snap/microk8s/common/var/lib/kubelet"}}''', if: 'if all nodes run MicroK8s'}
   fix: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_KUBELET_DIR_PATH = /var/snap/microk8s/common/var/lib/kubelet']
   seen: 'driver name rook-ceph.rbd.csi.ceph.com not found in the list of registered CSI drivers'
   source: 'https://github.com/rook/rook/issues/12219'
 - id: csi-registration-process-failed-error-restarting
   says: 'Registration process failed with error, restarting registration container'
   means: the kubelet refused to register the driver; the message that follows says why
-  cure: 'Fix what the error names: usually a kubelet directory that does not match, or a CSINode that the kubelet may not write. Then delete the node plugin pod.'
+  cure: 'Fix what the error names: usually a kubelet directory that does not match, or a CSINode that the kubelet may not write. Then delete the node plugin pod. Restart a node plugin only if the node has no ceph-fuse or rbd-nbd mounts.'
+  risky:
+    interrupts: restarting a node plugin hangs the ceph-fuse and rbd-nbd mounts of its node, so drain a node that has any first
+    advice: Then delete its node plugin pod, and uncordon the node.
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_KUBELET_DIR_PATH']
   run:
-  - {disrupts: 'kubectl -n {operator_ns} delete pod <node plugin pod>', if: 'when the cause is repaired'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod <node plugin pod>', if: 'when the cause is repaired, unless ceph-fuse or rbd-nbd is in use'}
   seen: '"Registration process failed with error, restarting registration container" err="plugin registration failed"'
   source: https://github.com/kubernetes-csi/node-driver-registrar/blob/v2.17.0/cmd/csi-node-driver-registrar/main.go
 - id: csi-registration-socket-does-not-exist
@@ -268,7 +295,10 @@ messages:
   in: [csi-, rook-ceph., ceph-csi, driver-registrar]
   restart_cures: true
   means: the socket by which the CSI plugin registers with the kubelet was deleted, by a cleanup of the kubelet directory or by a second copy of the plugin
-  cure: 'Delete the pod of the node plugin on that node: it recreates the socket. Make sure that only one DaemonSet of this driver runs there. Where ceph-fuse or rbd-nbd is used drain the node first, since their mounts die with the pod.'
+  cure: 'Make sure that only one DaemonSet of this driver runs on that node. If the node has no ceph-fuse or rbd-nbd mounts, delete its node plugin pod: it recreates the socket.'
+  risky:
+    interrupts: restarting a node plugin hangs the ceph-fuse and rbd-nbd mounts of its node, so drain a node that has any first
+    advice: Then delete its node plugin pod, and uncordon the node.
   run:
   - {disrupts: 'kubectl drain {node} --ignore-daemonsets', if: 'first, where ceph-fuse or rbd-nbd is used'}
   - {disrupts: 'kubectl -n {operator_ns} delete pod <node plugin pod>', if: 'after that'}
@@ -296,7 +326,10 @@ messages:
 - id: csi-topology-labels-selected-node-does-not-match
   says: 'topology labels from selected node {...}does not match topology keys from CSINode'
   means: 'the labels of the node were changed after the CSI driver had registered there, so its zone is not known'
-  cure: Restore the labels that the driver uses as failure domains, or restart the node plugin pod on this node, so that it registers with the new ones.
+  cure: Restore the labels that the driver uses as failure domains, or restart the node plugin pod on this node, so that it registers with the new ones. Restart a node plugin only if the node has no ceph-fuse or rbd-nbd mounts.
+  risky:
+    interrupts: restarting a node plugin hangs the ceph-fuse and rbd-nbd mounts of its node, so drain a node that has any first
+    advice: Then delete its node plugin pod, and uncordon the node.
   run:
   - {changes: 'kubectl label node {node} --overwrite <label>=<value>', if: 'to put a label back'}
   - {disrupts: 'kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-rbdplugin,{operator_ns}.rbd.csi.ceph.com-nodeplugin)''', if: 'or to register with the new labels, unless rbd-nbd is in use'}

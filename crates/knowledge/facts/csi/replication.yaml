@@ -5,7 +5,7 @@ messages:
   means: an RBD image can be in one group only, and this one is in another already, such as that of a group snapshot or a VolumeGroupReplication
   cure: Check which VolumeGroupSnapshot or VolumeGroupReplication also selects the PVC, and change the labels of the PVC or one of the selectors, so that it matches only one.
   run:
-  - {changes: 'kubectl -n <namespace> label pvc <claim> <label>-', if: 'to remove the PVC from one of the groups'}
+  - {changes: 'kubectl -n <namespace> label pvc <claim> <label>-', if: 'to remove the PVC from one of the groups', hazard: lower-redundancy}
   seen: 'image "replicapool/csi-vol-1" is already part of volume group "csi-vol-group-1"'
   source: 'https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/group.go'
 - id: csi-awaiting-initial-resync-due-split-brain
@@ -30,22 +30,31 @@ messages:
   says: 'cannot delete VolumeGroupReplicationContent resource, until dependent VolumeReplication instance is deleted'
   lasts: true
   means: the group that is mirrored still has a VolumeReplication, which must be deleted first
-  cure: Delete the VolumeGroupReplication, which removes both in the right order. If it is gone already, delete the VolumeReplication that the content names.
+  cure: Check whether the mirroring of this group is meant to end. The content stays as long as its VolumeReplication exists.
+  risky:
+    loses: ending the replication of a primary volume deletes its copy at the other site, so check that this site has the data and a backup
+    advice: Delete the VolumeGroupReplication, which removes both in the right order. If it is gone already, delete the VolumeReplication that the content names.
   seen: 'cannot delete VolumeGroupReplicationContent resource, until dependent VolumeReplication instance is deleted'
   source: https://github.com/csi-addons/kubernetes-csi-addons/blob/v0.14.0/internal/controller/replication.storage/volumegroupreplicationcontent_controller.go
 - id: csi-cannot-map-image-not-primary
   says: 'cannot map image {image} it is not primary'
   means: the image is the secondary copy of a mirrored volume and must not be written here
-  cure: 'If this site should take over, demote the image at the other site first, then promote it here through the VolumeReplication (replicationState: primary). If not, run the application at the other site.'
+  cure: Run the application at the site where the image is primary, or decide that this site takes over.
+  risky:
+    loses: writes that were not copied yet are lost if this side is promoted without a demotion of the other, so stop the application there and demote it first, unless that site is lost for good
+    advice: 'If this site should take over, then set replicationState: primary in its VolumeReplication.'
   run:
-  - {changes: 'kubectl -n {claim_ns} patch volumereplication <name> --type merge -p ''{"spec":{"replicationState":"primary"}}''', if: 'if this site shall take over, after the image was demoted at the other'}
+  - {destroys: 'kubectl -n {claim_ns} patch volumereplication <name> --type merge -p ''{"spec":{"replicationState":"primary"}}''', if: 'if this site shall take over, after the image was demoted at the other'}
   seen: 'cannot map image replicapool/csi-vol-1 it is not primary'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/rbd_util.go
 - id: csi-cannot-owned-both-volumereplication
   says: 'can''t be owned by both VolumeReplication and VolumeGroupReplication'
   lasts: true
   means: the PVC is mirrored alone and as part of a group, and only one of the two may manage it
-  cure: 'Remove the label of the group from the PVC, if it should be mirrored alone. If the group should mirror it, delete the VolumeReplication of the PVC: that ends its mirroring, and the copy on the other cluster is recreated.'
+  cure: Remove the label of the group from the PVC, if it should be mirrored alone.
+  risky:
+    loses: ending the replication of a primary volume deletes its copy at the other site, so check that this site has the data and a backup
+    advice: If the group should mirror it, delete the VolumeReplication of the PVC; the copy is then recreated.
   seen: 'PVC (apps/data) can''t be owned by both VolumeReplication and VolumeGroupReplication'
   source: https://github.com/csi-addons/kubernetes-csi-addons/tree/v0.14.0/internal/controller/replication.storage
 - id: csi-deletion-blocked-referencing
@@ -89,14 +98,17 @@ messages:
   means: 'the volume was cloned from {parent}, which is not mirrored, and Ceph mirrors a clone only together with its parent'
   cure: Create the VolumeReplication of the source PVC first. Or make the volume independent with "rbd flatten", which copies the data of the parent into it and needs that much space.
   run:
-  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd flatten {image}', if: 'if the source is not to be mirrored, and the pool has room for the copy'}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd flatten {image}', if: 'if the source is not to be mirrored, and the pool has room for the copy', hazard: irreversible}
   seen: 'system is not in a state required for the operation''s execution: failed to enable mirroring on image "replicapool/csi-vol-2": parent image "replicapool/csi-vol-1" is not enabled for mirroring'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/mirror.go
 - id: csi-failed-disable-mirroring-error-rbd-ret-16
   says: 'failed to disable mirroring on "{image}" with error: rbd: ret=-16'
   lasts: true
   means: volumes that were cloned from this one are still mirrored, and they need it as long as they are
-  cure: Delete the VolumeReplications of the clones first; this one then is removed automatically.
+  cure: List the clones with "rbd children", and check whether they still need to be mirrored. As long as they do, leave this volume mirrored too.
+  risky:
+    loses: ending the replication of a primary volume deletes its copy at the other site, so check that this site has the data and a backup
+    advice: Delete the VolumeReplications of the clones first; this one then is removed automatically.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd children {image}'}
   seen: 'rpc error: code = Internal desc = failed to disable image mirroring: failed to disable mirroring on "replicapool/csi-vol-1" with error: rbd: ret=-16, Device or resource busy'
@@ -138,7 +150,7 @@ messages:
   means: the volume was cloned from one that has since been deleted, and Ceph mirrors a clone only together with its parent
   cure: Make the volume independent with "rbd flatten", which copies the data of the parent into it and needs that much space. The replication then continues automatically.
   run:
-  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd flatten {image}', if: 'if the pool has room for the data of the parent'}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd flatten {image}', if: 'if the pool has room for the data of the parent', hazard: irreversible}
   seen: 'system is not in a state required for the operation''s execution: failed to enable mirroring on image "replicapool/csi-vol-2": parent is in trash'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/mirror.go
 - id: csi-flattenmode-not-supported
@@ -155,7 +167,10 @@ messages:
   says: 'Force resync to recover volume'
   lasts: true
   means: both sides of this mirrored volume were written to (split-brain) or the copy is in error, and it does not catch up on its own
-  cure: 'Make sure that the other side has the data you need, and copy off what exists only here. Then set replicationState: resync in the VolumeReplication on this side, which recreates the copy.'
+  cure: Make sure that the other side has the data you need, and copy off what exists only here. Only a resync lets this copy follow again.
+  risky:
+    loses: a resync discards this copy with all that was written only here, so copy that off first
+    advice: 'Then set replicationState: resync in the VolumeReplication on this side, which recreates the copy.'
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror pool status {pool} --verbose'}
   seen: 'rpc error: code = FailedPrecondition desc = system is not in a state required for the operation''s execution: image is in "error" state, description (split-brain). Force resync to recover volume'
@@ -181,9 +196,12 @@ messages:
   says: 'desc = image is in primary state'
   lasts: true
   means: a VolumeReplication asks to re-copy this image from the other site (resync), but the image is the primary one here
-  cure: Find out which site has the authoritative data, before anything is overwritten. Then set replicationState of the VolumeReplication here to secondary, which demotes the image; resync only after that.
+  cure: Find out which site has the authoritative data, before anything is overwritten. If it is this one, set replicationState of the VolumeReplication back to primary.
+  risky:
+    loses: a resync discards this copy with all that was written only here, so copy that off first
+    advice: If it is the other one, stop the pods here and set replicationState to secondary, which demotes the image; resync only after that.
   run:
-  - {changes: 'kubectl -n <namespace> patch volumereplication <name> --type merge -p ''{"spec":{"replicationState":"secondary"}}''', if: 'only if the data of the other site count, since a resync overwrites those here'}
+  - {destroys: 'kubectl -n <namespace> patch volumereplication <name> --type merge -p ''{"spec":{"replicationState":"secondary"}}''', if: 'only if the data of the other site count, since a resync overwrites those here'}
   seen: 'failed to resync volume: rpc error: code = InvalidArgument desc = image is in primary state'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/csi-addons/rbd/replication.go
 - id: csi-interval-specified-without-d-h-m-suffix
@@ -271,9 +289,12 @@ messages:
   says: 'PersistentVolumeClaim is part of the group({group})'
   lasts: true
   means: the PVC still carries the label by which the VolumeGroupReplication {group} selects volumes, so it cannot be deleted
-  cure: Remove that label from the PVC; its deletion then continues automatically.
+  cure: 'Check whether the PVC is meant to be deleted: that label holds the deletion back. If you still need the data, set the reclaim policy of the volume that is being deleted to Retain.'
+  risky:
+    loses: the pending deletion then removes the volume in Ceph, so set the reclaim policy of its PersistentVolume to Retain first if the data is needed
+    advice: Remove that label from the PVC; its deletion then continues automatically.
   run:
-  - {changes: 'kubectl -n {claim_ns} label pvc {claim} <label>-', if: 'if the PVC really should be deleted, as its deletion then proceeds'}
+  - {destroys: 'kubectl -n {claim_ns} label pvc {claim} <label>-', if: 'if the PVC really should be deleted, as its deletion then proceeds'}
   seen: 'PersistentVolumeClaim is part of the group(db/vgr-1) using matching label selector. Remove label from PersistentVolumeClaim (db/data-0) to allow deletion'
   source: https://github.com/csi-addons/kubernetes-csi-addons/blob/v0.14.0/internal/controller/replication.storage/volumegroupreplication_controller.go
 - id: csi-pvc-not-bound-any-pv
@@ -285,16 +306,22 @@ messages:
 - id: csi-pvc-not-owned-correct-volumereplication
   says: 'PVC ({claim}) not owned by correct VolumeReplication/VolumeGroupReplication "{replication}"'
   means: PVC {claim} belongs to another VolumeReplication already, and only one may control its mirroring
-  cure: Check its annotation replication.storage.openshift.io/volume-replication-name for the owner, and delete the VolumeReplication that is not wanted.
+  cure: Check its annotation replication.storage.openshift.io/volume-replication-name for the owner, and decide which VolumeReplication should stay.
+  risky:
+    loses: ending the replication of a primary volume deletes its copy at the other site, so check that this site has the data and a backup
+    advice: Delete the VolumeReplication that is not wanted.
   seen: 'PVC (shop/data) not owned by correct VolumeReplication/VolumeGroupReplication "data-new"'
   source: https://github.com/csi-addons/kubernetes-csi-addons/blob/v0.14.0/internal/controller/replication.storage/pvc.go
 - id: csi-rbd-ret-30-read-only-file-system
   says: 'rbd: ret=-30, Read-only file system'
   lasts: true
   means: the image is the secondary copy of a mirrored volume, and Ceph does not allow changes to it there
-  cure: 'Do it on the cluster where the volume is primary. If this cluster is to take over, set replicationState: primary in its VolumeReplication, but only after the other side is demoted or definitely down, or the two sides diverge.'
+  cure: Do it on the cluster where the volume is primary.
+  risky:
+    loses: writes that were not copied yet are lost if this side is promoted without a demotion of the other, so stop the application there and demote it first, unless that site is lost for good
+    advice: 'If this site should take over, then set replicationState: primary in its VolumeReplication.'
   run:
-  - {changes: 'kubectl -n <namespace> patch volumereplication <name> --type merge -p ''{"spec":{"replicationState":"primary"}}''', if: 'if this cluster is to take over, after the other side is demoted or surely down'}
+  - {destroys: 'kubectl -n <namespace> patch volumereplication <name> --type merge -p ''{"spec":{"replicationState":"primary"}}''', if: 'if this cluster is to take over, after the other side is demoted or surely down'}
   seen: 'rpc error: code = Internal desc = rbd: ret=-30, Read-only file system'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/librbd/api/Mirror.cc
 - id: csi-rejected-another-clientprofilereplication-already
@@ -318,7 +345,10 @@ messages:
   says: 'replication.storage.openshift.io/pvc-protection in {count} resource instances'
   lasts: true
   means: PVCs in this namespace are still protected by a VolumeReplication, which the CSI-Addons controller has not finished with
-  cure: 'Let the CSI-Addons controller run and delete the VolumeReplications first. Check their status if they hang: replication can be disabled only while the other site answers.'
+  cure: 'Check that these PVCs are meant to be deleted, and let the CSI-Addons controller run. Check the status of VolumeReplications that hang: replication can be disabled only while the other site answers.'
+  risky:
+    loses: the PVCs are then deleted, and so are the copies of primary volumes at the other site, so back up what is still needed
+    advice: Then delete the VolumeReplications.
   look: ['Pods csi-addons-system app.kubernetes.io/name=csi-addons']
   seen: 'Some content in the namespace has finalizers remaining: replication.storage.openshift.io/pvc-protection in 1 resource instances'
   source: 'https://github.com/csi-addons/kubernetes-csi-addons/blob/v0.14.0/internal/controller/replication.storage/finalizers.go'
@@ -354,7 +384,10 @@ messages:
   says: 'secondary image status is up=true and state=error'
   lasts: true
   means: the copy of the volume on this side cannot follow its primary, usually because both sides were written to (split-brain), so its replication cannot be disabled
-  cure: 'Check in "rbd mirror image status" what the error is, and make sure that the other side has the data you need. Then set replicationState: resync in the VolumeReplication here, which recreates this copy; what was written only here is then lost.'
+  cure: Check in "rbd mirror image status" what the error is, and make sure that the other side has the data you need. Copy off what exists only here.
+  risky:
+    loses: a resync discards this copy with all that was written only here, so copy that off first
+    advice: 'Then set replicationState: resync in the VolumeReplication on this side, which recreates the copy.'
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror pool status {pool} --verbose'}
   seen: 'rpc error: code = InvalidArgument desc = invalid arguments provided: secondary image status is up=true and state=error'
@@ -380,7 +413,10 @@ messages:
   says: 'is write-protected but explicit read-write mode requested'
   lasts: true
   means: 'the node got the volume read-only, but the pod wants to write: the image is the secondary copy of a mirror, or the disk behind it is locked'
-  cure: 'For a mirrored image see with "rbd mirror image status" which cluster is primary, and promote the image here only if the other one is demoted or lost for good. Otherwise see why the disk is read-only (blockdev --getro, dmesg).'
+  cure: For a mirrored image see with "rbd mirror image status" which cluster is primary, and run the pod there. Otherwise see why the disk is read-only (blockdev --getro, dmesg).
+  risky:
+    loses: writes that were not copied yet are lost if this side is promoted without a demotion of the other, so stop the application there and demote it first, unless that site is lost for good
+    advice: 'If this site should take over, then set replicationState: primary in its VolumeReplication.'
   look: ['PersistentVolume/{pv} spec.csi.volumeAttributes.imageName']
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror image status {pool}/<image>', if: 'for a mirrored image'}

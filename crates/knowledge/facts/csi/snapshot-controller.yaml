@@ -26,7 +26,10 @@ messages:
   says: 'is bound, but VolumeSnapshotContent {content} is not bound to the VolumeSnapshot correctly'
   lasts: true
   means: VolumeSnapshotContent {content} names a different VolumeSnapshot than the one that uses it, usually after the snapshot was deleted and recreated or restored from a backup
-  cure: 'Write name and namespace of the VolumeSnapshot into spec.volumeSnapshotRef of a new VolumeSnapshotContent with the same snapshotHandle, without uid, and let the snapshot use that one. Set deletionPolicy: Retain before you delete the old one.'
+  cure: 'First set deletionPolicy: Retain on the VolumeSnapshotContent. Create a new one with the same snapshotHandle, deletionPolicy: Retain, and the name and namespace of the VolumeSnapshot in spec.volumeSnapshotRef, without uid, and let the snapshot use that one.'
+  risky:
+    loses: deleting a VolumeSnapshotContent deletes its snapshot in Ceph unless its deletionPolicy is Retain, so check that first
+    advice: Then delete the old VolumeSnapshotContent.
   run:
   - {changes: 'kubectl patch volumesnapshotcontent {content} --type merge -p ''{"spec":{"deletionPolicy":"Retain"}}'''}
   - {reads: 'kubectl get volumesnapshotcontent {content} -o yaml > {content}.yaml'}
@@ -71,14 +74,17 @@ messages:
   run:
   - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml', if: 'with Rook in the namespace rook-ceph, without Helm'}
   - {disrupts: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml', if: 'the same if the ServiceAccount begins with ceph-csi-'}
-  - {changes: 'kubectl edit clusterrole <role of the service account>', if: 'for any other installation'}
+  - {changes: 'kubectl edit clusterrole <role of the service account>', if: 'for any other installation', hazard: loosen-security}
   seen: 'failed to add VolumeSnapshotBeingCreated annotation on the content snapcontent-1: "snapshot controller failed to update snapcontent-1 on API server: volumesnapshotcontents.snapshot.storage.k8s.io \"snapcontent-1\" is forbidden: User \"system:serviceaccount:ceph-csi:csi-provisioner\" cannot patch resource \"volumesnapshotcontents\" in API group \"snapshot.storage.k8s.io\" at the cluster scope"'
   source: 'https://github.com/kubernetes/cloud-provider-openstack/issues/2001'
 - id: csi-could-not-bind-snapshot-content-volumesnapshotref
   says: 'Could not bind snapshot {snapshot} and content {content}, the VolumeSnapshotRef does not match'
   lasts: true
   means: VolumeSnapshotContent {content} was created for a different VolumeSnapshot than {snapshot}
-  cure: 'Recreate the VolumeSnapshotContent with the same snapshotHandle, deletionPolicy: Retain, and the name and namespace of this VolumeSnapshot in spec.volumeSnapshotRef, without uid. First set deletionPolicy of the old one to Retain, so that nothing is deleted in Ceph.'
+  cure: 'First set deletionPolicy: Retain on the VolumeSnapshotContent. Create a new one with the same snapshotHandle, deletionPolicy: Retain, and the name and namespace of the VolumeSnapshot in spec.volumeSnapshotRef, without uid, and let the snapshot use that one.'
+  risky:
+    loses: deleting a VolumeSnapshotContent deletes its snapshot in Ceph unless its deletionPolicy is Retain, so check that first
+    advice: Then delete the old VolumeSnapshotContent.
   run:
   - {changes: 'kubectl patch volumesnapshotcontent {content} --type merge -p ''{"spec":{"deletionPolicy":"Retain"}}'''}
   - {reads: 'kubectl get volumesnapshotcontent {content} -o yaml > {content}.yaml'}
@@ -179,7 +185,7 @@ messages:
   means: VolumeSnapshotContent {content} is being deleted, but it never got a snapshot in Ceph, so the driver has nothing to delete and the object stays
   cure: Check in "kubectl describe" that status.snapshotHandle is empty and no VolumeSnapshot is being taken. Then remove the finalizers of {content}; nothing is left behind in Ceph.
   run:
-  - {changes: 'kubectl patch volumesnapshotcontent {content} --type merge -p ''{"metadata":{"finalizers":null}}''', if: 'if status.snapshotHandle is empty and no snapshot is being taken'}
+  - {changes: 'kubectl patch volumesnapshotcontent {content} --type merge -p ''{"metadata":{"finalizers":null}}''', if: 'if status.snapshotHandle is empty and no snapshot is being taken', hazard: irreversible}
   seen: 'failed to delete snapshot content snapcontent-1: snapshotHandle is missing'
   source: https://github.com/kubernetes-csi/external-snapshotter/blob/v8.6.0/pkg/sidecar-controller/csi_handler.go
 - id: csi-failed-get-snapshot-class-content
@@ -203,7 +209,7 @@ messages:
   says: 'failed to take snapshot of the volume{...}Operation not permitted'
   lasts: true
   means: the Ceph user in the secret of the VolumeSnapshotClass lacks caps that snapshots need, though they suffice to create volumes
-  cure: For RBD give it mon "profile rbd", and "profile rbd pool=<pool>" for mgr and osd, with "ceph auth caps"; osd "allow *" for one pool is not enough, and often lets only the first snapshot through. Then restart the provisioner pods, which keep the old caps.
+  cure: For RBD give it mon "profile rbd", and "profile rbd pool=<pool>" for mgr and osd, with "ceph auth caps"; osd "allow *" for one pool is not enough, and often lets only the first snapshot through. Then restart the provisioner pods, which keep the old caps. "ceph auth caps" replaces all caps, so repeat those for other pools.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<user>', if: 'for the caps of the user'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps client.<user> mon ''profile rbd'' mgr ''profile rbd pool={pool}'' osd ''profile rbd pool={pool}''', if: 'for RBD, repeating those for other pools'}
@@ -247,9 +253,12 @@ messages:
   says: 'pvc-as-source-protection in {count} resource instances'
   lasts: true
   means: PVCs in this namespace wait for VolumeSnapshots of them that never became ready
-  cure: Delete the VolumeSnapshots whose readyToUse is not true; the snapshot-controller then releases the PVCs. If no VolumeSnapshot is left and a PVC still hangs, remove its finalizer snapshot.storage.kubernetes.io/pvc-as-source-protection.
+  cure: Check that the PVCs are meant to be deleted, and set the reclaim policy of volumes whose data you need to Retain. Delete the VolumeSnapshots whose readyToUse is not true; the snapshot-controller then releases the PVCs.
+  risky:
+    loses: the pending deletion then removes the volume in Ceph, so set the reclaim policy of its PersistentVolume to Retain first if the data is needed
+    advice: If no VolumeSnapshot is left and a PVC still hangs, remove its finalizer snapshot.storage.kubernetes.io/pvc-as-source-protection.
   run:
-  - {changes: 'kubectl -n <namespace> patch pvc <claim> -p ''{"metadata":{"$deleteFromPrimitiveList/finalizers":["snapshot.storage.kubernetes.io/pvc-as-source-protection"]}}''', if: 'if no VolumeSnapshot is left and the PVC still hangs'}
+  - {destroys: 'kubectl -n <namespace> patch pvc <claim> -p ''{"metadata":{"$deleteFromPrimitiveList/finalizers":["snapshot.storage.kubernetes.io/pvc-as-source-protection"]}}''', if: 'if no VolumeSnapshot is left and the PVC still hangs'}
   seen: 'Some content in the namespace has finalizers remaining: snapshot.storage.kubernetes.io/pvc-as-source-protection in 2 resource instances'
   source: 'https://github.com/kubernetes-csi/external-snapshotter/issues/764'
 - id: csi-secret-name-namespace-not-specified
@@ -310,7 +319,7 @@ messages:
   means: the validation webhook for snapshots is version 8, which checks only classes, while its configuration from an older version still sends it the snapshots themselves
   cure: 'Delete the ValidatingWebhookConfiguration and the Deployment of the snapshot validation webhook: since version 8 of external-snapshotter the definitions (CRDs) check snapshots, and version 8.2 has no such webhook any more. Apply the CRDs of the same version.'
   run:
-  - {changes: 'kubectl delete validatingwebhookconfiguration <name>', if: 'for the validation webhook of snapshots'}
+  - {changes: 'kubectl delete validatingwebhookconfiguration <name>', if: 'for the validation webhook of snapshots', hazard: loosen-security}
   - {disrupts: 'kubectl -n <namespace> delete deployment <name>', if: 'and for its Deployment'}
   - {changes: 'kubectl apply -k ''https://github.com/kubernetes-csi/external-snapshotter//client/config/crd?ref=<release>''', if: 'in the version of the snapshot-controller'}
   seen: 'admission webhook "validation-webhook.snapshot.storage.k8s.io" denied the request: expect resource to be {snapshot.storage.k8s.io v1 volumesnapshotclasses}, but found {snapshot.storage.k8s.io v1 volumesnapshots}'
@@ -321,7 +330,7 @@ messages:
   means: 'VolumeSnapshots in this namespace wait until their snapshots in Ceph are deleted, and that does not happen'
   cure: Get the snapshot-controller and the CSI controller pods running, and fix the error that the VolumeSnapshotContents report. Only if the driver is gone for good, remove the finalizers by hand; the snapshots then stay in Ceph.
   run:
-  - {changes: 'kubectl -n <namespace> patch volumesnapshot <name> --type merge -p ''{"metadata":{"finalizers":null}}''', if: 'only if the driver is gone for good'}
+  - {changes: 'kubectl -n <namespace> patch volumesnapshot <name> --type merge -p ''{"metadata":{"finalizers":null}}''', if: 'only if the driver is gone for good', hazard: irreversible}
   seen: 'Some content in the namespace has finalizers remaining: snapshot.storage.kubernetes.io/volumesnapshot-bound-protection in 3 resource instances'
   source: 'https://github.com/kubernetes-csi/external-snapshotter/issues/349'
 - id: csi-volumesnapshotclass-snapshot-storage-not-found
@@ -364,7 +373,10 @@ messages:
   says: 'VolumeSnapshotContent is not bound to the VolumeSnapshot correctly'
   lasts: true
   means: the VolumeSnapshotContent of this snapshot names another VolumeSnapshot, usually after the snapshot was deleted and recreated or restored from a backup
-  cure: 'Write name and namespace of the VolumeSnapshot into spec.volumeSnapshotRef of a new VolumeSnapshotContent with the same snapshotHandle, without uid, and let the snapshot use that one. Set deletionPolicy: Retain before you delete the old one.'
+  cure: 'First set deletionPolicy: Retain on the VolumeSnapshotContent. Create a new one with the same snapshotHandle, deletionPolicy: Retain, and the name and namespace of the VolumeSnapshot in spec.volumeSnapshotRef, without uid, and let the snapshot use that one.'
+  risky:
+    loses: deleting a VolumeSnapshotContent deletes its snapshot in Ceph unless its deletionPolicy is Retain, so check that first
+    advice: Then delete the old VolumeSnapshotContent.
   run:
   - {changes: 'kubectl patch volumesnapshotcontent <content> --type merge -p ''{"spec":{"deletionPolicy":"Retain"}}''', if: 'for the old content, first'}
   seen: 'VolumeSnapshotContent is not bound to the VolumeSnapshot correctly'

@@ -3,7 +3,10 @@ messages:
   says: 'ambiguous backingSnapshotID {snapshot} in'
   lasts: true
   means: the volume shows a CephFS snapshot, and several snapshots there have {snapshot} in their names, so the driver does not know which
-  cure: List the directory .snap of the source volume. Remove the snapshots that were created by hand and whose names contain this one, if nobody needs them; the volume then mounts automatically.
+  cure: 'List the directory .snap of the source volume. Look for snapshots that were created by hand and whose names contain this one: the volume mounts automatically once only one matches.'
+  risky:
+    loses: a deleted snapshot cannot be restored, so check that no backup or volume depends on it
+    advice: Remove those that were created by hand, if nobody needs them.
   seen: 'rpc error: code = InvalidArgument desc = ambiguous backingSnapshotID csi-snap-1 in /volumes/csi/csi-vol-1/.snap'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/cephfs/nodeserver.go
 - id: csi-backingsnapshot-may-used-only-read-access-modes
@@ -27,7 +30,7 @@ messages:
   cure: 'Use the volumeMode of the source. If the change is wanted, set the annotation snapshot.storage.kubernetes.io/allow-volume-mode-change: "true" on the VolumeSnapshotContent.'
   look: ['PersistentVolumeClaim/{claim_ns}/{claim} spec.volumeMode']
   run:
-  - {changes: 'kubectl annotate volumesnapshotcontent <content> --overwrite snapshot.storage.kubernetes.io/allow-volume-mode-change=true', if: 'if the change is wanted'}
+  - {changes: 'kubectl annotate volumesnapshotcontent <content> --overwrite snapshot.storage.kubernetes.io/allow-volume-mode-change=true', if: 'if the change is wanted', hazard: loosen-security}
   seen: 'requested volume default/data modifies the mode of the source volume but does not have permission to do so.'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/pkg/controller/controller.go
 - id: csi-cannot-expand-snapshot-backed-volume
@@ -96,7 +99,7 @@ messages:
   says: 'error getting snapshot {snapshot} from api server'
   lasts: true
   means: 'VolumeSnapshot {snapshot}, from which the PVC is to be created, cannot be read: usually it does not exist in the namespace of the PVC'
-  cure: 'Recreate the PVC with the right name in dataSource, in the namespace of the VolumeSnapshot. If the end of the line says "forbidden", the provisioner lacks permission to read snapshots: apply common.yaml of your Rook version.'
+  cure: 'Recreate the PVC with the right name in dataSource, in the namespace of the VolumeSnapshot. If the end of the line says "forbidden", the provisioner lacks permission to read snapshots: apply common.yaml of your Rook version. Delete only a PVC that is Pending and was never bound.'
   run:
   - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml', if: 'if the line ends in forbidden, with Rook in the namespace rook-ceph, without Helm'}
   seen: 'error getting handle for DataSource Type VolumeSnapshot by Name nightly: error getting snapshot nightly from api server: volumesnapshots.snapshot.storage.k8s.io "nightly" not found'
@@ -148,7 +151,7 @@ messages:
 - id: csi-less-than-size-source-snapshot
   says: 'is less than the size {size} for the source snapshot'
   means: the new PVC requests less space than its snapshot needs ({size} bytes)
-  cure: Delete the PVC and create it with at least the restoreSize of the VolumeSnapshot.
+  cure: Delete the PVC and create it with at least the restoreSize of the VolumeSnapshot. Delete only a PVC that is Pending and was never bound.
   look:
   - 'PersistentVolumeClaim/{claim_ns}/{claim} spec.resources.requests.storage'
   - 'PersistentVolumeClaim/{claim_ns}/{claim} spec.dataSource'
@@ -193,7 +196,7 @@ messages:
   - 'is smaller than source volume size'
   lasts: true
   means: the new PVC requests less space than the volume or snapshot that it is cloned from
-  cure: Delete the PVC and create it with at least the size of its source.
+  cure: Delete the PVC and create it with at least the size of its source. Delete only a PVC that is Pending and was never bound.
   look:
   - 'PersistentVolumeClaim/{claim_ns}/{claim} spec.resources.requests.storage'
   - 'PersistentVolumeClaim/{claim_ns}/{claim} spec.dataSource'
@@ -221,7 +224,10 @@ messages:
   says: 'no snapshot with backingSnapshotID {snapshot} found in {path}'
   lasts: true
   means: the volume was created by hand to show a CephFS snapshot, and its directory has no snapshot with {snapshot} in the name
-  cure: List the snapshots with "ceph fs subvolume snapshot ls", and recreate the PersistentVolume with one of them in spec.csi.volumeAttributes.backingSnapshotID and the right rootPath.
+  cure: List the snapshots with "ceph fs subvolume snapshot ls". The PersistentVolume needs one of them in spec.csi.volumeAttributes.backingSnapshotID and the right rootPath, which cannot be changed in place. First set its reclaim policy to Retain, and save it and its PVC as YAML.
+  risky:
+    loses: deleting a PVC or PersistentVolume can delete its data in Ceph unless the reclaim policy of the PersistentVolume is Retain, so check that first
+    advice: Then stop its pods, delete both, and recreate them with that change, without uid and resourceVersion in spec.claimRef.
   look: ['PersistentVolume/{pv} spec.csi.volumeAttributes.rootPath']
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs subvolume snapshot ls {filesystem} <subvolume> --group_name <group>', if: 'for the names of the snapshots'}
@@ -293,14 +299,17 @@ messages:
   cure: Make the source volume independent with "ceph rbd task add flatten <pool>/<image>"; it may be in use, and the PVC is then retried. The image is spec.csi.volumeAttributes.imageName of its PersistentVolume. ceph-csi 3.12 and later need no such step (Rook 1.15).
   look: ['PersistentVolumeClaim/{claim_ns}/{claim} spec.dataSource']
   run:
-  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph rbd task add flatten <pool>/<image>', if: 'with the pool and the image of the source volume'}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph rbd task add flatten <pool>/<image>', if: 'with the pool and the image of the source volume', hazard: irreversible}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph rbd task list', if: 'for its progress'}
   seen: 'failed to provision volume with StorageClass "rook-ceph-block": rpc error: code = Internal desc = image not found: RBD image not found'
   source: https://github.com/ceph/ceph-csi/commit/c34b31ee0
 - id: csi-rbd-image-snapshots
   says: 'desc = rbd image {image} has {count} snapshots'
   means: image {image}, which is to be cloned, has {count} snapshots, and above a limit (450 unless it was changed) ceph-csi creates no more clones, since the kernel maps no image with many more
-  cure: 'Wait a while first: ceph-csi has told Ceph to flatten older clones, which frees their snapshots, and it retries automatically. If the number does not drop, delete VolumeSnapshots that nobody needs any more, and look for tasks that fail.'
+  cure: 'Wait a while first: ceph-csi has told Ceph to flatten older clones, which frees their snapshots, and it retries automatically. If the number does not drop, look for tasks that fail in "ceph rbd task list".'
+  risky:
+    loses: a deleted snapshot cannot be restored, so check that no backup or volume depends on it
+    advice: If that is not enough, delete VolumeSnapshots that nobody needs any more.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd snap ls --all {image}'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph rbd task list'}
@@ -310,7 +319,10 @@ messages:
   says: 'RBD image has snapshots (error deleting image from trash)'
   lasts: true
   means: a deleted volume is in the trash of its pool and cannot be removed, as its image still has snapshots
-  cure: Delete the VolumeSnapshots of this volume if nobody needs them. Find snapshots that were created without Kubernetes with "rbd snap ls --all --image-id <id> -p <pool>", and remove only those that nobody needs. The mgr then deletes the image automatically.
+  cure: Check who needs the VolumeSnapshots of this volume, and those that were created without Kubernetes ("rbd snap ls --all --image-id <id> -p <pool>"). The mgr deletes the image automatically once it has none; until then it only takes up space.
+  risky:
+    loses: a deleted snapshot cannot be restored, so check that no backup or volume depends on it
+    advice: Delete the snapshots that nobody needs.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph rbd task list'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd snap ls --all --image-id <id> -p <pool>', if: 'with the pool and the id of the image in that task'}
@@ -319,7 +331,10 @@ messages:
 - id: csi-rbd-ret-39-directory-not-empty
   says: 'rbd: ret=-39, Directory not empty'
   means: the image still has snapshots, and could not be handed to the mgr to be deleted in the background
-  cure: If the log of the provisioner says "access denied to Ceph MGR-based rbd commands", give its Ceph user mgr "allow rw". Otherwise look with "rbd snap ls" for snapshots that were created by hand, and delete those that nobody needs.
+  cure: If the log of the provisioner says "access denied to Ceph MGR-based rbd commands", give its Ceph user mgr "allow rw". Otherwise look with "rbd snap ls" for snapshots that were created by hand, and find out who needs them.
+  risky:
+    loses: a deleted snapshot cannot be restored, so check that no backup or volume depends on it
+    advice: Delete the snapshots that nobody needs.
   look: ['PersistentVolume/{pv} spec.csi.volumeAttributes.imageName']
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<user>', if: 'if access to the mgr is denied, for the caps of the user'}
@@ -347,7 +362,10 @@ messages:
   - '.snap{...}Too many links'
   lasts: true
   means: the CephFS volume already has as many snapshots as a directory may have (mds_max_snaps_per_dir, 100 by default)
-  cure: Delete snapshots that nobody needs, and let the schedule keep fewer. If more are wanted, raise mds_max_snaps_per_dir in small steps; many snapshots make the MDS slower.
+  cure: Check how many snapshots are needed. If more are wanted, raise mds_max_snaps_per_dir in small steps; many snapshots make the MDS slower.
+  risky:
+    loses: a deleted snapshot cannot be restored, so check that no backup or volume depends on it
+    advice: Delete snapshots that nobody needs, and let the schedule keep fewer.
   look: ['Setting mds_max_snaps_per_dir']
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set mds mds_max_snaps_per_dir <number>', if: 'if more are wanted, by a small step'}
@@ -373,7 +391,10 @@ messages:
 - id: csi-snapshots-count-image-reached-configured-hard-limit
   says: 'snapshots count {count} on image: {image} reached configured hard limit'
   means: 'the image has {count} snapshots, more than ceph-csi allows'
-  cure: Delete VolumeSnapshots that are no longer needed, and check whether their RBD snapshots are deleted as well. ceph-csi flattens clones in the background to free the rest; wait for the tasks of "ceph rbd task list".
+  cure: 'Wait for the tasks of "ceph rbd task list": ceph-csi flattens clones in the background, which frees their snapshots.'
+  risky:
+    loses: a deleted snapshot cannot be restored, so check that no backup or volume depends on it
+    advice: Delete VolumeSnapshots that are no longer needed, and check whether their RBD snapshots are deleted as well.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph rbd task list'}
   seen: 'snapshots count 452 on image: replicapool/csi-vol-1 reached configured hard limit 450'
@@ -396,15 +417,21 @@ messages:
 - id: csi-volume-snapshots
   says: 'volume has snapshots'
   means: the CephFS volume cannot be deleted while it has snapshots
-  cure: 'If nobody needs them, delete the VolumeSnapshots of this volume, or the volume groups that created them; the PersistentVolume is then removed automatically.'
+  cure: Check who needs the VolumeSnapshots of this volume, or the volume groups that created them. The PersistentVolume is removed automatically once it has none; until then it only takes up space.
+  risky:
+    loses: a deleted snapshot cannot be restored, so check that no backup or volume depends on it
+    advice: Delete the snapshots that nobody needs.
   seen: 'rpc error: code = FailedPrecondition desc = volume has snapshots'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/cephfs/errors/errors.go
 - id: csi-volumesnapshot-source-protection-resource-instances
   says: 'volumesnapshot-as-source-protection in {count} resource instances'
   lasts: true
   means: VolumeSnapshots in this namespace are still marked as the source of a PVC whose creation was abandoned
-  cure: Check that no PVC is being created from a VolumeSnapshot in this namespace. Then remove the finalizer provisioner.storage.kubernetes.io/volumesnapshot-as-source-protection from its VolumeSnapshots; snapshots in Ceph are still deleted as their policy says.
+  cure: 'Check that no PVC is being created from a VolumeSnapshot in this namespace. Set deletionPolicy: Retain on the VolumeSnapshotContents of snapshots that you still need.'
+  risky:
+    loses: without the finalizer the snapshots are deleted in Ceph, unless their deletionPolicy is Retain
+    advice: Then remove the finalizer provisioner.storage.kubernetes.io/volumesnapshot-as-source-protection from the VolumeSnapshots.
   run:
-  - {changes: 'kubectl -n <namespace> edit volumesnapshot <name>', if: 'if no PVC is being created from it, to remove this one finalizer'}
+  - {destroys: 'kubectl -n <namespace> edit volumesnapshot <name>', if: 'if no PVC is being created from it, to remove this one finalizer'}
   seen: 'Some content in the namespace has finalizers remaining: provisioner.storage.kubernetes.io/volumesnapshot-as-source-protection in 1 resource instances'
   source: 'https://github.com/kubernetes-csi/external-provisioner/issues/1507'

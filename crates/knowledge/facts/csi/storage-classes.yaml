@@ -6,7 +6,7 @@ messages:
   cure: Disable topology for this driver, or install it in a namespace (or under a name) that is shorter. Volumes keep the name of the driver that created them, so do not rename a driver in use.
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_TOPOLOGY":"false"}}''', if: 'to switch topology off, up to Rook 1.19'}
-  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"nodePlugin":{"topology":null}}}''', if: 'to switch topology off, from Rook 1.20'}
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"nodePlugin":{"topology":null}}}''', if: 'to switch topology off, from Rook 1.20', hazard: stop-io}
   seen: 'computed topology label prefix "topology.a-very-long-name-of-a-namespace-for-storage.rbd.csi.ceph.com" for node exceeds length limits'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/topology.go
 - id: csi-create-rbd-image-ret-95-operation-not-supported
@@ -26,7 +26,7 @@ messages:
   cure: Name a StorageClass that can create block volumes in volumeClaimTemplates of the device set, then delete the pending PVCs. For disks of the nodes themselves name them in spec.storage.nodes instead, without PVCs.
   look: ['CephCluster spec.storage.storageClassDeviceSets.*.volumeClaimTemplates.*.spec.storageClassName']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', hazard: new-osds}
   seen: rancher.io/local-path does not support block volume provisioning
   source: https://github.com/rancher/local-path-provisioner/issues/463
 - id: csi-duplicate-label-found-domain-labels
@@ -36,8 +36,8 @@ messages:
   cure: 'Name {label} only once in topology.domainLabels of the Driver (Rook 1.19 and earlier: CSI_TOPOLOGY_DOMAIN_LABELS). The pods then start automatically.'
   look: ['ConfigMap/rook-ceph-operator-config data.CSI_TOPOLOGY_DOMAIN_LABELS']
   run:
-  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'up to Rook 1.19, for CSI_TOPOLOGY_DOMAIN_LABELS'}
-  - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io <driver>', if: 'from Rook 1.20, for nodePlugin.topology.domainLabels'}
+  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'up to Rook 1.19, for CSI_TOPOLOGY_DOMAIN_LABELS', hazard: stop-io}
+  - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io <driver>', if: 'from Rook 1.20, for nodePlugin.topology.domainLabels', hazard: stop-io}
   seen: 'duplicate label "topology.kubernetes.io/zone" found in domain labels'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/topology.go
 - id: csi-empty-datapool-name-provision-volume
@@ -137,13 +137,16 @@ messages:
 - id: csi-generating-accessibility-requirements-no-available
   says: 'error generating accessibility requirements: no available topology found'
   means: topology is turned on for the driver, but no node reports which zone it is in
-  cure: 'Label the nodes with the failure domains that the driver uses, then restart its node plugin pods, which register the zones. Or turn topology off for the driver.'
+  cure: Label the nodes with the failure domains that the driver uses, then restart its node plugin pods, which register the zones. Or turn topology off for the driver. Check for ceph-fuse and rbd-nbd mounts before you restart or change node plugins.
+  risky:
+    interrupts: restarting a node plugin hangs the ceph-fuse and rbd-nbd mounts of its node, and a change to its settings restarts it on all nodes
+    advice: Where those are in use, first set the update strategy of the node plugins to OnDelete, and drain each node before you delete its plugin pod.
   look: ['ConfigMap/rook-ceph-operator-config data.CSI_TOPOLOGY_DOMAIN_LABELS']
   run:
   - {changes: 'kubectl label node <node> <label>=<value>', if: 'for each node and label'}
   - {disrupts: 'kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin,{operator_ns}.rbd.csi.ceph.com-nodeplugin)''', if: 'then, unless rbd-nbd is in use'}
-  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_TOPOLOGY":"false"}}''', if: 'or without topology, up to Rook 1.19'}
-  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io {operator_ns}.rbd.csi.ceph.com --type merge -p ''{"spec":{"nodePlugin":{"topology":null}}}''', if: 'or without topology, from Rook 1.20'}
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_TOPOLOGY":"false"}}''', if: 'or without topology, up to Rook 1.19, unless ceph-fuse or rbd-nbd is in use'}
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io {operator_ns}.rbd.csi.ceph.com --type merge -p ''{"spec":{"nodePlugin":{"topology":null}}}''', if: 'or without topology, from Rook 1.20', hazard: stop-io}
   seen: 'failed to provision volume with StorageClass "rook-ceph-block": error generating accessibility requirements: no available topology found'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/pkg/controller/topology.go
 - id: csi-generating-accessibility-requirements-no-available-ceph-csi-3
@@ -161,14 +164,17 @@ messages:
   says: 'error generating accessibility requirements: no available topology found'
   releases: 'rook <1.15.0'
   means: csi-provisioner 5 has Topology enabled, which Rook before 1.15 does not disable, and the nodes have no topology labels
-  cure: Remove the newer images from the settings of the operator (ROOK_CSI_PROVISIONER_IMAGE, ROOK_CSI_CEPH_IMAGE and the like), so that Rook uses those of its version; or upgrade Rook to 1.15 or later. Only if you want topology, set CSI_ENABLE_TOPOLOGY and label the nodes.
+  cure: Remove the newer images from the settings of the operator (ROOK_CSI_PROVISIONER_IMAGE, ROOK_CSI_CEPH_IMAGE and the like), so that Rook uses those of its version; or upgrade Rook to 1.15 or later. Only if you want topology, set CSI_ENABLE_TOPOLOGY and label the nodes. Check for ceph-fuse and rbd-nbd mounts before you change the node plugins.
+  risky:
+    interrupts: a change to the node plugins restarts them on all nodes, which hangs ceph-fuse and rbd-nbd mounts
+    advice: Where those are in use, first set the update strategy of the node plugins to OnDelete, and drain each node before you delete its plugin pod.
   look:
   - 'ConfigMap/rook-ceph-operator-config data.ROOK_CSI_PROVISIONER_IMAGE'
   - 'ConfigMap/rook-ceph-operator-config data.ROOK_CSI_CEPH_IMAGE'
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_PROVISIONER_IMAGE":null}}''', if: 'if the nodes reach the public registries'}
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_CEPH_IMAGE":null}}''', if: 'likewise, unless ceph-fuse or rbd-nbd is in use (all node plugins restart)'}
-  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'if other images of CSI are set there too'}
+  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'if other images of CSI are set there too', hazard: stop-io}
   seen: 'failed to provision volume with StorageClass "rook-ceph-block": error generating accessibility requirements: no available topology found'
   source: https://github.com/ceph/ceph-csi/issues/4777
 - id: csi-internal-error-occurred-default-storageclasses-found
@@ -213,11 +219,14 @@ messages:
 - id: csi-no-topology-key-found-node
   says: 'no topology key found for node {node_name}'
   means: 'topology is turned on for the driver, but no node plugin has reported a zone for node {node_name}'
-  cure: 'Check that a node plugin pod runs on {node_name}. Label the node with the keys in topology.domainLabels of the Driver (Rook 1.19 and earlier: CSI_TOPOLOGY_DOMAIN_LABELS), and delete that pod, so that it reports them.'
+  cure: 'Check that a node plugin pod runs on {node_name}. Label the node with the keys in topology.domainLabels of the Driver (Rook 1.19 and earlier: CSI_TOPOLOGY_DOMAIN_LABELS), and delete that pod, so that it reports them. Restart a node plugin only if the node has no ceph-fuse or rbd-nbd mounts.'
+  risky:
+    interrupts: restarting a node plugin hangs the ceph-fuse and rbd-nbd mounts of its node, so drain a node that has any first
+    advice: Then delete its node plugin pod, and uncordon the node.
   look: ['ConfigMap/rook-ceph-operator-config data.CSI_TOPOLOGY_DOMAIN_LABELS']
   run:
   - {changes: 'kubectl label node {node_name} <label>=<value>', if: 'for each label that the driver uses'}
-  - {disrupts: 'kubectl -n {operator_ns} delete pod <node plugin pod>', if: 'then, for its node plugin there'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod <node plugin pod>', if: 'then, for its node plugin there, unless ceph-fuse or rbd-nbd is in use'}
   seen: 'failed to provision volume with StorageClass "rook-ceph-block": error generating accessibility requirements: no topology key found for node worker-1'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/pkg/controller/topology.go
 - id: csi-none-topology-constrained-pools-matched-domainlabel
@@ -299,7 +308,7 @@ messages:
   means: the chart of this version of ceph-csi lets csi-provisioner read nodes only if topology is set, and without that permission it creates no volumes
   cure: 'Upgrade the chart to 3.12.2 or later. Until then allow get, list and watch on nodes and on csinodes (storage.k8s.io) in the ClusterRole of the ServiceAccount in the message, and delete the provisioner pods.'
   run:
-  - {changes: 'kubectl edit clusterrole <role of the service account>', if: 'until the upgrade'}
+  - {changes: 'kubectl edit clusterrole <role of the service account>', if: 'until the upgrade', hazard: loosen-security}
   - {disrupts: 'kubectl -n {operator_ns} delete pod <provisioner pods>', if: 'after that'}
   seen: 'failed to list *v1.Node: nodes is forbidden: User "system:serviceaccount:ceph-csi-rbd:ceph-csi-rbd-provisioner" cannot list resource "nodes" in API group "" at the cluster scope'
   source: https://github.com/ceph/ceph-csi/issues/4800
@@ -356,7 +365,7 @@ messages:
 - id: csi-storageclass-not-found
   says: 'storageClass "{class}" not found'
   means: StorageClass {class} of the PVC does not exist
-  cure: Create StorageClass {class}, or delete the PVC and create it with the name of one that exists.
+  cure: Create StorageClass {class}, or delete the PVC and create it with the name of one that exists. Delete only a PVC that is Pending and was never bound.
   seen: 'storageClass "rook-ceph-block" not found'
   source: https://github.com/kubernetes-sigs/sig-storage-lib-external-provisioner/blob/v13.0.0/controller/controller.go
 - id: csi-stripecount-must-specified-when-stripeunit
@@ -383,12 +392,15 @@ messages:
   says: 'topologyKeys {...} were not found on any nodes'
   lasts: true
   means: 'no node has the topology labels that the CSI driver reports, so no place can be found for the volume'
-  cure: Label the nodes with the topology labels that topology.domainLabels of the Driver (CSI_TOPOLOGY_DOMAIN_LABELS until Rook 1.19) names, then restart the node plugins, which read them only at startup. Or disable topology.
+  cure: Label the nodes with the topology labels that topology.domainLabels of the Driver (CSI_TOPOLOGY_DOMAIN_LABELS until Rook 1.19) names, then restart the node plugins, which read them only at startup. Or disable topology. Check for ceph-fuse and rbd-nbd mounts before you restart or change node plugins.
+  risky:
+    interrupts: restarting a node plugin hangs the ceph-fuse and rbd-nbd mounts of its node, and a change to its settings restarts it on all nodes
+    advice: Where those are in use, first set the update strategy of the node plugins to OnDelete, and drain each node before you delete its plugin pod.
   look: ['ConfigMap/rook-ceph-operator-config data.CSI_TOPOLOGY_DOMAIN_LABELS']
   run:
   - {changes: 'kubectl label node <node> <label>=<value>', if: 'for each node and label'}
   - {disrupts: 'kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin,{operator_ns}.rbd.csi.ceph.com-nodeplugin)''', if: 'then, unless rbd-nbd is in use'}
-  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_TOPOLOGY":"false"}}''', if: 'or without topology, up to Rook 1.19'}
-  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io {operator_ns}.rbd.csi.ceph.com --type merge -p ''{"spec":{"nodePlugin":{"topology":null}}}''', if: 'or without topology, from Rook 1.20'}
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_TOPOLOGY":"false"}}''', if: 'or without topology, up to Rook 1.19, unless ceph-fuse or rbd-nbd is in use'}
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io {operator_ns}.rbd.csi.ceph.com --type merge -p ''{"spec":{"nodePlugin":{"topology":null}}}''', if: 'or without topology, from Rook 1.20', hazard: stop-io}
   seen: 'W1223 10:00:00.000000 1 topology.go:341] topologyKeys [topology.rook-ceph.rbd.csi.ceph.com/zone] were not found on any nodes'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/pkg/controller/topology.go
