@@ -5,9 +5,12 @@ messages:
   releases: 'rook >=1.15.2, rook <1.16.5'
   lasts: true
   means: 'the controller pods of the RBD and the CephFS driver are on the host network, and both want port 9070 for CSI-Addons'
-  cure: 'Switch CSI-Addons off if nothing needs it (CSI_ENABLE_CSIADDONS: "false"), or keep the two pods on different nodes. Rook 1.16.5 and later can give them different ports: CSIADDONS_RBD_PROVISIONER_PORT and CSIADDONS_CEPHFS_PROVISIONER_PORT.'
+  cure: 'Keep the two pods on different nodes. Rook 1.16.5 and later can give them different ports: CSIADDONS_RBD_PROVISIONER_PORT and CSIADDONS_CEPHFS_PROVISIONER_PORT.'
+  risky:
+    interrupts: ceph-fuse and rbd-nbd mounts hang when the node plugin of their node restarts, so stop the pods that use them first
+    advice: 'Or switch CSI-Addons off if nothing needs it (CSI_ENABLE_CSIADDONS: "false"), which restarts the node plugins.'
   run:
-  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_CSIADDONS":"false"}}''', if: 'if nothing needs CSI-Addons'}
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_CSIADDONS":"false"}}''', if: 'if nothing needs CSI-Addons, unless ceph-fuse or rbd-nbd is in use (the node plugins restart)'}
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.16.9', if: 'on Rook 1.16, without Helm'}
   - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSIADDONS_RBD_PROVISIONER_PORT":"9071","CSIADDONS_CEPHFS_PROVISIONER_PORT":"9072"}}''', if: 'from Rook 1.16.5'}
   seen: 'failed to listen on 0.0.0.0:9070: listen tcp 0.0.0.0:9070: bind: address already in use'
@@ -26,7 +29,10 @@ messages:
   releases: 'rook <1.16.0'
   lasts: true
   means: the csi-addons sidecar is newer than this Rook version expects, and its ServiceAccount may only create CSIAddonsNode objects, not {verb} them
-  cure: Upgrade Rook to 1.16 or later, whose roles allow it. Until then remove the sidecar from ROOK_CSIADDONS_IMAGE in the ConfigMap rook-ceph-operator-config (csi.csiAddons.tag in the chart rook-ceph), so that Rook uses the one it ships with. Volumes work throughout.
+  cure: Upgrade Rook to 1.16 or later, whose roles allow it. Volumes work meanwhile.
+  risky:
+    interrupts: ceph-fuse and rbd-nbd mounts hang when the node plugin of their node restarts, so stop the pods that use them first
+    advice: Until then remove the sidecar from ROOK_CSIADDONS_IMAGE in the ConfigMap rook-ceph-operator-config (csi.csiAddons.tag in the chart rook-ceph), so that Rook uses the one it ships with. The node plugins restart.
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSIADDONS_IMAGE']
   run:
   - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSIADDONS_IMAGE":null}}''', if: 'until the upgrade, if the nodes reach quay.io and rbd-nbd is not in use (the node plugins restart)'}
@@ -35,10 +41,13 @@ messages:
 - id: csi-does-not-support-networkfence
   says: 'does not support NetworkFence'
   means: the leader CSI-Addons container does not offer fencing
-  cure: 'Turn on CSI-Addons for the RBD Driver (deployCsiAddons: true) and use the CSI-Addons version that matches your ceph-csi.'
+  cure: 'If no volume is mounted with ceph-fuse or rbd-nbd, turn on CSI-Addons for the RBD Driver (deployCsiAddons: true), in the version that matches your ceph-csi.'
+  risky:
+    interrupts: ceph-fuse and rbd-nbd mounts hang when the node plugin of their node restarts, so stop the pods that use them first
+    advice: Where such volumes are mounted, make the change while their pods are stopped.
   run:
-  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_CSIADDONS":"true"}}''', if: 'up to Rook 1.19'}
-  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io {operator_ns}.rbd.csi.ceph.com --type merge -p ''{"spec":{"deployCsiAddons":true}}''', if: 'from Rook 1.20'}
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_CSIADDONS":"true"}}''', if: 'up to Rook 1.19, unless ceph-fuse or rbd-nbd is in use (the node plugins restart)'}
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io {operator_ns}.rbd.csi.ceph.com --type merge -p ''{"spec":{"deployCsiAddons":true}}''', if: 'from Rook 1.20, unless ceph-fuse or rbd-nbd is in use (the node plugins restart)', hazard: stop-io}
   seen: 'leading CSIAddonsNode "node-1" for driver "rook-ceph.rbd.csi.ceph.com" does not support NetworkFence'
   source: https://github.com/csi-addons/kubernetes-csi-addons/blob/v0.14.0/internal/controller/csiaddons/networkfence_controller.go
 - id: csi-driver-does-not-leader
@@ -50,7 +59,10 @@ messages:
   releases: 'rook <1.20'
   lasts: true
   means: CSI_ENABLE_CSIADDONS is off, so the CSI pods run without the csi-addons container
-  cure: 'Set CSI_ENABLE_CSIADDONS to "true" in ConfigMap rook-ceph-operator-config. The CSI pods then restart with that container.'
+  cure: If no volume is mounted with ceph-fuse or rbd-nbd, set CSI_ENABLE_CSIADDONS to "true" in ConfigMap rook-ceph-operator-config. The CSI pods then restart with that container.
+  risky:
+    interrupts: ceph-fuse and rbd-nbd mounts hang when the node plugin of their node restarts, so stop the pods that use them first
+    advice: Where such volumes are mounted, make the change while their pods are stopped.
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_CSIADDONS":"true"}}''', if: 'unless ceph-fuse or rbd-nbd is in use (the node plugins restart)'}
   fix: ['ConfigMap/rook-ceph-operator-config data.CSI_ENABLE_CSIADDONS = true']
@@ -77,22 +89,28 @@ messages:
   says: 'CSI driver "{driver}" incorrectly identifies itself as "{other}"'
   lasts: true
   means: the csi-addons container is told to watch driver {driver}, and the socket next to it belongs to {other}
-  cure: 'Give both containers of the pod the same driver name, or let the operator regenerate the pod: delete the DaemonSet, which it recreates.'
+  cure: Compare the driver names of both containers of the pod. If no volume is mounted with ceph-fuse or rbd-nbd, give them the same one.
+  risky:
+    interrupts: ceph-fuse and rbd-nbd mounts hang when the node plugin of their node restarts, so stop the pods that use them first
+    advice: 'Or delete the DaemonSet, if an operator created it: it is recreated, and all its pods restart at once.'
   run:
-  - {disrupts: 'kubectl -n {operator_ns} delete daemonset <name>', if: 'if an operator created it (all its pods restart)'}
+  - {disrupts: 'kubectl -n {operator_ns} delete daemonset <name>', if: 'if an operator created it, unless ceph-fuse or rbd-nbd is in use (all its pods restart)', hazard: stop-io}
   seen: 'CSI driver "rbd.csi.ceph.com" incorrectly identifies itself as "rook-ceph.rbd.csi.ceph.com"'
   source: https://github.com/csi-addons/kubernetes-csi-addons/blob/v0.14.0/sidecar/internal/volume-condition/volume/driver.go
 - id: csi-establish-connection-sidecar-tls-first-record
   says: 'Failed to establish connection with sidecar {...}tls: first record does not look like a TLS handshake'
   lasts: true
   means: the CSI-Addons controller uses TLS since version 0.12, and the csi-addons container of the CSI pods is older or runs without it
-  cure: 'Use the same version for both: set the csi-addons image of Rook (ROOK_CSIADDONS_IMAGE, since Rook 1.20 the image set) to that of the controller. Or start the controller with --enable-auth=false.'
+  cure: Use the same version for both. If no volume is mounted with ceph-fuse or rbd-nbd, set the csi-addons image of Rook (ROOK_CSIADDONS_IMAGE, since Rook 1.20 the image set) to that of the controller. Or start the controller with --enable-auth=false.
+  risky:
+    interrupts: ceph-fuse and rbd-nbd mounts hang when the node plugin of their node restarts, so stop the pods that use them first
+    advice: Where such volumes are mounted, make the change while their pods are stopped.
   look:
   - 'ConfigMap/rook-ceph-operator-config data.ROOK_CSIADDONS_IMAGE'
   - 'ConfigMap/rook-csi-operator-image-set-configmap data.addons'
   run:
-  - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSIADDONS_IMAGE":"quay.io/csiaddons/k8s-sidecar:<release>"}}''', if: 'up to Rook 1.19, with the version of the controller'}
-  - {changes: 'kubectl -n {operator_ns} patch configmap rook-csi-operator-image-set-configmap --type merge -p ''{"data":{"addons":"quay.io/csiaddons/k8s-sidecar:<release>"}}''', if: 'from Rook 1.20'}
+  - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSIADDONS_IMAGE":"quay.io/csiaddons/k8s-sidecar:<release>"}}''', if: 'up to Rook 1.19, with the version of the controller, unless ceph-fuse or rbd-nbd is in use (the node plugins restart)'}
+  - {changes: 'kubectl -n {operator_ns} patch configmap rook-csi-operator-image-set-configmap --type merge -p ''{"data":{"addons":"quay.io/csiaddons/k8s-sidecar:<release>"}}''', if: 'from Rook 1.20, unless ceph-fuse or rbd-nbd is in use (the node plugins restart)'}
   seen: 'ERROR Failed to establish connection with sidecar {"error": "rpc error: code = Unavailable desc = connection error: desc = transport: authentication handshake failed: tls: first record does not look like a TLS handshake"}'
   source: https://github.com/csi-addons/kubernetes-csi-addons/issues/750
 - id: csi-establish-connection-sidecar-too-many-colons-address
@@ -147,10 +165,13 @@ messages:
   lasts: true
   means: the CSI-Addons controller has no connection to any csi-addons container of {driver}
   cure: 'Check whether the driver has such containers (deployCsiAddons: true in the Driver; Rook 1.19 and earlier: CSI_ENABLE_CSIADDONS: "true") and what status.message of their CSIAddonsNodes says. If all are Connected, restart the CSI-Addons controller.'
+  risky:
+    interrupts: ceph-fuse and rbd-nbd mounts hang when the node plugin of their node restarts, so stop the pods that use them first
+    advice: Switching the containers on restarts the node plugins. Where such volumes are mounted, do it while their pods are stopped.
   look: ['Driver/{driver} spec.deployCsiAddons']
   run:
-  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_CSIADDONS":"true"}}''', if: 'if the driver has no such containers, up to Rook 1.19'}
-  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io {driver} --type merge -p ''{"spec":{"deployCsiAddons":true}}''', if: 'the same from Rook 1.20'}
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_CSIADDONS":"true"}}''', if: 'if the driver has no such containers, up to Rook 1.19, unless ceph-fuse or rbd-nbd is in use (the node plugins restart)'}
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io {driver} --type merge -p ''{"spec":{"deployCsiAddons":true}}''', if: 'the same from Rook 1.20', hazard: stop-io}
   - {disrupts: 'kubectl -n csi-addons-system rollout restart deployment csi-addons-controller-manager', if: 'if all CSIAddonsNodes are Connected'}
   seen: 'failed to find the namespace where driver "rook-ceph.rbd.csi.ceph.com" is running'
   source: https://github.com/csi-addons/kubernetes-csi-addons/blob/v0.14.0/internal/connection/connection_pool.go
@@ -169,11 +190,14 @@ messages:
   releases: 'ceph-csi <3.15.0'
   lasts: true
   means: 'the ceph-csi image is older than the CSI operator that starts it: this flag came with ceph-csi 3.15'
-  cure: Remove your own ceph-csi image from the image set that spec.imageSet of the Driver or the OperatorConfig names, so that the operator uses the one for its version; or put ceph-csi 3.15 or later there.
+  cure: If no volume is mounted with ceph-fuse or rbd-nbd, remove your own ceph-csi image from the image set that spec.imageSet of the Driver or the OperatorConfig names, so that the operator uses the one for its version; or put ceph-csi 3.15 or later there.
+  risky:
+    interrupts: ceph-fuse and rbd-nbd mounts hang when the node plugin of their node restarts, so stop the pods that use them first
+    advice: Where such volumes are mounted, make the change while their pods are stopped.
   look: ['ConfigMap/rook-csi-operator-image-set-configmap data.plugin']
   run:
-  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_CEPH_IMAGE":null}}''', if: 'up to Rook 1.19, which writes the image set'}
-  - {changes: 'kubectl -n {operator_ns} patch configmap <name> --type merge -p ''{"data":{"plugin":null}}''', if: 'otherwise, for the ConfigMap in imageSet'}
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_CEPH_IMAGE":null}}''', if: 'up to Rook 1.19, which writes the image set, unless ceph-fuse or rbd-nbd is in use (the node plugins restart)'}
+  - {changes: 'kubectl -n {operator_ns} patch configmap <name> --type merge -p ''{"data":{"plugin":null}}''', if: 'otherwise, for the ConfigMap in imageSet, unless ceph-fuse or rbd-nbd is in use (the node plugins restart)'}
   seen: 'flag provided but not defined: -enable-fencing'
   source: https://github.com/ceph/ceph-csi-operator/blob/v1.0.1/internal/utils/csi.go
 - id: csi-lease-driver-does-not-leader
@@ -181,11 +205,14 @@ messages:
   - 'lease "{lease}" for driver "{driver}" does not have a leader'
   - 'no leader for the ControllerService of driver "{driver}"'
   means: no CSI-Addons container in the controller pods of {driver} is the leader
-  cure: 'Set deployCsiAddons: true in the Driver resource (Rook 1.19 and earlier: CSI_ENABLE_CSIADDONS: "true"), so that the controller pods of {driver} run the csi-addons container.'
+  cure: 'If no volume is mounted with ceph-fuse or rbd-nbd, set deployCsiAddons: true in the Driver resource (Rook 1.19 and earlier: CSI_ENABLE_CSIADDONS: "true"), so that the controller pods of {driver} run the csi-addons container.'
+  risky:
+    interrupts: ceph-fuse and rbd-nbd mounts hang when the node plugin of their node restarts, so stop the pods that use them first
+    advice: Where such volumes are mounted, make the change while their pods are stopped.
   look: ['Pods {operator_ns} app={driver}-ctrlplugin']
   run:
-  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_CSIADDONS":"true"}}''', if: 'up to Rook 1.19'}
-  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io {driver} --type merge -p ''{"spec":{"deployCsiAddons":true}}''', if: 'from Rook 1.20'}
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_CSIADDONS":"true"}}''', if: 'up to Rook 1.19, unless ceph-fuse or rbd-nbd is in use (the node plugins restart)'}
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io {driver} --type merge -p ''{"spec":{"deployCsiAddons":true}}''', if: 'from Rook 1.20, unless ceph-fuse or rbd-nbd is in use (the node plugins restart)', hazard: stop-io}
   seen:
   - 'lease "rook-ceph-rbd-csi-ceph-com-csi-addons" for driver "rook-ceph.rbd.csi.ceph.com" does not have a leader'
   - 'no leader for the ControllerService of driver "rook-ceph.rbd.csi.ceph.com"'
@@ -232,11 +259,14 @@ messages:
   says: 'no connections for driver: {driver}'
   lasts: true
   means: 'the CSI-Addons controller has no connection to a csi-addons container of {driver}'
-  cure: 'Set deployCsiAddons: true in the Driver resource (Rook 1.19 and earlier: CSI_ENABLE_CSIADDONS: "true"). If the containers run, the CSIAddonsNodes must say Connected; if not, let the controller reach port 9070 of the CSI pods.'
+  cure: 'If no volume is mounted with ceph-fuse or rbd-nbd, set deployCsiAddons: true in the Driver resource (Rook 1.19 and earlier: CSI_ENABLE_CSIADDONS: "true"). If the containers run, the CSIAddonsNodes must say Connected; if not, let the controller reach port 9070 of the CSI pods.'
+  risky:
+    interrupts: ceph-fuse and rbd-nbd mounts hang when the node plugin of their node restarts, so stop the pods that use them first
+    advice: Where such volumes are mounted, make the change while their pods are stopped.
   look: ['Pods {operator_ns} app={driver}-ctrlplugin']
   run:
-  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_CSIADDONS":"true"}}''', if: 'up to Rook 1.19'}
-  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io {driver} --type merge -p ''{"spec":{"deployCsiAddons":true}}''', if: 'from Rook 1.20'}
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_CSIADDONS":"true"}}''', if: 'up to Rook 1.19, unless ceph-fuse or rbd-nbd is in use (the node plugins restart)'}
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io {driver} --type merge -p ''{"spec":{"deployCsiAddons":true}}''', if: 'from Rook 1.20, unless ceph-fuse or rbd-nbd is in use (the node plugins restart)', hazard: stop-io}
   seen: '"error": "no connections for driver: rook-ceph.rbd.csi.ceph.com"'
   source: 'https://github.com/csi-addons/kubernetes-csi-addons/issues/380'
 - id: csi-no-leader-found-driver
@@ -250,12 +280,15 @@ messages:
 - id: csi-no-matches-csiaddons-openshift
   says: no matches for csiaddons.openshift.io/
   means: the CSI drivers run with the csi-addons container, but the CRDs of CSI-Addons are not installed
-  cure: 'Set deployCsiAddons: false in the Driver resources (Rook 1.19 and earlier: CSI_ENABLE_CSIADDONS: "false" in ConfigMap rook-ceph-operator-config). If you want fencing or mirroring, install the CRDs and the controller of kubernetes-csi-addons instead. Volumes work meanwhile.'
+  cure: 'If no volume is mounted with ceph-fuse or rbd-nbd, set deployCsiAddons: false in the Driver resources (Rook 1.19 and earlier: CSI_ENABLE_CSIADDONS: "false" in ConfigMap rook-ceph-operator-config). If you want fencing or mirroring, install the CRDs and the controller of kubernetes-csi-addons instead. Volumes work meanwhile.'
+  risky:
+    interrupts: ceph-fuse and rbd-nbd mounts hang when the node plugin of their node restarts, so stop the pods that use them first
+    advice: Where such volumes are mounted, make the change while their pods are stopped.
   look: ['ConfigMap/rook-ceph-operator-config data.CSI_ENABLE_CSIADDONS']
   run:
-  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_CSIADDONS":"false"}}''', if: 'up to Rook 1.19'}
-  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"deployCsiAddons":false}}''', if: 'from Rook 1.20, for each Driver'}
-  - {disrupts: 'kubectl -n {operator_ns} patch operatorconfigs.csi.ceph.io ceph-csi-operator-config --type merge -p ''{"spec":{"driverSpecDefaults":{"deployCsiAddons":false}}}''', if: 'and if the OperatorConfig switches it on'}
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_CSIADDONS":"false"}}''', if: 'up to Rook 1.19, unless ceph-fuse or rbd-nbd is in use (the node plugins restart)'}
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"deployCsiAddons":false}}''', if: 'from Rook 1.20, for each Driver, unless ceph-fuse or rbd-nbd is in use (the node plugins restart)', hazard: stop-io}
+  - {disrupts: 'kubectl -n {operator_ns} patch operatorconfigs.csi.ceph.io ceph-csi-operator-config --type merge -p ''{"spec":{"driverSpecDefaults":{"deployCsiAddons":false}}}''', if: 'and if the OperatorConfig switches it on', hazard: stop-io}
   seen: 'failed to create/update csiaddonsnode object: unable to retrieve the complete list of server APIs: csiaddons.openshift.io/v1alpha1: no matches for csiaddons.openshift.io/v1alpha1, Resource='
   source: https://github.com/rook/rook/issues/17662
 - id: csi-no-matches-csiaddons-openshift-v1alpha1
@@ -264,7 +297,10 @@ messages:
   releases: 'rook <1.20'
   lasts: true
   means: the CSI drivers run with the csi-addons container, but the CRDs of CSI-Addons are not installed
-  cure: 'Set CSI_ENABLE_CSIADDONS to "false" in ConfigMap rook-ceph-operator-config; it can be switched on again when these CRDs are installed. Volumes work meanwhile.'
+  cure: If no volume is mounted with ceph-fuse or rbd-nbd, set CSI_ENABLE_CSIADDONS to "false" in ConfigMap rook-ceph-operator-config; it can be switched on again when these CRDs are installed. Volumes work meanwhile.
+  risky:
+    interrupts: ceph-fuse and rbd-nbd mounts hang when the node plugin of their node restarts, so stop the pods that use them first
+    advice: Where such volumes are mounted, make the change while their pods are stopped.
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_CSIADDONS":"false"}}''', if: 'unless ceph-fuse or rbd-nbd is in use (the node plugins restart)'}
   fix: ['ConfigMap/rook-ceph-operator-config data.CSI_ENABLE_CSIADDONS = false']
@@ -284,14 +320,14 @@ messages:
   says: 'ode Client not found for "{node_name}" nodeID'
   lasts: true
   means: 'the CSI-Addons controller has no connection to the csi-addons container on node {node_name}'
-  cure: Give controller and containers the same CSI-Addons version, and check whether each node plugin pod has a CSIAddonsNode. Where no ceph-fuse or rbd-nbd mounts are in use, restart a pod that has none, or switch csi-addons on for the driver if no pod has one.
+  cure: Check whether controller and containers have the same CSI-Addons version, and whether each node plugin pod has a CSIAddonsNode.
   risky:
-    interrupts: restarting a node plugin hangs the ceph-fuse and rbd-nbd mounts of its node, and a change to its settings restarts it on all nodes
-    advice: Where those are in use, first set the update strategy of the node plugins to OnDelete, and drain each node before you delete its plugin pod.
+    interrupts: ceph-fuse and rbd-nbd mounts hang when the node plugin of their node restarts, so stop the pods that use them first
+    advice: Give them the same version. If one CSIAddonsNode is missing, restart that pod; if none exist, switch csi-addons on for the driver.
   run:
-  - {disrupts: 'kubectl -n {operator_ns} delete pod <pod with csi-addons on that node>', if: 'if only this node has no CSIAddonsNode, unless ceph-fuse or rbd-nbd is in use', hazard: stop-io}
-  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_CSIADDONS":"true"}}''', if: 'if none has one, up to Rook 1.19, unless ceph-fuse or rbd-nbd is in use'}
-  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"deployCsiAddons":true}}''', if: 'if none has one, from Rook 1.20', hazard: stop-io}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod <pod with csi-addons on that node>', if: 'if only this node has no CSIAddonsNode, unless ceph-fuse or rbd-nbd is in use there', hazard: stop-io}
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_CSIADDONS":"true"}}''', if: 'if none has one, up to Rook 1.19, unless ceph-fuse or rbd-nbd is in use (the node plugins restart)'}
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"deployCsiAddons":true}}''', if: 'if none has one, from Rook 1.20, unless ceph-fuse or rbd-nbd is in use (the node plugins restart)', hazard: stop-io}
   seen: 'Failed to make node request: node Client not found for "worker-1" nodeID'
   source: https://github.com/rook/rook/issues/14094
 - id: csi-panic-runtime-error-index-out-range-1
@@ -314,34 +350,43 @@ messages:
 - id: csi-rbd-map-108-cannot-send-after-transport
   says: 'rbd: map failed: (108) Cannot send after transport endpoint shutdown'
   means: Ceph has blocked the address of this node (blocklist), after a fence or a broken lock
-  cure: If the node is healthy and rebooted since the fence, delete its NetworkFence or remove the out-of-service taint, then remove its address with "ceph osd blocklist rm". Reboot the node first if it still has images mapped from before.
+  cure: Check why the node was fenced, and that it is healthy. Drain and reboot it, unless it was rebooted since the fence.
+  risky:
+    loses: a node that still has its old mounts corrupts volumes that are used elsewhere by now, so reboot it first
+    advice: Then remove the out-of-service taint or delete its NetworkFence, and remove its address with "ceph osd blocklist rm".
   look: ['Node spec.taints.*.key']
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist ls'}
-  - {changes: 'kubectl taint nodes {node} node.kubernetes.io/out-of-service-', if: 'if the node is healthy and was rebooted since the fence'}
-  - {changes: 'kubectl delete networkfences.csiaddons.openshift.io <name>', if: 'then, if it has a NetworkFence'}
+  - {changes: 'kubectl taint nodes {node} node.kubernetes.io/out-of-service-', if: 'if the node is healthy and was rebooted since the fence', hazard: unfence}
+  - {changes: 'kubectl delete networkfences.csiaddons.openshift.io <name>', if: 'then, if it has a NetworkFence', hazard: unfence}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist rm <address>', if: 'then, if its address is still listed'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist range rm <cidr>', if: 'or if it is listed as a range'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist range rm <cidr>', if: 'or if it is listed as a range', hazard: unfence}
   seen: 'rbd: sysfs write failed rbd: map failed: (108) Cannot send after transport endpoint shutdown'
   source: https://github.com/red-hat-storage/ocs-ci/issues/13690
 - id: csi-rbd-support-module-not-ready
   says: 'rbd_support module is not ready'
   means: the module rbd_support of the mgr does not work, usually because Ceph blocks the address of the mgr since a NetworkFence
-  cure: Fail over to another mgr with "ceph mgr fail". If it comes back, check whether the address of its node is still blocked; unblock it only when the fenced node is back and was rebooted.
+  cure: Fail over to another mgr with "ceph mgr fail". If it comes back, check whether the address of its node is still blocked.
+  risky:
+    loses: a node that still has its old mounts corrupts volumes that are used elsewhere by now, so reboot it first
+    advice: Unblock it only when the fenced node is back and was rebooted.
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mgr fail'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist ls'}
-  - {changes: 'kubectl patch networkfences.csiaddons.openshift.io <name> --type merge -p ''{"spec":{"fenceState":"Unfenced"}}''', if: 'if its node is still blocked, and is back and was rebooted'}
+  - {changes: 'kubectl patch networkfences.csiaddons.openshift.io <name> --type merge -p ''{"spec":{"fenceState":"Unfenced"}}''', if: 'if its node is still blocked, and is back and was rebooted', hazard: unfence}
   seen: 'rpc error: code = Unknown desc = rados: ret=-11, Resource temporarily unavailable: "rbd_support module is not ready, try again"'
   source: https://github.com/ceph/ceph-csi/issues/6142
 - id: csi-ret-108-cannot-send-after-transport-endpoint
   says: 'ret=-108, Cannot send after transport endpoint shutdown'
   restart_cures: true
   means: Ceph has blocked the address of this CSI pod (blocklist), usually after a NetworkFence for its node
-  cure: 'Check whether its address is on the blocklist. Remove a fence only when the node is healthy and was rebooted since. Then restart the controller pods of the driver: they keep the broken connection.'
+  cure: 'Check whether its address is on the blocklist. Once it is not, restart the controller pods of the driver: they keep the broken connection.'
+  risky:
+    loses: a node that still has its old mounts corrupts volumes that are used elsewhere by now, so reboot it first
+    advice: Remove a fence only when the node is healthy and was rebooted since.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist ls'}
-  - {changes: 'kubectl patch networkfences.csiaddons.openshift.io <name> --type merge -p ''{"spec":{"fenceState":"Unfenced"}}''', if: 'if the node is healthy and was rebooted since the fence'}
+  - {changes: 'kubectl patch networkfences.csiaddons.openshift.io <name> --type merge -p ''{"spec":{"fenceState":"Unfenced"}}''', if: 'if the node is healthy and was rebooted since the fence', hazard: unfence}
   - {disrupts: 'kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin-provisioner,{operator_ns}.rbd.csi.ceph.com-ctrlplugin,csi-cephfsplugin-provisioner,{operator_ns}.cephfs.csi.ceph.com-ctrlplugin)''', if: 'after that'}
   seen: 'rpc error: code = Internal desc = failed to create rbd image: rbd: ret=-108, Cannot send after transport endpoint shutdown'
   source: 'https://github.com/ceph/ceph-csi/issues/6142'
@@ -359,11 +404,14 @@ messages:
   releases: 'csi-addons =0.6.0'
   lasts: true
   means: the webhook of CSI-Addons 0.6.0 rejects every change to a NetworkFence that leaves its parameters alone, so the node cannot be let in again
-  cure: 'Upgrade the CSI-Addons controller to 0.7 or later. Until then start it with --enable-admission-webhooks=false and delete its ValidatingWebhookConfiguration; then set fenceState to Unfenced.'
+  cure: Upgrade the CSI-Addons controller to 0.7 or later. Until then start it with --enable-admission-webhooks=false and delete its ValidatingWebhookConfiguration.
+  risky:
+    loses: a node that still has its old mounts corrupts volumes that are used elsewhere by now, so reboot it first
+    advice: Then set fenceState to Unfenced.
   run:
-  - {disrupts: 'kubectl -n csi-addons-system edit deployment csi-addons-controller-manager', if: 'until the upgrade, to add --enable-admission-webhooks=false'}
-  - {changes: 'kubectl delete validatingwebhookconfiguration <name>', if: 'then, for that of CSI-Addons'}
-  - {changes: 'kubectl patch networkfences.csiaddons.openshift.io {object} --type merge -p ''{"spec":{"fenceState":"Unfenced"}}''', if: 'then, if the node is healthy and was rebooted since the fence'}
+  - {disrupts: 'kubectl -n csi-addons-system edit deployment csi-addons-controller-manager', if: 'until the upgrade, to add --enable-admission-webhooks=false', hazard: loosen-security}
+  - {changes: 'kubectl delete validatingwebhookconfiguration <name>', if: 'then, for that of CSI-Addons', hazard: loosen-security}
+  - {changes: 'kubectl patch networkfences.csiaddons.openshift.io {object} --type merge -p ''{"spec":{"fenceState":"Unfenced"}}''', if: 'then, if the node is healthy and was rebooted since the fence', hazard: unfence}
   seen: 'NetworkFence.csiaddons.openshift.io "worker-1" is invalid: spec.parameters: Invalid value: map[string]string{"clusterID":"rook-ceph"}: parameters cannot be changed'
   source: https://github.com/csi-addons/kubernetes-csi-addons/commit/5da0cb80
 - id: csi-time-limit-reached

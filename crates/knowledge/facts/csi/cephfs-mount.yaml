@@ -21,7 +21,10 @@ messages:
   says: 'ceph mount failed with (2) No such file or directory'
   lasts: true
   means: the directory that the volume names does not exist in this CephFS filesystem
-  cure: Compare rootPath of the PersistentVolume with what "ceph fs subvolume getpath" prints or with the directories of the file system, and correct it in a new PersistentVolume; or create the directory, if the volume is new.
+  cure: Compare rootPath of the PersistentVolume with what "ceph fs subvolume getpath" prints or with the directories of the file system. Create the directory, if the volume is new.
+  risky:
+    loses: deleting a PVC or PersistentVolume can delete its data, so set persistentVolumeReclaimPolicy to Retain and save the manifests first
+    advice: If rootPath is wrong, recreate the PersistentVolume with the right one.
   look: ['PersistentVolume/{pv} spec.csi.volumeAttributes.rootPath']
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs subvolume getpath {filesystem} <subvolume> --group_name <group>', if: 'for the real path'}
@@ -35,7 +38,7 @@ messages:
   look: ['PersistentVolume/{pv} spec.csi.volumeAttributes.rootPath']
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<user>', if: 'for the caps of the user'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs authorize {filesystem} client.<user> <path> rw', if: 'if it shall have this path'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs authorize {filesystem} client.<user> <path> rw', if: 'if it shall have this path', hazard: loosen-security}
   seen: 'ceph-fuse[5668]: ceph mount failed with (1) Operation not permitted'
   source: https://docs.ceph.com/en/latest/cephfs/client-auth/
 - id: csi-ceph-mount-failed-110-connection-timed-out
@@ -44,7 +47,7 @@ messages:
   cure: Check in "ceph status" whether an MDS is active; if so, open ports 3300, 6789 and 6800-7568 from this node to the storage nodes.
   look: ['Pods {ns} app=rook-ceph-mds']
   run:
-  - {changes: 'firewall-cmd --permanent --add-service=ceph-mon --add-service=ceph && firewall-cmd --reload', on: 'each host of Ceph, if it is on the host network', if: 'if an MDS is active and firewalld closes the ports'}
+  - {changes: 'firewall-cmd --permanent --add-service=ceph-mon --add-service=ceph && firewall-cmd --reload', on: 'each host of Ceph, if it is on the host network', if: 'if an MDS is active and firewalld closes the ports', hazard: loosen-security}
   seen: 'ceph-fuse[1234]: ceph mount failed with (110) Connection timed out'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/ceph_fuse.cc
 - id: csi-cephfs-csi-ceph-not-found-list-registered
@@ -143,11 +146,14 @@ messages:
   says: 'kubernetes.io~csi/{volume}/mount: file exists'
   lasts: true
   means: 'the mount of {volume} on this node is dead: its ceph-fuse process exited, usually because the node plugin pod was restarted'
-  cure: 'Delete the application pods that use the volume on this node; they mount it again. Use the kernel client to avoid it: cephFsClientType kernel (Rook 1.19 and earlier: CSI_FORCE_CEPHFS_KERNEL_CLIENT "true").'
+  cure: Delete the application pods that use the volume on this node; they mount it again.
+  risky:
+    interrupts: ceph-fuse and rbd-nbd mounts hang when the node plugin of their node restarts, so stop the pods that use them first
+    advice: 'To avoid it in future, use the kernel client, if all nodes have it: cephFsClientType kernel (Rook 1.19 and earlier: CSI_FORCE_CEPHFS_KERNEL_CLIENT "true"). The node plugins restart.'
   run:
   - {disrupts: 'kubectl -n {claim_ns} delete pod <pod>', if: 'for each pod on {node} that uses the volume'}
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_FORCE_CEPHFS_KERNEL_CLIENT":"true"}}''', if: 'to avoid it, up to Rook 1.19 (the node plugins restart, which kills other ceph-fuse mounts)'}
-  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io {operator_ns}.cephfs.csi.ceph.com --type merge -p ''{"spec":{"cephFsClientType":"kernel"}}''', if: 'the same from Rook 1.20'}
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io {operator_ns}.cephfs.csi.ceph.com --type merge -p ''{"spec":{"cephFsClientType":"kernel"}}''', if: 'the same from Rook 1.20', hazard: stop-io}
   seen: 'error while creating mount source path ''/var/lib/kubelet/pods/1/volumes/kubernetes.io~csi/pvc-1/mount'': mkdir /var/lib/kubelet/pods/1/volumes/kubernetes.io~csi/pvc-1/mount: file exists'
   source: 'https://github.com/ceph/ceph-csi/pull/2634'
 - id: csi-missing-required-field-fsname
@@ -155,7 +161,10 @@ messages:
   releases: 'ceph-csi <3.10.2'
   lasts: true
   means: this ceph-csi version requires fsName even in a CephFS volume that was created by hand, though the mount does not need it
-  cure: 'Before you delete a PersistentVolume, set its persistentVolumeReclaimPolicy to Retain. Recreate the PersistentVolume with fsName, the name of the filesystem, in spec.csi.volumeAttributes and with persistentVolumeReclaimPolicy: Retain; the directory in Ceph is not touched. Or upgrade ceph-csi to 3.10.2 or later (Rook 1.13.5).'
+  cure: Upgrade ceph-csi to 3.10.2 or later (Rook 1.13.5), which does not need it.
+  risky:
+    loses: deleting a PVC or PersistentVolume can delete its data, so set persistentVolumeReclaimPolicy to Retain and save the manifests first
+    advice: 'Or recreate the PersistentVolume with fsName, the name of the filesystem, in spec.csi.volumeAttributes and with persistentVolumeReclaimPolicy: Retain; the directory in Ceph is not touched.'
   run:
   - {changes: 'kubectl patch pv {pv} --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'''}
   - {reads: 'kubectl get pv {pv} -o yaml > {pv}.yaml'}
@@ -164,13 +173,16 @@ messages:
 - id: csi-module-ceph-not-found-directory
   says: 'Module ceph not found in directory'
   means: the kernel of the node has no ceph module, so CephFS cannot be mounted by the kernel
-  cure: 'Install the package with the extra modules of your kernel (linux-modules-extra on Ubuntu), or another kernel; then restart the node plugin pod. Until then set cephFsClientType of the CephFS Driver to autodetect (Rook 1.19 and earlier: CSI_FORCE_CEPHFS_KERNEL_CLIENT "false"). On NixOS and in k3d the modules are elsewhere: mount their directory into the plugin as volume lib-modules (NixOS: /run/current-system/kernel-modules/lib/modules, and /nix).'
+  cure: Install the package with the extra modules of your kernel (linux-modules-extra on Ubuntu), or another kernel; then restart the node plugin pod, unless ceph-fuse is in use on that node. On NixOS and in k3d the modules are elsewhere, and the plugin needs their directory.
+  risky:
+    interrupts: ceph-fuse and rbd-nbd mounts hang when the node plugin of their node restarts, so stop the pods that use them first
+    advice: 'Mount that directory into the plugin as volume lib-modules (NixOS: /run/current-system/kernel-modules/lib/modules, and /nix). Or, until the module is there, set cephFsClientType of the CephFS Driver to autodetect (Rook 1.19 and earlier: CSI_FORCE_CEPHFS_KERNEL_CLIENT "false"). Both restart all CephFS node plugins.'
   look: ['Node status.nodeInfo.kernelVersion', 'Node status.nodeInfo.osImage']
   run:
   - {changes: 'apt-get install linux-modules-extra-$(uname -r)', on: '{node}', if: 'on Ubuntu'}
-  - {disrupts: 'kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-cephfsplugin,{operator_ns}.cephfs.csi.ceph.com-nodeplugin)''', if: 'after that'}
-  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_FORCE_CEPHFS_KERNEL_CLIENT":"false"}}''', if: 'until the module is there, up to Rook 1.19'}
-  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io {operator_ns}.cephfs.csi.ceph.com --type merge -p ''{"spec":{"cephFsClientType":"autodetect"}}''', if: 'until the module is there, from Rook 1.20'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-cephfsplugin,{operator_ns}.cephfs.csi.ceph.com-nodeplugin)''', if: 'after that, unless ceph-fuse is in use on that node'}
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_FORCE_CEPHFS_KERNEL_CLIENT":"false"}}''', if: 'until the module is there, up to Rook 1.19, unless ceph-fuse is in use (the node plugins restart)'}
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io {operator_ns}.cephfs.csi.ceph.com --type merge -p ''{"spec":{"cephFsClientType":"autodetect"}}''', if: 'until the module is there, from Rook 1.20, unless ceph-fuse is in use (the node plugins restart)', hazard: stop-io}
   seen: 'modprobe: FATAL: Module ceph not found in directory /lib/modules/5.15.0-1060-kvm'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/cephfs/mounter/kernel.go
 - id: csi-module-ceph-not-found-directory-rook-1-18
@@ -179,10 +191,13 @@ messages:
   releases: 'rook >=1.18.0, rook <1.18.3'
   lasts: true
   means: Rook 1.18.0 to 1.18.2 ignores CSI_CEPHFS_PLUGIN_VOLUME, through which the plugin finds the kernel modules of NixOS
-  cure: 'Upgrade Rook to 1.18.3 or later. Until then set ROOK_USE_CSI_OPERATOR: "false" in the ConfigMap rook-ceph-operator-config.'
+  cure: Upgrade Rook to 1.18.3 or later.
+  risky:
+    interrupts: ceph-fuse and rbd-nbd mounts hang when the node plugin of their node restarts, so stop the pods that use them first
+    advice: 'Until then set ROOK_USE_CSI_OPERATOR: "false" in the ConfigMap rook-ceph-operator-config, which replaces all CSI pods.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.18.11', if: 'on Rook 1.18, without Helm'}
-  - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_USE_CSI_OPERATOR":"false"}}''', if: 'or until the upgrade (all CSI pods are replaced)'}
+  - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_USE_CSI_OPERATOR":"false"}}''', if: 'or until the upgrade, unless ceph-fuse or rbd-nbd is in use (all CSI pods are replaced)'}
   seen: 'modprobe: FATAL: Module ceph not found in directory /lib/modules/6.12.40'
   source: https://github.com/rook/rook/issues/16370
 - id: csi-mon-addr-3300
@@ -291,7 +306,7 @@ messages:
   cure: 'Open ports 3300, 6789 and 6800-7568 from this node to monitors, MDS and OSDs, and check whether they are running. If the message has port 3300 without ms_mode, set spec.csi.cephfs.kernelMountOptions: ms_mode=prefer-crc.'
   look: ['Pods {ns} app=rook-ceph-mds', 'CephCluster spec.csi.cephfs.kernelMountOptions']
   run:
-  - {changes: 'firewall-cmd --permanent --add-service=ceph-mon --add-service=ceph && firewall-cmd --reload', on: 'each host of Ceph, if it is on the host network', if: 'if firewalld closes them'}
+  - {changes: 'firewall-cmd --permanent --add-service=ceph-mon --add-service=ceph && firewall-cmd --reload', on: 'each host of Ceph, if it is on the host network', if: 'if firewalld closes them', hazard: loosen-security}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"csi":{"cephfs":{"kernelMountOptions":"ms_mode=prefer-crc"}}}}''', if: 'if the message has port 3300 without ms_mode, and no other options are set'}
   seen: 'mount error 110 = Connection timed out'
   source: https://github.com/rook/rook/issues/11521
@@ -311,7 +326,7 @@ messages:
 - id: csi-mount-error-13-permission-denied
   says: 'mount error 13 = Permission denied'
   means: 'Ceph rejects the CephFS user of the node plugin: wrong key, or no caps on this path or file system'
-  cure: Restart rook-ceph-operator, which repairs its own CSI users. Give a user of your own (name= in the message) mds "allow rw", osd "allow rw tag cephfs *=*" and mon "allow r". After a restore or an import put its key into the secret again.
+  cure: Restart rook-ceph-operator, which repairs its own CSI users. Give a user of your own (name= in the message) mds "allow rw", osd "allow rw tag cephfs *=*" and mon "allow r", and repeat the caps that it has, as ceph auth caps replaces all. After a restore or an import put its key into the secret again.
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if the user is one of Rook''s'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<user>', if: 'for the key and the caps of a user of your own'}
@@ -325,7 +340,7 @@ messages:
   cure: 'Bring the rook-ceph-mds pods back to Ready, so that "ceph fs status" shows an active MDS. If it does, open the ports 6800-7568 from this node to the MDS.'
   look: ['Pods {ns} app=rook-ceph-mds']
   run:
-  - {changes: 'firewall-cmd --permanent --add-service=ceph && firewall-cmd --reload', on: 'each host of an MDS, if it is on the host network', if: 'if an MDS is active and firewalld closes its ports'}
+  - {changes: 'firewall-cmd --permanent --add-service=ceph && firewall-cmd --reload', on: 'each host of an MDS, if it is on the host network', if: 'if an MDS is active and firewalld closes its ports', hazard: loosen-security}
   seen: 'mount error 5 = Input/output error'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/cephfs/troubleshooting.rst
 - id: csi-mount-error-no-mds
@@ -352,11 +367,14 @@ messages:
   if: ['Ceph health.status = HEALTH_OK', 'Object spec.nodeName']
   lasts: true
   means: 'the first attempt to mount this volume on the node never finished, though Ceph is healthy: usually it hangs in the kernel of the node'
-  cure: 'Delete the pod of the driver''s node plugin on this node, which drops the old request. If the next mount hangs as well, while other nodes mount volumes, drain and reboot the node: only that ends a mount that hangs in the kernel. Until then let the pod run on another node.'
+  cure: 'If no volume on this node is mounted with ceph-fuse or rbd-nbd, delete the pod of the driver''s node plugin there, which drops the old request. If the next mount hangs as well, while other nodes mount volumes, drain and reboot the node: only that ends a mount that hangs in the kernel. Until then let the pod run on another node.'
+  risky:
+    interrupts: ceph-fuse and rbd-nbd mounts hang when the node plugin of their node restarts, so stop the pods that use them first
+    advice: Where such volumes are mounted, make the change while their pods are stopped.
   run:
   - {disrupts: 'kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-rbdplugin,{operator_ns}.rbd.csi.ceph.com-nodeplugin)''', if: 'for RBD, unless rbd-nbd is in use'}
   - {disrupts: 'kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-cephfsplugin,{operator_ns}.cephfs.csi.ceph.com-nodeplugin)''', if: 'for CephFS, unless ceph-fuse is in use'}
-  - {disrupts: 'kubectl drain {node} --ignore-daemonsets --delete-emptydir-data', if: 'if the next mount hangs as well, before the reboot (emptyDir data is lost)'}
+  - {destroys: 'kubectl drain {node} --ignore-daemonsets --delete-emptydir-data', if: 'if the next mount hangs as well, before the reboot (emptyDir data is lost)'}
   - {changes: 'kubectl uncordon {node}', if: 'after the reboot'}
   seen: 'MountVolume.MountDevice failed for volume "pvc-1" : rpc error: code = Aborted desc = an operation with the given Volume ID 0001-0009-rook-ceph-0000000000000001-11111111 already exists'
   source: https://github.com/rook/rook/issues/15226
@@ -373,18 +391,21 @@ messages:
   says: 'transport endpoint is not connected'
   unless: 'RGWWatcher'
   means: the ceph-fuse process of the volume died, usually because the node plugin pod was restarted
-  cure: 'Delete the application pods that use the volume on this node; they mount it again. Use the kernel client to avoid it: cephFsClientType kernel (Rook 1.19 and earlier: CSI_FORCE_CEPHFS_KERNEL_CLIENT "true").'
+  cure: Delete the application pods that use the volume on this node; they mount it again.
+  risky:
+    interrupts: ceph-fuse and rbd-nbd mounts hang when the node plugin of their node restarts, so stop the pods that use them first
+    advice: 'To avoid it in future, use the kernel client, if all nodes have it: cephFsClientType kernel (Rook 1.19 and earlier: CSI_FORCE_CEPHFS_KERNEL_CLIENT "true"). The node plugins restart.'
   run:
   - {disrupts: 'kubectl -n {claim_ns} delete pod <pod>', if: 'for each pod on {node} that uses the volume'}
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_FORCE_CEPHFS_KERNEL_CLIENT":"true"}}''', if: 'to avoid it, up to Rook 1.19 (the node plugins restart, which kills other ceph-fuse mounts)'}
-  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io {operator_ns}.cephfs.csi.ceph.com --type merge -p ''{"spec":{"cephFsClientType":"kernel"}}''', if: 'the same from Rook 1.20'}
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io {operator_ns}.cephfs.csi.ceph.com --type merge -p ''{"spec":{"cephFsClientType":"kernel"}}''', if: 'the same from Rook 1.20', hazard: stop-io}
   seen: 'stat /var/lib/kubelet/pods/1111/volumes/kubernetes.io~csi/pvc-1/mount: transport endpoint is not connected'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/docs/ceph-mount-corruption.md
 - id: csi-unknown-mounter-valid-options
   says: 'unknown mounter ''{mounter}''. Valid options are'
   lasts: true
   means: 'parameter mounter of the CephFS StorageClass is {mounter}, which ceph-csi does not know'
-  cure: Recreate the StorageClass with mounter kernel or fuse, or without it, and then the waiting PVCs.
+  cure: Recreate the StorageClass with mounter kernel or fuse, or without it, and then the PVCs that are Pending and were never bound.
   run:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with kernel or fuse as mounter, or without it'}

@@ -32,7 +32,7 @@ messages:
   - 'at least one network selector must be specified when using'
   lasts: true
   means: 'spec.network.provider is multus, but spec.network.selectors is empty'
-  cure: Set spec.network.selectors.public, and cluster if wanted, to the namespace/name of a NetworkAttachmentDefinition; or set the provider to "" for the default pod network.
+  cure: Set spec.network.selectors.public, and cluster if wanted, to the namespace/name of a NetworkAttachmentDefinition; on a running cluster to the former one. Only a new cluster may use the pod network instead, with the provider "".
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"network":{"selectors":{"public":"<namespace>/<name>"}}}}''', if: 'with the NetworkAttachmentDefinition'}
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"network":{"provider":""}}}''', if: 'instead, for a new cluster on the pod network'}
@@ -48,7 +48,7 @@ messages:
   means: 'the operator may read NetworkAttachmentDefinitions only in its own namespace or not at all, so the Multus networks of the CephCluster are hidden from it'
   cure: Apply common.yaml of the running Rook version, or upgrade its chart; since Rook 1.5.9 the permission applies to all namespaces. Or put the NetworkAttachmentDefinitions into the namespace of the CephCluster.
   run:
-  - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator'}
+  - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator', hazard: loosen-security}
   seen: 'network-attachment-definitions.k8s.cni.cncf.io "public-net" is forbidden: User "system:serviceaccount:rook-ceph:rook-ceph-system" cannot get resource "network-attachment-definitions" in API group "k8s.cni.cncf.io" in the namespace "default"'
   source: https://github.com/rook/rook/commit/f3a75216a
 - id: rook-client-ceph-tool-command-run
@@ -98,7 +98,7 @@ messages:
   look: ['ConfigMap/{ns}/rook-ceph-mon-endpoints data.data', 'Pods {ns} app=rook-ceph-mon']
   run:
   - {disrupts: 'kubectl -n {operator_ns} scale deployment rook-ceph-operator --replicas=0'}
-  - {changes: 'kubectl -n {ns} edit configmap rook-ceph-mon-endpoints'}
+  - {changes: 'kubectl -n {ns} edit configmap rook-ceph-mon-endpoints', hazard: lower-redundancy}
   - {changes: 'kubectl -n {operator_ns} scale deployment rook-ceph-operator --replicas=1', if: 'when the mon that no longer runs is taken out'}
   seen: '/ceph-18.2.4/src/mon/MonMap.h: 221: FAILED ceph_assert(addr_mons.count(a) == 0)'
   source: https://github.com/rook/rook/pull/16056
@@ -223,13 +223,13 @@ messages:
   means: the SecurityContextConstraints that Rook has on OpenShift forbid the host network, which the CephCluster requests
   cure: 'Set allowHostNetwork and allowHostPorts to true in the SecurityContextConstraints rook-ceph, which the Helm chart writes with useOperatorHostNetwork: true. The pods then appear automatically.'
   run:
-  - {changes: 'kubectl patch securitycontextconstraints rook-ceph --type merge -p ''{"allowHostNetwork":true,"allowHostPorts":true}'''}
+  - {changes: 'kubectl patch securitycontextconstraints rook-ceph --type merge -p ''{"allowHostNetwork":true,"allowHostPorts":true}''', hazard: loosen-security}
   seen: 'pods "rook-ceph-mgr-a-" is forbidden: unable to validate against any security context constraint: [provider "rook-ceph": .spec.securityContext.hostNetwork: Invalid value: true: Host network is not allowed to be used]'
   source: https://github.com/rook/rook/issues/15981
 - id: rook-invalid-update-network-provider-change
   says: 'invalid update: network provider change from'
   means: spec.network.provider was changed on a running cluster, which Rook rejects, since daemons would no longer find each other
-  cure: Set spec.network.provider of the CephCluster back to its former value. A running cluster can only be moved to the provider host and back from it.
+  cure: Set spec.network.provider of the CephCluster back to its former value, and keep that while the cluster runs.
   look: ['CephCluster spec.network.provider']
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"network":{"provider":"<former>"}}}''', if: 'if the CephCluster has the new provider already'}
@@ -270,7 +270,7 @@ messages:
 - id: rook-monitors-same-host-networking-allowmultiplepernode
   says: 'monitors on the same host with host networking and allowMultiplePerNode is'
   means: spec.mon.allowMultiplePerNode is true together with host networking, and two mons of one node would need the same port
-  cure: Set spec.mon.allowMultiplePerNode of the CephCluster to false and provide a node for each mon, or set spec.mon.count to 1.
+  cure: Set spec.mon.allowMultiplePerNode of the CephCluster to false and provide a node for each mon. Only a new test cluster can do with a spec.mon.count of 1.
   look: ['CephCluster spec.mon.count']
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"mon":{"allowMultiplePerNode":false}}}'''}
@@ -300,16 +300,19 @@ messages:
   releases: 'rook >=1.13.0, rook <1.17.3'
   lasts: true
   means: spec.network.provider of the CephCluster is present with an empty value, and the CRD of these Rook versions rejects every change from that
-  cure: Remove the field spec.network.provider altogether, save, and then set it to host. Or upgrade Rook with its CRDs to 1.17.3 or later, which allow it in one step. The operator replaces all mons one at a time for that change.
+  cure: On a running cluster leave spec.network.provider as it is. For a new cluster without mons, remove the field altogether, save, and then set it to host; the CRDs of Rook 1.17.3 and later allow it in one step.
+  risky:
+    interrupts: all daemons get new addresses and every mon must be replaced, which can leave the cluster without quorum and hang all volumes, so stop the applications first
+    advice: If a running cluster must move to the host network, follow "Host Networking" in the guide to network providers of Rook.
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"network":{"provider":null}}}'''}
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"network":{"provider":"host"}}}''', if: 'then, when all mons may be replaced one after the other'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"network":{"provider":null}}}''', if: 'only for a new cluster without mons'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"network":{"provider":"host"}}}''', if: 'then, for that new cluster', hazard: stop-io}
   seen: 'spec.network.provider: Invalid value: "string": network provider must be disabled (reverted to empty string) before a new provider is enabled'
   source: https://github.com/rook/rook/commit/922f5f0b8
 - id: rook-network-provider-must-disabled-reverted-empty-string
   says: 'network provider must be disabled (reverted to empty string) before a new provider is enabled'
   means: spec.network.provider was changed from one provider to another in a single step
-  cure: Put the former value back. If the change is really wanted, set the provider to "" first and wait until the cluster is healthy, then set the new one.
+  cure: Put the former value back. Rook does not support changing the provider of a running cluster, not even by way of an empty value. For another provider create a new cluster, and copy the data.
   look: ['CephCluster spec.network.provider']
   seen: 'CephCluster.ceph.rook.io "rook-ceph" is invalid: spec.network.provider: Invalid value: "string": network provider must be disabled (reverted to empty string) before a new provider is enabled'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/types.go
@@ -369,14 +372,14 @@ messages:
   says: 'spec.network.ipFamily: Unsupported value: "{value}"'
   lasts: true
   means: 'spec.network.ipFamily of the CephCluster is {value}, and it must be a single family'
-  cure: 'Set spec.network.ipFamily to IPv4 or IPv6. For both at once set spec.network.dualStack to true.'
+  cure: Set spec.network.ipFamily to IPv4 or IPv6; on a running cluster to the family that its mons have. For both at once in a new cluster set spec.network.dualStack to true.
   seen: 'CephCluster.ceph.rook.io "rook-ceph" is invalid: spec.network.ipFamily: Unsupported value: "DualStack": supported values: "IPv4", "IPv6"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/types.go
 - id: rook-spec-network-provider-unsupported-value
   says: 'spec.network.provider: Unsupported value: "{value}"'
   lasts: true
   means: spec.network.provider of the CephCluster is {value}, and Rook supports only host and multus
-  cure: 'Set spec.network.provider to host or multus, or remove it for the ordinary pod network.'
+  cure: On a running cluster keep the provider that it has. For a new one set spec.network.provider to host or multus, or remove it for the ordinary pod network.
   seen: 'CephCluster.ceph.rook.io "rook-ceph" is invalid: spec.network.provider: Unsupported value: "hostNetwork": supported values: "", "host", "multus"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/types.go
 - id: rook-specified-network-attachment-definition-selector
@@ -414,10 +417,13 @@ messages:
   scope: cluster
   overrides: [rook-node-has-no-address-in-range]
   means: 'spec.network.addressRanges names {range}, and this pod has no address there'
-  cure: 'Compare that range with the addresses of the nodes (provider host) or of the NetworkAttachmentDefinition (provider multus), and correct spec.network.addressRanges.public. Each node that runs Ceph daemons needs an address in it.'
+  cure: Compare that range with the addresses of the nodes (provider host) or of the NetworkAttachmentDefinition (provider multus). If other daemons run in it, give this node an address there. If none does, correct spec.network.addressRanges.public.
+  risky:
+    interrupts: daemons that restart move to the new network, and are cut off unless the other daemons and all clients reach it, so check the routes first
+    advice: Change a range that daemons use only to one in which each node with Ceph daemons has an address.
   look: ['Node status.addresses']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if no daemon runs in that range', hazard: stop-io}
   seen: '-1 unable to find any IPv4 address in networks ''192.168.20.0/24'' interfaces '''''
   source: https://github.com/rook/rook/issues/12670
 - id: rook-node-has-no-address-in-range

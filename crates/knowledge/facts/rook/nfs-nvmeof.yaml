@@ -230,7 +230,7 @@ messages:
   means: the SecurityContextConstraints rook-ceph of this Rook version do not permit what the NVMe-oF gateway needs on OpenShift
   cure: 'Upgrade Rook and its SecurityContextConstraints to 1.20 or later. Or add SYS_ADMIN to allowedCapabilities there, and the service account rook-ceph-nvmeof to users.'
   run:
-  - {changes: 'kubectl edit securitycontextconstraints rook-ceph', if: 'until the upgrade, to add the capability and the account'}
+  - {changes: 'kubectl edit securitycontextconstraints rook-ceph', if: 'until the upgrade, to add the capability and the account', hazard: loosen-security}
   seen: 'Error creating: pods "rook-ceph-nvmeof-gw-a-5b6959d889-" is forbidden: unable to validate against any security context constraint: [provider "anyuid": Forbidden]'
   source: https://github.com/rook/rook/pull/17503
 - id: rook-unknown-token-rados-cluster

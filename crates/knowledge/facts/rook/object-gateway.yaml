@@ -16,9 +16,12 @@ messages:
   releases: 'rook <1.16.3'
   lasts: true
   means: the Secret {value} in spec.gateway.caBundleRef is missing or not of type Opaque; this Rook version reports the same error for both
-  cure: Create the Secret {value} with kubectl create secret generic in the namespace of the object store, with the certificates under the key cabundle. One of another type must be deleted first.
+  cure: If the Secret {value} is missing, create it with kubectl create secret generic in the namespace of the object store, with the certificates under the key cabundle. If it has another type, create one under a new name, and set spec.gateway.caBundleRef to that.
+  risky:
+    loses: a Secret of another type may hold a private key that is in use, so save a copy first
+    advice: To keep the name, delete the old Secret before you create the new one.
   run:
-  - {changes: 'kubectl -n {ns} get secret {value} -o yaml > {value}.yaml && kubectl -n {ns} delete secret {value}', if: 'if the Secret exists with another type'}
+  - {destroys: 'kubectl -n {ns} get secret {value} -o yaml > {value}.yaml && kubectl -n {ns} delete secret {value}', if: 'if the Secret exists with another type, and nothing else uses it'}
   - {changes: 'kubectl -n {ns} create secret generic {value} --from-file=cabundle=<file>', if: 'with the certificates in a file'}
   seen: 'failed to create object store deployments: CaBundle secret should be ''Opaque'' type'
   source: https://github.com/rook/rook/commit/6935dfdc4
@@ -34,7 +37,7 @@ messages:
 - id: rook-ceph-zone-not-found
   says: 'ceph zone "{zone}" not found'
   means: 'the zone {zone} does not exist in Ceph yet, so no gateway can serve it'
-  cure: Check why the CephObjectZone {zone} is not Ready; its event names the reason. If spec.zone.name of the CephObjectStore is misspelt, recreate the store with the right name.
+  cure: Check why the CephObjectZone {zone} is not Ready; its event names the reason. If spec.zone.name of the CephObjectStore is misspelt, put the former name back, or recreate the store if it never became Ready.
   seen: 'failed to reconcile CephObjectStore "rook-ceph/my-store". ceph zone "zone-a" not found: exit status 2'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/controller.go
 - id: rook-ciphers-requires-least-one-tls-version-1
@@ -73,7 +76,10 @@ messages:
   if: ['Ceph health.checks.OSD_FULL']
   lasts: true
   means: 'an OSD is full, so the user of the operator cannot be written to the object store'
-  cure: 'Make room first: add OSDs, or delete volumes, snapshots or buckets that nobody needs. The operator then continues automatically.'
+  cure: 'Make room first: add OSDs. The operator then continues automatically.'
+  risky:
+    loses: deleted volumes, snapshots and buckets cannot be restored, so ask their owners and copy what is needed first
+    advice: Or delete volumes, snapshots or buckets that nobody needs.
   seen: 'failed to create or retrieve rgw admin ops user: failed to create object user "rgw-admin-ops-user". error code 1 for object store "my-store": failed to create s3 user. : signal: interrupt'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/admin.go
 - id: rook-did-not-match-pod-anti-gateways-host-network
@@ -82,7 +88,10 @@ messages:
   if: ['CephCluster spec.network.provider = host']
   lasts: true
   means: 'gateways on the host network need a node each, since they all use the same port, and there are fewer free nodes than gateways'
-  cure: 'Lower spec.gateway.instances of the CephObjectStore to the number of nodes that may run it, or set spec.gateway.hostNetwork to false there.'
+  cure: Lower spec.gateway.instances of the CephObjectStore to the number of nodes that may run it.
+  risky:
+    interrupts: clients that use the addresses of the nodes lose the gateways, so move them to the Service first
+    advice: To run more gateways than nodes, set spec.gateway.hostNetwork to false.
   look: ['CephObjectStore/{store} spec.gateway.instances']
   run:
   - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"instances":<number>}}}''', if: 'with the number of nodes that may run a gateway'}
@@ -105,7 +114,7 @@ messages:
   means: the object store {store} had several gateways before and now has one, and this Rook version leaves the old budget, which forbids stopping it
   cure: Delete the PodDisruptionBudget rook-ceph-rgw-{store}; the drain then continues, and the gateway starts on another node. Rook 1.19.7 and 1.20.1 delete it automatically.
   run:
-  - {changes: 'kubectl -n {ns} delete pdb rook-ceph-rgw-{store}'}
+  - {changes: 'kubectl -n {ns} delete pdb rook-ceph-rgw-{store}', hazard: lower-redundancy}
   seen: 'error when evicting pods/"rook-ceph-rgw-my-store-a-5d8f9c7b6-x2x4z" -n "rook-ceph" (will retry after 5s): Cannot evict pod as it would violate the pod''s disruption budget.'
   source: https://github.com/rook/rook/commit/3396198e9
 - id: rook-error-when-evicting-pods-rook-object-store-several
@@ -115,7 +124,7 @@ messages:
   means: the object store {store} had several gateways before and now has one, and this Rook version leaves the old budget, which forbids stopping it
   cure: Delete the PodDisruptionBudget rook-ceph-rgw-{store}; the drain then continues, and the gateway starts on another node. Rook 1.19.7 and 1.20.1 delete it automatically.
   run:
-  - {changes: 'kubectl -n {ns} delete pdb rook-ceph-rgw-{store}'}
+  - {changes: 'kubectl -n {ns} delete pdb rook-ceph-rgw-{store}', hazard: lower-redundancy}
   seen: 'error when evicting pods/"rook-ceph-rgw-my-store-a-5d8f9c7b6-x2x4z" -n "rook-ceph" (will retry after 5s): Cannot evict pod as it would violate the pod''s disruption budget.'
   source: https://github.com/rook/rook/commit/3396198e9
 - id: rook-failed-check-if-account-exists-accessdenied
@@ -125,7 +134,7 @@ messages:
   means: the user rgw-admin-ops-user was created by Rook before 1.20, and has no cap to manage accounts
   cure: Give the user the missing cap once with radosgw-admin, as below; its keys stay. The account is then created automatically.
   run:
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin caps add --uid=rgw-admin-ops-user --caps="accounts=*" --rgw-realm={store} --rgw-zonegroup={store} --rgw-zone={store} > /dev/null'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin caps add --uid=rgw-admin-ops-user --caps="accounts=*" --rgw-realm={store} --rgw-zonegroup={store} --rgw-zone={store} > /dev/null', hazard: loosen-security}
   seen: 'failed to reconcile CephObjectStoreAccount "rook-ceph/team". failed to check if account exists: AccessDenied tx00000 my-store'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/admin.go
 - id: rook-failed-commit-rgw-configuration-period
@@ -133,7 +142,10 @@ messages:
   if: ['Ceph health.checks.OSD_FULL']
   lasts: true
   means: 'an OSD is full, so the settings of the object store cannot be written'
-  cure: 'Make room first: add OSDs, or delete volumes, snapshots or buckets that nobody needs. The operator then continues automatically.'
+  cure: 'Make room first: add OSDs. The operator then continues automatically.'
+  risky:
+    loses: deleted volumes, snapshots and buckets cannot be restored, so ask their owners and copy what is needed first
+    advice: Or delete volumes, snapshots or buckets that nobody needs.
   seen: 'failed to commit RGW configuration period changes%!(EXTRA []string=[]): signal: interrupt'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/admin.go
 - id: rook-failed-fetch-tls-certificate
@@ -169,7 +181,10 @@ messages:
   in: [rook-ceph-operator]
   lasts: true
   means: 'spec.protocols.swift.urlPrefix of the CephObjectStore is /, which leaves no room for S3, so the gateway turns S3 off'
-  cure: Set spec.protocols.swift.urlPrefix to another value, such as swift, if S3 clients and OBCs should work, too.
+  cure: Nothing to do if only Swift is wanted. S3 clients and OBCs need another spec.protocols.swift.urlPrefix, so check first which Swift clients use the present one.
+  risky:
+    interrupts: Swift clients fail until they and the Keystone endpoint have the new path
+    advice: Set the prefix to another value, such as swift.
   run:
   - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"protocols":{"swift":{"urlPrefix":"swift"}}}}''', if: 'if S3 shall work, too, and Swift clients can take another path'}
   seen: 'W | ceph-object-controller: Forcefully disabled S3 as the swift prefix is given as a slash /. Ignoring any S3 options (including Enabled=true)!'
@@ -386,7 +401,7 @@ messages:
   means: 'the dashboard does not trust the certificate of the object gateway'
   cure: If the certificate is signed by your own CA, tell the dashboard not to check it, with the command below. The object store itself is not affected.
   run:
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph dashboard set-rgw-api-ssl-verify False', if: 'if the certificate is signed by your own authority'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph dashboard set-rgw-api-ssl-verify False', if: 'if the certificate is signed by your own authority', hazard: loosen-security}
   seen: '[dashboard ERROR rest_client] RGW REST API failed GET, SSL error (url=https://rook-ceph-rgw-my-store.rook-ceph.svc:443/admin/metadata/user).'
   source: https://github.com/rook/rook/issues/15336
 - id: rook-rgwconfigfromsecret-value

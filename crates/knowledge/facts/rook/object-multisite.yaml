@@ -45,7 +45,7 @@ messages:
   says: 'CephObjectZone.ceph.rook.io "{zone}" not found'
   lasts: true
   means: 'spec.zone.name of a CephObjectStore names the CephObjectZone {zone}, which does not exist in its namespace'
-  cure: Create the CephObjectZone {zone} in the namespace of the object store. If the name is misspelt, recreate the CephObjectStore with the right one. A standalone store needs no spec.zone.
+  cure: Create the CephObjectZone {zone} in the namespace of the object store. If the name is misspelt, put the former one back, or recreate the CephObjectStore if it never became Ready. A new standalone store needs no spec.zone.
   seen: 'failed to reconcile CephObjectStore "rook-ceph/my-store". CephObjectZone.ceph.rook.io "zone-a" not found'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/controller.go
 - id: rook-cephobjectzone-not-ready
@@ -74,7 +74,10 @@ messages:
 - id: rook-commit-rgw-configuration-changes-exit-status-2
   says: failed to commit RGW configuration period changes{...}exit status 2
   means: the realm of an earlier object store of the same name is left over in pool .rgw.root, and its period names a zone that no longer exists
-  cure: Give the CephObjectStore another name. To keep the name, compare master_zone in "radosgw-admin period get" with "radosgw-admin zone list" and correct the zonegroup, or delete the realm that is left over once no bucket in it is needed.
+  cure: If the CephObjectStore is new, create it under another name. To keep the name, compare master_zone in "radosgw-admin period get" with "radosgw-admin zone list", and correct the zonegroup.
+  risky:
+    loses: the buckets of a deleted realm can no longer be reached, so copy those that are needed first
+    advice: Or delete the realm that is left over.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin zone list'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin period get --rgw-realm={store}'}
@@ -101,21 +104,21 @@ messages:
   says: 'failed to find realm for object-store "{store}"'
   lasts: true
   means: the CephObjectRealm of the store {store} does not exist in Kubernetes; usually it was deleted too early
-  cure: Create the CephObjectRealm again with the name set in spec.realm of the CephObjectZoneGroup. What exists in Ceph is adopted, and nothing is overwritten. Always delete the store first, and then zone, zone group and realm.
+  cure: Create the CephObjectRealm again with the name set in spec.realm of the CephObjectZoneGroup. What exists in Ceph is adopted, and nothing is overwritten.
   seen: 'failed to find realm for object-store "my-store": cephobjectrealms.ceph.rook.io "a" not found'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/objectstore.go
 - id: rook-failed-find-zone-group-object-store
   says: 'failed to find zone group for object-store "{store}"'
   lasts: true
   means: the CephObjectZoneGroup of the store {store} does not exist in Kubernetes; usually it was deleted too early
-  cure: Create the CephObjectZoneGroup again with the name set in spec.zoneGroup of the CephObjectZone. What exists in Ceph is adopted, and nothing is overwritten. Always delete the store first, and then zone, zone group and realm.
+  cure: Create the CephObjectZoneGroup again with the name set in spec.zoneGroup of the CephObjectZone. What exists in Ceph is adopted, and nothing is overwritten.
   seen: 'failed to find zone group for object-store "my-store": cephobjectzonegroups.ceph.rook.io "a" not found'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/objectstore.go
 - id: rook-failed-find-zone-object-store
   says: 'failed to find zone for object-store "{store}"'
   lasts: true
   means: the CephObjectZone of the store {store} does not exist in Kubernetes; usually it was deleted too early
-  cure: Create the CephObjectZone again with the name set in spec.zone.name of the CephObjectStore. What exists in Ceph is adopted, and nothing is overwritten. Always delete the store first, and then zone, zone group and realm.
+  cure: Create the CephObjectZone again with the name set in spec.zone.name of the CephObjectStore. What exists in Ceph is adopted, and nothing is overwritten.
   seen: 'failed to find zone for object-store "my-store": cephobjectzones.ceph.rook.io "a" not found'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/objectstore.go
 - id: rook-failed-get-object-context
@@ -159,10 +162,13 @@ messages:
   says: 'No other zone in realm "{realm}" can commit to the period or pull the realm until'
   lasts: true
   means: 'the last object store of the master zone was deleted, and without its gateways no other zone of the realm {realm} gets changes: new users, buckets and settings fail there'
-  cure: Recreate a CephObjectStore in that zone. If the zone is to be removed for good, first make another zone the master ("radosgw-admin zone modify --master --default", then "period update --commit").
+  cure: Recreate a CephObjectStore in that zone. If the zone is to be removed for good, check then with "radosgw-admin sync status" that another zone has caught up.
+  risky:
+    loses: users and buckets that the new master zone has not synchronized yet are lost, so wait until it has caught up
+    advice: Then make that zone the master ("radosgw-admin zone modify --master --default", then "period update --commit").
   run:
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin zone modify --rgw-realm={realm} --rgw-zonegroup=<zone group> --rgw-zone=<zone> --master --default', if: 'only if the zone is to go for good, on the cluster of the new master zone'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin period update --commit --rgw-realm={realm} --rgw-zonegroup=<zone group> --rgw-zone=<zone>', if: 'then, there'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin zone modify --rgw-realm={realm} --rgw-zonegroup=<zone group> --rgw-zone=<zone> --master --default', if: 'only if the zone is to go for good, on the cluster of a new master zone that has caught up'}
+  - {destroys: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin period update --commit --rgw-realm={realm} --rgw-zonegroup=<zone group> --rgw-zone=<zone>', if: 'then, there'}
   seen: 'WARNING: No other zone in realm "realm-a" can commit to the period or pull the realm until you create another object-store in zone "zone-a"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/objectstore.go
 - id: rook-realm-pull-failed-reason
@@ -188,6 +194,9 @@ messages:
   says: 'skipping realm/pool deletion: multisite context not available'
   weak: true
   means: 'the CephObjectZone, its zone group or realm was deleted before the object store, so Rook could not clean up in Ceph: pools, zone and realm are still there'
-  cure: If the data is to stay, leave it as is. If nobody needs it any more, remove zone, zone group and realm with radosgw-admin, and then the pools of the zone. Next time delete the CephObjectStore first.
+  cure: 'If the data is to stay, leave it as is. Otherwise check which pools belong to this zone alone: .rgw.root and shared pools serve other stores, too.'
+  risky:
+    loses: deleting the pools deletes all buckets in them, so copy those that are needed first
+    advice: Remove the zone with radosgw-admin, its zone group and realm if no other zone uses them, and then the pools of this zone alone.
   seen: 'skipping realm/pool deletion: multisite context not available (zone/zonegroup/realm CRDs may already be deleted)'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/rgw.go

@@ -2,7 +2,7 @@ messages:
 - id: rook-commit-rgw-configuration-period-changes-exit-status
   says: 'failed to commit RGW configuration period changes{...}exit status 22'
   means: a metadata pool of the object store has fewer than 8 placement groups, so the gateway commands cannot set its minimum
-  cure: Set parameters pg_num "8" and pg_num_min "8" in each CephBlockPool that serves as shared metadata pool, and raise .rgw.root with "ceph osd pool set .rgw.root pg_num 8". The operator retries automatically.
+  cure: Set parameters pg_num "8" and pg_num_min "8" in each CephBlockPool that serves as shared metadata pool and has fewer PGs. If .rgw.root has fewer, run "ceph osd pool set .rgw.root pg_num 8". The operator retries automatically.
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool <pool> --type merge -p ''{"spec":{"parameters":{"pg_num":"8","pg_num_min":"8"}}}''', if: 'for each CephBlockPool that is a shared metadata pool with fewer than 8 PGs'}
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool set .rgw.root pg_num 8', if: 'if .rgw.root has fewer than 8 PGs'}
@@ -60,7 +60,7 @@ messages:
   releases: 'rook <1.10.7, ceph >=17.2.2'
   lasts: true
   means: this Ceph version no longer has the setting by which Rook keeps the small pools of an object store small, so each of them gets 32 placement groups instead of 8
-  cure: 'Upgrade Rook to 1.10.12 or later. If a pool is refused with "exceeds max" meanwhile, raise mon_max_pg_per_osd a little or add OSDs; lower pg_num of the pools to 8 afterwards.'
+  cure: Upgrade Rook to 1.10.12 or later. If a pool is refused with "exceeds max" meanwhile, raise mon_max_pg_per_osd a little or add OSDs; afterwards lower pg_num of the small pools to 8, but not that of the data pool.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.10.12', if: 'on Rook 1.10, without Helm'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set global mon_max_pg_per_osd <number>', if: 'if a pool is refused meanwhile, with a number a little higher'}
@@ -71,7 +71,7 @@ messages:
   releases: 'rook <1.10.12, ceph >=16.2.11, ceph <17.0.0'
   lasts: true
   means: this Ceph version no longer has the setting by which Rook keeps the small pools of an object store small, so each of them gets 32 placement groups instead of 8
-  cure: 'Upgrade Rook to 1.10.12 or later. If a pool is refused with "exceeds max" meanwhile, raise mon_max_pg_per_osd a little or add OSDs; lower pg_num of the pools to 8 afterwards.'
+  cure: Upgrade Rook to 1.10.12 or later. If a pool is refused with "exceeds max" meanwhile, raise mon_max_pg_per_osd a little or add OSDs; afterwards lower pg_num of the small pools to 8, but not that of the data pool.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.10.12', if: 'on Rook 1.10, without Helm'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set global mon_max_pg_per_osd <number>', if: 'if a pool is refused meanwhile, with a number a little higher'}
@@ -119,7 +119,7 @@ messages:
   says: 'invalidObjStorePoolConfig: placement with name {name} must be marked as default'
   lasts: true
   means: the placement {name} of the object store must be the default one, and is not marked as such
-  cure: 'Set default: true on the placement {name} in spec.sharedPools.poolPlacements of the CephObjectStore, or call it something else.'
+  cure: 'Set default: true on the placement {name} in spec.sharedPools.poolPlacements of the CephObjectStore. Rename it only if no bucket uses it.'
   look: ['CephObjectStore/{store} spec.sharedPools.poolPlacements.*.name']
   run:
   - {changes: 'kubectl -n {ns} edit cephobjectstore {store}'}
@@ -226,7 +226,7 @@ messages:
   cure: Create a CephBlockPool {pool}, or correct metadataPoolName of this placement in spec.sharedPools.poolPlacements. The object store then continues automatically.
   look: ['CephObjectStore/{store} spec.sharedPools.poolPlacements.*.metadataPoolName']
   run:
-  - {changes: 'kubectl -n {ns} edit cephobjectstore {store}', if: 'if the name is wrong'}
+  - {changes: 'kubectl -n {ns} edit cephobjectstore {store}', if: 'if the name is wrong and no bucket uses the placement'}
   seen: 'failed to configure object store: sharedPool does not exist: pool fast-meta for placement fast'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/objectstore.go
 - id: rook-spec-name-unsupported-value-supported-values-rgw

@@ -2,7 +2,10 @@ messages:
 - id: rook-all-peer-zones-must-deleted-zone-manually
   says: 'all peer zones must be deleted, or a peer zone must be manually set as the master zone'
   means: the object store that is being deleted is the master zone, and other zones still replicate from it
-  cure: Make another zone the master after it has all data, or delete the other zones first; the deletion then continues.
+  cure: Decide first whether this store is really to go; if not, follow "Restoring CRDs After Deletion" of the disaster recovery guide. Otherwise check with "radosgw-admin sync status" that another zone has all data.
+  risky:
+    loses: what the new master zone has not synchronized is lost, and deleting all zones gives up every bucket, so copy what is needed first
+    advice: Make that zone the master, or delete the other zones if the whole realm is to go; the deletion then continues.
   seen: 'all peer zones must be deleted, or a peer zone must be manually set as the master zone after that peer has all necessary data synched to it'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/dependents.go
 - id: rook-cannot-find-keystone-secret
@@ -45,7 +48,10 @@ messages:
   in: [rook-ceph-osd-prepare, rook-ceph-operator, cephcluster]
   lasts: true
   means: 'another program holds the disk open that the new OSD is meant to use: LVM, multipath, a leftover mapping, or an OSD that runs on it already'
-  cure: 'Check with lsblk on the node what is on the disk. If a running OSD has it, two PersistentVolumes or two entries of spec.storage name the same disk: remove the second one. Otherwise remove the disk from multipath or LVM, then restart the operator. Do not wipe anything that holds data.'
+  cure: 'Check with lsblk on the node what is on the disk. If a running OSD has it, two entries of spec.storage or two PersistentVolumes name the same disk: remove the second entry. Otherwise name another disk, then restart the operator.'
+  risky:
+    loses: a provisioner wipes the disk of a released PersistentVolume unless its reclaim policy is Retain, so set that first, and copy what LVM holds on the disk
+    advice: Remove a second PersistentVolume of the same disk. If no OSD has the disk, you can take it out of multipath or LVM.
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if two entries of spec.storage name the same disk'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the disk is free'}
@@ -214,6 +220,9 @@ messages:
   if: ['Ceph health.checks.OSD_FULL']
   lasts: true
   means: 'an OSD is full, so the settings of the object store cannot be written, and the command hangs'
-  cure: 'Make room first: add OSDs, or delete volumes, snapshots or buckets that nobody needs. The operator then continues automatically.'
+  cure: 'Make room first: add OSDs. The operator then continues automatically.'
+  risky:
+    loses: deleted volumes, snapshots and buckets cannot be restored, so ask their owners and copy what is needed first
+    advice: Or delete volumes, snapshots or buckets that nobody needs.
   seen: 'exec timeout waiting for process radosgw-admin to return. Sending interrupt signal to the process'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/util/exec/exec.go

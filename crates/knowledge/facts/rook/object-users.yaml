@@ -65,7 +65,7 @@ messages:
   cure: Add {namespace} to spec.allowUsersInNamespaces of the CephObjectStore; the user follows automatically.
   look: ['CephObjectStore/{store} spec.allowUsersInNamespaces']
   run:
-  - {changes: 'kubectl -n {ns} edit cephobjectstore {store}', if: 'if that namespace may create users'}
+  - {changes: 'kubectl -n {ns} edit cephobjectstore {store}', if: 'if that namespace may create users', hazard: loosen-security}
   seen: 'object store "my-store" does not allow creating users namespace "app", the namespace must first be added to allowUsersInNamespaces'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/user/controller.go
 - id: rook-failed-generate-userkeyspec
@@ -127,7 +127,7 @@ messages:
 - id: rook-referenced-cephobjectstoreaccount-not-found
   says: 'referenced CephObjectStoreAccount "{account}" not found'
   means: spec.accountRef of the CephObjectStoreUser names {account}, which does not exist
-  cure: Create the CephObjectStoreAccount {account}; the user then follows automatically. accountRef cannot be changed later, so for another account recreate the user.
+  cure: Create the CephObjectStoreAccount {account}; the user then follows automatically. accountRef cannot be changed later, so for another account create a new user.
   seen: 'referenced CephObjectStoreAccount "team-a" not found'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/user/controller.go
 - id: rook-referenced-cephobjectstoreaccount-not-ready

@@ -79,7 +79,7 @@ objects:
   object: ConfigMap rook-config-override
   made_by: 'the Rook operator, empty, for settings of the administrator'
   needed_by: 'all Ceph daemons, which mount it as part of ceph.conf'
-  cure: Restart the operator; it creates an empty one. Put custom settings back under the key config, with a trailing newline, and restart the daemons.
+  cure: Restart the operator; it creates an empty one. Put custom settings back under the key config, with a trailing newline. Restart the daemons that need them one at a time, each when Ceph is healthy again.
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deploy/rook-ceph-operator'}
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/utils.go
@@ -139,7 +139,7 @@ objects:
   needed_by: 'the Rook operator'
   cure: Apply common.yaml of the running Rook version, with the namespaces of this cluster filled in; with Helm upgrade the charts rook-ceph and rook-ceph-cluster. The pods then appear automatically.
   run:
-  - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator'}
+  - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator', hazard: loosen-security}
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/common.yaml
 - id: rook-object-serviceaccount-rook-ceph-osd
   object: ServiceAccount rook-ceph-osd
@@ -147,7 +147,7 @@ objects:
   needed_by: 'the OSD pods and their prepare jobs'
   cure: Apply common.yaml of the running Rook version, with the namespaces of this cluster filled in; with Helm upgrade the charts rook-ceph and rook-ceph-cluster. The pods then appear automatically.
   run:
-  - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator'}
+  - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator', hazard: loosen-security}
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/common.yaml
 - id: rook-object-serviceaccount-rook-ceph-mgr
   object: ServiceAccount rook-ceph-mgr
@@ -155,7 +155,7 @@ objects:
   needed_by: 'the mgr pods'
   cure: Apply common.yaml of the running Rook version, with the namespaces of this cluster filled in; with Helm upgrade the charts rook-ceph and rook-ceph-cluster. The pods then appear automatically.
   run:
-  - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator'}
+  - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator', hazard: loosen-security}
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/common.yaml
 - id: rook-object-serviceaccount-rook-ceph-cmd-reporter
   object: ServiceAccount rook-ceph-cmd-reporter
@@ -163,7 +163,7 @@ objects:
   needed_by: 'the version job and the tests of Multus networks'
   cure: Apply common.yaml of the running Rook version, with the namespaces of this cluster filled in; with Helm upgrade the charts rook-ceph and rook-ceph-cluster. The pods then appear automatically.
   run:
-  - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator'}
+  - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator', hazard: loosen-security}
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/common.yaml
 - id: rook-object-serviceaccount-rook-ceph-default
   object: ServiceAccount rook-ceph-default
@@ -171,7 +171,7 @@ objects:
   needed_by: 'mons, metadata servers and most other Ceph pods'
   cure: Apply common.yaml of the running Rook version, with the namespaces of this cluster filled in; with Helm upgrade the charts rook-ceph and rook-ceph-cluster. The pods then appear automatically.
   run:
-  - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator'}
+  - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator', hazard: loosen-security}
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/common.yaml
 - id: rook-object-serviceaccount-rook-ceph-rgw
   object: ServiceAccount rook-ceph-rgw
@@ -179,7 +179,7 @@ objects:
   needed_by: 'the gateways of object stores'
   cure: Apply common.yaml of the running Rook version, with the namespaces of this cluster filled in; with Helm upgrade the charts rook-ceph and rook-ceph-cluster. The pods then appear automatically.
   run:
-  - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator'}
+  - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator', hazard: loosen-security}
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/common.yaml
 - id: rook-object-serviceaccount-rook-ceph-purge-osd
   object: ServiceAccount rook-ceph-purge-osd
@@ -187,7 +187,7 @@ objects:
   needed_by: 'the job that removes an OSD'
   cure: Apply common.yaml of the running Rook version, with the namespaces of this cluster filled in; with Helm upgrade the charts rook-ceph and rook-ceph-cluster. The pods then appear automatically.
   run:
-  - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator'}
+  - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator', hazard: loosen-security}
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/common.yaml
 - id: rook-object-serviceaccount-objectstorage-provisioner
   object: ServiceAccount objectstorage-provisioner
@@ -195,7 +195,7 @@ objects:
   needed_by: 'the Ceph COSI driver'
   cure: Apply common.yaml of the running Rook version, or upgrade the chart rook-ceph.
   run:
-  - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator'}
+  - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator', hazard: loosen-security}
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/common.yaml
 - id: rook-object-serviceaccount-rook-csi-sa
   object: 'ServiceAccount rook-csi-*-sa'
@@ -203,7 +203,7 @@ objects:
   needed_by: 'the CSI pods that the Rook operator runs itself (csi-rbdplugin, csi-cephfsplugin)'
   cure: Apply common.yaml of the running Rook version, or upgrade the chart rook-ceph.
   run:
-  - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator'}
+  - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator', hazard: loosen-security}
   source: https://github.com/rook/rook/blob/v1.19.10/deploy/examples/common.yaml
 - id: rook-object-customresourcedefinition-ceph-rook-io
   object: 'CustomResourceDefinition *.ceph.rook.io'
@@ -219,7 +219,7 @@ objects:
   needed_by: 'the Rook operator since 1.18 and the ceph-csi-operator'
   cure: Apply csi-operator.yaml of the running Rook version, then restart the Rook operator.
   run:
-  - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml | sed -e ''s/namespace: rook-ceph$/namespace: {operator_ns}/'' -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' | kubectl apply --server-side -f -', if: 'without Helm'}
+  - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml | sed -e ''s/namespace: rook-ceph$/namespace: {operator_ns}/'' -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' | kubectl apply --server-side -f -', if: 'without Helm', hazard: loosen-security}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the CRDs are there'}
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/csi-operator.yaml
 - id: rook-object-customresourcedefinition-objectbucket-io
@@ -246,7 +246,7 @@ objects:
   needed_by: 'the operator and its pods, for their rights'
   cure: Apply common.yaml of the running Rook version, or upgrade the charts.
   run:
-  - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator'}
+  - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator', hazard: loosen-security}
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/common.yaml
 - id: rook-object-storageclass-ceph-bucket
   object: StorageClass ceph-bucket

@@ -7,7 +7,7 @@ messages:
   means: 'the node has the taint node.kubernetes.io/out-of-service, so Rook has blocked its address {address} in Ceph, and volumes fail there'
   cure: 'When the node has been switched off and on again completely, remove the taint; Rook then lifts the block. Never remove it while the node may still run with its old mounts.'
   run:
-  - {changes: 'kubectl taint node {node} node.kubernetes.io/out-of-service-', if: 'only when the node has been switched off and on again completely'}
+  - {changes: 'kubectl taint node {node} node.kubernetes.io/out-of-service-', if: 'only when the node has been switched off and on again completely', hazard: unfence}
   seen: 'W | ceph-cluster-controller: Blocking node IP [10.0.0.12/32]'
   source: https://github.com/rook/rook/blob/v1.18.11/pkg/operator/ceph/cluster/watcher.go
 - id: rook-body-must-type-string
@@ -25,7 +25,7 @@ messages:
   means: Rook 1.13 no longer has an admission webhook, but the configuration of the old one is still there, so the API server calls a missing webhook and rejects changes
   cure: 'Delete the ValidatingWebhookConfiguration rook-ceph-webhook and the Service rook-ceph-admission-controller. No data and no daemon depends on them.'
   run:
-  - {changes: 'kubectl delete validatingwebhookconfiguration rook-ceph-webhook'}
+  - {changes: 'kubectl delete validatingwebhookconfiguration rook-ceph-webhook', hazard: loosen-security}
   - {changes: 'kubectl -n {operator_ns} delete service rook-ceph-admission-controller'}
   seen: 'Internal error occurred: failed calling webhook "cephcluster-wh-rook-ceph-admission-controller-rook-ceph.rook.io": failed to call webhook: Post "https://rook-ceph-admission-controller.rook-ceph.svc:443/validate": connect: connection refused'
   source: https://github.com/rook/rook/issues/14116
@@ -99,7 +99,7 @@ messages:
   cure: 'Correct spec.caps of the CephClient: one line each for mon, mgr, osd and mds, for example osd: "profile rbd pool=replicapool". The operator then creates the user automatically.'
   look: ['Object spec.caps']
   run:
-  - {changes: 'kubectl -n {ns} edit cephclient {client}'}
+  - {changes: 'kubectl -n {ns} edit cephclient {client}', hazard: loosen-security}
   seen: 'failed to create or update client "app": client "app" exists, failed to update client caps: failed to update caps for "client.app": exit status 22'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/client/controller.go
 - id: rook-config-data-must-end-trailing-newline
@@ -147,7 +147,7 @@ messages:
   says: 'exec timeout waiting for process {command} to return'
   weak: true
   means: a {command} command of the operator got no answer within its timeout, which is 15 seconds by default
-  cure: 'Check whether Ceph is healthy: mons without quorum or inactive placement groups make it hang. If the nodes also show saturated CPUs, their containerd has LimitNOFILE=infinity: set it to 1048576 and restart containerd and the mons. If Ceph is only slow, raise ROOK_CEPH_COMMANDS_TIMEOUT_SECONDS in the ConfigMap rook-ceph-operator-config to 60.'
+  cure: 'Check whether Ceph is healthy: mons without quorum or inactive placement groups make it hang. If the nodes also show saturated CPUs, their containerd has LimitNOFILE=infinity: set it to 1048576, and restart containerd and the mon on one node at a time, waiting for quorum each time. If Ceph is only slow, raise ROOK_CEPH_COMMANDS_TIMEOUT_SECONDS in the ConfigMap rook-ceph-operator-config to 60.'
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CEPH_COMMANDS_TIMEOUT_SECONDS']
   run:
   - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CEPH_COMMANDS_TIMEOUT_SECONDS":"60"}}''', if: 'if Ceph is healthy and only slow'}
@@ -170,7 +170,7 @@ messages:
   means: the Ceph user already exists with different caps, so it is not recreated
   cure: 'External cluster: run create-external-cluster-resources.py of the running Rook version with --upgrade and the former --run-as-user, which gives the users their new caps. For a user of your own set the caps with "ceph auth caps".'
   run:
-  - {changes: 'python3 create-external-cluster-resources.py --upgrade --run-as-user <former user>', on: 'external-ceph', if: 'for an external cluster'}
+  - {changes: 'python3 create-external-cluster-resources.py --upgrade --run-as-user <former user>', on: 'external-ceph', if: 'for an external cluster', hazard: loosen-security}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps <user> mon ''<caps>'' osd ''<caps>''', if: 'for a user of your own, with all caps that it should have'}
   seen: 'Error EINVAL: key for client.csi-rbd-node exists but cap osd does not match'
   source: https://github.com/rook/rook/issues/9589
@@ -179,9 +179,12 @@ messages:
   releases: 'rook >=1.12.0, rook <1.12.3'
   lasts: true
   means: this Rook version writes the address of the lost node with a port into the NetworkFence, so Ceph rejects it and the node is not fenced
-  cure: 'Correct spec.cidrs of the NetworkFence: {ip}/32, without :0. Its volumes are then released for other nodes. Rook 1.12.3 and later write the address correctly.'
+  cure: Check first that the node with the address {ip} is still switched off. Rook 1.12.3 and later write the address correctly.
+  risky:
+    interrupts: a fence cuts off every Ceph client at that address, so the node must be off
+    advice: 'Correct spec.cidrs of the NetworkFence: {ip}/32, without :0. Its volumes are then released for other nodes.'
   run:
-  - {changes: 'kubectl edit networkfences.csiaddons.openshift.io <fence>', if: 'to write {ip}/32 into spec.cidrs'}
+  - {changes: 'kubectl edit networkfences.csiaddons.openshift.io <fence>', if: 'if the node is still switched off, to write {ip}/32 into spec.cidrs', hazard: stop-io}
   seen: 'failed to add blocklist range "10.63.0.5:0/32": failed to blocklist IP "10.63.0.5:0/32": exit status 22'
   source: https://github.com/rook/rook/commit/eb304a507
 - id: rook-failed-create-assimilateconf-temp-dir
@@ -201,13 +204,16 @@ messages:
   cure: 'Correct spec.caps of the CephClient: one line each for mon, mgr, osd and mds, for example osd: "profile rbd pool=replicapool". The operator then creates the user automatically.'
   look: ['Object spec.caps']
   run:
-  - {changes: 'kubectl -n {ns} edit cephclient {client}'}
+  - {changes: 'kubectl -n {ns} edit cephclient {client}', hazard: loosen-security}
   seen: 'failed to create or update client "app": failed to create client "app": failed get-or-create-key client.app: exit status 22'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/client/controller.go
 - id: rook-failed-delete-existing-results-configmap
   says: 'failed to delete existing results ConfigMap {map}.'
   means: the garbage collector of Kubernetes does not delete the ConfigMap {map} of an earlier job, and the next job must wait for that
-  cure: 'Fix the garbage collector: the log of kube-controller-manager names the CRD whose conversion webhook does not answer; bring that webhook back, or delete the CRD if nobody needs it. To continue at once, remove the finalizers of the ConfigMap {map}; that helps only once.'
+  cure: 'Fix the garbage collector: the log of kube-controller-manager names the CRD whose conversion webhook does not answer; bring that webhook back. To continue at once, remove the finalizers of the ConfigMap {map}; that helps only once.'
+  risky:
+    loses: deleting a CRD deletes all its objects and what they own, so save them first
+    advice: If the CRD is left over from an uninstalled product, delete it.
   look: ['ConfigMap/{map} metadata.finalizers']
   run:
   - {changes: 'kubectl -n {ns} patch configmap {map} --type merge -p ''{"metadata":{"finalizers":null}}''', if: 'to go on at once, which helps only once'}
@@ -219,7 +225,7 @@ messages:
   cure: Set the name in spec.storage.nodes to the value of the label kubernetes.io/hostname of the node, not to its IP address or full domain name.
   look: ['CephCluster spec.storage.nodes.*.name']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', hazard: new-osds}
   seen: 'failed to find matching kubernetes node for "10.0.0.7". Check the CephCluster''s config and confirm each ''name'' field in spec.storage.nodes matches their "kubernetes.io/hostname" label'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/k8sutil/node.go
 - id: rook-failed-get-create-update-auth-key
@@ -288,7 +294,7 @@ messages:
   means: the operator could not read its settings when it started, and exited
   cure: Check what follows this in the line. With "forbidden", apply common.yaml of this Rook version, or the chart, once more. With a timeout, fix the path from the pods to the Kubernetes API server.
   run:
-  - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'if it says forbidden, without Helm, for the first cluster of this operator'}
+  - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'if it says forbidden, without Helm, for the first cluster of this operator', hazard: loosen-security}
   seen: 'panic: failed to load operator settings configmap. Get "https://10.96.0.1:443/api/v1/namespaces/rook-ceph/configmaps/rook-ceph-operator-config": dial tcp 10.96.0.1:443: i/o timeout'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/operator.go
 - id: rook-failed-parse-log-level-defaulting
@@ -304,9 +310,12 @@ messages:
   says: 'failed to parse value "{value}" for "ROOK_ENFORCE_HOST_NETWORK"'
   lasts: true
   means: 'ROOK_ENFORCE_HOST_NETWORK is "{value}", which is neither true nor false, so the pods stay on the pod network'
-  cure: 'Set ROOK_ENFORCE_HOST_NETWORK in the ConfigMap rook-ceph-operator-config to "true" or "false" (enforceHostNetwork in the chart rook-ceph), and restart the operator.'
+  cure: 'Set ROOK_ENFORCE_HOST_NETWORK in the ConfigMap rook-ceph-operator-config (enforceHostNetwork in the chart rook-ceph) to what the daemons run with: "false", unless it was "true" when they were created. Then restart the operator.'
+  risky:
+    interrupts: the other value moves the daemons to another network, which can leave a running cluster without quorum
+    advice: Choose the other value only before the first CephCluster is created.
   run:
-  - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_ENFORCE_HOST_NETWORK":"<choice>"}}''', if: 'with true or false'}
+  - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_ENFORCE_HOST_NETWORK":"<choice>"}}''', if: 'with false, or with true if the daemons were created with it'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after that'}
   seen: 'failed to parse value "yes" for "ROOK_ENFORCE_HOST_NETWORK". assuming false value'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/controller_utils.go
@@ -361,9 +370,12 @@ messages:
   says: 'gave up waiting for {pods} pods to be terminated'
   lasts: true
   means: pods of {pods} do not terminate, usually because the node that they run on does not answer, and the operator waits for that
-  cure: Bring the node back. If it is off for good, give it the taint node.kubernetes.io/out-of-service=nodeshutdown:NoExecute or delete its Node object; the pods are then removed, and the operator continues.
+  cure: Bring the node back; the operator then continues. If it does not come back, make sure that it is switched off.
+  risky:
+    loses: the volumes of the node are handed to other nodes, and are corrupted if it still writes to them, so switch it off first
+    advice: If it is off for good, give it the taint node.kubernetes.io/out-of-service=nodeshutdown:NoExecute or delete its Node object; the pods are then removed.
   run:
-  - {disrupts: 'kubectl taint node <node> node.kubernetes.io/out-of-service=nodeshutdown:NoExecute', if: 'only if the node is switched off for good'}
+  - {disrupts: 'kubectl taint node <node> node.kubernetes.io/out-of-service=nodeshutdown:NoExecute', if: 'only if the node is switched off for good', hazard: stop-io}
   seen: 'error deleting canary deployment rook-ceph-mon-a-canary. gave up waiting for rook-ceph-mon-a-canary pods to be terminated'
   source: https://github.com/rook/rook/issues/4251
 - id: rook-hotplug-orchestration-disabled
@@ -410,7 +422,7 @@ messages:
   means: the operator runs on the host network, where another program has port 9443, which its webhook needs
   cure: 'Set the variable ROOK_DISABLE_ADMISSION_CONTROLLER of the Deployment rook-ceph-operator to "true" (in the chart disableAdmissionController), or let the operator run on another node or without host network. Since Rook 1.13 there is no webhook.'
   run:
-  - {disrupts: 'kubectl -n {operator_ns} set env deploy/rook-ceph-operator ROOK_DISABLE_ADMISSION_CONTROLLER=true', if: 'if you can do without the checks of the webhook'}
+  - {disrupts: 'kubectl -n {operator_ns} set env deploy/rook-ceph-operator ROOK_DISABLE_ADMISSION_CONTROLLER=true', if: 'if you can do without the checks of the webhook', hazard: loosen-security}
   seen: 'failed to run operator: gave up to run the operator manager: failed to run the controller-runtime manager: listen tcp :9443: bind: address already in use'
   source: https://github.com/rook/rook/commit/94f0c0dc2
 - id: rook-liveness-probe-no-valid-command-found-10
@@ -476,7 +488,7 @@ messages:
   - 'must not be used, conflicts with "{path}" internal path'
   - 'dataDirHostPath (given: "{path}") must not be used'
   means: spec.dataDirHostPath is {path}, a directory that the containers need for themselves
-  cure: Recreate the CephCluster with spec.dataDirHostPath /var/lib/rook; the field cannot be changed later, and nothing was deployed yet.
+  cure: If the cluster never had a mon, recreate the CephCluster with spec.dataDirHostPath /var/lib/rook, as the field cannot be changed later. If it has run before, put the former path back, and do not delete it.
   seen:
   - 'dataDirHostPath (given: "/etc/ceph") must not be used, conflicts with "/etc/ceph" internal path'
   - 'dataDirHostPath (given: "/var/lib/ceph") must not be used, conflicts with "/var/lib/ceph" internal path'
@@ -573,9 +585,9 @@ messages:
   releases: 'rook >=1.12, rook <1.15.4'
   lasts: true
   means: Ceph has blocked the address of this node; after an out-of-service taint this Rook version sometimes fences the wrong node
-  cure: 'Check whether a NetworkFence names this node although it is not the one that failed. Restart the node, so that nothing old writes any more, then set spec.fenceState: Unfenced there. Upgrade to Rook 1.15.4 or 1.14.12, which no longer fence, or set ROOK_WATCH_FOR_NODE_FAILURE to "false".'
+  cure: 'Check whether a NetworkFence names this node although it is not the one that failed. Drain and restart the node, so that nothing old writes any more, and only then set spec.fenceState: Unfenced there. Upgrade to Rook 1.15.4 or 1.14.12, which no longer fence, or set ROOK_WATCH_FOR_NODE_FAILURE to "false".'
   run:
-  - {changes: 'kubectl patch networkfences.csiaddons.openshift.io <fence> --type merge -p ''{"spec":{"fenceState":"Unfenced"}}''', if: 'only after the node was restarted'}
+  - {changes: 'kubectl patch networkfences.csiaddons.openshift.io <fence> --type merge -p ''{"spec":{"fenceState":"Unfenced"}}''', if: 'only after the node was restarted', hazard: unfence}
   - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_WATCH_FOR_NODE_FAILURE":"false"}}''', if: 'until the upgrade, to fence no more'}
   seen: 'rbd: sysfs write failed rbd: map failed: (108) Cannot send after transport endpoint shutdown'
   source: https://github.com/rook/rook/issues/14832
@@ -592,9 +604,9 @@ messages:
 - id: rook-save-command-output-configmap-i-o-timeout
   says: 'failed to save command output to ConfigMap{...}i/o timeout'
   means: 'the pod of this job gets no answer from the Kubernetes API, so its result is lost: a NetworkPolicy, or the network of its node, is in the way'
-  cure: Allow egress to the Kubernetes API (and DNS) in the NetworkPolicy that selects the pods of this namespace, or delete the policy. If no policy is there, fix the Service proxy or the network plugin of the node. The job retries automatically.
+  cure: Allow egress to the Kubernetes API (and DNS) in the NetworkPolicy that selects the pods of this namespace. If no policy is there, fix the Service proxy or the network plugin of the node. The job retries automatically.
   run:
-  - {changes: 'kubectl -n {ns} edit networkpolicy <policy>', if: 'if a NetworkPolicy selects these pods'}
+  - {changes: 'kubectl -n {ns} edit networkpolicy <policy>', if: 'if a NetworkPolicy selects these pods', hazard: loosen-security}
   seen: 'rookcmd: failed to save command output to ConfigMap. failed to determine if ConfigMap rook-ceph-detect-version is preexisting. Get "https://10.96.0.1:443/api/v1/namespaces/rook-ceph/configmaps/rook-ceph-detect-version": dial tcp 10.96.0.1:443: i/o timeout'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/util/cmdreporter.go
 - id: rook-signal-interrupt-rook-ceph-commands
@@ -632,7 +644,7 @@ messages:
   means: the operator is a build of the image master, which is under development and does not match the roles and CRDs of a version; the chart rook-ceph 1.17.0 specifies it by mistake
   cure: Upgrade the chart rook-ceph to 1.17.1 or later, which specifies a released version again, or set image.tag in its values to the chart version.
   run:
-  - {disrupts: 'helm upgrade rook-ceph rook-release/rook-ceph -n {operator_ns} --version <release> --reuse-values --set image.tag=<release>', if: 'with the chart version, or v1.17.1 if that is 1.17.0'}
+  - {disrupts: 'helm upgrade rook-ceph rook-release/rook-ceph -n {operator_ns} --version <release> --reuse-values --set image.tag=<release>', if: 'with the chart version, or v1.17.1 if that is 1.17.0', hazard: downgrade}
   seen: 'I | rookcmd: starting Rook v1.17.0-alpha.0.312.g8c6c1c1a2 with arguments ''/usr/local/bin/rook ceph operator'''
   source: https://github.com/rook/rook/commit/90d5d297e
 - id: rook-timed-out-waiting-deployment
@@ -649,7 +661,7 @@ messages:
   means: the node does not let this container write its log {path}, usually because SELinux is on and the container is not privileged
   cure: 'Set ROOK_HOSTPATH_REQUIRES_PRIVILEGED to "true" in the Deployment of the Rook operator (hostpathRequiresPrivileged in the chart rook-ceph); operator-openshift.yaml has it. Or switch spec.logCollector of the CephCluster off.'
   run:
-  - {disrupts: 'kubectl -n {operator_ns} set env deployment/rook-ceph-operator ROOK_HOSTPATH_REQUIRES_PRIVILEGED=true', if: 'without Helm'}
+  - {disrupts: 'kubectl -n {operator_ns} set env deployment/rook-ceph-operator ROOK_HOSTPATH_REQUIRES_PRIVILEGED=true', if: 'without Helm', hazard: loosen-security}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"logCollector":{"enabled":false}}}''', if: 'instead'}
   seen: 'log: exiting because of error: log: unable to create log: open /var/lib/rook/cephcsi/log/rbd-provisioner/csi-rbdplugin.log: permission denied'
   source: https://github.com/rook/rook/issues/14400
@@ -658,21 +670,24 @@ messages:
   if: ['ConfigMap/rook-config-override data.config has public']
   lasts: true
   means: 'the ConfigMap rook-config-override sets the public network to {range}, where this pod has no address'
-  cure: Remove public_network and cluster_network from rook-config-override, and restart the operator. If Ceph should really use a network of its own, set spec.network.provider to host or multus and spec.network.addressRanges of the CephCluster instead.
+  cure: If other daemons run in {range}, give this node an address there. If none does, remove public_network and cluster_network from rook-config-override, and restart the operator. Do not change spec.network.provider of a running cluster.
   run:
-  - {changes: 'kubectl -n {ns} edit configmap rook-config-override'}
-  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'}
+  - {changes: 'kubectl -n {ns} edit configmap rook-config-override', if: 'if no daemon runs in that range', hazard: stop-io}
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the networks are removed from rook-config-override'}
   seen: '-1 unable to find any IPv4 address in networks ''192.168.20.0/24'' interfaces '''''
   source: https://github.com/rook/rook/issues/12670
 - id: rook-unable-find-any-ipv4-address-networks
   says: 'unable to find any IPv4 address in networks ''{range}'''
   means: this pod has no address in {range}, the network that Ceph is told to use
-  cure: 'Set spec.network.addressRanges of the CephCluster to the network that the nodes or the Multus interface really have, and correct a wrong public_network or cluster_network in rook-config-override or "ceph config dump". Then delete the pod.'
+  cure: 'If other daemons run in {range}, give this node or its Multus interface an address there. If none does, correct the range where it is set: spec.network.addressRanges of the CephCluster, or public_network or cluster_network in rook-config-override or "ceph config dump". Then delete the pod.'
+  risky:
+    interrupts: daemons that restart move to the new network, and are cut off unless the other daemons and all clients reach it, so check the routes first
+    advice: Change a range that daemons use only to one in which each node with Ceph daemons has an address.
   look: ['CephCluster spec.network.addressRanges', 'Setting public_network']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if spec.network.addressRanges is wrong'}
-  - {changes: 'kubectl -n {ns} edit configmap rook-config-override', if: 'if public_network is wrong in rook-config-override'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set global public_network <network>', if: 'if it was set wrong in Ceph by hand'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if spec.network.addressRanges is wrong, and no daemon runs in that range', hazard: stop-io}
+  - {changes: 'kubectl -n {ns} edit configmap rook-config-override', if: 'if public_network is wrong in rook-config-override, and no daemon runs in it', hazard: stop-io}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set global public_network <network>', if: 'if it was set wrong in Ceph by hand, and no daemon runs in it'}
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'afterwards'}
   seen: '-1 unable to find any IPv4 address in networks ''192.168.20.0/24'' interfaces '''''
   source: https://github.com/rook/rook/issues/12670
@@ -695,7 +710,7 @@ messages:
   says: 'failed to wait for ceph-cluster-controller caches to sync kind source: *v1.Node'
   releases: 'rook >=1.19.2, rook <1.20.2'
   means: on clusters with hundreds of nodes the operator of these versions handles every node at startup and runs out of time
-  cure: Upgrade Rook to 1.19.8 or 1.20.2 or later. Until then go back to the last 1.18 version, if Ceph and Kubernetes allow it.
+  cure: Upgrade Rook to 1.19.8 or 1.20.2 or later.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.19.8', if: 'on Rook 1.19 before 1.19.8, without Helm'}
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.20.2', if: 'on Rook 1.20, without Helm'}

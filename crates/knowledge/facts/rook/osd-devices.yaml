@@ -3,9 +3,12 @@ messages:
   says: Device {device} has partitions.
   lasts: true
   means: '{device} is to become an OSD as a whole, but has partitions'
-  cure: Check with lsblk -f on the node what these partitions hold. If they are needed, name a free partition or another disk in spec.storage of the CephCluster. Remove them only when nobody needs them.
+  cure: Check with lsblk -f on the node what these partitions hold. If they are needed, name a free partition or another disk in spec.storage of the CephCluster.
+  risky:
+    loses: wiping a disk destroys all that it holds, so check its serial number and copy what is needed first
+    advice: If the disk is meant for Ceph and nobody needs its content, wipe it, then restart the operator.
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to name a free partition or another disk'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to name a free partition or another disk', hazard: new-osds}
   - {reads: 'lsblk -f', on: '{node}'}
   seen: 'RuntimeError: Device /dev/sdb has partitions.'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/ceph-volume/ceph_volume/util/device.py
@@ -14,7 +17,10 @@ messages:
   if: ['Ceph health.checks.PG_RECOVERY_FULL']
   lasts: true
   means: 'Ceph cannot finish a recovery, as the OSDs that it needs are full, so Rook creates and changes nothing meanwhile'
-  cure: 'Make room first: add OSDs, or delete volumes, snapshots or buckets that nobody needs. Do not take any OSD out meanwhile.'
+  cure: 'Make room first: add OSDs. Do not take any OSD out meanwhile.'
+  risky:
+    loses: deleted volumes, snapshots and buckets cannot be restored, so ask their owners and copy what is needed first
+    advice: Or delete volumes, snapshots or buckets that nobody needs.
   seen: 'CephCluster "rook-ceph" found but skipping reconcile since ceph health is &{"HEALTH_ERR" map["PG_RECOVERY_FULL":{"ERROR" "Full OSDs blocking recovery: 3 pgs recovery_toofull"}]}'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/controller_utils.go
 - id: rook-found-but-skipping-reconcile-ceph-disk-below-data
@@ -43,9 +49,12 @@ messages:
   if: ['Ceph health.checks.MDS_DAMAGE.summary.message has metadata']
   lasts: true
   means: 'the metadata of a filesystem is damaged at one place, so Rook creates and changes nothing meanwhile'
-  cure: Check which directories are named, and copy their files elsewhere as far as they can be read. Then let Ceph repair them with a scrub. Do not reset the journal before there is a backup of it.
+  cure: Check which directories are named, and copy their files elsewhere as far as they can be read. Do not reset the journal before there is a backup of it.
+  risky:
+    loses: a repair rewrites metadata, and damaged entries may not come back, so check the copy first
+    advice: Then let Ceph repair the directories with a scrub.
   run:
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph tell mds.{filesystem}:0 scrub start <path> recursive,repair', if: 'when the files that can be read are copied, for each damaged directory'}
+  - {destroys: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph tell mds.{filesystem}:0 scrub start <path> recursive,repair', if: 'when the files that can be read are copied, for each damaged directory'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph tell mds.{filesystem}:0 damage ls'}
   seen: 'CephCluster "rook-ceph" found but skipping reconcile since ceph health is &{"HEALTH_ERR" map["MDS_DAMAGE":{"ERROR" "1 MDSs report damaged metadata"}]}'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/controller_utils.go
@@ -54,7 +63,10 @@ messages:
   if: ['Ceph health.checks.OSD_FULL']
   lasts: true
   means: an OSD is full, so Ceph accepts no more data, and Rook creates and changes nothing meanwhile
-  cure: Add OSDs, or delete volumes, snapshots or buckets that nobody needs. To be able to delete at all, raise the limit a little for the time being with ceph osd set-full-ratio 0.96, and revert that afterwards.
+  cure: 'Make room first: add OSDs. The operator then continues automatically.'
+  risky:
+    loses: deleted volumes, snapshots and buckets cannot be restored, so ask their owners and copy what is needed first
+    advice: Or delete volumes, snapshots or buckets that nobody needs. To be able to delete at all, raise the limit a little with ceph osd set-full-ratio 0.96, and revert that afterwards.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd set-full-ratio 0.96', if: 'only to be able to delete'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd set-full-ratio 0.95', if: 'when there is room again'}
@@ -76,9 +88,12 @@ messages:
   if: ['Ceph health.checks.PG_DAMAGED.summary.message has inconsistent']
   lasts: true
   means: scrubbing found replicas of objects that differ, and Rook creates and changes nothing while Ceph reports an error
-  cure: 'Before any repair, check the disk with the bad replica, and replace it if it is failing. Check with ceph health detail which PGs are inconsistent, and let Ceph repair them one by one: ceph pg repair ID. If errors come back on the same OSD, its disk is failing and should be replaced. Rook then continues automatically.'
+  cure: Check with ceph health detail which PGs are inconsistent, and with rados list-inconsistent-obj which replica is wrong. Check the disk of that replica before any repair. Rook continues once the PGs are clean.
+  risky:
+    loses: a repair overwrites replicas with the one that Ceph takes for right, so copy the affected data first if no replica shows a read or checksum error
+    advice: 'Replace a failing disk first, then repair the PGs one by one: ceph pg repair ID. If errors come back on one OSD, replace its disk.'
   run:
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>', if: 'for each inconsistent PG, once no failing disk holds it'}
+  - {destroys: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>', if: 'for each inconsistent PG, once no failing disk holds it'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rados list-inconsistent-obj <pg> --format=json-pretty', if: 'to see which replica is wrong'}
   seen: 'CephCluster "rook-ceph" found but skipping reconcile since ceph health is &{"HEALTH_ERR" map["PG_DAMAGED":{"ERROR" "Possible data damage: 1 pg inconsistent"}]}'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/controller_utils.go
@@ -87,7 +102,10 @@ messages:
   in: [rook-ceph-osd-prepare, rook-discover]
   lasts: true
   means: 'a disk of this node has the remains of a partition table: its beginning was overwritten, but the copy at its end is still there'
-  cure: Find the disk with "sgdisk --print" on the node. If it should become an OSD and is confirmed to hold nothing of value, run "sgdisk --zap-all" on it, which clears both copies, and restart the operator; "dd" or "wipefs" at the beginning are not enough.
+  cure: Find the disk with "sgdisk --print" on the node, and check what it held. If that may be needed, take the disk out of spec.storage of the CephCluster.
+  risky:
+    loses: wiping a disk destroys all that it holds, so check its serial number and copy what is needed first
+    advice: If the disk is meant for Ceph and nobody needs its content, run "sgdisk --zap-all" on it, which clears both copies of the table, then restart the operator.
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the disk is empty'}
   - {reads: 'lsblk -f', on: '{node}'}
@@ -135,7 +153,10 @@ messages:
   says: 'as no devices matched the storage settings'
   if: ['CephCluster spec.storage.useAllDevices = true', 'CephCluster no spec.storage.deviceFilter', 'CephCluster no spec.storage.nodes']
   means: every disk of this node has partitions, a filesystem or an OSD already, and Rook accepts only empty ones
-  cure: Nothing to do if all OSDs of the node run. For a new disk see the lines "skipping device" above, which name what is on it. Wipe a disk only after you have confirmed that it holds nothing of value.
+  cure: Nothing to do if all OSDs of the node run. For a new disk see the lines "skipping device" above, which name what is on it.
+  risky:
+    loses: wiping a disk destroys all that it holds, so check its serial number and copy what is needed first
+    advice: If the disk is meant for Ceph and nobody needs its content, wipe it, then restart the operator.
   run:
   - {reads: 'lsblk -f', on: '{node}'}
   seen: 'W | cephosd: skipping OSD configuration as no devices matched the storage settings for this node "worker-1"'
@@ -219,7 +240,10 @@ messages:
   says: 'skipping device "{device}" because it contains a filesystem "{fs}"'
   in: [rook-ceph-osd-prepare]
   means: the disk {device} has a {fs} filesystem, and Rook accepts only empty disks
-  cure: If the disk is the one you meant for Ceph and its content is confirmed worthless, remove its signatures on the node, then restart the operator. Otherwise give the node another, empty disk. For a system disk this line is normal.
+  cure: For a system disk this line is normal. If the disk is the one you meant for Ceph, check what its filesystem holds, or give the node another, empty disk.
+  risky:
+    loses: wiping a disk destroys all that it holds, so check its serial number and copy what is needed first
+    advice: If the disk is meant for Ceph and nobody needs its content, wipe it, then restart the operator.
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the node has an empty disk'}
   - {reads: 'lsblk -f /dev/{device}', on: '{node}'}
@@ -229,7 +253,10 @@ messages:
   says: 'skipping device "{device}" because it contains a filesystem "ceph_bluestore"'
   in: [rook-ceph-osd-prepare]
   means: the disk {device} already holds an OSD, of this cluster or of a former one
-  cure: 'Nothing to do if that OSD runs. If not, compare the fsid of the disk (ceph-volume raw list) with the one of this cluster: the same fsid means that Rook brings the OSD back once its keys are there; another fsid means a former cluster, whose disk you may wipe only if nobody needs its data.'
+  cure: 'Nothing to do if that OSD runs. If not, compare the fsid of the disk (ceph-volume raw list) with the one of this cluster: with the same fsid Rook brings the OSD back once its keys are there; another fsid means another cluster.'
+  risky:
+    loses: wiping the disk destroys the OSD on it, which may hold the last replica of data, so make sure that its cluster is abandoned for good
+    advice: If it belongs to a former cluster that nobody needs, wipe the disk as Rook's teardown guide says, then restart the operator.
   run:
   - {reads: 'ceph-volume raw list /dev/{device}', on: 'the node of the disk', if: 'if its OSD does not run, to read the fsid on the disk, in a container of Ceph that sees the disks'}
   seen: 'I | cephosd: skipping device "sdc" because it contains a filesystem "ceph_bluestore"'
@@ -242,7 +269,7 @@ messages:
   run:
   - {disrupts: 'multipath -f <map>', on: '{node}', if: 'for a local disk, once it is in the blacklist of /etc/multipath.conf'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after that'}
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a real multipath disk, to name it in spec.storage'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a real multipath disk, to name it in spec.storage', hazard: new-osds}
   - {reads: 'multipath -ll', on: '{node}'}
   seen: 'I | cephosd: skipping device "sdb" because it contains a filesystem "mpath_member"'
   source: https://github.com/rook/rook/issues/11409
@@ -250,7 +277,10 @@ messages:
   says: 'skipping device "{device}": ["Has BlueStore device label"'
   in: [rook-ceph-osd-prepare]
   means: the disk {device} still has the label of a former OSD at its beginning
-  cure: 'Read the label with "ceph-bluestore-tool show-label": with the fsid of this cluster the OSD is to be brought back, not wiped. With another fsid, confirm that the former cluster is abandoned, wipe the disk as Rook''s teardown guide says, then restart the operator.'
+  cure: 'Read the label with "ceph-bluestore-tool show-label": with the fsid of this cluster the OSD is to be brought back, not wiped. With another fsid, find out whether that cluster is still needed.'
+  risky:
+    loses: wiping the disk destroys the OSD on it, which may hold the last replica of data, so make sure that its cluster is abandoned for good
+    advice: If it belongs to a former cluster that nobody needs, wipe the disk as Rook's teardown guide says, then restart the operator.
   run:
   - {reads: 'ceph-bluestore-tool show-label --dev /dev/{device}', on: 'the node of the disk', if: 'to read the fsid on the disk, in a container of Ceph that sees the disks'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the disk is free'}
@@ -285,7 +315,7 @@ messages:
   cure: To use it, add its name to spec.storage.nodes[].devices or widen deviceFilter. deviceFilter sees only the short name (sdb), devicePathFilter the paths below /dev; prefer /dev/disk/by-id, since short names change when the node restarts.
   look: ['CephCluster spec.storage.deviceFilter', 'CephCluster spec.storage.nodes.*.devices.*.name']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if the disk is meant for Ceph'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if the disk is meant for Ceph', hazard: new-osds}
   seen: 'I | cephosd: skipping device "zd0" that does not match the device filter/list ([{^sd. 1 false true}]). <nil>'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/daemon.go
 - id: rook-skipping-device-gpt-headers
@@ -293,7 +323,10 @@ messages:
   in: [rook-ceph-osd-prepare]
   lasts: true
   means: the disk {device} still has a partition table, so no OSD is created on it
-  cure: 'Make sure first that nobody needs what is on the disk: `lsblk -f` and `wipefs -n` on the node show it. Only if it is empty or abandoned, remove the table with sgdisk --zap-all, then restart the operator.'
+  cure: 'Check what is on the disk: `lsblk -f` and `wipefs -n` on the node show it. If it is needed, give the node another, empty disk.'
+  risky:
+    loses: wiping a disk destroys all that it holds, so check its serial number and copy what is needed first
+    advice: If the disk is meant for Ceph and nobody needs its content, run "sgdisk --zap-all" on it, which clears both copies of the table, then restart the operator.
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the disk is empty'}
   - {reads: 'lsblk -f /dev/{device}', on: '{node}'}
@@ -311,7 +344,10 @@ messages:
   says: 'skipping device "{device}" with mountpoint'
   in: [rook-ceph-osd-prepare]
   means: the disk {device} is mounted on the node, so it is in use
-  cure: Nothing to do for a system disk. If the disk is meant for Ceph, remove its mount from the node (also in /etc/fstab), confirm that its content is worthless, wipe it, then restart the operator.
+  cure: Nothing to do for a system disk. If the disk is meant for Ceph, check what uses its mount, or give the node another, empty disk.
+  risky:
+    loses: wiping a disk destroys all that it holds, so check its serial number and copy what is needed first
+    advice: If nobody needs its content, remove its mount from the node (also in /etc/fstab), wipe it, then restart the operator.
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the disk is unmounted and empty'}
   - {reads: 'lsblk -f /dev/{device}', on: '{node}'}
@@ -321,9 +357,12 @@ messages:
   says: 'skipping device "{device}" until the admin specifies it can be used by an osd'
   in: [rook-ceph-osd-prepare]
   means: spec.storage selects no device at all on this node
-  cure: Set spec.storage.useAllDevices to true, or name devices or a deviceFilter for this node in the CephCluster.
+  cure: Name the disks that are meant for Ceph in devices or a deviceFilter for this node in the CephCluster.
+  risky:
+    loses: Rook overwrites each selected device on which it finds no filesystem, even if a database or a virtual machine uses it raw, so check all of them first
+    advice: Or set spec.storage.useAllDevices to true.
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to name devices or a deviceFilter'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to name devices or a deviceFilter', hazard: new-osds}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"storage":{"useAllDevices":true}}}''', if: 'instead, if every empty disk of the nodes may be used'}
   seen: 'I | cephosd: skipping device "sdb" until the admin specifies it can be used by an osd'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/daemon.go
@@ -331,9 +370,12 @@ messages:
   says: 'skipping device "{device}": ["Used by ceph-disk"'
   in: [rook-ceph-osd-prepare]
   means: the partition {device} has the word ceph in its label, which ceph-volume mistakes for an old OSD
-  cure: Give the partition another label on the node (PARTLABEL without ceph), and correct its path in spec.storage where that names the label. Then restart the operator.
+  cure: Check on the node whether the partition only has ceph in its label, or really is the data or journal of an old OSD.
+  risky:
+    loses: Rook overwrites the partition once its label is changed, so make sure that it is empty
+    advice: Give an empty partition another label (PARTLABEL without ceph), and correct its path in spec.storage where that names the label. Then restart the operator.
   run:
-  - {changes: 'sgdisk --change-name=<number>:<label> /dev/<disk>', on: '{node}', if: 'with its disk and number, and a label without ceph'}
+  - {changes: 'sgdisk --change-name=<number>:<label> /dev/<disk>', on: '{node}', if: 'if the partition is empty, with its disk and number, and a label without ceph', hazard: new-osds}
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if spec.storage names the old label'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'afterwards'}
   seen: 'I | cephosd: skipping device "sdb5": ["Used by ceph-disk"].'
@@ -359,10 +401,13 @@ messages:
 - id: rook-skipping-osd-configuration-no-devices-matched
   says: 'skipping OSD configuration as no devices matched the storage settings for this node'
   means: the prepare job found no device on this node that spec.storage selects and that is empty
-  cure: Correct devices, deviceFilter or useAllDevices in spec.storage of the CephCluster, or give the node an empty disk, then restart the operator. The lines "skipping device" above name the reason for each disk. Wipe a disk only after you have confirmed that it holds nothing of value.
+  cure: Correct devices, deviceFilter or useAllDevices in spec.storage of the CephCluster, or give the node an empty disk, then restart the operator. The lines "skipping device" above name the reason for each disk.
+  risky:
+    loses: wiping a disk destroys all that it holds, so check its serial number and copy what is needed first
+    advice: If the disk is meant for Ceph and nobody needs its content, wipe it, then restart the operator.
   look: ['CephCluster spec.storage.deviceFilter', 'CephCluster spec.storage.useAllDevices']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if spec.storage does not select the disk'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if spec.storage does not select the disk', hazard: new-osds}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the node has an empty disk that is selected'}
   - {reads: 'lsblk -f', on: '{node}'}
   seen: 'W | cephosd: skipping OSD configuration as no devices matched the storage settings for this node "worker-1"'

@@ -36,7 +36,10 @@ messages:
   in: [rook-ceph-osd-prepare]
   weak: true
   means: an encrypted disk of this node was not created by Ceph on a PVC, so Rook leaves it alone
-  cure: Nothing to do for an encrypted system disk. If the disk should become an OSD, confirm that its content is worthless, remove its LUKS header on the node, then restart the operator.
+  cure: Nothing to do for an encrypted system disk. If the disk should become an OSD, check first what it holds.
+  risky:
+    loses: wiping a disk destroys all that it holds, so check its serial number and copy what is needed first
+    advice: If nobody needs its content, remove its LUKS header on the node, then restart the operator.
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if the disk shall become an OSD, when it is empty'}
   - {reads: 'lsblk -f', on: '{node}'}
@@ -46,7 +49,10 @@ messages:
   says: 'encrypted disk "{disk}" is part of a different ceph cluster "{fsid}"'
   lasts: true
   means: 'the disk {disk} holds an encrypted OSD of another Ceph cluster, with the fsid {fsid}'
-  cure: Compare {fsid} with the fsid of this cluster. If the Secret rook-ceph-mon was lost and recreated, restore the former one and the OSD comes back. If that cluster is abandoned for good, wipe the disk as the teardown guide says, then restart the operator.
+  cure: 'Compare {fsid} with the fsid of this cluster. If the Secret rook-ceph-mon was lost and recreated, the disk holds your data: restore the former Secret as the disaster recovery guide says, and the OSD comes back.'
+  risky:
+    loses: wiping the disk destroys the OSD on it, which may hold the last replica of data, so make sure that its cluster is abandoned for good
+    advice: If it belongs to a former cluster that nobody needs, wipe the disk as Rook's teardown guide says, then restart the operator.
   seen: 'E | cephosd: encrypted disk "/dev/sdb" is part of a different ceph cluster "1c0de000-0000-4000-8000-000000000001"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/encryption.go
 - id: rook-encryption-not-supported-partitions-metadatadevice
@@ -54,7 +60,7 @@ messages:
   means: encryptedDevice is on and the disk is a partition, which cannot be combined with metadataDevice or osdsPerDevice
   cure: Use a whole disk, or leave out encryption for this disk in spec.storage.
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if this OSD need not be encrypted'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if this OSD need not be encrypted', hazard: loosen-security}
   seen: 'skipping partition "sdb1" for lvm mode since encryption is not supported on partitions with a `metadataDevice` or `osdsPerDevice > 1`'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/volume.go
 - id: rook-encryption-passphrase-empty-env-var
@@ -80,7 +86,10 @@ messages:
   says: 'failed to open encrypted device "{device}": exit status 2'
   lasts: true
   means: 'the key that Rook has for this encrypted OSD does not open its disk: the disk was encrypted with another one'
-  cure: 'Never wipe the disk if it may hold data. Look for the right key: in an older version of the entry in the key management service, or in a backup of the Secret rook-ceph-osd-encryption-key-* of its PVC. If the disk comes from a cluster that is gone, clean it and restart the operator.'
+  cure: 'Never wipe the disk if it may hold data. Look for the right key: in an older version of the entry in the key management service, or in a backup of the Secret rook-ceph-osd-encryption-key-* of its PVC.'
+  risky:
+    loses: wiping the disk destroys the OSD on it, which may hold the last replica of data, so make sure that its cluster is abandoned for good
+    advice: If it belongs to a former cluster that nobody needs, wipe the disk as Rook's teardown guide says, then restart the operator.
   seen: 'failed to open encrypted block device "/mnt/set1-data-0abcde" on "/dev/mapper/set1-data-0abcde-block-dmcrypt": failed to open encrypted device "/mnt/set1-data-0abcde": exit status 2'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/encryption.go
 - id: rook-failed-open-encrypted-device-exit-status-5
@@ -138,7 +147,7 @@ messages:
   means: ceph-volume crashes on a logical volume where it expects a whole disk, usually one that is a metadataDevice or is to be encrypted
   cure: 'Use a whole disk or a partition as metadataDevice, and leave out encryptedDevice for OSDs on logical volumes, in spec.storage. Then restart the operator.'
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', hazard: loosen-security}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'}
   seen: 'IndexError: list index out of range'
   source: https://github.com/rook/rook/issues/10782
@@ -146,7 +155,10 @@ messages:
   says: 'invalid update: StorageClassDeviceSet "{set}" encryption change from'
   releases: 'rook <1.13'
   means: 'the OSDs of the device set {set} exist, and an OSD cannot be encrypted or decrypted afterwards'
-  cure: Set encrypted of {set} back. To change over, add a second device set with the other value, let Ceph fill it, and then remove the OSDs of {set} one at a time, each when all PGs are active+clean.
+  cure: Set encrypted of {set} back. To change over, add a second device set with the other value, and let Ceph fill it.
+  risky:
+    loses: removing an OSD gives up its replicas for good, so wait until "ceph osd safe-to-destroy" agrees, and remove one at a time
+    advice: Then lower the count of {set} and remove its OSDs, each when all PGs are active+clean.
   seen: 'invalid update: StorageClassDeviceSet "set1" encryption change from false to true is not allowed'
   source: https://github.com/rook/rook/blob/v1.12.11/pkg/apis/ceph.rook.io/v1/cluster.go
 - id: rook-key-encryption-empty
@@ -173,7 +185,7 @@ messages:
   means: encryptedDevice is on, and Rook creates no encrypted OSD on a logical volume
   cure: Give the node a whole disk for Ceph, or set encryptedDevice to "false" for it in spec.storage.
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if this OSD need not be encrypted'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if this OSD need not be encrypted', hazard: loosen-security}
   seen: 'I | cephosd: logical volume "/dev/vg0/ceph" is not picked because encrypted OSD on LV is not allowed'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/daemon.go
 - id: rook-not-picked-because-encrypted-osd-partition
@@ -190,7 +202,10 @@ messages:
   in: [rook-ceph-osd]
   lasts: true
   means: 'the disk that this encrypted OSD opens has no encryption header: it is a different disk than before, or someone wiped it'
-  cure: Do not purge the OSD yet. Check on the node with "lsblk -f" which disk is crypto_LUKS, and that the PersistentVolume of the OSD points to it, ideally through /dev/disk/by-id. Only if the disk was really wiped, replace the OSD by the documented steps.
+  cure: Do not purge the OSD yet. Check on the node with "lsblk -f" which disk is crypto_LUKS, and that the PersistentVolume of the OSD points to it, ideally through /dev/disk/by-id.
+  risky:
+    loses: removing an OSD gives up its replicas for good, so wait until "ceph osd safe-to-destroy" agrees, and remove one at a time
+    advice: Only if the disk was really wiped, replace the OSD by the documented steps.
   run:
   - {reads: 'lsblk -f', on: '{node}'}
   seen: 'Device /var/lib/ceph/osd/ceph-1/block-tmp is not a valid LUKS device.'
@@ -200,7 +215,10 @@ messages:
   if: ['CephCluster spec.cleanupPolicy.wipeDevicesFromOtherClusters = true']
   releases: 'rook >=1.18.0, rook <1.18.3'
   means: wipeDevicesFromOtherClusters is on, but this Rook version does not recognize encrypted OSDs of a former cluster, such as that on {device}
-  cure: Check in the header of the disk (below, on the node) which cluster it belongs to. If that cluster is gone for good, upgrade Rook to 1.18.3 or later, which then wipes the disk automatically.
+  cure: Check in the header of the disk (below, on the node) which cluster it belongs to. If that cluster is still needed, switch wipeDevicesFromOtherClusters off before any upgrade of Rook.
+  risky:
+    loses: wiping the disk destroys the OSD on it, which may hold the last replica of data, so make sure that its cluster is abandoned for good
+    advice: If that cluster is gone for good, upgrade Rook to 1.18.3 or later, which then wipes the disk automatically.
   run:
   - {reads: 'cryptsetup luksDump /dev/{device} | grep ceph_fsid', on: '{node}'}
   seen: 'skipping device "sdb" because it contains a filesystem "crypto_LUKS"'
@@ -210,9 +228,12 @@ messages:
   in: [rook-ceph-osd-prepare]
   lasts: true
   means: '{device} is not a plain disk or partition but a mapped one, such as an opened LUKS volume, and ceph-volume does not accept such devices'
-  cure: Name the underlying disk in spec.storage of the CephCluster. For encryption set encryptedDevice to "true" in its config instead of creating the LUKS volume yourself; Rook then creates it, which erases the disk.
+  cure: Check with lsblk on the node what the mapped device holds. Rook needs an empty disk or partition, which it encrypts itself if encryptedDevice is "true".
+  risky:
+    loses: wiping a disk destroys all that it holds, so check its serial number and copy what is needed first
+    advice: If nobody needs its content, name the underlying disk in spec.storage of the CephCluster; Rook erases it when it creates the OSD.
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to name the disk below it in spec.storage'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if nobody needs its content, to name the disk below it in spec.storage', hazard: new-osds}
   - {reads: 'lsblk', on: '{node}'}
   seen: 'cephosd: skipping device "dm-8": ["Device type is not acceptable. It should be raw device or partition"].'
   source: https://github.com/rook/rook/issues/15861
@@ -230,9 +251,12 @@ messages:
   says: 'Starting mon {mon} with host networking on a non-default port {port}.'
   lasts: true
   means: monitor {mon} still has port {port} from an old version of Rook, and encryption and msgr2 need the usual ports
-  cure: 'Before you set requireMsgr2 or encryption in spec.network.connections, replace this monitor: have one more node free for it and all monitors in quorum, scale the Deployment rook-ceph-mon-{mon} to 0, and wait until Rook has started a new one.'
+  cure: Do not set requireMsgr2 or encryption in spec.network.connections before this monitor is replaced. For that you need three monitors or more, all in quorum, and one more free node.
+  risky:
+    interrupts: all I/O stops if the other monitors have no quorum without this one, so check that first
+    advice: Scale the Deployment rook-ceph-mon-{mon} to 0, and wait until Rook has started a new one.
   run:
-  - {disrupts: 'kubectl -n {ns} scale deployment rook-ceph-mon-{mon} --replicas=0', if: 'with one more node free and all monitors in quorum'}
+  - {disrupts: 'kubectl -n {ns} scale deployment rook-ceph-mon-{mon} --replicas=0', if: 'with one more node free, and three monitors or more, all in quorum'}
   seen: 'W | op-mon: Starting mon a with host networking on a non-default port 6790. The mon must be failed over before enabling msgr2.'
   source: https://github.com/rook/rook/blob/v1.10.13/pkg/operator/ceph/cluster/mon/spec.go
 - id: rook-your-distro-built-luks1-default

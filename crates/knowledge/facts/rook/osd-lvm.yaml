@@ -2,7 +2,10 @@ messages:
 - id: rook-belonging-different-ceph-cluster-not-desired-device
   says: 'belonging to a different ceph cluster "{fsid}" since not a desired device'
   means: 'the disk has an OSD of another cluster ({fsid}), and spec.storage does not name it, or, before Rook 1.19.3, names it as a logical volume by another path'
-  cure: 'If cluster {fsid} is gone for good and this one should have the disk, name it in spec.storage of the CephCluster as this line does, or upgrade Rook to 1.19.3 or later. Otherwise leave it: the data on it may be needed.'
+  cure: Find out whether the cluster {fsid} is still needed. If so, leave the disk as it is.
+  risky:
+    loses: wiping the disk destroys the OSD on it, which may hold the last replica of data, so make sure that its cluster is abandoned for good
+    advice: If it is gone for good and this cluster should have the disk, name it in spec.storage of the CephCluster as this line does, or upgrade Rook to 1.19.3 or later. Rook then wipes it.
   seen: 'skip wiping OSD 3 device "/dev/rhel/ceph-data" belonging to a different ceph cluster "1a2b3c4d-0000-4000-8000-1a2b3c4d5e6f" since not a desired device'
   source: https://github.com/rook/rook/commit/475fc7c7a
 - id: rook-binary-lvm-does-not-exist-host-make
@@ -61,7 +64,7 @@ messages:
   means: 'no device was suitable for an OSD with the metadata device {value}: ceph-volume creates such OSDs on whole disks only, not on logical volumes or partitions'
   cure: Name whole empty disks in spec.storage of the CephCluster, or remove metadataDevice from its config. Then delete the prepare jobs and restart the operator.
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', hazard: new-osds}
   - {changes: 'kubectl -n {ns} delete jobs -l app=rook-ceph-osd-prepare', if: 'then, when no prepare job of another node still runs'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'then'}
   seen: 'failed to configure devices: failed to initialize osd: failed to create enough required devices, required: [], actual: []'
@@ -112,9 +115,9 @@ messages:
 - id: rook-logical-volume-not-picked
   says: 'logical volume "{device}" is not picked by'
   means: Rook accepts logical volumes only by name, never by useAllDevices or a filter
-  cure: Add the logical volume as /dev/vg/lv to spec.storage.nodes[].devices of the CephCluster.
+  cure: Nothing to do unless the logical volume was created for Ceph and is empty. Then add it as /dev/vg/lv to spec.storage.nodes[].devices of the CephCluster.
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if the logical volume is meant for Ceph'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if the logical volume is meant for Ceph', hazard: new-osds}
   seen: 'I | cephosd: logical volume "/dev/mapper/vg0-ceph" is not picked by `useAllDevices: true`. please specify the exact device name (e.g. /dev/vg/lv) in `devices` field instead'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/daemon.go
 - id: rook-metadata-device-not-found
@@ -221,7 +224,7 @@ messages:
   means: the disk {device} is an LVM physical volume, perhaps of an OSD created by an old version
   cure: Check with "lvs" on the node what uses its volume group. To use a logical volume for an OSD, name it in spec.storage.nodes[].devices as /dev/vg/lv. Free the disk only if the volume group is empty.
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to name a logical volume in spec.storage.nodes'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to name a logical volume in spec.storage.nodes', hazard: new-osds}
   - {reads: 'lvs -o vg_name,lv_name,lv_size,devices,lv_tags', on: '{node}'}
   seen: 'I | cephosd: skipping device "sde3" because it contains a filesystem "LVM2_member"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/daemon.go
@@ -229,7 +232,10 @@ messages:
   says: 'skipping device "{device}": ["locked"'
   in: [rook-ceph-osd-prepare]
   means: another program on the node holds the disk {device} open, usually LVM, multipath or leftover mappings of a former OSD
-  cure: Check with "lsblk" and "dmsetup ls" on the node what holds it. Remove local disks from multipath; remove mappings only if they belong to a cluster that is abandoned, or restart the node, which frees them too. Then restart the operator.
+  cure: Check with "lsblk" and "dmsetup ls" on the node what holds it. Remove local disks from multipath, then restart the operator.
+  risky:
+    loses: Rook can overwrite the disk once it is free, so make sure that nobody needs its content
+    advice: Remove mappings only if they belong to a cluster that is abandoned, or drain and restart the node, which frees them too.
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the disk is free'}
   - {reads: 'lsblk /dev/{device}', on: '{node}'}
@@ -242,7 +248,7 @@ messages:
   means: the disk {device} belongs to an LVM volume group
   cure: 'Check with "lvs" on the node what uses it. A group named ceph-* is an OSD, perhaps of a former cluster: compare its fsid before anything else. To put an OSD on a logical volume, name /dev/vg/lv in spec.storage.nodes[].devices.'
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to name a logical volume in spec.storage.nodes'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to name a logical volume in spec.storage.nodes', hazard: new-osds}
   - {reads: 'lvs -o vg_name,lv_name,lv_size,devices,lv_tags', on: '{node}'}
   seen: 'I | cephosd: skipping device "sdb": ["LVM detected", "Insufficient space (<10 extents) on vgs"].'
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Troubleshooting/ceph-common-issues.md
@@ -252,7 +258,7 @@ messages:
   means: '{device} does not exist on the node: the disk is gone, has another name since a reboot, or its logical volume is not active'
   cure: 'Check with lsblk on the node what the disk is called now. Name disks by /dev/disk/by-id in spec.storage of the CephCluster, as these names are stable. For a logical volume run vgchange -ay. The data is intact: do not wipe anything.'
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if the disk has another name now'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if the disk has another name now', hazard: new-osds}
   - {changes: 'vgchange -ay', on: '{node}', if: 'for a logical volume'}
   - {reads: 'lsblk -o NAME,SIZE,SERIAL,FSTYPE', on: '{node}'}
   seen: 'RuntimeError: Unable to proceed with non-existing device: /dev/sdd'

@@ -11,9 +11,12 @@ messages:
   in: [hangs]
   lasts: true
   means: ceph-volume waits for a block device that does not respond, usually a mapped RBD volume of a pod on this node, which waits for the very OSDs that are down
-  cure: 'Restart the nodes of these OSDs one at a time: that frees them of mapped volumes, and the OSDs then start with their data. Upgrade Rook to 1.16.4 or later, where ceph-volume skips such devices.'
+  cure: Cordon the nodes of these OSDs, and stop the pods with RBD volumes there. The data of the OSDs is intact. Upgrade Rook to 1.16.4 or later, where ceph-volume skips such devices.
+  risky:
+    interrupts: a restart stops all pods of the node, so move its applications away, and check that the mons keep quorum and the PGs stay active without it
+    advice: If the volumes stay mapped, restart these nodes one at a time; the OSDs then start. Uncordon the nodes afterwards.
   run:
-  - {disrupts: 'systemctl reboot', on: '{node}', if: 'one node at a time'}
+  - {disrupts: 'systemctl reboot', on: '{node}', if: 'one node at a time, if the mons keep quorum without it', hazard: stop-io}
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.16.4', if: 'on Rook 1.16 before 1.16.4, without Helm'}
   seen: '+ ceph-volume raw list /dev/sdb'
   source: https://github.com/rook/rook/pull/15377
@@ -21,7 +24,10 @@ messages:
   says: Device {device} has bluestore signature
   lasts: true
   means: '{device} holds an OSD already, of this cluster or of a former one'
-  cure: 'Find out whose it is: `ceph-volume raw list` in the prepare pod shows the fsid of its cluster. If it is this one, keep the disk and restart the operator, which starts the OSD again. Wipe it only if that cluster is abandoned for good.'
+  cure: 'Find out whose it is: `ceph-volume raw list` in the prepare pod shows the fsid of its cluster. If it is this one, keep the disk and restart the operator, which starts the OSD again.'
+  risky:
+    loses: wiping the disk destroys the OSD on it, which may hold the last replica of data, so make sure that its cluster is abandoned for good
+    advice: If it belongs to a former cluster that nobody needs, wipe the disk as Rook's teardown guide says, then restart the operator.
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if the disk belongs to this cluster'}
   - {reads: 'ceph-volume raw list {device}', on: 'the node of the disk', if: 'to read the fsid on the disk, in a container of Ceph that sees the disks'}
@@ -53,7 +59,10 @@ messages:
   says: 'failed to provision OSD(s) on {kind} {name}.'
   weak: true
   means: the prepare job for {name} failed; the text after it is what ceph-volume reported
-  cure: 'Fix the disk that the prepare job for {name} names: free it if LVM, multipath or a mount holds it; replace it or remove it from spec.storage after I/O errors; wipe old data only once it is confirmed worthless. Then restart the operator, which starts the job again.'
+  cure: 'Check the disk that the prepare job for {name} names: whether LVM, multipath or a mount holds it, and whether it has old data. After I/O errors replace it or remove it from spec.storage. Then restart the operator, which starts the job again.'
+  risky:
+    loses: wiping a disk destroys all that it holds, so check its serial number and copy what is needed first
+    advice: If nobody needs its content, free the disk and wipe it.
   look: ['Pods {ns} app=rook-ceph-osd-prepare']
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after the repair'}
@@ -63,7 +72,10 @@ messages:
   says: 'failed to read signature from "{device}"{...}input/output error'
   lasts: true
   means: the disk {device} cannot be read, not even its first sector, so Rook creates no OSD on it
-  cure: 'Look for errors of {device} in the kernel log of the node, check its cable and controller, and replace the disk. If it holds an OSD of this cluster, remove that one first, when all PGs are active+clean without it.'
+  cure: Look for errors of {device} in the kernel log of the node, and check its cable and controller. Replace the disk if it holds no OSD.
+  risky:
+    loses: removing an OSD gives up its replicas for good, so wait until "ceph osd safe-to-destroy" agrees, and remove one at a time
+    advice: If it holds an OSD of this cluster, remove that one first, when all PGs are active+clean without it.
   run:
   - {reads: 'dmesg -T | grep {device}', on: '{node}'}
   - {reads: 'smartctl -a /dev/{device}', on: '{node}'}
@@ -74,7 +86,10 @@ messages:
   if: ['CephCluster spec.cleanupPolicy.wipeDevicesFromOtherClusters']
   lasts: true
   means: '{device} carries an OSD of another Ceph cluster and is to be wiped, but something on the node still holds it'
-  cure: Make sure first that nobody needs the data of that other cluster. Then check on the node with lsblk what is on {device}, and unmount it, deactivate its volume group, or close its encryption. The next Job rook-ceph-osd-prepare continues automatically.
+  cure: Check on the node with lsblk what is on {device}, and whether the other cluster still uses it. If so, switch wipeDevicesFromOtherClusters off at once.
+  risky:
+    loses: wiping the disk destroys the OSD on it, which may hold the last replica of data, so make sure that its cluster is abandoned for good
+    advice: If nobody needs its data, unmount it, deactivate its volume group, or close its encryption. The next Job rook-ceph-osd-prepare then wipes it.
   run:
   - {reads: 'lsblk -o NAME,TYPE,FSTYPE,MOUNTPOINT', on: '{node}'}
   seen: 'failed to wipe devices from other clusters: failed to wipefs on "/dev/sdb": wipefs: error: /dev/sdb: probing initialization failed: Device or resource busy'
@@ -107,13 +122,16 @@ messages:
   cure: Add the device as /dev/loop0 to spec.storage.nodes[].devices, and set ROOK_CEPH_ALLOW_LOOP_DEVICES to "true" in the ConfigMap rook-ceph-operator-config. For tests only.
   run:
   - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CEPH_ALLOW_LOOP_DEVICES":"true"}}''', if: 'only for a test cluster'}
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'then, to name the device in spec.storage.nodes'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'then, to name the device in spec.storage.nodes', hazard: new-osds}
   seen: 'I | cephosd: loop device "loop0" is not picked by `deviceFilter`. please specify the exact device name (e.g. /dev/loop0) in `devices` field instead'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/daemon.go
 - id: rook-no-instance-osd-running-ceph-cluster-incomplete
   says: 'no instance of osd.{id} is running on ceph cluster "{fsid}" (incomplete prepare'
   means: the disk holds a partial osd.{id}, but its creation was interrupted, so it has no identity in this cluster
-  cure: Confirm with "ceph osd tree" and "ceph osd safe-to-destroy osd.{id}" that nothing lives on it. Only then wipe the disk as Rook's teardown guide says and restart the operator, which recreates the OSD.
+  cure: Confirm with "ceph osd tree" and "ceph osd safe-to-destroy osd.{id}" that nothing lives on it.
+  risky:
+    loses: wiping a disk destroys all that it holds, so check its serial number and copy what is needed first
+    advice: Only then wipe the disk as Rook's teardown guide says and restart the operator, which recreates the OSD.
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the disk is empty'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy osd.{id}'}
@@ -153,7 +171,10 @@ messages:
   - 'osd{id}: "{uuid}" running on a different ceph cluster "{fsid}"'
   - 'osd.{id}: "{uuid}" belonging to a different ceph cluster "{fsid}"'
   means: a disk of this node holds an OSD of another Ceph cluster, with the fsid {fsid}
-  cure: Compare {fsid} with the fsid of this cluster. If the Secret rook-ceph-mon was lost and recreated, restore the former one and the OSD comes back. If it is a former cluster that nobody needs, wipe the disk as the teardown guide says and restart the operator.
+  cure: 'Compare {fsid} with the fsid of this cluster. If the Secret rook-ceph-mon was lost and recreated, the disk holds your data: restore the former Secret as the disaster recovery guide says, and the OSD comes back.'
+  risky:
+    loses: wiping the disk destroys the OSD on it, which may hold the last replica of data, so make sure that its cluster is abandoned for good
+    advice: If it belongs to a former cluster that nobody needs, wipe the disk as Rook's teardown guide says, then restart the operator.
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the former Secret is restored or the disk is empty'}
   seen:
@@ -167,17 +188,20 @@ messages:
   means: the device filter {filter} in spec.storage is not a regular expression, so it selects no disk
   cure: 'Write it as a regular expression: .* instead of *, ^sd[b-d]$ instead of sd[b-d]*, and test it against the names that "lsblk" shows. The operator then starts the prepare jobs again.'
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', hazard: new-osds}
   - {reads: 'lsblk', on: '{node}'}
   seen: 'E | cephosd: regex failed on device "sdb" and filter "*". error parsing regexp: missing argument to repetition operator: `*`'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/daemon.go
 - id: rook-task-ceph-volume-blocked-more-than-seconds
   says: 'task ceph-volume:{pid} blocked for more than {seconds} seconds'
   means: ceph-volume reads all disks of the node to find its OSD's disk, and hangs on a mapped RBD volume that needs this same OSD
-  cure: Restart the node, and keep pods with RBD volumes off it (cordon it) until its OSDs run. The data is intact. Rook 1.20.2 and later skip RBD volumes when they search for a renamed disk.
+  cure: Keep pods with RBD volumes off the node (cordon it) until its OSDs run. The data is intact, but only a restart of the node ends the hang. Rook 1.20.2 and later skip RBD volumes when they search for a renamed disk.
+  risky:
+    interrupts: a restart stops all pods of the node, so move its applications away, and check that the mons keep quorum and the PGs stay active without it
+    advice: Restart the node.
   run:
   - {changes: 'kubectl cordon {node}', if: 'before the restart'}
-  - {disrupts: 'systemctl reboot', on: '{node}', if: 'after that'}
+  - {disrupts: 'systemctl reboot', on: '{node}', if: 'after that, if the mons keep quorum without the node', hazard: stop-io}
   - {changes: 'kubectl uncordon {node}', if: 'when its OSDs run'}
   seen: 'INFO: task ceph-volume:12345 blocked for more than 120 seconds.'
   source: https://github.com/rook/rook/commit/da07f0c47
@@ -195,9 +219,12 @@ messages:
   if: ['CephCluster spec.storage.devices.*.name has md']
   lasts: true
   means: Rook does not accept software RAID (md device) for an OSD or its metadata, and {value} in spec.storage names one
-  cure: 'Name the individual disks instead: Ceph keeps the replicas itself. A partition or a logical volume on a single disk can be a metadataDevice. Dismantle an existing array only when nothing needs its data.'
+  cure: 'Name individual empty disks instead: Ceph keeps the replicas itself. A partition or a logical volume on a single disk can be a metadataDevice.'
+  risky:
+    loses: dismantling an array destroys all that it holds, so copy what is needed first
+    advice: To use the disks of the array, dismantle it.
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', hazard: new-osds}
   seen: 'W | inventory: skipping device "md0". unsupported diskType raid1'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/clusterd/disk.go
 - id: rook-unsupported-disktype-raid-rook-takes-no-software
@@ -206,9 +233,12 @@ messages:
   if: ['CephCluster spec.storage.nodes.*.devices.*.name has md']
   lasts: true
   means: Rook does not accept software RAID (md device) for an OSD or its metadata, and {value} in spec.storage names one
-  cure: 'Name the individual disks instead: Ceph keeps the replicas itself. A partition or a logical volume on a single disk can be a metadataDevice. Dismantle an existing array only when nothing needs its data.'
+  cure: 'Name individual empty disks instead: Ceph keeps the replicas itself. A partition or a logical volume on a single disk can be a metadataDevice.'
+  risky:
+    loses: dismantling an array destroys all that it holds, so copy what is needed first
+    advice: To use the disks of the array, dismantle it.
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', hazard: new-osds}
   seen: 'W | inventory: skipping device "md0". unsupported diskType raid1'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/clusterd/disk.go
 - id: rook-unsupported-disktype-raid-rook-takes-no-software-md
@@ -217,9 +247,12 @@ messages:
   if: ['CephCluster spec.storage.config.metadataDevice has md']
   lasts: true
   means: Rook does not accept software RAID (md device) for an OSD or its metadata, and {value} in spec.storage names one
-  cure: 'Name the individual disks instead: Ceph keeps the replicas itself. A partition or a logical volume on a single disk can be a metadataDevice. Dismantle an existing array only when nothing needs its data.'
+  cure: 'Name individual empty disks instead: Ceph keeps the replicas itself. A partition or a logical volume on a single disk can be a metadataDevice.'
+  risky:
+    loses: dismantling an array destroys all that it holds, so copy what is needed first
+    advice: To use the disks of the array, dismantle it.
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', hazard: new-osds}
   seen: 'W | inventory: skipping device "md0". unsupported diskType raid1'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/clusterd/disk.go
 - id: rook-unsupported-disktype-raid-rook-takes-no-software-md-device
@@ -228,9 +261,12 @@ messages:
   if: ['CephCluster spec.storage.nodes.*.config.metadataDevice has md']
   lasts: true
   means: Rook does not accept software RAID (md device) for an OSD or its metadata, and {value} in spec.storage names one
-  cure: 'Name the individual disks instead: Ceph keeps the replicas itself. A partition or a logical volume on a single disk can be a metadataDevice. Dismantle an existing array only when nothing needs its data.'
+  cure: 'Name individual empty disks instead: Ceph keeps the replicas itself. A partition or a logical volume on a single disk can be a metadataDevice.'
+  risky:
+    loses: dismantling an array destroys all that it holds, so copy what is needed first
+    advice: To use the disks of the array, dismantle it.
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', hazard: new-osds}
   seen: 'W | inventory: skipping device "md0". unsupported diskType raid1'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/clusterd/disk.go
 - id: rook-unsupported-disktype-raid-rook-takes-no-software-md-device-osd-metadata
@@ -239,8 +275,11 @@ messages:
   if: ['CephCluster spec.storage.deviceFilter has md']
   lasts: true
   means: Rook does not accept software RAID (md device) for an OSD or its metadata, and {value} in spec.storage names one
-  cure: 'Name the individual disks instead: Ceph keeps the replicas itself. A partition or a logical volume on a single disk can be a metadataDevice. Dismantle an existing array only when nothing needs its data.'
+  cure: 'Name individual empty disks instead: Ceph keeps the replicas itself. A partition or a logical volume on a single disk can be a metadataDevice.'
+  risky:
+    loses: dismantling an array destroys all that it holds, so copy what is needed first
+    advice: To use the disks of the array, dismantle it.
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', hazard: new-osds}
   seen: 'W | inventory: skipping device "md0". unsupported diskType raid1'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/clusterd/disk.go

@@ -45,14 +45,20 @@ messages:
   in: [rook-ceph-osd-prepare, rook-ceph-mon]
   lasts: true
   means: 'the PVC of this mon or OSD finds no local volume: the PersistentVolumes are for other nodes, of another size or mode, or all taken'
-  cure: Create a PersistentVolume for each, with the real path and the kubernetes.io/hostname of a node, the storageClassName of the device set, at least its size, and volumeMode Block for OSDs (Filesystem for mons). A volume that is Released needs its disk wiped and its claimRef removed first, if nobody needs the data.
+  cure: Create a PersistentVolume for each, with the real path of an unused disk and the kubernetes.io/hostname of its node, the storageClassName of the device set, at least its size, and volumeMode Block for OSDs (Filesystem for mons).
+  risky:
+    loses: wiping a disk destroys all that it holds, so check its serial number and copy what is needed first
+    advice: To reuse a volume that is Released, wipe its disk and remove its claimRef, if nobody needs the data.
   seen: '0/4 nodes are available: 4 node(s) didn''t find available persistent volumes to bind.'
   source: https://github.com/rook/rook/issues/10947
 - id: rook-failed-find-valid-volumesource-pvc
   says: 'failed to find valid VolumeSource for PVC "{pvc}"'
   lasts: true
   means: an OSD is on the PVC {pvc}, and no entry of spec.storage.storageClassDeviceSets covers that PVC any more
-  cure: Put the device set back into the CephCluster under its old name and with its old count; Rook then manages the OSD again. If the OSD should go, purge it first, as the guide for OSD management says, and shorten the device sets afterwards.
+  cure: Put the device set back into the CephCluster under its old name and with its old count; Rook then manages the OSD again.
+  risky:
+    loses: removing an OSD gives up its replicas for good, so wait until "ceph osd safe-to-destroy" agrees, and remove one at a time
+    advice: If the OSD is to go, lower the count of its device set first, so that Rook creates no replacement, and then purge the OSD as the guide for OSD management says.
   look:
   - 'PersistentVolumeClaim/{ns}/{pvc} metadata.labels.ceph\.rook\.io/DeviceSet'
   - 'CephCluster spec.storage.storageClassDeviceSets.*.name'
@@ -170,9 +176,12 @@ messages:
 - id: rook-useallnodes-set-false-no-nodes
   says: 'useAllNodes is set to false and no nodes, storageClassDevicesets or volumeSources are specified'
   means: spec.storage selects nothing, neither nodes nor device sets, so there will be no OSD
-  cure: Set spec.storage.useAllNodes to true, or list nodes with their devices, or add a storageClassDeviceSet to the CephCluster.
+  cure: List nodes with their devices in spec.storage, or add a storageClassDeviceSet to the CephCluster.
+  risky:
+    loses: Rook overwrites each selected device on which it finds no filesystem, even if a database or a virtual machine uses it raw, so check all of them first
+    advice: Or set spec.storage.useAllNodes to true.
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to list nodes or a device set'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to list nodes or a device set', hazard: new-osds}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"storage":{"useAllNodes":true}}}''', if: 'instead, to use all nodes'}
   seen: 'useAllNodes is set to false and no nodes, storageClassDevicesets or volumeSources are specified, no OSD pods are going to be created'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/osd.go

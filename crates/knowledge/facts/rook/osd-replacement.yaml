@@ -3,7 +3,10 @@ messages:
   says: 'annotation "{key}" value "{value}" does not match the deployment''s OSD id (expected "{expected}")'
   lasts: true
   means: the annotation {key} names a different OSD than the one whose Deployment has it, so Rook replaces none
-  cure: 'Make sure which OSD you mean. Then set the annotation on the Deployment of that OSD to the expected value, which ends with its own number.'
+  cure: Remove the wrong annotation, and make sure which OSD you mean.
+  risky:
+    loses: Rook destroys the OSD whose Deployment has the annotation, so check its number and that the other OSDs are healthy
+    advice: Then set the annotation on the Deployment of that OSD to the expected value, which ends with its own number.
   run:
   - {changes: 'kubectl -n {ns} annotate deployment rook-ceph-osd-<id> {key}-', if: 'to take the wrong annotation back'}
   seen: 'annotation "osd.rook.io/replace" value "yes-really-replace-osd-3" does not match the deployment''s OSD id (expected "yes-really-replace-osd-4")'
@@ -42,7 +45,7 @@ messages:
 - id: rook-did-user-modify-deployment-remove-label
   says: 'did a user modify the deployment and remove the label?'
   means: an OSD Deployment lacks the label ceph-osd-id, by which Rook identifies it
-  cure: Put the label ceph-osd-id with the number of the OSD back on that Deployment, or delete a Deployment that only copies the label app=rook-ceph-osd.
+  cure: Put the label ceph-osd-id with the number of the OSD back on that Deployment. If it is no OSD, remove its label app=rook-ceph-osd instead.
   run:
   - {changes: 'kubectl -n {ns} label deployment rook-ceph-osd-<id> ceph-osd-id=<id>', if: 'for the Deployment of an OSD that lacks the label'}
   seen: 'failed to parse label "ceph-osd-id" on deployment "rook-ceph-osd-3". did a user modify the deployment and remove the label?'
@@ -50,7 +53,10 @@ messages:
 - id: rook-failed-check-if-osd-safe-destroy
   says: 'failed to check if osd {id} is safe to destroy'
   means: Ceph cannot say yet whether the data of osd.{id} also exists elsewhere, and Rook does not remove the OSD until it can
-  cure: 'Wait until all PGs are active+clean; the removal then continues automatically. If recovery makes no progress, it lacks OSDs or space: add them. Force the removal only when the disk is lost for good and ceph pg dump_stuck shows no PG without a replica.'
+  cure: 'Wait until all PGs are active+clean; the removal then continues automatically. If recovery makes no progress, it lacks OSDs or space: add them.'
+  risky:
+    loses: a forced removal gives up data that only this OSD has, so keep its disk until all PGs are active+clean
+    advice: Force the removal only when the disk is lost for good and ceph pg dump_stuck shows no PG without a replica.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy {id}'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg dump_stuck'}
@@ -87,7 +93,10 @@ messages:
   if: ['Ceph health.checks.OSD_DOWN']
   lasts: true
   means: an OSD is down, and Rook rebuilds no OSD on new settings while a replica is missing
-  cure: Bring the OSD back that ceph health detail names, or remove it if its disk is dead. The migration starts automatically once all PGs are active+clean.
+  cure: Bring the OSD back that ceph health detail names. The migration starts automatically once all PGs are active+clean.
+  risky:
+    loses: removing an OSD gives up its replicas for good, so wait until "ceph osd safe-to-destroy" agrees, and remove one at a time
+    advice: If its disk is dead, remove the OSD as the guide for OSD management says.
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: 'failed to start migration due to unhealthy PGs: "cluster is not fully clean. PGs: [{StateName:active+undersized+degraded Count:12}]"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/migrate.go
@@ -96,7 +105,10 @@ messages:
   if: ['Ceph health.checks.PG_BACKFILL_FULL']
   lasts: true
   means: the OSDs are too full to finish the last data movement, and Rook rebuilds no further OSD until then
-  cure: Add OSDs in that failure domain, or delete volumes, snapshots or buckets that nobody needs. Ceph then continues automatically.
+  cure: Add OSDs in that failure domain. Ceph then continues automatically.
+  risky:
+    loses: deleted volumes, snapshots and buckets cannot be restored, so ask their owners and copy what is needed first
+    advice: Or delete volumes, snapshots or buckets that nobody needs.
   seen: 'failed to start migration due to unhealthy PGs: "cluster is not fully clean. PGs: [{StateName:active+undersized+degraded Count:12}]"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/migrate.go
 - id: rook-invalid-osd-id
@@ -104,7 +116,10 @@ messages:
   in: [rook-ceph-purge-osd]
   lasts: true
   means: 'the Job that removes OSDs got {id} instead of a number'
-  cure: Replace <OSD-IDs> in osd-purge.yaml with the numbers of the OSDs, for example 3 or 3,5 without osd. and without spaces. Delete the old Job before you create it again.
+  cure: Replace <OSD-IDs> in osd-purge.yaml with the numbers of the OSDs, for example 3 or 3,5 without osd. and without spaces. Check them with "ceph osd tree", and delete the old Job.
+  risky:
+    loses: removing an OSD gives up its replicas for good, so wait until "ceph osd safe-to-destroy" agrees, and remove one at a time
+    advice: Then create the Job again.
   run:
   - {changes: 'kubectl -n {ns} delete job rook-ceph-purge-osd'}
   seen: 'invalid OSD ID: <OSD-IDs>. strconv.Atoi: parsing "<OSD-IDs>": invalid syntax'
@@ -113,9 +128,12 @@ messages:
   says: 'no blank device available yet, waiting for the disk(s) to be swapped'
   lasts: true
   means: 'an OSD was taken out for its replacement, and Rook finds no empty new disk on this node yet'
-  cure: 'Put the new disk in. If it is there, check whether spec.storage selects it and whether it is really empty: Rook leaves a disk with partitions or an old filesystem alone. Wipe it only when nobody needs its content.'
+  cure: 'Put the new disk in. If it is there, check whether spec.storage selects it and whether it is really empty: Rook leaves a disk with partitions or an old filesystem alone.'
+  risky:
+    loses: wiping a disk destroys all that it holds, so check its serial number and copy what is needed first
+    advice: If the disk is meant for Ceph and nobody needs its content, wipe it, then restart the operator.
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if spec.storage does not select the new disk'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if spec.storage does not select the new disk', hazard: new-osds}
   - {reads: 'lsblk -f', on: '{node}'}
   seen: 'cephosd: no blank device available yet, waiting for the disk(s) to be swapped to replace destroyed osd(s) [3]'
   source: https://github.com/rook/rook/blob/d0c3b9ce6d64ff0c47074437aab7314b7adf7f2c/design/ceph/osd-replacement.md
@@ -126,13 +144,16 @@ messages:
   cure: Check with the first command whether only the removed OSD is named, then archive the reports with the second. Nothing else is wrong.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash ls-new'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash archive-all', if: 'if only the removed OSD is named'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash archive-all', if: 'if only the removed OSD is named', hazard: irreversible}
   seen: 'I | cephosd: no ceph crash to silence'
   source: https://github.com/rook/rook/commit/1630ad104
 - id: rook-not-updating-osd-node-no-longer-exists
   says: 'not updating OSD {id} on node "{name}". node no longer exists in the storage spec'
   means: osd.{id} runs on {name}, but spec.storage no longer selects that node, so Rook neither updates nor removes the OSD
-  cure: Put {name} back into spec.storage.nodes, or remove the OSD for good following the documented steps after its data has moved away.
+  cure: Put {name} back into spec.storage.nodes, if the OSD is to stay.
+  risky:
+    loses: removing an OSD gives up its replicas for good, so wait until "ceph osd safe-to-destroy" agrees, and remove one at a time
+    advice: Otherwise remove the OSD following the documented steps, after its data has moved away.
   look: ['CephCluster spec.storage.nodes.*.name']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if the OSD shall stay'}
@@ -150,16 +171,22 @@ messages:
 - id: rook-osd-healthy-cannot-removed-unless-down
   says: 'osd.{id} is healthy. It cannot be removed unless it is ''down'''
   means: the job that removes osd.{id} does nothing, because that OSD still runs
-  cure: Scale its Deployment to 0 and start the job again. Make sure first that osd.{id} is the one you mean.
+  cure: Make sure that osd.{id} is the one you mean, that all PGs are active+clean, and that the other OSDs have room for its data.
+  risky:
+    loses: removing an OSD gives up its replicas for good, so wait until "ceph osd safe-to-destroy" agrees, and remove one at a time
+    advice: When "ceph osd ok-to-stop {id}" agrees, scale its Deployment to 0, and start the job again without --force-osd-removal.
   run:
-  - {disrupts: 'kubectl -n {ns} scale deployment rook-ceph-osd-{id} --replicas=0', if: 'if osd.{id} is the one that shall go'}
+  - {disrupts: 'kubectl -n {ns} scale deployment rook-ceph-osd-{id} --replicas=0', if: 'if osd.{id} is the one that shall go, and ceph osd ok-to-stop agrees'}
   seen: 'I | cephosd: osd.3 is healthy. It cannot be removed unless it is ''down'''
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/remove.go
 - id: rook-osd-host-report-same-physical-device
   says: 'OSD {id} and OSD {other} on host "{host}" report the same physical device(s) "{device}"'
   lasts: true
   means: 'osd.{id} and osd.{other} share the disk {device}, and Rook replaces only an OSD that has a disk of its own'
-  cure: Remove the annotation osd.rook.io/replace. Remove all OSDs of this disk one at a time instead, as the guide for OSD management says, and wait each time until all placement groups are active+clean. Then swap the disk.
+  cure: Remove the annotation osd.rook.io/replace. This disk can only be replaced by hand, together with all its OSDs.
+  risky:
+    loses: removing an OSD gives up its replicas for good, so wait until "ceph osd safe-to-destroy" agrees, and remove one at a time
+    advice: Remove the OSDs of this disk as the guide for OSD management says, and wait each time until all placement groups are active+clean. Then swap the disk.
   run:
   - {changes: 'kubectl -n {ns} annotate deployment rook-ceph-osd-{id} osd.rook.io/replace-'}
   seen: 'OSD 3 and OSD 4 on host "node1" report the same physical device(s) "sdb"; replacement requires an OSD that owns its whole data device (osdsPerDevice > 1 is not supported)'
@@ -179,7 +206,7 @@ messages:
   means: the removal job of this Rook version waits until osd.{id} is empty, but marks it "out" only afterwards, so its data never moves away
   cure: 'Mark it by hand: "ceph osd out osd.{id}". The data then moves to the other OSDs, and the job continues automatically. Do not set --force-osd-removal as long as placement groups are not clean.'
   run:
-  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd out osd.{id}'}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd out osd.{id}', hazard: lower-redundancy}
   seen: 'W | cephosd: osd.3 is NOT be ok to destroy, retrying in 1m until success'
   source: https://github.com/rook/rook/commit/77f9e0d5b
 - id: rook-osd-not-ok-destroy-retrying-other-osds-too
@@ -214,7 +241,10 @@ messages:
   says: 'OSD {id} is PVC-backed{...}replacement supports host-based OSDs only'
   lasts: true
   means: osd.{id} is on a PersistentVolumeClaim, and the annotation osd.rook.io/replace works only for OSDs on disks of a node
-  cure: Remove the annotation. Remove the OSD as the guide for OSDs on a PVC says; Rook then creates a new PVC and a new OSD. Wait until all placement groups are active+clean before you delete the old PVC.
+  cure: Remove the annotation. An OSD on a PVC can only be replaced by hand.
+  risky:
+    loses: removing an OSD gives up its replicas for good, so wait until "ceph osd safe-to-destroy" agrees, and remove one at a time
+    advice: Remove the OSD as the guide for OSDs on a PVC says; Rook then creates a new PVC and a new OSD. Keep the old PVC (--preserve-pvc) until all placement groups are active+clean.
   run:
   - {changes: 'kubectl -n {ns} annotate deployment rook-ceph-osd-{id} osd.rook.io/replace-'}
   seen: 'OSD 2 is PVC-backed (label "ceph.rook.io/pvc" present); replacement supports host-based OSDs only'
@@ -255,7 +285,10 @@ messages:
   says: 'spec.storage.migration.confirmation in body should match'
   lasts: true
   means: the migration of the OSDs is confirmed with a different value than Rook expects
-  cure: Write exactly yes-really-migrate-osds to spec.storage.migration.confirmation. Rook then recreates the OSDs, one at a time, and each time waits until all PGs are active+clean; so begin only with a healthy cluster that can do without one OSD.
+  cure: Remove spec.storage.migration.confirmation, unless you want Rook to recreate the OSDs. For that the cluster must be healthy, and able to do without one OSD.
+  risky:
+    loses: Rook wipes one OSD after another, so a pool with a single replica loses its data unless you raise its size first
+    advice: To begin, write exactly yes-really-migrate-osds there. Rook waits after each OSD until all PGs are active+clean.
   seen: 'The CephCluster "rook-ceph" is invalid: spec.storage.migration.confirmation: Invalid value: "yes": spec.storage.migration.confirmation in body should match ''^$|^yes-really-migrate-osds$'''
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Storage-Configuration/Advanced/ceph-osd-mgmt.md
 - id: rook-update-storetype

@@ -23,7 +23,10 @@ messages:
   says: 'could not find node "{name}" by hostname label'
   lasts: true
   means: 'OSDs belong to the node {name}, which is not in Kubernetes any more or has another name now'
-  cure: 'If the node only got a new name, set its label kubernetes.io/hostname back to {name}. If it is gone for good, wait until Ceph has copied the data, and then remove its OSDs with the job rook-ceph-purge-osd.'
+  cure: If the node only got a new name, set its label kubernetes.io/hostname back to {name}. If it is gone for good, wait until Ceph has copied the data.
+  risky:
+    loses: removing an OSD gives up its replicas for good, so wait until "ceph osd safe-to-destroy" agrees, and remove one at a time
+    advice: Then remove its OSDs with the job rook-ceph-purge-osd.
   run:
   - {changes: 'kubectl label node <node> kubernetes.io/hostname={name} --overwrite', if: 'if the node only got a new name'}
   seen: 'failed to get OSD info: could not get the node for topology labels: could not find node "worker-3" by hostname label'
@@ -94,7 +97,7 @@ messages:
   cure: 'Write each name in spec.storage.nodes exactly like the label kubernetes.io/hostname of the node, which can differ from the node name. Check spec.placement.osd and taints; nodes that are NotReady or cordoned do not count. Ignore the line if all OSDs are on PVCs.'
   look: ['CephCluster spec.storage.nodes.*.name']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', hazard: new-osds}
   seen: 'W | op-osd: no valid nodes available to run osds on nodes in namespace "rook-ceph"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/create.go
 - id: rook-no-valid-nodes-run-osds-namespace
@@ -117,7 +120,7 @@ messages:
   cure: Bring the node back, or correct its name in spec.storage.nodes to the value of its label kubernetes.io/hostname.
   look: ['Node/{name} metadata.labels.kubernetes\.io/hostname']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if the name in spec.storage.nodes is wrong'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if the name in spec.storage.nodes is wrong', hazard: new-osds}
   seen: 'W | op-osd: node "worker-9" did not resolve'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/create.go
 - id: rook-node-name-not-found-osd-pod
@@ -132,18 +135,21 @@ messages:
   in: [rook-ceph-osd-0, rook-ceph-osd-1, rook-ceph-osd-2, rook-ceph-osd-3, rook-ceph-osd-4, rook-ceph-osd-5, rook-ceph-osd-6, rook-ceph-osd-7, rook-ceph-osd-8, rook-ceph-osd-9]
   lasts: true
   means: 'this OSD belongs to the disk of one node and is bound to its host name, and no node has that name any more, or spec.placement.osd no longer allows it'
-  cure: 'Bring the node back under its old label kubernetes.io/hostname; its disks hold the OSD. If the disks moved to a node with a new name, restart the operator with the new node in spec.storage: the prepare job finds the OSD there and rebinds it. If the disks are lost, remove the OSD following the documented steps.'
+  cure: 'Bring the node back under its old label kubernetes.io/hostname; its disks hold the OSD. If the disks moved to a node with a new name, restart the operator with the new node in spec.storage: the prepare job finds the OSD there and rebinds it.'
+  risky:
+    loses: removing an OSD gives up its replicas for good, so wait until "ceph osd safe-to-destroy" agrees, and remove one at a time
+    advice: If its disk is dead, remove the OSD as the guide for OSD management says.
   look: ['Object spec.nodeSelector']
   run:
   - {changes: 'kubectl label node <node> kubernetes.io/hostname=<old name> --overwrite', if: 'if the node is back with another label'}
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if the disks moved to a new node, to name it in spec.storage'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if the disks moved to a new node, to name it in spec.storage', hazard: new-osds}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'then'}
   seen: '0/3 nodes are available: 3 node(s) didn''t match Pod''s node affinity/selector.'
   source: https://github.com/rook/rook/issues/14437
 - id: rook-nodes-cluster-cr-will-ignored-unless-useallnodes
   says: 'NODES in the cluster CR will be IGNORED unless useAllNodes is FALSE'
   means: spec.storage.useAllNodes is true, so the list spec.storage.nodes has no effect, its devices included
-  cure: Set spec.storage.useAllNodes to false to use the list, or remove the list.
+  cure: To use the list, make sure that it names every node with OSDs, then set spec.storage.useAllNodes to false. Otherwise remove the list.
   look: ['CephCluster spec.storage.nodes.*.name']
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"storage":{"useAllNodes":false}}}''', if: 'if the list names every node with OSDs'}
@@ -168,7 +174,7 @@ messages:
   means: 'the CephCluster selects the disks of this node in two ways at once'
   cure: 'Keep only one of devices, deviceFilter and devicePathFilter for the node in spec.storage. Existing OSDs stay as they are.'
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', hazard: new-osds}
   seen: 'Error: only one of --data-devices, --data-device-filter and --data-device-path-filter can be specified'
   source: https://github.com/rook/rook/blob/v1.20.6/cmd/rook/ceph/osd.go
 - id: rook-osd-belonging-different-ceph-cluster
@@ -176,7 +182,10 @@ messages:
   if: ['CephCluster spec.cleanupPolicy.wipeDevicesFromOtherClusters = true']
   releases: 'rook >=1.18.0, rook <1.18.11'
   means: wipeDevicesFromOtherClusters is on, but OSDs of newer Ceph versions keep their label in several places on the disk, and this Rook version clears only the first
-  cure: Make sure that the cluster {fsid} is gone for good. Then upgrade Rook to 1.18.11, 1.19.4 or later, which clears all of them and recreates the OSD.
+  cure: Check whether the cluster {fsid} is gone for good. If it is still needed, switch wipeDevicesFromOtherClusters off at once.
+  risky:
+    loses: wiping the disk destroys the OSD on it, which may hold the last replica of data, so make sure that its cluster is abandoned for good
+    advice: If it is gone, upgrade Rook to 1.18.11, 1.19.4 or later, which clears all labels and recreates the OSD.
   seen: 'skipping osd.3: "f4a0ae55-0b96-4304-a4cc-2f2f3d13a341" belonging to a different ceph cluster "1c0de000-0000-4000-8000-000000000001"'
   source: https://github.com/rook/rook/pull/17225
 - id: rook-osd-belonging-different-ceph-cluster-wipedevicesfromotherclusters-but-osds
@@ -184,7 +193,10 @@ messages:
   if: ['CephCluster spec.cleanupPolicy.wipeDevicesFromOtherClusters = true']
   releases: 'rook >=1.19.0, rook <1.19.4'
   means: wipeDevicesFromOtherClusters is on, but OSDs of newer Ceph versions keep their label in several places on the disk, and this Rook version clears only the first
-  cure: Make sure that the cluster {fsid} is gone for good. Then upgrade Rook to 1.18.11, 1.19.4 or later, which clears all of them and recreates the OSD.
+  cure: Check whether the cluster {fsid} is gone for good. If it is still needed, switch wipeDevicesFromOtherClusters off at once.
+  risky:
+    loses: wiping the disk destroys the OSD on it, which may hold the last replica of data, so make sure that its cluster is abandoned for good
+    advice: If it is gone, upgrade Rook to 1.18.11, 1.19.4 or later, which clears all labels and recreates the OSD.
   seen: 'skipping osd.3: "f4a0ae55-0b96-4304-a4cc-2f2f3d13a341" belonging to a different ceph cluster "1c0de000-0000-4000-8000-000000000001"'
   source: https://github.com/rook/rook/pull/17225
 - id: rook-osd-not-assigned-node-cannot-detect-topology
@@ -207,10 +219,13 @@ messages:
   says: ['task lvs:{pid} blocked for more than', 'process lvs is in state D']
   lasts: true
   means: 'lvs hangs on an RBD volume that is mapped on this node, and that volume waits for an OSD whose start waits for lvs'
-  cure: 'Start the other OSDs of the cluster first; the volume may then answer. If it does not, reboot the node, since such a process cannot be killed. Rook 1.16.4 and later keep lvs away from such volumes, but only for OSDs on logical volumes.'
+  cure: Start the other OSDs of the cluster first; the volume may then answer. Rook 1.16.4 and later keep lvs away from such volumes, but only for OSDs on logical volumes.
+  risky:
+    interrupts: a restart stops all pods of the node, so move its applications away, and check that the mons keep quorum and the PGs stay active without it
+    advice: If the volume still does not answer, reboot the node, since such a process cannot be killed.
   look: ['Pods {ns} app=rook-ceph-osd']
   run:
-  - {disrupts: 'systemctl reboot', on: '{node}', if: 'only if the other OSDs run and the volume still does not answer'}
+  - {disrupts: 'systemctl reboot', on: '{node}', if: 'only if the other OSDs run and the volume still does not answer', hazard: stop-io}
   seen: ['kernel: INFO: task lvs:12345 blocked for more than 120 seconds.', 'process lvs is in state D (PID 215)']
   source: https://github.com/rook/rook/pull/15377
 - id: rook-try-increasing-proc-sys-fs-aio-max
@@ -230,8 +245,11 @@ messages:
 - id: rook-user-specified-valid-nodes-storage
   says: 'user has specified valid nodes for storage, but dataDirHostPath is empty'
   means: spec.dataDirHostPath of the CephCluster is empty, and OSDs on disks of nodes need it
-  cure: Set spec.dataDirHostPath of the CephCluster to /var/lib/rook. The mons need a restart afterwards, one at a time, so that they too keep their data there.
+  cure: For a new cluster without data, set spec.dataDirHostPath of the CephCluster to /var/lib/rook. In a cluster with data, check first where the mons keep their stores.
+  risky:
+    loses: mons without a PVC restart with an empty directory, and the cluster is lost if no other mon has the store, so back up the store of one first
+    advice: Set it there only with three mons or more in quorum; they must restart one at a time.
   run:
-  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"dataDirHostPath":"/var/lib/rook"}}''', if: 'for a new cluster, or with three monitors or more in quorum (they restart with an empty directory, and the path can never change)'}
+  - {destroys: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"dataDirHostPath":"/var/lib/rook"}}''', if: 'for a new cluster, or with three monitors or more in quorum (they restart with an empty directory, and the path can never change)'}
   seen: 'failed to provision OSDs on nodes. user has specified valid nodes for storage, but dataDirHostPath is empty. user must set CephCluster dataDirHostPath'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/create.go

@@ -2,7 +2,7 @@ messages:
 - id: rook-command-exit-11-usr-bin-ceph-osd
   says: 'Command failed with exit code -11: /usr/bin/ceph-osd'
   means: the program ceph-osd itself crashes while it writes the new OSD; known for Ceph 18.2.4 on ARM processors
-  cure: On ARM nodes set spec.cephVersion.image to a version other than v18.2.4, for instance v18.2.2 or Ceph 19, if no daemon runs a newer one. On other processors test the memory of the node and give the prepare job more with spec.resources.prepareosd.
+  cure: On ARM nodes with Ceph 18.2.4 set spec.cephVersion.image to v18.2.7 or newer. On other processors test the memory of the node and give the prepare job more with spec.resources.prepareosd.
   look: ['Node status.nodeInfo.architecture', 'CephCluster spec.cephVersion.image']
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v18.2.7"}}}''', if: 'on ARM with Ceph 18.2.4'}
@@ -12,7 +12,10 @@ messages:
   says: 'Command failed with exit code 250: /usr/bin/ceph-osd'
   weak: true
   means: ceph-osd could not write the new OSD to the disk, usually because the disk is not empty or held by another program
-  cure: 'Read the lines just above: "Device or resource busy" means that LVM, multipath or a mount holds the disk; old labels mean a former cluster. Free the disk or, once its content is confirmed worthless, wipe it; then restart the operator.'
+  cure: 'Read the lines just above: "Device or resource busy" means that LVM, multipath or a mount holds the disk; old labels mean a former cluster. Check what is on it, or give the node another, empty disk; then restart the operator.'
+  risky:
+    loses: wiping a disk destroys all that it holds, so check its serial number and copy what is needed first
+    advice: If nobody needs its content, free the disk and wipe it.
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the disk is free'}
   - {reads: 'lsblk -f', on: '{node}'}
@@ -25,7 +28,7 @@ messages:
   means: this container may not create device files, as the container runtime does not grant MKNOD by default (CRI-O, OpenShift)
   cure: 'Upgrade Rook to 1.7.8 or later, which requests that permission. If it persists, set ROOK_HOSTPATH_REQUIRES_PRIVILEGED to "true" for the operator (chart rook-ceph: hostpathRequiresPrivileged).'
   run:
-  - {disrupts: 'kubectl -n {operator_ns} set env deployment/rook-ceph-operator ROOK_HOSTPATH_REQUIRES_PRIVILEGED=true', if: 'if it stays with Rook 1.7.8 or later, without Helm'}
+  - {disrupts: 'kubectl -n {operator_ns} set env deployment/rook-ceph-operator ROOK_HOSTPATH_REQUIRES_PRIVILEGED=true', if: 'if it stays with Rook 1.7.8 or later, without Helm', hazard: loosen-security}
   seen: 'cp: cannot create special file ''/mnt/set1-data-0f6v8j'': Operation not permitted'
   source: https://github.com/rook/rook/issues/9156
 - id: rook-error-occurred-waiting-deployments-updated-context
@@ -54,7 +57,10 @@ messages:
   releases: 'rook <1.16.7'
   lasts: true
   means: an OSD is down for good, and this Rook version counts it as the one that may be unavailable, although its data has long been restored elsewhere
-  cure: Bring that OSD back, or remove it from the cluster if its disk is dead and ceph osd safe-to-destroy agrees; the drain then continues. Rook 1.16.7 and later allow the drain in this case.
+  cure: Bring that OSD back; the drain then continues. Rook 1.16.7 and later allow the drain in this case.
+  risky:
+    loses: removing an OSD gives up its replicas for good, so wait until "ceph osd safe-to-destroy" agrees, and remove one at a time
+    advice: If its disk is dead, remove the OSD as the guide for OSD management says.
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: 'error when evicting pods/"rook-ceph-osd-3-5d8f7c6b9-x2x7k" -n "rook-ceph" (will retry after 5s): Cannot evict pod as it would violate the pod''s disruption budget.'
   source: https://github.com/rook/rook/issues/15341
@@ -83,7 +89,10 @@ messages:
 - id: rook-mkfs-failed-error-17-file-exists
   says: 'mkfs failed with error (17) File exists'
   means: the directory of this OSD below dataDirHostPath still holds the data of a former cluster
-  cure: Make sure that the former cluster is abandoned, then move the old content of dataDirHostPath aside on this node; the next start of the pod succeeds. Leave the directories of mons that run now alone.
+  cure: Find the directory of this OSD below dataDirHostPath on this node, and make sure that the former cluster is abandoned.
+  risky:
+    loses: dataDirHostPath also holds the stores of the mons and the directories of running OSDs, so leave those alone and delete nothing
+    advice: Move only the old directory aside; the next start of the pod succeeds.
   look: ['CephCluster spec.dataDirHostPath']
   seen: '-1 OSD::mkfs: ObjectStore::mkfs failed with error (17) File exists'
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Troubleshooting/ceph-common-issues.md
@@ -141,9 +150,12 @@ messages:
   if: ['Ceph health.checks.PG_DAMAGED.summary.message has inconsistent']
   lasts: true
   means: scrubbing found replicas that differ, and spec.upgradeOSDRequiresHealthyPGs lets no OSD be updated until all PGs are clean
-  cure: 'Before any repair, check the disk with the bad replica, and replace it if it is failing. Let Ceph repair the inconsistent PGs that ceph health detail names: ceph pg repair ID. The update then continues automatically. If errors come back on one OSD, replace its disk.'
+  cure: Check with ceph health detail which PGs are inconsistent, and with rados list-inconsistent-obj which replica is wrong. Check the disk of that replica before any repair. Rook continues once the PGs are clean.
+  risky:
+    loses: a repair overwrites replicas with the one that Ceph takes for right, so copy the affected data first if no replica shows a read or checksum error
+    advice: 'Replace a failing disk first, then repair the PGs one by one: ceph pg repair ID. If errors come back on one OSD, replace its disk.'
   run:
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>', if: 'for each inconsistent PG, once no failing disk holds it'}
+  - {destroys: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>', if: 'for each inconsistent PG, once no failing disk holds it'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rados list-inconsistent-obj <pg> --format=json-pretty', if: 'to see which replica is wrong'}
   seen: 'PGs are not healthy to update OSDs, will try updating it again later. PGs status: "cluster is not fully clean"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/update.go
@@ -152,14 +164,20 @@ messages:
   if: ['Ceph health.checks.PG_BACKFILL_FULL']
   lasts: true
   means: Ceph cannot place the missing replicas, as the OSDs meant for them are too full, and no OSD is updated until all PGs are clean
-  cure: Add OSDs in that failure domain, or delete volumes, snapshots or buckets that nobody needs. Ceph then continues automatically.
+  cure: Add OSDs in that failure domain. Ceph then continues automatically.
+  risky:
+    loses: deleted volumes, snapshots and buckets cannot be restored, so ask their owners and copy what is needed first
+    advice: Or delete volumes, snapshots or buckets that nobody needs.
   seen: 'PGs are not healthy to update OSDs, will try updating it again later. PGs status: "cluster is not fully clean. PGs: [{StateName:active+undersized+degraded Count:12}]"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/update.go
 - id: rook-pgs-not-healthy-update-osds-osd-down-lack
   says: 'PGs are not healthy to update OSDs'
   if: ['Ceph health.checks.OSD_DOWN']
   means: an OSD is down, so its PGs lack a replica, and spec.upgradeOSDRequiresHealthyPGs lets no OSD be updated until that is fixed
-  cure: 'Bring the OSD that is down back: start or uncordon its node; after OOMKilled raise the memory limit in spec.resources.osd of the CephCluster; attach a missing disk again. If its disk is broken, let Ceph copy the data, and remove the OSD once all PGs are active+clean without it.'
+  cure: 'Bring the OSD that is down back: start or uncordon its node; after OOMKilled raise the memory limit in spec.resources.osd of the CephCluster; attach a missing disk again. If its disk is broken, let Ceph copy the data.'
+  risky:
+    loses: removing an OSD gives up its replicas for good, so wait until "ceph osd safe-to-destroy" agrees, and remove one at a time
+    advice: If its disk is dead, remove the OSD as the guide for OSD management says.
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: 'PGs are not healthy to update OSDs, will try updating it again later. PGs status: "cluster is not fully clean. PGs: [{StateName:active+undersized+degraded Count:12}]"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/update.go

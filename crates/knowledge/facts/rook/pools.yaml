@@ -45,7 +45,10 @@ messages:
 - id: rook-contains-images-snapshots-cannot-deleted
   says: 'contains images or snapshots and cannot be deleted'
   means: the pool or rados namespace is being deleted, but volumes or snapshots still are in it
-  cure: 'If the deletion was a mistake, delete nothing, and follow "Restoring CRDs After Deletion" of the disaster recovery guide. Only if nobody needs the data, delete the PVCs, snapshots and PersistentVolumes that use it.'
+  cure: If the deletion was a mistake, delete nothing, and follow "Restoring CRDs After Deletion" of the disaster recovery guide. Otherwise check which volumes and snapshots are left, and whose they are.
+  risky:
+    loses: deleted volumes and snapshots cannot be restored, so copy what is needed first
+    advice: Only if nobody needs the data, delete the PVCs, snapshots and PersistentVolumes that use it; the deletion then continues.
   seen: 'pool "replicapool" contains images or snapshots and cannot be deleted'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/pool.go
 - id: rook-create-erasure-profile-pool-exit-status-22
@@ -71,7 +74,10 @@ messages:
   says: 'failed to delete snapshot "{snapshot}" of image "{image}" in cephblockpool "{pool}": exit status 16'
   lasts: true
   means: 'the forced clean-up of the pool {pool} cannot delete the snapshot {snapshot} of the image {image}: it is protected, because other images were cloned from it'
-  cure: Check with "rbd children" which images depend on it. When nobody needs these any more, delete them and remove the protection with "rbd snap unprotect"; then delete the failed clean-up job, and the operator starts it again.
+  cure: Check with "rbd children" which images depend on it; they may be in other pools. Make those that are needed independent with "rbd flatten".
+  risky:
+    loses: the clean-up deletes every image of the pool, so copy what is needed first
+    advice: Delete the clones that nobody needs, and remove the protection with "rbd snap unprotect"; then delete the failed clean-up job, and the operator starts it again.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd children {pool}/{image}@{snapshot}'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd snap ls {pool}/{image}'}
@@ -134,7 +140,10 @@ messages:
 - id: rook-error-pool-size-requiresafereplicasize-true
   says: 'error pool size is {size} and requireSafeReplicaSize is true, must be false'
   means: the pool is set to keep {size} replica, and requireSafeReplicaSize forbids that
-  cure: 'Set replicated.size of the pool to 3. Only for a test cluster whose data may be lost set replicated.requireSafeReplicaSize to false instead.'
+  cure: Set replicated.size of the pool to 3.
+  risky:
+    loses: with a single replica the failure of any OSD loses data, so keep nothing there that you need
+    advice: On a test cluster you can set replicated.requireSafeReplicaSize to false instead.
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"replicated":{"size":3}}}''', if: 'for a CephBlockPool'}
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"replicated":{"requireSafeReplicaSize":false}}}''', if: 'instead, only if its data may be lost'}
@@ -146,7 +155,10 @@ messages:
   if: ['Ceph no osdmap.num_osds']
   releases: 'rook >=1.9.0'
   means: the cluster has no OSD yet, so Ceph does not know the location or the device class that the pool requires
-  cure: Give the nodes empty disks, select them in spec.storage of the CephCluster, then restart the operator. Wipe a used disk only once its content is confirmed worthless. The logs of the pods rook-ceph-osd-prepare name the reason for each skipped disk. The pool follows automatically.
+  cure: Give the nodes empty disks, select them in spec.storage of the CephCluster, then restart the operator. The logs of the pods rook-ceph-osd-prepare name the reason for each skipped disk. The pool follows automatically.
+  risky:
+    loses: wiping a disk destroys all that it holds, so check its serial number and copy what is needed first
+    advice: Wipe a used disk only if nobody needs its content.
   look: ['Pods {ns} app=rook-ceph-osd-prepare']
   seen: 'failed to create object pools: failed to create metadata pools: failed to create pool "my-store.rgw.control": failed to create replicated crush rule "my-store.rgw.control": failed to create crush rule my-store.rgw.control: exit status 22'
   source: https://github.com/rook/rook/issues/11333
@@ -189,7 +201,7 @@ messages:
   unless: 'must be greater than 0'
   lasts: true
   means: 'with the pool {pool} each OSD would hold more placement groups than mon_max_pg_per_osd allows'
-  cure: Delete pools that nobody needs, or add OSDs. If the OSDs have memory to spare, raise mon_max_pg_per_osd in spec.cephConfig.global of the CephCluster, for example to "500". The operator then creates the pool automatically.
+  cure: Add OSDs. Or, if the OSDs have memory to spare, raise mon_max_pg_per_osd in spec.cephConfig.global of the CephCluster, for example to "500". The operator then creates the pool automatically.
   look: ['Setting mon_max_pg_per_osd']
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephConfig":{"global":{"mon_max_pg_per_osd":"500"}}}}''', if: 'if the OSDs have memory to spare'}
@@ -205,7 +217,10 @@ messages:
   says: 'failed to delete pool "{pool}"{...}exit status 16'
   lasts: true
   means: 'a filesystem or a cache tier still uses the pool {pool}'
-  cure: Check which filesystem names {pool}. Keep the pool while that filesystem has files in it. Once they were moved, remove the pool with ceph fs rm_data_pool; the deletion then continues automatically.
+  cure: Check which filesystem names {pool}. Keep the pool while that filesystem has files in it.
+  risky:
+    loses: files and snapshots that still have data in the pool are lost, so copy them to another pool first, which mv does not do
+    advice: Remove the pool from the filesystem with ceph fs rm_data_pool; Rook then deletes it.
   seen: 'failed to delete pool "myfs-data1". : exit status 16'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/pool.go
 - id: rook-failed-enabling-ceph-fs-first-data-pool
@@ -222,7 +237,10 @@ messages:
   if: ['Ceph health.checks.OSD_FULL']
   lasts: true
   means: 'an OSD is full, so the first entries of the new pool {pool} cannot be written'
-  cure: 'Make room first: add OSDs, or delete volumes, snapshots or buckets that nobody needs. The operator then continues automatically.'
+  cure: 'Make room first: add OSDs. The operator then continues automatically.'
+  risky:
+    loses: deleted volumes, snapshots and buckets cannot be restored, so ask their owners and copy what is needed first
+    advice: Or delete volumes, snapshots or buckets that nobody needs.
   seen: 'failed to configure pool "replicapool": failed to initialize pool "replicapool" for RBD use. : signal: interrupt'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/pool/controller.go
 - id: rook-failed-initialize-pool-rbd-use-no-osd-up
@@ -250,7 +268,10 @@ messages:
   releases: 'rook >=1.14.1, rook <1.17.5'
   weak: true
   means: a pod or a node still has the image {image} open, and this Rook version does not disconnect it, although the deletion was forced
-  cure: Check with rbd status what has {image} open, and stop that pod or unmap the volume on its node; the job then continues. Rook 1.17.5 and later disconnect such clients.
+  cure: Check with rbd status what has {image} open, and whether its data is still needed. Rook 1.17.5 and later disconnect such clients, and delete the image.
+  risky:
+    loses: the job deletes the image as soon as it is closed, so copy its data first
+    advice: Stop that pod or unmap the volume on its node; the job then continues.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd status {pool}/{image}'}
   seen: 'E | cleanup: failed to move image "csi-vol-0d8a" to trash in cephblockpool "replicapool" in rados namespace "tenant-a": exit status 16'
@@ -299,7 +320,7 @@ messages:
 - id: rook-fetch-ceph-blockpool-cannot-create-rados-namespace
   says: 'failed to fetch ceph blockpool "{pool}", cannot create rados namespace'
   means: the CephBlockPool {pool} that the CephBlockPoolRadosNamespace names does not exist or is not ready
-  cure: Create the CephBlockPool {pool}, or recreate the rados namespace with the right spec.blockPoolName, which cannot be changed later.
+  cure: Create the CephBlockPool {pool}, or check why it is not Ready. If spec.blockPoolName is wrong and the rados namespace never became Ready, recreate it, as that field cannot be changed.
   seen: 'failed to fetch ceph blockpool "replicapool", cannot create rados namespace "ns-a"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/pool/radosnamespace/controller.go
 - id: rook-invalid-start-time
@@ -360,10 +381,10 @@ messages:
   says: 'maxSize quota incorrectly formatted for pool "{pool}"'
   lasts: true
   means: quotas.maxSize of the pool {pool} is not a size that Rook can read
-  cure: 'Write it as a number with a unit, for instance 10Gi or 500G, in quotas.maxSize of the pool.'
+  cure: Write it as a number with a unit, for instance 10Gi or 500G, in quotas.maxSize of the pool. It must be more than the pool holds, or writes stop.
   look: ['CephBlockPool/{pool} spec.quotas.maxSize']
   run:
-  - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"quotas":{"maxSize":"<size>"}}}''', if: 'for a CephBlockPool, with a size such as 10Gi'}
+  - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"quotas":{"maxSize":"<size>"}}}''', if: 'for a CephBlockPool, with a size above what it holds'}
   - {changes: 'kubectl -n {ns} edit <kind> <name>', if: 'for a pool of a CephFilesystem or CephObjectStore'}
   seen: 'maxSize quota incorrectly formatted for pool "replicapool", valid units include k, M, G, T, P, E, Ki, Mi, Gi, Ti, Pi, Ei'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/pool.go
@@ -413,7 +434,10 @@ messages:
 - id: rook-pool-contains-images-snapshots
   says: pool "{pool}" contains images/snapshots
   means: the pool {pool} is being deleted, but RBD images or snapshots still are in it, so Rook keeps it
-  cure: 'If the deletion was a mistake, delete nothing, and follow "Restoring CRDs After Deletion" of the disaster recovery guide. Only if nobody needs the data, delete the VolumeSnapshots, PVCs and released PersistentVolumes of pool {pool}, then images that are left ("rbd rm", "rbd trash purge").'
+  cure: If the deletion was a mistake, delete nothing, and follow "Restoring CRDs After Deletion" of the disaster recovery guide. Otherwise check which volumes and snapshots are left, and whose they are.
+  risky:
+    loses: deleted volumes and snapshots cannot be restored, so copy what is needed first
+    advice: Only if nobody needs the data, delete the VolumeSnapshots, PVCs and released PersistentVolumes of pool {pool}, then images that are left ("rbd rm", "rbd trash purge").
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd ls -l {pool}'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd trash ls {pool}'}
@@ -423,7 +447,10 @@ messages:
   says: 'pool {pool}/{namespace} contains {images} images and {snapshots} snapshots'
   lasts: true
   means: the rados namespace {namespace} is to be deleted, and it still holds {images} images and {snapshots} snapshots
-  cure: Delete the volumes and snapshots in Kubernetes that use it, if nobody needs them; the namespace is then deleted automatically. "rbd ls" shows what is left.
+  cure: If the deletion was a mistake, delete nothing, and follow "Restoring CRDs After Deletion" of the disaster recovery guide. Otherwise check which volumes and snapshots are left, and whose they are.
+  risky:
+    loses: deleted volumes and snapshots cannot be restored, so copy what is needed first
+    advice: Only if nobody needs the data, delete the PVCs, snapshots and PersistentVolumes that use it; the deletion then continues.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd ls {pool}/{namespace}'}
   seen: 'pool replicapool/tenant-a contains 4 images and 1 snapshots'
@@ -633,7 +660,10 @@ messages:
   if: ['Ceph health.checks.OSD_FULL']
   lasts: true
   means: an OSD is full, so the pool accepts no writes, and the command rbd hangs
-  cure: 'Make room first: add OSDs, or delete volumes, snapshots or buckets that nobody needs. The operator then continues automatically.'
+  cure: 'Make room first: add OSDs. The operator then continues automatically.'
+  risky:
+    loses: deleted volumes, snapshots and buckets cannot be restored, so ask their owners and copy what is needed first
+    advice: Or delete volumes, snapshots or buckets that nobody needs.
   seen: 'exec timeout waiting for process rbd to return. Sending interrupt signal to the process'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/util/exec/exec.go
 - id: rook-watching-current-namespace-ceph-crs
@@ -641,7 +671,7 @@ messages:
   in: [rook-ceph-operator]
   weak: true
   means: 'the operator serves only its own namespace {watched}, so it leaves a CephCluster and its pools in any other namespace alone'
-  cure: 'Set ROOK_CURRENT_NAMESPACE_ONLY to "false" in the ConfigMap rook-ceph-operator-config (chart rook-ceph: currentNamespaceOnly), and restart the operator. Or create the CephCluster in the namespace {watched}.'
+  cure: 'If no other Rook operator serves the other namespaces, set ROOK_CURRENT_NAMESPACE_ONLY to "false" in the ConfigMap rook-ceph-operator-config (chart rook-ceph: currentNamespaceOnly), and restart the operator. Or create a new CephCluster in the namespace {watched}.'
   run:
   - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CURRENT_NAMESPACE_ONLY":"false"}}''', if: 'if no other Rook operator serves the other namespaces'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after that'}

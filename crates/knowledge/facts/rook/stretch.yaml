@@ -194,7 +194,7 @@ messages:
   says: 'stretch mode failed to be enabled{...}exit status 22'
   lasts: true
   means: 'Ceph does not accept the locations of mons and OSDs for a stretch cluster: it wants OSDs in exactly two zones, and a zone for each mon'
-  cure: 'Compare the OSD tree with spec.mon.stretchCluster.zones of the CephCluster: both data zones must be there with about the same weight, and no third one may hold OSDs. Correct the labels of the nodes, and restart the OSD pods that are in the wrong location.'
+  cure: 'Compare the OSD tree with spec.mon.stretchCluster.zones of the CephCluster: both data zones must be there with about the same weight, and no third one may hold OSDs. Correct the labels of the nodes, and restart the OSD pods that are in the wrong location, one at a time.'
   look: ['CephCluster spec.mon.stretchCluster.zones']
   run:
   - {changes: 'kubectl label node <node> <failure domain label>=<zone> --overwrite', if: 'for each node in a wrong zone'}
@@ -220,7 +220,10 @@ messages:
   says: 'waiting for all OSD pods to be in running state'
   weak: true
   means: 'stretch mode is switched on only when the pods of all OSDs run, and one does not'
-  cure: Check which OSD pod does not run, and fix it, or remove that OSD for good. Rook then continues automatically.
+  cure: Check which OSD pod does not run, and fix it. Rook then continues automatically.
+  risky:
+    loses: removing an OSD gives up its replicas for good, so wait until "ceph osd safe-to-destroy" agrees, and remove one at a time
+    advice: If its disk is dead, remove the OSD as the guide for OSD management says.
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: 'I | op-mon: waiting for all OSD pods to be in running state'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/mon.go
@@ -240,6 +243,6 @@ messages:
   cure: Remove spec.mon.zones or spec.mon.stretchCluster from the CephCluster again, and set mon.count back to what it was. The operator then continues. Rook cannot turn an existing cluster into a stretch cluster; create a new one for that.
   look: ['CephCluster spec.mon.count']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to take zones or stretchCluster out of spec.mon and set count back'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to take zones or stretchCluster out of spec.mon and set count back', hazard: lower-redundancy}
   seen: 'failed to start ceph monitors: failed to init mon config: zone not available: zone not found on mon "a"'
   source: https://github.com/rook/rook/issues/10773

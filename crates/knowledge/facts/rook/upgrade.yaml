@@ -17,7 +17,7 @@ messages:
   cure: Apply crds.yaml and common.yaml of the running Rook version, then restart the operator.
   run:
   - {changes: 'kubectl apply --server-side -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/crds.yaml', if: 'unless Helm manages the CRDs'}
-  - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator'}
+  - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator', hazard: loosen-security}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'afterwards'}
   seen: 'failed to wait for ceph-nfs-controller caches to sync: timed out waiting for cache to be synced for Kind *v1.CephNFS'
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Upgrade/rook-upgrade.md
@@ -33,7 +33,7 @@ messages:
 - id: rook-ceph-version-job-returned-failure-retcode
   says: 'ceph version job returned failure with retcode'
   means: the image in spec.cephVersion.image started, but "ceph --version" fails in it, so it is not a Ceph image or is built for another CPU architecture
-  cure: Set spec.cephVersion.image of the CephCluster to an official quay.io/ceph/ceph image that exists for the nodes' CPU architecture.
+  cure: Set spec.cephVersion.image of the CephCluster to an official quay.io/ceph/ceph image that exists for the nodes' CPU architecture. It must not be older than the running version.
   look: ['CephCluster spec.cephVersion.image']
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:<release>"}}}''', if: 'with a version that is not older than the running one'}
@@ -52,10 +52,13 @@ messages:
   if: ['Ceph health.checks.OSD_UPGRADE_FINISHED']
   lasts: true
   means: 'Ceph refuses to raise the OSDs to the features of {release}: a monitor that was down during the upgrade, or an OSD that is up, still counts as the old version'
-  cure: Bring all monitors into quorum, and remove those from the monmap that are gone for good; Ceph records the new version only with all of them. The operator then retries automatically. Do not go back to an older Ceph meanwhile.
+  cure: Bring all monitors into quorum; Ceph records the new version only with all of them. The operator then retries automatically. Do not go back to an older Ceph meanwhile.
+  risky:
+    interrupts: removing a monitor that is in quorum can end the quorum and all I/O, so check its name in "ceph status"
+    advice: Remove monitors that are gone for good from the monmap.
   look: ['Pods {ns} app=rook-ceph-mon']
   run:
-  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mon remove <monitor>', if: 'only for a monitor that is gone for good'}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mon remove <monitor>', if: 'only for a monitor that is gone for good', hazard: lower-redundancy}
   seen: 'failed to enable new osd functionality. failed to disallow pre-squid osds and enable all new squid-only functionality: exit status 1'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/upgrade.go
 - id: rook-failed-extract-ceph-version
@@ -63,7 +66,7 @@ messages:
   weak: true
   lasts: true
   means: the image in spec.cephVersion.image does not answer ceph --version as Ceph does, so it is not a Ceph image or is a private build
-  cure: 'Set spec.cephVersion.image of the CephCluster to a release image, for example quay.io/ceph/ceph:v19.2.3, and not to the image of Rook, of the CSI driver or of the toolbox.'
+  cure: Set spec.cephVersion.image of the CephCluster to a release image of quay.io/ceph/ceph, and not to the image of Rook, of the CSI driver or of the toolbox. In a running cluster take the version that the daemons have.
   look: ['CephCluster spec.cephVersion.image']
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:<release>"}}}''', if: 'with a version that is not older than the running one'}
@@ -107,7 +110,10 @@ messages:
 - id: rook-not-healthy-refusing-upgrade-either-fix-health
   says: 'is not healthy, refusing to upgrade. Either fix the health issue or force an update by setting skipUpgradeChecks'
   means: Ceph reports HEALTH_ERR or does not answer, and Rook starts no upgrade of Ceph in that state
-  cure: Fix what "ceph health detail" names; HEALTH_WARN is good enough. Then the upgrade starts automatically. Set spec.skipUpgradeChecks to true only if the error has nothing to do with mons, OSDs or placement groups, and set it back afterwards.
+  cure: Fix what "ceph health detail" names; HEALTH_WARN is good enough. Then the upgrade starts automatically.
+  risky:
+    interrupts: without its checks Rook restarts daemons even if volumes then stall or the mons lose quorum, so choose a quiet time
+    advice: Set spec.skipUpgradeChecks to true only if the error has nothing to do with mons, OSDs or placement groups, and set it back afterwards.
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"skipUpgradeChecks":true}}''', if: 'only if the error has nothing to do with mons, OSDs or placement groups'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"skipUpgradeChecks":false}}''', if: 'after the upgrade'}
@@ -129,7 +135,10 @@ messages:
   releases: 'rook >=1.16.4'
   lasts: true
   means: all OSDs are on the node {value}, so some data is always unavailable while one of them restarts, and since Rook 1.16.4 the update waits there, too
-  cure: Set spec.skipUpgradeChecks of the CephCluster to true until the update is finished. The volumes stall for a moment while each OSD restarts.
+  cure: The update cannot finish without stalling the volumes while each OSD restarts. Choose a time for that, and check that all PGs are active.
+  risky:
+    interrupts: without its checks Rook restarts daemons even if volumes then stall or the mons lose quorum, so choose a quiet time
+    advice: Set spec.skipUpgradeChecks of the CephCluster to true until the update is finished.
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"skipUpgradeChecks":true}}''', if: 'if the volumes may stand still for a moment'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"skipUpgradeChecks":false}}''', if: 'after the update'}
@@ -140,7 +149,10 @@ messages:
   if: ['Ceph health.checks.PG_BACKFILL_FULL']
   lasts: true
   means: Ceph cannot place missing replicas, as the OSDs meant for them are too full, and the replicas that are left may not stop
-  cure: Add OSDs in that failure domain, or delete volumes, snapshots or buckets that nobody needs. Ceph then continues automatically.
+  cure: Add OSDs in that failure domain. Ceph then continues automatically.
+  risky:
+    loses: deleted volumes, snapshots and buckets cannot be restored, so ask their owners and copy what is needed first
+    advice: Or delete volumes, snapshots or buckets that nobody needs.
   seen: 'OSD 3 is not ok-to-stop. will try updating it again later'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/update.go
 - id: rook-not-ok-stop-will-try-osd-down-already
@@ -174,7 +186,10 @@ messages:
   if: ['Ceph health.checks.POOL_NO_REDUNDANCY']
   lasts: true
   means: a pool keeps a single replica of its data, so no OSD can be stopped without making some of it unavailable
-  cure: Set replicated.size of that pool to 3 (2 at least) and wait until all placement groups are active+clean; the update then continues. If the data may be unavailable for a moment, set spec.skipUpgradeChecks to true until the update is done.
+  cure: Set replicated.size of that pool to 3 (2 at least) and wait until all placement groups are active+clean; the update then continues.
+  risky:
+    interrupts: without its checks Rook restarts daemons even if volumes then stall or the mons lose quorum, so choose a quiet time
+    advice: If the data may be unavailable for a moment, set spec.skipUpgradeChecks to true instead, until the update is done.
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"replicated":{"size":3}}}''', if: 'for a CephBlockPool with a single replica'}
   - {changes: 'kubectl -n {ns} edit <kind> <name>', if: 'for a pool of a CephFilesystem or CephObjectStore'}
@@ -199,7 +214,7 @@ messages:
   means: 'a binding grants the ClusterRole {role}, which does not exist: an upgrade removed it, or only a part of the manifests was applied'
   cure: Apply common.yaml of the running Rook version, or upgrade the Helm release of Rook again, so that roles and bindings match. A binding that only old versions needed (psp in its name) may be deleted.
   run:
-  - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator'}
+  - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator', hazard: loosen-security}
   seen: 'servicemonitors.monitoring.coreos.com "rook-ceph-mgr" is forbidden: User "system:serviceaccount:rook-ceph:rook-ceph-system" cannot get it: RBAC: clusterrole.rbac.authorization.k8s.io "rook-ceph-system-psp-user" not found'
   source: https://github.com/rook/rook/issues/6255
 - id: rook-refusing-upgrade-either-fix-ceph-misses-newest
@@ -218,9 +233,12 @@ messages:
   if: ['Ceph health.checks.PG_DAMAGED']
   lasts: true
   means: replicas of some objects differ from each other (PG_DAMAGED), and Rook starts no upgrade in that state
-  cure: Check with "ceph health detail" which placement groups are inconsistent, and in the log of their OSDs whether a disk is failing. Replace a failing disk first, then repair each group with "ceph pg repair". The upgrade starts when they are clean.
+  cure: Check with ceph health detail which PGs are inconsistent, and with rados list-inconsistent-obj which replica is wrong. Check the disk of that replica before any repair. Rook continues once the PGs are clean.
+  risky:
+    loses: a repair overwrites replicas with the one that Ceph takes for right, so copy the affected data first if no replica shows a read or checksum error
+    advice: 'Replace a failing disk first, then repair the PGs one by one: ceph pg repair ID. If errors come back on one OSD, replace its disk.'
   run:
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>', if: 'for each inconsistent PG, once no failing disk holds it'}
+  - {destroys: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>', if: 'for each inconsistent PG, once no failing disk holds it'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rados list-inconsistent-obj <pg> --format=json-pretty', if: 'to see which replica is wrong'}
   seen: 'ceph status in namespace rook-ceph is not healthy, refusing to upgrade. Either fix the health issue or force an update by setting skipUpgradeChecks to true in the cluster CR'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
@@ -229,7 +247,10 @@ messages:
   if: ['Ceph health.checks.PG_RECOVERY_FULL']
   lasts: true
   means: 'Ceph cannot finish a recovery, as the OSDs that it needs are full, and Rook starts no upgrade in that state'
-  cure: 'Make room first: add OSDs, or delete volumes, snapshots or buckets that nobody needs. Do not take any OSD out meanwhile.'
+  cure: 'Make room first: add OSDs. Do not take any OSD out meanwhile.'
+  risky:
+    loses: deleted volumes, snapshots and buckets cannot be restored, so ask their owners and copy what is needed first
+    advice: Or delete volumes, snapshots or buckets that nobody needs.
   seen: 'ceph status in namespace rook-ceph is not healthy, refusing to upgrade. Either fix the health issue or force an update by setting skipUpgradeChecks to true in the cluster CR'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/version.go
 - id: rook-refusing-upgrade-either-fix-health-daemons-more
@@ -237,7 +258,10 @@ messages:
   if: ['Ceph health.checks.DAEMON_OLD_VERSION.severity = HEALTH_ERR']
   lasts: true
   means: daemons of more than two Ceph versions run side by side since an earlier upgrade, and Rook starts no upgrade in that state
-  cure: 'Let the upgrade that began earlier finish: check which daemons still run an old version, and fix or restart their pods. Set spec.skipUpgradeChecks to true until all match if nothing else is wrong, and revert that afterwards.'
+  cure: 'Let the upgrade that began earlier finish: check which daemons still run an old version, and fix or restart their pods one at a time.'
+  risky:
+    interrupts: without its checks Rook restarts daemons even if volumes then stall or the mons lose quorum, so choose a quiet time
+    advice: If nothing else is wrong, set spec.skipUpgradeChecks to true until all match, and revert that afterwards.
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"skipUpgradeChecks":true}}''', if: 'only if nothing else is wrong'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"skipUpgradeChecks":false}}''', if: 'when all daemons run one version'}
@@ -256,7 +280,10 @@ messages:
   if: ['Ceph health.checks.OSD_FULL']
   lasts: true
   means: 'an OSD is full, so Ceph accepts no more writes, and Rook starts no upgrade in that state'
-  cure: Make room first, by adding OSDs or by deleting data that nobody needs; the upgrade starts afterwards. Do not force it now.
+  cure: Make room first by adding OSDs; the upgrade starts afterwards. Do not force it now.
+  risky:
+    loses: deleted volumes, snapshots and buckets cannot be restored, so ask their owners and copy what is needed first
+    advice: Or delete volumes, snapshots or buckets that nobody needs.
   seen: 'ceph status in namespace rook-ceph is not healthy, refusing to upgrade. Either fix the health issue or force an update by setting skipUpgradeChecks to true in the cluster CR'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: rook-refusing-upgrade-either-fix-health-limits-nearfull-backfillfull
@@ -277,9 +304,12 @@ messages:
   if: ['Ceph health.checks.MDS_DAMAGE.summary.message has metadata']
   lasts: true
   means: 'the metadata of a filesystem is damaged at one place, and Rook starts no upgrade in that state'
-  cure: Check which directories are named, and copy their files elsewhere as far as they can be read. Then let Ceph repair them with a scrub. Do not reset the journal before there is a backup of it.
+  cure: Check which directories are named, and copy their files elsewhere as far as they can be read. Do not reset the journal before there is a backup of it.
+  risky:
+    loses: a repair rewrites metadata, and damaged entries may not come back, so check the copy first
+    advice: Then let Ceph repair the directories with a scrub.
   run:
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph tell mds.{filesystem}:0 scrub start <path> recursive,repair', if: 'when the files that can be read are copied, for each damaged directory'}
+  - {destroys: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph tell mds.{filesystem}:0 scrub start <path> recursive,repair', if: 'when the files that can be read are copied, for each damaged directory'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph tell mds.{filesystem}:0 damage ls'}
   seen: 'ceph status in namespace rook-ceph is not healthy, refusing to upgrade. Either fix the health issue or force an update by setting skipUpgradeChecks to true in the cluster CR'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/version.go
@@ -288,7 +318,10 @@ messages:
   if: ['Ceph health.checks.AUTH_INSECURE_SERVICE_KEY_TYPE']
   lasts: true
   means: the monitors run the new Ceph version already, which reports the old daemon keys as an error, and so Rook does not upgrade the rest
-  cure: 'If ceph health detail names no other error, set spec.skipUpgradeChecks of the CephCluster to true until ceph versions shows a single version, and then back to false. Only then renew the keys: set spec.security.cephx.daemon.keyRotationPolicy to KeyGeneration and keyGeneration to 2. Leave keyType aes for csi as long as a node has a kernel older than 7.0.'
+  cure: Check that ceph health detail names no other error, and that all PGs are active+clean. The upgrade must finish before any key is renewed, and for that Rook must skip its checks.
+  risky:
+    interrupts: without its checks Rook restarts daemons even if volumes then stall or the mons lose quorum, so choose a quiet time
+    advice: 'Set spec.skipUpgradeChecks of the CephCluster to true until ceph versions shows a single version, and then back to false. Only then renew the keys: set spec.security.cephx.daemon.keyRotationPolicy to KeyGeneration and keyGeneration to 2. Leave keyType aes for csi as long as a node has a kernel older than 7.0.'
   look: ['CephCluster spec.security.cephx.daemon']
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"skipUpgradeChecks":true}}''', if: 'only if Ceph reports no other error'}
@@ -369,7 +402,7 @@ messages:
   means: the permissions of rook-ceph-{account} are older than the operator, or name another namespace
   cure: Apply common.yaml of the running Rook version, with the namespaces of this cluster filled in; with Helm upgrade the charts rook-ceph and rook-ceph-cluster. Then restart the operator.
   run:
-  - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator'}
+  - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator', hazard: loosen-security}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after that'}
   seen: 'deployments.apps is forbidden: User "system:serviceaccount:rook-ceph:rook-ceph-system" cannot list resource "deployments" in API group "apps" at the cluster scope'
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Upgrade/rook-upgrade.md
